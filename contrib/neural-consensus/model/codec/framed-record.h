@@ -8,7 +8,8 @@
 /**
  * @file
  * Records on stable storage: length (4 bytes), CRC-32 (4 bytes), and a body of at least one byte.
- * What a crash tore off or a disk damaged is found out by reading (doc/wire-formats.md).
+ * Both numbers are of the body, in network byte order; the checksum is that of IEEE 802.3. What a
+ * crash tore off or a disk damaged is found out by reading.
  */
 namespace ns3::codec
 {

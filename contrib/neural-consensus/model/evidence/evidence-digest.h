@@ -39,7 +39,7 @@ class EntryRun
 class Digest
 {
   public:
-    // Bytes on the wire (doc/wire-formats.md)
+    // Bytes on the wire (evidence-codec.h)
     static constexpr uint32_t VOTE_SIZE = 1 + 2 + 8 + 2 + 8;
     static constexpr uint32_t LEADS_SIZE = 1 + 2 + 8 + 32 + 8 + 8;
     static constexpr uint32_t ACK_SIZE = 1 + 2 + 8 + 2 + 8 + 8 + 8 + 8;

@@ -22,6 +22,17 @@ struct TcpUse
  * Sets a fresh TCP socket up as Linux would, where ns-3 does otherwise: segments as large as the
  * devices of the host take, and Linux's timers. An attribute whose default the user has set, as by
  * Config::SetDefault(), keeps the user's value.
+ *
+ * - SegmentSize: the smallest MTU of the host's devices, less 40 bytes.
+ * - MinRto, ClockGranularity, DataRetries: data are sent again after the round trip and at least
+ *   200 ms, a wait that doubles with each of up to 15 attempts.
+ * - ReTxThreshold: a segment is lost once one later segment has arrived (RACK, RFC 8985).
+ * - DelAckTimeout: acknowledgements wait for up to 40 ms.
+ * - ConnTimeout, ConnCount: a SYN is repeated 1, 3, 7, 15, 31 and 63 s after the first.
+ * - SndBufSize, RcvBufSize: room for two of the largest messages to send, and twice as much to
+ *   receive. A message for which the send buffer has no room is dropped.
+ * - Timestamp: off, unlike in Linux, since it costs a fifth of a segment's processor time.
+ *
  * @throws std::invalid_argument if the user's receive buffer is so small that ns-3 would crash
  */
 void ConfigureTcp(Ptr<Socket> socket, const TcpUse& use);

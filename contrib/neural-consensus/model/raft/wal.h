@@ -10,8 +10,18 @@
 /**
  * @file
  * How writes stand on stable storage: a log of records that is only ever appended to, and what can
- * be made of it after a crash that tore the last write. The bytes are described in
- * doc/wire-formats.md.
+ * be made of it after a crash that tore the last write.
+ *
+ * The body of each record (framed-record.h) is its type (1 byte) and then, in network byte order:
+ *
+ * - 1 hard state: term (8), vote (4; 0 for none).
+ * - 2 snapshot: index (8) and term (8) of the last entry that it replaces, length of the members
+ *   (4; 0 if the server knew none yet), the members, the data of the store. It deletes the entries
+ *   that it replaces, and all others if the log lacks the last of them (Raft paper, figure 13,
+ *   rules 6 and 7).
+ * - 3 truncation: index (8). It deletes the entries from there on.
+ * - 4 entry: index (8), term (8), type (1), the content as in RaftHeader. It replaces the entry at
+ *   this index, and deletes all later ones.
  */
 namespace ns3::raft
 {

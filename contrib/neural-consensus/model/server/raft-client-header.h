@@ -13,7 +13,10 @@
 namespace ns3
 {
 
-/** A client's operation, on its way to a server (doc/wire-formats.md); magic 'Q'. */
+/**
+ * A client's operation, on its way to a server, in network byte order: magic 'Q' (1 byte), version
+ * (1), length of the command (4), the command.
+ */
 class RaftRequestHeader : public Header
 {
   public:
@@ -66,7 +69,10 @@ struct RaftClientReply
     static RaftClientReply Of(uint64_t request, store::CommandResult result);
 };
 
-/** A server's answer to a client; magic 'A'. */
+/**
+ * A server's answer to a client, in network byte order: magic 'A' (1 byte), version (1), status
+ * (1), request (8), leader (4; 0 unless NOT_LEADER), length of the value (4), the value.
+ */
 class RaftReplyHeader : public Header
 {
   public:

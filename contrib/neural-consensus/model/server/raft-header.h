@@ -12,9 +12,37 @@ namespace ns3
 {
 
 /**
- * A Raft message on the wire (doc/wire-formats.md), in network byte order: magic 'R', version,
- * type, flags (1 byte each), from, to (4), term (8), then the body and, if bit 0 of the flags says
- * so, the seal.
+ * A Raft message on the wire, in network byte order: magic 'R', version, type, flags (1 byte each),
+ * from, to (4), term (8), then the body and, if bit 0 of the flags says so, the seal
+ * (evidence-codec.h). The term is the sender's; in a pre-vote and in the answer that grants it, it
+ * is that of the planned election.
+ *
+ * The bodies, by type:
+ *
+ * - 0 RequestVote: index (8) and term (8) of the candidate's last entry, flags (1: 2 pre-vote,
+ *   4 leadership transfer).
+ * - 1 RequestVoteReply: flags (1: 1 granted, 2 answer to a pre-vote).
+ * - 2 AppendEntries: index (8) and term (8) of the entry before those sent, commit index (8), round
+ *   (8), number of entries (4), the entries. Each has its term (8), its type (1: 0 no-op,
+ *   1 command, 2 members), a length (4; 0 for a no-op) and a store::Command or a raft::Membership.
+ * - 3 AppendEntriesReply: success (1), the request's first index (8), match index (8), conflict
+ *   index (8), conflict term (8), round (8).
+ * - 4 InstallSnapshot: index (8) and term (8) of the last entry that the snapshot replaces, offset
+ *   of the chunk (8), round (8), whether it is the last chunk (1), length of the members (4), the
+ *   members, length of the chunk (4), the chunk. Only the last chunk may be empty. Together they
+ *   are what KeyValueStore::Serialize() wrote, at most 1 GiB.
+ * - 5 InstallSnapshotReply: installed (1), the request's index (8), offset of the next chunk (8),
+ *   round (8). Installed is 1 if the follower has committed all entries up to this index, and has
+ *   them on its disk.
+ * - 6 TimeoutNow: no body.
+ *
+ * Success is 1 if the follower has the entry before those sent. The match index is then the last up
+ * to which the log on its disk agrees with the leader's. Otherwise the conflict index says where to
+ * compare the logs next, and the conflict term is that of the follower's entry at the request's
+ * index, or 0 if its log is shorter. Fields that do not apply are 0.
+ *
+ * The round numbers the leader's broadcasts of heartbeats. An answer repeats it, which proves that
+ * the follower still accepted the leader after that broadcast began.
  *
  * Nothing that arrives is trusted: every length is checked against what is left of the packet, and
  * bytes after the message make it malformed.

@@ -24,6 +24,9 @@ struct TendermintBlock
 /**
  * A block as bytes, which may be none: anybody can send any. The zeros that fill it up stand for
  * other people's transactions and are not kept.
+ *
+ * In network byte order: height (8 bytes), round (4), maker (4), number of commands (4), each
+ * behind its length (4), a byte 1, the zeros.
  */
 class TendermintBlockBytes
 {

@@ -64,10 +64,20 @@ struct TendermintWant
     std::vector<Held> held;
 };
 
-/** What validators send each other. */
+/**
+ * What validators send each other. On the wire, in network byte order: magic 'T', version 1 and
+ * type (1 byte each), then by type:
+ *
+ * - 0: one or more votes (tendermint-codec.h, as for proposals and commits).
+ * - 1: a part, which is value (8), size of the block (4), index (4) and its bytes.
+ * - 2: a proposal and a part.
+ * - 3: a commit and a part.
+ * - 4: a TendermintWant, which is the height (8) and any number of sets: kind (1), round (4),
+ *   value (8) and 256 bits (32). Bit i stands for part i, or for validator i + 1.
+ */
 using TendermintMessage = std::variant<TendermintVotes, TendermintPart, TendermintWant>;
 
-/** First byte of each message; doc/wire-formats.md has the others. */
+/** First byte of each message. */
 constexpr uint8_t TENDERMINT_MAGIC = 'T';
 
 /** @return its bytes, in network order */

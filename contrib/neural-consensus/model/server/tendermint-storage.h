@@ -16,7 +16,11 @@
 namespace ns3
 {
 
-/** What a validator writes at a time: the blocks first, for the records name them. */
+/**
+ * What a validator writes at a time: the blocks first, for the records name them. All are framed as
+ * in framed-record.h. Blocks have the type 'B'; the other types are those of tendermint-wal.cc, not
+ * Raft's.
+ */
 struct TendermintWrite
 {
     uint64_t ticket{0};

@@ -21,7 +21,8 @@ enum class CommandOp : uint8_t
  * A client's request as it stands in the log.
  *
  * Bytes, in network byte order: client (4), session (8), request (8), acknowledged (8), op (1), key
- * length (2), value length (4), key, value. Nothing follows.
+ * length (2), value length (4), key, value. Nothing follows. A client numbers its requests from 1;
+ * the one that opens a session has 0.
  */
 struct Command
 {

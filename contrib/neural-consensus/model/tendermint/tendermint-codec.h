@@ -11,6 +11,15 @@
  * @file
  * Proposals, votes and commits as bytes, in network byte order (doc/tendermint.md). What is read is
  * good only if the reader's Ok() says so afterwards; then its fields are in range.
+ *
+ * - Proposal: proposer (4 bytes), height (8), round (4), value (8), valid round (4; -1 for none),
+ *   signature (8).
+ * - Vote: validator (4), type (1: 1 prevote, 2 precommit), height (8), round (4), value (8),
+ *   signature (8).
+ * - Commit: height (8), round (4), value (8), number of signatures (4), each as validator (4) and
+ *   signature (8).
+ *
+ * A value is the hash of a block, or 0 for nil.
  */
 namespace ns3::tendermint
 {
