@@ -20,7 +20,7 @@ from scripts.importers.cells import without_mark
 from workflow.sweep import main, plan
 from workflow.sweep.figures import tidy
 from workflow.sweep.means import means_of, page_of, save
-from workflow.sweep.plot import draw
+from workflow.sweep.plot import draw, places_of
 
 ROOT = Path(__file__).parents[2]
 FILE = """\
@@ -249,6 +249,25 @@ class Rows(unittest.TestCase):
         self.assertAlmostEqual(means.high, 22.706, places=3)
         self.assertEqual(page[0], "| loss | leaderless_s | throughput_per_s |")
         self.assertIn("| 10 (0 to 22.7) |", page[2])
+
+
+class Axis(unittest.TestCase):
+    def assert_places(self, values, expected, remark=""):
+        places, said = places_of(values)
+        self.assertEqual(([round(places[value], 6) for value in values], said), (expected, remark))
+
+    def test_numbers_and_times_are_to_scale(self):
+        self.assert_places(["0", "0.02", "0.1"], [0, 0.4, 2])
+        self.assert_places(["2s", "500ms", "0.875"], [2, 0, 0.5])
+        self.assert_places(["10Mbps", "20Mbps", "50Mbps"], [0, 0.5, 2])
+
+    def test_a_wide_range_is_logarithmic_and_says_so(self):
+        self.assert_places(["1", "10", "10000"], [0, 0.5, 2], " (logarithmic)")
+        self.assert_places(["0", "1e-3", "0.1"], [0, 0.666667, 2], " (logarithmic, apart from 0)")
+
+    def test_anything_else_stands_side_by_side(self):
+        for values in (["wan", "lan", "3"], ["1Gbps", "10Mbps", "5Mbps"], ["1s", "1000ms", "0"], ["0"], [""]):
+            self.assert_places(values, list(range(len(values))))
 
 
 class Names(unittest.TestCase):
