@@ -5,6 +5,7 @@
 #   scripts/demo.sh           results/demo/timeline.png and detection.csv
 #   scripts/demo.sh --train   also trains a small detector and scores it on runs that it never saw
 #   scripts/demo.sh --smoke   both in small, to check that everything runs: results/smoke/
+# It takes about ten minutes on a bare machine with two cores.
 # Interrupted, it goes on where it was when called again.
 set -euo pipefail
 cd "$(dirname "$0")/.."

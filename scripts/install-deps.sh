@@ -29,6 +29,19 @@ case "${1:-}" in
   *) echo "install-deps.sh: unknown argument '$1', expected nothing, --dev or --real" >&2; exit 2 ;;
 esac
 
+# Reads apt's status lines, KIND:PACKAGE[:ARCHITECTURE]:PERCENT:TEXT.
+show_progress() {
+  local line shown="" step tenths
+  while read -r line; do
+    [[ $line =~ ^(dl|pm)status:.*:([0-9]+)[.,][0-9]+:(.*)$ ]] || continue
+    step=${BASH_REMATCH[1]} tenths=$((10#${BASH_REMATCH[2]} / 10))
+    if [ "$step$tenths" != "$shown" ]; then
+      shown=$step$tenths
+      echo "  ${BASH_REMATCH[2]} %: ${BASH_REMATCH[3]}"
+    fi
+  done
+}
+
 missing=()
 for package in "${packages[@]}"; do
   status=$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null || true)
@@ -47,6 +60,9 @@ if [ "$(id -u)" -ne 0 ]; then
   as_root=(sudo)
 fi
 echo "Installing: ${missing[*]}"
+echo "With all that they depend on, this can take some minutes."
 "${as_root[@]}" apt-get update -qq
+# Of all that apt says, a line for each tenth of the downloads and of the installation.
 "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
-  apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+  apt-get install -y -qq --no-install-recommends -o APT::Status-Fd=1 "${missing[@]}" |
+  show_progress
