@@ -1,82 +1,59 @@
-"""The frontier of detectors: T_D against the rate of mistakes and against the time spent wrong, two
-panels for each family."""
+# SPDX-License-Identifier: MIT
+"""Each classical detector's time to detect a crash, over that of a fixed timeout that is as often wrong.
 
-import pandas as pd
+It is drawn from the table `frontier-targets`, of the study or of the manual:
 
-from workflow.shared.look import LOOK, name_of
-from workflow.shared.plot_style import plt, save
+python3 -m workflow.frontier.plot doc/results.md doc/images/detection_frontier.png
+"""
 
-COLUMNS = 2  # of families
-# Neither scale has a zero: where no mistake was seen, its bound stands for the rate, and the edge of
-# the panel for the time.
-table = pd.read_csv(snakemake.input.points)  # noqa: F821
-families = list(dict.fromkeys(table.family))
-rows = -(-(len(families) + 1) // COLUMNS)  # one place is the legend's
-figure, axes = plt.subplots(rows, 2 * COLUMNS, figsize=(4.1 * 2 * COLUMNS, 3.5 * rows), squeeze=False)
+import sys
+from pathlib import Path
 
+from workflow.shared.page import rows_of, tables_in
+from workflow.shared.plot_style import COLOURS, plt, save
 
-def draw_points(axis, mine, look, rate):
-    value = mine.mistakes_per_hour if rate else mine.wrong_share
-    low = mine.mistakes_per_hour_low if rate else 1 - mine.p_a_high
-    high = mine.mistakes_per_hour_high if rate else 1 - mine.p_a_low
-    seen = mine.mistakes > 0
-    axis.plot(value[seen], mine.t_d_mean_s[seen], color=look["colour"], linewidth=0.9, zorder=2)
-    axis.hlines(mine.t_d_mean_s[seen], low[seen], high[seen], color=look["colour"], linewidth=0.7, alpha=0.45)
-    axis.plot(value[seen], mine.t_d_mean_s[seen], look["marker"], color=look["colour"], markersize=4, zorder=3)
-    if rate:
-        axis.plot(high[~seen], mine.t_d_mean_s[~seen], look["marker"], color=look["colour"],
-                  markersize=4, markerfacecolor="white", zorder=3)
+BASELINE = "fixed-timeout"
+MARKERS = "osD^vPX*"
+TICKS = [0.25, 0.5, 1, 2, 4]
 
 
-def draw_family(panels, family):
-    mine = table[table.family == family]
-    measured = mine[mine.kind.isin(["measured", "live"])]
-    measured = measured[measured.role.str.split().apply(lambda roles: "point" in roles)]
-    line = mine[mine.kind.isin(["closed form", "reference"])]
-    bound = (line.kind == "closed form").all()
-    hours = measured.pair_hours.max()
-    for axis, rate in zip(panels, (True, False)):
-        x = line.mistakes_per_hour if rate else line.wrong_share
-        axis.plot(x, line.t_d_mean_s, color="#000000", linewidth=1.4, linestyle="-" if bound else ":", zorder=1)
-        for detector, look in LOOK.items():
-            own = measured[measured.detector == detector].sort_values("t_d_mean_s")
-            draw_points(axis, own, look, rate)
-        axis.set_xscale("log")
-        axis.set_yscale("log")
-        values = measured.mistakes_per_hour if rate else measured.wrong_share
-        least = 0.5 * 3 / hours if rate else 0.5 * values[values > 0].min()
-        axis.set_xlim(least, 2 * values.max())
-        axis.set_ylim(0.85 * measured.t_d_mean_s.min(), 1.15 * measured.t_d_mean_s.max())
-        axis.grid(color="#ececec", linewidth=0.6)
-        ticks = [t for t in (0.05, 0.1, 0.2, 0.5, 1, 2, 5) if axis.get_ylim()[0] < t < axis.get_ylim()[1]]
-        axis.set_yticks(ticks, [f"{tick:g}" for tick in ticks])
-        axis.set_yticks([], minor=True)
-        axis.set_xlabel("mistakes per pair-hour" if rate else "share of time wrongly suspected, $1-P_A$")
-    panels[0].set_ylabel("mean $T_D$ (s)")
-    panels[0].axvline(3 / hours, color="#bbbbbb", linewidth=0.8, zorder=0)
-    panels[0].set_title(f"{family}: {hours:.1f} pair-hours in {int(measured.runs.max())} runs", loc="left")
+def ratios_in(text: str) -> tuple[list[str], dict[str, dict[str, float]]]:
+    """The networks, and the ratios by detector and network. There is none where one of the two detectors
+    is wrong too often."""
+    (_, *networks), *rows = rows_of(tables_in(text)["frontier-targets"])
+    times = {
+        detector: {network: float(cell.strip("()")) for network, cell in zip(networks, cells) if cell != "-"}
+        for detector, *cells in rows
+    }
+    fixed = times.pop(BASELINE, {})
+    return networks, {
+        detector: {network: own[network] / fixed[network] for network in own if network in fixed}
+        for detector, own in times.items()
+    }
 
 
-for place, family in enumerate(families):
-    row, column = divmod(place, COLUMNS)
-    draw_family(axes[row, 2 * column : 2 * column + 2], family)
-for place in range(len(families), rows * COLUMNS):
-    row, column = divmod(place, COLUMNS)
-    for axis in axes[row, 2 * column : 2 * column + 2]:
-        axis.axis("off")
-handles = [
-    plt.Line2D([], [], color=look["colour"], marker=look["marker"], markersize=5, label=name_of(detector))
-    for detector, look in LOOK.items()
-    if detector in set(table.detector)
-]
-handles += [
-    plt.Line2D([], [], color="#000000", label="NFD-S in closed form: the bound"),
-    plt.Line2D([], [], color="#000000", linestyle=":", label="NFD-S, were delays and losses\nindependent: a reference"),
-    plt.Line2D([], [], color="#777777", marker="o", markerfacecolor="white", linestyle="", label="no mistake seen: at 3 / pair-hours"),
-    plt.Line2D([], [], color="#777777", alpha=0.6, label="95 %, bootstrap over runs"),
-    plt.Line2D([], [], color="#bbbbbb", label="3 / pair-hours"),
-]
-row, column = divmod(len(families), COLUMNS)
-axes[row, 2 * column].legend(handles=handles, loc="center left", ncol=2, fontsize=9)
-figure.tight_layout()
-save(figure, snakemake.output.picture)  # noqa: F821
+def draw(text: str, path: Path) -> None:
+    networks, ratios = ratios_in(text)
+    figure, axis = plt.subplots(figsize=(7.5, 1.2 + 0.33 * len(ratios)))
+    for number, network in enumerate(networks):
+        shift = 0.5 * ((number + 0.5) / len(networks) - 0.5)
+        rows = {row + shift: own[network] for row, own in enumerate(ratios.values()) if network in own}
+        look = {"color": COLOURS[number % len(COLOURS)], "marker": MARKERS[number % len(MARKERS)]}
+        axis.plot(list(rows.values()), list(rows), linestyle="", markersize=5, label=network, **look)
+    axis.axvline(1, color="#555555", linewidth=1, zorder=0)
+    axis.set_xscale("log")
+    axis.set_xticks(TICKS, [f"{tick:g}" for tick in TICKS])
+    axis.set_xticks([], minor=True)
+    axis.set_xlabel("time to detect a crash, over that of a tuned fixed timeout (left of 1: faster)")
+    axis.set_yticks(range(len(ratios)), list(ratios))
+    axis.invert_yaxis()
+    axis.grid(axis="y", color="#ececec", linewidth=0.6)
+    axis.set_title("Classical detectors beside a fixed timeout, at one wrong suspicion an hour", loc="left")
+    axis.legend(title="network", loc="center left", bbox_to_anchor=(1, 0.5))
+    save(figure, path)
+
+
+if "snakemake" in globals():
+    draw(Path(snakemake.input.tables).read_text(), Path(snakemake.output.picture))
+elif __name__ == "__main__":
+    draw(Path(sys.argv[1]).read_text(), Path(sys.argv[2]))

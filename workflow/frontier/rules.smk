@@ -61,7 +61,6 @@ def results_of_frontier(frontier):
         "detection_frontier.csv",
         "detection_targets.csv",
         "nfd_s_check.csv",
-        "detection_times.png",
         "detection_times.csv",
     ]
     return [f"results/{frontier}/{name}" for name in names]
@@ -210,14 +209,14 @@ rule frontier_table:
 
 rule plot_frontier:
     input:
-        points="results/{frontier}/detection_frontier.csv",
+        tables="results/{frontier}/tables.md",
     output:
         picture="results/{frontier}/detection_frontier.png",
     script:
         "plot.py"
 
 
-rule plot_detection_times:
+rule frontier_times:
     input:
         lambda wildcards: expand(
             "results/{frontier}/times/{network}.csv",
@@ -226,6 +225,5 @@ rule plot_detection_times:
         ),
     output:
         table="results/{frontier}/detection_times.csv",
-        picture="results/{frontier}/detection_times.png",
     script:
-        "plot_times.py"
+        "times.py"

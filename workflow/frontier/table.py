@@ -1,4 +1,4 @@
-"""The tables behind the picture: every point with its exposure and interval (detection_frontier.csv),
+"""The tables of the study: every point with its exposure and interval (detection_frontier.csv),
 T_D at given rates of mistakes (detection_targets.csv), and the simulated NFD-S beside its closed
 form (nfd_s_check.csv); and the table of the page (tables.md)."""
 
