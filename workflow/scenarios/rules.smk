@@ -11,6 +11,7 @@ wildcard_constraints:
 rule scenarios:
     input:
         "results/scenarios/scenarios.csv",
+        "results/scenarios/hanging-disk.png",
         expand("results/scenarios/{story}.png", story=SCENARIOS),
 
 
@@ -41,6 +42,18 @@ rule plot_named_scenario:
         picture="results/scenarios/{story}.png",
     script:
         "../shared/plot_timeline.py"
+
+
+rule plot_hanging_disk:
+    input:
+        expand(
+            "results/scenarios/runs/leader-stalled-disk{variant}/summary.json",
+            variant=["", "-write-silence", "-etcd"],
+        ),
+    output:
+        picture="results/scenarios/hanging-disk.png",
+    script:
+        "hanging_disk.py"
 
 
 rule scenario_table:
