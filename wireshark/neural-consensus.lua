@@ -1,7 +1,7 @@
 -- SPDX-License-Identifier: MIT
 --
 -- Wireshark dissector for the messages of neural-consensus: Raft, Tendermint, clients, heartbeats
--- and SWIM. doc/wire-formats.md specifies their bytes, doc/captures.md shows how to use this file:
+-- and SWIM. doc/wire-formats.md leads to their bytes, doc/captures.md shows how to use this file:
 --
 --     tshark -X lua_script:neural-consensus.lua -r server-1-0.pcap
 --
