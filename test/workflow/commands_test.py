@@ -1,4 +1,4 @@
-"""The commands with which new users begin work as pasted, in their order."""
+"""The commands with which new users begin work as pasted, in their order, and print what the page shows."""
 
 import os
 import re
@@ -23,6 +23,12 @@ def commands_in(page):
     return commands
 
 
+def output_in(page):
+    """The indented lines that are no commands, which the page shows as what they print."""
+    text = (ROOT / page).read_text().replace("\\\n", " ")
+    return re.findall(r"^    (?!build/|scripts/|cp |cmp )(\S.*)$", text, re.MULTILINE)
+
+
 @unittest.skipUnless((PROGRAMS / "consensus-scenario").exists(), "the programs are not built")
 class Commands(unittest.TestCase):
     def test_of_the_first_pages_run_as_pasted(self):
@@ -34,10 +40,14 @@ class Commands(unittest.TestCase):
                     (Path(folder) / name).symlink_to(ROOT / name)
                 commands = commands_in(page)
                 self.assertTrue(commands)
+                printed = ""
                 for command in commands:
                     run = subprocess.run(command, shell=True, cwd=folder, capture_output=True, text=True)
                     self.assertEqual(run.returncode, 0, f"{command}\n{run.stderr}")
                     self.assertTrue(run.stdout, command)
+                    printed += run.stdout
+                for line in output_in(page):
+                    self.assertIn(" ".join(line.split()), " ".join(printed.split()))
 
 
 if __name__ == "__main__":
