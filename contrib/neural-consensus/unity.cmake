@@ -16,10 +16,6 @@ set(nc_apart
   model/net/netem-queue-disc.cc
   model/neural/delay-alarm.cc
   model/neural/neural-torch-lstm.cc
-  model/neural/peer-panel-features.cc
-  model/neural/peer-panel-silence.cc
-  model/neural/peer-panel.cc
-  model/neural/silence-history.cc
   model/server/raft-client-application.cc
   model/server/tendermint-storage.cc
   model/tendermint/tendermint-core.cc

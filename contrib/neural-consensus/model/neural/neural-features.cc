@@ -1,5 +1,7 @@
 #include "neural-features.h"
 
+#include "panel-scales.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -16,12 +18,6 @@ constexpr double LONGEST_SECONDS = 5; //!< bound of every time among the feature
 constexpr double MOST_MISSED = 20;    //!< bound of missed_heartbeats
 constexpr double TERM_SCALE = 1;      //!< lag at which term_freshness is -1/2
 constexpr double INDEX_SCALE = 16;    //!< the same for log and commit progress
-
-double
-ToSeconds(Nanos span)
-{
-    return static_cast<double>(span.count()) * 1e-9;
-}
 
 double
 BoundedSeconds(double seconds)
@@ -104,7 +100,7 @@ FeatureExtractor::Tick(Nanos now, const detection::PeerStatus& known) const
     row[RESPONSE_RATE] = static_cast<float>(ResponseRate(now, minima));
     FillStatus(known, row);
 
-    const double interval = ToSeconds(m_settings.interval);
+    const double interval = SecondsIn(m_settings.interval);
     const double silence = std::max<double>(row[TIME_SINCE_LAST], interval);
     row[HEALTH_SCORE] = static_cast<float>(
         std::min<double>(1, row[MESSAGE_RATE]) * (1 - row[DROP_RATE]) * row[RESPONSE_RATE] *
@@ -137,7 +133,7 @@ FeatureExtractor::HeartbeatIntervals(Nanos now) const
     double sum = 0;
     double squares = 0;
     std::optional<Nanos> later;
-    const double reference = ToSeconds(m_settings.interval);
+    const double reference = SecondsIn(m_settings.interval);
     const std::size_t count = m_history.CountSince(now - m_settings.horizon);
     for (std::size_t i = 0; i < count; ++i)
     {
@@ -148,7 +144,7 @@ FeatureExtractor::HeartbeatIntervals(Nanos now) const
         }
         if (later)
         {
-            const double deviation = ToSeconds(*later - arrival.at) - reference;
+            const double deviation = SecondsIn(*later - arrival.at) - reference;
             sum += deviation;
             squares += deviation * deviation;
             ++result.count;
@@ -183,7 +179,7 @@ FeatureExtractor::FillLatency(std::size_t count,
     for (std::size_t i = 0; i < count; ++i)
     {
         const PeerHistory::Arrival& arrival = m_history.FromNewest(i);
-        sumX += ToSeconds(arrival.at - newest);
+        sumX += SecondsIn(arrival.at - newest);
         sumY += OffsetSeconds(arrival.offset, minima.offset);
         if (i + 1 < count)
         {
@@ -200,13 +196,13 @@ FeatureExtractor::FillLatency(std::size_t count,
     for (std::size_t i = 0; i < count; ++i)
     {
         const PeerHistory::Arrival& arrival = m_history.FromNewest(i);
-        const double x = ToSeconds(arrival.at - newest) - meanX;
+        const double x = SecondsIn(arrival.at - newest) - meanX;
         const double y = OffsetSeconds(arrival.offset, minima.offset) - meanY;
         varianceX += x * x;
         varianceY += y * y;
         covariance += x * y;
     }
-    row[LATENCY_MEAN] = static_cast<float>(BoundedSeconds(meanY + ToSeconds(minima.roundTrip) / 2));
+    row[LATENCY_MEAN] = static_cast<float>(BoundedSeconds(meanY + SecondsIn(minima.roundTrip) / 2));
     if (count >= 2)
     {
         row[LATENCY_STD] = static_cast<float>(BoundedSeconds(std::sqrt(varianceY / n)));
@@ -222,7 +218,7 @@ void
 FeatureExtractor::FillArrivals(Nanos now, std::size_t count, FeatureRow& row) const
 {
     const Nanos observed = std::clamp(now - m_start, m_settings.interval, m_settings.horizon);
-    const double expected = 2 * ToSeconds(observed) / ToSeconds(m_settings.interval);
+    const double expected = 2 * SecondsIn(observed) / SecondsIn(m_settings.interval);
     row[MESSAGE_RATE] = static_cast<float>(std::min(2.0, static_cast<double>(count) / expected));
 
     const Intervals intervals = HeartbeatIntervals(now);
@@ -235,7 +231,7 @@ FeatureExtractor::FillArrivals(Nanos now, std::size_t count, FeatureRow& row) co
     row[MISSED_HEARTBEATS] =
         static_cast<float>(std::clamp(static_cast<double>(missed), 0.0, MOST_MISSED));
     row[TIME_SINCE_LAST] =
-        static_cast<float>(BoundedSeconds(ToSeconds(now - m_lastArrival.value_or(m_start))));
+        static_cast<float>(BoundedSeconds(SecondsIn(now - m_lastArrival.value_or(m_start))));
 
     double sum = 0;
     std::size_t replies = 0;
@@ -244,7 +240,7 @@ FeatureExtractor::FillArrivals(Nanos now, std::size_t count, FeatureRow& row) co
         const PeerHistory::Arrival& arrival = m_history.FromNewest(i);
         if (arrival.kind == Kind::REPLY)
         {
-            sum += BoundedSeconds(ToSeconds(arrival.roundTrip));
+            sum += BoundedSeconds(SecondsIn(arrival.roundTrip));
             ++replies;
         }
     }

@@ -28,7 +28,7 @@ const std::vector<std::string> CORE_NAMES{
     "health_score",
 };
 
-// In the order of Witness in peer-panel.h.
+// In the order of WitnessColumn in panel-columns.h.
 const std::vector<std::string> WITNESS_NAMES{
     "latency_vs_minute",
     "latency_vs_5_minutes",
@@ -84,7 +84,7 @@ const std::vector<std::string> WITNESS_NAMES{
     "silent_together",
 };
 
-// In the order of Vital in peer-panel.h.
+// In the order of VitalColumn in panel-columns.h.
 const std::vector<std::string> VITAL_NAMES{
     "write_time",
     "write_time_10s",

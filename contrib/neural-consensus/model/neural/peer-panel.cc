@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: MIT
 #include "peer-panel.h"
 
 #include "neural-features.h"
@@ -10,41 +11,19 @@
 namespace ns3::neural
 {
 
+using detection::LogCode;
+using detection::Nanos;
+
 namespace
 {
 
-using detection::LogCode;
-using detection::Nanos;
-using detection::PeerStatus;
-using detection::WitnessReport;
-
-constexpr double FADING_SECONDS = 5;
-constexpr double MILLISECOND = 1e-3;
-constexpr uint32_t MASK_BITS = 32;
-constexpr double VALUES_MINUTE = 600;     //!< heartbeats or answers
-constexpr double VALUES_5_MINUTES = 1500; //!< of the same mean age as a window of 5 minutes
-constexpr double IN_A_HUNDRED = 4.6;      //!< surprise of the latest one in a hundred
-constexpr std::chrono::minutes SILENCE_MEMORY{10};
+constexpr Nanos LONGEST_HEALTHY = std::chrono::seconds(2); //!< silence; beyond, something was wrong
 constexpr double LEAST_SLOWNESS = 0.5e-3; //!< s; load alone delays the answers of a LAN by less
 
-double
-ToSeconds(Nanos span)
-{
-    return static_cast<double>(span.count()) * 1e-9;
-}
-
-/** @return `own` + `difference`, from 0 up */
-uint64_t
-Claimed(uint64_t own, int64_t difference)
-{
-    return difference < 0 && own < static_cast<uint64_t>(-difference)
-               ? 0
-               : own + static_cast<uint64_t>(difference);
-}
-
+/** @return a - b, as far as the type goes */
 template <typename T>
 T
-Difference(uint64_t a, uint64_t b)
+ClampedDifference(uint64_t a, uint64_t b)
 {
     constexpr auto LOW = static_cast<double>(std::numeric_limits<T>::min());
     constexpr auto HIGH = static_cast<double>(std::numeric_limits<T>::max());
@@ -52,81 +31,28 @@ Difference(uint64_t a, uint64_t b)
         std::clamp(a >= b ? static_cast<double>(a - b) : -static_cast<double>(b - a), LOW, HIGH));
 }
 
-/** @return as many running medians as there are indices */
-template <std::size_t... I>
-std::array<RunningMedian, sizeof...(I)>
-Medians(double meanAge, std::index_sequence<I...>)
+/** @return how many octaves a silence is above the longest; 0 where none is known, s */
+float
+AboveLongest(double silence, double longest)
 {
-    return {{((void)I, RunningMedian(meanAge))...}};
+    return longest > 0 ? InOctaves((silence + MILLISECOND) / (longest + MILLISECOND)) : 0;
+}
+
+/** @return the second lowest value of all peers but one; the lowest if there is but one, or 0 */
+float
+CommonBeside(std::size_t index, const LowRanking& all)
+{
+    const LowRanking others = all.Without(index);
+    return others.Count() > 1 ? others.Second() : others.Best();
 }
 
 } // namespace
 
-void
-PeerPanel::Smallest::Offer(float value, std::size_t whose)
-{
-    Place entry{value, whose};
-    for (Place& place : m_places)
-    {
-        if (place.whose == SIZE_MAX || entry.value < place.value)
-        {
-            std::swap(place, entry);
-        }
-    }
-}
-
-float
-PeerPanel::Smallest::SecondWithout(std::size_t whose) const
-{
-    float value = 0;
-    int rank = 0;
-    for (const Place& place : m_places)
-    {
-        if (place.whose != SIZE_MAX && place.whose != whose && rank < 2)
-        {
-            value = place.value;
-            ++rank;
-        }
-    }
-    return value;
-}
-
-void
-PeerPanel::FadingCount::Add(Nanos now)
-{
-    m_count = Get(now) + 1;
-    m_at = now;
-}
-
-float
-PeerPanel::FadingCount::Get(Nanos now) const
-{
-    return m_count == 0
-               ? 0
-               : static_cast<float>(
-                     m_count * std::exp(-std::max(ToSeconds(now - m_at), 0.0) / FADING_SECONDS));
-}
-
-PeerPanel::Peer::Peer(uint32_t host, Nanos tick)
+PeerPanel::Peer::Peer(uint32_t host, const FeatureSettings& settings)
     : host(host),
-      undurableSeconds(std::chrono::seconds(2)),
-      late(VALUES_5_MINUTES),
-      answerLate(VALUES_5_MINUTES),
-      longest(SILENCE_MEMORY),
-      // Windows of a minute and of five have these mean ages.
-      latencyMinute(30 / ToSeconds(tick)),
-      latencyLong(150 / ToSeconds(tick)),
-      responseMinute(30 / ToSeconds(tick)),
-      responseLong(150 / ToSeconds(tick)),
-      deviationLong(150 / ToSeconds(tick)),
-      latencySpread(150 / ToSeconds(tick)),
-      responseSpread(150 / ToSeconds(tick)),
-      silence5s(std::chrono::seconds(5)),
-      silence60s(std::chrono::seconds(60)),
-      drop5s(std::chrono::seconds(5)),
-      drop60s(std::chrono::seconds(60)),
-      claimGap(std::chrono::seconds(5)),
-      usualSigns(Medians(150, std::make_index_sequence<SIGNS>())) // a reading a second
+      past(settings),
+      claims(settings.interval),
+      testimonies(settings.interval)
 {
 }
 
@@ -136,11 +62,11 @@ PeerPanel::PeerPanel(const FeatureSettings& settings,
     : m_settings(settings),
       m_self(self),
       m_alarm(watched.size()),
-      m_longest(SILENCE_MEMORY)
+      m_aboutMe(settings.interval)
 {
     for (const uint32_t host : watched)
     {
-        m_peers.emplace_back(host, settings.tick);
+        m_peers.emplace_back(host, settings);
     }
 }
 
@@ -150,208 +76,100 @@ PeerPanel::Start(Nanos now)
     m_alarm.Start(now);
     for (Peer& peer : m_peers)
     {
-        peer = Peer(peer.host, m_settings.tick);
+        peer = Peer(peer.host, m_settings);
     }
-    m_aboutMe.clear();
+    m_aboutMe = Testimonies(m_settings.interval);
     m_longest = SlidingMaximum(SILENCE_MEMORY);
-    m_told.clear();
-    m_latency = m_drop = m_silence = m_unanswered = Smallest();
-    m_nextLatency = m_nextDrop = m_nextSilence = m_nextUnanswered = Smallest();
+    m_reported.clear();
+    m_common = m_nextCommon = Common();
 }
 
 void
 PeerPanel::OnArrival(std::size_t index, const detection::PeerArrival& arrival)
 {
     Peer& peer = m_peers[index];
-    if (peer.lastArrival && arrival.arrived < *peer.lastArrival)
+    const Nanos now = arrival.arrived;
+    if (peer.lastArrival && now < *peer.lastArrival)
     {
         // This observer's clock was set back. A proof stays one.
         const bool guilty = peer.guilty;
-        peer = Peer(peer.host, m_settings.tick);
+        peer = Peer(peer.host, m_settings);
         peer.guilty = guilty;
     }
-    TakeSilence(peer, arrival.arrived);
-    peer.lastArrival = arrival.arrived;
-    if (arrival.kind == detection::PeerArrival::Kind::HEARTBEAT)
+    const Nanos silence = now - std::exchange(peer.lastArrival, now).value_or(now);
+    if (silence <= LONGEST_HEALTHY)
     {
-        TakeHeartbeat(peer, arrival);
+        const float seconds = std::chrono::duration<float>(silence).count();
+        peer.longest.Add(now, seconds);
+        m_longest.Add(now, seconds);
     }
-    else
+    if (arrival.kind != detection::PeerArrival::Kind::HEARTBEAT)
     {
-        TakeAnswer(peer, arrival);
-    }
-}
-
-void
-PeerPanel::TakeAnswer(Peer& peer, const detection::PeerArrival& answer)
-{
-    // The fastest one is forgotten slowly, as paths change.
-    const double time = ToSeconds(answer.roundTrip);
-    const double slower = std::max(time - peer.fastestAnswer, 0.0);
-    peer.fastestAnswer =
-        slower > 0 && peer.fastestAnswer > 0 ? peer.fastestAnswer + slower / VALUES_MINUTE : time;
-    const bool isLate = peer.answerLate.Add(answer.arrived, slower) > IN_A_HUNDRED;
-    peer.lateAnswers = isLate ? peer.lateAnswers + 1 : 0;
-    peer.answers.Add(time);
-    const bool isSlower = peer.answers.Above() > LEAST_SLOWNESS;
-    m_alarm.TakeAnswer(IndexOf(peer),
-                       answer.arrived,
-                       isSlower ? peer.answers.Octaves() : 0,
-                       isSlower ? static_cast<float>(peer.answers.Deviations()) : 0);
-}
-
-void
-PeerPanel::TakeHeartbeat(Peer& peer, const detection::PeerArrival& heartbeat)
-{
-    const detection::HeartbeatOrder::Verdict verdict = peer.order.Take(heartbeat);
-    if (verdict == detection::HeartbeatOrder::Verdict::LATE)
-    {
-        const uint64_t back = peer.newest - std::min(peer.newest, heartbeat.sequence);
-        const uint32_t bit = back < MASK_BITS ? 1U << back : 0;
-        if (bit == 0 || (peer.arrived & bit) != 0)
-        {
-            peer.repeats.Add(heartbeat.arrived);
-        }
-        peer.arrived |= bit;
+        peer.past.TakeAnswer(arrival);
+        const DelayCusum& answers = peer.past.Answers();
+        const bool isSlower = answers.Above() > LEAST_SLOWNESS;
+        m_alarm.TakeAnswer(index,
+                           now,
+                           isSlower ? answers.Octaves() : 0,
+                           isSlower ? static_cast<float>(answers.Deviations()) : 0);
         return;
     }
-    const bool restarted = verdict == detection::HeartbeatOrder::Verdict::RESTART;
-    if (restarted || peer.expected == 0)
+    const PairPast::Step step = peer.past.TakeHeartbeat(arrival);
+    if (step == PairPast::Step::NEXT)
     {
-        peer.arrived = 1;
-        peer.expected = 1;
+        m_alarm.TakeHeartbeat(index, now, peer.past.Intervals().Octaves());
     }
-    else
+    if (step != PairPast::Step::LATE)
     {
-        const uint64_t step = heartbeat.sequence - peer.newest;
-        peer.arrived = (step < MASK_BITS ? peer.arrived << step : 0) | 1U;
-        peer.expected = static_cast<uint32_t>(std::min<uint64_t>(MASK_BITS, peer.expected + step));
+        peer.claims.TakeStatus(arrival, step == PairPast::Step::FIRST);
     }
-    const bool isNext = !restarted && heartbeat.sequence == peer.newest + 1;
-    peer.newest = heartbeat.sequence;
-
-    const PeerStatus& status = heartbeat.status;
-    if (peer.claimCount > 0 && !restarted)
-    {
-        const auto& [at, before] = peer.claims[(peer.claimCount - 1) % peer.claims.size()];
-        peer.late.Add(heartbeat.arrived, ToSeconds(heartbeat.arrived - at - m_settings.interval));
-        if (isNext)
-        {
-            peer.intervals.Add(ToSeconds(heartbeat.arrived - at));
-            m_alarm.TakeHeartbeat(IndexOf(peer), heartbeat.arrived, peer.intervals.Octaves());
-        }
-        // Only a new leader makes a log shorter.
-        if (status.attempt < before.attempt || status.settled < before.settled ||
-            (status.attempt == before.attempt && status.progress < before.progress))
-        {
-            peer.claimsBack.Add(heartbeat.arrived);
-        }
-    }
-    peer.claims[peer.claimCount++ % peer.claims.size()] = {heartbeat.arrived, status};
-}
-
-PeerPanel::Testimony&
-PeerPanel::Find(std::vector<Testimony>& testimonies, uint32_t witness)
-{
-    for (Testimony& testimony : testimonies)
-    {
-        if (testimony.witness == witness)
-        {
-            return testimony;
-        }
-    }
-    testimonies.emplace_back();
-    testimonies.back().witness = witness;
-    return testimonies.back();
-}
-
-const PeerPanel::Testimony*
-PeerPanel::Find(const std::vector<Testimony>& testimonies, uint32_t witness)
-{
-    const auto found =
-        std::find_if(testimonies.begin(), testimonies.end(), [witness](const Testimony& each) {
-            return each.witness == witness;
-        });
-    return found == testimonies.end() ? nullptr : &*found;
 }
 
 void
 PeerPanel::OnReports(const detection::PeerArrival& heartbeat,
                      const detection::WitnessReports& reports)
 {
-    TakeToldSilence(heartbeat, reports.longest);
+    const double longest =
+        reports.longest == LogCode::NONE ? 0 : LogCode::Decode(reports.longest, MILLISECOND);
+    m_reported[heartbeat.peer] = {heartbeat.arrived, static_cast<float>(longest)};
     // Both are in order.
     auto peer = m_peers.begin();
-    for (const WitnessReport& report : reports.peers)
+    for (const detection::WitnessReport& report : reports.peers)
     {
         while (peer != m_peers.end() && peer->host < report.peer)
         {
             ++peer;
         }
         const bool isWatched = peer != m_peers.end() && peer->host == report.peer;
-        if ((!isWatched && report.peer != m_self) || report.peer == heartbeat.peer)
+        if ((isWatched || report.peer == m_self) && report.peer != heartbeat.peer)
         {
-            continue;
+            (isWatched ? peer->testimonies : m_aboutMe).Take(heartbeat, report);
         }
-        Testimony& testimony = Find(isWatched ? peer->testimonies : m_aboutMe, heartbeat.peer);
-        TakeSignOfLife(testimony, heartbeat, report);
-        testimony.at = heartbeat.arrived;
-        testimony.report = report;
-        const PeerStatus& own = heartbeat.status;
-        testimony.claimed = {Claimed(own.attempt, report.attempt),
-                             Claimed(own.progress, report.progress),
-                             Claimed(own.settled, report.settled),
-                             report.coordinator};
     }
-    const auto sender =
-        std::find_if(m_peers.begin(), m_peers.end(), [&heartbeat](const Peer& each) {
-            return each.host == heartbeat.peer;
-        });
-    if (sender == m_peers.end())
+    if (const std::size_t sender = IndexOf(heartbeat.peer); sender < m_peers.size())
     {
-        return;
+        m_peers[sender].claims.TakeWaiting(heartbeat, reports.waiting);
     }
-    const Nanos now = heartbeat.arrived;
-    const uint64_t progress = heartbeat.status.progress;
-    const uint64_t durable = progress - std::min<uint64_t>(progress, reports.waiting);
-    sender->waiting = reports.waiting;
-    if (sender->undurable &&
-        (durable >= sender->undurable->status.progress || reports.waiting == 0))
-    {
-        sender->undurableSeconds.Add(
-            now,
-            static_cast<float>(ToSeconds(std::max(now - sender->undurable->at, Nanos(0)))));
-        sender->undurable.reset();
-    }
-    if (!sender->undurable && reports.waiting > 0)
-    {
-        sender->undurable = Claim{now, heartbeat.status};
-    }
+}
+
+std::optional<Nanos>
+PeerPanel::HeardByOthers(std::size_t index) const
+{
+    return m_peers[index].testimonies.LastHeard();
 }
 
 bool
 PeerPanel::IsSlow(std::size_t index, Nanos now, double lateness) const
 {
-    const double above = std::max(m_peers[index].answers.Above(), m_peers[index].intervals.Above());
+    const PairPast& past = m_peers[index].past;
+    const double above = std::max(past.Answers().Above(), past.Intervals().Above());
     return m_alarm.IsRaised(index, now) && above > 2 * lateness;
-}
-
-std::size_t
-PeerPanel::IndexOf(const Peer& peer) const
-{
-    return static_cast<std::size_t>(&peer - m_peers.data());
 }
 
 void
 PeerPanel::OnVitals(std::size_t index, const detection::VitalSigns& signs)
 {
-    Peer& peer = m_peers[index];
-    if (!peer.signs)
-    {
-        peer.slowSigns = Scale(signs);
-    }
-    peer.signs = signs;
-    peer.isNewSign = true;
+    m_peers[index].vitals.Take(signs);
 }
 
 void
@@ -360,53 +178,142 @@ PeerPanel::OnProof(std::size_t index)
     m_peers[index].guilty = true;
 }
 
-float
-PeerPanel::LostOf32(const Peer& peer)
-{
-    const uint32_t asked = peer.expected < MASK_BITS ? (1U << peer.expected) - 1 : ~0U;
-    const auto came = static_cast<uint32_t>(__builtin_popcount(peer.arrived & asked));
-    return static_cast<float>(peer.expected - came) / static_cast<float>(MASK_BITS);
-}
-
 void
 PeerPanel::Tell(uint32_t to,
                 Nanos now,
-                const PeerStatus& own,
+                const detection::PeerStatus& own,
                 detection::WitnessReports& reports) const
 {
     reports.peers.clear();
-    reports.longest = TellLongestSilence(now);
-    const auto receiver = std::find_if(m_peers.begin(), m_peers.end(), [to](const Peer& each) {
-        return each.host == to;
-    });
+    const float longest = m_longest.Get(now);
+    reports.longest = longest > 0 ? LogCode::Encode(longest, MILLISECOND) : LogCode::NONE;
+    const std::size_t receiver = IndexOf(to);
     for (const Peer& peer : m_peers)
     {
-        WitnessReport report;
+        detection::WitnessReport report;
         report.peer = peer.host;
         report.guilty = peer.guilty;
         if (peer.lastArrival)
         {
-            report.heard = LogCode::Encode(ToSeconds(now - *peer.lastArrival), MILLISECOND);
+            report.heard = LogCode::Encode(SecondsIn(now - *peer.lastArrival), MILLISECOND);
         }
-        if (peer.claimCount > 0)
+        if (const detection::PeerStatus* claim = peer.claims.Last())
         {
-            report.lost = static_cast<uint8_t>(std::lround(LostOf32(peer) * MASK_BITS));
-            const PeerStatus& claim =
-                peer.claims[(peer.claimCount - 1) % peer.claims.size()].status;
-            report.coordinator = claim.coordinator;
-            report.attempt = Difference<int8_t>(claim.attempt, own.attempt);
-            report.progress = Difference<int16_t>(claim.progress, own.progress);
-            report.settled = Difference<int16_t>(claim.settled, own.settled);
+            report.lost = static_cast<uint8_t>(peer.past.CountLost());
+            report.coordinator = claim->coordinator;
+            report.attempt = ClampedDifference<int8_t>(claim->attempt, own.attempt);
+            report.progress = ClampedDifference<int16_t>(claim->progress, own.progress);
+            report.settled = ClampedDifference<int16_t>(claim->settled, own.settled);
         }
         const Testimony* said =
-            receiver == m_peers.end() ? nullptr : Find(receiver->testimonies, peer.host);
-        if (said && said->report.heard != LogCode::NONE)
+            receiver < m_peers.size() ? m_peers[receiver].testimonies.Of(peer.host) : nullptr;
+        if (said && said->HasHeard())
         {
             report.hearsYou =
-                LogCode::Encode(ToSeconds(Since(now, *said, said->report.heard)), MILLISECOND);
+                LogCode::Encode(SecondsIn(said->Since(now, said->report.heard)), MILLISECOND);
         }
         reports.peers.push_back(report);
     }
+}
+
+void
+PeerPanel::Add(std::size_t index, Nanos now, const FeatureRow& core)
+{
+    Peer& peer = m_peers[index];
+    peer.past.TakeRow(now, core);
+    peer.claims.TakeTick(now, peer.testimonies);
+    peer.vitals.TakeTick(now);
+    if (core[MESSAGE_RATE] > 0)
+    {
+        m_nextCommon.latency.Offer(peer.past.LatencyAboveUsual(core), index);
+    }
+    m_nextCommon.drop.Offer(core[DROP_RATE], index);
+    m_nextCommon.silence.Offer(InPeriods(SpanOf(core[TIME_SINCE_LAST]), m_settings.interval),
+                               index);
+    m_nextCommon.unanswered.Offer(1 - core[RESPONSE_RATE], index);
+}
+
+void
+PeerPanel::Finish()
+{
+    m_common = std::exchange(m_nextCommon, {});
+}
+
+void
+PeerPanel::Fill(std::size_t index,
+                Nanos now,
+                const FeatureRow& core,
+                double lateness,
+                Profile profile,
+                float* row) const
+{
+    const Peer& peer = m_peers[index];
+    peer.past.Fill(now, core, row);
+    peer.testimonies.FillOfPeer(now, core[TIME_SINCE_LAST], row);
+    m_aboutMe.FillOfObserver(peer.host, now, row);
+    peer.claims.Fill(now, peer.testimonies, row);
+    FillSilences(peer, now, core[TIME_SINCE_LAST], row);
+    row[OWN_LATENESS] = static_cast<float>(std::log2(1 + lateness / MILLISECOND));
+    row[COMMON_LATENCY] = CommonBeside(index, m_common.latency);
+    row[COMMON_DROP] = CommonBeside(index, m_common.drop);
+    row[COMMON_SILENCE] = CommonBeside(index, m_common.silence);
+    row[COMMON_UNANSWERED] = CommonBeside(index, m_common.unanswered);
+    // A proof of one's own convicts; of others it takes two, as one may invent it.
+    float accusers = 0;
+    peer.testimonies.ForEachFresh(now, [&accusers](const Testimony& each) {
+        accusers += each.report.guilty ? 1 : 0;
+    });
+    row[GUILTY] = peer.guilty ? 1 : std::min(accusers / 2, 1.0F);
+    if (profile == Profile::VITALS)
+    {
+        peer.vitals.Fill(row);
+    }
+}
+
+void
+PeerPanel::FillSilences(const Peer& peer, Nanos now, float ownSilence, float* row) const
+{
+    Ranking<float> reported;
+    for (const auto& [witness, silence] : m_reported)
+    {
+        if (witness != peer.host && now - silence.at <= FRESH_PERIODS * m_settings.interval)
+        {
+            reported.Offer(silence.seconds);
+        }
+    }
+    const double longest = m_longest.Get(now);
+    row[SILENCE_VS_LONGEST] = AboveLongest(ownSilence, longest);
+    row[SILENCE_VS_PAIR_LONGEST] = AboveLongest(ownSilence, peer.longest.Get(now));
+    // The second longest, so that one liar makes nobody patient.
+    row[SILENCE_VS_TOLD_LONGEST] = AboveLongest(ownSilence, reported.Second());
+    const double interval = std::chrono::duration<double>(m_settings.interval).count();
+    const double theirs = (std::exp2(row[WITNESS_SILENCE_LOW]) - 1) * interval;
+    row[WITNESS_SILENCE_VS_LONGEST] = row[WITNESSES] > 0 ? AboveLongest(theirs, longest) : 0;
+    row[SILENT_TOGETHER] = SilentTogether(peer, now);
+}
+
+float
+PeerPanel::SilentTogether(const Peer& peer, Nanos now) const
+{
+    const Nanos period = m_settings.interval;
+    if (m_peers.size() < 2 || !peer.lastArrival || now - *peer.lastArrival < 2 * period)
+    {
+        return 0;
+    }
+    const auto together = std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& other) {
+        return other.lastArrival &&
+               std::chrono::abs(*other.lastArrival - *peer.lastArrival) <= 3 * period / 2;
+    });
+    return static_cast<float>(together - 1) / static_cast<float>(m_peers.size() - 1);
+}
+
+std::size_t
+PeerPanel::IndexOf(uint32_t host) const
+{
+    const auto found = std::find_if(m_peers.begin(), m_peers.end(), [host](const Peer& each) {
+        return each.host == host;
+    });
+    return static_cast<std::size_t>(found - m_peers.begin());
 }
 
 } // namespace ns3::neural

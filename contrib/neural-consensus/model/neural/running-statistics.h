@@ -167,6 +167,31 @@ class RecentSurprise
     Nanos m_at{};
 };
 
+/** Events of the last seconds, each counting e times less when it is 5 s old. */
+class FadingCount
+{
+  public:
+    using Nanos = std::chrono::nanoseconds;
+
+    void Add(Nanos now)
+    {
+        m_count = Get(now) + 1;
+        m_at = now;
+    }
+
+    float Get(Nanos now) const
+    {
+        const double age = std::max(static_cast<double>((now - m_at).count()) * 1e-9, 0.0);
+        return m_count == 0 ? 0 : static_cast<float>(m_count * std::exp(-age / FADING));
+    }
+
+  private:
+    static constexpr double FADING = 5; //!< s
+
+    double m_count{0};
+    Nanos m_at{};
+};
+
 } // namespace ns3::neural
 
 #endif /* RUNNING_STATISTICS_H */

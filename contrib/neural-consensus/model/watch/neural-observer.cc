@@ -2,8 +2,8 @@
 
 #include "model/detection/witness-report.h"
 #include "model/neural/peer-panel.h"
+#include "model/neural/ranking.h"
 #include "model/neural/silence-watch.h"
-#include "top-three.h"
 
 #include "ns3/abort.h"
 #include "ns3/failure-detector-bank.h"
@@ -33,9 +33,9 @@ ToNanos(Time time)
 struct NeuralObserver::Knowledge
 {
     detection::PeerStatus own;
-    TopThree term;
-    TopThree lastIndex;
-    TopThree commitIndex;
+    neural::Ranking<uint64_t> term;
+    neural::Ranking<uint64_t> lastIndex;
+    neural::Ranking<uint64_t> commitIndex;
 };
 
 TypeId
@@ -449,11 +449,11 @@ NeuralObserver::KnownBeside(const Target& target, const Knowledge& knowledge) co
 {
     // The second best of the others: a single liar cannot make all honest peers look stale.
     detection::PeerStatus known;
-    known.attempt = std::max(knowledge.own.attempt, knowledge.term.SecondWithout(target.host));
+    known.attempt = std::max(knowledge.own.attempt, knowledge.term.Without(target.host).Second());
     known.progress =
-        std::max(knowledge.own.progress, knowledge.lastIndex.SecondWithout(target.host));
+        std::max(knowledge.own.progress, knowledge.lastIndex.Without(target.host).Second());
     known.settled =
-        std::max(knowledge.own.settled, knowledge.commitIndex.SecondWithout(target.host));
+        std::max(knowledge.own.settled, knowledge.commitIndex.Without(target.host).Second());
     const auto& status = target.features.Status();
     if (status && status->coordinator)
     {

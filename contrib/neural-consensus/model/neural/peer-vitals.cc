@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+#include "peer-vitals.h"
+
+#include "panel-columns.h"
+#include "panel-scales.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ns3::neural
+{
+
+void
+PeerVitals::Take(const detection::VitalSigns& signs)
+{
+    const std::array<double, 8> told{signs.writeSeconds,
+                                     signs.latenessSeconds,
+                                     signs.frameErrors,
+                                     signs.queueLength * MILLISECOND,
+                                     signs.left[0],
+                                     signs.left[1],
+                                     signs.left[2],
+                                     signs.left[3]};
+    for (std::size_t i = 0; i < m_signs.size(); ++i)
+    {
+        m_signs[i].last = told[i];
+        m_signs[i].mean = m_isTold ? m_signs[i].mean : told[i];
+    }
+    m_isTold = true;
+    m_isNew = true;
+}
+
+void
+PeerVitals::TakeTick(Nanos now)
+{
+    constexpr Nanos READING = std::chrono::milliseconds(950); // a second, but for the clock's drift
+    // What a silent peer said last is not what is usual.
+    if (!std::exchange(m_isNew, false) || now - m_learnt < READING)
+    {
+        return;
+    }
+    m_learnt = now;
+    std::size_t column = WRITE_TIME;
+    for (Sign& sign : m_signs)
+    {
+        sign.mean += (sign.last - sign.mean) / (column == FRAME_ERRORS ? 30 : 10);
+        sign.usual.Add(sign.last);
+        column += 2;
+    }
+}
+
+void
+PeerVitals::Fill(float* row) const
+{
+    std::size_t column = WRITE_TIME;
+    for (const Sign& sign : m_signs)
+    {
+        if (column < MEMORY_LEFT)
+        {
+            row[column] = AboveUsual(static_cast<float>(sign.last), sign.usual);
+            row[column + 1] = AboveUsual(static_cast<float>(sign.mean), sign.usual);
+        }
+        else
+        {
+            const double usual = std::max(sign.usual.Get(), 0.01);
+            const double change = (sign.last - sign.mean) / usual;
+            row[column] = m_isTold ? static_cast<float>(std::min(sign.last / usual, 2.0)) : 1;
+            row[column + 1] = static_cast<float>(std::clamp(change, -2.0, 2.0));
+        }
+        column += 2;
+    }
+}
+
+} // namespace ns3::neural
