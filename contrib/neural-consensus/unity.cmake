@@ -6,7 +6,6 @@ option(NC_UNITY "Compile the sources of a folder together" ON)
 
 set(nc_apart
   helper/neural-failure-detector-helper.cc
-  helper/swim-helper.cc
   model/byzantine/tendermint-second-story.cc
   model/byzantine/tendermint-twin-behaviour.cc
   model/evidence/evidence-seal.cc
@@ -25,7 +24,6 @@ set(nc_apart
   model/watch/swim-application.cc
   study/replay/recording-replay.cc
   study/replay/replay-report.cc
-  study/scenario/run-summary.cc
   topology/from-file.cc)
 
 # nc_unite(<target> <sources...>)

@@ -1,11 +1,12 @@
 #include "failure-detector-bank-helper.h"
 
 #include "heartbeat-monitor-helper.h"
+#include "model/host/nanos.h"
+#include "model/net/host-id.h"
 #include "model/watch/suspicion-section.h"
 
 #include "ns3/abort.h"
 #include "ns3/heartbeat-monitor.h"
-#include "ns3/host-network.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
 
@@ -58,11 +59,11 @@ FailureDetectorBankHelper::Install(const NodeContainer& nodes) const
         Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
         NS_ABORT_MSG_IF(!monitor, "failure detectors need a HeartbeatMonitor on their node");
         Ptr<FailureDetectorBank> bank = CreateObject<FailureDetectorBank>();
-        bank->Setup(node->GetObject<HostNetwork>()->GetHostId(),
+        bank->Setup(HostIdOf(node),
                     NodeClock::Of(node),
                     NodeCpu::Of(node),
                     monitor->GetWatched(),
-                    detection::Nanos(monitor->GetInterval().GetNanoSeconds()));
+                    ToNanos(monitor->GetInterval()));
         for (const Entry& entry : m_entries)
         {
             bank->AddDetector(entry.label, entry.spec);

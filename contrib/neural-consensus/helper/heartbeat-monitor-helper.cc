@@ -1,10 +1,9 @@
 #include "heartbeat-monitor-helper.h"
 
 #include "evidence-section.h"
+#include "model/net/host-id.h"
 
-#include "ns3/abort.h"
 #include "ns3/heartbeat-monitor.h"
-#include "ns3/host-network.h"
 #include "ns3/random-variable-stream.h"
 
 #include <algorithm>
@@ -17,14 +16,6 @@ namespace ns3
 
 namespace
 {
-
-uint32_t
-HostIdOf(Ptr<Node> node)
-{
-    Ptr<HostNetwork> network = node->GetObject<HostNetwork>();
-    NS_ABORT_MSG_IF(!network, "a heartbeat monitor needs a HostNetwork on its node");
-    return network->GetHostId();
-}
 
 /** @return the numbers from 0 to n - 1 in a random order */
 std::vector<uint32_t>

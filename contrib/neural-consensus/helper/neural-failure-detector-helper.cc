@@ -1,6 +1,8 @@
 #include "neural-failure-detector-helper.h"
 
 #include "heartbeat-monitor-helper.h"
+#include "model/host/nanos.h"
+#include "model/net/host-id.h"
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-config.h"
 #include "model/neural/peer-scorer.h"
@@ -11,7 +13,6 @@
 #include "ns3/consensus-server.h"
 #include "ns3/evidence-statement.h"
 #include "ns3/heartbeat-monitor.h"
-#include "ns3/host-network.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
 
@@ -52,7 +53,7 @@ AttachSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObserver> ob
                  observer->GetClock(),
                  NodeCpu::Of(node),
                  observer->GetWatched(),
-                 detection::Nanos(observer->GetHeartbeatInterval().GetNanoSeconds()));
+                 ToNanos(observer->GetHeartbeatInterval()));
     monitor.TraceConnectWithoutContext("Arrival",
                                        MakeCallback(&FailureDetectorBank::OnArrival, votes));
     monitor.AddSection(std::make_shared<SuspicionSection>(votes, HeartbeatSection::DOUBTS));
@@ -89,9 +90,7 @@ NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node, neural::Profile prof
     withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
     Ptr<NeuralObserver> observer = withInterval.Create<NeuralObserver>();
     observer->SetProfile(profile);
-    observer->Setup(node->GetObject<HostNetwork>()->GetHostId(),
-                    NodeClock::Of(node),
-                    monitor->GetWatched());
+    observer->Setup(HostIdOf(node), NodeClock::Of(node), monitor->GetWatched());
     observer->SetStatusSource([monitor]() { return monitor->GetStatus(); });
     if (profile != neural::Profile::CORE)
     {

@@ -1,7 +1,7 @@
 #include "raft-helper.h"
 
-#include "ns3/abort.h"
-#include "ns3/host-network.h"
+#include "model/net/host-id.h"
+
 #include "ns3/node-cpu.h"
 #include "ns3/node-disk.h"
 #include "ns3/raft-application.h"
@@ -24,9 +24,7 @@ HostIds(const NodeContainer& hosts)
     std::vector<uint32_t> ids;
     for (auto node = hosts.Begin(); node != hosts.End(); ++node)
     {
-        Ptr<HostNetwork> network = (*node)->GetObject<HostNetwork>();
-        NS_ABORT_MSG_UNLESS(network, "node " << (*node)->GetId() << " has no HostNetwork");
-        ids.push_back(network->GetHostId());
+        ids.push_back(HostIdOf(*node));
     }
     return ids;
 }

@@ -1,25 +1,11 @@
 #include "swim-helper.h"
 
-#include "ns3/abort.h"
-#include "ns3/host-network.h"
+#include "model/net/host-id.h"
 
 #include <vector>
 
 namespace ns3
 {
-
-namespace
-{
-
-uint32_t
-HostIdOf(Ptr<Node> node)
-{
-    Ptr<HostNetwork> network = node->GetObject<HostNetwork>();
-    NS_ABORT_MSG_IF(!network, "a SWIM member needs a HostNetwork on its node");
-    return network->GetHostId();
-}
-
-} // namespace
 
 SwimHelper::SwimHelper()
 {

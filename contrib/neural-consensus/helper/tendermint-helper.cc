@@ -1,7 +1,8 @@
 #include "tendermint-helper.h"
 
+#include "model/net/host-id.h"
+
 #include "ns3/abort.h"
-#include "ns3/host-network.h"
 #include "ns3/node-cpu.h"
 #include "ns3/node-disk.h"
 #include "ns3/tendermint-application.h"
@@ -39,10 +40,8 @@ TendermintHelper::Install(const NodeContainer& hosts) const
     uint32_t last = 0;
     for (uint32_t i = 0; i < hosts.GetN(); ++i)
     {
-        Ptr<HostNetwork> network = hosts.Get(i)->GetObject<HostNetwork>();
-        NS_ABORT_MSG_UNLESS(network, "node " << hosts.Get(i)->GetId() << " has no HostNetwork");
-        validators.push_back({network->GetHostId(), m_powers.empty() ? 1 : m_powers[i]});
-        last = std::max(last, network->GetHostId());
+        validators.push_back({HostIdOf(hosts.Get(i)), m_powers.empty() ? 1 : m_powers[i]});
+        last = std::max(last, validators.back().id);
     }
     const evidence::Keys keys = evidence::Keys::Make(last);
     ApplicationContainer applications;

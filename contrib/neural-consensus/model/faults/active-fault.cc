@@ -36,7 +36,7 @@ ActiveFault::OpenSymptom(const char* subtype, Time delay, double loss)
     symptom.node = m_scene.node;
     symptom.peers = Parameters().to;
     symptom.subtype = subtype;
-    symptom.delay = Nanos(delay.GetNanoSeconds());
+    symptom.delay = ToNanos(delay);
     symptom.loss = loss;
     symptom.ramp = Parameters().ramp;
     auto& symptoms = m_scene.site.Log().symptoms;

@@ -3,6 +3,7 @@
 
 #include "fault-site.h"
 #include "fault-spec.h"
+#include "model/host/nanos.h"
 
 #include "ns3/nstime.h"
 #include "ns3/ptr.h"
@@ -17,12 +18,6 @@ namespace ns3::faults
 
 /** "For good", within the range of Time. */
 constexpr Nanos FOR_GOOD = std::chrono::hours(24 * 36500);
-
-inline Time
-ToTime(Nanos time)
-{
-    return NanoSeconds(time.count());
-}
 
 /** What a fault is given to work with. */
 struct FaultScene

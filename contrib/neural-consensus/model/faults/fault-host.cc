@@ -1,8 +1,9 @@
 #include "fault-host.h"
 
+#include "model/net/host-id.h"
+
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"
-#include "ns3/host-network.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
 #include "ns3/node-disk.h"
@@ -29,14 +30,6 @@ ForEachProcess(Ptr<Node> node, F&& f)
             f(process);
         }
     }
-}
-
-Ptr<HostNetwork>
-NetworkOf(Ptr<Node> node)
-{
-    Ptr<HostNetwork> network = node->GetObject<HostNetwork>();
-    NS_ABORT_MSG_IF(!network, "a host without HostNetwork can have no faults");
-    return network;
 }
 
 NetemParameters
@@ -124,9 +117,9 @@ void
 FaultHost::ApplySilence()
 {
     const bool silent = IsHostDown() || !m_isolations.empty();
-    if (silent != NetworkOf(m_node)->IsDown())
+    if (silent != HostNetworkOf(m_node)->IsDown())
     {
-        NetworkOf(m_node)->SetDown(silent);
+        HostNetworkOf(m_node)->SetDown(silent);
     }
 }
 
@@ -312,7 +305,7 @@ FaultHost::ApplyImpairments(const std::vector<uint32_t>& touched)
             all = Combine(all, impairment.parameters);
         }
     }
-    Ptr<HostNetwork> network = NetworkOf(m_node);
+    Ptr<HostNetwork> network = HostNetworkOf(m_node);
     if (all.IsNeutral())
     {
         network->ClearImpairment(0);
@@ -341,7 +334,7 @@ FaultHost::Cut(uint32_t to)
     {
         return false;
     }
-    NetworkOf(m_node)->SetCut(to, true);
+    HostNetworkOf(m_node)->SetCut(to, true);
     return true;
 }
 
@@ -353,7 +346,7 @@ FaultHost::Mend(uint32_t to)
     {
         return false;
     }
-    NetworkOf(m_node)->SetCut(to, false);
+    HostNetworkOf(m_node)->SetCut(to, false);
     return true;
 }
 

@@ -2,6 +2,7 @@
 
 #include "active-fault.h"
 #include "fault-kind.h"
+#include "model/host/nanos.h"
 
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"

@@ -1,6 +1,7 @@
 #include "fault-ramp.h"
 
 #include "fault-site.h"
+#include "model/host/nanos.h"
 
 #include <cmath>
 #include <utility>
@@ -38,7 +39,7 @@ FaultRamp::Step()
     {
         const auto steps = static_cast<int64_t>(std::lround(strength * 10));
         const Nanos next((steps * m_length.count() + 8) / 9); // rounded up: the step is reached
-        m_next.Schedule(NanoSeconds((next - elapsed).count()));
+        m_next.Schedule(ToTime(next - elapsed));
     }
 }
 

@@ -1,5 +1,7 @@
 #include "fault-site.h"
 
+#include "model/host/nanos.h"
+
 #include "ns3/node-disk.h"
 #include "ns3/simulator.h"
 
@@ -63,7 +65,7 @@ FaultSite::Live() const
 Nanos
 FaultSite::Now()
 {
-    return Nanos(Simulator::Now().GetNanoSeconds());
+    return ToNanos(Simulator::Now());
 }
 
 FaultLog&
@@ -175,7 +177,7 @@ void
 FaultSite::LogWrite(uint32_t node, Time took)
 {
     constexpr Nanos shortest = std::chrono::milliseconds(10);
-    const Nanos span(took.GetNanoSeconds());
+    const Nanos span = ToNanos(took);
     if (span < shortest)
     {
         return;

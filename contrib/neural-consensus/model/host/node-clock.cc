@@ -1,5 +1,7 @@
 #include "node-clock.h"
 
+#include "nanos.h"
+
 #include "ns3/abort.h"
 #include "ns3/double.h"
 #include "ns3/node.h"
@@ -52,13 +54,13 @@ NodeClock::Of(Ptr<Node> node)
 std::chrono::nanoseconds
 NodeClock::Now() const
 {
-    return Elapsed() + std::chrono::nanoseconds(m_offset.GetNanoSeconds());
+    return Elapsed() + ToNanos(m_offset);
 }
 
 std::chrono::nanoseconds
 NodeClock::Monotonic() const
 {
-    return Elapsed() + std::chrono::nanoseconds(m_firstOffset.GetNanoSeconds());
+    return Elapsed() + ToNanos(m_firstOffset);
 }
 
 /** @return the time since 0 s, as the host's oscillator counts it */
@@ -112,7 +114,7 @@ NodeClock::ToSimulated(std::chrono::nanoseconds clockSpan) const
     }
     if (m_driftPpm == 0)
     {
-        return NanoSeconds(clockSpan.count());
+        return ToTime(clockSpan);
     }
     const double span = static_cast<double>(clockSpan.count());
     const double correction = span * (1.0 / (1.0 + m_driftPpm * 1e-6) - 1.0);

@@ -1,6 +1,7 @@
 #include "raft-application.h"
 
 #include "model/evidence/evidence-codec.h"
+#include "model/host/nanos.h"
 #include "model/raft/wal.h"
 #include "raft-client-header.h"
 #include "raft-header.h"
@@ -109,16 +110,15 @@ RaftApplication::StartApplication()
 Config
 RaftApplication::MakeConfig() const
 {
-    const auto duration = [](Time time) { return Duration(time.GetNanoSeconds()); };
     Config config;
     config.id = m_serverId;
     config.servers = m_servers;
-    config.electionTimeoutMin = duration(m_electionTimeoutMin);
-    config.electionTimeoutMax = duration(m_electionTimeoutMax);
-    config.heartbeatInterval = duration(m_heartbeatInterval);
+    config.electionTimeoutMin = ToNanos(m_electionTimeoutMin);
+    config.electionTimeoutMax = ToNanos(m_electionTimeoutMax);
+    config.heartbeatInterval = ToNanos(m_heartbeatInterval);
     config.preVote = m_preVote;
     config.checkQuorum = m_checkQuorum;
-    config.quorumTimeout = duration(m_quorumTimeout);
+    config.quorumTimeout = ToNanos(m_quorumTimeout);
     config.leaderStickiness = m_leaderStickiness;
     if (m_readMode != "log" && m_readMode != "index" && m_readMode != "lease")
     {
@@ -138,9 +138,9 @@ RaftApplication::MakeConfig() const
     config.maxInFlightMessages = m_maxInFlightMessages;
     config.maxInFlightBytes = m_maxInFlightBytes;
     config.leaderWritesFirst = m_leaderWritesFirst;
-    config.maxWriteSilence = duration(m_maxWriteSilence);
+    config.maxWriteSilence = ToNanos(m_maxWriteSilence);
     config.policy = m_policy;
-    config.leastPromise = duration(m_leastPromise);
+    config.leastPromise = ToNanos(m_leastPromise);
     if (m_policy && config.readMode == raft::ReadMode::LEASE && m_leastPromise.IsZero())
     {
         config.leastPromise = config.electionTimeoutMin / 2; // leases cannot do without
@@ -157,7 +157,7 @@ RaftApplication::Restart()
         return;
     }
     m_core = std::make_unique<RaftCore>(MakeConfig(), m_storage->GetDurable());
-    m_ticks.Start(Duration(m_tickInterval.GetNanoSeconds()), m_clock->Monotonic());
+    m_ticks.Start(ToNanos(m_tickInterval), m_clock->Monotonic());
     RestoreStore(m_storage->GetDurable().snapshot);
     OpenEvidence();
     const uint64_t life = ++m_life;
@@ -304,7 +304,7 @@ RaftApplication::Feed(Work work)
         }
         const auto range = m_electionTimeoutMax - m_electionTimeoutMin;
         Event event{m_ticks.LastTick(m_clock->Monotonic()),
-                    m_ticks.WholeTick(m_random->GetValue(), Duration(range.GetNanoSeconds())),
+                    m_ticks.WholeTick(m_random->GetValue(), ToNanos(range)),
                     std::move(next.what)};
         const Update& update = m_core->Step(event);
         next.what = std::move(event.what);

@@ -1,12 +1,12 @@
 #include "raft-client-application.h"
 
 #include "model/codec/bytes.h"
+#include "model/net/host-id.h"
 #include "raft-client-header.h"
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
 #include "ns3/double.h"
-#include "ns3/host-network.h"
 #include "ns3/log.h"
 #include "ns3/simulator.h"
 #include "ns3/udp-socket-factory.h"
@@ -162,9 +162,7 @@ RaftClientApplication::StartApplication()
 {
     NS_LOG_FUNCTION(this);
     NS_ABORT_MSG_IF(m_servers.empty(), "client without servers: call SetServers()");
-    Ptr<HostNetwork> network = GetNode()->GetObject<HostNetwork>();
-    NS_ABORT_MSG_UNLESS(network, "node " << GetNode()->GetId() << " has no HostNetwork");
-    m_clientId = network->GetHostId();
+    m_clientId = HostIdOf(GetNode());
     m_leader = m_servers.front();
     m_transport = MessageTransport::Open(
         {GetNode(),

@@ -1,5 +1,6 @@
 // How a validator that lacks something gets it from another one, whoever said it first.
 
+#include "model/host/nanos.h"
 #include "tendermint-application.h"
 
 #include <algorithm>
@@ -59,7 +60,7 @@ TendermintApplication::LookForProgress()
         m_askNext = (m_askNext + 1) % m_peers.size();
     }
     m_lastSeen = now;
-    m_lookout.Arm(m_clock->Monotonic() + Duration(m_relayInterval.GetNanoSeconds()));
+    m_lookout.Arm(m_clock->Monotonic() + ToNanos(m_relayInterval));
 }
 
 void

@@ -2,6 +2,8 @@
 
 #include "tendermint-application.h"
 
+#include "model/host/nanos.h"
+
 #include "ns3/abort.h"
 #include "ns3/log.h"
 #include "ns3/simulator.h"
@@ -139,15 +141,14 @@ TendermintApplication::StartApplication()
 Config
 TendermintApplication::MakeConfig() const
 {
-    const auto duration = [](Time time) { return Duration(time.GetNanoSeconds()); };
     Config config;
     config.id = m_serverId;
     config.validators = m_validators;
-    config.proposeTimeout = duration(m_proposeTimeout);
-    config.prevoteTimeout = duration(m_prevoteTimeout);
-    config.precommitTimeout = duration(m_precommitTimeout);
-    config.timeoutIncrement = duration(m_timeoutIncrement);
-    config.commitDelay = duration(m_commitDelay);
+    config.proposeTimeout = ToNanos(m_proposeTimeout);
+    config.prevoteTimeout = ToNanos(m_prevoteTimeout);
+    config.precommitTimeout = ToNanos(m_precommitTimeout);
+    config.timeoutIncrement = ToNanos(m_timeoutIncrement);
+    config.commitDelay = ToNanos(m_commitDelay);
     config.skipNeedsQuorum = m_skipNeedsQuorum;
     return config;
 }
@@ -190,7 +191,7 @@ TendermintApplication::Restart()
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " validator " << m_serverId
                            << " starts");
     m_lifeTrace(m_serverId, true);
-    m_lookout.Arm(m_clock->Monotonic() + Duration(m_relayInterval.GetNanoSeconds()));
+    m_lookout.Arm(m_clock->Monotonic() + ToNanos(m_relayInterval));
     Feed(Tick{});
 }
 

@@ -1,9 +1,9 @@
 #include "datagram-process.h"
 
+#include "model/net/host-id.h"
 #include "model/net/message-overhead.h"
 
 #include "ns3/abort.h"
-#include "ns3/host-network.h"
 #include "ns3/log.h"
 #include "ns3/packet.h"
 #include "ns3/simulator.h"
@@ -120,8 +120,7 @@ void
 DatagramProcess::StartApplication()
 {
     NS_LOG_FUNCTION(this);
-    m_network = GetNode()->GetObject<HostNetwork>();
-    NS_ABORT_MSG_IF(!m_network, GetInstanceTypeId() << " needs a HostNetwork on its node");
+    m_network = HostNetworkOf(GetNode());
     m_clock = NodeClock::Of(GetNode());
     m_cpu = NodeCpu::Of(GetNode());
     m_started = true;

@@ -1,5 +1,7 @@
 #include "heartbeat-monitor.h"
 
+#include "model/host/nanos.h"
+
 #include "ns3/abort.h"
 #include "ns3/host-network.h"
 #include "ns3/log.h"
@@ -193,8 +195,7 @@ HeartbeatMonitor::SendHeartbeat(std::size_t index)
     Peer& peer = m_peers[index];
     // The next one is planned when this one is sent, so that a pause delays and does not pile up.
     const Time now = Simulator::Now();
-    const Time interval =
-        m_clock->ToSimulated(std::chrono::nanoseconds(m_interval.GetNanoSeconds()));
+    const Time interval = m_clock->ToSimulated(ToNanos(m_interval));
     peer.due += interval;
     if (peer.due < now)
     {

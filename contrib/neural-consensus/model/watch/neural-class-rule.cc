@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "model/host/nanos.h"
 #include "model/neural/silence-limit.h"
 #include "model/neural/silence-watch.h"
 #include "neural-suspicion-rule.h"
@@ -46,12 +47,12 @@ NeuralFailureDetector::ClassRule::SetUp(bool up)
         }
         watch.silent = false;
         watch.ticks = 0;
-        watch.patience.fill(std::chrono::nanoseconds(m_longest.GetNanoSeconds()));
-        watch.hard = Simulator::Schedule(m_detector.m_observer->GetClock()->ToSimulated(
-                                             std::chrono::nanoseconds(m_longest.GetNanoSeconds())),
-                                         &ClassRule::OnHardTimer,
-                                         this,
-                                         i);
+        watch.patience.fill(ToNanos(m_longest));
+        watch.hard =
+            Simulator::Schedule(m_detector.m_observer->GetClock()->ToSimulated(ToNanos(m_longest)),
+                                &ClassRule::OnHardTimer,
+                                this,
+                                i);
     }
     if (up)
     {
@@ -168,7 +169,7 @@ NeuralFailureDetector::ClassRule::MakePatience(std::size_t index)
     {
         const neural::SilenceWatch& silences = m_detector.m_observer->GetSilences(hearing);
         std::chrono::nanoseconds& patience = watch.patience[static_cast<std::size_t>(hearing)];
-        patience = std::chrono::nanoseconds(m_longest.GetNanoSeconds());
+        patience = ToNanos(m_longest);
         const std::chrono::nanoseconds age = watch.patienceMade - silences.Begun();
         if (age >= LEARNING)
         {
@@ -194,8 +195,7 @@ NeuralFailureDetector::ClassRule::IsSilent(std::size_t index) const
     const neural::SilenceWatch& silences =
         m_detector.m_observer->GetSilences(NeuralObserver::Hearing::ALONE);
     return m_detector.m_observer->GetClock()->Monotonic() - silences.LastSign(index) >=
-           std::chrono::nanoseconds(2 *
-                                    m_detector.m_observer->GetHeartbeatInterval().GetNanoSeconds());
+           2 * ToNanos(m_detector.m_observer->GetHeartbeatInterval());
 }
 
 bool

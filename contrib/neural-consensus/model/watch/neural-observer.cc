@@ -1,6 +1,7 @@
 #include "neural-observer.h"
 
 #include "model/detection/witness-report.h"
+#include "model/host/nanos.h"
 #include "model/neural/peer-panel.h"
 #include "model/neural/ranking.h"
 #include "model/neural/silence-watch.h"
@@ -17,17 +18,6 @@ namespace ns3
 {
 
 NS_OBJECT_ENSURE_REGISTERED(NeuralObserver);
-
-namespace
-{
-
-std::chrono::nanoseconds
-ToNanos(Time time)
-{
-    return std::chrono::nanoseconds(time.GetNanoSeconds());
-}
-
-} // namespace
 
 /** What the observer and its peers say of Raft's progress, to compare one peer with the others. */
 struct NeuralObserver::Knowledge

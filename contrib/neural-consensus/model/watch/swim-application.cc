@@ -1,5 +1,6 @@
 #include "swim-application.h"
 
+#include "model/host/nanos.h"
 #include "swim-header.h"
 
 #include "ns3/abort.h"
@@ -22,17 +23,6 @@ using detection::SwimUpdate;
 
 NS_LOG_COMPONENT_DEFINE("SwimApplication");
 NS_OBJECT_ENSURE_REGISTERED(SwimApplication);
-
-namespace
-{
-
-detection::Nanos
-ToNanos(Time time)
-{
-    return detection::Nanos(time.GetNanoSeconds());
-}
-
-} // namespace
 
 TypeId
 SwimApplication::GetTypeId()

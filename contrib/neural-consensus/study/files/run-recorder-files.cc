@@ -1,5 +1,6 @@
 // What a recording writes at its end; files that grow with the run are written as it goes.
 
+#include "model/host/nanos.h"
 #include "run-recorder.h"
 #include "study/truth/fault-oracle.h"
 
@@ -29,7 +30,7 @@ RunRecorder::Commit(const faults::FaultLog& log,
     {
         for (const auto& [observer, target] : pairs)
         {
-            keys.push_back({faults::Nanos(time.GetNanoSeconds()), observer, target});
+            keys.push_back({ToNanos(time), observer, target});
         }
     }
     AtomicFile labelFile(PathOf("labels.csv"));

@@ -1,9 +1,10 @@
 #include "run-recorder.h"
 
+#include "model/host/nanos.h"
+#include "model/net/host-id.h"
 #include "model/neural/silence-watch.h"
 #include "model/neural/symptom-label.h"
 
-#include "ns3/host-network.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -136,7 +137,7 @@ RunRecorder::WatchMonitor(Ptr<HeartbeatMonitor> monitor)
     {
         return;
     }
-    const uint32_t host = monitor->GetNode()->GetObject<HostNetwork>()->GetHostId();
+    const uint32_t host = HostIdOf(monitor->GetNode());
     m_watched[host] = monitor->GetWatched();
     std::sort(m_watched[host].begin(), m_watched[host].end());
     monitor->TraceConnectWithoutContext(
@@ -299,7 +300,7 @@ RunRecorder::OnSuspicion(uint32_t observer,
     {
         return; // another class, which verdicts tell
     }
-    minds.push_back({detection::Nanos(now.GetNanoSeconds()), opinion.suspected});
+    minds.push_back({ToNanos(now), opinion.suspected});
     if (m_suspicionFile)
     {
         m_suspicionFile->Add(now,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "real-client.h"
 
+#include "model/host/nanos.h"
+
 #include "ns3/realtime-simulator-impl.h"
 #include "ns3/simulator.h"
 
@@ -51,8 +53,8 @@ void
 RealClient::StartApplication()
 {
     const auto simulator = DynamicCast<RealtimeSimulatorImpl>(Simulator::GetImplementation());
-    m_origin = std::chrono::steady_clock::now().time_since_epoch() -
-               std::chrono::nanoseconds(simulator->RealtimeNow().GetNanoSeconds());
+    m_origin =
+        std::chrono::steady_clock::now().time_since_epoch() - ToNanos(simulator->RealtimeNow());
     int input[2];
     int output[2];
     if (pipe2(input, O_CLOEXEC) != 0 || pipe2(output, O_CLOEXEC) != 0)

@@ -1,5 +1,6 @@
 #include "live-oracle.h"
 
+#include "model/host/nanos.h"
 #include "study/truth/fault-oracle.h"
 
 #include "ns3/failure-class.h"
@@ -78,7 +79,7 @@ LiveOracle::LookAround() const
 {
     const faults::FaultLabeller labels(m_injector->GetLog(), m_options);
     const faults::FaultOracle oracle(labels);
-    const faults::Nanos now(Simulator::Now().GetNanoSeconds());
+    const faults::Nanos now = ToNanos(Simulator::Now());
     std::vector<Sight> sights;
     for (uint32_t observer = 1; observer <= m_options.servers; ++observer)
     {

@@ -1,12 +1,12 @@
 #ifndef OLDER_RUN_RECORDS_H
 #define OLDER_RUN_RECORDS_H
 
+#include "model/net/host-id.h"
 #include "run-qos.h"
 #include "run-summary.h"
 #include "study/files/run-recorder.h"
 
 #include "ns3/failure-detector-bank.h"
-#include "ns3/host-network.h"
 #include "ns3/swim-application.h"
 
 #include <algorithm>
@@ -41,7 +41,7 @@ class ConsensusRunRecorder : public RunRecorder
 
     void WatchSwim(Ptr<SwimApplication> member)
     {
-        WatchDetector(IdOf(member->GetNode()), *member, member);
+        WatchDetector(HostIdOf(member->GetNode()), *member, member);
     }
 
     void WatchNeural(Ptr<NeuralFailureDetector> detector)
@@ -51,14 +51,9 @@ class ConsensusRunRecorder : public RunRecorder
     }
 
   private:
-    static uint32_t IdOf(Ptr<Node> node)
-    {
-        return node->GetObject<HostNetwork>()->GetHostId();
-    }
-
     void WatchOn(Ptr<Node> node, detection::SuspicionSource& detector)
     {
-        WatchDetector(IdOf(node), detector, FindApplication<HeartbeatMonitor>(node));
+        WatchDetector(HostIdOf(node), detector, FindApplication<HeartbeatMonitor>(node));
     }
 };
 

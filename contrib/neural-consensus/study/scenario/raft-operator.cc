@@ -1,5 +1,6 @@
 #include "raft-operator.h"
 
+#include "model/host/nanos.h"
 #include "study/options/option-values.h"
 
 #include "ns3/fault-spec.h"
@@ -69,7 +70,7 @@ ToString(const RaftOperation& operation)
     {
         text << (kind == operation.kind ? name : "");
     }
-    std::string start = faults::FormatSeconds(faults::Nanos(operation.start.GetNanoSeconds()));
+    std::string start = faults::FormatSeconds(ToNanos(operation.start));
     start.erase(start.find_last_not_of('0') + 1); // all of them are decimals
     text << "@" << start << (start.back() == '.' ? "0s" : "s");
     if (operation.server != 0)

@@ -1,5 +1,6 @@
 #include "run-qos.h"
 
+#include "model/host/nanos.h"
 #include "study/files/qos-file.h"
 #include "study/files/row-writer.h"
 #include "study/truth/fault-exposure.h"
@@ -10,17 +11,6 @@
 
 namespace ns3
 {
-
-namespace
-{
-
-detection::Nanos
-ToNanos(Time time)
-{
-    return detection::Nanos(time.GetNanoSeconds());
-}
-
-} // namespace
 
 RunQos::RunQos(const RunRecord& record,
                const faults::FaultLog& log,
@@ -117,10 +107,10 @@ RunQos::WriteMistakes(const std::string& path) const
     {
         for (const detection::Mistake& mistake : report.mistakes)
         {
-            rows.push_back({NanoSeconds(mistake.start.count()),
+            rows.push_back({ToTime(mistake.start),
                             key.second,
                             &key.first,
-                            NanoSeconds((mistake.start + mistake.duration).count())});
+                            ToTime(mistake.start + mistake.duration)});
         }
     }
     std::stable_sort(rows.begin(), rows.end(), [](const Row& a, const Row& b) {

@@ -1,5 +1,6 @@
 // The two forms in which a run's summary is given: summary.json and a table for people.
 
+#include "model/host/nanos.h"
 #include "model/neural/shipped-file.h"
 #include "real-time-summary.h"
 #include "run-summary.h"
@@ -269,7 +270,7 @@ RunSummary::WriteJson(std::ostream& out,
     for (std::size_t i = 0; i < m_faults.size(); ++i)
     {
         const FaultOutcome& outcome = m_faults[i];
-        const Time start = NanoSeconds(outcome.fault.span.start.count());
+        const Time start = ToTime(outcome.fault.span.start);
         const Time next = i + 1 < m_faults.size()
                               ? NanoSeconds(m_faults[i + 1].fault.span.start.count())
                               : m_qos.GetSpan().end;

@@ -1,6 +1,7 @@
 #include "run-summary.h"
 
 #include "model/faults/fault-kind.h"
+#include "model/host/nanos.h"
 #include "study/truth/fault-exposure.h"
 #include "study/truth/running-leader.h"
 
@@ -15,18 +16,6 @@ using detection::SuspicionChange;
 
 namespace
 {
-
-detection::Nanos
-ToNanos(Time time)
-{
-    return detection::Nanos(time.GetNanoSeconds());
-}
-
-Time
-ToTime(faults::Nanos time)
-{
-    return NanoSeconds(time.count());
-}
 
 FaultNotice
 Summarise(std::vector<Time> times, std::size_t observers)

@@ -2,6 +2,7 @@
 
 #include "live-oracle.h"
 #include "model/faults/random-plan.h"
+#include "model/host/nanos.h"
 #include "model/neural/shipped-file.h"
 #include "node-spread.h"
 #include "run-progress.h"
@@ -147,14 +148,14 @@ Scenario::BuildFaults()
         random->SetStream(PLAN_STREAM);
         faults::RandomPlanOptions settings;
         settings.servers = m_options.topology.servers;
-        settings.duration = faults::Nanos(m_options.duration.GetNanoSeconds());
+        settings.duration = ToNanos(m_options.duration);
         settings.lanes = m_options.faultLanes;
         settings.splits = m_options.faultSplits;
         if (m_options.protocol == "tendermint" && settings.lanes == 0)
         {
             settings.lanes = std::max(1U, (settings.servers - 1) / 3); // with more it stands still
         }
-        settings.meanGap = faults::Nanos(m_options.faultGap.GetNanoSeconds());
+        settings.meanGap = ToNanos(m_options.faultGap);
         settings.weights = m_options.faultWeights;
         for (std::size_t kind = 0; kind < settings.weights.size(); ++kind)
         {
@@ -165,8 +166,8 @@ Scenario::BuildFaults()
                 settings.weights[kind] = 0;
             }
         }
-        settings.heartbeatPeriod = faults::Nanos(period.GetNanoSeconds());
-        settings.noise = faults::Nanos(PairNoise().GetNanoSeconds());
+        settings.heartbeatPeriod = ToNanos(period);
+        settings.noise = ToNanos(PairNoise());
         settings.loss = m_topology.Loss();
         settings.timeCompression = m_options.timeCompression;
         const auto drawn =
@@ -184,9 +185,9 @@ Scenario::LabelSettings() const
 {
     faults::LabelOptions settings;
     settings.servers = m_options.topology.servers;
-    settings.heartbeatPeriod = faults::Nanos(m_observation->Period().GetNanoSeconds());
-    settings.pathLatency = faults::Nanos(m_topology.PathLatency().GetNanoSeconds());
-    settings.delayNoise = faults::Nanos(PairNoise().GetNanoSeconds());
+    settings.heartbeatPeriod = ToNanos(m_observation->Period());
+    settings.pathLatency = ToNanos(m_topology.PathLatency());
+    settings.delayNoise = ToNanos(PairNoise());
     return settings;
 }
 
@@ -276,7 +277,7 @@ Scenario::Run()
 {
     for (const faults::FaultSpec& fault : m_options.faults)
     {
-        if (NanoSeconds(fault.start.count()) >= m_options.duration)
+        if (ToTime(fault.start) >= m_options.duration)
         {
             std::cerr << "consensus-scenario: " << faults::FaultKindName(fault.kind) << " at "
                       << static_cast<double>(fault.start.count()) / 1e9

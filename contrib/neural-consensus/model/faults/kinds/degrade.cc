@@ -64,7 +64,7 @@ class Degradation : public ActiveFault
         record.direction =
             options.resource == Resource::NIC ? Parameters().direction : CutDirection::OUT;
         // A factor of 2 adds one median write.
-        record.diskLatency = Nanos(Host().DiskLatency(2).GetNanoSeconds());
+        record.diskLatency = ToNanos(Host().DiskLatency(2));
         m_row = m_scene.site.Log().degradations.size();
         m_scene.site.Log().degradations.push_back(std::move(record));
         if (const auto gauge = GaugeOf(options.resource))
