@@ -26,8 +26,8 @@ declare -A may=(
   [model/byzantine]="ns3 model/raft model/tendermint model/evidence model/detection model/host model/server model/watch
                      model/faults"
   [topology]="ns3 model/codec model/host model/net"
-  [helper]="ns3 model/raft model/detection model/evidence model/host model/net model/neural model/server model/watch
-            model/faults model/byzantine"
+  [helper]="ns3 model/codec model/raft model/detection model/evidence model/host model/net model/neural model/server
+            model/watch model/faults model/byzantine"
   [study/options]="ns3 model/codec model/detection model/neural model/learning model/faults model/net topology"
   [study/truth]="model/detection model/faults"
   [study/files]="ns3 model/codec model/store model/raft model/evidence model/detection model/neural model/host

@@ -1,13 +1,13 @@
 #include "heartbeat-monitor-helper.h"
 
 #include "evidence-section.h"
+#include "model/codec/text-values.h"
 #include "model/net/host-id.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/random-variable-stream.h"
 
 #include <algorithm>
-#include <charconv>
 #include <stdexcept>
 #include <vector>
 
@@ -64,10 +64,8 @@ HeartbeatMonitorHelper::SetWatch(const std::string& watch)
         m_watchCount = 0;
         return;
     }
-    uint32_t count = 0;
-    const char* end = watch.data() + watch.size();
-    const auto [stop, error] = std::from_chars(watch.data(), end, count);
-    if (error != std::errc() || stop != end || count == 0)
+    const uint32_t count = codec::ParseAs<uint32_t>(watch).value_or(0);
+    if (count == 0)
     {
         throw std::invalid_argument("watch \"" + watch +
                                     "\", expected all or the number of peers each server watches");

@@ -1,10 +1,10 @@
 #include "topology-file.h"
 
 #include "model/codec/input-file.h"
+#include "model/codec/text-values.h"
 #include "topology-parser.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <filesystem>
 #include <iostream>
@@ -32,11 +32,8 @@ BeginsWith(const std::string& name, const std::string& prefix)
 std::optional<uint32_t>
 HostNumber(const std::string& text)
 {
-    uint32_t number = 0;
-    const char* const end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, number);
-    const bool plain = error == std::errc() && stop == end && number > 0;
-    return plain && text.front() != '0' ? std::optional(number) : std::nullopt;
+    const std::optional<uint32_t> number = codec::ParseAs<uint32_t>(text);
+    return number && text.front() != '0' ? number : std::nullopt;
 }
 
 std::optional<uint32_t>

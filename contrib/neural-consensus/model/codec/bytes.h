@@ -29,6 +29,14 @@ WriteNumber(std::string& out, T value)
     }
 }
 
+/** Appends a text behind its length of 4 bytes. */
+inline void
+WriteText(std::string& out, std::string_view text)
+{
+    WriteNumber(out, static_cast<uint32_t>(text.size()));
+    out += text;
+}
+
 /**
  * Reads bytes that nobody vouches for. After the first read beyond the end, or Fail(), every read
  * gives zero or nothing, so that a caller asks Ok() once, at the end.

@@ -4,8 +4,8 @@
 
 #include "input-file.h"
 #include "table-columns.h"
+#include "text-values.h"
 
-#include <charconv>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -53,7 +53,7 @@ class CsvTable
     template <typename T>
     T Number(std::size_t column) const
     {
-        const std::optional<T> value = Parse<T>(Cell(column));
+        const std::optional<T> value = ParseAs<T>(Cell(column));
         if (!value)
         {
             Fail(column, "a number");
@@ -70,10 +70,10 @@ class CsvTable
     template <typename T>
     T Number(std::size_t column, T low, T high) const
     {
-        const std::optional<T> value = Parse<T>(Cell(column));
+        const std::optional<T> value = ParseAs<T>(Cell(column));
         if (!value || !(*value >= low && *value <= high))
         {
-            Fail(column, "a number from " + Text(low) + " to " + Text(high));
+            Fail(column, "a number from " + ShortestText(low) + " to " + ShortestText(high));
         }
         return *value;
     }
@@ -85,23 +85,6 @@ class CsvTable
     std::string Where() const;
 
   private:
-    template <typename T>
-    static std::optional<T> Parse(std::string_view text)
-    {
-        const char* const end = text.data() + text.size();
-        T value{};
-        const auto [stop, error] = std::from_chars(text.data(), end, value);
-        return error == std::errc() && stop == end ? std::optional(value) : std::nullopt;
-    }
-
-    template <typename T>
-    static std::string Text(T value)
-    {
-        char text[64]{};
-        std::to_chars(text, text + sizeof(text) - 1, value);
-        return text;
-    }
-
     TableColumns FindColumns(const std::vector<std::string>& others,
                              std::vector<std::string> optional);
 

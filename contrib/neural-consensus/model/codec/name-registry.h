@@ -2,6 +2,8 @@
 #ifndef NAME_REGISTRY_H
 #define NAME_REGISTRY_H
 
+#include "text-values.h"
+
 #include <algorithm>
 #include <deque>
 #include <stdexcept>
@@ -54,13 +56,8 @@ class NameRegistry
         {
             return m_things[at - m_names.begin()];
         }
-        std::string known;
-        for (const std::string& other : m_names)
-        {
-            known += (known.empty() ? "" : ", ") + other;
-        }
         throw std::invalid_argument("unknown " + m_what + " \"" + name + "\", expected one of " +
-                                    known);
+                                    Join(m_names));
     }
 
     /** @return the thing at a place of Names() */

@@ -19,14 +19,8 @@ ParseNumber(std::string_view text)
     {
         return std::nullopt;
     }
-    double value = 0;
-    const char* const end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, value);
-    if (error != std::errc() || stop != end || !std::isfinite(value))
-    {
-        return std::nullopt;
-    }
-    return value;
+    const std::optional<double> value = ParseAs<double>(text);
+    return value && std::isfinite(*value) ? value : std::nullopt;
 }
 
 std::optional<std::chrono::nanoseconds>

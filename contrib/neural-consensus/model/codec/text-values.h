@@ -1,6 +1,7 @@
 #ifndef TEXT_VALUES_H
 #define TEXT_VALUES_H
 
+#include <charconv>
 #include <chrono>
 #include <optional>
 #include <string>
@@ -16,6 +17,26 @@ namespace ns3::codec
 
 /** @return the decimal number that the text is, without a sign +, a blank or a unit */
 std::optional<double> ParseNumber(std::string_view text);
+
+/** @return the number that all of the text is, as std::from_chars() reads this type */
+template <typename Number>
+std::optional<Number>
+ParseAs(std::string_view text)
+{
+    Number value{};
+    const char* const end = text.data() + text.size();
+    const auto [stop, error] = std::from_chars(text.data(), end, value);
+    return error == std::errc() && stop == end ? std::optional(value) : std::nullopt;
+}
+
+/** @return the shortest decimal text that reads back as the same number */
+template <typename Number>
+std::string
+ShortestText(Number value)
+{
+    char text[32];
+    return {text, std::to_chars(text, text + sizeof(text), value).ptr};
+}
 
 /**
  * Reads a time as ns-3 writes it: 20s, 150ms, 1.5min; a bare number is seconds.
@@ -53,6 +74,19 @@ std::optional<std::chrono::nanoseconds> ParseMoment(std::string_view text);
 
 /** @return the parts between separators, at least one */
 std::vector<std::string_view> Split(std::string_view text, char separator);
+
+/** @return texts with a separator between them */
+template <typename Texts>
+std::string
+Join(const Texts& texts, std::string_view separator = ", ")
+{
+    std::string all;
+    for (const auto& text : texts)
+    {
+        all.append(all.empty() ? "" : separator).append(text);
+    }
+    return all;
+}
 
 } // namespace ns3::codec
 

@@ -2,7 +2,6 @@
 
 #include "model/codec/text-values.h"
 
-#include <charconv>
 #include <stdexcept>
 #include <utility>
 
@@ -73,16 +72,14 @@ DetectorParameterReader::Count(const std::string& key,
     {
         return fallback;
     }
-    std::size_t value = 0;
-    const char* end = text->data() + text->size();
-    const auto [stop, error] = std::from_chars(text->data(), end, value);
-    if (error != std::errc() || stop != end || value < low || value > high)
+    const std::optional<std::size_t> value = codec::ParseAs<std::size_t>(*text);
+    if (!value || *value < low || *value > high)
     {
         Fail(key,
              *text,
              "a whole number from " + std::to_string(low) + " to " + std::to_string(high));
     }
-    return value;
+    return *value;
 }
 
 std::string
@@ -103,13 +100,8 @@ DetectorParameterReader::Finish() const
     {
         if (m_known.count(key) == 0)
         {
-            std::string expected;
-            for (const std::string& known : m_known)
-            {
-                expected += (expected.empty() ? "" : ", ") + known;
-            }
             throw std::invalid_argument("detector " + m_detector + ": unknown parameter \"" + key +
-                                        "\", expected one of " + expected);
+                                        "\", expected one of " + codec::Join(m_known));
         }
     }
 }

@@ -1,5 +1,7 @@
 #include "failure-class.h"
 
+#include "model/codec/text-values.h"
+
 #include <algorithm>
 #include <stdexcept>
 
@@ -31,12 +33,8 @@ ParseFailureClass(const std::string& name)
     const auto found = std::find(names.begin(), names.end(), name);
     if (found == names.end())
     {
-        std::string known;
-        for (const auto& each : names)
-        {
-            known += (known.empty() ? "" : ", ") + each;
-        }
-        throw std::invalid_argument("unknown class '" + name + "': expected one of " + known);
+        throw std::invalid_argument("unknown class '" + name + "': expected one of " +
+                                    codec::Join(names));
     }
     return static_cast<FailureClass>(found - names.begin());
 }

@@ -3,7 +3,6 @@
 #include "model/codec/text-values.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace ns3::faults
@@ -53,8 +52,8 @@ ParseTimeIn(std::string_view text, Nanos low, Nanos high, Nanos& value)
 bool
 ParseServer(std::string_view text, uint32_t servers, uint32_t& id)
 {
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), id);
-    return error == std::errc() && end == text.data() + text.size() && id >= 1 && id <= servers;
+    id = codec::ParseAs<uint32_t>(text).value_or(0);
+    return id >= 1 && id <= servers;
 }
 
 bool
@@ -117,13 +116,6 @@ ParseGroups(std::string_view text, uint32_t servers, FaultParameters& p)
     }
     SortCuts(p.cuts);
     return groups.size() >= 2;
-}
-
-std::string
-FormatNumber(double value)
-{
-    char text[32];
-    return {text, std::to_chars(text, text + sizeof(text), value).ptr};
 }
 
 std::string

@@ -31,8 +31,6 @@ bool ParseCuts(std::string_view text, uint32_t servers, FaultParameters& p);
 /** 1.2|3.4.5: all cuts between the groups. */
 bool ParseGroups(std::string_view text, uint32_t servers, FaultParameters& p);
 
-/** @return the number as ParseNumberIn() reads it back exactly */
-std::string FormatNumber(double value);
 /** @return seconds without zeros at the end */
 std::string FormatTime(Nanos time);
 /** @return the same, but nothing for 0, which stands for a time that is not set */

@@ -1,5 +1,7 @@
 #include "fault-keys.h"
 
+#include "model/codec/text-values.h"
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -101,7 +103,7 @@ const FaultKey TO{"to",
 const FaultKey FACTOR{"factor",
                       "a number 1..10000",
                       [](Text v, uint32_t, P& p) { return ParseNumberIn(v, 1, 1e4, p.factor); },
-                      [](const P& p) { return FormatNumber(p.factor); }};
+                      [](const P& p) { return codec::ShortestText(p.factor); }};
 const FaultKey RAMP{"ramp",
                     "a time 0s..1h",
                     [](Text v, uint32_t, P& p) { return ParseTimeIn(v, {}, MINUTE * 60, p.ramp); },
@@ -117,7 +119,7 @@ const FaultKey JITTER{"jitter",
 const FaultKey LOSS{"loss",
                     "a share 0.001..0.95 (a cut is a partition)",
                     [](Text v, uint32_t, P& p) { return ParseNumberIn(v, 0.001, 0.95, p.loss); },
-                    [](const P& p) { return FormatNumber(p.loss); }};
+                    [](const P& p) { return codec::ShortestText(p.loss); }};
 const FaultKey PERIOD{
     "period",
     "a time 10ms..1h",
@@ -126,7 +128,7 @@ const FaultKey PERIOD{
 const FaultKey DUTY{"duty",
                     "a share 0.01..0.99",
                     [](Text v, uint32_t, P& p) { return ParseNumberIn(v, 0.01, 0.99, p.duty); },
-                    [](const P& p) { return FormatNumber(p.duty); }};
+                    [](const P& p) { return codec::ShortestText(p.duty); }};
 const FaultKey BOUT{
     "bout",
     "a time 1ms..1h",
@@ -162,7 +164,7 @@ const FaultKey SEVERITY{
     "severity",
     "a number 0.01..1",
     [](Text v, uint32_t, P& p) { return ParseNumberIn(v, 0.01, 1, p.severity); },
-    [](const P& p) { return FormatNumber(p.severity); }};
+    [](const P& p) { return codec::ShortestText(p.severity); }};
 const FaultKey DOWN{"down",
                     "a time 1ns..1d",
                     [](Text v, uint32_t, P& p) {
@@ -177,7 +179,7 @@ const FaultKey MAGNITUDE{"magnitude",
 const FaultKey SHARE{"share",
                      "a share 0.01..1",
                      [](Text v, uint32_t, P& p) { return ParseNumberIn(v, 0.01, 1, p.share); },
-                     [](const P& p) { return FormatNumber(p.share); }};
+                     [](const P& p) { return codec::ShortestText(p.share); }};
 const FaultKey AGE{
     "age",
     "a time 10ms..60s",
@@ -212,7 +214,7 @@ const FaultKey OFFSET{"offset",
 const FaultKey DRIFT{"drift",
                      "a number -100000..100000, in parts per million",
                      [](Text v, uint32_t, P& p) { return ParseNumberIn(v, -1e5, 1e5, p.driftPpm); },
-                     [](const P& p) { return FormatNumber(p.driftPpm); }};
+                     [](const P& p) { return codec::ShortestText(p.driftPpm); }};
 
 } // namespace keys
 

@@ -36,17 +36,6 @@ Refuse(const std::string& fault, std::string_view part, const std::string& expec
                                 "\" where " + expected + " was expected");
 }
 
-std::string
-Join(const std::vector<std::string>& names)
-{
-    std::string text;
-    for (const std::string& name : names)
-    {
-        text += (text.empty() ? "" : ", ") + name;
-    }
-    return text;
-}
-
 FaultKind
 ParseKind(const std::string& fault, std::string_view name)
 {
@@ -54,7 +43,7 @@ ParseKind(const std::string& fault, std::string_view name)
     const auto at = std::find(names.begin(), names.end(), name);
     if (at == names.end())
     {
-        Refuse(fault, name, "a kind of fault (one of " + Join(names) + ")");
+        Refuse(fault, name, "a kind of fault (one of " + codec::Join(names) + ")");
     }
     return static_cast<FaultKind>(at - names.begin());
 }
@@ -73,7 +62,7 @@ FindKey(const std::string& fault, FaultKind kind, std::string_view name)
         {
             known.emplace_back(key.name);
         }
-        Refuse(fault, name, "a key of " + FaultKindName(kind) + " (" + Join(known) + ")");
+        Refuse(fault, name, "a key of " + FaultKindName(kind) + " (" + codec::Join(known) + ")");
     }
     return *at;
 }

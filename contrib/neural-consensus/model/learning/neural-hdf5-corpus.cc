@@ -1,3 +1,4 @@
+#include "model/codec/text-values.h"
 #include "model/neural/feature-columns.h"
 #include "neural-corpus.h"
 #include "neural-hdf5-file.h"
@@ -280,12 +281,8 @@ AddRuns(WindowDataset& dataset,
         }
         if (taken == 0)
         {
-            std::string names;
-            for (const std::string& split : splits)
-            {
-                names += (names.empty() ? "" : " or ") + split;
-            }
-            throw std::runtime_error("no run in " + path + ": expected one of the split " + names);
+            throw std::runtime_error("no run in " + path + ": expected one of the split " +
+                                     codec::Join(splits, " or "));
         }
     }
 }

@@ -13,19 +13,6 @@ namespace
 
 constexpr uint8_t VERSION = 1;
 
-void
-WriteText(std::string& out, const std::string& text)
-{
-    codec::WriteNumber(out, static_cast<uint32_t>(text.size()));
-    out += text;
-}
-
-std::string
-ReadText(codec::ByteReader& in)
-{
-    return std::string(in.Bytes(in.Number<uint32_t>()));
-}
-
 } // namespace
 
 KeyValueStore::KeyValueStore(std::size_t maxSessions)
@@ -167,8 +154,8 @@ KeyValueStore::Serialize() const
     codec::WriteNumber(out, uint64_t{sorted.size()});
     for (const auto& [key, value] : sorted)
     {
-        WriteText(out, key);
-        WriteText(out, value);
+        codec::WriteText(out, key);
+        codec::WriteText(out, value);
     }
     codec::WriteNumber(out, uint64_t{m_sessions.size()});
     for (const auto& [id, session] : m_sessions)
@@ -182,7 +169,7 @@ KeyValueStore::Serialize() const
         {
             codec::WriteNumber(out, request);
             codec::WriteNumber(out, static_cast<uint8_t>(result.op));
-            WriteText(out, result.value);
+            codec::WriteText(out, result.value);
         }
     }
     return out;
@@ -197,8 +184,8 @@ KeyValueStore::Restore(std::string_view bytes)
     const auto keys = in.Number<uint64_t>();
     for (uint64_t i = 0; i < keys && in.Ok(); ++i)
     {
-        std::string key = ReadText(in);
-        store.m_values[std::move(key)] = ReadText(in);
+        std::string key = in.Text();
+        store.m_values[std::move(key)] = in.Text();
     }
     const auto sessions = in.Number<uint64_t>();
     for (uint64_t i = 0; i < sessions && in.Ok(); ++i)
@@ -214,7 +201,7 @@ KeyValueStore::Restore(std::string_view bytes)
         {
             const auto request = in.Number<uint64_t>();
             const auto op = in.Number<uint8_t>();
-            std::string value = ReadText(in);
+            std::string value = in.Text();
             if (op > static_cast<uint8_t>(CommandOp::GET))
             {
                 return std::nullopt;

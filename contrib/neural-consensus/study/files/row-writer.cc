@@ -1,29 +1,15 @@
 #include "row-writer.h"
 
 #include "model/codec/text-table.h"
+#include "model/codec/text-values.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cinttypes>
 #include <cstdio>
 #include <tuple>
 
 namespace ns3
 {
-
-namespace
-{
-
-template <typename Number>
-std::string
-Shortest(Number number)
-{
-    char text[32];
-    const auto end = std::to_chars(text, text + sizeof(text), number).ptr;
-    return std::string(text, end);
-}
-
-} // namespace
 
 std::string
 FormatFileTime(Time time)
@@ -43,13 +29,13 @@ FormatFileTime(Time time)
 std::string
 FormatFileNumber(double number)
 {
-    return Shortest(number);
+    return codec::ShortestText(number);
 }
 
 std::string
 FormatFileNumber(float number)
 {
-    return Shortest(number);
+    return codec::ShortestText(number);
 }
 
 std::string

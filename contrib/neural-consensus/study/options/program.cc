@@ -1,13 +1,13 @@
 #include "program.h"
 
 #include "config-file.h"
+#include "model/codec/text-values.h"
 #include "model/neural/shipped-file.h"
 
 #include "ns3/simulator.h"
 
 #include <algorithm>
 #include <boost/program_options.hpp>
-#include <charconv>
 #include <exception>
 #include <filesystem>
 #include <iostream>
@@ -69,12 +69,8 @@ PresetFile(const std::string& name)
             known.insert(entry.path().stem().string());
         }
     }
-    std::string names;
-    for (const std::string& each : known)
-    {
-        names += (names.empty() ? "" : ", ") + each;
-    }
-    throw std::runtime_error("option --preset: unknown '" + name + "': expected one of " + names);
+    throw std::runtime_error("option --preset: unknown '" + name + "': expected one of " +
+                             codec::Join(known));
 }
 
 /** Takes the options that nobody described out of what an INI file said. */
@@ -248,9 +244,9 @@ operator>>(std::istream& in, WholeNumber& number)
 {
     std::string text;
     in >> text;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, number.value);
-    if (error != std::errc() || stop != end)
+    const std::optional<uint64_t> value = codec::ParseAs<uint64_t>(text);
+    number.value = value.value_or(number.value);
+    if (!value)
     {
         in.setstate(std::ios::failbit);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "topology-value.h"
 
+#include "model/codec/text-values.h"
 #include "option-values.h"
 #include "topology/topology-file.h"
 #include "topology/wan-latencies.h"
@@ -33,12 +34,7 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
     const auto& known = TopologyNames();
     if (std::find(known.begin(), known.end(), text) == known.end())
     {
-        std::string names;
-        for (const auto& name : known)
-        {
-            names += (names.empty() ? "" : ", ") + name;
-        }
-        RefuseValue("topology", text, "one of " + names + ", or a file");
+        RefuseValue("topology", text, "one of " + codec::Join(known) + ", or a file");
     }
 }
 

@@ -3,7 +3,6 @@
 #include "model/codec/text-values.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <filesystem>
 #include <stdexcept>
@@ -39,10 +38,8 @@ ParseScientific(std::string_view text)
     const std::size_t mark = text.find_first_of("eE");
     std::string_view power = text.substr(mark + 1);
     power.remove_prefix(power.substr(0, 1) == "+" ? 1 : 0);
-    int places = 0;
-    const char* const end = power.data() + power.size();
-    const auto [stop, error] = std::from_chars(power.data(), end, places);
-    if (error != std::errc() || stop != end || std::abs(places) > MOST_PLACES)
+    const int places = codec::ParseAs<int>(power).value_or(MOST_PLACES + 1);
+    if (places < -MOST_PLACES || places > MOST_PLACES)
     {
         return std::nullopt;
     }
@@ -71,9 +68,9 @@ ParseWhole(std::string_view text, Number& number)
     {
         text.remove_suffix(2);
     }
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, number);
-    return error == std::errc() && stop == end;
+    const std::optional<Number> value = codec::ParseAs<Number>(text);
+    number = value.value_or(number);
+    return value.has_value();
 }
 
 } // namespace
@@ -175,12 +172,7 @@ HeartbeatReader::FindColumns(const std::string& path)
     };
     if (!m_table.ReadHeader(isHeader, m_row))
     {
-        std::string header;
-        for (const std::string_view cell : m_row)
-        {
-            header += (header.empty() ? "" : ",") + std::string(cell);
-        }
-        m_lines.Refuse(Quoted(header),
+        m_lines.Refuse(Quoted(codec::Join(m_row, ",")),
                        expected + "; scripts/import-recording.py reads other columns");
     }
     return columnsOf(m_row);

@@ -3,6 +3,7 @@
 #include "heartbeat-reader.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-table.h"
+#include "model/codec/text-values.h"
 #include "study/options/detector-options.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
@@ -97,14 +98,8 @@ HelpText(const po::options_description& described)
            "Detectors and keys:\n";
     for (const std::string& name : detection::FailureDetectorNames())
     {
-        help << "  " << std::left << std::setw(23) << name;
-        const char* separator = "";
-        for (const std::string& key : detection::FailureDetectorKeys(name))
-        {
-            help << separator << key;
-            separator = ", ";
-        }
-        help << '\n';
+        help << "  " << std::left << std::setw(23) << name
+             << codec::Join(detection::FailureDetectorKeys(name)) << '\n';
     }
     help
         << "Of adr a recording holds only what timeout needs.\n"

@@ -1,5 +1,6 @@
 #include "scenario-option-table.h"
 
+#include "model/codec/text-values.h"
 #include "study/files/run-files.h"
 #include "study/options/topology-value.h"
 #include "study/real/real-system.h"
@@ -78,15 +79,10 @@ AddGroup(po::options_description& all, const char* caption, const std::vector<Li
 po::options_description
 DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
 {
-    std::string policies;
-    for (const std::string& name : raft::ElectionPolicyNames())
-    {
-        policies += (policies.empty() ? "" : "|") + name;
-    }
-    policies =
+    const std::string policies =
         "NAME[:key=value,...] of the one detector that drives Raft's elections; or none, for "
         "delay=rank alone, or oracle, who knows what is broken. Also delay=" +
-        policies +
+        codec::Join(raft::ElectionPolicyNames(), "|") +
         ", replace=CLASS+... for leaders and avoid=CLASS+... for others (doc/options.md)";
     std::string detectors;
     for (const std::string& name : detection::FailureDetectorNames())
