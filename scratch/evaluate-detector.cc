@@ -12,6 +12,7 @@
 #include "model/neural/model-config.h"
 #include "model/neural/peer-scorer.h"
 #include "study/files/atomic-file.h"
+#include "study/options/option-kinds.h"
 #include "study/options/program.h"
 
 #include "ns3/neural-corpus.h"
@@ -86,16 +87,6 @@ Describe(Options& options)
     return all;
 }
 
-void
-Require(bool given, const char* option)
-{
-    if (!given)
-    {
-        throw std::invalid_argument(std::string("option --") + option +
-                                    " is missing: expected it once at least, see --help");
-    }
-}
-
 /** @return the splits that a name stands for */
 std::vector<std::string>
 SplitsOf(const std::string& name)
@@ -151,9 +142,9 @@ EvaluateDetector(int argc, char* argv[])
         std::cout << described;
         return 0;
     }
-    Require(!options.model.empty(), "model");
-    Require(!options.data.empty(), "data");
-    Require(!options.out.empty(), "out");
+    RequireOption(!options.model.empty(), "model");
+    RequireOption(!options.data.empty(), "data");
+    RequireOption(!options.out.empty(), "out");
     if (options.replicates.value > 1000000)
     {
         throw std::invalid_argument("replicates is " + std::to_string(options.replicates.value) +

@@ -9,6 +9,7 @@
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
 #include "study/files/atomic-file.h"
+#include "study/options/option-kinds.h"
 #include "study/options/program.h"
 #include "study/options/training-progress.h"
 
@@ -220,16 +221,6 @@ Describe(Options& options)
     return all;
 }
 
-void
-Require(bool given, const char* option)
-{
-    if (!given)
-    {
-        throw std::invalid_argument(std::string("option --") + option +
-                                    " is missing: expected it once at least, see --help");
-    }
-}
-
 std::filesystem::path
 Absolute(const std::string& path)
 {
@@ -269,8 +260,8 @@ Train(int argc, char* argv[])
         std::cout << WriteConfig("train-detector", described);
         return 0;
     }
-    Require(!options.data.empty(), "data");
-    Require(!options.out.empty(), "out");
+    RequireOption(!options.data.empty(), "data");
+    RequireOption(!options.out.empty(), "out");
     options.model.Validate();
     options.training.Validate();
     if (!options.history.empty() && Absolute(options.history) == Absolute(options.out))

@@ -1,6 +1,7 @@
 #include "election-trials-options.h"
 
 #include "study/options/ns3-options.h"
+#include "study/options/option-kinds.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
 #include "study/options/topology-value.h"
@@ -26,13 +27,6 @@ struct RawOptions
     std::string config, nodes, topology, linkRate, linkDelay, latencyRange;
     std::string timeoutMin, timeoutMax, heartbeat, trials, down, crash, logs, giveUp;
 };
-
-po::value_semantic*
-Text(std::string& into, const char* placeholder, const char* byDefault = nullptr)
-{
-    auto* value = po::value<std::string>(&into)->value_name(placeholder);
-    return byDefault ? value->default_value(byDefault) : value;
-}
 
 po::options_description
 Describe(RawOptions& raw, ElectionTrialsOptions& options)

@@ -5,6 +5,7 @@
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
 #include "study/options/detector-options.h"
+#include "study/options/option-kinds.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
 
@@ -36,13 +37,6 @@ struct RawOptions
     std::string config, crashPhase, warmUp, at;
     std::vector<std::string> detectors;
 };
-
-po::value_semantic*
-Text(std::string& into, const char* placeholder, const char* byDefault = nullptr)
-{
-    auto* value = po::value<std::string>(&into)->value_name(placeholder);
-    return byDefault ? value->default_value(byDefault) : value;
-}
 
 po::options_description
 Describe(RawOptions& raw, ReplayOptions& options)

@@ -2,6 +2,7 @@
 
 #include "model/codec/text-values.h"
 #include "study/files/run-files.h"
+#include "study/options/option-kinds.h"
 #include "study/options/topology-value.h"
 #include "study/real/real-system.h"
 
@@ -22,14 +23,6 @@ namespace
 {
 
 using Values = std::vector<std::string>;
-
-/** An option whose text is read later; without a default its absence means something. */
-po::value_semantic*
-Text(std::string& into, const char* placeholder, const char* byDefault = nullptr)
-{
-    auto* value = po::value<std::string>(&into)->value_name(placeholder);
-    return byDefault ? value->default_value(byDefault) : value;
-}
 
 /** An option that may be given any number of times, in a file and on the command line. */
 po::value_semantic*
