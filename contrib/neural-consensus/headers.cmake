@@ -58,6 +58,7 @@ set(nc_headers
   model/net/gilbert-elliott-error-model.h
   model/net/host-network.h
   model/net/host-routing.h
+  model/net/message-header.h
   model/net/message-transport.h
   model/net/netem-parameters.h
   model/net/netem-process.h

@@ -46,7 +46,8 @@ class ByteReader
   public:
     /** @param bytes what to read; must outlive the reader */
     explicit ByteReader(std::string_view bytes)
-        : m_left(bytes)
+        : m_left(bytes),
+          m_size(bytes.size())
     {
     }
 
@@ -93,6 +94,12 @@ class ByteReader
         return m_ok;
     }
 
+    /** @return bytes that were read */
+    std::size_t Position() const
+    {
+        return m_size - m_left.size();
+    }
+
     /** @return bytes that are left */
     std::size_t Remaining() const
     {
@@ -107,6 +114,7 @@ class ByteReader
 
   private:
     std::string_view m_left;
+    std::size_t m_size;
     bool m_ok{true};
 };
 

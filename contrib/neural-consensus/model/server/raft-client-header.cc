@@ -1,7 +1,6 @@
 #include "raft-client-header.h"
 
 #include "model/codec/bytes.h"
-#include "model/net/packet-reader.h"
 
 #include <utility>
 
@@ -22,58 +21,31 @@ RaftRequestHeader::GetTypeId()
 }
 
 RaftRequestHeader::RaftRequestHeader(std::string command)
-    : m_command(std::move(command))
+    : MessageHeader(std::move(command))
 {
 }
 
-std::optional<std::string>
-RaftRequestHeader::Parse(Ptr<const Packet> packet)
+std::string
+RaftRequestHeader::Encode(const std::string& command)
 {
-    RaftRequestHeader header;
-    const uint32_t size = packet->PeekHeader(header);
-    if (!header.m_valid || size != packet->GetSize())
-    {
-        return std::nullopt;
-    }
-    return std::move(header.m_command);
+    std::string out{MAGIC, VERSION};
+    codec::WriteText(out, command);
+    return out;
 }
 
-TypeId
-RaftRequestHeader::GetInstanceTypeId() const
+std::size_t
+RaftRequestHeader::Decode(std::string_view bytes, std::string& command)
 {
-    return GetTypeId();
-}
-
-uint32_t
-RaftRequestHeader::GetSerializedSize() const
-{
-    return 2 + 4 + m_command.size();
-}
-
-void
-RaftRequestHeader::Serialize(Buffer::Iterator at) const
-{
-    at.WriteU8(MAGIC);
-    at.WriteU8(VERSION);
-    at.WriteHtonU32(m_command.size());
-    at.Write(reinterpret_cast<const uint8_t*>(m_command.data()), m_command.size());
-}
-
-uint32_t
-RaftRequestHeader::Deserialize(Buffer::Iterator start)
-{
-    PacketReader in(start);
-    const uint8_t magic = in.Number<uint8_t>();
-    const uint8_t version = in.Number<uint8_t>();
-    m_command = in.Text();
-    m_valid = in.Ok() && magic == MAGIC && version == VERSION;
-    return m_valid ? in.Position() : 0;
+    codec::ByteReader in(bytes);
+    const bool isRequest = in.Number<uint8_t>() == MAGIC && in.Number<uint8_t>() == VERSION;
+    command = in.Text();
+    return isRequest && in.Ok() ? in.Position() : 0;
 }
 
 void
 RaftRequestHeader::Print(std::ostream& os) const
 {
-    os << "request of " << m_command.size() << " bytes";
+    os << "request of " << m_message.size() << " bytes";
 }
 
 RaftClientReply
@@ -108,66 +80,42 @@ RaftReplyHeader::GetTypeId()
 }
 
 RaftReplyHeader::RaftReplyHeader(RaftClientReply reply)
-    : m_reply(std::move(reply))
+    : MessageHeader(std::move(reply))
 {
 }
 
-std::optional<RaftClientReply>
-RaftReplyHeader::Parse(Ptr<const Packet> packet)
+std::string
+RaftReplyHeader::Encode(const RaftClientReply& reply)
 {
-    RaftReplyHeader header;
-    const uint32_t size = packet->PeekHeader(header);
-    if (!header.m_valid || size != packet->GetSize())
+    std::string out{MAGIC, VERSION, static_cast<char>(reply.status)};
+    codec::WriteNumber<uint64_t>(out, reply.request);
+    codec::WriteNumber<uint32_t>(out, reply.leader);
+    codec::WriteText(out, reply.value);
+    return out;
+}
+
+std::size_t
+RaftReplyHeader::Decode(std::string_view bytes, RaftClientReply& reply)
+{
+    codec::ByteReader in(bytes);
+    const bool isReply = in.Number<uint8_t>() == MAGIC && in.Number<uint8_t>() == VERSION;
+    const auto status = static_cast<RaftClientReply::Status>(in.Number<uint8_t>());
+    if (!isReply || status > RaftClientReply::Status::SESSION_EXPIRED)
     {
-        return std::nullopt;
+        return 0;
     }
-    return std::move(header.m_reply);
-}
-
-TypeId
-RaftReplyHeader::GetInstanceTypeId() const
-{
-    return GetTypeId();
-}
-
-uint32_t
-RaftReplyHeader::GetSerializedSize() const
-{
-    return 3 + 8 + 4 + 4 + m_reply.value.size();
-}
-
-void
-RaftReplyHeader::Serialize(Buffer::Iterator at) const
-{
-    at.WriteU8(MAGIC);
-    at.WriteU8(VERSION);
-    at.WriteU8(static_cast<uint8_t>(m_reply.status));
-    at.WriteHtonU64(m_reply.request);
-    at.WriteHtonU32(m_reply.leader);
-    at.WriteHtonU32(m_reply.value.size());
-    at.Write(reinterpret_cast<const uint8_t*>(m_reply.value.data()), m_reply.value.size());
-}
-
-uint32_t
-RaftReplyHeader::Deserialize(Buffer::Iterator start)
-{
-    PacketReader in(start);
-    const uint8_t magic = in.Number<uint8_t>();
-    const uint8_t version = in.Number<uint8_t>();
-    const uint8_t status = in.Number<uint8_t>();
-    m_reply.request = in.Number<uint64_t>();
-    m_reply.leader = in.Number<uint32_t>();
-    m_reply.value = in.Text();
-    m_valid = in.Ok() && magic == MAGIC && version == VERSION && status <= 2;
-    m_reply.status = static_cast<RaftClientReply::Status>(status);
-    return m_valid ? in.Position() : 0;
+    reply.status = status;
+    reply.request = in.Number<uint64_t>();
+    reply.leader = in.Number<uint32_t>();
+    reply.value = in.Text();
+    return in.Ok() ? in.Position() : 0;
 }
 
 void
 RaftReplyHeader::Print(std::ostream& os) const
 {
     static const char* const names[] = {"ok", "not leader", "session expired"};
-    os << "reply " << m_reply.request << " " << names[static_cast<uint8_t>(m_reply.status)];
+    os << "reply " << m_message.request << " " << names[static_cast<uint8_t>(m_message.status)];
 }
 
 } // namespace ns3

@@ -1,13 +1,11 @@
 #ifndef RAFT_CLIENT_HEADER_H
 #define RAFT_CLIENT_HEADER_H
 
-#include "ns3/header.h"
 #include "ns3/key-value-store.h"
-#include "ns3/packet.h"
+#include "ns3/message-header.h"
 #include "ns3/raft-types.h"
 #include "ns3/store-command.h"
 
-#include <optional>
 #include <string>
 
 namespace ns3
@@ -17,7 +15,7 @@ namespace ns3
  * A client's operation, on its way to a server, in network byte order: magic 'Q' (1 byte), version
  * (1), length of the command (4), the command.
  */
-class RaftRequestHeader : public Header
+class RaftRequestHeader : public MessageHeader<RaftRequestHeader, std::string>
 {
   public:
     static constexpr uint8_t MAGIC = 'Q';
@@ -26,24 +24,12 @@ class RaftRequestHeader : public Header
     /** @return the registered type. */
     static TypeId GetTypeId();
 
-    RaftRequestHeader() = default;
-
     /** @param command the encoded command, see store-command.h */
-    explicit RaftRequestHeader(std::string command);
+    explicit RaftRequestHeader(std::string command = {});
 
-    /** @return the command's bytes, or nothing if the packet is malformed */
-    static std::optional<std::string> Parse(Ptr<const Packet> packet);
-
-    // Inherited
-    TypeId GetInstanceTypeId() const override;
-    uint32_t GetSerializedSize() const override;
-    void Serialize(Buffer::Iterator start) const override;
-    uint32_t Deserialize(Buffer::Iterator start) override;
+    static std::string Encode(const std::string& command);
+    static std::size_t Decode(std::string_view bytes, std::string& command);
     void Print(std::ostream& os) const override;
-
-  private:
-    std::string m_command;
-    bool m_valid{true};
 };
 
 /** What a server says to a client's operation. */
@@ -73,7 +59,7 @@ struct RaftClientReply
  * A server's answer to a client, in network byte order: magic 'A' (1 byte), version (1), status
  * (1), request (8), leader (4; 0 unless NOT_LEADER), length of the value (4), the value.
  */
-class RaftReplyHeader : public Header
+class RaftReplyHeader : public MessageHeader<RaftReplyHeader, RaftClientReply>
 {
   public:
     static constexpr uint8_t MAGIC = 'A';
@@ -82,24 +68,12 @@ class RaftReplyHeader : public Header
     /** @return the registered type. */
     static TypeId GetTypeId();
 
-    RaftReplyHeader() = default;
-
     /** @param reply what to say */
-    explicit RaftReplyHeader(RaftClientReply reply);
+    explicit RaftReplyHeader(RaftClientReply reply = {});
 
-    /** @return the reply, or nothing if the packet is malformed */
-    static std::optional<RaftClientReply> Parse(Ptr<const Packet> packet);
-
-    // Inherited
-    TypeId GetInstanceTypeId() const override;
-    uint32_t GetSerializedSize() const override;
-    void Serialize(Buffer::Iterator start) const override;
-    uint32_t Deserialize(Buffer::Iterator start) override;
+    static std::string Encode(const RaftClientReply& reply);
+    static std::size_t Decode(std::string_view bytes, RaftClientReply& reply);
     void Print(std::ostream& os) const override;
-
-  private:
-    RaftClientReply m_reply;
-    bool m_valid{true};
 };
 
 } // namespace ns3

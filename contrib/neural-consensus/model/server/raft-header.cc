@@ -1,7 +1,7 @@
 #include "raft-header.h"
 
+#include "model/codec/bytes.h"
 #include "model/evidence/evidence-codec.h"
-#include "model/net/packet-reader.h"
 
 namespace ns3
 {
@@ -33,126 +33,72 @@ constexpr uint8_t DISRUPT_LEADER = 4;
 // Bits of the flags in the envelope.
 constexpr uint8_t SEALED = 1;
 
-uint32_t
-SizeOf(const Payload& bytes)
-{
-    return bytes ? bytes->size() : 0;
-}
-
 void
-WriteBytes(Buffer::Iterator& at, const Payload& bytes)
+WritePayload(std::string& out, const Payload& bytes)
 {
-    const uint32_t size = SizeOf(bytes);
-    at.WriteHtonU32(size);
-    if (size > 0)
-    {
-        at.Write(reinterpret_cast<const uint8_t*>(bytes->data()), size);
-    }
+    codec::WriteText(out, bytes ? std::string_view(*bytes) : std::string_view());
 }
-
-constexpr uint32_t ENVELOPE_SIZE = 4 + 4 + 4 + 8;
-
-struct BodySize
-{
-    uint32_t operator()(const RequestVote&) const
-    {
-        return 16 + 1;
-    }
-
-    uint32_t operator()(const RequestVoteReply&) const
-    {
-        return 1;
-    }
-
-    uint32_t operator()(const AppendEntries& m) const
-    {
-        uint32_t size = RaftHeader::APPEND_SIZE - ENVELOPE_SIZE;
-        for (const auto& entry : m.entries)
-        {
-            size += RaftHeader::ENTRY_SIZE + SizeOf(entry.command);
-        }
-        return size;
-    }
-
-    uint32_t operator()(const AppendEntriesReply&) const
-    {
-        return 1 + 40;
-    }
-
-    uint32_t operator()(const InstallSnapshot& m) const
-    {
-        return RaftHeader::CHUNK_SIZE - ENVELOPE_SIZE + SizeOf(m.membership) + SizeOf(m.data);
-    }
-
-    uint32_t operator()(const InstallSnapshotReply&) const
-    {
-        return 1 + 24;
-    }
-
-    uint32_t operator()(const TimeoutNow&) const
-    {
-        return 0;
-    }
-};
 
 struct BodyWriter
 {
-    Buffer::Iterator& at;
+    std::string& out;
 
     void operator()(const RequestVote& m)
     {
-        at.WriteHtonU64(m.lastLogIndex);
-        at.WriteHtonU64(m.lastLogTerm);
-        at.WriteU8((m.preVote ? PRE_VOTE : 0) | (m.disruptLeader ? DISRUPT_LEADER : 0));
+        codec::WriteNumber<uint64_t>(out, m.lastLogIndex);
+        codec::WriteNumber<uint64_t>(out, m.lastLogTerm);
+        codec::WriteNumber<uint8_t>(out,
+                                    (m.preVote ? PRE_VOTE : 0) |
+                                        (m.disruptLeader ? DISRUPT_LEADER : 0));
     }
 
     void operator()(const RequestVoteReply& m)
     {
-        at.WriteU8((m.granted ? GRANTED : 0) | (m.preVote ? PRE_VOTE : 0));
+        codec::WriteNumber<uint8_t>(out, (m.granted ? GRANTED : 0) | (m.preVote ? PRE_VOTE : 0));
     }
 
     void operator()(const AppendEntries& m)
     {
-        at.WriteHtonU64(m.prevLogIndex);
-        at.WriteHtonU64(m.prevLogTerm);
-        at.WriteHtonU64(m.commitIndex);
-        at.WriteHtonU64(m.round);
-        at.WriteHtonU32(m.entries.size());
+        codec::WriteNumber<uint64_t>(out, m.prevLogIndex);
+        codec::WriteNumber<uint64_t>(out, m.prevLogTerm);
+        codec::WriteNumber<uint64_t>(out, m.commitIndex);
+        codec::WriteNumber<uint64_t>(out, m.round);
+        codec::WriteNumber<uint32_t>(out, m.entries.size());
         for (const auto& entry : m.entries)
         {
-            at.WriteHtonU64(entry.term);
-            at.WriteU8(static_cast<uint8_t>(entry.type));
-            WriteBytes(at, entry.command);
+            codec::WriteNumber<uint64_t>(out, entry.term);
+            codec::WriteNumber(out, static_cast<uint8_t>(entry.type));
+            WritePayload(out, entry.command);
         }
     }
 
     void operator()(const AppendEntriesReply& m)
     {
-        at.WriteU8(m.success ? 1 : 0);
-        at.WriteHtonU64(m.prevLogIndex);
-        at.WriteHtonU64(m.matchIndex);
-        at.WriteHtonU64(m.conflictIndex);
-        at.WriteHtonU64(m.conflictTerm);
-        at.WriteHtonU64(m.round);
+        codec::WriteNumber<uint8_t>(out, m.success ? 1 : 0);
+        codec::WriteNumber<uint64_t>(out, m.prevLogIndex);
+        codec::WriteNumber<uint64_t>(out, m.matchIndex);
+        codec::WriteNumber<uint64_t>(out, m.conflictIndex);
+        codec::WriteNumber<uint64_t>(out, m.conflictTerm);
+        codec::WriteNumber<uint64_t>(out, m.round);
     }
 
     void operator()(const InstallSnapshot& m)
     {
-        at.WriteHtonU64(m.lastIndex);
-        at.WriteHtonU64(m.lastTerm);
-        at.WriteHtonU64(m.offset);
-        at.WriteHtonU64(m.round);
-        at.WriteU8(m.done ? 1 : 0);
-        WriteBytes(at, m.membership);
-        WriteBytes(at, m.data);
+        codec::WriteNumber<uint64_t>(out, m.lastIndex);
+        codec::WriteNumber<uint64_t>(out, m.lastTerm);
+        codec::WriteNumber<uint64_t>(out, m.offset);
+        codec::WriteNumber<uint64_t>(out, m.round);
+        codec::WriteNumber<uint8_t>(out, m.done ? 1 : 0);
+        WritePayload(out, m.membership);
+        WritePayload(out, m.data);
     }
 
     void operator()(const InstallSnapshotReply& m)
     {
-        at.WriteU8(m.installed ? 1 : 0);
-        at.WriteHtonU64(m.lastIndex);
-        at.WriteHtonU64(m.offset);
-        at.WriteHtonU64(m.round);
+        codec::WriteNumber<uint8_t>(out, m.installed ? 1 : 0);
+        codec::WriteNumber<uint64_t>(out, m.lastIndex);
+        codec::WriteNumber<uint64_t>(out, m.offset);
+        codec::WriteNumber<uint64_t>(out, m.round);
     }
 
     void operator()(const TimeoutNow&)
@@ -300,92 +246,59 @@ RaftHeader::GetTypeId()
 }
 
 RaftHeader::RaftHeader(Message message, std::optional<evidence::Seal> seal)
-    : m_content{std::move(message), std::move(seal)}
+    : MessageHeader({std::move(message), std::move(seal)})
 {
-}
-
-std::optional<RaftHeader::Content>
-RaftHeader::Parse(Ptr<const Packet> packet)
-{
-    RaftHeader header;
-    const uint32_t size = packet->PeekHeader(header);
-    if (!header.m_valid || size != packet->GetSize())
-    {
-        return std::nullopt;
-    }
-    return std::move(header.m_content);
 }
 
 const Message&
 RaftHeader::GetMessage() const
 {
-    return m_content.message;
+    return m_message.message;
 }
 
-bool
-RaftHeader::IsValid() const
+std::string
+RaftHeader::Encode(const Content& content)
 {
-    return m_valid;
-}
-
-TypeId
-RaftHeader::GetInstanceTypeId() const
-{
-    return GetTypeId();
-}
-
-uint32_t
-RaftHeader::GetSerializedSize() const
-{
-    return ENVELOPE_SIZE + std::visit(BodySize{}, m_content.message.body) +
-           (m_content.seal ? evidence::SealSize(m_content.message) : 0);
-}
-
-void
-RaftHeader::Serialize(Buffer::Iterator at) const
-{
-    at.WriteU8(MAGIC);
-    at.WriteU8(VERSION);
-    const Message& message = m_content.message;
-    at.WriteU8(static_cast<uint8_t>(message.body.index()));
-    at.WriteU8(m_content.seal ? SEALED : 0);
-    at.WriteHtonU32(message.from);
-    at.WriteHtonU32(message.to);
-    at.WriteHtonU64(message.term);
-    std::visit(BodyWriter{at}, message.body);
-    if (m_content.seal)
+    std::string out;
+    out.reserve(256); // most messages are shorter
+    codec::WriteNumber<uint8_t>(out, MAGIC);
+    codec::WriteNumber<uint8_t>(out, VERSION);
+    const Message& message = content.message;
+    codec::WriteNumber(out, static_cast<uint8_t>(message.body.index()));
+    codec::WriteNumber<uint8_t>(out, content.seal ? SEALED : 0);
+    codec::WriteNumber<uint32_t>(out, message.from);
+    codec::WriteNumber<uint32_t>(out, message.to);
+    codec::WriteNumber<uint64_t>(out, message.term);
+    std::visit(BodyWriter{out}, message.body);
+    if (content.seal)
     {
-        std::string seal;
-        evidence::WriteSeal(seal, message, *m_content.seal);
-        at.Write(reinterpret_cast<const uint8_t*>(seal.data()), static_cast<uint32_t>(seal.size()));
+        evidence::WriteSeal(out, message, *content.seal);
     }
+    return out;
 }
 
-uint32_t
-RaftHeader::Deserialize(Buffer::Iterator start)
+std::size_t
+RaftHeader::Decode(std::string_view bytes, Content& content)
 {
-    PacketReader in(start);
+    codec::ByteReader in(bytes);
     const uint8_t magic = in.Number<uint8_t>();
     const uint8_t version = in.Number<uint8_t>();
     const uint8_t type = in.Number<uint8_t>();
     const uint8_t flags = in.Number<uint8_t>();
-    Message& message = m_content.message;
+    Message& message = content.message;
     message.from = in.Number<uint32_t>();
     message.to = in.Number<uint32_t>();
     message.term = in.Number<uint64_t>();
-    m_valid = magic == MAGIC && version == VERSION && (flags & ~SEALED) == 0 && in.Ok();
-    if (!m_valid)
+    if (magic != MAGIC || version != VERSION || (flags & ~SEALED) != 0 || !in.Ok())
     {
         return 0;
     }
     message.body = ReadBody(type, in);
-    m_content.seal.reset();
     if (flags == SEALED && in.Ok())
     {
-        m_content.seal = evidence::ReadSeal(in, message);
+        content.seal = evidence::ReadSeal(in, message);
     }
-    m_valid = in.Ok();
-    return m_valid ? in.Position() : 0;
+    return in.Ok() ? in.Position() : 0;
 }
 
 void
@@ -398,12 +311,12 @@ RaftHeader::Print(std::ostream& os) const
                                         "InstallSnapshot",
                                         "InstallSnapshotReply",
                                         "TimeoutNow"};
-    if (!m_valid)
+    if (!IsValid())
     {
         os << "malformed";
         return;
     }
-    const Message& message = m_content.message;
+    const Message& message = m_message.message;
     os << names[message.body.index()] << " " << message.from << ">" << message.to
        << " term=" << message.term;
     if (const auto* append = std::get_if<AppendEntries>(&message.body))

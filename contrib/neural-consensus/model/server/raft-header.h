@@ -2,14 +2,20 @@
 #define RAFT_HEADER_H
 
 #include "ns3/evidence-seal.h"
-#include "ns3/header.h"
-#include "ns3/packet.h"
+#include "ns3/message-header.h"
 #include "ns3/raft-types.h"
 
 #include <optional>
 
 namespace ns3
 {
+
+/** A Raft message as it travels. */
+struct SealedRaftMessage
+{
+    raft::Message message;
+    std::optional<evidence::Seal> seal; //!< nothing where servers don't sign
+};
 
 /**
  * A Raft message on the wire, in network byte order: magic 'R', version, type, flags (1 byte each),
@@ -47,9 +53,11 @@ namespace ns3
  * Nothing that arrives is trusted: every length is checked against what is left of the packet, and
  * bytes after the message make it malformed.
  */
-class RaftHeader : public Header
+class RaftHeader : public MessageHeader<RaftHeader, SealedRaftMessage>
 {
   public:
+    using Content = SealedRaftMessage;
+
     static constexpr uint8_t MAGIC = 'R';
     static constexpr uint8_t VERSION = 3;
     static constexpr uint32_t ENTRY_SIZE = 8 + 1 + 4; //!< bytes of an entry without its command
@@ -60,44 +68,19 @@ class RaftHeader : public Header
     /** @return the registered type. */
     static TypeId GetTypeId();
 
-    RaftHeader() = default;
-
-    /** A message as it travels. */
-    struct Content
-    {
-        raft::Message message;
-        std::optional<evidence::Seal> seal; //!< nothing where servers don't sign
-    };
-
     /**
      * @param message the message to write
      * @param seal the one that belongs to it, or nothing
      */
-    explicit RaftHeader(raft::Message message, std::optional<evidence::Seal> seal = std::nullopt);
-
-    /**
-     * Reads a packet that should hold exactly one message.
-     * @param packet any bytes
-     * @return what it holds, or nothing if the packet is malformed
-     */
-    static std::optional<Content> Parse(Ptr<const Packet> packet);
+    explicit RaftHeader(raft::Message message = {},
+                        std::optional<evidence::Seal> seal = std::nullopt);
 
     /** @return the message that was read or is to be written; only if IsValid() */
     const raft::Message& GetMessage() const;
 
-    /** @return false after reading something that is not a message */
-    bool IsValid() const;
-
-    // Inherited
-    TypeId GetInstanceTypeId() const override;
-    uint32_t GetSerializedSize() const override;
-    void Serialize(Buffer::Iterator start) const override;
-    uint32_t Deserialize(Buffer::Iterator start) override;
+    static std::string Encode(const Content& content);
+    static std::size_t Decode(std::string_view bytes, Content& content);
     void Print(std::ostream& os) const override;
-
-  private:
-    Content m_content;
-    bool m_valid{true};
 };
 
 } // namespace ns3

@@ -1,6 +1,6 @@
 #include "heartbeat-header.h"
 
-#include "model/net/packet-reader.h"
+#include "model/codec/bytes.h"
 
 #include "ns3/abort.h"
 #include "ns3/packet.h"
@@ -214,7 +214,9 @@ uint32_t
 HeartbeatHeader::Deserialize(Buffer::Iterator start)
 {
     m_valid = false;
-    PacketReader in(start);
+    std::string rest(start.GetRemainingSize(), '\0');
+    start.Read(reinterpret_cast<uint8_t*>(rest.data()), start.GetRemainingSize());
+    codec::ByteReader in(rest);
     const auto magic = in.Number<uint8_t>();
     const auto version = in.Number<uint8_t>();
     const auto type = in.Number<uint8_t>();

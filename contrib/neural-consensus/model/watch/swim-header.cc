@@ -1,9 +1,8 @@
 #include "swim-header.h"
 
-#include "model/net/packet-reader.h"
+#include "model/codec/bytes.h"
 
 #include "ns3/abort.h"
-#include "ns3/packet.h"
 
 #include <utility>
 
@@ -26,7 +25,7 @@ IsKnown(SwimMessage::Type type)
 }
 
 bool
-IsValid(const SwimStatement& statement)
+IsWellFormed(const SwimStatement& statement)
 {
     return statement.status <= SwimStatus::DEAD && statement.member != 0 && statement.from != 0;
 }
@@ -61,81 +60,58 @@ SwimHeader::GetTypeId()
 }
 
 SwimHeader::SwimHeader(SwimMessage message)
-    : m_message(std::move(message))
+    : MessageHeader(std::move(message))
 {
-    NS_ABORT_MSG_IF(m_message.statements.size() > MAX_STATEMENTS,
+}
+
+std::string
+SwimHeader::Encode(const SwimMessage& message)
+{
+    NS_ABORT_MSG_IF(message.statements.size() > MAX_STATEMENTS,
                     "a SWIM message has room for " << MAX_STATEMENTS << " statements, not "
-                                                   << m_message.statements.size());
-}
-
-std::optional<SwimMessage>
-SwimHeader::Parse(Ptr<const Packet> packet)
-{
-    SwimHeader header;
-    if (packet->PeekHeader(header) != packet->GetSize() || !header.m_valid)
+                                                   << message.statements.size());
+    std::string out;
+    codec::WriteNumber<uint8_t>(out, MAGIC);
+    codec::WriteNumber<uint8_t>(out, VERSION);
+    codec::WriteNumber(out, static_cast<uint8_t>(message.type));
+    codec::WriteNumber(out, static_cast<uint8_t>(message.statements.size()));
+    codec::WriteNumber<uint32_t>(out, message.sender);
+    codec::WriteNumber<uint32_t>(out, message.sequence);
+    codec::WriteNumber<uint32_t>(out, message.subject);
+    for (const SwimStatement& statement : message.statements)
     {
-        return std::nullopt;
+        codec::WriteNumber(out, static_cast<uint8_t>(statement.status));
+        codec::WriteNumber<uint32_t>(out, statement.member);
+        codec::WriteNumber<uint32_t>(out, statement.incarnation);
+        codec::WriteNumber<uint32_t>(out, statement.from);
     }
-    return std::move(header.m_message);
+    return out;
 }
 
-TypeId
-SwimHeader::GetInstanceTypeId() const
+std::size_t
+SwimHeader::Decode(std::string_view bytes, SwimMessage& message)
 {
-    return GetTypeId();
-}
-
-uint32_t
-SwimHeader::GetSerializedSize() const
-{
-    return SIZE + STATEMENT_SIZE * static_cast<uint32_t>(m_message.statements.size());
-}
-
-void
-SwimHeader::Serialize(Buffer::Iterator start) const
-{
-    start.WriteU8(MAGIC);
-    start.WriteU8(VERSION);
-    start.WriteU8(static_cast<uint8_t>(m_message.type));
-    start.WriteU8(static_cast<uint8_t>(m_message.statements.size()));
-    start.WriteHtonU32(m_message.sender);
-    start.WriteHtonU32(m_message.sequence);
-    start.WriteHtonU32(m_message.subject);
-    for (const SwimStatement& statement : m_message.statements)
-    {
-        start.WriteU8(static_cast<uint8_t>(statement.status));
-        start.WriteHtonU32(statement.member);
-        start.WriteHtonU32(statement.incarnation);
-        start.WriteHtonU32(statement.from);
-    }
-}
-
-uint32_t
-SwimHeader::Deserialize(Buffer::Iterator start)
-{
-    PacketReader in(start);
+    codec::ByteReader in(bytes);
     const uint8_t magic = in.Number<uint8_t>();
     const uint8_t version = in.Number<uint8_t>();
-    m_message.type = static_cast<SwimMessage::Type>(in.Number<uint8_t>());
+    message.type = static_cast<SwimMessage::Type>(in.Number<uint8_t>());
     const uint8_t count = in.Number<uint8_t>();
-    m_message.sender = in.Number<uint32_t>();
-    m_message.sequence = in.Number<uint32_t>();
-    m_message.subject = in.Number<uint32_t>();
-    m_valid = magic == MAGIC && version == VERSION && IsKnown(m_message.type) &&
-              m_message.sender != 0 && m_message.subject != 0;
-    m_message.statements.clear();
-    for (uint8_t i = 0; i < count && m_valid && in.Ok(); ++i)
+    message.sender = in.Number<uint32_t>();
+    message.sequence = in.Number<uint32_t>();
+    message.subject = in.Number<uint32_t>();
+    bool valid = magic == MAGIC && version == VERSION && IsKnown(message.type) &&
+                 message.sender != 0 && message.subject != 0;
+    for (uint8_t i = 0; i < count && valid && in.Ok(); ++i)
     {
         SwimStatement statement;
         statement.status = static_cast<SwimStatus>(in.Number<uint8_t>());
         statement.member = in.Number<uint32_t>();
         statement.incarnation = in.Number<uint32_t>();
         statement.from = in.Number<uint32_t>();
-        m_valid = IsValid(statement);
-        m_message.statements.push_back(statement);
+        valid = IsWellFormed(statement);
+        message.statements.push_back(statement);
     }
-    m_valid = m_valid && in.Ok();
-    return in.Position();
+    return valid && in.Ok() ? in.Position() : 0;
 }
 
 void

@@ -1,17 +1,13 @@
 #ifndef SWIM_HEADER_H
 #define SWIM_HEADER_H
 
-#include "ns3/header.h"
-#include "ns3/ptr.h"
+#include "ns3/message-header.h"
 #include "ns3/swim-message.h"
 
 #include <cstdint>
-#include <optional>
 
 namespace ns3
 {
-
-class Packet;
 
 /**
  * The one message of the SWIM protocol, alone in a UDP datagram, in network byte order:
@@ -36,7 +32,7 @@ class Packet;
  * | 4 | of which of its incarnations |
  * | 4 | who said so first, from 1 |
  */
-class SwimHeader : public Header
+class SwimHeader : public MessageHeader<SwimHeader, detection::SwimMessage>
 {
   public:
     static constexpr uint8_t MAGIC = 'S';
@@ -48,28 +44,12 @@ class SwimHeader : public Header
     /** @return the registered type. */
     static TypeId GetTypeId();
 
-    SwimHeader() = default;
-
     /** @param message what to say, with MAX_STATEMENTS at most */
-    explicit SwimHeader(detection::SwimMessage message);
+    explicit SwimHeader(detection::SwimMessage message = {});
 
-    /**
-     * Reads a datagram that consists of exactly one valid header.
-     * @return the message; nothing where it is shorter or longer than it says, or a field is not as
-     *         in the tables
-     */
-    static std::optional<detection::SwimMessage> Parse(Ptr<const Packet> packet);
-
-    // Inherited
-    TypeId GetInstanceTypeId() const override;
-    uint32_t GetSerializedSize() const override;
-    void Serialize(Buffer::Iterator start) const override;
-    uint32_t Deserialize(Buffer::Iterator start) override;
+    static std::string Encode(const detection::SwimMessage& message);
+    static std::size_t Decode(std::string_view bytes, detection::SwimMessage& message);
     void Print(std::ostream& os) const override;
-
-  private:
-    detection::SwimMessage m_message;
-    bool m_valid{true}; //!< outcome of Deserialize()
 };
 
 } // namespace ns3
