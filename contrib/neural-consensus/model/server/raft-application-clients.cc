@@ -34,22 +34,20 @@ RaftApplication::HandleRequest(uint32_t client, Ptr<Packet> packet)
         Feed({Read{context}});
         return;
     }
-    Feed({Propose{std::make_shared<const std::string>(std::move(*bytes))},
-          client,
-          command->request});
+    Feed({Propose{std::make_shared<const std::string>(std::move(*bytes))}, std::move(command)});
 }
 
 void
 RaftApplication::AnswerProposal(const ProposalResult& result, const Work& work)
 {
-    if (work.client == 0)
+    if (!work.command)
     {
         m_operatorResult = result;
         return;
     }
     if (result.accepted)
     {
-        m_waiting[result.index] = {result.term, work.client, work.request};
+        m_waiting[result.index] = {result.term, work.command->client, work.command->request};
         m_uncommitted.Add(result.index, *std::get<Propose>(work.what).command);
         return;
     }
@@ -58,7 +56,7 @@ RaftApplication::AnswerProposal(const ProposalResult& result, const Work& work)
         m_deferred.push_back(work);
         return;
     }
-    Refuse(work.client, work.request, result.leader);
+    Refuse(work.command->client, work.command->request, result.leader);
 }
 
 /**
@@ -70,19 +68,22 @@ bool
 RaftApplication::TakeCopy(const Work& work)
 {
     const auto* propose = std::get_if<Propose>(&work.what);
-    if (!propose || work.client == 0 || m_core->GetRole() != Role::LEADER)
+    if (!propose || !work.command || m_core->GetRole() != Role::LEADER)
     {
         return false;
     }
     if (const Index index = m_uncommitted.Find(*propose->command); index > 0)
     {
-        m_waiting[index] = {m_core->GetLog().GetTerm(index), work.client, work.request};
+        m_waiting[index] = {m_core->GetLog().GetTerm(index),
+                            work.command->client,
+                            work.command->request};
         return true;
     }
-    auto known = m_store.Recall(*store::Command::Decode(*propose->command));
+    auto known = m_store.Recall(*work.command);
     if (known)
     {
-        ReplyTo(work.client, RaftClientReply::Of(work.request, std::move(*known)));
+        ReplyTo(work.command->client,
+                RaftClientReply::Of(work.command->request, std::move(*known)));
     }
     return known.has_value();
 }
@@ -208,8 +209,7 @@ RaftApplication::HandOver(uint32_t to)
 void
 RaftApplication::ReplyTo(uint32_t client, const RaftClientReply& reply)
 {
-    Ptr<Packet> packet = Create<Packet>();
-    packet->AddHeader(RaftReplyHeader(reply));
+    const Ptr<Packet> packet = PacketOf(reply);
     if (m_silent)
     {
         m_unsent.emplace_back([this, client, packet] { m_transport->Send(client, packet); });

@@ -54,12 +54,6 @@ RaftApplication::GetDurable() const
     return m_storage->GetDurable();
 }
 
-const store::KeyValueStore&
-RaftApplication::GetStore() const
-{
-    return m_store;
-}
-
 ConsensusProgress
 RaftApplication::Progress() const
 {

@@ -9,7 +9,6 @@
 
 #include "ns3/deadline-timer.h"
 #include "ns3/evidence-witness.h"
-#include "ns3/key-value-store.h"
 #include "ns3/raft-core.h"
 #include "ns3/traced-callback.h"
 
@@ -23,8 +22,6 @@
 
 namespace ns3
 {
-
-struct RaftClientReply;
 
 /**
  * A Raft server on a host: the thin shell around raft::RaftCore that owns sockets, the timer,
@@ -73,9 +70,6 @@ class RaftApplication : public ReplicaApplication
     /** @return what is on stable storage; only once the application has started */
     const raft::DurableState& GetDurable() const;
 
-    /** @return the key-value store, rebuilt from snapshot and log after a restart */
-    const store::KeyValueStore& GetStore() const;
-
     /**
      * Sends in this server's name what no interceptor sees: for interceptors. Nothing while the
      * process is down.
@@ -120,19 +114,16 @@ class RaftApplication : public ReplicaApplication
   private:
     void StartApplication() override;
 
-    void HandlePacket(uint32_t from, Ptr<Packet> packet) override;
-    void HandleRequest(uint32_t client, Ptr<Packet> packet);
     /** What happened, before it is stamped with time and randomness. */
     using Happening = decltype(raft::Event::what);
 
-    /** An event on its way to the core, and for a proposal who made it. */
+    /** An event on its way to the core. */
     struct Work
     {
         Happening what;
-        uint32_t client{0};
-        uint64_t request{0};
-        evidence::Receipt receipt{};          //!< of a received message
-        std::optional<evidence::Vote> vote{}; //!< in it
+        std::optional<store::Command> command{}; //!< of a client, which `what` proposes
+        evidence::Receipt receipt{};             //!< of a received message
+        std::optional<evidence::Vote> vote{};    //!< in it
     };
 
     /** A message that waits for a write, and what it answers. */
@@ -142,32 +133,43 @@ class RaftApplication : public ReplicaApplication
         evidence::Receipt receipt;
     };
 
+    // raft-application.cc: life, steps of the core, what they ask for
     raft::Config MakeConfig() const;
+    void HandlePacket(uint32_t from, Ptr<Packet> packet) override;
     void Feed(Work work);
     void Carry(const raft::Update& update, const Work& work);
-    void AnswerProposal(const raft::ProposalResult& result, const Work& work);
-    bool TakeCopy(const Work& work);
-    void FollowHandOver();
+
+    // raft-application-sending.cc: what is sent, and what waits for the disk
     void SendAllDurable();
-    void HandleDeadline();
-    void HandleWritten(uint64_t ticket);
     void Send(const raft::Message& message, const evidence::Receipt& receipt);
     void Transmit(const raft::Message& message,
                   const evidence::Sealer* sealer,
                   const evidence::Receipt& receipt);
     void Emit(const raft::Message& message, Ptr<Packet> packet);
+    void HandleDeadline();
+    void HandleWritten(uint64_t ticket);
+
+    // raft-application-clients.cc: commands, the store, and answers
+    void HandleRequest(uint32_t client, Ptr<Packet> packet);
+    void AnswerProposal(const raft::ProposalResult& result, const Work& work);
+    bool TakeCopy(const Work& work);
+    void Refuse(uint32_t client, uint64_t request, raft::ServerId leader);
+    void ApplyEntry(const raft::Applied& applied);
+    void AnswerRead(const raft::ReadResult& result);
+    void TakeSnapshot(raft::Index index);
+    void RestoreStore(const raft::Snapshot& snapshot);
+    void ReplyTo(uint32_t client, const RaftClientReply& reply);
+
+    // raft-application-evidence.cc: signatures, and who breaks a rule
     void OpenEvidence();
     void CloseEvidence();
     const char* Examine(const raft::Message& message, const std::optional<evidence::Seal>& seal);
     void Report(const std::vector<evidence::Proof>& proofs);
     void CountVote(const Work& work);
     void NoteForSecondVoice(const Work& work);
-    void ApplyEntry(const raft::Applied& applied);
-    void AnswerRead(const raft::ReadResult& result);
-    void RestoreStore(const raft::Snapshot& snapshot);
-    void TakeSnapshot(raft::Index index);
-    void Refuse(uint32_t client, uint64_t request, raft::ServerId leader);
-    void ReplyTo(uint32_t client, const RaftClientReply& reply);
+
+    // raft-application-health.cc: what is thought of servers
+    void FollowHandOver();
 
     /** A client that waits for the entry at an index. */
     struct Waiting
@@ -216,7 +218,6 @@ class RaftApplication : public ReplicaApplication
 
     // Lost in a crash
     std::unique_ptr<raft::RaftCore> m_core;
-    store::KeyValueStore m_store;
     std::deque<Work> m_work;  //!< not yet stepped
     std::deque<Held> m_held;  //!< wait for a write
     bool m_silent{false};     //!< this step came during a write that silences the server
@@ -242,9 +243,7 @@ class RaftApplication : public ReplicaApplication
     TracedCallback<uint32_t, const raft::Applied&> m_applyTrace;
     TracedCallback<const raft::Message&, uint64_t> m_txTrace;
     TracedCallback<const raft::Message&, uint64_t> m_rxTrace;
-    TracedCallback<uint32_t, const char*> m_rejectedTrace;
     TracedCallback<const raft::RaftCore&, const raft::Update&> m_stepTrace;
-    TracedCallback<uint32_t, const evidence::Proof&> m_proofTrace;
     TracedCallback<uint32_t, const raft::Action&> m_actionTrace;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "replica-application.h"
 
+#include "raft-client-header.h"
+
 #include "ns3/log.h"
 #include "ns3/simulator.h"
 
@@ -30,6 +32,12 @@ ReplicaApplication::SetIdentity(evidence::Signer signer,
 {
     m_signer = signer;
     m_keys = std::move(keys);
+}
+
+const store::KeyValueStore&
+ReplicaApplication::GetStore() const
+{
+    return m_store;
 }
 
 uint64_t
@@ -94,6 +102,14 @@ ReplicaApplication::Complain(const char* reason)
     NS_LOG_WARN("At time " << Simulator::Now().As(Time::S) << " server " << m_serverId
                            << " dropped a message: " << reason);
     m_malformedTrace(m_serverId, reason);
+}
+
+Ptr<Packet>
+ReplicaApplication::PacketOf(const RaftClientReply& reply)
+{
+    Ptr<Packet> packet = Create<Packet>();
+    packet->AddHeader(RaftReplyHeader(reply));
+    return packet;
 }
 
 bool

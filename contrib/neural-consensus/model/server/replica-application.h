@@ -6,10 +6,12 @@
 
 #include "ns3/consensus-server.h"
 #include "ns3/evidence-seal.h"
+#include "ns3/key-value-store.h"
 #include "ns3/message-transport.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
 #include "ns3/random-variable-stream.h"
+#include "ns3/traced-callback.h"
 
 #include <cstdint>
 #include <memory>
@@ -18,10 +20,13 @@
 namespace ns3
 {
 
+struct RaftClientReply;
+
 /**
  * What servers of all protocols have in common: a place in the cluster, a processor and a clock, a
- * transport for messages, and a signature. A subclass has the protocol, and registers the
- * attributes ServerId, Port and SocketFactory.
+ * transport for messages, a signature, and the key-value store that clients ask. A subclass has the
+ * protocol, and registers the attributes ServerId, Port and SocketFactory and the trace sources
+ * Rejected and Proof.
  */
 class ReplicaApplication : public ConsensusServer, public EvidenceExchange
 {
@@ -38,6 +43,9 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
      * @param keys everybody's, for verification
      */
     void SetIdentity(evidence::Signer signer, std::shared_ptr<const evidence::KeyRing> keys);
+
+    /** @return the key-value store, which a restart rebuilds from stable storage */
+    const store::KeyValueStore& GetStore() const;
 
     /** @return number of packets that were no message */
     uint64_t GetMalformedCount() const;
@@ -63,6 +71,9 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
 
     /** Drops a message, and says why. */
     void Complain(const char* reason);
+
+    /** @return an answer to a client as it is sent */
+    static Ptr<Packet> PacketOf(const RaftClientReply& reply);
 
     /** Counts a call that came up from transport or disk, as long as it lasts. */
     class Call
@@ -100,8 +111,12 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
     Ptr<NodeClock> m_clock;
     Ptr<NodeCpu> m_cpu;
     std::unique_ptr<MessageTransport> m_transport; //!< lost in a crash
+    store::KeyValueStore m_store;                  //!< likewise
     bool m_stepping{false};                        //!< the core takes a step
     uint64_t m_life{0}; //!< counts starts, so that work queued before a crash is told apart
+
+    TracedCallback<uint32_t, const char*> m_rejectedTrace;
+    TracedCallback<uint32_t, const evidence::Proof&> m_proofTrace;
 
   private:
     uint32_t m_calls{0};

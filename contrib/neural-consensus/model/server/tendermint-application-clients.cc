@@ -27,7 +27,8 @@ TendermintApplication::HandleRequest(uint32_t from, Ptr<Packet> packet)
     {
         if (!isPassedOn) // a copy that comes late needs no further block
         {
-            SendReply(from, RaftClientReply::Of(command->request, std::move(*result)));
+            m_transport->Send(from,
+                              PacketOf(RaftClientReply::Of(command->request, std::move(*result))));
         }
         return;
     }
@@ -42,7 +43,7 @@ TendermintApplication::HandleRequest(uint32_t from, Ptr<Packet> packet)
         RaftClientReply reply;
         reply.request = command->request;
         reply.status = RaftClientReply::Status::NOT_LEADER; // others may have room
-        SendReply(from, reply);
+        m_transport->Send(from, PacketOf(reply));
         return;
     }
     m_waiting.emplace(command->client, command->session, command->request);
@@ -91,27 +92,21 @@ TendermintApplication::Apply(const TendermintBlockBytes& block)
     }
     for (const std::string& bytes : content->commands)
     {
-        const store::CommandResult result = m_store.Apply(++m_applied, bytes);
+        ++m_applied;
         const auto command = store::Command::Decode(bytes);
         if (!command)
         {
             continue;
         }
+        const store::CommandResult result = m_store.Apply(m_applied, *command);
         m_mempool.Remove(*command);
         m_applyTrace(m_serverId, content->height, *command);
         if (m_waiting.erase({command->client, command->session, command->request}) > 0)
         {
-            SendReply(command->client, RaftClientReply::Of(command->request, result));
+            m_transport->Send(command->client,
+                              PacketOf(RaftClientReply::Of(command->request, result)));
         }
     }
-}
-
-void
-TendermintApplication::SendReply(uint32_t client, const RaftClientReply& reply)
-{
-    Ptr<Packet> packet = Create<Packet>();
-    packet->AddHeader(RaftReplyHeader(reply));
-    m_transport->Send(client, packet);
 }
 
 } // namespace ns3

@@ -58,12 +58,6 @@ TendermintApplication::GetDurable() const
     return m_storage->GetDurable();
 }
 
-const store::KeyValueStore&
-TendermintApplication::GetStore() const
-{
-    return m_store;
-}
-
 ConsensusProgress
 TendermintApplication::Progress() const
 {

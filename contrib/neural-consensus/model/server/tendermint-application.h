@@ -10,7 +10,6 @@
 
 #include "ns3/deadline-timer.h"
 #include "ns3/equivocation-witness.h"
-#include "ns3/key-value-store.h"
 #include "ns3/tendermint-core.h"
 #include "ns3/traced-callback.h"
 
@@ -25,8 +24,6 @@
 
 namespace ns3
 {
-
-struct RaftClientReply;
 
 /**
  * A Tendermint validator on a host: the thin shell around tendermint::TendermintCore that owns
@@ -71,9 +68,6 @@ class TendermintApplication : public ReplicaApplication
 
     /** @return what is on stable storage; only once the application has started */
     const TendermintDurable& GetDurable() const;
-
-    /** @return the key-value store, rebuilt from the chain after a restart */
-    const store::KeyValueStore& GetStore() const;
 
     void TellPeer(uint32_t peer, evidence::Digest& digest) override;
     void ListenToPeer(uint32_t peer, const evidence::Digest& digest) override;
@@ -163,7 +157,6 @@ class TendermintApplication : public ReplicaApplication
     void MakeBlock(const tendermint::ValueRequest& request);
     void Decide(const tendermint::Commit& commit);
     void Apply(const TendermintBlockBytes& block);
-    void SendReply(uint32_t client, const RaftClientReply& reply);
 
     // Attributes
     Time m_proposeTimeout;
@@ -199,8 +192,7 @@ class TendermintApplication : public ReplicaApplication
     EntryVotes m_decided; //!< the last height, while its votes still come in; otherwise 0
     TendermintBlockPool m_blocks;
     std::set<tendermint::ValueId> m_onDisk; //!< blocks of this height that are, or will be
-    store::KeyValueStore m_store;
-    uint64_t m_applied{0}; //!< commands
+    uint64_t m_applied{0};                  //!< commands
     Mempool m_mempool;
     std::set<RequestKey> m_waiting; //!< clients that wait for an answer from here
     std::size_t m_askNext{0};       //!< position in m_peers
@@ -213,8 +205,6 @@ class TendermintApplication : public ReplicaApplication
     TracedCallback<uint32_t, uint64_t, const store::Command&> m_applyTrace;
     TracedCallback<uint32_t, uint32_t, const TendermintMessage&> m_txTrace;
     TracedCallback<uint32_t, uint32_t, const TendermintMessage&> m_rxTrace;
-    TracedCallback<uint32_t, const char*> m_rejectedTrace;
-    TracedCallback<uint32_t, const evidence::Proof&> m_proofTrace;
     TracedCallback<const tendermint::TendermintCore&, const tendermint::Update&> m_stepTrace;
 };
 

@@ -30,11 +30,17 @@ KeyValueStore::Apply(uint64_t index, std::string_view bytes)
         result.status = CommandResult::Status::MALFORMED;
         return result;
     }
-    if (command->op == CommandOp::REGISTER)
+    return Apply(index, std::move(*command));
+}
+
+CommandResult
+KeyValueStore::Apply(uint64_t index, Command command)
+{
+    if (command.op == CommandOp::REGISTER)
     {
-        return Register(index, command->client);
+        return Register(index, command.client);
     }
-    return command->session == 0 ? Execute(*command) : ApplyInSession(index, *command);
+    return command.session == 0 ? Execute(command) : ApplyInSession(index, command);
 }
 
 CommandResult

@@ -57,6 +57,9 @@ class KeyValueStore
      */
     CommandResult Apply(uint64_t index, std::string_view command);
 
+    /** The same for a command that is decoded already. */
+    CommandResult Apply(uint64_t index, Command command);
+
     /**
      * @param command in a session
      * @return what it came to when it was applied before: REPEATED with its result, or FORGOTTEN;
