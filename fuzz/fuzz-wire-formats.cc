@@ -43,13 +43,13 @@ LLVMFuzzerTestOneInput(const uint8_t* data, std::size_t size)
         const RaftHeader header(std::move(content->message), std::move(content->seal));
         fuzz::CheckSame(header, data, size);
     }
-    if (auto command = RaftRequestHeader::Parse(packet))
+    if (auto command = ClientRequestHeader::Parse(packet))
     {
-        fuzz::CheckSame(RaftRequestHeader(std::move(*command)), data, size);
+        fuzz::CheckSame(ClientRequestHeader(std::move(*command)), data, size);
     }
-    if (auto reply = RaftReplyHeader::Parse(packet))
+    if (auto reply = ClientReplyHeader::Parse(packet))
     {
-        fuzz::CheckSame(RaftReplyHeader(std::move(*reply)), data, size);
+        fuzz::CheckSame(ClientReplyHeader(std::move(*reply)), data, size);
     }
     if (const auto heartbeat = HeartbeatHeader::Parse(packet))
     {

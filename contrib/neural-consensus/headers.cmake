@@ -101,6 +101,8 @@ set(nc_headers
   model/evidence/evidence-statement.h
   model/evidence/evidence-witness.h
   model/evidence/notice-board.h
+  model/evidence/raft-proof-finder.h
+  model/evidence/tendermint-proof-finder.h
   model/evidence/validator-statement.h
   model/raft/election-policy.h
   model/raft/raft-config.h

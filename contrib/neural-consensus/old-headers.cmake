@@ -58,7 +58,7 @@ set(nc_old_headers
   evidence-wire.h model/evidence/evidence-codec.h
   expected-arrival-detector.h model/detection/expected-arrival-detector.h
   fault-draw.h model/faults/fault-draw.h
-  fault-exposure.h study/truth/fault-exposure.h
+  fault-exposure.h study/truth/excused-times.h
   fault-generator.h model/faults/random-plan.h
   fault-host.h model/faults/fault-host.h
   fault-injector-active.h model/faults/active-fault.h

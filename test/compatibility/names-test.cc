@@ -51,6 +51,12 @@ TEST(OlderNames, StandForWhatIsThereToday)
     EXPECT_TRUE((IS_SAME<raft::HistoryOperation, store::HistoryOperation>));
     EXPECT_TRUE((IS_SAME<ConsensusTraceHelper, NetworkCaptures>));
     EXPECT_TRUE((IS_SAME<RaftTransport, MessageTransport>));
+    EXPECT_TRUE((IS_SAME<RaftClientReply, ClientReply>));
+    EXPECT_TRUE((IS_SAME<evidence::Witness, evidence::RaftProofFinder>));
+    EXPECT_TRUE((IS_SAME<evidence::EquivocationWitness, evidence::TendermintProofFinder>));
+    EXPECT_TRUE((IS_SAME<NeuralObserver::Hearing, NeuralObserver::SilenceScope>));
+    EXPECT_EQ(RaftRequestHeader::GetTypeId().GetName(), "ns3::RaftRequestHeader");
+    EXPECT_EQ(RaftReplyHeader::GetTypeId().GetName(), "ns3::RaftReplyHeader");
     EXPECT_EQ(neural::FEATURE_COUNT, neural::FeatureNames().size());
 }
 

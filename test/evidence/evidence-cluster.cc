@@ -92,7 +92,7 @@ EvidenceCluster::Start(ServerId id)
     config.maxInFlightMessages = 1 + m_random() % 4;
     server.core = std::make_unique<RaftCore>(config, server.durable);
     server.sealer = std::make_unique<ev::Sealer>(m_signers.Of(id));
-    server.witness = std::make_unique<ev::Witness>(id, m_signers.Ring());
+    server.witness = std::make_unique<ev::RaftProofFinder>(id, m_signers.Ring());
     ++server.life;
     Feed(id, Tick{});
 }

@@ -75,7 +75,7 @@ class EvidenceCluster
     {
         std::unique_ptr<ns3::raft::RaftCore> core;
         std::unique_ptr<ns3::evidence::Sealer> sealer;
-        std::unique_ptr<ns3::evidence::Witness> witness;
+        std::unique_ptr<ns3::evidence::RaftProofFinder> witness;
         ns3::raft::DurableState durable;
         std::deque<ns3::raft::PersistRequest> writes;
         std::deque<Letter> held;

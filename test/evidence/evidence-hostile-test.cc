@@ -42,7 +42,7 @@ class EvidenceHostile : public testing::Test
     }
 
     Signers m_signers;
-    Witness m_witness{2, m_signers.Ring()};
+    RaftProofFinder m_witness{2, m_signers.Ring()};
 };
 
 } // namespace
@@ -106,7 +106,7 @@ TEST_F(EvidenceHostile, RepeatingOldStatementsOfALeaderDoesNotHideItsNewOnes)
     {
         EXPECT_EQ(Hear(5,
                        {Elsewhere(term, 10, "x"),
-                        Elsewhere(term, 10 + Witness::ENTRIES_KEPT, "x"),
+                        Elsewhere(term, 10 + RaftProofFinder::ENTRIES_KEPT, "x"),
                         m_signers.Votes(1, term, 1)}),
                   0U);
     }
@@ -125,7 +125,7 @@ TEST_F(EvidenceHostile, AFloodOfOnesOwnStatementsDoesNotHideAnothers)
     EXPECT_EQ(Hear(1, {m_signers.Votes(3, 7, 1)}), 1U);
     // It gets its share of a digest, and what others said is told none the less.
     Digest digest;
-    Witness other(2, m_signers.Ring());
+    RaftProofFinder other(2, m_signers.Ring());
     for (Term term = 1; term < 5000; ++term)
     {
         const Message vote{5, 2, term, RequestVoteReply{true, false}};
@@ -133,7 +133,7 @@ TEST_F(EvidenceHostile, AFloodOfOnesOwnStatementsDoesNotHideAnothers)
     }
     other.Receive(reply, Sealer(m_signers.Of(3)).Sign(reply, {}));
     other.Tell(1, digest);
-    EXPECT_EQ(digest.GetStatements().size(), Witness::STATEMENTS_TOLD + 1);
+    EXPECT_EQ(digest.GetStatements().size(), RaftProofFinder::STATEMENTS_TOLD + 1);
 }
 
 TEST_F(EvidenceHostile, EntriesOfSomebodyWhoWasNotElectedAreNotKept)
@@ -154,7 +154,7 @@ TEST_F(EvidenceHostile, ProofsAgainstOneServerComeToAnEnd)
     {
         proofs += Receive(LeaderSends(m_signers, 1, term, {}, 2, 0, {}));
     }
-    EXPECT_EQ(proofs, Witness::PROOFS_KEPT);
+    EXPECT_EQ(proofs, RaftProofFinder::PROOFS_KEPT);
     EXPECT_EQ(Receive(LeaderSends(m_signers, 4, 7, {}, 2, 0, {})), 1U) << "against others not";
 }
 

@@ -3,7 +3,7 @@
 
 #include "ns3/evidence-digest.h"
 #include "ns3/evidence-seal.h"
-#include "ns3/evidence-witness.h"
+#include "ns3/raft-proof-finder.h"
 
 #include <string>
 #include <vector>

@@ -58,7 +58,7 @@ class AgainstScriptedServer : public testing::Test
         m_cluster.RunUntil(MilliSeconds(500));
         ASSERT_EQ(m_server.commands.size(), 1U);
         EXPECT_EQ(m_server.commands[0].op, store::CommandOp::REGISTER);
-        RaftClientReply reply;
+        ClientReply reply;
         codec::WriteNumber(reply.value, uint64_t{77});
         m_server.Reply(2, reply);
         m_cluster.RunUntil(MilliSeconds(600));
@@ -228,7 +228,7 @@ TEST_F(AgainstScriptedServer, ASlowServerIsGivenTwiceTheTimeThatItsLastAnswerToo
 {
     OpenSession(); // the first request left at 500 ms
     m_cluster.RunUntil(MilliSeconds(1400));
-    RaftClientReply reply;
+    ClientReply reply;
     reply.request = 1;
     m_server.Reply(2, reply);
     m_cluster.RunUntil(MilliSeconds(3150));
@@ -243,7 +243,7 @@ TEST_F(AgainstScriptedServer, AServerThatIsSlowFromTheFirstRequestOnIsGivenTimeT
     OpenSession(); // the first request left at 500 ms, and once more at 1500 ms
     m_cluster.RunUntil(MilliSeconds(2000));
     ASSERT_EQ(m_server.commands.size(), 3U);
-    RaftClientReply reply;
+    ClientReply reply;
     reply.request = 1;
     m_server.Reply(2, reply);
     m_cluster.RunUntil(MilliSeconds(4900));
@@ -257,11 +257,11 @@ TEST_F(AgainstScriptedServer, RepliesThatAreMalformedOrToNobodyAreDropped)
     m_server.SendBytes(2, "noise");
     m_server.SendBytes(2, "");
     m_server.SendBytes(2, std::string("A\x02\x00\x00", 4));
-    RaftClientReply reply;
+    ClientReply reply;
     reply.request = 99; // never asked
     m_server.Reply(2, reply);
     reply.request = 1;
-    reply.status = RaftClientReply::Status::NOT_LEADER;
+    reply.status = ClientReply::Status::NOT_LEADER;
     reply.leader = 4711; // no server of this client's
     m_server.Reply(2, reply);
     m_cluster.RunUntil(MilliSeconds(700));
@@ -269,7 +269,7 @@ TEST_F(AgainstScriptedServer, RepliesThatAreMalformedOrToNobodyAreDropped)
     EXPECT_TRUE(m_cluster.operations.empty());
     EXPECT_EQ(m_server.commands.size(), 3U) << "asked again after the refusal";
 
-    reply.status = RaftClientReply::Status::OK;
+    reply.status = ClientReply::Status::OK;
     m_server.Reply(2, reply);
     m_server.Reply(2, reply); // a duplicate
     m_cluster.RunUntil(MilliSeconds(800));
@@ -283,11 +283,11 @@ TEST_F(AgainstScriptedServer, ARegistrationThatIsNoneIsRefusedAndAskedForAgain)
     m_cluster.RunUntil(MilliSeconds(100));
     for (const std::string value : {"", "1234567", "123456789"})
     {
-        RaftClientReply reply;
+        ClientReply reply;
         reply.value = value;
         m_server.Reply(2, reply);
     }
-    RaftClientReply none;
+    ClientReply none;
     codec::WriteNumber(none.value, uint64_t{0});
     m_server.Reply(2, none);
     m_cluster.RunUntil(MilliSeconds(900));
@@ -305,13 +305,13 @@ TEST_F(AgainstScriptedServer, ALateAnswerToAnyTryOpensTheSession)
     m_cluster.RunUntil(MilliSeconds(1500)); // 3 is silent for a second, 4 is asked
     ASSERT_EQ(m_server.commands.size(), 1U);
     ASSERT_EQ(second.commands.size(), 1U);
-    RaftClientReply refusal;
-    refusal.status = RaftClientReply::Status::NOT_LEADER;
+    ClientReply refusal;
+    refusal.status = ClientReply::Status::NOT_LEADER;
     refusal.leader = 4;
     m_server.Reply(2, refusal); // of the first try, which is over
     m_cluster.RunUntil(MilliSeconds(1600));
     EXPECT_EQ(second.commands.size(), 1U);
-    RaftClientReply session;
+    ClientReply session;
     codec::WriteNumber(session.value, uint64_t{77});
     m_server.Reply(2, session);
     m_cluster.RunUntil(MilliSeconds(1700));
@@ -324,11 +324,11 @@ TEST_F(AgainstScriptedServer, ALateAnswerToAnyTryOpensTheSession)
 TEST_F(AgainstScriptedServer, ARepeatedAnswerDoesNotBringBackASessionThatHasEnded)
 {
     OpenSession();
-    RaftClientReply expired;
+    ClientReply expired;
     expired.request = 1;
-    expired.status = RaftClientReply::Status::SESSION_EXPIRED;
+    expired.status = ClientReply::Status::SESSION_EXPIRED;
     m_server.Reply(2, expired);
-    RaftClientReply session;
+    ClientReply session;
     codec::WriteNumber(session.value, uint64_t{77});
     m_server.Reply(2, session); // a copy that was long on its way
     m_cluster.RunUntil(MilliSeconds(700));
@@ -345,15 +345,15 @@ TEST_F(AgainstScriptedServer, ARepeatedAnswerDoesNotBringBackASessionThatHasEnde
 TEST_F(AgainstScriptedServer, AnExpiredSessionEndsOnlyWhatWasTriedInItMoreThanOnce)
 {
     OpenSession();
-    RaftClientReply expired;
+    ClientReply expired;
     expired.request = 1;
-    expired.status = RaftClientReply::Status::SESSION_EXPIRED;
+    expired.status = ClientReply::Status::SESSION_EXPIRED;
     m_server.Reply(2, expired); // to the only try: the request is done in the next session
     m_cluster.RunUntil(MilliSeconds(700));
     EXPECT_TRUE(m_cluster.operations.empty());
     ASSERT_EQ(m_server.commands.size(), 3U);
     EXPECT_EQ(m_server.commands[2].op, store::CommandOp::REGISTER);
-    RaftClientReply session;
+    ClientReply session;
     codec::WriteNumber(session.value, uint64_t{88});
     m_server.Reply(2, session);
     m_cluster.RunUntil(MilliSeconds(800));

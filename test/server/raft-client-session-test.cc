@@ -119,7 +119,7 @@ TEST(RaftClientSession, ARepeatedRequestGetsTheAnswerOfTheFirstTime)
     ASSERT_EQ(client.replies.size(), 6U);
     EXPECT_EQ(client.replies[2].value, "a");
     EXPECT_EQ(client.replies[4].value, "a") << "the read was answered before the second write";
-    EXPECT_EQ(client.replies[5].status, RaftClientReply::Status::OK);
+    EXPECT_EQ(client.replies[5].status, ClientReply::Status::OK);
     EXPECT_EQ(cluster.Server(leader)->GetStore().Get("k"), "b");
 }
 
@@ -171,7 +171,7 @@ TEST_F(RaftClientCopies, ThatComeBeforeTheFirstIsCommittedAreNotAppended)
     m_cluster.RunUntil(Simulator::Now() + Seconds(2));
     EXPECT_EQ(m_cluster.RepeatedRequests(), 0U);
     ASSERT_EQ(m_client.replies.size(), 1U);
-    EXPECT_EQ(m_client.replies[0].status, RaftClientReply::Status::OK);
+    EXPECT_EQ(m_client.replies[0].status, ClientReply::Status::OK);
 }
 
 TEST_F(RaftClientCopies, ThatComeAfterTheFirstIsAppliedAreAnsweredAtOnce)
@@ -186,7 +186,7 @@ TEST_F(RaftClientCopies, ThatComeAfterTheFirstIsAppliedAreAnsweredAtOnce)
     m_cluster.RunUntil(Simulator::Now() + MilliSeconds(110)); // a round trip takes 100 ms
     EXPECT_EQ(core.GetLastIndex(), length);
     ASSERT_EQ(m_client.replies.size(), 2U);
-    EXPECT_EQ(m_client.replies[1].status, RaftClientReply::Status::OK);
+    EXPECT_EQ(m_client.replies[1].status, ClientReply::Status::OK);
     EXPECT_EQ(m_client.replies[1].value, m_client.replies[0].value);
 }
 
@@ -207,7 +207,7 @@ TEST_F(RaftClientCopies, FindTheFirstInTheLogOfTheNextLeaderWhichCommitsAndAnswe
     m_cluster.RunUntil(Simulator::Now() + Seconds(2));
     EXPECT_EQ(core.GetLastIndex(), length + 2);
     ASSERT_EQ(m_client.replies.size(), 1U);
-    EXPECT_EQ(m_client.replies[0].status, RaftClientReply::Status::OK);
+    EXPECT_EQ(m_client.replies[0].status, ClientReply::Status::OK);
     EXPECT_EQ(m_cluster.Server(next)->GetStore().Get("k"), "a");
 }
 

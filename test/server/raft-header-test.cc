@@ -315,14 +315,14 @@ TEST(RaftClientHeaders, RequestsAndRepliesReadBackAndRefuseTruncation)
 {
     store::Command command{9, 5, 77, 70, store::CommandOp::PUT, "key", "value"};
     Ptr<Packet> request = Create<Packet>();
-    request->AddHeader(RaftRequestHeader(command.Encode()));
-    ASSERT_TRUE(RaftRequestHeader::Parse(request));
-    EXPECT_EQ(store::Command::Decode(*RaftRequestHeader::Parse(request)), command);
+    request->AddHeader(ClientRequestHeader(command.Encode()));
+    ASSERT_TRUE(ClientRequestHeader::Parse(request));
+    EXPECT_EQ(store::Command::Decode(*ClientRequestHeader::Parse(request)), command);
 
-    RaftClientReply reply{77, RaftClientReply::Status::NOT_LEADER, 3, "value"};
+    ClientReply reply{77, ClientReply::Status::NOT_LEADER, 3, "value"};
     Ptr<Packet> answer = Create<Packet>();
-    answer->AddHeader(RaftReplyHeader(reply));
-    const auto read = RaftReplyHeader::Parse(answer);
+    answer->AddHeader(ClientReplyHeader(reply));
+    const auto read = ClientReplyHeader::Parse(answer);
     ASSERT_TRUE(read);
     EXPECT_EQ(read->request, reply.request);
     EXPECT_EQ(read->status, reply.status);
@@ -331,17 +331,17 @@ TEST(RaftClientHeaders, RequestsAndRepliesReadBackAndRefuseTruncation)
 
     for (uint32_t size = 0; size < request->GetSize(); ++size)
     {
-        EXPECT_FALSE(RaftRequestHeader::Parse(request->CreateFragment(0, size)));
+        EXPECT_FALSE(ClientRequestHeader::Parse(request->CreateFragment(0, size)));
     }
     for (uint32_t size = 0; size < answer->GetSize(); ++size)
     {
-        EXPECT_FALSE(RaftReplyHeader::Parse(answer->CreateFragment(0, size)));
+        EXPECT_FALSE(ClientReplyHeader::Parse(answer->CreateFragment(0, size)));
     }
 }
 
 TEST(RaftClientHeaders, TheKindsAreNotTakenForEachOther)
 {
     Ptr<Packet> vote = Encode({1, 2, 5, RequestVote{11, 4}});
-    EXPECT_FALSE(RaftRequestHeader::Parse(vote));
-    EXPECT_FALSE(RaftReplyHeader::Parse(vote));
+    EXPECT_FALSE(ClientRequestHeader::Parse(vote));
+    EXPECT_FALSE(ClientReplyHeader::Parse(vote));
 }

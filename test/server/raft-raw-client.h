@@ -34,13 +34,13 @@ class RawClient
     void Ask(uint32_t server, ns3::store::Command command)
     {
         command.client = m_host;
-        Send(server, ns3::RaftRequestHeader(command.Encode()));
+        Send(server, ns3::ClientRequestHeader(command.Encode()));
     }
 
     /** Sends what only servers say. */
-    void Reply(uint32_t host, const ns3::RaftClientReply& reply)
+    void Reply(uint32_t host, const ns3::ClientReply& reply)
     {
-        Send(host, ns3::RaftReplyHeader(reply));
+        Send(host, ns3::ClientReplyHeader(reply));
     }
 
     /** Sends anything. */
@@ -51,7 +51,7 @@ class RawClient
                                                    static_cast<uint32_t>(bytes.size())));
     }
 
-    std::vector<ns3::RaftClientReply> replies; //!< to this host
+    std::vector<ns3::ClientReply> replies;     //!< to this host
     std::vector<ns3::store::Command> commands; //!< of clients who took this host for a server
 
   private:
@@ -64,11 +64,11 @@ class RawClient
 
     void Take(ns3::Ptr<ns3::Packet> packet)
     {
-        if (const auto reply = ns3::RaftReplyHeader::Parse(packet))
+        if (const auto reply = ns3::ClientReplyHeader::Parse(packet))
         {
             replies.push_back(*reply);
         }
-        else if (const auto bytes = ns3::RaftRequestHeader::Parse(packet))
+        else if (const auto bytes = ns3::ClientRequestHeader::Parse(packet))
         {
             commands.push_back(*ns3::store::Command::Decode(*bytes));
         }

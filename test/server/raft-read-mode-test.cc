@@ -69,7 +69,7 @@ LastStaleRead(const std::string& mode, double driftOfOthers = 0)
         cluster.RunUntil(Seconds(10) + i * MilliSeconds(10));
         for (const auto& reply : client.replies)
         {
-            if (reply.status == RaftClientReply::Status::OK)
+            if (reply.status == ClientReply::Status::OK)
             {
                 last = Simulator::Now() - Seconds(10);
                 ++answered;

@@ -211,7 +211,7 @@ TEST(RaftSnapshotApp, SessionsAreInTheSnapshotSoThatARequestFromBeforeItIsNotApp
     cluster.RunUntil(Seconds(26));
     cluster.Settle(Seconds(1));
     ASSERT_EQ(client.replies.size(), 1U);
-    EXPECT_EQ(client.replies[0].status, RaftClientReply::Status::OK);
+    EXPECT_EQ(client.replies[0].status, ClientReply::Status::OK);
     for (uint32_t id = 1; id <= 3; ++id)
     {
         EXPECT_GT(cluster.Server(id)->GetDurable().snapshot.lastIndex, session);

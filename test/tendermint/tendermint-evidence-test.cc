@@ -4,7 +4,7 @@
 
 #include "tendermint-network.h"
 
-#include "ns3/equivocation-witness.h"
+#include "ns3/tendermint-proof-finder.h"
 
 #include <gtest/gtest.h>
 #include <map>
@@ -184,7 +184,7 @@ class WatchedNetwork
 
     evidence::Keys m_keys{evidence::Keys::Make(VALIDATORS)};
     std::mt19937_64 m_random;
-    std::vector<evidence::EquivocationWitness> m_witnesses;
+    std::vector<evidence::TendermintProofFinder> m_witnesses;
     Network m_network;
 };
 

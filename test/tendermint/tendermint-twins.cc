@@ -1,6 +1,6 @@
 #include "tendermint-twins.h"
 
-#include "ns3/equivocation-witness.h"
+#include "ns3/tendermint-proof-finder.h"
 
 #include <exception>
 
@@ -76,7 +76,7 @@ TwinsResult
 RunTwins(const TwinsPlan& plan)
 {
     const evidence::Keys keys = evidence::Keys::Make(plan.validators);
-    evidence::EquivocationWitness witness(NO_VALIDATOR, keys.ring);
+    evidence::TendermintProofFinder witness(NO_VALIDATOR, keys.ring);
     Network network(MakeConfigs(plan), World{milliseconds(1), milliseconds(1)}, 0);
     TwinsResult result;
     network.sign = [&](const Message& message) {

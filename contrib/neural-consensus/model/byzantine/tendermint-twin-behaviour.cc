@@ -77,13 +77,13 @@ TendermintTwinBehaviour::Step(Happening happening)
         m_work.pop_front();
         // A copy: somebody who watches what is sent may make the process die.
         const Update update = m_core->Step(event);
-        Carry(update);
+        CarryOut(update);
     }
     m_stepping = false;
 }
 
 void
-TendermintTwinBehaviour::Carry(const Update& update)
+TendermintTwinBehaviour::CarryOut(const Update& update)
 {
     for (const Record& record : update.records)
     {

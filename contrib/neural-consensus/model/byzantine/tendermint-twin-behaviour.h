@@ -49,7 +49,7 @@ class TendermintTwinBehaviour : public ByzantineBehaviour
     void OnLife(uint32_t server, bool up);
     void Wake();
     void Step(Happening happening);
-    void Carry(const tendermint::Update& update);
+    void CarryOut(const tendermint::Update& update);
     void Say(tendermint::Message message);
     void Send(const TendermintMessage& message);
 

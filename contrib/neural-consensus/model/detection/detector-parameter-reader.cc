@@ -107,7 +107,7 @@ DetectorParameterReader::Finish() const
 }
 
 const std::set<std::string>&
-DetectorParameterReader::Known() const
+DetectorParameterReader::AskedKeys() const
 {
     return m_known;
 }

@@ -41,7 +41,7 @@ class DetectorParameterReader
     void Finish() const;
 
     /** @return every key that was asked for, given or not */
-    const std::set<std::string>& Known() const;
+    const std::set<std::string>& AskedKeys() const;
 
   private:
     const std::string* Find(const std::string& key);

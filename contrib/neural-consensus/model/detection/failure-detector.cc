@@ -168,7 +168,7 @@ MakeRecentDelay(DetectorParameterReader& reader, Nanos /* period */, ObserverMem
 using Registry = codec::NameRegistry<FailureDetectorFactory>;
 
 Registry&
-Known()
+AllDetectors()
 {
     static Registry known = [] {
         Registry own("detector");
@@ -197,7 +197,7 @@ MakeFailureDetector(const std::string& name,
                     Nanos period,
                     ObserverMemory* memory)
 {
-    const FailureDetectorFactory& make = Known().Find(name);
+    const FailureDetectorFactory& make = AllDetectors().Find(name);
     ObserverMemory alone;
     DetectorParameterReader reader(name, parameters);
     ReadQuorum(reader);
@@ -209,7 +209,7 @@ MakeFailureDetector(const std::string& name,
 void
 AddOwnDetector(const std::string& name, FailureDetectorFactory make)
 {
-    Known().Add(name, std::move(make));
+    AllDetectors().Add(name, std::move(make));
 }
 
 void
@@ -224,18 +224,18 @@ RegisterFailureDetector(const std::string& name, FailureDetectorFactory make)
                                         "\": expected a name that is not taken");
         }
     }
-    Known().Add(name, std::move(make));
+    AllDetectors().Add(name, std::move(make));
 }
 
 std::vector<std::string>
 FailureDetectorKeys(const std::string& name)
 {
-    const FailureDetectorFactory& make = Known().Find(name);
+    const FailureDetectorFactory& make = AllDetectors().Find(name);
     ObserverMemory memory;
     const DetectorParameters none;
     DetectorParameterReader reader(name, none);
     make(reader, DEFAULT_HEARTBEAT_PERIOD, memory);
-    return {reader.Known().begin(), reader.Known().end()};
+    return {reader.AskedKeys().begin(), reader.AskedKeys().end()};
 }
 
 uint32_t
@@ -248,7 +248,7 @@ GossipQuorum(const DetectorSpec& spec)
 const std::vector<std::string>&
 FailureDetectorNames()
 {
-    return Known().Names();
+    return AllDetectors().Names();
 }
 
 DetectorSpec

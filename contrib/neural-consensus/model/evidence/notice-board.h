@@ -19,7 +19,7 @@ class NoticeBoard
 {
   public:
     /** How many notices one peer was told. */
-    struct Told
+    struct ToldCount
     {
         uint64_t once{0};
         uint64_t twice{0};
@@ -56,7 +56,7 @@ class NoticeBoard
      * @param tell gets each of them; returns false if there was no room for it
      */
     template <class Tell>
-    void TellNext(Told& told, std::size_t most, const Tell& tell) const
+    void TellNext(ToldCount& told, std::size_t most, const Tell& tell) const
     {
         const uint64_t oldest = m_added - m_notices.size();
         uint64_t next = std::max(told.twice, oldest);

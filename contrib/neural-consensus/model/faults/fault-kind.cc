@@ -47,7 +47,7 @@ using Kinds = codec::NameRegistry<KindDescription>;
 
 /** @return those of FaultKind, then those of the program that runs */
 Kinds&
-Known()
+AllKinds()
 {
     static Kinds known = [] {
         Kinds own("kind of fault");
@@ -70,14 +70,14 @@ KindRegistration::KindRegistration(KindDescription (*describe)())
 const KindDescription&
 Describe(FaultKind kind)
 {
-    return Known().At(static_cast<std::size_t>(kind));
+    return AllKinds().At(static_cast<std::size_t>(kind));
 }
 
 FaultKind
 AddKind(KindDescription description)
 {
     description.kind = static_cast<FaultKind>(FaultKindNames().size());
-    Known().Add(description.name, description);
+    AllKinds().Add(description.name, description);
     return description.kind;
 }
 
@@ -90,7 +90,7 @@ KeysOf(FaultKind kind)
 const std::vector<std::string>&
 FaultKindNames()
 {
-    return Known().Names();
+    return AllKinds().Names();
 }
 
 const std::string&

@@ -35,7 +35,7 @@ ReasonsOf(Health health)
 using Registry = codec::NameRegistry<ElectionPolicyFactory>;
 
 Registry&
-Known()
+AllPolicies()
 {
     static Registry known = [] {
         Registry own("election policy");
@@ -107,19 +107,19 @@ RankPolicy::PlaceInRange(const RaftCore& core, double random) const
 void
 RegisterElectionPolicy(const std::string& name, ElectionPolicyFactory make)
 {
-    Known().Add(name, std::move(make));
+    AllPolicies().Add(name, std::move(make));
 }
 
 const std::vector<std::string>&
 ElectionPolicyNames()
 {
-    return Known().Names();
+    return AllPolicies().Names();
 }
 
 std::shared_ptr<const ElectionPolicy>
 MakeElectionPolicy(const std::string& name, std::set<Health> replace, std::set<Health> avoid)
 {
-    return Known().Find(name)(std::move(replace), std::move(avoid));
+    return AllPolicies().Find(name)(std::move(replace), std::move(avoid));
 }
 
 } // namespace ns3::raft

@@ -9,15 +9,15 @@ bool
 EntryLedger::Learn(LogPosition previous, const Entry& entry)
 {
     const LogPosition position{previous.index + 1, entry.term};
-    if (const Known* known = Find(position))
+    if (const SeenEntry* known = Find(position))
     {
         return known->entry == entry && known->previousTerm == previous.term;
     }
-    if (position.index > m_known.size())
+    if (position.index > m_seen.size())
     {
-        m_known.resize(position.index);
+        m_seen.resize(position.index);
     }
-    m_known[position.index - 1].push_back({entry, previous.term});
+    m_seen[position.index - 1].push_back({entry, previous.term});
     return true;
 }
 
@@ -26,7 +26,7 @@ EntryLedger::Includes(LogPosition log, LogPosition entry) const
 {
     while (log.index > entry.index)
     {
-        const Known* known = Find(log);
+        const SeenEntry* known = Find(log);
         if (!known)
         {
             return false;
@@ -36,15 +36,15 @@ EntryLedger::Includes(LogPosition log, LogPosition entry) const
     return log.index == entry.index && log.term == entry.term;
 }
 
-const EntryLedger::Known*
+const EntryLedger::SeenEntry*
 EntryLedger::Find(LogPosition position) const
 {
-    if (position.index == 0 || position.index > m_known.size())
+    if (position.index == 0 || position.index > m_seen.size())
     {
         return nullptr;
     }
-    const std::vector<Known>& here = m_known[position.index - 1];
-    const auto found = std::find_if(here.begin(), here.end(), [&](const Known& k) {
+    const std::vector<SeenEntry>& here = m_seen[position.index - 1];
+    const auto found = std::find_if(here.begin(), here.end(), [&](const SeenEntry& k) {
         return k.entry.term == position.term;
     });
     return found == here.end() ? nullptr : &*found;

@@ -39,15 +39,15 @@ class EntryLedger
     bool Includes(LogPosition log, LogPosition entry) const;
 
   private:
-    struct Known
+    struct SeenEntry
     {
         Entry entry;
         Term previousTerm{0};
     };
 
-    const Known* Find(LogPosition position) const;
+    const SeenEntry* Find(LogPosition position) const;
 
-    std::vector<std::vector<Known>> m_known; //!< m_known[i]: all that was seen at index i + 1
+    std::vector<std::vector<SeenEntry>> m_seen; //!< m_seen[i]: all that was seen at index i + 1
 };
 
 } // namespace ns3::raft

@@ -14,7 +14,7 @@ using namespace raft;
 void
 RaftApplication::HandleRequest(uint32_t client, Ptr<Packet> packet)
 {
-    auto bytes = RaftRequestHeader::Parse(packet);
+    auto bytes = ClientRequestHeader::Parse(packet);
     auto command = bytes ? store::Command::Decode(*bytes) : std::nullopt;
     if (!command || command->client != client)
     {
@@ -82,8 +82,7 @@ RaftApplication::TakeCopy(const Work& work)
     auto known = m_store.Recall(*work.command);
     if (known)
     {
-        ReplyTo(work.command->client,
-                RaftClientReply::Of(work.command->request, std::move(*known)));
+        ReplyTo(work.command->client, ClientReply::Of(work.command->request, std::move(*known)));
     }
     return known.has_value();
 }
@@ -91,9 +90,9 @@ RaftApplication::TakeCopy(const Work& work)
 void
 RaftApplication::Refuse(uint32_t client, uint64_t request, ServerId leader)
 {
-    RaftClientReply reply;
+    ClientReply reply;
     reply.request = request;
-    reply.status = RaftClientReply::Status::NOT_LEADER;
+    reply.status = ClientReply::Status::NOT_LEADER;
     reply.leader = leader;
     ReplyTo(client, reply);
 }
@@ -125,7 +124,7 @@ RaftApplication::ApplyEntry(const Applied& applied)
         Refuse(waiting.client, waiting.request, m_core->GetLeader());
         return;
     }
-    ReplyTo(waiting.client, RaftClientReply::Of(waiting.request, std::move(result)));
+    ReplyTo(waiting.client, ClientReply::Of(waiting.request, std::move(result)));
 }
 
 void
@@ -144,7 +143,7 @@ RaftApplication::AnswerRead(const ReadResult& result)
         Refuse(waiting.client, waiting.request, result.leader);
         return;
     }
-    RaftClientReply reply;
+    ClientReply reply;
     reply.request = waiting.request;
     reply.value = m_store.Get(waiting.key);
     ReplyTo(waiting.client, reply);
@@ -207,7 +206,7 @@ RaftApplication::HandOver(uint32_t to)
 }
 
 void
-RaftApplication::ReplyTo(uint32_t client, const RaftClientReply& reply)
+RaftApplication::ReplyTo(uint32_t client, const ClientReply& reply)
 {
     const Ptr<Packet> packet = PacketOf(reply);
     if (m_silent)

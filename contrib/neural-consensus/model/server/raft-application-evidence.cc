@@ -14,19 +14,19 @@ void
 RaftApplication::TellPeer(uint32_t peer, evidence::Digest& digest)
 {
     digest.Clear();
-    if (m_witness)
+    if (m_proofFinder)
     {
-        m_witness->Tell(peer, digest);
+        m_proofFinder->Tell(peer, digest);
     }
 }
 
 void
 RaftApplication::ListenToPeer(uint32_t peer, const evidence::Digest& digest)
 {
-    if (m_witness)
+    if (m_proofFinder)
     {
         const Call call(*this);
-        Report(m_witness->Listen(peer, digest));
+        Report(m_proofFinder->Listen(peer, digest));
     }
 }
 
@@ -37,7 +37,7 @@ RaftApplication::OpenEvidence()
     {
         m_sealer = std::make_unique<evidence::Sealer>(*m_signer);
         m_secondSealer = std::make_unique<evidence::Sealer>(*m_signer);
-        m_witness = std::make_unique<evidence::Witness>(m_serverId, m_keys);
+        m_proofFinder = std::make_unique<evidence::RaftProofFinder>(m_serverId, m_keys);
     }
 }
 
@@ -46,13 +46,13 @@ RaftApplication::CloseEvidence()
 {
     m_sealer.reset();
     m_secondSealer.reset();
-    m_witness.reset();
+    m_proofFinder.reset();
 }
 
 const char*
 RaftApplication::Examine(const Message& message, const std::optional<evidence::Seal>& seal)
 {
-    if (!m_witness)
+    if (!m_proofFinder)
     {
         return nullptr;
     }
@@ -63,7 +63,7 @@ RaftApplication::Examine(const Message& message, const std::optional<evidence::S
     const char* forgery = evidence::FindForgery(*m_keys, message, *seal);
     if (!forgery)
     {
-        Report(m_witness->Receive(message, *seal));
+        Report(m_proofFinder->Receive(message, *seal));
     }
     return forgery;
 }

@@ -228,7 +228,7 @@ RaftApplication::HandlePacket(uint32_t from, Ptr<Packet> packet)
     NS_LOG_FUNCTION(this << from << packet);
     uint8_t magic = 0;
     packet->CopyData(&magic, 1);
-    if (magic == RaftRequestHeader::MAGIC)
+    if (magic == ClientRequestHeader::MAGIC)
     {
         HandleRequest(from, packet);
         return;
@@ -302,13 +302,13 @@ RaftApplication::Feed(Work work)
                     std::move(next.what)};
         const Update& update = m_core->Step(event);
         next.what = std::move(event.what);
-        Carry(update, next);
+        CarryOut(update, next);
     }
     m_stepping = false;
 }
 
 void
-RaftApplication::Carry(const Update& update, const Work& work)
+RaftApplication::CarryOut(const Update& update, const Work& work)
 {
     m_stepTrace(*m_core, update);
     FollowHandOver();

@@ -8,8 +8,8 @@
 #include "uncommitted-requests.h"
 
 #include "ns3/deadline-timer.h"
-#include "ns3/evidence-witness.h"
 #include "ns3/raft-core.h"
+#include "ns3/raft-proof-finder.h"
 #include "ns3/traced-callback.h"
 
 #include <deque>
@@ -137,7 +137,7 @@ class RaftApplication : public ReplicaApplication
     raft::Config MakeConfig() const;
     void HandlePacket(uint32_t from, Ptr<Packet> packet) override;
     void Feed(Work work);
-    void Carry(const raft::Update& update, const Work& work);
+    void CarryOut(const raft::Update& update, const Work& work);
 
     // raft-application-sending.cc: what is sent, and what waits for the disk
     void SendAllDurable();
@@ -158,7 +158,7 @@ class RaftApplication : public ReplicaApplication
     void AnswerRead(const raft::ReadResult& result);
     void TakeSnapshot(raft::Index index);
     void RestoreStore(const raft::Snapshot& snapshot);
-    void ReplyTo(uint32_t client, const RaftClientReply& reply);
+    void ReplyTo(uint32_t client, const ClientReply& reply);
 
     // raft-application-evidence.cc: signatures, and who breaks a rule
     void OpenEvidence();
@@ -225,7 +225,7 @@ class RaftApplication : public ReplicaApplication
     bool m_isTickDue{false};  //!< a deadline has passed during such a write
     std::vector<std::function<void()>> m_unsent; //!< what leaves once it is done
     std::unique_ptr<evidence::Sealer> m_sealer;
-    std::unique_ptr<evidence::Witness> m_witness;
+    std::unique_ptr<evidence::RaftProofFinder> m_proofFinder;
     std::unique_ptr<evidence::Sealer> m_secondSealer; //!< of what goes past the interceptor
     evidence::Receipt m_secondReceipt;                //!< of what it saw last
     std::map<raft::Index, Waiting> m_waiting;

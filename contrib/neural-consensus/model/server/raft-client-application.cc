@@ -278,13 +278,13 @@ RaftClientApplication::Register()
 }
 
 void
-RaftClientApplication::HandleRegistration(uint32_t from, const RaftClientReply& reply)
+RaftClientApplication::HandleRegistration(uint32_t from, const ClientReply& reply)
 {
     if (!m_running || !m_registering)
     {
         return; // a second session is left to expire
     }
-    if (reply.status == RaftClientReply::Status::NOT_LEADER)
+    if (reply.status == ClientReply::Status::NOT_LEADER)
     {
         if (from != m_registrar)
         {
@@ -365,7 +365,7 @@ void
 RaftClientApplication::Transmit(uint32_t server, const store::Command& command)
 {
     Ptr<Packet> packet = Create<Packet>();
-    packet->AddHeader(RaftRequestHeader(command.Encode()));
+    packet->AddHeader(ClientRequestHeader(command.Encode()));
     m_transport->Send(server, packet);
 }
 
@@ -381,7 +381,7 @@ void
 RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
 {
     NS_LOG_FUNCTION(this << from << packet);
-    const auto reply = RaftReplyHeader::Parse(packet);
+    const auto reply = ClientReplyHeader::Parse(packet);
     if (!reply)
     {
         Complain("packet that is no reply");
@@ -398,7 +398,7 @@ RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
         return; // repeated or late
     }
     Pending& pending = at->second;
-    if (reply->status != RaftClientReply::Status::OK)
+    if (reply->status != ClientReply::Status::OK)
     {
         // Refusals of earlier tries, and repeated ones, say nothing new.
         if (pending.server == from && !pending.refused)
@@ -426,9 +426,9 @@ RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
 }
 
 void
-RaftClientApplication::HandleRefusal(Pending& pending, const RaftClientReply& reply)
+RaftClientApplication::HandleRefusal(Pending& pending, const ClientReply& reply)
 {
-    if (reply.status == RaftClientReply::Status::SESSION_EXPIRED)
+    if (reply.status == ClientReply::Status::SESSION_EXPIRED)
     {
         HandleExpiry(pending);
         return;
@@ -515,7 +515,7 @@ RaftClientApplication::End(uint64_t request)
 }
 
 uint32_t
-RaftClientApplication::AfterRefusal(uint32_t server, const RaftClientReply& reply) const
+RaftClientApplication::AfterRefusal(uint32_t server, const ClientReply& reply) const
 {
     const bool useful =
         m_followRedirects && reply.leader != server &&

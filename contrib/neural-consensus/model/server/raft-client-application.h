@@ -17,7 +17,7 @@
 namespace ns3
 {
 
-struct RaftClientReply;
+struct ClientReply;
 
 /**
  * A client of the replicated key-value store, on a host of its own. Open loop: operations start as
@@ -84,18 +84,18 @@ class RaftClientApplication : public Application
     void ScheduleShift();
     void StartOperation();
     void Register();
-    void HandleRegistration(uint32_t from, const RaftClientReply& reply);
+    void HandleRegistration(uint32_t from, const ClientReply& reply);
     void Ask(uint64_t request);
     void Transmit(uint32_t server, const store::Command& command);
     void Complain(const char* reason);
     void HandleReply(uint32_t from, Ptr<Packet> packet);
-    void HandleRefusal(Pending& pending, const RaftClientReply& reply);
+    void HandleRefusal(Pending& pending, const ClientReply& reply);
     void HandleExpiry(Pending& pending);
     void HandleSilence(uint64_t request);
     void HandleTimeout(uint64_t request);
     void End(uint64_t request);
     uint32_t NextServer(uint32_t after) const;
-    uint32_t AfterRefusal(uint32_t server, const RaftClientReply& reply) const;
+    uint32_t AfterRefusal(uint32_t server, const ClientReply& reply) const;
 
     // Attributes
     uint32_t m_clientId{0};

@@ -7,26 +7,26 @@
 namespace ns3
 {
 
-NS_OBJECT_ENSURE_REGISTERED(RaftRequestHeader);
-NS_OBJECT_ENSURE_REGISTERED(RaftReplyHeader);
+NS_OBJECT_ENSURE_REGISTERED(ClientRequestHeader);
+NS_OBJECT_ENSURE_REGISTERED(ClientReplyHeader);
 
 TypeId
-RaftRequestHeader::GetTypeId()
+ClientRequestHeader::GetTypeId()
 {
     static TypeId tid = TypeId("ns3::RaftRequestHeader")
                             .SetParent<Header>()
                             .SetGroupName("NeuralConsensus")
-                            .AddConstructor<RaftRequestHeader>();
+                            .AddConstructor<ClientRequestHeader>();
     return tid;
 }
 
-RaftRequestHeader::RaftRequestHeader(std::string command)
+ClientRequestHeader::ClientRequestHeader(std::string command)
     : MessageHeader(std::move(command))
 {
 }
 
 std::string
-RaftRequestHeader::Encode(const std::string& command)
+ClientRequestHeader::Encode(const std::string& command)
 {
     std::string out{MAGIC, VERSION};
     codec::WriteText(out, command);
@@ -34,7 +34,7 @@ RaftRequestHeader::Encode(const std::string& command)
 }
 
 std::size_t
-RaftRequestHeader::Decode(std::string_view bytes, std::string& command)
+ClientRequestHeader::Decode(std::string_view bytes, std::string& command)
 {
     codec::ByteReader in(bytes);
     const bool isRequest = in.Number<uint8_t>() == MAGIC && in.Number<uint8_t>() == VERSION;
@@ -43,15 +43,15 @@ RaftRequestHeader::Decode(std::string_view bytes, std::string& command)
 }
 
 void
-RaftRequestHeader::Print(std::ostream& os) const
+ClientRequestHeader::Print(std::ostream& os) const
 {
     os << "request of " << m_message.size() << " bytes";
 }
 
-RaftClientReply
-RaftClientReply::Of(uint64_t request, store::CommandResult result)
+ClientReply
+ClientReply::Of(uint64_t request, store::CommandResult result)
 {
-    RaftClientReply reply;
+    ClientReply reply;
     reply.request = request;
     if (result.status == store::CommandResult::Status::EXPIRED ||
         result.status == store::CommandResult::Status::FORGOTTEN)
@@ -70,22 +70,22 @@ RaftClientReply::Of(uint64_t request, store::CommandResult result)
 }
 
 TypeId
-RaftReplyHeader::GetTypeId()
+ClientReplyHeader::GetTypeId()
 {
     static TypeId tid = TypeId("ns3::RaftReplyHeader")
                             .SetParent<Header>()
                             .SetGroupName("NeuralConsensus")
-                            .AddConstructor<RaftReplyHeader>();
+                            .AddConstructor<ClientReplyHeader>();
     return tid;
 }
 
-RaftReplyHeader::RaftReplyHeader(RaftClientReply reply)
+ClientReplyHeader::ClientReplyHeader(ClientReply reply)
     : MessageHeader(std::move(reply))
 {
 }
 
 std::string
-RaftReplyHeader::Encode(const RaftClientReply& reply)
+ClientReplyHeader::Encode(const ClientReply& reply)
 {
     std::string out{MAGIC, VERSION, static_cast<char>(reply.status)};
     codec::WriteNumber<uint64_t>(out, reply.request);
@@ -95,12 +95,12 @@ RaftReplyHeader::Encode(const RaftClientReply& reply)
 }
 
 std::size_t
-RaftReplyHeader::Decode(std::string_view bytes, RaftClientReply& reply)
+ClientReplyHeader::Decode(std::string_view bytes, ClientReply& reply)
 {
     codec::ByteReader in(bytes);
     const bool isReply = in.Number<uint8_t>() == MAGIC && in.Number<uint8_t>() == VERSION;
-    const auto status = static_cast<RaftClientReply::Status>(in.Number<uint8_t>());
-    if (!isReply || status > RaftClientReply::Status::SESSION_EXPIRED)
+    const auto status = static_cast<ClientReply::Status>(in.Number<uint8_t>());
+    if (!isReply || status > ClientReply::Status::SESSION_EXPIRED)
     {
         return 0;
     }
@@ -112,7 +112,7 @@ RaftReplyHeader::Decode(std::string_view bytes, RaftClientReply& reply)
 }
 
 void
-RaftReplyHeader::Print(std::ostream& os) const
+ClientReplyHeader::Print(std::ostream& os) const
 {
     static const char* const names[] = {"ok", "not leader", "session expired"};
     os << "reply " << m_message.request << " " << names[static_cast<uint8_t>(m_message.status)];

@@ -15,7 +15,7 @@ namespace ns3
  * A client's operation, on its way to a server, in network byte order: magic 'Q' (1 byte), version
  * (1), length of the command (4), the command.
  */
-class RaftRequestHeader : public MessageHeader<RaftRequestHeader, std::string>
+class ClientRequestHeader : public MessageHeader<ClientRequestHeader, std::string>
 {
   public:
     static constexpr uint8_t MAGIC = 'Q';
@@ -25,7 +25,7 @@ class RaftRequestHeader : public MessageHeader<RaftRequestHeader, std::string>
     static TypeId GetTypeId();
 
     /** @param command the encoded command, see store-command.h */
-    explicit RaftRequestHeader(std::string command = {});
+    explicit ClientRequestHeader(std::string command = {});
 
     static std::string Encode(const std::string& command);
     static std::size_t Decode(std::string_view bytes, std::string& command);
@@ -33,7 +33,7 @@ class RaftRequestHeader : public MessageHeader<RaftRequestHeader, std::string>
 };
 
 /** What a server says to a client's operation. */
-struct RaftClientReply
+struct ClientReply
 {
     enum class Status : uint8_t
     {
@@ -52,14 +52,14 @@ struct RaftClientReply
      * @param request the client's number of it
      * @param result what came of its command
      */
-    static RaftClientReply Of(uint64_t request, store::CommandResult result);
+    static ClientReply Of(uint64_t request, store::CommandResult result);
 };
 
 /**
  * A server's answer to a client, in network byte order: magic 'A' (1 byte), version (1), status
  * (1), request (8), leader (4; 0 unless NOT_LEADER), length of the value (4), the value.
  */
-class RaftReplyHeader : public MessageHeader<RaftReplyHeader, RaftClientReply>
+class ClientReplyHeader : public MessageHeader<ClientReplyHeader, ClientReply>
 {
   public:
     static constexpr uint8_t MAGIC = 'A';
@@ -69,12 +69,17 @@ class RaftReplyHeader : public MessageHeader<RaftReplyHeader, RaftClientReply>
     static TypeId GetTypeId();
 
     /** @param reply what to say */
-    explicit RaftReplyHeader(RaftClientReply reply = {});
+    explicit ClientReplyHeader(ClientReply reply = {});
 
-    static std::string Encode(const RaftClientReply& reply);
-    static std::size_t Decode(std::string_view bytes, RaftClientReply& reply);
+    static std::string Encode(const ClientReply& reply);
+    static std::size_t Decode(std::string_view bytes, ClientReply& reply);
     void Print(std::ostream& os) const override;
 };
+
+// Their names in older programs, and those of their types, which ASCII traces print.
+using RaftClientReply = ClientReply;
+using RaftRequestHeader = ClientRequestHeader;
+using RaftReplyHeader = ClientReplyHeader;
 
 } // namespace ns3
 

@@ -105,10 +105,10 @@ ReplicaApplication::Complain(const char* reason)
 }
 
 Ptr<Packet>
-ReplicaApplication::PacketOf(const RaftClientReply& reply)
+ReplicaApplication::PacketOf(const ClientReply& reply)
 {
     Ptr<Packet> packet = Create<Packet>();
-    packet->AddHeader(RaftReplyHeader(reply));
+    packet->AddHeader(ClientReplyHeader(reply));
     return packet;
 }
 

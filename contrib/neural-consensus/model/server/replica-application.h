@@ -20,7 +20,7 @@
 namespace ns3
 {
 
-struct RaftClientReply;
+struct ClientReply;
 
 /**
  * What servers of all protocols have in common: a place in the cluster, a processor and a clock, a
@@ -73,7 +73,7 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
     void Complain(const char* reason);
 
     /** @return an answer to a client as it is sent */
-    static Ptr<Packet> PacketOf(const RaftClientReply& reply);
+    static Ptr<Packet> PacketOf(const ClientReply& reply);
 
     /** Counts a call that came up from transport or disk, as long as it lasts. */
     class Call

@@ -15,7 +15,7 @@ using namespace tendermint;
 void
 TendermintApplication::HandleRequest(uint32_t from, Ptr<Packet> packet)
 {
-    auto bytes = RaftRequestHeader::Parse(packet);
+    auto bytes = ClientRequestHeader::Parse(packet);
     const auto command = bytes ? store::Command::Decode(*bytes) : std::nullopt;
     const bool isPassedOn = std::find(m_peers.begin(), m_peers.end(), from) != m_peers.end();
     if (!command || (command->client != from && !isPassedOn))
@@ -28,7 +28,7 @@ TendermintApplication::HandleRequest(uint32_t from, Ptr<Packet> packet)
         if (!isPassedOn) // a copy that comes late needs no further block
         {
             m_transport->Send(from,
-                              PacketOf(RaftClientReply::Of(command->request, std::move(*result))));
+                              PacketOf(ClientReply::Of(command->request, std::move(*result))));
         }
         return;
     }
@@ -40,9 +40,9 @@ TendermintApplication::HandleRequest(uint32_t from, Ptr<Packet> packet)
     }
     if (!waits)
     {
-        RaftClientReply reply;
+        ClientReply reply;
         reply.request = command->request;
-        reply.status = RaftClientReply::Status::NOT_LEADER; // others may have room
+        reply.status = ClientReply::Status::NOT_LEADER; // others may have room
         m_transport->Send(from, PacketOf(reply));
         return;
     }
@@ -103,8 +103,7 @@ TendermintApplication::Apply(const TendermintBlockBytes& block)
         m_applyTrace(m_serverId, content->height, *command);
         if (m_waiting.erase({command->client, command->session, command->request}) > 0)
         {
-            m_transport->Send(command->client,
-                              PacketOf(RaftClientReply::Of(command->request, result)));
+            m_transport->Send(command->client, PacketOf(ClientReply::Of(command->request, result)));
         }
     }
 }

@@ -21,20 +21,20 @@ void
 TendermintApplication::TellPeer(uint32_t peer, evidence::Digest& digest)
 {
     digest.Clear();
-    if (m_witness)
+    if (m_proofFinder)
     {
-        m_witness->Tell(peer, digest);
+        m_proofFinder->Tell(peer, digest);
     }
 }
 
 void
 TendermintApplication::ListenToPeer(uint32_t peer, const evidence::Digest& digest)
 {
-    if (m_witness)
+    if (m_proofFinder)
     {
         {
             const Call call(*this);
-            Report(m_witness->Listen(peer, digest));
+            Report(m_proofFinder->Listen(peer, digest));
         }
         for (const evidence::Statement& statement : digest.GetStatements())
         {
@@ -66,9 +66,9 @@ TendermintApplication::CountRelayed(const evidence::AggregateVote& votes)
 void
 TendermintApplication::Compare(uint32_t from, const Message& message)
 {
-    if (m_witness)
+    if (m_proofFinder)
     {
-        Report(m_witness->Receive(from, message));
+        Report(m_proofFinder->Receive(from, message));
     }
 }
 

@@ -38,7 +38,7 @@ TendermintApplication::HandlePacket(uint32_t from, Ptr<Packet> packet)
 {
     m_buffer.resize(packet->GetSize());
     packet->CopyData(reinterpret_cast<uint8_t*>(m_buffer.data()), m_buffer.size());
-    if (!m_buffer.empty() && m_buffer.front() == RaftRequestHeader::MAGIC)
+    if (!m_buffer.empty() && m_buffer.front() == ClientRequestHeader::MAGIC)
     {
         HandleRequest(from, packet);
         return;

@@ -159,7 +159,7 @@ TendermintApplication::Restart()
     m_core = std::make_unique<TendermintCore>(MakeConfig(), durable.core);
     if (m_evidence)
     {
-        m_witness.emplace(m_serverId, m_keys);
+        m_proofFinder.emplace(m_serverId, m_keys);
     }
     m_tally = PrecommitTally(m_core->GetDecidedHeight());
     m_store = store::KeyValueStore();
@@ -209,7 +209,7 @@ TendermintApplication::Crash()
     m_storage->Crash(m_random->GetValue());
     m_storage->SetWritten({});
     m_transport.reset();
-    m_witness.reset();
+    m_proofFinder.reset();
     m_core.reset();
     m_work.clear();
     m_held.clear();
@@ -239,13 +239,13 @@ TendermintApplication::Feed(Happening what)
     {
         const Event event{m_clock->Monotonic(), std::move(m_work.front())};
         m_work.pop_front();
-        Carry(m_core->Step(event));
+        CarryOut(m_core->Step(event));
     }
     m_stepping = false;
 }
 
 void
-TendermintApplication::Carry(const Update& update)
+TendermintApplication::CarryOut(const Update& update)
 {
     m_stepTrace(*m_core, update);
     for (const Rejection& rejection : update.rejections)

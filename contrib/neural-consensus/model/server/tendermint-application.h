@@ -9,8 +9,8 @@
 #include "tendermint-storage.h"
 
 #include "ns3/deadline-timer.h"
-#include "ns3/equivocation-witness.h"
 #include "ns3/tendermint-core.h"
+#include "ns3/tendermint-proof-finder.h"
 #include "ns3/traced-callback.h"
 
 #include <cstdint>
@@ -124,7 +124,7 @@ class TendermintApplication : public ReplicaApplication
     // tendermint-application.cc: life, steps of the core, what they ask for
     tendermint::Config MakeConfig() const;
     void Feed(Happening what);
-    void Carry(const tendermint::Update& update);
+    void CarryOut(const tendermint::Update& update);
     void TellStanding();
     void CountVotes(const tendermint::Commit& commit);
     void TellVotes(tendermint::Height next);
@@ -179,7 +179,7 @@ class TendermintApplication : public ReplicaApplication
 
     // Lost in a crash
     std::unique_ptr<tendermint::TendermintCore> m_core;
-    std::optional<evidence::EquivocationWitness> m_witness;
+    std::optional<evidence::TendermintProofFinder> m_proofFinder;
     std::deque<Happening> m_work; //!< not yet stepped
     uint64_t m_lastTicket{0};
     uint64_t m_writtenTicket{0};

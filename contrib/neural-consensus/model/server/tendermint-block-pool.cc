@@ -33,11 +33,11 @@ TendermintBlockPool::Take(uint32_t from, const TendermintPart& part, Height next
     {
         return {};
     }
-    if (!FindKnown(part.value))
+    if (!FindPooled(part.value))
     {
         auto whole = m_assembly.Add(from, part);
-        const auto isFrom = [&](const Known& known) { return known.from == from; };
-        if (!whole || std::count_if(m_known.begin(), m_known.end(), isFrom) >=
+        const auto isFrom = [&](const PooledBlock& known) { return known.from == from; };
+        if (!whole || std::count_if(m_blocks.begin(), m_blocks.end(), isFrom) >=
                           static_cast<std::ptrdiff_t>(PER_SENDER))
         {
             return {};
@@ -50,7 +50,7 @@ TendermintBlockPool::Take(uint32_t from, const TendermintPart& part, Height next
     {
         if (const auto* proposal = std::get_if<Proposal>(&purpose))
         {
-            const bool valid = FindKnown(part.value)->height == proposal->height;
+            const bool valid = FindPooled(part.value)->height == proposal->height;
             happenings.emplace_back(ReceiveProposal{*proposal, valid});
         }
         else if (const auto* commit = std::get_if<Commit>(&purpose))
@@ -65,23 +65,23 @@ void
 TendermintBlockPool::Keep(TendermintBlockPtr block, uint32_t self)
 {
     const auto content = block->Read();
-    m_known.push_back({std::move(block), content ? content->height : 0, self});
+    m_blocks.push_back({std::move(block), content ? content->height : 0, self});
 }
 
 TendermintBlockPtr
 TendermintBlockPool::Find(ValueId value) const
 {
-    const Known* known = FindKnown(value);
+    const PooledBlock* known = FindPooled(value);
     return known ? known->block : nullptr;
 }
 
-const TendermintBlockPool::Known*
-TendermintBlockPool::FindKnown(ValueId value) const
+const TendermintBlockPool::PooledBlock*
+TendermintBlockPool::FindPooled(ValueId value) const
 {
-    const auto at = std::find_if(m_known.begin(), m_known.end(), [&](const Known& known) {
+    const auto at = std::find_if(m_blocks.begin(), m_blocks.end(), [&](const PooledBlock& known) {
         return known.block->GetId() == value;
     });
-    return at == m_known.end() ? nullptr : &*at;
+    return at == m_blocks.end() ? nullptr : &*at;
 }
 
 void
@@ -93,10 +93,10 @@ TendermintBlockPool::AddHeld(uint32_t from, TendermintWant& want) const
 void
 TendermintBlockPool::Forget(Height height)
 {
-    m_known.erase(std::remove_if(m_known.begin(),
-                                 m_known.end(),
-                                 [&](const Known& known) { return known.height <= height; }),
-                  m_known.end());
+    m_blocks.erase(std::remove_if(m_blocks.begin(),
+                                  m_blocks.end(),
+                                  [&](const PooledBlock& known) { return known.height <= height; }),
+                   m_blocks.end());
 }
 
 } // namespace ns3

@@ -47,17 +47,17 @@ class TendermintBlockPool
     void Forget(tendermint::Height height);
 
   private:
-    struct Known
+    struct PooledBlock
     {
         TendermintBlockPtr block;
         tendermint::Height height{0}; //!< for which it was made; 0 if its bytes are no block
         uint32_t from{0};
     };
 
-    const Known* FindKnown(tendermint::ValueId value) const;
+    const PooledBlock* FindPooled(tendermint::ValueId value) const;
 
     TendermintAssembly m_assembly;
-    std::vector<Known> m_known; //!< few
+    std::vector<PooledBlock> m_blocks; //!< few
 };
 
 } // namespace ns3

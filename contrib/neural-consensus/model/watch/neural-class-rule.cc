@@ -147,14 +147,14 @@ NeuralFailureDetector::ClassRule::EndOfPatience(std::size_t index)
         watch.patienceMade = now;
         MakePatience(index);
     }
-    const auto end = [&](NeuralObserver::Hearing hearing) {
-        return m_detector.m_observer->GetSilences(hearing).LastSign(index) +
-               watch.patience[static_cast<std::size_t>(hearing)];
+    const auto end = [&](NeuralObserver::SilenceScope scope) {
+        return m_detector.m_observer->GetSilences(scope).LastSign(index) +
+               watch.patience[static_cast<std::size_t>(scope)];
     };
-    const std::chrono::nanoseconds alone = end(NeuralObserver::Hearing::ALONE);
+    const std::chrono::nanoseconds alone = end(NeuralObserver::SilenceScope::ALONE);
     return m_detector.m_service->GetProfile() == neural::Profile::CORE
                ? alone
-               : std::min(alone, end(NeuralObserver::Hearing::TOGETHER));
+               : std::min(alone, end(NeuralObserver::SilenceScope::TOGETHER));
 }
 
 void
@@ -165,10 +165,11 @@ NeuralFailureDetector::ClassRule::MakePatience(std::size_t index)
     // less.
     constexpr std::chrono::duration<double> GROWN{600};
     const bool hearsOthers = m_detector.m_service->GetProfile() != neural::Profile::CORE;
-    for (const auto hearing : {NeuralObserver::Hearing::ALONE, NeuralObserver::Hearing::TOGETHER})
+    for (const auto scope :
+         {NeuralObserver::SilenceScope::ALONE, NeuralObserver::SilenceScope::TOGETHER})
     {
-        const neural::SilenceWatch& silences = m_detector.m_observer->GetSilences(hearing);
-        std::chrono::nanoseconds& patience = watch.patience[static_cast<std::size_t>(hearing)];
+        const neural::SilenceWatch& silences = m_detector.m_observer->GetSilences(scope);
+        std::chrono::nanoseconds& patience = watch.patience[static_cast<std::size_t>(scope)];
         patience = ToNanos(m_longest);
         const std::chrono::nanoseconds age = watch.patienceMade - silences.Begun();
         if (age >= LEARNING)
@@ -193,7 +194,7 @@ bool
 NeuralFailureDetector::ClassRule::IsSilent(std::size_t index) const
 {
     const neural::SilenceWatch& silences =
-        m_detector.m_observer->GetSilences(NeuralObserver::Hearing::ALONE);
+        m_detector.m_observer->GetSilences(NeuralObserver::SilenceScope::ALONE);
     return m_detector.m_observer->GetClock()->Monotonic() - silences.LastSign(index) >=
            2 * ToNanos(m_detector.m_observer->GetHeartbeatInterval());
 }

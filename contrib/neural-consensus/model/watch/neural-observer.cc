@@ -180,9 +180,9 @@ NeuralObserver::OnArrival(const detection::PeerArrival& arrival)
         if (m_panel)
         {
             m_panel->OnArrival(IndexOf(*target), arrival);
-            Hear(IndexOf(*target), Hearing::TOGETHER, arrival.arrived);
+            Hear(IndexOf(*target), SilenceScope::TOGETHER, arrival.arrived);
         }
-        Hear(IndexOf(*target), Hearing::ALONE, arrival.arrived);
+        Hear(IndexOf(*target), SilenceScope::ALONE, arrival.arrived);
         m_arrivalTrace(arrival);
     }
 }
@@ -210,7 +210,7 @@ NeuralObserver::OnReports(const detection::PeerArrival& heartbeat,
             const auto alive = target ? m_panel->HeardByOthers(IndexOf(*target)) : std::nullopt;
             if (alive)
             {
-                Hear(IndexOf(*target), Hearing::TOGETHER, *alive);
+                Hear(IndexOf(*target), SilenceScope::TOGETHER, *alive);
             }
         }
     }
@@ -247,13 +247,13 @@ NeuralObserver::TellPeer(uint32_t to, detection::WitnessReports& reports) const
 }
 
 void
-NeuralObserver::Hear(std::size_t index, Hearing hearing, detection::Nanos alive)
+NeuralObserver::Hear(std::size_t index, SilenceScope scope, detection::Nanos alive)
 {
     const std::optional<neural::Silence> ended =
-        m_silences[static_cast<std::size_t>(hearing)].Hear(index, alive, m_clock->Monotonic());
+        m_silences[static_cast<std::size_t>(scope)].Hear(index, alive, m_clock->Monotonic());
     if (ended)
     {
-        m_silenceTrace(m_observer, m_watched[index], hearing, *ended);
+        m_silenceTrace(m_observer, m_watched[index], scope, *ended);
     }
 }
 
@@ -266,9 +266,9 @@ NeuralObserver::IsSlow(uint32_t host) const
 }
 
 const neural::SilenceWatch&
-NeuralObserver::GetSilences(Hearing hearing) const
+NeuralObserver::GetSilences(SilenceScope scope) const
 {
-    return m_silences[std::min(static_cast<std::size_t>(hearing), m_silences.size() - 1)];
+    return m_silences[std::min(static_cast<std::size_t>(scope), m_silences.size() - 1)];
 }
 
 uint32_t

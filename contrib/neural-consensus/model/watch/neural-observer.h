@@ -132,15 +132,17 @@ class NeuralObserver : public Object
     bool IsSlow(uint32_t target) const;
 
     /** Whose signs of life count. */
-    enum class Hearing : uint8_t
+    enum class SilenceScope : uint8_t
     {
         ALONE,   //!< messages of the peer itself
         TOGETHER //!< also what others tell; as ALONE in the profile CORE
     };
 
+    using Hearing = SilenceScope; //!< its name in older programs
+
     /** @return how long each watched peer has given no sign of life, by its place in GetWatched()
      */
-    const neural::SilenceWatch& GetSilences(Hearing hearing) const;
+    const neural::SilenceWatch& GetSilences(SilenceScope scope) const;
 
     /**
      * @param target a watched peer
@@ -167,12 +169,12 @@ class NeuralObserver : public Object
      * A silence of a watched peer has ended.
      * @param observer this node
      * @param target the peer
-     * @param hearing whose signs of life count
+     * @param scope whose signs of life count
      * @param silence how long it was
      */
     typedef void (*SilenceCallback)(uint32_t observer,
                                     uint32_t target,
-                                    Hearing hearing,
+                                    SilenceScope scope,
                                     const neural::Silence& silence);
 
     /**
@@ -195,7 +197,7 @@ class NeuralObserver : public Object
 
     struct Knowledge;
 
-    void Hear(std::size_t index, Hearing hearing, detection::Nanos alive);
+    void Hear(std::size_t index, SilenceScope scope, detection::Nanos alive);
     void ScheduleTick();
     void Tick();
     const Target* Find(uint32_t host) const;
@@ -216,7 +218,7 @@ class NeuralObserver : public Object
     std::vector<uint32_t> m_watched;                  //!< peers, by id
     std::vector<Target> m_targets;                    //!< in the same order
     std::unique_ptr<neural::PeerPanel> m_panel;       //!< beyond the profile CORE
-    //! By Hearing; of one alone in the profile CORE
+    //! By SilenceScope; of one alone in the profile CORE
     std::vector<neural::SilenceWatch> m_silences;
     std::function<detection::PeerStatus()> m_status; //!< own status, may be empty
     std::function<double()> m_lateness;              //!< of own software, may be empty
@@ -232,7 +234,8 @@ class NeuralObserver : public Object
         m_observationTrace;
     TracedCallback<const detection::PeerArrival&> m_arrivalTrace; //!< Arrival
     TracedCallback<bool> m_livenessTrace;                         //!< Liveness
-    TracedCallback<uint32_t, uint32_t, Hearing, const neural::Silence&> m_silenceTrace; //!< Silence
+    TracedCallback<uint32_t, uint32_t, SilenceScope, const neural::Silence&>
+        m_silenceTrace; //!< Silence
 };
 
 } // namespace ns3

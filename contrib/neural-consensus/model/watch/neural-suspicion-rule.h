@@ -92,7 +92,7 @@ class NeuralFailureDetector::ClassRule : public Rule
         bool silent{false}; //!< the hard timeout has struck
         uint64_t ticks{0};  //!< rows in this life
         EventId overdue;    //!< the next look at an overdue heartbeat
-        std::array<std::chrono::nanoseconds, 2> patience{}; //!< with silences, by Hearing
+        std::array<std::chrono::nanoseconds, 2> patience{}; //!< with silences, by SilenceScope
         std::chrono::nanoseconds patienceMade{};            //!< own clock when it was
         EventId hard;                                       //!< when it may have run out
     };

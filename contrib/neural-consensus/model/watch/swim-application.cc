@@ -191,7 +191,7 @@ SwimApplication::Receive(Ptr<const Packet> packet, const InetSocketAddress& sour
         return;
     }
     const std::shared_ptr<SwimCore> core = m_core;
-    Carry(core, core->Receive(m_clock->Monotonic(), *message));
+    CarryOut(core, core->Receive(m_clock->Monotonic(), *message));
 }
 
 void
@@ -201,12 +201,12 @@ SwimApplication::OnTimer()
     Execute([this] {
         m_tickWaits = false;
         const std::shared_ptr<SwimCore> core = m_core;
-        Carry(core, core->Tick(m_clock->Monotonic()));
+        CarryOut(core, core->Tick(m_clock->Monotonic()));
     });
 }
 
 void
-SwimApplication::Carry(const std::shared_ptr<SwimCore>& core, const SwimUpdate& update)
+SwimApplication::CarryOut(const std::shared_ptr<SwimCore>& core, const SwimUpdate& update)
 {
     // Whoever listens may let the process die.
     for (std::size_t i = 0; i < update.changes.size() && core == m_core; ++i)

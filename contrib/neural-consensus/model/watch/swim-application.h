@@ -79,8 +79,8 @@ class SwimApplication : public DatagramProcess, public detection::SuspicionSourc
 
     detection::SwimConfig MakeConfig() const;
     void OnTimer();
-    void Carry(const std::shared_ptr<detection::SwimCore>& core,
-               const detection::SwimUpdate& update);
+    void CarryOut(const std::shared_ptr<detection::SwimCore>& core,
+                  const detection::SwimUpdate& update);
     void Transmit(const detection::SwimUpdate::Send& send);
     void Report(uint32_t member, detection::SwimStatus status);
     void ArrangeTimer();

@@ -370,7 +370,7 @@ RunRecorder::OnObservation(Time time,
 void
 RunRecorder::OnSilence(uint32_t observer,
                        uint32_t target,
-                       NeuralObserver::Hearing hearing,
+                       NeuralObserver::SilenceScope scope,
                        const neural::Silence& silence)
 {
     // Of the short ones, of which there are most, one in so many is written.
@@ -381,7 +381,7 @@ RunRecorder::OnSilence(uint32_t observer,
     {
         return;
     }
-    m_row = hearing == NeuralObserver::Hearing::ALONE ? "alone" : "together";
+    m_row = scope == NeuralObserver::SilenceScope::ALONE ? "alone" : "together";
     m_row += ',' + FormatFileNumber(silence.seconds) + ',' + std::to_string(isLong ? 1 : THINNING);
     for (const double scale : silence.scales)
     {

@@ -106,7 +106,7 @@ class RunRecorder
 
     void OnSilence(uint32_t observer,
                    uint32_t target,
-                   NeuralObserver::Hearing hearing,
+                   NeuralObserver::SilenceScope scope,
                    const neural::Silence& silence);
 
     void WatchMalformed(Ptr<DatagramProcess> process);

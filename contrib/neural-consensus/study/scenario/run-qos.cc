@@ -3,7 +3,7 @@
 #include "model/host/nanos.h"
 #include "study/files/qos-file.h"
 #include "study/files/row-writer.h"
-#include "study/truth/fault-exposure.h"
+#include "study/truth/excused-times.h"
 
 #include <algorithm>
 #include <tuple>

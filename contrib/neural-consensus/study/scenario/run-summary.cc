@@ -2,7 +2,7 @@
 
 #include "model/faults/fault-kind.h"
 #include "model/host/nanos.h"
-#include "study/truth/fault-exposure.h"
+#include "study/truth/excused-times.h"
 #include "study/truth/running-leader.h"
 
 #include <algorithm>

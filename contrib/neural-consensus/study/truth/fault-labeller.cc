@@ -21,7 +21,7 @@ ByzantineSubtype(FaultKind kind)
 FaultLabeller::FaultLabeller(const FaultLog& log, const LabelOptions& options)
     : m_history(log, options),
       m_visibility(m_history),
-      m_sight(m_history, m_visibility),
+      m_identifiability(m_history, m_visibility),
       m_log(log),
       m_options(m_history.Options())
 {
@@ -84,8 +84,12 @@ FaultLabeller::At(Nanos t, uint32_t observer, uint32_t target) const
         label.subtype = skewed ? "clock-skew" : "";
     }
     label.identifiableV2 = label.identifiable;
-    const Identifiable seen =
-        m_sight.Judge(t, observer, target, label.label, label.subtype, label.identifiable);
+    const Identifiable seen = m_identifiability.Judge(t,
+                                                      observer,
+                                                      target,
+                                                      label.label,
+                                                      label.subtype,
+                                                      label.identifiable);
     label.identifiable = seen.witness;
     label.identifiableCore = seen.core;
     label.identifiableVitals = seen.vitals;
@@ -160,7 +164,7 @@ FaultLabeller::LabelByzantine(Nanos t, uint32_t observer, uint32_t target, Fault
     }
     label.label = "byzantine";
     label.subtype = ByzantineSubtype(own.kind);
-    label.identifiable = m_visibility.IsIdentifiable(t, observer, target, own);
+    label.identifiable = m_visibility.ShowsDeviations(t, observer, target, own);
     return true;
 }
 

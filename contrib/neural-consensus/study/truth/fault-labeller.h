@@ -2,8 +2,8 @@
 #define FAULT_LABELLER_H
 
 #include "fault-history.h"
-#include "fault-sight.h"
 #include "fault-visibility.h"
+#include "identifiability.h"
 
 #include <optional>
 #include <ostream>
@@ -76,7 +76,7 @@ class FaultLabeller
 
     FaultHistory m_history;
     FaultVisibility m_visibility;
-    FaultSight m_sight;
+    Identifiability m_identifiability;
     const FaultLog& m_log;
     const LabelOptions& m_options;
     std::vector<bool> m_predictable; //!< by degradation

@@ -93,10 +93,10 @@ FaultVisibility::IsVisible(Nanos t, const SymptomSpan& symptom) const
 }
 
 bool
-FaultVisibility::IsIdentifiable(Nanos t,
-                                uint32_t observer,
-                                uint32_t target,
-                                const Deviant& own) const
+FaultVisibility::ShowsDeviations(Nanos t,
+                                 uint32_t observer,
+                                 uint32_t target,
+                                 const Deviant& own) const
 {
     const auto isWitnessed = [&](const auto& sees) {
         for (uint32_t w = 1; w <= m_options.servers; ++w)

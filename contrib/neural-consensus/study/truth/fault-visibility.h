@@ -20,7 +20,7 @@ class FaultVisibility
     /** @return how many messages of a pair in the last `window` a degradation has touched */
     double AffectedMessages(Nanos t, const DegradationRecord& degradation) const;
     /** @return whether the target's deviations could be told by what witnesses say */
-    bool IsIdentifiable(Nanos t, uint32_t observer, uint32_t target, const Deviant& own) const;
+    bool ShowsDeviations(Nanos t, uint32_t observer, uint32_t target, const Deviant& own) const;
     /** @return whether something between the two has changed too recently to have shown */
     bool Grace(Nanos t, uint32_t observer, uint32_t target) const;
 

@@ -1,4 +1,4 @@
-#include "evidence-witness.h"
+#include "raft-proof-finder.h"
 
 #include <algorithm>
 
@@ -34,7 +34,7 @@ CandidateOf(const Statement& statement)
 
 } // namespace
 
-Witness::Witness(ServerId self, std::shared_ptr<const KeyRing> keys)
+RaftProofFinder::RaftProofFinder(ServerId self, std::shared_ptr<const KeyRing> keys)
     : m_self(self),
       m_keys(std::move(keys)),
       m_signers(m_keys->GetCount()),
@@ -43,13 +43,13 @@ Witness::Witness(ServerId self, std::shared_ptr<const KeyRing> keys)
 }
 
 uint64_t
-Witness::GetForged() const
+RaftProofFinder::GetForged() const
 {
     return m_forged;
 }
 
 const std::vector<Proof>&
-Witness::Receive(const raft::Message& message, const Seal& seal)
+RaftProofFinder::Receive(const raft::Message& message, const Seal& seal)
 {
     m_found.clear();
     if (HasVote(message))
@@ -78,7 +78,7 @@ Witness::Receive(const raft::Message& message, const Seal& seal)
 }
 
 const std::vector<Proof>&
-Witness::Listen(ServerId from, const Digest& digest)
+RaftProofFinder::Listen(ServerId from, const Digest& digest)
 {
     m_found.clear();
     for (const Statement& statement : digest.GetStatements())
@@ -114,7 +114,7 @@ Witness::Listen(ServerId from, const Digest& digest)
 }
 
 void
-Witness::TakeLeads(const Leads& leads)
+RaftProofFinder::TakeLeads(const Leads& leads)
 {
     Signed& signer = m_signers[leads.signer - 1];
     if (signer.leads == leads)
@@ -127,7 +127,7 @@ Witness::TakeLeads(const Leads& leads)
 }
 
 void
-Witness::TakeStatement(const Statement& statement, bool own, ServerId witness)
+RaftProofFinder::TakeStatement(const Statement& statement, bool own, ServerId witness)
 {
     const ServerId by = SignerOf(statement);
     Signed& signer = m_signers[by - 1];
@@ -156,7 +156,7 @@ Witness::TakeStatement(const Statement& statement, bool own, ServerId witness)
 }
 
 void
-Witness::CompareElections(const Statement& statement, const Shelf& shelf, ServerId witness)
+RaftProofFinder::CompareElections(const Statement& statement, const Shelf& shelf, ServerId witness)
 {
     for (std::size_t i = 0; i < shelf.statements.GetAll().size(); ++i)
     {
@@ -177,7 +177,7 @@ Witness::CompareElections(const Statement& statement, const Shelf& shelf, Server
 }
 
 void
-Witness::TakeEntry(const Holds& entry, bool own, ServerId witness)
+RaftProofFinder::TakeEntry(const Holds& entry, bool own, ServerId witness)
 {
     Signed& signer = m_signers[entry.signer - 1];
     for (const Shelf* shelf : {&signer.own, &signer.relayed})
@@ -207,7 +207,7 @@ Witness::TakeEntry(const Holds& entry, bool own, ServerId witness)
 }
 
 const Holds*
-Witness::FindEntry(const Shelf& shelf, const Holds& like)
+RaftProofFinder::FindEntry(const Shelf& shelf, const Holds& like)
 {
     if (shelf.entries.empty())
     {
@@ -218,7 +218,7 @@ Witness::FindEntry(const Shelf& shelf, const Holds& like)
 }
 
 void
-Witness::Convict(ServerId accused, const Statement& a, const Statement& b, ServerId witness)
+RaftProofFinder::Convict(ServerId accused, const Statement& a, const Statement& b, ServerId witness)
 {
     const auto rule = FindOffence(*m_keys, accused, a, b);
     Signed& signer = m_signers[accused - 1];
@@ -247,7 +247,7 @@ Witness::Convict(ServerId accused, const Statement& a, const Statement& b, Serve
 }
 
 void
-Witness::Tell(ServerId to, Digest& digest)
+RaftProofFinder::Tell(ServerId to, Digest& digest)
 {
     if (to < 1 || to > m_told.size() || to == m_self)
     {
@@ -273,7 +273,7 @@ Witness::Tell(ServerId to, Digest& digest)
 }
 
 void
-Witness::TellEntries(const Shelf& shelf, Told& told, Digest& digest) const
+RaftProofFinder::TellEntries(const Shelf& shelf, ToldCount& told, Digest& digest) const
 {
     const uint64_t oldest =
         shelf.entriesAdded - std::min<uint64_t>(shelf.entriesAdded, ENTRIES_KEPT);

@@ -49,10 +49,10 @@ class EvidenceWitness : public Test
     void Restart(ServerId id)
     {
         m_witnesses.erase(id);
-        m_witnesses.emplace(id, Witness(id, m_signers.Ring()));
+        m_witnesses.emplace(id, RaftProofFinder(id, m_signers.Ring()));
     }
 
-    Witness& Of(ServerId id)
+    RaftProofFinder& Of(ServerId id)
     {
         return m_witnesses.at(id);
     }
@@ -122,7 +122,7 @@ class EvidenceWitness : public Test
     }
 
     Signers m_signers;
-    std::map<ServerId, Witness> m_witnesses;
+    std::map<ServerId, RaftProofFinder> m_witnesses;
     std::vector<Proof> m_proofs;
     std::size_t m_told{0};
 };

@@ -1,4 +1,4 @@
-#include "fault-exposure.h"
+#include "excused-times.h"
 
 #include "link-delay.h"
 

@@ -1,5 +1,5 @@
-#ifndef FAULT_SIGHT_H
-#define FAULT_SIGHT_H
+#ifndef IDENTIFIABILITY_H
+#define IDENTIFIABILITY_H
 
 #include "fault-visibility.h"
 
@@ -20,11 +20,11 @@ struct Identifiable
  * What could be told of a fault with how much to go by (doc/labels.md, "Identifiable"). Of classes
  * that look alike the one that is more frequent by itself is asked for, the others are not.
  */
-class FaultSight
+class Identifiability
 {
   public:
     /** Both have to live as long as this. */
-    FaultSight(const FaultHistory& history, const FaultVisibility& visibility);
+    Identifiability(const FaultHistory& history, const FaultVisibility& visibility);
 
     /**
      * @param t when
@@ -43,16 +43,20 @@ class FaultSight
 
   private:
     /** What an observer goes by; the profiles of the neural detector. */
-    enum class Sight : uint8_t
+    enum class Profile : uint8_t
     {
         CORE,
         WITNESS,
         VITALS
     };
 
-    bool IsByzantineSeen(Nanos t, uint32_t observer, uint32_t target, Sight sight) const;
-    bool IsTroubleSeen(Nanos t, uint32_t observer, uint32_t target, bool fatal, Sight sight) const;
-    bool Shows(Nanos t, const SymptomSpan& symptom, Sight sight) const;
+    bool IsByzantineSeen(Nanos t, uint32_t observer, uint32_t target, Profile profile) const;
+    bool IsTroubleSeen(Nanos t,
+                       uint32_t observer,
+                       uint32_t target,
+                       bool fatal,
+                       Profile profile) const;
+    bool Shows(Nanos t, const SymptomSpan& symptom, Profile profile) const;
     bool HadSymptom(Nanos t, const DegradationRecord& degradation) const;
     bool IsBriefCut(Nanos t, uint32_t observer, uint32_t target) const;
     bool IsObserverWeak(Nanos t, uint32_t observer, uint32_t target) const;
@@ -65,4 +69,4 @@ class FaultSight
 
 } // namespace ns3::faults
 
-#endif /* FAULT_SIGHT_H */
+#endif /* IDENTIFIABILITY_H */

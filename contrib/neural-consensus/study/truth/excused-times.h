@@ -1,5 +1,5 @@
-#ifndef FAULT_EXPOSURE_H
-#define FAULT_EXPOSURE_H
+#ifndef EXCUSED_TIMES_H
+#define EXCUSED_TIMES_H
 
 #include "model/detection/qos-metrics.h"
 
@@ -35,4 +35,4 @@ std::vector<detection::FaultInterval> SilentTimes(const FaultLog& log,
 
 } // namespace ns3::faults
 
-#endif /* FAULT_EXPOSURE_H */
+#endif /* EXCUSED_TIMES_H */

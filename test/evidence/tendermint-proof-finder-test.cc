@@ -1,6 +1,6 @@
 // What validators of Tendermint tell each other of votes and proposals, and what follows from it.
 
-#include "ns3/equivocation-witness.h"
+#include "ns3/tendermint-proof-finder.h"
 
 #include <gtest/gtest.h>
 #include <set>
@@ -74,8 +74,8 @@ class EquivocationWitnesses : public testing::Test
     }
 
     Keys m_keys{Keys::Make(VALIDATORS)};
-    std::vector<EquivocationWitness> m_witnesses; //!< by id - 1
-    Digest m_digest;                              //!< of the last heartbeat
+    std::vector<TendermintProofFinder> m_witnesses; //!< by id - 1
+    Digest m_digest;                                //!< of the last heartbeat
 };
 
 } // namespace
@@ -152,7 +152,7 @@ TEST_F(EquivocationWitnesses, ChooseTheSameHeightsWhenThereAreTooMany)
     Tell(1, 4);
     const auto some = HeightsTold();
     EXPECT_GE(some.size(), 4U);
-    EXPECT_LE(some.size(), EquivocationWitness::MESSAGES_TOLD);
+    EXPECT_LE(some.size(), TendermintProofFinder::MESSAGES_TOLD);
     Tell(2, 4);
     std::size_t common = 0;
     for (const Height height : HeightsTold())

@@ -1,4 +1,4 @@
-#include "equivocation-witness.h"
+#include "tendermint-proof-finder.h"
 
 #include <algorithm>
 #include <optional>
@@ -67,7 +67,7 @@ ClaimOf(const Message& message)
 
 } // namespace
 
-EquivocationWitness::EquivocationWitness(ValidatorId self, std::shared_ptr<const KeyRing> keys)
+TendermintProofFinder::TendermintProofFinder(ValidatorId self, std::shared_ptr<const KeyRing> keys)
     : m_self(self),
       m_keys(std::move(keys)),
       m_signers(m_keys->GetCount()),
@@ -76,7 +76,7 @@ EquivocationWitness::EquivocationWitness(ValidatorId self, std::shared_ptr<const
 }
 
 const std::vector<Proof>&
-EquivocationWitness::Receive(ValidatorId from, const Message& message)
+TendermintProofFinder::Receive(ValidatorId from, const Message& message)
 {
     m_found.clear();
     const ValidatorId by = SignerOf(message);
@@ -109,7 +109,7 @@ EquivocationWitness::Receive(ValidatorId from, const Message& message)
 }
 
 const std::vector<Proof>&
-EquivocationWitness::Listen(ValidatorId from, const Digest& digest)
+TendermintProofFinder::Listen(ValidatorId from, const Digest& digest)
 {
     m_found.clear();
     const auto& statements = digest.GetStatements();
@@ -140,7 +140,7 @@ EquivocationWitness::Listen(ValidatorId from, const Digest& digest)
 }
 
 void
-EquivocationWitness::Compare(const Statement& statement, ValidatorId witness)
+TendermintProofFinder::Compare(const Statement& statement, ValidatorId witness)
 {
     const auto asserted = AssertionOf(statement);
     for (ValidatorId id = 1; asserted && id <= m_signers.size(); ++id)
@@ -164,10 +164,10 @@ EquivocationWitness::Compare(const Statement& statement, ValidatorId witness)
 }
 
 void
-EquivocationWitness::Convict(ValidatorId accused,
-                             const Statement& first,
-                             const Statement& second,
-                             ValidatorId witness)
+TendermintProofFinder::Convict(ValidatorId accused,
+                               const Statement& first,
+                               const Statement& second,
+                               ValidatorId witness)
 {
     const Position position = AssertionOf(first)->position;
     Signed& signer = m_signers[accused - 1];
@@ -192,7 +192,7 @@ EquivocationWitness::Convict(ValidatorId accused,
 }
 
 void
-EquivocationWitness::Tell(ValidatorId to, Digest& digest)
+TendermintProofFinder::Tell(ValidatorId to, Digest& digest)
 {
     if (to < 1 || to > m_told.size() || to == m_self)
     {
@@ -217,7 +217,7 @@ EquivocationWitness::Tell(ValidatorId to, Digest& digest)
 }
 
 void
-EquivocationWitness::TellMessages(const Signed& signer, Told& told, Digest& digest)
+TendermintProofFinder::TellMessages(const Signed& signer, ToldCount& told, Digest& digest)
 {
     const uint64_t oldest = signer.added - std::min<uint64_t>(signer.added, MESSAGES_KEPT);
     uint64_t number = std::max(told.messages, oldest);

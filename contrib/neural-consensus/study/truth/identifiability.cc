@@ -1,4 +1,4 @@
-#include "fault-sight.h"
+#include "identifiability.h"
 
 #include <algorithm>
 #include <iterator>
@@ -36,7 +36,7 @@ IsRead(const Symptom& symptom, Nanos diskLatency)
 
 } // namespace
 
-FaultSight::FaultSight(const FaultHistory& history, const FaultVisibility& visibility)
+Identifiability::Identifiability(const FaultHistory& history, const FaultVisibility& visibility)
     : m_history(history),
       m_visibility(visibility),
       m_log(history.Log()),
@@ -45,12 +45,12 @@ FaultSight::FaultSight(const FaultHistory& history, const FaultVisibility& visib
 }
 
 Identifiable
-FaultSight::Judge(Nanos t,
-                  uint32_t observer,
-                  uint32_t target,
-                  std::string_view label,
-                  std::string_view subtype,
-                  bool shows) const
+Identifiability::Judge(Nanos t,
+                       uint32_t observer,
+                       uint32_t target,
+                       std::string_view label,
+                       std::string_view subtype,
+                       bool shows) const
 {
     Identifiable seen;
     if (label == "partitioned")
@@ -67,8 +67,8 @@ FaultSight::Judge(Nanos t,
     }
     else if (label == "byzantine")
     {
-        seen.witness = seen.vitals = IsByzantineSeen(t, observer, target, Sight::WITNESS);
-        seen.core = IsByzantineSeen(t, observer, target, Sight::CORE);
+        seen.witness = seen.vitals = IsByzantineSeen(t, observer, target, Profile::WITNESS);
+        seen.core = IsByzantineSeen(t, observer, target, Profile::CORE);
     }
     else if (label == "healthy")
     {
@@ -77,9 +77,9 @@ FaultSight::Judge(Nanos t,
     else
     {
         const bool fatal = label == "pre-failure";
-        seen.witness = IsTroubleSeen(t, observer, target, fatal, Sight::WITNESS);
-        seen.vitals = IsTroubleSeen(t, observer, target, fatal, Sight::VITALS);
-        seen.core = IsTroubleSeen(t, observer, target, fatal, Sight::CORE);
+        seen.witness = IsTroubleSeen(t, observer, target, fatal, Profile::WITNESS);
+        seen.vitals = IsTroubleSeen(t, observer, target, fatal, Profile::VITALS);
+        seen.core = IsTroubleSeen(t, observer, target, fatal, Profile::CORE);
     }
     // A weak observer sees its own weakness in every peer: it takes a look at the others to know.
     seen.core = seen.core && !IsObserverWeak(t, observer, target);
@@ -87,7 +87,7 @@ FaultSight::Judge(Nanos t,
 }
 
 bool
-FaultSight::IsByzantineSeen(Nanos t, uint32_t observer, uint32_t target, Sight sight) const
+Identifiability::IsByzantineSeen(Nanos t, uint32_t observer, uint32_t target, Profile profile) const
 {
     const Deviant own = m_history.DeviantAt(t, target, observer);
     switch (own.kind)
@@ -97,18 +97,21 @@ FaultSight::IsByzantineSeen(Nanos t, uint32_t observer, uint32_t target, Sight s
         return false;
     case FaultKind::BYZANTINE_TWIN:
     case FaultKind::BYZANTINE_TERM_INFLATION:
-        return sight != Sight::CORE && m_visibility.IsIdentifiable(t, observer, target, own);
+        return profile != Profile::CORE && m_visibility.ShowsDeviations(t, observer, target, own);
     case FaultKind::BYZANTINE_EQUIVOCATING:
-        return sight == Sight::CORE ? own.magnitude > m_options.indexNoise
-                                    : m_visibility.IsIdentifiable(t, observer, target, own);
+        return profile == Profile::CORE ? own.magnitude > m_options.indexNoise
+                                        : m_visibility.ShowsDeviations(t, observer, target, own);
     default:
-        return m_visibility.IsIdentifiable(t, observer, target, own);
+        return m_visibility.ShowsDeviations(t, observer, target, own);
     }
 }
 
 bool
-FaultSight::IsTroubleSeen(Nanos t, uint32_t observer, uint32_t target, bool fatal, Sight sight)
-    const
+Identifiability::IsTroubleSeen(Nanos t,
+                               uint32_t observer,
+                               uint32_t target,
+                               bool fatal,
+                               Profile profile) const
 {
     if (m_history.StandsStill(t, target))
     {
@@ -118,25 +121,25 @@ FaultSight::IsTroubleSeen(Nanos t, uint32_t observer, uint32_t target, bool fata
     return std::any_of(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const SymptomSpan& s) {
         const bool concerns =
             fatal ? s.cause == crash->cause && s.span.start <= t : s.span.Contains(t);
-        return concerns && FaultVisibility::Feels(s, observer, target) && Shows(t, s, sight);
+        return concerns && FaultVisibility::Feels(s, observer, target) && Shows(t, s, profile);
     });
 }
 
 bool
-FaultSight::Shows(Nanos t, const SymptomSpan& symptom, Sight sight) const
+Identifiability::Shows(Nanos t, const SymptomSpan& symptom, Profile profile) const
 {
     const DegradationRecord* degradation =
         symptom.cause ? &m_log.degradations.at(*symptom.cause) : nullptr;
-    if (sight == Sight::VITALS && degradation && HadSymptom(t, *degradation))
+    if (profile == Profile::VITALS && degradation && HadSymptom(t, *degradation))
     {
         return true;
     }
     if (symptom.subtype == "disk")
     {
         // Heartbeats that catch the server with entries that are not on its disk.
-        return (sight != Sight::CORE &&
+        return (profile != Profile::CORE &&
                 m_history.UndurableTime(t, symptom.node) >= 2 * m_options.heartbeatPeriod) ||
-               (sight == Sight::VITALS && !degradation && symptom.delay >= SLOW_WRITE &&
+               (profile == Profile::VITALS && !degradation && symptom.delay >= SLOW_WRITE &&
                 t - symptom.span.start >= READING);
     }
     // Of losses it takes a few, as networks lose messages by themselves.
@@ -157,7 +160,7 @@ FaultSight::Shows(Nanos t, const SymptomSpan& symptom, Sight sight) const
 }
 
 bool
-FaultSight::HadSymptom(Nanos t, const DegradationRecord& degradation) const
+Identifiability::HadSymptom(Nanos t, const DegradationRecord& degradation) const
 {
     const Nanos now = t - degradation.start;
     // They don't overlap: the last one that a reading can have shown ends last.
@@ -172,7 +175,7 @@ FaultSight::HadSymptom(Nanos t, const DegradationRecord& degradation) const
 }
 
 bool
-FaultSight::IsBriefCut(Nanos t, uint32_t observer, uint32_t target) const
+Identifiability::IsBriefCut(Nanos t, uint32_t observer, uint32_t target) const
 {
     return std::none_of(m_log.cuts.begin(), m_log.cuts.end(), [&](const CutSpan& cut) {
         const bool concerns = cut.cut == Cut{observer, target} || cut.cut == Cut{target, observer};
@@ -183,14 +186,14 @@ FaultSight::IsBriefCut(Nanos t, uint32_t observer, uint32_t target) const
 }
 
 bool
-FaultSight::IsObserverWeak(Nanos t, uint32_t observer, uint32_t target) const
+Identifiability::IsObserverWeak(Nanos t, uint32_t observer, uint32_t target) const
 {
     return std::any_of(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const SymptomSpan& s) {
         const bool lasts = t >= s.span.start && (!s.span.end || t < *s.span.end + m_options.window);
         return s.node == observer && !s.link && s.subtype != "disk" && lasts &&
                FaultVisibility::Feels(s, target, observer) &&
                (s.subtype == "pause" ||
-                Shows(s.span.end ? std::min(t, *s.span.end) : t, s, Sight::CORE));
+                Shows(s.span.end ? std::min(t, *s.span.end) : t, s, Profile::CORE));
     });
 }
 
