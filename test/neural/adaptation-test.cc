@@ -1,6 +1,7 @@
 #include "model/learning/adaptation.h"
 #include "model/learning/evaluation.h"
 #include "model/learning/window-scores.h"
+#include "model/neural/class-offsets.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
 #include "model/neural/peer-scorer.h"
@@ -107,7 +108,7 @@ class NeuralAdaptation : public ::testing::Test
         ConfusionMatrix confusion;
         for (std::size_t i = 0; i < scores.size(); ++i)
         {
-            confusion.Add(dataset.Windows()[i].label, MostProbable(scores[i]));
+            confusion.Add(dataset.Windows()[i].label, NameClass(scores[i].probability, {}));
         }
         return confusion.MacroF1();
     }

@@ -282,10 +282,3 @@ TEST(NeuralEvaluation, WritesItsFilesAsDocumented)
     EXPECT_EQ(json, Text(WriteEvaluationJson, evaluation));
     EXPECT_NE(Text(WriteEvaluationTable, evaluation).find("thin"), std::string::npos);
 }
-
-TEST(NeuralEvaluation, TheMostProbableClassIsTheFirstOfEquals)
-{
-    Scores scores;
-    scores.probability = {0.1F, 0.4F, 0.1F, 0.4F, 0.0F, 0.0F};
-    EXPECT_EQ(MostProbable(scores), FailureClass::PRE_FAILURE);
-}

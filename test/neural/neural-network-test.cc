@@ -2,6 +2,7 @@
 #include "model/learning/split-mix.h"
 #include "model/learning/training.h"
 #include "model/neural/calibration.h"
+#include "model/neural/class-offsets.h"
 #include "model/neural/model-config.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
@@ -128,7 +129,7 @@ TEST_F(NeuralNetwork, LearnsClassesThatCanBeToldApart)
     {
         if (dataset.Windows()[i].steady)
         {
-            confusion.Add(dataset.Windows()[i].label, MostProbable(scores[i]));
+            confusion.Add(dataset.Windows()[i].label, NameClass(scores[i].probability, {}));
         }
     }
     EXPECT_GT(confusion.Accuracy(), 0.95);

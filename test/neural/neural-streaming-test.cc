@@ -1,4 +1,5 @@
 #include "model/learning/evaluation.h"
+#include "model/neural/class-offsets.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
 #include "model/neural/peer-scorer.h"
@@ -84,7 +85,7 @@ TEST_F(NeuralStreaming, LearnsClassesThatCanBeToldApart)
         if (window.run == 0 && window.steady)
         {
             const Scores scores = ScoreOf(0);
-            confusion.Add(window.label, MostProbable(scores));
+            confusion.Add(window.label, NameClass(scores.probability, {}));
             (window.IsHealthy() ? healthy : failing) += scores.anomaly;
         }
     }

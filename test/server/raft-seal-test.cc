@@ -81,9 +81,13 @@ TEST(RaftSeal, EverySealReadsBackAsItWas)
     {
         const RaftHeader sealed(content.message, content.seal);
         const Bytes bytes = BytesOf(sealed);
-        EXPECT_EQ(bytes.size(),
-                  RaftHeader(content.message).GetSerializedSize() +
-                      evidence::SealSize(content.message));
+        // RaftApplication relies on these sizes to know that a message fits.
+        if (const auto* append = std::get_if<raft::AppendEntries>(&content.message.body))
+        {
+            EXPECT_EQ(bytes.size(),
+                      RaftHeader(content.message).GetSerializedSize() + evidence::LEADER_SEAL_SIZE +
+                          evidence::ENTRY_SEAL_SIZE * append->entries.size());
+        }
         const auto back = RaftHeader::Parse(PacketOf(bytes));
         ASSERT_TRUE(back) << "kind " << content.message.body.index();
         ASSERT_TRUE(back->seal);

@@ -125,12 +125,6 @@ TableColumns::WhatIsWrong() const
 }
 
 const std::string&
-TableColumns::Unknown() const
-{
-    return m_unknown;
-}
-
-const std::string&
 TableColumns::Unit(std::size_t column) const
 {
     return m_columns[column].unit;

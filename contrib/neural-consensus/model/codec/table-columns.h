@@ -38,9 +38,6 @@ class TableColumns
      */
     const std::string& WhatIsWrong() const;
 
-    /** @return the first column that has no known name, or nothing */
-    const std::string& Unknown() const;
-
     bool Has(std::size_t column) const
     {
         return m_columns[column].place != MISSING;

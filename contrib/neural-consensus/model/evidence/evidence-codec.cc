@@ -206,16 +206,6 @@ ReadVotes(codec::ByteReader& in, Digest& digest)
 
 } // namespace
 
-uint32_t
-SealSize(const raft::Message& message)
-{
-    if (HasLeads(message))
-    {
-        return LEADER_SEAL_SIZE + ENTRY_SEAL_SIZE * static_cast<uint32_t>(CountHolds(message));
-    }
-    return 8 + (HasAck(message) ? 8 + 8 + 8 : HasVote(message) ? 8 : 0);
-}
-
 void
 WriteSeal(std::string& out, const raft::Message& message, const Seal& seal)
 {

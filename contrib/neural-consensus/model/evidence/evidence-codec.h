@@ -54,9 +54,6 @@ constexpr uint32_t LEADER_SEAL_SIZE = 8 + 8 + 32 + 8 + 8; //!< bytes with an App
                                                           //!< InstallSnapshot, without entries
 constexpr uint32_t ENTRY_SEAL_SIZE = 8;                   //!< bytes with each entry
 
-/** @return bytes of the seal that belongs to a message */
-uint32_t SealSize(const raft::Message& message);
-
 /** @param out appended to; @param message that the seal belongs to; @param seal what to write */
 void WriteSeal(std::string& out, const raft::Message& message, const Seal& seal);
 

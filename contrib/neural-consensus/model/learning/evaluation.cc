@@ -315,11 +315,4 @@ EvaluateOracle(const std::vector<LabelledWindow>& windows, const EvaluationOptio
     return Evaluate(windows, said, options);
 }
 
-FailureClass
-MostProbable(const Scores& scores)
-{
-    const auto& p = scores.probability;
-    return static_cast<FailureClass>(std::max_element(p.begin(), p.end()) - p.begin());
-}
-
 } // namespace ns3::neural

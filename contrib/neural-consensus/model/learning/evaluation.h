@@ -140,9 +140,6 @@ Evaluation Evaluate(const std::vector<LabelledWindow>& windows,
 Evaluation EvaluateOracle(const std::vector<LabelledWindow>& windows,
                           const EvaluationOptions& options);
 
-/** @return the class of the highest probability; the lower number in a tie. */
-FailureClass MostProbable(const Scores& scores);
-
 } // namespace ns3::neural
 
 #endif /* EVALUATION_H */

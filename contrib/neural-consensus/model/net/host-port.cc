@@ -46,12 +46,6 @@ HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
     }
 }
 
-Ptr<NetemQueueDisc>
-HostPort::GetDisc() const
-{
-    return m_disc;
-}
-
 void
 HostPort::SetDown(bool down)
 {

@@ -35,9 +35,6 @@ class HostPort
     /** See HostNetwork::SetDown(). @param down other than before */
     void SetDown(bool down);
 
-    /** @return the queue disc. */
-    Ptr<NetemQueueDisc> GetDisc() const;
-
   private:
     void CloseGate();
     void OpenGate();

@@ -49,19 +49,14 @@ class DelayCusum
         return m_deviations;
     }
 
-    /** @return Excess() in octaves */
+    /**
+     * A single time that is far out says it all here.
+     * @return log2(1 + x) for x deviations above the usual, summed up; each time counts 0.7 times
+     *         as much as the next
+     */
     float Octaves() const
     {
         return static_cast<float>(std::log2(1 + m_excess));
-    }
-
-    /**
-     * A single time that is far out says it all here.
-     * @return deviations above the usual, summed up; each time counts 0.7 times as much as the next
-     */
-    double Excess() const
-    {
-        return m_excess;
     }
 
     /**
