@@ -29,6 +29,9 @@ struct ClientReply;
  * that it repeats is applied once. A request goes to the server that was last known to lead; it is
  * sent again where a server refuses it or is silent for RetryTimeout (and twice as long as the last
  * answer took), follows redirects, and ends with an unknown outcome after Timeout.
+ *
+ * Tendermint has the same clients. The name stays, since options and Config::SetDefault() know
+ * attributes by it, and ns-3 3.37 has no second name for a type.
  */
 class RaftClientApplication : public Application
 {
