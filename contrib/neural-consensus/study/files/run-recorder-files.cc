@@ -22,7 +22,7 @@ RunRecorder::Commit(const faults::FaultLog& log,
     {
         return;
     }
-    AtomicFile faultFile(PathOf("faults.csv"));
+    AtomicFile faultFile(m_files.PathOf("faults.csv"));
     faults::WriteFaults(faultFile.Stream(), log);
 
     std::vector<faults::LabelKey> keys;
@@ -33,17 +33,17 @@ RunRecorder::Commit(const faults::FaultLog& log,
             keys.push_back({ToNanos(time), observer, target});
         }
     }
-    AtomicFile labelFile(PathOf("labels.csv"));
+    AtomicFile labelFile(m_files.PathOf("labels.csv"));
     faults::WriteLabels(labelFile.Stream(), labels, keys);
-    if (Writes("oracle.csv"))
+    if (m_files.Writes("oracle.csv"))
     {
-        AtomicFile file(PathOf("oracle.csv"));
+        AtomicFile file(m_files.PathOf("oracle.csv"));
         faults::WriteOracle(file.Stream(), faults::FaultOracle(labels), keys);
         file.Commit();
     }
-    if (Writes("labels-state.csv"))
+    if (m_files.Writes("labels-state.csv"))
     {
-        AtomicFile file(PathOf("labels-state.csv"));
+        AtomicFile file(m_files.PathOf("labels-state.csv"));
         faults::WriteStateLabels(file.Stream(), faults::FaultOracle(labels), std::move(keys));
         file.Commit();
     }
@@ -51,33 +51,20 @@ RunRecorder::Commit(const faults::FaultLog& log,
     WriteRoles();
     if (m_power)
     {
-        m_power->Write(PathOf("votes.csv"));
+        m_power->Write(m_files.PathOf("votes.csv"));
     }
-    if (Writes("heartbeats.csv"))
-    {
-        m_heartbeats.Write(PathOf("heartbeats.csv"));
-    }
-    if (Writes("round-trips.csv"))
-    {
-        m_roundTrips.Write(PathOf("round-trips.csv"));
-    }
-    if (Writes("history.ndjson"))
+    m_heartbeatFiles.Commit();
+    if (m_files.Writes("history.ndjson"))
     {
         WriteHistory();
     }
     faultFile.Commit();
     labelFile.Commit();
     m_suspicionFile->Commit();
-    for (auto* file : {m_verdictFile.get(),
-                       m_observationFile.get(),
-                       m_symptomFile.get(),
-                       m_proofFile.get(),
-                       m_silenceFile.get()})
+    m_neuralFiles.Commit();
+    if (m_proofFile)
     {
-        if (file)
-        {
-            file->Commit();
-        }
+        m_proofFile->Commit();
     }
 }
 
@@ -93,7 +80,7 @@ RunRecorder::WriteHistory()
     std::sort(operations.begin(), operations.end(), [](const auto* a, const auto* b) {
         return std::tie(a->call, a->client, a->request) < std::tie(b->call, b->client, b->request);
     });
-    AtomicFile file(PathOf("history.ndjson"));
+    AtomicFile file(m_files.PathOf("history.ndjson"));
     for (const auto* operation : operations)
     {
         // Times are written as text, since a JSON library rounds or shortens numbers.
@@ -112,7 +99,7 @@ RunRecorder::WriteHistory()
 void
 RunRecorder::WriteRoles()
 {
-    AtomicFile file(PathOf("roles.csv"));
+    AtomicFile file(m_files.PathOf("roles.csv"));
     file.Stream() << "time_s,server,role,term\n";
     for (const StandingRecord& record : m_record.standings)
     {

@@ -1,16 +1,13 @@
 #ifndef RUN_RECORDER_H
 #define RUN_RECORDER_H
 
-#include "arrival-log.h"
+#include "heartbeat-files.h"
 #include "lateness-watch.h"
-#include "row-writer.h"
+#include "neural-files.h"
 #include "run-record.h"
 #include "study/truth/fault-labeller.h"
 #include "voting-power.h"
 
-#include "ns3/heartbeat-monitor.h"
-#include "ns3/neural-failure-detector.h"
-#include "ns3/neural-observer.h"
 #include "ns3/suspicion-source.h"
 
 #include <map>
@@ -30,13 +27,7 @@ namespace ns3
 class RunRecorder
 {
   public:
-    /** Which files to write. */
-    struct Files
-    {
-        std::string folder;                             //!< existing folder, empty for no files
-        std::set<std::string, std::less<>> names;       //!< to write, as in RunFiles()
-        neural::Profile profile{neural::Profile::CORE}; //!< of observations.csv
-    };
+    using Files = ChosenFiles;
 
     /**
      * @param files which to write; throws where one cannot be written
@@ -93,46 +84,26 @@ class RunRecorder
     void OnMalformedDatagram(uint64_t count, const std::string& reason);
     void OnOperation(const ClientOperation& operation);
     void OnHeartbeatSent(uint32_t from, uint32_t to, uint64_t sequence);
-    void OnArrival(uint32_t observer, const detection::PeerArrival& arrival);
     void OnSuspicion(uint32_t observer,
                      uint32_t target,
                      const std::string& detector,
                      const detection::Opinion& opinion);
     void OnVerdict(const std::string& detector, const NeuralVerdict& verdict);
-    void OnObservation(Time time,
-                       uint32_t observer,
-                       uint32_t target,
-                       const std::vector<float>& row);
-
-    void OnSilence(uint32_t observer,
-                   uint32_t target,
-                   NeuralObserver::SilenceScope scope,
-                   const neural::Silence& silence);
-
     void WatchMalformed(Ptr<DatagramProcess> process);
-    bool Writes(const char* name) const;
-    std::string PathOf(const char* name) const;
     void WriteHistory();
     void WriteRoles();
 
     Files m_files;
-    std::unique_ptr<RowWriter> m_suspicionFile;
-    std::unique_ptr<RowWriter> m_verdictFile;
-    std::unique_ptr<RowWriter> m_observationFile;
-    std::unique_ptr<RowWriter> m_symptomFile;
+    NeuralFiles m_neuralFiles;
+    HeartbeatFiles m_heartbeatFiles;
     std::unique_ptr<RowWriter> m_proofFile;
-    std::unique_ptr<RowWriter> m_silenceFile;
+    std::unique_ptr<RowWriter> m_suspicionFile;
     std::unique_ptr<VotingPower> m_power;      //!< null where nobody asked
     std::unique_ptr<LatenessWatch> m_lateness; //!< null where nobody asked
-    uint64_t m_shortSilences{0};               //!< so far
     RunRecord m_record;
     std::map<std::pair<std::string, ObserverPair>, detection::FailureClass> m_lastClass;
     std::map<std::string, std::vector<Ptr<DatagramProcess>>> m_carriers; //!< by detector
     std::set<Ptr<DatagramProcess>> m_processes; //!< whose malformed messages are counted
-    ArrivalLog m_heartbeats;
-    ArrivalLog m_roundTrips;                             //!< from heartbeats to the answers
-    std::map<uint32_t, std::vector<uint32_t>> m_watched; //!< by observer, sorted
-    std::string m_row;                                   //!< reused
 };
 
 } // namespace ns3

@@ -71,12 +71,15 @@ class Scenario
 
   private:
     void RefuseSharedPort() const;
+    faults::RandomPlanOptions RandomPlanSettings() const;
     void BuildFaults();
     faults::LabelOptions LabelSettings() const;
     void DriveElections();
     Time PairNoise() const;
     void Record();
+    void CapturePackets();
     std::string Finish();
+    void WriteFiles(const RunQos& qos, const RunSummary& summary);
 
     const ScenarioOptions& m_options;
     const RunFolder* m_folder;
@@ -105,6 +108,7 @@ Scenario::Scenario(const ScenarioOptions& options, const RunFolder* folder)
     BuildFaults();
     DriveElections();
     Record();
+    CapturePackets();
 }
 
 void
@@ -137,46 +141,51 @@ Scenario::PairNoise() const
                               m_topology.Jitter().GetSeconds() * std::sqrt(2.0)));
 }
 
+faults::RandomPlanOptions
+Scenario::RandomPlanSettings() const
+{
+    faults::RandomPlanOptions settings;
+    settings.servers = m_options.topology.servers;
+    settings.duration = ToNanos(m_options.duration);
+    settings.lanes = m_options.faultLanes;
+    settings.splits = m_options.faultSplits;
+    if (m_options.protocol == "tendermint" && settings.lanes == 0)
+    {
+        settings.lanes = std::max(1U, (settings.servers - 1) / 3); // with more it stands still
+    }
+    settings.meanGap = ToNanos(m_options.faultGap);
+    settings.weights = m_options.faultWeights;
+    for (std::size_t kind = 0; kind < settings.weights.size(); ++kind)
+    {
+        const auto each = static_cast<faults::FaultKind>(kind);
+        if (!FaultInjectorHelper::Fits(each, m_topology.Servers()) ||
+            !m_cluster->Refuse(each).empty())
+        {
+            settings.weights[kind] = 0;
+        }
+    }
+    settings.heartbeatPeriod = ToNanos(m_observation->Period());
+    settings.noise = ToNanos(PairNoise());
+    settings.loss = m_topology.Loss();
+    settings.timeCompression = m_options.timeCompression;
+    return settings;
+}
+
 void
 Scenario::BuildFaults()
 {
-    const Time period = m_observation->Period();
     faults::FaultPlan plan = m_options.faults;
     if (m_options.randomFaults)
     {
         auto random = CreateObject<UniformRandomVariable>();
         random->SetStream(PLAN_STREAM);
-        faults::RandomPlanOptions settings;
-        settings.servers = m_options.topology.servers;
-        settings.duration = ToNanos(m_options.duration);
-        settings.lanes = m_options.faultLanes;
-        settings.splits = m_options.faultSplits;
-        if (m_options.protocol == "tendermint" && settings.lanes == 0)
-        {
-            settings.lanes = std::max(1U, (settings.servers - 1) / 3); // with more it stands still
-        }
-        settings.meanGap = ToNanos(m_options.faultGap);
-        settings.weights = m_options.faultWeights;
-        for (std::size_t kind = 0; kind < settings.weights.size(); ++kind)
-        {
-            const auto each = static_cast<faults::FaultKind>(kind);
-            if (!FaultInjectorHelper::Fits(each, m_topology.Servers()) ||
-                !m_cluster->Refuse(each).empty())
-            {
-                settings.weights[kind] = 0;
-            }
-        }
-        settings.heartbeatPeriod = ToNanos(period);
-        settings.noise = ToNanos(PairNoise());
-        settings.loss = m_topology.Loss();
-        settings.timeCompression = m_options.timeCompression;
-        const auto drawn =
-            faults::GenerateRandomPlan(settings, [random] { return random->GetValue(); });
+        const auto drawn = faults::GenerateRandomPlan(RandomPlanSettings(),
+                                                      [random] { return random->GetValue(); });
         plan.insert(plan.end(), drawn.begin(), drawn.end());
     }
     FaultInjectorHelper faults;
     faults.SetAttribute("TimeCompression", DoubleValue(m_options.timeCompression));
-    faults.SetAttribute("StartJitter", TimeValue(period));
+    faults.SetAttribute("StartJitter", TimeValue(m_observation->Period()));
     m_injector = faults.Install(m_topology.Servers(), std::move(plan), FAULT_STREAMS);
 }
 
@@ -248,6 +257,11 @@ Scenario::Record()
     }
     m_cluster->Watch();
     m_observation->Watch(*m_recorder);
+}
+
+void
+Scenario::CapturePackets()
+{
     if (m_options.Writes("pcap/"))
     {
         m_captures.EnablePcap(m_topology);
@@ -330,33 +344,40 @@ Scenario::Finish()
                              m_options.voters.value_or(m_options.topology.servers));
     if (!m_options.out.empty())
     {
-        const faults::FaultLabeller labels(log, LabelSettings());
-        TimeValue tick;
-        CreateObject<NeuralObserver>()->GetAttribute("TickInterval", tick);
-        m_recorder->Commit(log, labels, tick.Get(), m_observation->Pairs(), m_options.duration);
-        if (!m_options.detectors.empty())
-        {
-            qos.Write(m_options.out + "/qos.csv", m_options.detectors);
-            qos.WriteMistakes(m_options.out + "/mistakes.csv");
-        }
-        m_cluster->Commit();
-        if (m_replication)
-        {
-            m_replication->Commit();
-        }
-        m_captures.WriteFlowMonitor();
-        if (m_animation)
-        {
-            m_animation->Commit();
-        }
-        const std::vector<std::string> files = m_folder->List();
-        AtomicFile file(m_options.out + "/summary.json");
-        summary.WriteJson(file.Stream(), m_options, m_topology, m_cluster->GetOperations(), files);
-        file.Commit();
+        WriteFiles(qos, summary);
     }
     std::ostringstream table;
     summary.Print(table, m_options.protocol, m_cluster->GetOperations());
     return table.str();
+}
+
+void
+Scenario::WriteFiles(const RunQos& qos, const RunSummary& summary)
+{
+    const faults::FaultLog& log = m_injector->GetLog();
+    const faults::FaultLabeller labels(log, LabelSettings());
+    TimeValue tick;
+    CreateObject<NeuralObserver>()->GetAttribute("TickInterval", tick);
+    m_recorder->Commit(log, labels, tick.Get(), m_observation->Pairs(), m_options.duration);
+    if (!m_options.detectors.empty())
+    {
+        qos.Write(m_options.out + "/qos.csv", m_options.detectors);
+        qos.WriteMistakes(m_options.out + "/mistakes.csv");
+    }
+    m_cluster->Commit();
+    if (m_replication)
+    {
+        m_replication->Commit();
+    }
+    m_captures.WriteFlowMonitor();
+    if (m_animation)
+    {
+        m_animation->Commit();
+    }
+    const std::vector<std::string> files = m_folder->List();
+    AtomicFile file(m_options.out + "/summary.json");
+    summary.WriteJson(file.Stream(), m_options, m_topology, m_cluster->GetOperations(), files);
+    file.Commit();
 }
 
 } // namespace

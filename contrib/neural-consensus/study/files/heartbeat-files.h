@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: MIT
-#ifndef ARRIVAL_LOG_H
-#define ARRIVAL_LOG_H
+#ifndef HEARTBEAT_FILES_H
+#define HEARTBEAT_FILES_H
 
+#include "chosen-files.h"
+
+#include "ns3/heartbeat-monitor.h"
 #include "ns3/nstime.h"
 
 #include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -46,6 +51,27 @@ class ArrivalLog
     std::map<std::pair<uint32_t, uint32_t>, std::deque<std::size_t>> m_underWay;
 };
 
+/** heartbeats.csv and round-trips.csv, as far as they are chosen. */
+class HeartbeatFiles
+{
+  public:
+    explicit HeartbeatFiles(const ChosenFiles& files);
+
+    void Watch(Ptr<HeartbeatMonitor> monitor);
+
+    /** Writes the files. */
+    void Commit();
+
+  private:
+    void OnSent(uint32_t from, uint32_t to, uint64_t sequence);
+    void OnArrival(uint32_t observer, const detection::PeerArrival& arrival);
+
+    ChosenFiles m_files;
+    std::optional<ArrivalLog> m_heartbeats;
+    std::optional<ArrivalLog> m_roundTrips;          //!< from heartbeats to the answers
+    std::set<std::pair<uint32_t, uint32_t>> m_pairs; //!< observer, target
+};
+
 } // namespace ns3
 
-#endif /* ARRIVAL_LOG_H */
+#endif /* HEARTBEAT_FILES_H */

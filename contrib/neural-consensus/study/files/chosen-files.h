@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: MIT
+#ifndef CHOSEN_FILES_H
+#define CHOSEN_FILES_H
+
+#include "row-writer.h"
+
+#include "ns3/neural-types.h"
+
+#include <memory>
+#include <set>
+#include <string>
+
+namespace ns3
+{
+
+/** Which files a run writes, and where. */
+struct ChosenFiles
+{
+    bool Writes(const char* name) const
+    {
+        return !folder.empty() && names.count(name) > 0;
+    }
+
+    std::string PathOf(const char* name) const
+    {
+        return folder + "/" + name;
+    }
+
+    /** @return a file with this first line, null where it is not written */
+    std::unique_ptr<RowWriter> Open(const char* name, const std::string& header) const
+    {
+        return Writes(name) ? std::make_unique<RowWriter>(PathOf(name), header) : nullptr;
+    }
+
+    std::string folder;                             //!< existing folder, empty for no files
+    std::set<std::string, std::less<>> names;       //!< to write, as in RunFiles()
+    neural::Profile profile{neural::Profile::CORE}; //!< of observations.csv
+};
+
+} // namespace ns3
+
+#endif /* CHOSEN_FILES_H */
