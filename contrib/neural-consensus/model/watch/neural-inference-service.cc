@@ -8,6 +8,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace ns3
 {
@@ -72,7 +73,6 @@ NeuralInferenceService::AddPeers(const NeuralInferenceClient& client, std::size_
 {
     const auto first = static_cast<uint32_t>(m_owners.size());
     m_owners.resize(first + count, &client);
-    m_lastPass.resize(m_owners.size());
     m_scorer->SetPeerCount(m_owners.size());
     return first;
 }
@@ -85,41 +85,28 @@ NeuralInferenceService::Submit(NeuralInferenceClient& client,
     NS_ABORT_MSG_IF(row.size() < neural::FeatureNames(GetProfile()).size(),
                     "the model sees more than its observer");
     request.time = Simulator::Now();
-    m_pending.push_back(Pending{&client, request});
+    Job job{&client, request, std::vector<float>(m_columns.size()), {}};
+    for (std::size_t i = 0; i < m_columns.size(); ++i)
+    {
+        job.row[i] = row[m_columns[i]];
+    }
+    m_waiting.push_back(std::move(job));
     if (m_deliver.IsExpired())
     {
         m_deliver = Simulator::Schedule(m_delay, &NeuralInferenceService::Deliver, this);
-    }
-    for (const std::size_t column : m_columns)
-    {
-        m_rows.push_back(row[column]);
     }
 }
 
 void
 NeuralInferenceService::Forget(const NeuralInferenceClient& client)
 {
-    std::size_t kept = m_scores.size();
-    for (std::size_t i = 0; i < m_pending.size(); ++i)
+    const auto isForgotten = [&client](const Job& job) { return job.client == &client; };
+    m_waiting.erase(std::remove_if(m_waiting.begin(), m_waiting.end(), isForgotten),
+                    m_waiting.end());
+    for (Job& job : m_scored)
     {
-        const bool isForgotten = m_pending[i].client == &client;
-        if (i < m_scores.size())
-        {
-            m_pending[i].client = isForgotten ? nullptr : m_pending[i].client;
-        }
-        else if (!isForgotten)
-        {
-            const auto from = m_rows.begin() +
-                              static_cast<std::ptrdiff_t>((i - m_scores.size()) * m_columns.size());
-            std::copy_n(from,
-                        m_columns.size(),
-                        m_rows.begin() + static_cast<std::ptrdiff_t>((kept - m_scores.size()) *
-                                                                     m_columns.size()));
-            m_pending[kept++] = m_pending[i];
-        }
+        job.client = isForgotten(job) ? nullptr : job.client;
     }
-    m_pending.resize(kept);
-    m_rows.resize((kept - m_scores.size()) * m_columns.size());
     for (uint32_t peer = 0; peer < m_owners.size(); ++peer)
     {
         if (m_owners[peer] == &client)
@@ -133,9 +120,8 @@ void
 NeuralInferenceService::DoDispose()
 {
     m_deliver.Cancel();
-    m_pending.clear();
-    m_scores.clear();
-    m_rows.clear();
+    m_scored.clear();
+    m_waiting.clear();
     m_owners.clear();
     m_scorer.reset();
     Object::DoDispose();
@@ -144,103 +130,92 @@ NeuralInferenceService::DoDispose()
 void
 NeuralInferenceService::Deliver()
 {
-    if (m_delivered == m_scores.size())
+    if (m_scored.empty())
     {
-        ScoreWaiting();
-    }
-    const Time now = Simulator::Now();
-    while (m_delivered < m_scores.size() && m_pending[m_delivered].request.time + m_delay <= now)
-    {
-        // A copy: the client may submit the next window meanwhile.
-        const Pending due = m_pending[m_delivered];
-        const neural::Scores scores = m_scores[m_delivered];
-        ++m_delivered;
-        if (due.client)
+        while (!m_waiting.empty())
         {
-            due.client->OnScores(due.request, scores);
+            std::vector<Job> pass = TakePass();
+            Score(pass);
+            std::move(pass.begin(), pass.end(), std::back_inserter(m_scored));
         }
     }
-    if (m_delivered < m_pending.size())
+    const Time now = Simulator::Now();
+    while (!m_scored.empty() && m_scored.front().request.time + m_delay <= now)
+    {
+        // Taken out first: the client may submit the next row meanwhile.
+        const Job due = std::move(m_scored.front());
+        m_scored.pop_front();
+        if (due.client)
+        {
+            due.client->OnScores(due.request, due.scores);
+        }
+    }
+    const std::deque<Job>& left = m_scored.empty() ? m_waiting : m_scored;
+    if (!left.empty())
     {
         m_deliver.Cancel();
-        m_deliver = Simulator::Schedule(m_pending[m_delivered].request.time + m_delay - now,
+        m_deliver = Simulator::Schedule(left.front().request.time + m_delay - now,
                                         &NeuralInferenceService::Deliver,
                                         this);
     }
 }
 
-void
-NeuralInferenceService::ScoreWaiting()
+std::vector<NeuralInferenceService::Job>
+NeuralInferenceService::TakePass()
 {
-    m_pending.erase(m_pending.begin(), m_pending.begin() + static_cast<int64_t>(m_delivered));
-    m_delivered = 0;
-    m_scores.resize(m_pending.size());
-    for (std::size_t first = 0; first < m_pending.size();)
+    // Rows of one sort, and one of each peer.
+    const bool provisional = m_waiting.front().request.provisional;
+    std::vector<bool> isIn(m_owners.size());
+    std::vector<Job> pass;
+    while (!m_waiting.empty() && m_waiting.front().request.provisional == provisional &&
+           !isIn[m_waiting.front().request.peer])
     {
-        const std::size_t end = FindEndOfPass(first);
-        ScorePass(first, end);
-        first = end;
+        isIn[m_waiting.front().request.peer] = true;
+        pass.push_back(std::move(m_waiting.front()));
+        m_waiting.pop_front();
     }
-    m_rows.clear();
-}
-
-std::size_t
-NeuralInferenceService::FindEndOfPass(std::size_t first)
-{
-    ++m_pass;
-    std::size_t end = first;
-    while (end < m_pending.size() &&
-           m_pending[end].request.provisional == m_pending[first].request.provisional &&
-           m_lastPass[m_pending[end].request.peer] != m_pass)
-    {
-        m_lastPass[m_pending[end++].request.peer] = m_pass;
-    }
-    return end;
+    return pass;
 }
 
 void
-NeuralInferenceService::ScorePass(std::size_t first, std::size_t end)
+NeuralInferenceService::Score(std::vector<Job>& pass)
 {
-    const float* rows = m_rows.data() + first * m_columns.size();
-    m_peers.clear();
-    for (std::size_t i = first; i < end; ++i)
+    std::vector<uint32_t> peers;
+    std::vector<float> rows;
+    for (const Job& job : pass)
     {
-        m_peers.push_back(m_pending[i].request.peer);
+        peers.push_back(job.request.peer);
+        rows.insert(rows.end(), job.row.begin(), job.row.end());
     }
-    if (m_pending[first].request.provisional)
+    std::vector<neural::Scores> scores(pass.size());
+    if (pass.front().request.provisional)
     {
-        m_scorer->Peek(m_peers, rows, m_scores.data() + first);
-        m_batchTrace(static_cast<uint32_t>(m_peers.size()));
-        return;
+        m_scorer->Peek(peers, rows.data(), scores.data());
     }
-    m_scorer->Take(m_peers, rows);
-    m_ready.clear();
-    for (std::size_t i = first; i < end; ++i)
+    else
     {
-        if (m_scorer->IsReady(m_pending[i].request.peer))
+        m_scorer->Take(peers, rows.data());
+        peers.clear();
+        for (Job& job : pass)
         {
-            m_ready.push_back(m_pending[i].request.peer);
+            job.client = m_scorer->IsReady(job.request.peer) ? job.client : nullptr;
+            if (job.client)
+            {
+                peers.push_back(job.request.peer);
+            }
         }
-        else
+        if (peers.empty())
         {
-            m_pending[i].client = nullptr;
+            return;
         }
+        m_scorer->Score(peers, neural::PeerScorer::Wanted::ALL, scores.data());
     }
-    if (m_ready.empty())
+    auto next = scores.begin();
+    for (Job& job : pass)
     {
-        return;
+        job.scores = job.client ? *next++ : neural::Scores();
     }
-    m_readyScores.resize(m_ready.size());
-    m_scorer->Score(m_ready, neural::PeerScorer::Wanted::ALL, m_readyScores.data());
-    auto next = m_readyScores.begin();
-    for (std::size_t i = first; i < end; ++i)
-    {
-        if (m_pending[i].client)
-        {
-            m_scores[i] = *next++;
-        }
-    }
-    m_batchTrace(static_cast<uint32_t>(m_ready.size()));
+    m_batchTrace(static_cast<uint32_t>(peers.size()));
 }
 
 } // namespace ns3

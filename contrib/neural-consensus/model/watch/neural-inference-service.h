@@ -8,6 +8,7 @@
 #include "ns3/traced-callback.h"
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <vector>
 
@@ -99,30 +100,25 @@ class NeuralInferenceService : public Object
 
   private:
     /** A row on its way. */
-    struct Pending
+    struct Job
     {
         NeuralInferenceClient* client; //!< null where nobody is told
         NeuralInferenceClient::Request request;
+        std::vector<float> row; //!< the columns that the model sees
+        neural::Scores scores;
     };
 
     void Deliver();
-    void ScoreWaiting();
-    std::size_t FindEndOfPass(std::size_t first);
-    void ScorePass(std::size_t first, std::size_t end);
+    /** @return the jobs that wait first, as many as can go through the network together */
+    std::vector<Job> TakePass();
+    void Score(std::vector<Job>& pass);
 
     Time m_delay;                                       //!< attribute InferenceDelay
     std::unique_ptr<neural::PeerScorer> m_scorer;       //!< the network
     std::vector<std::size_t> m_columns;                 //!< of a row, that the model sees
     std::vector<const NeuralInferenceClient*> m_owners; //!< of each peer
-    std::vector<Pending> m_pending;                     //!< in order of submission
-    std::vector<float> m_rows;                          //!< of those not scored yet
-    std::vector<neural::Scores> m_scores;               //!< of the first ones of m_pending
-    std::size_t m_delivered{0};                         //!< of m_pending, from the front
-    std::vector<uint64_t> m_lastPass;                   //!< that each peer was part of
-    uint64_t m_pass{0};                                 //!< number of the present one
-    std::vector<uint32_t> m_peers;                      //!< of the present pass
-    std::vector<uint32_t> m_ready;                      //!< those of them that can be scored
-    std::vector<neural::Scores> m_readyScores;          //!< theirs
+    std::deque<Job> m_scored;                           //!< in order of submission
+    std::deque<Job> m_waiting;                          //!< likewise, and all after those
     EventId m_deliver;                                  //!< when the next result is due
     TracedCallback<uint32_t> m_batchTrace;              //!< Batch
 };
