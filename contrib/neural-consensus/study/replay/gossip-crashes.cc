@@ -52,9 +52,7 @@ GossipCrashes::OnHandled(uint32_t from,
                          const std::vector<std::optional<Nanos>>& standings)
 {
     Beats& beats = m_beats[{from, to}];
-    auto beat = std::lower_bound(beats.begin(), beats.end(), sent, [](const Beat& b, Nanos time) {
-        return b.sent < time;
-    });
+    auto beat = beats.begin() + (FirstFrom(beats, sent) - beats.cbegin());
     while (beat != beats.end() && beat->sent == sent && (beat->handled || !beat->arrives))
     {
         ++beat; // one of several sent at one time
@@ -95,41 +93,9 @@ GossipCrashes::Judge(uint32_t observer, uint32_t target, Nanos crash)
          watch != m_beats.end() && watch->first.first == target;
          ++watch)
     {
-        const uint32_t voter = watch->first.second;
-        const Beats& beats = watch->second;
-        const auto last = std::find_if(beats.rbegin(), beats.rend(), [crash](const Beat& beat) {
-            return beat.sent <= crash && beat.arrives;
-        });
-        if (last == beats.rend())
-        {
-            continue; // it has never heard of the target
-        }
-        if (!last->handled)
+        if (!CollectVotes(observer, watch->first.second, watch->second, crash))
         {
             return false;
-        }
-        for (std::size_t detector = 0; detector < m_quorums.size(); ++detector)
-        {
-            const std::optional<Nanos> standing = last->standings[detector];
-            if (!standing)
-            {
-                continue;
-            }
-            if (voter == observer)
-            {
-                m_judges[detector] = true;
-                m_votes[detector].push_back(*standing);
-                continue;
-            }
-            const Nanos from = std::max(*standing, crash - m_voteLife);
-            if (m_now < from + m_voteLife)
-            {
-                return false;
-            }
-            if (const std::optional<Nanos> heard = HeardBy(observer, voter, from))
-            {
-                m_votes[detector].push_back(*heard);
-            }
         }
     }
     for (std::size_t detector = 0; detector < m_quorums.size(); ++detector)
@@ -149,6 +115,60 @@ GossipCrashes::Judge(uint32_t observer, uint32_t target, Nanos crash)
     return true;
 }
 
+/**
+ * Notes when the votes of one server on a crash reach the observer.
+ * @param beats from the crashed server to the voter
+ * @return false where that has to wait
+ */
+bool
+GossipCrashes::CollectVotes(uint32_t observer, uint32_t voter, const Beats& beats, Nanos crash)
+{
+    const auto last = std::find_if(beats.rbegin(), beats.rend(), [crash](const Beat& beat) {
+        return beat.sent <= crash && beat.arrives;
+    });
+    if (last == beats.rend())
+    {
+        return true; // it has never heard of the target
+    }
+    if (!last->handled)
+    {
+        return false;
+    }
+    for (std::size_t detector = 0; detector < m_quorums.size(); ++detector)
+    {
+        const std::optional<Nanos> standing = last->standings[detector];
+        if (!standing)
+        {
+            continue;
+        }
+        if (voter == observer)
+        {
+            m_judges[detector] = true;
+            m_votes[detector].push_back(*standing);
+            continue;
+        }
+        const Nanos from = std::max(*standing, crash - m_voteLife);
+        if (m_now < from + m_voteLife)
+        {
+            return false;
+        }
+        if (const std::optional<Nanos> heard = HeardBy(observer, voter, from))
+        {
+            m_votes[detector].push_back(*heard);
+        }
+    }
+    return true;
+}
+
+/** @return the first heartbeat that was sent at a moment or later */
+GossipCrashes::Beats::const_iterator
+GossipCrashes::FirstFrom(const Beats& beats, Nanos sent)
+{
+    return std::lower_bound(beats.begin(), beats.end(), sent, [](const Beat& beat, Nanos time) {
+        return beat.sent < time;
+    });
+}
+
 /** @return when an observer first hears what a voter thinks since a moment; nothing if too late */
 std::optional<Nanos>
 GossipCrashes::HeardBy(uint32_t observer, uint32_t voter, Nanos from) const
@@ -160,9 +180,7 @@ GossipCrashes::HeardBy(uint32_t observer, uint32_t voter, Nanos from) const
         return first;
     }
     const Beats& beats = channel->second;
-    auto beat = std::lower_bound(beats.begin(), beats.end(), from, [](const Beat& b, Nanos time) {
-        return b.sent < time;
-    });
+    auto beat = FirstFrom(beats, from);
     if (beat != beats.begin() && std::prev(beat)->arrives)
     {
         first = NewsArrival(std::prev(beat)->sent, *std::prev(beat)->arrives, from);

@@ -103,14 +103,16 @@ class GossipCrashes
     using Channel = std::pair<uint32_t, uint32_t>; //!< from, to
     using Beats = std::deque<Beat>;                //!< by time of sending
 
+    static Beats::const_iterator FirstFrom(const Beats& beats, Nanos sent);
     bool Judge(uint32_t observer, uint32_t target, Nanos crash);
+    bool CollectVotes(uint32_t observer, uint32_t voter, const Beats& beats, Nanos crash);
     std::optional<Nanos> HeardBy(uint32_t observer, uint32_t voter, Nanos from) const;
     void Sweep();
     void Forget();
 
     std::vector<uint32_t> m_quorums;                //!< by detector
     Nanos m_voteLife;                               //!< of a vote that is not repeated
-    Listener m_listener;                            //!< may be null
+    Listener m_listener;                            //!< not null
     std::map<Channel, Beats> m_beats;               //!< what may still be asked for
     std::map<Channel, std::deque<Nanos>> m_crashes; //!< not judged yet; from the target
     std::vector<std::vector<Nanos>> m_votes;        //!< of one crash, by detector

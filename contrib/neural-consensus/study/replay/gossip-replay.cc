@@ -143,38 +143,41 @@ GossipReplay::TellNews(Observer& sender, uint32_t id)
         {
             continue; // it is dead, or stands still
         }
-        Flight news = MakeFlight(id,
-                                 to,
-                                 latest.sequence,
-                                 *now,
-                                 NewsArrival(latest.sentAt, *latest.arrives, *now));
+        Flight news(id,
+                    to,
+                    latest.sequence,
+                    *now,
+                    NewsArrival(latest.sentAt, *latest.arrives, *now));
         news.isNews = true;
-        m_flights.push_back(std::move(news));
-        std::push_heap(m_flights.begin(), m_flights.end());
+        Launch(std::move(news));
     }
 }
 
-GossipReplay::Flight
-GossipReplay::MakeFlight(uint32_t sender,
-                         uint32_t observer,
-                         uint64_t sequence,
-                         Nanos sent,
-                         Nanos arrives)
+GossipReplay::Flight::Flight(uint32_t from,
+                             uint32_t to,
+                             uint64_t sequence,
+                             Nanos sent,
+                             Nanos arrives)
+    : observer(to)
 {
-    Flight flight;
+    arrival.peer = from;
+    arrival.sequence = sequence;
+    arrival.arrived = arrives;
+    arrival.peerClock = sent;
+}
+
+void
+GossipReplay::Launch(Flight flight)
+{
     flight.number = m_sent++;
-    flight.observer = observer;
-    flight.arrival.peer = sender;
-    flight.arrival.sequence = sequence;
-    flight.arrival.arrived = arrives;
-    flight.arrival.peerClock = sent;
     if (!m_spare.empty())
     {
         flight.told = std::move(m_spare.back());
         m_spare.pop_back();
     }
-    flight.told = m_observers.at(sender).gossip->GetOwn();
-    return flight;
+    flight.told = m_observers.at(flight.arrival.peer).gossip->GetOwn();
+    m_flights.push_back(std::move(flight));
+    std::push_heap(m_flights.begin(), m_flights.end());
 }
 
 void
@@ -184,7 +187,7 @@ GossipReplay::OnSent(uint32_t observer,
                      Nanos sent,
                      std::optional<Nanos> arrives)
 {
-    Advance(sent);
+    AdvanceTo(sent);
     Peer& peer = m_observers.at(observer).peers.at(target);
     if (peer.sent > 0)
     {
@@ -201,10 +204,9 @@ GossipReplay::OnSent(uint32_t observer,
     {
         return;
     }
-    Flight flight = MakeFlight(target, observer, sequence, sent, *arrives);
+    Flight flight(target, observer, sequence, sent, *arrives);
     flight.counts = peer.sent > m_settings.warmUp;
-    m_flights.push_back(std::move(flight));
-    std::push_heap(m_flights.begin(), m_flights.end());
+    Launch(std::move(flight));
 }
 
 /** Has the peer crash after its latest heartbeat. */
@@ -218,12 +220,6 @@ GossipReplay::Crash(uint32_t observer, uint32_t target, const Peer& peer, Nanos 
                            target,
                            CrashTime(m_settings.phase, heartbeat, peer.sentAt, until));
     }
-}
-
-void
-GossipReplay::AdvanceTo(Nanos now)
-{
-    Advance(now);
 }
 
 void
@@ -263,7 +259,7 @@ GossipReplay::Flight::operator<(const Flight& other) const
 
 /** Has all happen up to a moment, in its order: what one server comes to think, others hear. */
 void
-GossipReplay::Advance(Nanos until)
+GossipReplay::AdvanceTo(Nanos until)
 {
     while (true)
     {
@@ -279,7 +275,7 @@ GossipReplay::Advance(Nanos until)
         }
         if (wake <= landing)
         {
-            Advance(first->second, first->first, wake);
+            Wake(first->second, first->first, wake);
         }
         else
         {
@@ -310,7 +306,7 @@ GossipReplay::Land()
 
 /** Lets deadlines of one server pass and votes grow too old, in their order. */
 void
-GossipReplay::Advance(Observer& observer, uint32_t id, Nanos now)
+GossipReplay::Wake(Observer& observer, uint32_t id, Nanos now)
 {
     while (observer.wake <= now)
     {

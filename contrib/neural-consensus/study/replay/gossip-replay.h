@@ -144,12 +144,15 @@ class GossipReplay
     /** A heartbeat, or news, that is under way. */
     struct Flight
     {
-        bool isNews{false};   //!< whether it is no heartbeat
-        uint64_t number{0};   //!< in order of sending
-        uint32_t observer{0}; //!< to whom
-        bool counts{false};   //!< whether the warm-up is over
-        PeerArrival arrival;  //!< as it will be
-        Suspicions told;      //!< by its sender
+        /** @param sequence of the heartbeat, in news of the latest one */
+        Flight(uint32_t from, uint32_t to, uint64_t sequence, Nanos sent, Nanos arrives);
+
+        uint32_t observer;   //!< to whom
+        bool isNews{false};  //!< whether it is no heartbeat
+        bool counts{false};  //!< whether the warm-up is over
+        uint64_t number{0};  //!< in order of sending
+        PeerArrival arrival; //!< as it will be
+        Suspicions told;     //!< by its sender
 
         bool operator<(const Flight& other) const; //!< whether it lands later
     };
@@ -159,14 +162,10 @@ class GossipReplay
     void Crash(uint32_t observer, uint32_t target, const Peer& peer, Nanos until);
     void Vote(uint32_t observer, uint32_t target, std::size_t detector, bool own, Nanos now);
     void TellNews(Observer& sender, uint32_t id);
-    Flight MakeFlight(uint32_t sender,
-                      uint32_t observer,
-                      uint64_t sequence,
-                      Nanos sent,
-                      Nanos arrives);
-    void Advance(Nanos until);
+    /** Sends a heartbeat or news on its way, with whom its sender suspects now. */
+    void Launch(Flight flight);
     void Land();
-    void Advance(Observer& observer, uint32_t id, Nanos now);
+    void Wake(Observer& observer, uint32_t id, Nanos now);
     void Take(const Flight& flight);
     void Report(uint32_t observer, const std::vector<SuspicionGossip::Change>& changes, Nanos time);
     void Report(uint32_t observer, uint32_t target, std::size_t detector, Nanos time);
