@@ -55,33 +55,34 @@ Describe(Options& options)
         "Usage: evaluate-detector --model=FILE --data=DIR... --out=DIR [option]...\n"
         "Writes evaluation.json, confusion_matrix.csv and metrics.csv, and prints a table",
         100);
-    all.add_options()("help", "show this and leave")(
-        "config",
+    auto add = all.add_options();
+    add("help", "show this and leave");
+    add("config",
         po::value<std::string>()->value_name("FILE"),
-        "INI file with any of these options; the command line wins")(
-        "model",
+        "INI file with any of these options; the command line wins");
+    add("model",
         po::value(&options.model)->value_name("FILE"),
-        "a model file written by train-detector")(
-        "data",
+        "a model file written by train-detector");
+    add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv, labels.csv), a folder of runs, a shard of a corpus (.h5) or a "
-        "folder with shards; any number")(
-        "split",
+        "folder with shards; any number");
+    add("split",
         po::value(&options.split)->value_name("NAME")->default_value(options.split),
-        "which runs of a corpus: train, validation, test or all")(
-        "out",
+        "which runs of a corpus: train, validation, test or all");
+    add("out",
         po::value(&options.out)->value_name("DIR"),
-        "folder to write to; made where it does not exist")(
-        "scores",
+        "folder to write to; made where it does not exist");
+    add("scores",
         po::value(&options.scores)->value_name("FILE"),
-        "writes what the model says of every window, as HDF5")(
-        "replicates",
+        "writes what the model says of every window, as HDF5");
+    add("replicates",
         po::value(&options.replicates)->value_name("N")->default_value(options.replicates),
-        "draws of the bootstrap over runs, 0 (no intervals) to 1000000")(
-        "seed",
+        "draws of the bootstrap over runs, 0 (no intervals) to 1000000");
+    add("seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
-        "of the bootstrap")(
-        "device",
+        "of the bootstrap");
+    add("device",
         po::value(&options.device)->value_name("NAME")->default_value(options.device),
         "cpu or cuda");
     return all;

@@ -86,9 +86,7 @@ std::vector<std::size_t>
 ParseLayers(const std::string& text)
 {
     std::vector<std::size_t> layers;
-    std::istringstream parts(text);
-    std::string part;
-    while (std::getline(parts, part, ','))
+    for (const std::string& part : ParseNames(text))
     {
         WholeNumber units;
         std::istringstream in(part);
@@ -111,112 +109,106 @@ Describe(Options& options)
                                 "Trains the neural detector on the observations of runs",
                                 100);
     po::options_description files("Files", 100);
-    files.add_options()("help", "show this and leave")(
-        "config",
-        po::value<std::string>()->value_name("FILE"),
-        "INI file with any of these options; the command line wins")(
-        "write-config",
-        "print such a file with all options and their defaults, and leave")(
+    auto addFiles = files.add_options();
+    addFiles("help", "show this and leave");
+    addFiles("config",
+             po::value<std::string>()->value_name("FILE"),
+             "INI file with any of these options; the command line wins");
+    addFiles("write-config", "print such a file with all options and their defaults, and leave");
+    addFiles(
         "data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv, labels.csv), a folder of runs, a shard of a corpus (.h5) or a "
-        "folder with shards, of which those for training and validation are taken; any number")(
-        "out",
-        po::value(&options.out)->value_name("FILE"),
-        "the model file to write")("history",
-                                   po::value(&options.history)->value_name("FILE"),
-                                   "CSV to write, one row an epoch")(
+        "folder with shards, of which those for training and validation are taken; any number");
+    addFiles("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
+    addFiles("history",
+             po::value(&options.history)->value_name("FILE"),
+             "CSV to write, one row an epoch");
+    addFiles(
         "forecast",
         po::value(&options.forecast)->value_name("FILE")->default_value(options.forecast),
         "a model file whose forecast, which decides on suspicions, becomes part of the new one "
-        "(train-forecast trains one)")("quiet",
-                                       po::bool_switch(&options.quiet),
-                                       "no progress; only the summary at the end");
+        "(train-forecast trains one)");
+    addFiles("quiet", po::bool_switch(&options.quiet), "no progress; only the summary at the end");
     po::options_description network("Network", 100);
-    network.add_options()(
+    auto addNetwork = network.add_options();
+    addNetwork(
         "type",
         po::value<std::string>()
             ->value_name("NAME")
             ->default_value(ModelTypeNames().front())
             ->notifier([&model](const std::string& name) { model.type = ParseModelType(name); }),
         "lstm-autoencoder, which sees windows, or streaming, which carries a state from tick to "
-        "tick")("profile",
-                po::value<std::string>()->value_name("NAME")->default_value("core")->notifier(
-                    [&model](const std::string& name) { model.profile = ParseProfile(name); }),
-                "what the model sees of a peer: core, witness or vitals; the data may have more")(
+        "tick");
+    addNetwork("profile",
+               po::value<std::string>()->value_name("NAME")->default_value("core")->notifier(
+                   [&model](const std::string& name) { model.profile = ParseProfile(name); }),
+               "what the model sees of a peer: core, witness or vitals; the data may have more");
+    addNetwork(
         "features",
         po::value<std::string>()
             ->value_name("NAME,NAME,...")
             ->notifier([&model](const std::string& text) { model.features = ParseNames(text); }),
         "which features of the profile it sees (doc/neural-detector.md); without this all that all "
-        "data "
-        "have")("window", Count(model.window), "ticks of a window, 1 to 1000")(
-        "hidden",
-        Count(model.hidden),
-        "units of an LSTM layer, 1 to 1024")("layers",
-                                             Count(model.layers),
-                                             "LSTM layers of encoder and of decoder, 1 to 8")(
-        "latent",
-        Count(model.latent),
-        "size of the latent vector, 1 to 1024")(
-        "classifier",
-        po::value<std::string>()->value_name("N,N,...")->default_value("64,32")->notifier(
-            [&model](const std::string& text) { model.classifier = ParseLayers(text); }),
-        "units of the classifier's hidden layers, at most 8 of 1 to 4096")(
-        "dropout",
-        Real(model.dropout),
-        "share of units dropped in training, 0 to 0.9");
+        "data have");
+    addNetwork("window", Count(model.window), "ticks of a window, 1 to 1000");
+    addNetwork("hidden", Count(model.hidden), "units of an LSTM layer, 1 to 1024");
+    addNetwork("layers", Count(model.layers), "LSTM layers of encoder and of decoder, 1 to 8");
+    addNetwork("latent", Count(model.latent), "size of the latent vector, 1 to 1024");
+    addNetwork("classifier",
+               po::value<std::string>()->value_name("N,N,...")->default_value("64,32")->notifier(
+                   [&model](const std::string& text) { model.classifier = ParseLayers(text); }),
+               "units of the classifier's hidden layers, at most 8 of 1 to 4096");
+    addNetwork("dropout", Real(model.dropout), "share of units dropped in training, 0 to 0.9");
     po::options_description course("Training", 100);
-    course.add_options()("epochs", Count(training.epochs), "at most so many epochs, 1 to 100000")(
-        "batch-size",
-        Count(training.batchSize),
-        "windows of a step, 1 to 65536")("learning-rate",
-                                         Real(training.learningRate),
-                                         "of Adam, above 0 and up to 1")(
-        "reconstruction-weight",
-        Real(training.reconstructionWeight),
-        "of the reconstruction error of healthy windows in the loss, 0 to 1000")(
-        "classification-weight",
-        Real(training.classificationWeight),
-        "of the weighted cross-entropy in the loss, 0 to 1000")(
-        "max-class-weight",
-        Real(training.maxClassWeight),
-        "cap of a class's weight, which is its inverse frequency; 1 to 1000")(
-        "gradient-clip",
-        Real(training.gradientClip),
-        "largest norm of the gradient, above 0 and up to 1000000")(
-        "weight-decay",
-        Real(training.weightDecay),
-        "share of the learning rate by which weights shrink at each step (AdamW), 0 to 1")(
-        "patience",
-        Count(training.patience),
-        "epochs without a better validation loss before it stops, 1 to 100000")(
-        "schedule-factor",
-        Real(training.scheduleFactor),
-        "multiplies the learning rate on a plateau, 0.01 to 1")(
-        "schedule-patience",
-        Count(training.schedulePatience),
-        "epochs without a better validation loss before that, 0 to 100000")(
-        "validation-share",
-        Real(training.validationShare),
-        "share of the runs to validate on, 0.01 to 0.99; a corpus has runs for that")(
-        "windows-per-epoch",
-        Count(training.windowsPerEpoch),
-        "windows drawn for an epoch at most, 1 to 100000000")(
+    auto addCourse = course.add_options();
+    addCourse("epochs", Count(training.epochs), "at most so many epochs, 1 to 100000");
+    addCourse("batch-size", Count(training.batchSize), "windows of a step, 1 to 65536");
+    addCourse("learning-rate", Real(training.learningRate), "of Adam, above 0 and up to 1");
+    addCourse("reconstruction-weight",
+              Real(training.reconstructionWeight),
+              "of the reconstruction error of healthy windows in the loss, 0 to 1000");
+    addCourse("classification-weight",
+              Real(training.classificationWeight),
+              "of the weighted cross-entropy in the loss, 0 to 1000");
+    addCourse("max-class-weight",
+              Real(training.maxClassWeight),
+              "cap of a class's weight, which is its inverse frequency; 1 to 1000");
+    addCourse("gradient-clip",
+              Real(training.gradientClip),
+              "largest norm of the gradient, above 0 and up to 1000000");
+    addCourse("weight-decay",
+              Real(training.weightDecay),
+              "share of the learning rate by which weights shrink at each step (AdamW), 0 to 1");
+    addCourse("patience",
+              Count(training.patience),
+              "epochs without a better validation loss before it stops, 1 to 100000");
+    addCourse("schedule-factor",
+              Real(training.scheduleFactor),
+              "multiplies the learning rate on a plateau, 0.01 to 1");
+    addCourse("schedule-patience",
+              Count(training.schedulePatience),
+              "epochs without a better validation loss before that, 0 to 100000");
+    addCourse("validation-share",
+              Real(training.validationShare),
+              "share of the runs to validate on, 0.01 to 0.99; a corpus has runs for that");
+    addCourse("windows-per-epoch",
+              Count(training.windowsPerEpoch),
+              "windows drawn for an epoch at most, 1 to 100000000");
+    addCourse(
         "observers",
         Count(options.observers),
-        "observers of each peer that are learnt from in a run, 1 to 100; they see much the same")(
-        "balanced",
-        po::value(&training.balanced)->value_name("0|1")->default_value(training.balanced),
-        "draw every class equally often")("seed",
-                                          Count(training.seed),
-                                          "of initial weights, dropout, split and drawing")(
-        "threads",
-        Count(training.threads),
-        "of LibTorch, 1 to 64; only 1 gives the same bytes again")(
-        "device",
-        po::value(&training.device)->value_name("NAME")->default_value(training.device),
-        "cpu or cuda");
+        "observers of each peer that are learnt from in a run, 1 to 100; they see much the same");
+    addCourse("balanced",
+              po::value(&training.balanced)->value_name("0|1")->default_value(training.balanced),
+              "draw every class equally often");
+    addCourse("seed", Count(training.seed), "of initial weights, dropout, split and drawing");
+    addCourse("threads",
+              Count(training.threads),
+              "of LibTorch, 1 to 64; only 1 gives the same bytes again");
+    addCourse("device",
+              po::value(&training.device)->value_name("NAME")->default_value(training.device),
+              "cpu or cuda");
     all.add(files).add(network).add(course);
     return all;
 }
@@ -242,6 +234,26 @@ WriteHistory(const TrainingReport& report, std::ostream& out)
             << row.validationClassification << ',' << row.validationAccuracy << ','
             << row.validationMacroF1 << ',' << (row.epoch == report.bestEpoch) << '\n';
     }
+}
+
+WindowDataset
+ReadData(const Options& options)
+{
+    DatasetOptions datasetOptions;
+    datasetOptions.window = options.model.window;
+    datasetOptions.profile = options.model.profile;
+    datasetOptions.features = options.model.features;
+    datasetOptions.observers = options.observers;
+    WindowDataset dataset(datasetOptions);
+#ifdef NC_HAVE_HDF5
+    AddRuns(dataset, options.data, {"train", "validation"});
+#else
+    for (const std::string& run : FindRuns(options.data))
+    {
+        dataset.AddRun(run);
+    }
+#endif
+    return dataset;
 }
 
 int
@@ -280,20 +292,7 @@ Train(int argc, char* argv[])
         history.emplace(options.history);
     }
 
-    DatasetOptions datasetOptions;
-    datasetOptions.window = options.model.window;
-    datasetOptions.profile = options.model.profile;
-    datasetOptions.features = options.model.features;
-    datasetOptions.observers = options.observers;
-    WindowDataset dataset(datasetOptions);
-#ifdef NC_HAVE_HDF5
-    AddRuns(dataset, options.data, {"train", "validation"});
-#else
-    for (const std::string& run : FindRuns(options.data))
-    {
-        dataset.AddRun(run);
-    }
-#endif
+    const WindowDataset dataset = ReadData(options);
     // Recordings of earlier versions lack some of the profile.
     options.model.features = dataset.FeaturesOfRows();
     const TrainingData data =

@@ -112,10 +112,10 @@ ReadClasses(const Hdf5File& file, const Hdf5File::Names& label)
     return classes;
 }
 
+/** Finds the profile that features of these names belong to, and which of it they lack. */
 void
-ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
+ReadProfile(const Hdf5File& file, const std::vector<std::string>& names, CorpusRun& run)
 {
-    const std::vector<std::string> names = file.Texts("rows/features", "names");
     const auto profile = ProfileOf(names);
     if (!profile)
     {
@@ -130,11 +130,52 @@ ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
     {
         file.Fail(std::string("all features of a profile in rows/features: ") + e.what());
     }
-    const std::size_t width = FeatureNames(*profile).size();
-    Columns columns(file, file.Length("rows/time_ns", maxRows), names.size());
-    if (names != FeatureNames(*profile))
+}
+
+/** Refuses a row whose fields do not fit each other, or the row before. */
+void
+CheckRow(const Hdf5File& file, const CorpusRun& run, std::size_t i, std::size_t width)
+{
+    const CorpusRow& row = run.rows[i];
+    if (run.hasOracle && row.label && !row.oracle)
     {
-        columns.features = ArrangeRows(columns.features, names, *profile);
+        file.Fail("a class in row " + std::to_string(i) +
+                  " of rows/oracle_class, as it has a label");
+    }
+    if (!(row.crashChance >= 0 && row.crashChance <= 1))
+    {
+        file.Fail("a chance from 0 to 1 in row " + std::to_string(i) + " of rows/oracle_p_crash");
+    }
+    const bool isFinite = std::all_of(row.features, row.features + width, [](float feature) {
+        return std::isfinite(feature);
+    });
+    if (!isFinite)
+    {
+        file.Fail("finite numbers in row " + std::to_string(i) + " of rows/features");
+    }
+    if (!(row.weight >= 0 && std::isfinite(row.weight)) || (row.weight > 0 && !row.label))
+    {
+        file.Fail("a weight of 0 or more in row " + std::to_string(i) +
+                  " of rows/weight, and 0 without a label");
+    }
+    const auto key = [](const CorpusRow& r) { return std::tie(r.observer, r.target, r.time); };
+    if (i > 0 && !(key(run.rows[i - 1]) < key(row)))
+    {
+        file.Fail("rows ordered by observer, target and time, each once; row " + std::to_string(i) +
+                  " is not");
+    }
+}
+
+void
+ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
+{
+    const std::vector<std::string> names = file.Texts("rows/features", "names");
+    ReadProfile(file, names, run);
+    const std::size_t width = FeatureNames(run.profile).size();
+    Columns columns(file, file.Length("rows/time_ns", maxRows), names.size());
+    if (names != FeatureNames(run.profile))
+    {
+        columns.features = ArrangeRows(columns.features, names, run.profile);
     }
     const auto classes = ReadClasses(file, columns.label);
     run.hasOracle = file.Has("rows/oracle_class");
@@ -164,17 +205,7 @@ ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
             static_cast<uint32_t>(InRange(file, "target", columns.target[i], 1, run.servers));
         row.label = classes.at(columns.label.codes[i]);
         row.oracle = run.hasOracle ? oracleClasses.at(oracle.codes[i]) : std::nullopt;
-        if (run.hasOracle && row.label && !row.oracle)
-        {
-            file.Fail("a class in row " + std::to_string(i) +
-                      " of rows/oracle_class, as it has a label");
-        }
         row.crashChance = row.oracle ? crashChance[i] : 0;
-        if (!(row.crashChance >= 0 && row.crashChance <= 1))
-        {
-            file.Fail("a chance from 0 to 1 in row " + std::to_string(i) +
-                      " of rows/oracle_p_crash");
-        }
         row.subtype = subtypes.at(columns.subtype.codes[i]);
         row.secondsToCrash = columns.secondsToCrash[i];
         row.predictable = InRange(file, "predictable", columns.predictable[i], 0, 1) == 1;
@@ -185,26 +216,8 @@ ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
         }
         row.grace = InRange(file, "grace", columns.grace[i], 0, 1) == 1;
         row.weight = columns.weight[i];
-        const float* features = columns.features.data() + i * width;
-        row.features = features; // columns.features becomes the run's as it is
-        const bool isFinite = std::all_of(features, features + width, [](float feature) {
-            return std::isfinite(feature);
-        });
-        if (!isFinite)
-        {
-            file.Fail("finite numbers in row " + std::to_string(i) + " of rows/features");
-        }
-        if (!(row.weight >= 0 && std::isfinite(row.weight)) || (row.weight > 0 && !row.label))
-        {
-            file.Fail("a weight of 0 or more in row " + std::to_string(i) +
-                      " of rows/weight, and 0 without a label");
-        }
-        const auto key = [](const CorpusRow& r) { return std::tie(r.observer, r.target, r.time); };
-        if (i > 0 && !(key(run.rows[i - 1]) < key(row)))
-        {
-            file.Fail("rows ordered by observer, target and time, each once; row " +
-                      std::to_string(i) + " is not");
-        }
+        row.features = columns.features.data() + i * width; // they become the run's as they are
+        CheckRow(file, run, i, width);
     }
     run.features = std::move(columns.features);
 }

@@ -65,6 +65,30 @@ AllHealthy(const CorpusRun& run)
     return healthy;
 }
 
+/** @return what the last row of a window says of it, where its label has stood for so long */
+LabelledWindow
+WindowOf(const CorpusRow& row, std::chrono::nanoseconds age, const DatasetOptions& options)
+{
+    const bool capped =
+        row.label == FailureClass::CRASHED || row.label == FailureClass::PARTITIONED;
+    LabelledWindow window;
+    window.time = row.time;
+    window.observer = row.observer;
+    window.target = row.target;
+    window.label = *row.label;
+    window.identifiable = row.identifiable.at(static_cast<std::size_t>(options.profile));
+    window.identifiableBy = row.identifiable;
+    window.predictable = row.predictable;
+    window.grace = row.grace;
+    window.pastCap = capped && age >= options.stretchCap;
+    window.oracle = row.oracle.value_or(*row.label);
+    window.crashChance = row.oracle ? row.crashChance : LabelledWindow::UNKNOWN;
+    window.weight = row.weight;
+    window.age = std::chrono::duration<float>(age).count();
+    window.secondsToCrash = row.secondsToCrash;
+    return window;
+}
+
 } // namespace
 
 WindowDataset::WindowDataset(const DatasetOptions& options)
@@ -205,27 +229,11 @@ WindowDataset::AddWindows(const CorpusRun& added, const std::vector<uint32_t>& o
         {
             continue;
         }
-        const bool capped =
-            row.label == FailureClass::CRASHED || row.label == FailureClass::PARTITIONED;
-        LabelledWindow window;
-        window.time = row.time;
+        LabelledWindow window = WindowOf(row, row.time - stretch->time, m_options);
         window.run = run;
         window.lastRow = static_cast<uint32_t>(i);
-        window.observer = row.observer;
-        window.target = row.target;
-        window.label = *row.label;
         window.subtype = subtypes.at(row.subtype);
-        window.identifiable = row.identifiable.at(static_cast<std::size_t>(m_options.profile));
-        window.identifiableBy = row.identifiable;
-        window.predictable = row.predictable;
-        window.grace = row.grace;
-        window.pastCap = capped && row.time - stretch->time >= m_options.stretchCap;
         window.steady = alike >= m_options.window;
-        window.oracle = row.oracle.value_or(*row.label);
-        window.crashChance = row.oracle ? row.crashChance : LabelledWindow::UNKNOWN;
-        window.weight = row.weight;
-        window.age = std::chrono::duration<float>(row.time - stretch->time).count();
-        window.secondsToCrash = row.secondsToCrash;
         m_windows.push_back(window);
     }
 }
