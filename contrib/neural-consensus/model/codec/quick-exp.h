@@ -16,12 +16,16 @@ namespace ns3::codec
 inline float
 QuickExp(float x)
 {
-    constexpr float LOWEST = -87;
-    constexpr float HIGHEST = 88;
+    constexpr int32_t LARGEST = 0x42AE0000; // the bits of 87
     constexpr float PER_OCTAVE = 1.44269504F;
     constexpr float ROUNDS =
         12582912; // added to a float, it leaves a whole number in the last bits
-    const float octaves = std::min(std::max(x, LOWEST), HIGHEST) * PER_OCTAVE;
+    // Held to -87..87 by its bits: a comparison of floats may trap, so it would stay a branch.
+    int32_t held = 0;
+    std::memcpy(&held, &x, sizeof held);
+    held = (held & INT32_MIN) | std::min(held & INT32_MAX, LARGEST);
+    std::memcpy(&x, &held, sizeof x);
+    const float octaves = x * PER_OCTAVE;
     const float shifted = octaves + ROUNDS;
     const float rest = (octaves - (shifted - ROUNDS)) * 0.693147181F; // up to half an octave
     // Taylor's series of the rest, and the octaves as the exponent of the float.
