@@ -2,6 +2,7 @@
 
 #include "neural-failure-detector.h"
 
+#include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/string.h"
 
@@ -26,6 +27,12 @@ NeuralFailureDetector::GetTypeId()
                 DoubleValue(1),
                 MakeDoubleAccessor(&NeuralFailureDetector::m_falseAlarms),
                 MakeDoubleChecker<double>(1e-6, 1e6))
+            .AddAttribute("SlownessAlarm",
+                          "Whether a rule by hand reports a peer as slow after its first late "
+                          "message. Always so where no forecast decides",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&NeuralFailureDetector::m_slownessAlarm),
+                          MakeBooleanChecker())
             .AddAttribute(
                 "Mistakes",
                 "Promised rate, per hour of a peer, of suspicions of healthy peers. 0: 1 with a "

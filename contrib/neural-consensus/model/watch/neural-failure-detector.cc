@@ -135,9 +135,8 @@ NeuralFailureDetector::OnLiveness(bool up)
     if (up && !m_rule)
     {
         // Not earlier: attributes may be set until the start.
-        m_rule = m_forecast.empty() || m_threshold > 0
-                     ? std::unique_ptr<Rule>(std::make_unique<ClassRule>(*this))
-                     : std::make_unique<ForecastRule>(*this, m_forecast);
+        m_rule = KeepsOlderRules() ? std::unique_ptr<Rule>(std::make_unique<ClassRule>(*this))
+                                   : std::make_unique<ForecastRule>(*this, m_forecast);
     }
     if (m_rule)
     {
@@ -206,9 +205,16 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
 }
 
 bool
+NeuralFailureDetector::KeepsOlderRules() const
+{
+    return m_forecast.empty() || m_threshold > 0;
+}
+
+bool
 NeuralFailureDetector::IsSlow(const Target& target) const
 {
-    return m_service->GetProfile() != neural::Profile::CORE && m_observer->IsSlow(target.host);
+    return (m_slownessAlarm || KeepsOlderRules()) &&
+           m_service->GetProfile() != neural::Profile::CORE && m_observer->IsSlow(target.host);
 }
 
 void

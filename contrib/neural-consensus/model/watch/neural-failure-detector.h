@@ -55,13 +55,13 @@ struct NeuralVerdict
  * The row of every tick is scored (by the NeuralInferenceService all nodes share) and becomes a
  * Verdict, InferenceDelay later.
  *
- * Between ticks a healthy peer is named slow where its first late message gives it away
- * (neural::DelayAlarm), and as long as it does; not by a model of the profile core.
+ * With SlownessAlarm, or with the rules of older models, a rule by hand also names a healthy peer
+ * slow where its first late message gives it away (neural::DelayAlarm); not in the profile core.
  *
- * Suspicion. A model file of version 5 holds a forecast of how late the next heartbeat of a healthy
- * peer may be. A peer is suspected when its heartbeat is later than is worth waiting for, so that
- * healthy ones are suspected as often as Mistakes promises (forecast::ForecastDetector). Classes
- * have no part in it.
+ * Suspicion. A model file from version 5 on holds a forecast of how late the next heartbeat of a
+ * healthy peer may be. A peer is suspected when its heartbeat is later than is worth waiting for,
+ * so that healthy ones are suspected as often as Mistakes promises (forecast::ForecastDetector).
+ * Classes have no part in it.
  *
  * Models of version 4 and earlier, and those from elsewhere, keep to the rules that they were made
  * for (ClassRule); so do others where SuspicionThreshold is set. There the level is the summed
@@ -80,8 +80,9 @@ struct NeuralVerdict
  *
  * The host's processor spends InferenceCost on each row.
  *
- * Attributes: FalseAlarms, Mistakes, SuspicionThreshold, SuspectClasses, HardTimeout,
- * OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost. Traces: Verdict, Suspicion.
+ * Attributes: FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold, SuspectClasses,
+ * HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost. Traces: Verdict,
+ * Suspicion.
  */
 class NeuralFailureDetector : public Object,
                               public detection::SuspicionSource,
@@ -167,6 +168,7 @@ class NeuralFailureDetector : public Object,
                        uint32_t target,
                        const std::vector<float>& row);
     void OnArrival(const detection::PeerArrival& arrival);
+    bool KeepsOlderRules() const;
     bool IsSlow(const Target& target) const;
     void Name(Target& target, NeuralVerdict verdict);
     void OnScores(const Request& request, const neural::Scores& scores) override;
@@ -179,6 +181,7 @@ class NeuralFailureDetector : public Object,
     const Target* Find(uint32_t host) const;
 
     double m_falseAlarms{1};                           //!< attribute FalseAlarms
+    bool m_slownessAlarm{false};                       //!< attribute SlownessAlarm
     double m_mistakes{0};                              //!< attribute Mistakes
     double m_threshold{0};                             //!< attribute SuspicionThreshold
     std::array<bool, neural::CLASS_COUNT> m_suspect{}; //!< attribute SuspectClasses
