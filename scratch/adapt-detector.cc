@@ -141,7 +141,7 @@ WriteCard(const Options& options, const TrainingData& data, std::ostream& out)
 void
 AdaptToHeartbeats(const Options& options, StoredModel& model)
 {
-    constexpr std::size_t SAMPLES = 3000;
+    constexpr std::size_t SAMPLES = 2000;
     constexpr std::size_t FEWEST = 1000;
     if (options.heartbeats.empty())
     {

@@ -12,8 +12,10 @@
 #include "study/options/program.h"
 #include "study/replay/recorded-samples.h"
 
+#include <algorithm>
 #include <boost/program_options.hpp>
 #include <iostream>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -30,11 +32,10 @@ struct Options
     std::vector<std::string> models;
     std::vector<std::string> out;
     std::vector<std::string> recordings;
-    std::vector<std::string> simulated;
-    WholeNumber random{600};
-    WholeNumber steps{16000};
-    WholeNumber samples{3000};
+    WholeNumber random{3000};
+    WholeNumber steps{30000};
     WholeNumber seed{1};
+    bool goOn{false};
     bool zero{false};
     bool quiet{false};
 };
@@ -59,19 +60,16 @@ Describe(Options& options)
         "recording",
         po::value(&options.recordings)->value_name("FILE"),
         "heartbeats of healthy servers in a real network, any number (doc/files.md)")(
-        "simulated",
-        po::value(&options.simulated)->value_name("FILE"),
-        "likewise, simulated: all of them and the random networks together weigh three times as "
-        "much as the real ones")(
         "random-networks",
         po::value(&options.random)->value_name("N")->default_value(options.random),
-        "networks that are made up, with two hours of heartbeats each")(
-        "samples",
-        po::value(&options.samples)->value_name("N")->default_value(options.samples),
-        "of a network: so many of its latest heartbeats, and as many of all")(
+        "networks that are made up, with 2 or 5 hours of heartbeats each; a tenth of them stay "
+        "when it goes on to the recordings")(
         "steps",
         po::value(&options.steps)->value_name("N")->default_value(options.steps),
-        "of gradient descent")(
+        "of gradient descent on these networks; a fifth as many follow with the recordings")(
+        "go-on",
+        po::bool_switch(&options.goOn),
+        "begin with the forecast of the first --model, and go on to the recordings at once")(
         "seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
         "of all that is random")(
@@ -84,75 +82,101 @@ Describe(Options& options)
     return all;
 }
 
-constexpr double HOURS = 2; //!< of heartbeats, of a network that is made up
+/** Of the networks that are made up, and of the steps, this share serves beside recordings. */
+constexpr uint64_t FEWER_NETWORKS = 10;
+constexpr uint64_t FEWER_STEPS = 5;
 
-std::vector<ForecastCourse>
-Collect(const Options& options)
+ForecastCourse
+MakeUp(uint64_t networks, const Options& options)
 {
-    ForecastCourse real;
-    ForecastCourse made{3, {}};
-    const std::size_t all =
-        options.recordings.size() + options.simulated.size() + options.random.value;
-    std::size_t done = 0;
-    const PassListener progress = WatchPass(options.quiet, "reading");
-    const auto add = [&](ForecastCourse& course, ForecastSamples samples) {
-        // Nothing can be told from a handful.
-        constexpr std::size_t FEWEST = 1000;
-        if (samples.Count() >= FEWEST)
-        {
-            course.networks.push_back(std::move(samples));
-        }
-        ++done;
+    constexpr std::size_t SAMPLES = 130;
+    constexpr uint64_t SEEDS = 1000000;
+    ForecastCourse course;
+    const PassListener progress = WatchPass(options.quiet, "making networks up");
+    for (uint64_t i = 0; i < networks; ++i)
+    {
+        const uint64_t seed = SEEDS * options.seed.value + i;
+        course.networks.push_back(SamplesOf(MakeRandomNetwork(seed, i % 2 ? 2 : 5), SAMPLES, seed));
         if (progress)
         {
-            progress(done, all);
-        }
-    };
-    for (const std::string& path : options.recordings)
-    {
-        add(real, ReadSamples(path, options.samples.value, options.seed.value));
-    }
-    for (const std::string& path : options.simulated)
-    {
-        add(made, ReadSamples(path, options.samples.value, options.seed.value));
-    }
-    for (uint64_t i = 0; i < options.random.value; ++i)
-    {
-        add(made,
-            SamplesOf(MakeRandomNetwork(1000 * options.seed.value + i, HOURS),
-                      options.samples.value,
-                      options.seed.value));
-    }
-    std::vector<ForecastCourse> courses;
-    for (ForecastCourse* course : {&real, &made})
-    {
-        if (!course->networks.empty())
-        {
-            courses.push_back(std::move(*course));
+            progress(i + 1, networks);
         }
     }
-    return courses;
+    return course;
 }
 
-LatenessNetwork::Weights
-Learn(const Options& options)
+/** @return networks like the recorded ones; each file counts as much */
+ForecastCourse
+VaryRecordings(const Options& options)
 {
+    constexpr std::size_t FEWEST = 1000; // nothing can be told from a handful of heartbeats
+    constexpr std::size_t SAMPLES = 400;
+    constexpr uint64_t VARIATIONS = 32;
+    ForecastCourse course;
+    for (const std::string& file : options.recordings)
+    {
+        std::vector<Observed> paths = ReadPaths(file);
+        const auto isShort = [](const Observed& path) { return path.heartbeats.size() < FEWEST; };
+        paths.erase(std::remove_if(paths.begin(), paths.end(), isShort), paths.end());
+        if (paths.empty())
+        {
+            throw std::invalid_argument(file + ": too short, expected " + std::to_string(FEWEST) +
+                                        " heartbeats or more from one server");
+        }
+        for (uint64_t i = 0; i < VARIATIONS; ++i)
+        {
+            const uint64_t seed = VARIATIONS * options.seed.value + i;
+            course.networks.push_back(SamplesOf(Vary(paths, seed), SAMPLES, seed));
+        }
+    }
+    return course;
+}
+
+/** @param first the forecast of the first model, if it has one */
+LatenessNetwork::Weights
+Learn(const Options& options, const std::optional<LatenessNetwork::Weights>& first)
+{
+    LatenessNetwork::Weights weights{};
+    weights.scale.fill(1);
     if (options.zero)
     {
-        LatenessNetwork::Weights nothing{};
-        nothing.scale.fill(1);
-        return nothing;
+        return weights;
     }
-    const std::vector<ForecastCourse> courses = Collect(options);
-    if (courses.empty())
+    if (options.random.value == 0 || (options.goOn && (!first || options.recordings.empty())))
     {
-        throw std::invalid_argument("nothing to learn from: expected 1000 heartbeats at least");
+        throw std::invalid_argument(
+            options.goOn ? "option --go-on: expected a --model with a forecast, a --recording, and "
+                           "--random-networks above 0"
+                         : "option --random-networks: expected 1 or more");
     }
+    ForecastCourse recorded = VaryRecordings(options); // first, since a file may be wrong
     ForecastTraining training;
-    training.steps = options.steps.value;
     training.seed = options.seed.value;
-    training.progress = WatchPass(options.quiet, "learning");
-    return LearnForecast(StartForecast(courses, training.seed), courses, training);
+    if (options.goOn)
+    {
+        weights = *first;
+    }
+    else
+    {
+        std::vector<ForecastCourse> courses;
+        courses.push_back(MakeUp(options.random.value, options));
+        training.steps = options.steps.value;
+        training.progress = WatchPass(options.quiet, "learning");
+        weights = LearnForecast(StartForecast(courses, training.seed), courses, training);
+        training.progress = nullptr;
+    }
+    if (recorded.networks.empty())
+    {
+        return weights;
+    }
+    std::vector<ForecastCourse> courses;
+    courses.push_back(MakeUp((options.random.value - 1) / FEWER_NETWORKS + 1, options));
+    courses.push_back(std::move(recorded));
+    courses.front().weight = 1.5;
+    training.steps = options.steps.value / FEWER_STEPS;
+    training.learningRate = 2e-3;
+    training.progress = WatchPass(options.quiet, "learning from recordings");
+    return LearnForecast(weights, courses, training);
 }
 
 int
@@ -175,7 +199,7 @@ Train(int argc, char* argv[])
     {
         models.push_back(neural::ReadModelFile(path));
     }
-    const LatenessNetwork::Weights weights = Learn(options);
+    const LatenessNetwork::Weights weights = Learn(options, models.front().forecast);
     for (std::size_t i = 0; i < models.size(); ++i)
     {
         models[i].forecast = weights;

@@ -20,7 +20,7 @@ Learned()
         std::vector<ForecastCourse> courses(1);
         for (uint64_t seed = 1; seed <= 12; ++seed)
         {
-            courses[0].networks.push_back(SamplesOf(MakeRandomNetwork(seed, 0.1), 500, 1));
+            courses[0].networks.push_back(SamplesOf(MakeRandomNetwork(seed, 0.4), 200, 1));
         }
         ForecastTraining training;
         training.steps = 300;

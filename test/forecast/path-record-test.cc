@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <gtest/gtest.h>
+#include <vector>
 
 namespace ns3::forecast::test
 {
@@ -15,10 +16,62 @@ TEST(PathRecord, AHeartbeatIsDueAPeriodAfterTheLastOneLeft)
     PathRecord path(PERIOD);
     EXPECT_FALSE(path.Add(Heartbeat(1, 1000ms), false, observer)) << "nobody waited for it";
     EXPECT_EQ(path.UntilDue(), 100ms);
-    EXPECT_NEAR(*path.Add(Heartbeat(2, 1130ms, 40ms), false, observer), 0.3, 1e-6);
-    EXPECT_EQ(path.UntilDue(), 70ms) << "it took 30 ms longer than the one before";
-    EXPECT_NEAR(*path.Add(Heartbeat(3, 1200ms), false, observer), 0, 1e-6);
-    EXPECT_NEAR(*path.Add(Heartbeat(5, 1400ms), false, observer), 1, 1e-6) << "one was lost";
+    EXPECT_NEAR(path.Add(Heartbeat(2, 1130ms, 40ms), false, observer)->lateness, 0.3, 1e-6);
+    EXPECT_NEAR(Ratio(path.UntilDue(), 1ms), 70, 1e-3)
+        << "it took 30 ms longer than the one before";
+    EXPECT_NEAR(path.Add(Heartbeat(3, 1200ms), false, observer)->lateness, 0, 1e-6);
+    EXPECT_NEAR(path.Add(Heartbeat(5, 1400ms), false, observer)->lateness, 1, 1e-6)
+        << "one was lost";
+}
+
+TEST(PathRecord, ADelayThatLastsMakesNoHeartbeatLate)
+{
+    ObserverRecord observer;
+    PathRecord path(PERIOD);
+    std::vector<float> lateness;
+    for (int i = 1; i <= 16; ++i)
+    {
+        const Nanos delay = i <= 10 ? 10ms : 60ms; // another route
+        const auto silence = path.Add(Heartbeat(i, i * PERIOD + delay, delay), false, observer);
+        lateness.push_back(std::round(silence.value_or(Silence{}).lateness * 100));
+    }
+    EXPECT_EQ(std::vector(lateness.begin() + 9, lateness.end()),
+              (std::vector<float>{0, 50, 50, 50, 50, 0, 0}));
+}
+
+TEST(PathRecord, HeartbeatsThatAStallHeldBackAreLateOnce)
+{
+    ObserverRecord observer;
+    PathRecord path(PERIOD);
+    path.Add(Heartbeat(1, 110ms), false, observer);
+    EXPECT_NEAR(path.Add(Heartbeat(2, 610ms, 410ms), false, observer)->lateness, 4, 1e-6);
+    EXPECT_EQ(path.Add(Heartbeat(3, 610ms, 310ms), false, observer)->lateness, 0);
+}
+
+TEST(PathRecord, ASilenceFarBeyondAllOnRecordIsAFailure)
+{
+    struct Step
+    {
+        int silence; // periods
+        bool isFailure;
+    };
+
+    ObserverRecord observer;
+    observer.paths = 1;
+    PathRecord path(PERIOD);
+    int number = 1;
+    path.Add(Heartbeat(number, number * PERIOD), false, observer);
+    for (const Step step : {Step{10, true}, // none is on record
+                            {10, true},     // nor is the last one
+                            {8, false},     // too short for a failure
+                            {20, false},
+                            {50, false},
+                            {160, true}})
+    {
+        number += step.silence;
+        const auto silence = path.Add(Heartbeat(number, number * PERIOD), false, observer);
+        EXPECT_EQ(silence->isFailure, step.isFailure) << step.silence;
+    }
 }
 
 TEST(PathRecord, ARestartTeachesNothing)
@@ -29,7 +82,7 @@ TEST(PathRecord, ARestartTeachesNothing)
     path.Add(Heartbeat(7, 1s), false, observer);
     EXPECT_FALSE(path.Add(Heartbeat(1, 20s), true, observer));
     const Inputs known = path.Describe(observer);
-    EXPECT_LT(*std::max_element(known.begin(), known.end()), 0) << "no lateness of 190 periods";
+    EXPECT_LE(*std::max_element(known.begin(), known.end()), 0) << "no lateness of 190 periods";
 }
 
 TEST(PathRecord, APeersClockThatIsSetChangesNoLateness)
@@ -41,8 +94,8 @@ TEST(PathRecord, APeersClockThatIsSetChangesNoLateness)
         for (int i = 1; i <= 50; ++i)
         {
             const Nanos delay = 10ms + (i < 25 ? 0s : step);
-            const auto lateness = path.Add(Heartbeat(i, i * PERIOD, delay), false, observer);
-            EXPECT_LT(lateness.value_or(0), 1e-6) << i << ", " << step.count();
+            const auto silence = path.Add(Heartbeat(i, i * PERIOD, delay), false, observer);
+            EXPECT_LT(silence.value_or(Silence{}).lateness, 1e-6) << i << ", " << step.count();
         }
     }
 }

@@ -2,15 +2,15 @@
 
 #include <gtest/gtest.h>
 #include <map>
-#include <memory>
+#include <set>
 
 namespace ns3::forecast::test
 {
 
 TEST(RandomNetwork, IsTheSameForTheSameSeed)
 {
-    const RandomNetwork network = MakeRandomNetwork(5, 0.1);
-    const RandomNetwork again = MakeRandomNetwork(5, 0.1);
+    const Observed network = MakeRandomNetwork(5, 0.1);
+    const Observed again = MakeRandomNetwork(5, 0.1);
     ASSERT_EQ(network.heartbeats.size(), again.heartbeats.size());
     for (std::size_t i = 0; i < network.heartbeats.size(); ++i)
     {
@@ -21,36 +21,45 @@ TEST(RandomNetwork, IsTheSameForTheSameSeed)
 
 TEST(RandomNetwork, HeartbeatsArriveAfterTheyAreSentAndInOrder)
 {
+    std::set<std::size_t> sizes;
     for (uint64_t seed = 1; seed <= 50; ++seed)
     {
         std::map<uint32_t, uint64_t> last;
         Nanos before{};
-        for (const detection::PeerArrival& heartbeat : MakeRandomNetwork(seed, 0.05).heartbeats)
+        for (const Heard& heartbeat : MakeRandomNetwork(seed, 0.2).heartbeats)
         {
-            ASSERT_GE(heartbeat.arrived, heartbeat.peerClock);
+            ASSERT_GE(heartbeat.arrived, heartbeat.sent);
             ASSERT_GE(heartbeat.arrived, before);
             ASSERT_GT(heartbeat.sequence, last[heartbeat.peer]);
             before = heartbeat.arrived;
             last[heartbeat.peer] = heartbeat.sequence;
         }
-        EXPECT_EQ(last.size(), 4U) << seed;
+        sizes.insert(last.size());
     }
+    EXPECT_EQ(sizes, (std::set<std::size_t>{1, 2, 4, 6})) << "peers";
 }
 
-TEST(ForecastSamples, KeepTheLatestAndSomeOfAll)
+TEST(ForecastSamples, StandForTheLatestHeartbeatsHoweverManyAreAskedFor)
 {
-    ForecastSamples samples(10, 1);
-    for (int i = 0; i < 1000; ++i)
+    constexpr int ALL = 100000;
+    ForecastSamples samples(100, 1);
+    for (int i = 0; i < ALL; ++i)
     {
-        samples.Add({{}, static_cast<float>(i * 7 % 1000)});
+        samples.Add({{}, static_cast<float>(i * 7 % ALL)});
     }
     samples.Finish();
-    EXPECT_EQ(samples.Count(), 1000U);
-    ASSERT_EQ(samples.Latest().size(), 10U);
-    EXPECT_EQ(samples.Latest().front().lateness, 999);
-    EXPECT_EQ(samples.Latest().back().lateness, 990);
-    ASSERT_EQ(samples.Some().size(), 10U);
-    EXPECT_LT(samples.Some().back().lateness, 500);
+    EXPECT_EQ(samples.Count(), 100000U);
+    const auto rankOfLast = [&](double count) {
+        const ForecastSamples::Later later = samples.Latest(count);
+        return ALL - later.samples[later.count - 1].lateness;
+    };
+    EXPECT_EQ(rankOfLast(1), 1);
+    EXPECT_EQ(rankOfLast(100), 100);
+    for (const double count : {500, 5000, 50000})
+    {
+        EXPECT_NEAR(rankOfLast(count), count, 0.3 * count);
+    }
+    EXPECT_EQ(samples.Some().size(), 300U);
 }
 
 TEST(LearnForecast, GivesTheSameWeightsForTheSameSeed)

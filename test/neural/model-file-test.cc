@@ -156,7 +156,7 @@ TEST(NeuralModelFile, SaysWhichVersionItExpects)
 {
     std::string bytes = EncodeModelFile(Example());
     bytes[11] = '\x01';
-    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 5"), std::string::npos);
+    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 6"), std::string::npos);
 }
 
 TEST(NeuralModelFile, SaysThatAForeignFileIsNoModel)

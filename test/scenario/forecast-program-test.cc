@@ -43,6 +43,19 @@ TEST_F(ForecastPrograms, AModelLearnsFromRecordingsAndJudgesThem)
     RunWell("consensus-scenario --quiet --duration=5s --detector=neural:model=" + model);
 }
 
+TEST_F(ForecastPrograms, GoingOnGivesWhatTrainingAtOnceGives)
+{
+    const std::string train = "train-forecast --quiet --random-networks=1 --steps=20 --model=";
+    const std::string recording = " --recording=" + Recording();
+    RunWell(train + "models/core.ncm --out=" + (m_folder / "once.ncm") + recording);
+    RunWell(train + "models/core.ncm --out=" + (m_folder / "half.ncm"));
+    RunWell(train + (m_folder / "half.ncm") + " --go-on --out=" + (m_folder / "on.ncm") +
+            recording);
+    const auto files = ReadFolder(m_folder.path);
+    EXPECT_EQ(files.at("on.ncm"), files.at("once.ncm"));
+    EXPECT_NE(files.at("on.ncm"), files.at("half.ncm"));
+}
+
 TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
 {
     const std::string adapt =
@@ -53,7 +66,7 @@ TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
     const std::string& adapted = files.at("a.ncm");
     EXPECT_EQ(adapted, files.at("b.ncm")) << "same seed, same bytes";
     const std::string shipped = ReadAll(NC_SCENARIOS "/../../models/core.ncm");
-    constexpr std::size_t FORECAST = 4 * 3230 + 4; // its weights come last, and a checksum
+    constexpr std::size_t FORECAST = 4 * 4505 + 4; // its weights come last, and a checksum
     ASSERT_EQ(adapted.size(), shipped.size());
     EXPECT_EQ(adapted.substr(0, adapted.size() - FORECAST),
               shipped.substr(0, shipped.size() - FORECAST));
@@ -64,6 +77,7 @@ TEST_F(ForecastPrograms, SayWhatIsMissing)
 {
     for (const auto& [command, expected] : std::vector<std::pair<std::string, std::string>>{
              {"train-forecast --out=x.ncm", "options --model and --out: expected one of each"},
+             {"train-forecast --go-on --model=models/core.ncm --out=x.ncm", "option --go-on"},
              {"adapt-detector --model=models/core.ncm --out=x.ncm", "option --data is missing"},
              {"replay-detectors --detector=neural:model=missing.ncm --trace=" + Recording(),
               "cannot read model file missing.ncm"}})

@@ -14,9 +14,6 @@ namespace
 /** How long a peer is waited for that was never heard: nothing is known of its path. */
 constexpr int FIRST_PERIODS = 20;
 
-/** A silence so many times as long as was tolerated is a failure, though the peer comes back. */
-constexpr int FAILURE = 3;
-
 } // namespace
 
 ForecastDetector::ForecastDetector(std::shared_ptr<Forecaster> forecaster,
@@ -48,21 +45,20 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
     {
         return;
     }
-    // Neither restarts nor failures teach how long healthy peers are silent.
-    const bool isFirst = !m_path || order == detection::HeartbeatOrder::Verdict::RESTART ||
-                         arrival.arrived - *m_heard > FAILURE * (m_deadline - *m_heard);
-    m_failed = isFirst;
+    const bool restarted = !m_path || order == detection::HeartbeatOrder::Verdict::RESTART;
     if (!m_path)
     {
         m_path = &m_shared->paths.try_emplace(arrival.peer, m_period).first->second;
         m_shared->record.paths = m_shared->paths.size();
     }
-    const auto lateness = m_path->Add(arrival, isFirst, m_shared->record);
-    if (lateness)
+    const std::optional<Silence> silence = m_path->Add(arrival, restarted, m_shared->record);
+    m_failed = !silence || silence->isFailure;
+    if (!m_failed)
     {
-        const double silence = static_cast<double>((arrival.arrived - *m_heard).count()) /
-                               static_cast<double>(m_period.count());
-        m_shared->promise.Add(m_shared->record.Since(arrival.arrived), silence, m_waits, *lateness);
+        m_shared->promise.Add(m_shared->record.Since(arrival.arrived),
+                              silence->length,
+                              m_waits,
+                              silence->lateness);
     }
     m_waits = m_forecaster->Ask(m_path->Describe(m_shared->record)).Find(m_shared->promise.Worth());
     const Nanos wait(std::llround(m_waits.chosen * static_cast<double>(m_period.count())));

@@ -16,6 +16,22 @@ IsLater(const Sample& a, const Sample& b)
     return a.lateness > b.lateness;
 }
 
+void
+KeepIfLate(const Sample& sample, std::size_t most, std::vector<Sample>& heap)
+{
+    if (heap.size() < most)
+    {
+        heap.push_back(sample);
+        std::push_heap(heap.begin(), heap.end(), IsLater);
+    }
+    else if (IsLater(sample, heap.front()))
+    {
+        std::pop_heap(heap.begin(), heap.end(), IsLater);
+        heap.back() = sample;
+        std::push_heap(heap.begin(), heap.end(), IsLater);
+    }
+}
+
 } // namespace
 
 ForecastSamples::ForecastSamples(std::size_t most, uint64_t seed)
@@ -28,23 +44,17 @@ void
 ForecastSamples::Add(const Sample& sample)
 {
     ++m_count;
-    if (m_latest.size() < m_most)
+    double lot = m_draws.Share();
+    for (auto part = m_latest.begin(); part != m_latest.end() && lot < 1; ++part, lot *= SMALLER)
     {
-        m_latest.push_back(sample);
-        std::push_heap(m_latest.begin(), m_latest.end(), IsLater);
-    }
-    else if (IsLater(sample, m_latest.front()))
-    {
-        std::pop_heap(m_latest.begin(), m_latest.end(), IsLater);
-        m_latest.back() = sample;
-        std::push_heap(m_latest.begin(), m_latest.end(), IsLater);
+        KeepIfLate(sample, m_most, *part);
     }
     // Each sample stays with the same chance, however many follow (reservoir sampling).
-    if (m_some.size() < m_most)
+    if (m_some.size() < 3 * m_most)
     {
         m_some.push_back(sample);
     }
-    else if (const std::size_t place = m_draws.Below(m_count); place < m_most)
+    else if (const std::size_t place = m_draws.Below(m_count); place < m_some.size())
     {
         m_some[place] = sample;
     }
@@ -53,8 +63,12 @@ ForecastSamples::Add(const Sample& sample)
 void
 ForecastSamples::Finish()
 {
-    std::sort(m_latest.begin(), m_latest.end(), IsLater);
-    std::sort(m_some.begin(), m_some.end(), IsLater);
+    for (std::vector<Sample>& part : m_latest)
+    {
+        std::stable_sort(part.begin(), part.end(), IsLater);
+    }
+    std::stable_sort(m_some.begin(), m_some.end(), IsLater);
+    m_some.shrink_to_fit();
 }
 
 std::size_t
@@ -63,10 +77,23 @@ ForecastSamples::Count() const
     return m_count;
 }
 
-const std::vector<Sample>&
-ForecastSamples::Latest() const
+ForecastSamples::Later
+ForecastSamples::Latest(double count) const
 {
-    return m_latest;
+    const auto first = [](const std::vector<Sample>& samples, double wanted) {
+        const auto whole = static_cast<std::size_t>(wanted);
+        return Later{samples.data(), std::clamp<std::size_t>(whole, 1, samples.size())};
+    };
+    double wanted = count;
+    for (const std::vector<Sample>& part : m_latest)
+    {
+        if (!part.empty() && wanted <= static_cast<double>(part.size()))
+        {
+            return first(part, wanted);
+        }
+        wanted /= SMALLER;
+    }
+    return first(m_some, count * static_cast<double>(m_some.size()) / static_cast<double>(m_count));
 }
 
 const std::vector<Sample>&
@@ -101,9 +128,9 @@ SampleCollector::OnArrival(const detection::PeerArrival& arrival)
     {
         return;
     }
-    if (const auto lateness = m_path.Add(arrival, order == Verdict::RESTART, *m_observer))
+    if (const auto silence = m_path.Add(arrival, order == Verdict::RESTART, *m_observer))
     {
-        m_samples.Add({m_known, *lateness});
+        m_samples.Add({m_known, silence->lateness});
     }
     m_known = m_path.Describe(*m_observer);
 }
@@ -124,6 +151,29 @@ std::optional<Nanos>
 SampleCollector::Deadline() const
 {
     return std::nullopt;
+}
+
+ForecastSamples
+SamplesOf(const Observed& observed, std::size_t most, uint64_t seed)
+{
+    ForecastSamples samples(most, seed);
+    const auto observer = std::make_shared<ObserverRecord>();
+    std::vector<std::unique_ptr<SampleCollector>> peers;
+    detection::PeerArrival arrival;
+    for (const Heard& heard : observed.heartbeats)
+    {
+        while (peers.size() < heard.peer)
+        {
+            peers.push_back(std::make_unique<SampleCollector>(observed.period, observer, samples));
+        }
+        arrival.peer = heard.peer;
+        arrival.sequence = heard.sequence;
+        arrival.peerClock = heard.sent;
+        arrival.arrived = heard.arrived;
+        peers[heard.peer - 1]->OnArrival(arrival);
+    }
+    samples.Finish();
+    return samples;
 }
 
 } // namespace ns3::forecast

@@ -3,11 +3,13 @@
 #define FORECAST_SAMPLES_H
 
 #include "draws.h"
+#include "observed.h"
 #include "path-record.h"
 
 #include "ns3/failure-detector.h"
 #include "ns3/heartbeat-order.h"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -25,14 +27,22 @@ struct Sample
 };
 
 /**
- * What a network of servers teaches: its latest heartbeats, and as many of all. The latest ones
- * decide on wrong suspicions, and are rare.
+ * What a network of servers teaches. Its latest heartbeats decide on wrong suspicions, and are
+ * rare. So it keeps the latest ones of all heartbeats, the latest ones of a random eighth, those of
+ * an eighth of these, and so on; and some of all.
  */
 class ForecastSamples
 {
   public:
+    /** Samples that stand for the latest heartbeats. */
+    struct Later
+    {
+        const Sample* samples{nullptr}; //!< the latest first
+        std::size_t count{0};           //!< at least 1
+    };
+
     /**
-     * @param most of each sort, above 0
+     * @param most latest ones of each part, above 0; three times as many are kept of all
      * @param seed of the choice
      */
     ForecastSamples(std::size_t most, uint64_t seed);
@@ -45,17 +55,20 @@ class ForecastSamples
     /** @return how many were added */
     std::size_t Count() const;
 
-    /** @return the latest ones, the latest first */
-    const std::vector<Sample>& Latest() const;
+    /** @param count of heartbeats, from 1 to Count() */
+    Later Latest(double count) const;
 
     /** @return some of all, the latest first */
     const std::vector<Sample>& Some() const;
 
   private:
+    static constexpr std::size_t PARTS = 3;
+    static constexpr double SMALLER = 8; //!< than the part before
+
     std::size_t m_most;
     Draws m_draws;
     std::size_t m_count{0};
-    std::vector<Sample> m_latest; //!< a heap, the least late on top, until Finish()
+    std::array<std::vector<Sample>, PARTS> m_latest; //!< heaps, least late on top, until Finish()
     std::vector<Sample> m_some;
 };
 
@@ -85,6 +98,13 @@ class SampleCollector : public detection::FailureDetector
     detection::HeartbeatOrder m_order;
     Inputs m_known{}; //!< as of the last heartbeat
 };
+
+/**
+ * @param observed to learn from
+ * @param most as for ForecastSamples
+ * @param seed of the choice
+ */
+ForecastSamples SamplesOf(const Observed& observed, std::size_t most, uint64_t seed);
 
 } // namespace ns3::forecast
 

@@ -21,34 +21,25 @@ using Outputs = std::array<float, LatenessNetwork::OUTPUTS>;
 using Number = Derivative<LatenessNetwork::OUTPUTS>;
 using Law = LatenessLaw<Number>;
 
-constexpr float LEAST = 1e-3F;    //!< lateness below counts for nothing
-constexpr std::size_t RAREST = 4; //!< heartbeats that are later, at least, than one that is drawn
-constexpr double COMMONEST = 0.7; //!< share of heartbeats that are later, at most
+constexpr std::size_t RAREST = 2; //!< heartbeats that are later, at least, than one that is drawn
+constexpr double COMMONEST = 0.3; //!< share of heartbeats that are later, at most
 
 /** Samples that are later than a random lateness, and some of all. */
 struct Contrast
 {
     Contrast(const ForecastSamples& from, Draws& draws)
-        : some(&from.Some()),
-          later(&from.Latest())
+        : some(&from.Some())
     {
         const auto all = static_cast<double>(from.Count());
         const double least = std::min<double>(RAREST, COMMONEST * all);
         const double drawn = draws.Scale(least, COMMONEST * all);
         share = drawn / all;
-        count = static_cast<std::size_t>(drawn);
-        if (count > later->size())
-        {
-            later = &from.Some();
-            count = static_cast<std::size_t>(share * static_cast<double>(later->size()));
-        }
-        count = std::clamp<std::size_t>(count, 1, later->size());
-        limit = std::max((*later)[count - 1].lateness, LEAST) * 0.999F;
+        later = from.Latest(drawn);
+        limit = std::max(later.samples[later.count - 1].lateness, LEAST_LATENESS) * 0.999F;
     }
 
     const std::vector<Sample>* some;
-    const std::vector<Sample>* later; //!< the first `count` of them are
-    std::size_t count{0};
+    ForecastSamples::Later later;
     double share{0}; //!< of all heartbeats that are later
     float limit{0};  //!< the lateness
 };
@@ -75,30 +66,48 @@ LossOf(const Contrast& contrast, const Sample& sample, bool isLater, const Outpu
     {
         return log(odds + 1.0);
     }
-    const Number density = law.Density(Law::Moment(std::max(sample.lateness, LEAST))) + 1e-12;
+    const Number density =
+        law.Density(Law::Moment(std::max(sample.lateness, LEAST_LATENESS))) + 1e-12;
     return log(1.0 / odds + 1.0) - log(density / beyond);
 }
 
-/** Adds to the gradient of a layer, and to that of its inputs. */
+/** Adds to the gradient of a layer. The inputs are a copy, so that the loop is one of vectors. */
 template <std::size_t IN, std::size_t OUT>
 void
-Descend(const std::array<std::array<float, IN>, OUT>& weights,
-        const std::array<float, IN>& inputs,
-        const std::array<float, OUT>& slopes,
-        std::array<std::array<float, IN>, OUT>& gradient,
-        std::array<float, IN>& inputSlopes)
+AddGradient(const std::array<float, IN> inputs,
+            const std::array<float, OUT>& slopes,
+            std::array<std::array<float, IN>, OUT>& gradient)
 {
+    for (std::size_t out = 0; out < OUT; ++out)
+    {
+        const float slope = slopes[out];
+        for (std::size_t in = 0; in < IN; ++in)
+        {
+            gradient[out][in] += slope * inputs[in];
+        }
+    }
+}
+
+/** @return the slopes of the units below a layer, before their tanh, given what they said */
+template <std::size_t IN, std::size_t OUT>
+std::array<float, IN>
+SlopesBelow(const std::array<std::array<float, IN>, OUT>& weights,
+            const std::array<float, OUT>& slopes,
+            const std::array<float, IN>& said)
+{
+    std::array<float, IN> below{};
     for (std::size_t out = 0; out < OUT; ++out)
     {
         for (std::size_t in = 0; in < IN; ++in)
         {
-            gradient[out][in] += slopes[out] * inputs[in];
-        }
-        for (std::size_t in = 0; in < IN; ++in)
-        {
-            inputSlopes[in] += slopes[out] * weights[out][in];
+            below[in] += slopes[out] * weights[out][in];
         }
     }
+    for (std::size_t in = 0; in < IN; ++in)
+    {
+        below[in] *= 1 - said[in] * said[in];
+    }
+    return below;
 }
 
 template <std::size_t COUNT>
@@ -108,33 +117,19 @@ AddTo(std::array<float, COUNT>& sum, const std::array<float, COUNT>& more)
     std::transform(sum.begin(), sum.end(), more.begin(), sum.begin(), std::plus<>());
 }
 
-/** By tanh, given what it said. */
-template <std::size_t COUNT>
-void
-Unsquash(std::array<float, COUNT>& slopes, const std::array<float, COUNT>& said)
-{
-    for (std::size_t i = 0; i < COUNT; ++i)
-    {
-        slopes[i] *= 1 - said[i] * said[i];
-    }
-}
-
 /** Adds what a sample says to the gradient of all weights. */
 void
 Backpropagate(const Weights& weights, const Trace& trace, const Outputs& slopes, Weights& gradient)
 {
-    std::array<float, LatenessNetwork::UNITS> second{};
-    std::array<float, LatenessNetwork::UNITS> first{};
-    Inputs inputs{}; // nobody asks for theirs
+    const auto second = SlopesBelow(weights.last, slopes, trace.second);
+    const auto first = SlopesBelow(weights.second, second, trace.first);
     AddTo(gradient.lastBias, slopes);
-    Descend(weights.past, trace.inputs, slopes, gradient.past, inputs);
-    Descend(weights.last, trace.second, slopes, gradient.last, second);
-    Unsquash(second, trace.second);
+    AddGradient(trace.inputs, slopes, gradient.past);
+    AddGradient(trace.second, slopes, gradient.last);
     AddTo(gradient.secondBias, second);
-    Descend(weights.second, trace.first, second, gradient.second, first);
-    Unsquash(first, trace.first);
+    AddGradient(trace.first, second, gradient.second);
     AddTo(gradient.firstBias, first);
-    Descend(weights.first, trace.inputs, first, gradient.first, inputs);
+    AddGradient(trace.inputs, first, gradient.first);
 }
 
 /** Steps against the gradient (AdamW, Loshchilov & Hutter 2019). */
@@ -145,7 +140,7 @@ class Descent
     {
         constexpr double FIRST = 0.9;
         constexpr double SECOND = 0.999;
-        constexpr double DECAY = 1e-3;
+        constexpr double DECAY = 0.1;
         constexpr double LONGEST = 5;
         constexpr std::size_t FIXED = 2 * INPUTS; // mean and scale of the inputs stay
         std::vector<float> values = LatenessNetwork::Flat(weights);
@@ -233,17 +228,13 @@ StartForecast(const std::vector<ForecastCourse>& courses, uint64_t seed)
     {
         for (const ForecastSamples& network : course.networks)
         {
-            for (const auto* samples : {&network.Latest(), &network.Some()})
+            for (const Sample& sample : network.Some())
             {
-                for (std::size_t i = 0; i < samples->size(); i += 31)
+                count += 1;
+                for (std::size_t input = 0; input < INPUTS; ++input)
                 {
-                    count += 1;
-                    for (std::size_t input = 0; input < INPUTS; ++input)
-                    {
-                        const double value = (*samples)[i].known[input];
-                        sums[input] += value;
-                        squares[input] += value * value;
-                    }
+                    sums[input] += sample.known[input];
+                    squares[input] += sample.known[input] * sample.known[input];
                 }
             }
         }
@@ -301,7 +292,7 @@ LearnForecast(const Weights& weights,
             const Contrast contrast(DrawNetwork(courses, draws), draws);
             for (std::size_t k = 0; k < training.samples; ++k)
             {
-                learn(contrast, (*contrast.later)[draws.Below(contrast.count)], true);
+                learn(contrast, contrast.later.samples[draws.Below(contrast.later.count)], true);
                 learn(contrast, (*contrast.some)[draws.Below(contrast.some->size())], false);
             }
         }
@@ -321,8 +312,8 @@ AdaptForecast(const Weights& weights,
               std::function<void(uint64_t, uint64_t)> progress)
 {
     constexpr uint64_t NETWORKS = 60;
-    constexpr double HOURS = 1;
-    constexpr std::size_t SAMPLES = 3000;
+    constexpr double HOURS = 2;
+    constexpr std::size_t SAMPLES = 200;
     std::vector<ForecastCourse> courses(2);
     courses[0].networks = std::move(recordings);
     for (uint64_t i = 0; i < NETWORKS; ++i)
@@ -332,7 +323,7 @@ AdaptForecast(const Weights& weights,
     }
     ForecastTraining training;
     training.steps = 2000;
-    training.learningRate = 5e-4;
+    training.learningRate = 1e-3;
     training.seed = seed;
     training.progress = std::move(progress);
     return LearnForecast(weights, courses, training);

@@ -17,9 +17,9 @@ namespace ns3::forecast
 struct ForecastTraining
 {
     std::size_t steps{8000};   //!< of gradient descent
-    std::size_t networks{24};  //!< drawn in each step
-    std::size_t samples{24};   //!< of each sort, from each of them
-    double learningRate{3e-3}; //!< at its highest
+    std::size_t networks{48};  //!< drawn in each step
+    std::size_t samples{8};    //!< of each sort, from each of them
+    double learningRate{8e-3}; //!< at its highest
     uint64_t seed{1};
     //! Hears of each step, and how many there are; may be empty
     std::function<void(uint64_t step, uint64_t steps)> progress;

@@ -145,6 +145,7 @@ class LatenessLaw
     static constexpr std::size_t LOST = 3 * HELD_UP; //!< first parameter of its kind
     static constexpr double EARLY = 0.02;            //!< heartbeats may leave so many periods early
     static constexpr double TINY = 1e-6;
+    static constexpr float LEAST_CHANCE = 1e-18F; //!< products of far smaller floats are slow
 
     /** A log-logistic law. */
     struct Part
@@ -167,7 +168,7 @@ class LatenessLaw
             std::array<float, COUNT> chances;
             for (std::size_t i = 0; i < COUNT; ++i)
             {
-                chances[i] = codec::QuickSigmoid((own - logs[i]) * steep);
+                chances[i] = codec::QuickSigmoid((own - logs[i]) * steep) + LEAST_CHANCE;
             }
             return chances;
         }

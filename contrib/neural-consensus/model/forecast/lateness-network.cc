@@ -77,6 +77,39 @@ LatenessNetwork::Shaped(const std::vector<float>& flat)
     return weights;
 }
 
+LatenessNetwork::Weights
+LatenessNetwork::Widened(const std::vector<float>& flat)
+{
+    constexpr std::size_t FEWER = 31;
+    constexpr std::size_t ADDED = INPUTS - FEWER;
+    constexpr std::size_t EARLIER_SIZE = SIZE - ADDED * (2 + UNITS + OUTPUTS);
+    if (flat.size() != EARLIER_SIZE)
+    {
+        throw std::invalid_argument("forecast: expected " + std::to_string(EARLIER_SIZE) +
+                                    " weights");
+    }
+    std::vector<float> wide;
+    wide.reserve(SIZE);
+    auto next = flat.begin();
+    const auto take = [&](std::ptrdiff_t count) {
+        wide.insert(wide.end(), next, next + count);
+        next += count;
+    };
+    const auto takeRows = [&](std::size_t rows, float added) {
+        for (std::size_t row = 0; row < rows; ++row)
+        {
+            take(FEWER);
+            wide.insert(wide.end(), ADDED, added);
+        }
+    };
+    takeRows(1, 0);                                // mean
+    takeRows(1, 1);                                // scale
+    takeRows(UNITS, 0);                            // first
+    take(UNITS + (UNITS + 1) * (UNITS + OUTPUTS)); // firstBias to lastBias
+    takeRows(OUTPUTS, 0);                          // past
+    return Shaped(wide);
+}
+
 LatenessNetwork::LatenessNetwork(const Weights& weights)
     : m_weights(weights)
 {

@@ -14,7 +14,7 @@ namespace ns3::forecast
 
 /**
  * The network that forecasts how late the next heartbeat may be: two layers of 32 units, and
- * connections past them. 3,700 weights, in plain C++.
+ * connections past them. 4,500 weights, in plain C++.
  */
 class LatenessNetwork
 {
@@ -46,6 +46,13 @@ class LatenessNetwork
      * @throws std::invalid_argument where they are not as many, or a scale is not above 0
      */
     static Weights Shaped(const std::vector<float>& flat);
+
+    /**
+     * @param flat the weights of a model file of version 5, whose network had the first 31 inputs
+     * @return weights that say the same, and ignore the other inputs
+     * @throws std::invalid_argument as Shaped()
+     */
+    static Weights Widened(const std::vector<float>& flat);
 
     /** What the layers said, for training. */
     struct Trace

@@ -2,7 +2,11 @@
 #ifndef PATH_RECORD_H
 #define PATH_RECORD_H
 
-#include "ns3/peer-arrival.h"
+#include "lateness-record.h"
+#include "path-trend.h"
+#include "periods.h"
+#include "recent-past.h"
+#include "rhythm.h"
 
 #include <array>
 #include <cstddef>
@@ -15,82 +19,16 @@
  * What an observer remembers of the paths from its peers, and what a forecast is made from.
  *
  * A heartbeat is *due* a period after the last one was sent, and as long on its way as the quickest
- * one of the last minute. Its *lateness* runs from then on. All times are in periods of the
- * heartbeats, so that nothing is tied to one network.
+ * of the last four; never before the last one arrived. Its *lateness* runs from then on. Its
+ * *delay* is what it took longer than the quickest one of the last minute, so clocks need not
+ * agree.
  */
 namespace ns3::forecast
 {
 
-using detection::Nanos;
-
 /** Numbers that a forecast is made from, logarithms all: see PathRecord::Describe(). */
-constexpr std::size_t INPUTS = 31;
+constexpr std::size_t INPUTS = 56;
 using Inputs = std::array<float, INPUTS>;
-
-/** The highest delay and lateness within a span, and how many heartbeats arrived. */
-class RecentPast
-{
-  public:
-    /** @param span to look back on; a heartbeat counts for up to an eighth of it longer */
-    explicit RecentPast(Nanos span);
-
-    /** What was seen within the span. */
-    struct Summary
-    {
-        float delay{0};    //!< highest one above the usual
-        float lateness{0}; //!< highest one
-        float count{0};    //!< heartbeats
-        Nanos since{};     //!< when the span begins
-    };
-
-    void Add(Nanos now, float delay, float lateness);
-    Summary Get(Nanos now) const;
-
-  private:
-    static constexpr int64_t PIECES = 8;
-
-    struct Piece
-    {
-        int64_t number{-1};
-        float delay{0};
-        float lateness{0};
-        float count{0};
-    };
-
-    Nanos m_length;
-    std::array<Piece, PIECES + 1> m_pieces; //!< by number modulo their count
-};
-
-/** How many heartbeats came how late. What was seen fades: after two hours it counts for a third.
- */
-class LatenessRecord
-{
-  public:
-    void Add(Nanos now, float lateness);
-
-    /**
-     * @param count of heartbeats that were as late or later; half of it is enough, as they fade
-     * @return logarithms of the lateness that so many, and 4, 16 and 64 times as many reach
-     */
-    std::array<float, 4> ExceededBy(float count) const;
-
-    /** @return heartbeats that count */
-    float Count() const;
-
-  private:
-    static constexpr std::size_t BINS = 76; //!< quarters of an octave, from a thousandth up
-
-    /** Heartbeats that were about equally late. */
-    struct Bin
-    {
-        float count{0};
-        float places{0}; //!< sum of their lateness in bins, so that its mean is exact
-    };
-
-    Nanos m_faded{};                //!< when counts were last lowered
-    std::array<Bin, BINS> m_bins{}; //!< by lateness
-    float m_count{0};               //!< sum of all
-};
 
 /** What all paths of one observer have in common. */
 struct ObserverRecord
@@ -107,6 +45,17 @@ struct ObserverRecord
     RecentPast second{std::chrono::seconds(1)};
     RecentPast moment{std::chrono::seconds(5)};
     LatenessRecord lateness;
+    Rhythm rhythm;
+};
+
+/** The time before a heartbeat, in periods. */
+struct Silence
+{
+    float length{0};   //!< since the last one
+    float lateness{0}; //!< from 0 up
+    //! Whether the silence was far beyond all on record. It then is taken for a failure that has
+    //! ended, and not remembered: the next one is to be noticed as soon.
+    bool isFailure{false};
 };
 
 /** The path from one peer. Pure: time comes with the calls, on the observer's clock. */
@@ -118,29 +67,37 @@ class PathRecord
 
     /**
      * @param heartbeat newer than all before
-     * @param restarted whether its sender restarted since the last one: that silence teaches
-     * nothing
+     * @param restarted whether its sender, or the observer, restarted since the last one
      * @param observer takes what all paths have in common
-     * @return its lateness in periods, from 0 up; nothing for the first one and after a restart
+     * @return the silence that it ends; nothing for the first one and after a restart
      */
-    std::optional<float> Add(const detection::PeerArrival& heartbeat,
-                             bool restarted,
-                             ObserverRecord& observer);
+    std::optional<Silence> Add(const detection::PeerArrival& heartbeat,
+                               bool restarted,
+                               ObserverRecord& observer);
 
-    /** @return how long after the last heartbeat the next one is due; may be negative */
+    /** @return how long after the last heartbeat the next one is due, from 0 to a period */
     Nanos UntilDue() const;
 
     /**
-     * @return logarithms, as of the last heartbeat: its delay and lateness; highest delay, highest
-     *         lateness and share of losses in 1, 5, 20, 60 and 600 s; lateness that 1, 4, 16 and 64
-     *         heartbeats exceeded on this path, and on all paths of the observer for each; highest
-     *         delay and lateness on any path in 1 and 5 s; how many heartbeats these records rest
-     * on
+     * New inputs are appended, so that earlier weights keep their meaning.
+     *
+     * @return logarithms, as of the last heartbeat, which has to be the observer's last one:
+     * - its delay and lateness
+     * - highest delay, highest lateness and share of losses in 1, 5, 20, 60 and 600 s
+     * - lateness that 1, 4, 16 and 64 heartbeats reached on this path, and on all paths for each
+     * - highest delay and lateness on any path in 1 and 5 s
+     * - how many heartbeats these records rest on
+     * - PathTrend::Describe() and Rhythm::Describe()
+     * - lateness that 256 and 1024 heartbeats reached, and how steeply the tail ends
+     * - how much unrest came before the latest 4 and 64, and how much there is now
+     * - the period in seconds
      */
     Inputs Describe(const ObserverRecord& observer) const;
 
   private:
+    Silence SilenceUntil(Nanos now, const ObserverRecord& observer) const;
     Nanos ExcessOf(Nanos now, Nanos delay);
+    void Remember(Nanos now, Nanos delay, const Silence& silence, ObserverRecord& observer);
 
     /** The least delay within a piece of time. */
     struct Quickest
@@ -159,6 +116,7 @@ class PathRecord
     float m_lateness{0}; //!< of the last one
     std::array<Quickest, 5> m_quickest;
     std::array<RecentPast, 5> m_past;
+    PathTrend m_trend;
     LatenessRecord m_record;
 };
 

@@ -17,9 +17,17 @@ constexpr Nanos COUNTS_MEMORY = std::chrono::hours(6);
 constexpr Nanos COUNTS_STEP = std::chrono::minutes(1);
 
 /** Before an observer knows its network, it expects an average one, for so many periods. */
-constexpr double USUAL_PERIODS = 600;
+constexpr double USUAL_PERIODS = 3000;
 constexpr double USUAL_MISTAKES = 0.02; //!< a period, for the least worth
 constexpr double USUAL_FALL = 2.25;     //!< from one worth to the next
+constexpr std::array<double, WORTHS> USUAL = [] {
+    std::array<double, WORTHS> mistakes{USUAL_MISTAKES * USUAL_PERIODS};
+    for (std::size_t i = 1; i < WORTHS; ++i)
+    {
+        mistakes[i] = mistakes[i - 1] / USUAL_FALL;
+    }
+    return mistakes;
+}();
 
 /** The promise is one for hours, of which the first minutes are few. An observer that is new may be
  *  wrong more often: waiting for certainty would take as long. */
@@ -29,14 +37,18 @@ constexpr double MOST_ALLOWED = 10; //!< times as often as promised
 /** Where others have to agree, so many do not for one that does, until it is known better. */
 constexpr double USUAL_DISSENT = 10;
 
-/** Forecasts are taken to be right until so many mistakes speak against them. */
+/** Forecasts are taken to be as right as for the next smaller worth, which has seen more mistakes,
+ *  until so many speak against it. */
 constexpr double TRUST = 2;
+
+/** Share of the promise that is planned for. Silences that look like failures take the rest. */
+constexpr double PLANNED = 0.85;
 
 } // namespace
 
 Promise::Promise(double mistakes, Nanos period, bool together)
     : m_together(together),
-      m_allowed(mistakes * std::chrono::duration<double>(period).count() / 3600)
+      m_allowed(PLANNED * mistakes * std::chrono::duration<double>(period).count() / 3600)
 {
 }
 
@@ -64,14 +76,18 @@ Promise::Add(Nanos now, double silence, const Waits& waits, double lateness)
     }
 }
 
-/** @return mistakes a period, where a mistake has this worth */
-double
-Promise::RateOf(std::size_t worth) const
+/** @return mistakes a period, for each worth of a mistake */
+std::array<double, WORTHS>
+Promise::Rates() const
 {
-    const double usual =
-        USUAL_MISTAKES * std::pow(USUAL_FALL, -static_cast<double>(worth)) * USUAL_PERIODS;
-    const double forecast = (m_expected[worth] + usual) / (m_periods + USUAL_PERIODS);
-    return forecast * (TRUST + m_made[worth]) / (TRUST + m_expected[worth]);
+    std::array<double, WORTHS> rates{};
+    double correction = 1; // mistakes that are made, over those that are forecast
+    for (std::size_t i = 0; i < WORTHS; ++i)
+    {
+        correction = (TRUST * correction + m_made[i]) / (TRUST + m_expected[i]);
+        rates[i] = correction * (m_expected[i] + USUAL[i]) / (m_periods + USUAL_PERIODS);
+    }
+    return rates;
 }
 
 void
@@ -98,19 +114,16 @@ Promise::Worth() const
                               ? (USUAL_DISSENT + m_refuted) / (1 + m_agreed)
                               : std::clamp(YOUNG / std::max(m_now, Nanos(1)), 1.0, MOST_ALLOWED);
     const double allowed = m_allowed * sooner;
-    double before = RateOf(0);
+    const std::array<double, WORTHS> rates = Rates();
     double worth = LEAST_WORTH;
-    for (std::size_t i = 1; i < WORTHS && before > allowed; ++i)
+    for (std::size_t i = 1; i < WORTHS && rates[i - 1] > allowed; ++i, worth *= WORTH_STEP)
     {
-        const double rate = RateOf(i);
-        if (rate <= allowed)
+        if (rates[i] <= allowed)
         {
             // Between the two the logarithms follow a straight line.
-            return worth *
-                   std::pow(WORTH_STEP, std::log(before / allowed) / std::log(before / rate));
+            const double way = std::log(rates[i - 1] / allowed) / std::log(rates[i - 1] / rates[i]);
+            return worth * std::pow(WORTH_STEP, way);
         }
-        worth *= WORTH_STEP;
-        before = rate;
     }
     return worth;
 }

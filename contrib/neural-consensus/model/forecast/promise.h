@@ -51,7 +51,7 @@ class Promise
     void OnRefuted(bool agreed);
 
   private:
-    double RateOf(std::size_t worth) const;
+    std::array<double, WORTHS> Rates() const;
 
     bool m_together;                         //!< whether others have to agree
     std::optional<double> m_fixed;           //!< worth, if it is not learned

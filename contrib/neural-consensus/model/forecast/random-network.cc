@@ -2,11 +2,13 @@
 #include "random-network.h"
 
 #include "draws.h"
+#include "stall-law.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
-#include <limits>
-#include <memory>
+#include <optional>
+#include <utility>
 
 namespace ns3::forecast
 {
@@ -14,125 +16,79 @@ namespace ns3::forecast
 namespace
 {
 
-constexpr double NEVER = std::numeric_limits<double>::infinity();
-constexpr uint32_t PEERS = 4;
-
-/** A time in which packets are held back or lost. */
-struct Stall
+/** Pauses at fixed times, as when a dish changes its satellite. All times are in seconds. */
+struct Cycle
 {
-    double from{0}; //!< s
-    double to{0};
-    bool loses{false};
-    double warning{0}; //!< s before, in which delays are high
+    explicit Cycle(Draws& draws)
+        : length(draws.Chance(0.15) ? draws.Scale(3, 40) : NEVER),
+          phase(draws.Share()),
+          common(draws.Chance(0.7)),
+          pause(draws.Between(0.05, 0.25)),
+          loss(draws.Between(0.1, 1)),
+          delay(draws.Scale(1e-4, 0.01)),
+          outages(draws.Chance(0.6) ? draws.Scale(0.005, 1) : 0),
+          outage(draws.Scale(0.1, 2))
+    {
+    }
+
+    double length;
+    double phase;   //!< share of it until the first pause
+    bool common;    //!< whether all paths have this phase
+    double pause;   //!< its length
+    double loss;    //!< share of packets lost in it
+    double delay;   //!< highest extra delay until the next one
+    double outages; //!< share of pauses that lose all packets
+    double outage;  //!< for so long
 };
 
-/** How the lengths of stalls are distributed, from a shortest one to a longest one. */
-enum class Lengths : uint8_t
+/** Times in which a peer has bad reception: its packets are slow, and stalls are frequent. */
+struct Spells
 {
-    POWER_LAW,
-    EXPONENTIAL,
-    UNIFORM,
-    ALIKE
-};
-
-/** How often stalls come, and how long they last. */
-struct StallLaw
-{
-    double gap{NEVER}; //!< mean time between two, s
-    Lengths lengths{Lengths::EXPONENTIAL};
-    double tail{1};    //!< exponent of a power law
-    double least{0};   //!< s
-    double most{0};    //!< s
-    double again{0};   //!< chance that another one follows soon
-    double pause{1};   //!< mean time until then, s
-    double loses{0};   //!< share that loses packets
-    double warned{0};  //!< share with a warning
-    double warning{0}; //!< longest one, s
-
-    /** Long ones, of paths and hosts. */
-    static StallLaw Long(double chance, Draws& draws)
+    explicit Spells(Draws& draws)
+        : gap(draws.Chance(0.25) ? draws.Scale(20, 1000) : NEVER),
+          length(draws.Scale(2, 60)),
+          slower(draws.Scale(1, 6) - 1),
+          loss(draws.Chance(0.5) ? draws.Scale(1e-3, 0.1) : 0),
+          stalls(StallLaw::Long(1, draws))
     {
-        StallLaw law;
-        law.gap = draws.Chance(chance) ? draws.Scale(8, 20000) : NEVER;
-        law.lengths = draws.Chance(0.5) ? Lengths::POWER_LAW : Lengths(1 + draws.Below(3));
-        law.tail = draws.Between(0.8, 3);
-        law.least = draws.Scale(0.02, 0.5);
-        law.most = std::min(60.0, law.least * draws.Scale(2, 200));
-        law.again = draws.Chance(0.5) ? draws.Between(0, 0.8) : 0;
-        law.pause = draws.Scale(0.3, 10);
-        law.loses = draws.Chance(0.5) ? draws.Between(0, 1) : (draws.Chance(0.5) ? 0 : 1);
-        law.warned = draws.Chance(0.5) ? draws.Between(0, 1) : 0;
-        law.warning = draws.Scale(0.05, 2);
-        return law;
+        stalls.gap = draws.Scale(1, 30);
+        stalls.least = draws.Scale(0.02, 0.2);
     }
 
-    /** Short ones, in which packets are mostly lost. */
-    static StallLaw Burst(double chance, Draws& draws)
-    {
-        StallLaw law;
-        law.gap = draws.Chance(chance) ? draws.Scale(1, 300) : NEVER;
-        law.lengths = Lengths(draws.Below(4));
-        law.tail = draws.Between(1, 3);
-        law.least = draws.Scale(0.005, 0.1);
-        law.most = law.least * draws.Scale(1.5, 20);
-        law.loses = draws.Chance(0.8) ? 1 : draws.Between(0, 1);
-        return law;
-    }
-
-    double LengthOf(Draws& draws) const
-    {
-        switch (lengths)
-        {
-        case Lengths::POWER_LAW:
-            return least * std::pow(1 - draws.Share(), -1 / tail);
-        case Lengths::EXPONENTIAL:
-            return least + draws.Exponential(most / 4);
-        case Lengths::UNIFORM:
-            return draws.Between(least, most);
-        case Lengths::ALIKE:
-            return most * draws.Between(0.95, 1);
-        }
-        return most;
-    }
-
-    void Append(double duration, Draws& draws, std::vector<Stall>& stalls) const
-    {
-        for (double at = draws.Exponential(gap); at < duration;)
-        {
-            const double lasts = std::min(LengthOf(draws), most);
-            const double before = draws.Chance(warned) ? warning * draws.Scale(0.1, 1) : 0;
-            stalls.push_back({at, at + lasts, draws.Chance(loses), before});
-            at += lasts + draws.Exponential(draws.Chance(again) ? pause : gap);
-        }
-    }
+    double gap;    //!< mean time between two
+    double length; //!< mean
+    double slower; //!< mean extra delay, over that of the queue
+    double loss;   //!< share of packets
+    StallLaw stalls;
 };
 
 /** What the paths of a network have in common. */
 struct Network
 {
     explicit Network(Draws& draws)
-        : period(draws.Chance(0.6) ? 0.1 : draws.Scale(0.03, 1)),
+        : peers(std::array<uint32_t, 6>{1, 1, 2, 4, 4, 6}[draws.Below(6)]),
+          period(draws.Chance(0.5) ? 0.1 : draws.Scale(0.03, 1)),
           delay(draws.Scale(1e-4, 0.2)),
-          queue(draws.Chance(0.7) ? draws.Scale(1e-5, 0.08) : 0),
+          queue(draws.Chance(0.7) ? draws.Scale(draws.Chance(0.5) ? 1e-5 : 1e-3, 0.08) : 0),
           queueSpread(draws.Between(0.1, 1)),
           queueMemory(draws.Scale(0.01, 10)),
-          jitter(draws.Chance(0.5) ? draws.Scale(1e-5, 0.02) : 0),
+          jitter(draws.Chance(0.5) ? draws.Scale(draws.Chance(0.5) ? 1e-5 : 1e-3, 0.02) : 0),
           sending(draws.Chance(0.7) ? 0.01 : draws.Scale(1e-3, 0.2)),
           loss(draws.Chance(0.4) ? draws.Scale(1e-5, 0.05) : 0),
-          slot(draws.Chance(0.15) ? draws.Scale(5, 30) : NEVER),
-          slotGap(draws.Between(0.05, 0.25)),
-          slotLoss(draws.Between(0.1, 1)),
-          slotDelay(draws.Scale(1e-4, 0.01)),
           route(draws.Chance(0.2) ? draws.Scale(20, 600) : NEVER),
           routeDelay(draws.Scale(0.002, 0.2)),
-          path(StallLaw::Long(0.4, draws)),
-          host(StallLaw::Long(0.5, draws)),
+          cycle(draws),
+          spells(draws),
+          path(StallLaw::Long(0.25, draws)),
+          host(StallLaw::Long(0.3, draws)),
           burst(StallLaw::Burst(0.4, draws)),
+          handover(StallLaw::Handover(0.3, draws)),
           difference(draws.Chance(0.5) ? 0 : draws.Between(0, 1))
     {
     }
 
-    double period;      //!< of heartbeats, s like all times below
+    uint32_t peers;
+    double period;      //!< of heartbeats
     double delay;       //!< constant part
     double queue;       //!< median of the log-normal part
     double queueSpread; //!< deviation of its logarithm
@@ -140,151 +96,178 @@ struct Network
     double jitter;      //!< deviation of a part that is independent
     double sending;     //!< heartbeats leave early or late by up to this share of a period
     double loss;        //!< share of packets
-    double slot;        //!< time between two changes of a satellite
-    double slotGap;     //!< before each
-    double slotLoss;    //!< share of packets lost in it
-    double slotDelay;   //!< highest extra delay of a satellite
     double route;       //!< mean time between two changes of a route
     double routeDelay;  //!< highest extra delay of a route
+    Cycle cycle;
+    Spells spells;
     StallLaw path;
     StallLaw host; //!< of the observer, and of each peer
     StallLaw burst;
+    StallLaw handover; //!< of the observer, and of each peer
     double difference; //!< between peers, deviation of a logarithm
 };
 
-detection::Nanos
-ToNanos(double seconds)
+/** The path from one peer. */
+class Path
 {
-    return detection::Nanos(std::llround(seconds * 1e9));
-}
-
-/** Appends what arrives from a peer. */
-void
-AppendPeer(const Network& network,
-           uint32_t peer,
-           double duration,
-           std::vector<Stall> stalls,
-           Draws& draws,
-           std::vector<detection::PeerArrival>& heartbeats)
-{
-    const double factor = std::exp(network.difference * draws.Normal());
-    StallLaw path = network.path;
-    StallLaw burst = network.burst;
-    path.gap /= factor;
-    burst.gap /= factor;
-    for (const StallLaw& law : {path, network.host, burst})
+  public:
+    /** @param stalls of the observer */
+    Path(const Network& network, double duration, std::vector<Stall> stalls, Draws& draws)
+        : m_network(network),
+          m_draws(draws),
+          m_factor(std::exp(network.difference * draws.Normal())),
+          m_stalls(std::move(stalls)),
+          m_queue(draws.Normal()),
+          m_loss(network.loss * m_factor),
+          m_nextRoute(draws.Exponential(network.route)),
+          m_nextCycle(network.cycle.length *
+                      (1 - (network.cycle.common ? network.cycle.phase : draws.Share())))
     {
-        law.Append(duration, draws, stalls);
+        AddStalls(duration);
     }
-    std::sort(stalls.begin(), stalls.end(), [](const Stall& a, const Stall& b) {
-        return a.from < b.from;
-    });
-    constexpr double LONGEST_WARNING = 3;
-    std::size_t next = 0;
-    std::vector<Stall> near;
-    double queue = draws.Normal();
-    double route = 0;
-    double loss = network.loss * factor;
-    double slotDelay = 0;
-    double nextRoute = draws.Exponential(network.route);
-    double nextSlot = network.slot * (network.slot < NEVER ? draws.Share() : 1);
-    double latest = 0;
-    const double kept = std::exp(-network.period / network.queueMemory);
-    uint64_t sequence = 0;
-    for (double due = network.period * draws.Share(); due < duration; due += network.period)
+
+    /** @return when a packet arrives, if it does; packets are sent in order */
+    std::optional<double> Carry(double sent)
     {
-        const double sent =
-            std::max(0.0, due + network.sending * network.period * draws.Between(-1, 1));
-        queue = kept * queue + std::sqrt(1 - kept * kept) * draws.Normal();
-        if (sent > nextRoute)
+        constexpr double LONGEST_WARNING = 3;
+        ChangeRoute(sent);
+        for (; m_next < m_stalls.size() && m_stalls[m_next].from - LONGEST_WARNING < sent; ++m_next)
         {
-            nextRoute += draws.Exponential(network.route);
-            route = draws.Between(0, network.routeDelay);
-            loss = draws.Chance(0.5) ? draws.Scale(1e-5, 0.05) : loss;
+            m_near.push_back(m_stalls[m_next]);
         }
-        if (sent > nextSlot)
-        {
-            nextSlot += network.slot;
-            slotDelay = draws.Between(0, network.slotDelay);
-        }
-        bool lost = draws.Chance(loss) ||
-                    (sent > nextSlot - network.slotGap && draws.Chance(network.slotLoss));
-        double arrived = sent + network.delay * factor + route + slotDelay +
-                         network.queue * std::exp(network.queueSpread * queue) +
-                         network.jitter * std::abs(draws.Normal());
-        for (; next < stalls.size() && stalls[next].from - LONGEST_WARNING < sent; ++next)
-        {
-            near.push_back(stalls[next]);
-        }
-        near.erase(std::remove_if(near.begin(),
-                                  near.end(),
-                                  [sent](const Stall& stall) { return stall.to < sent; }),
-                   near.end());
-        for (const Stall& stall : near)
+        const auto isOver = [sent](const Stall& stall) { return stall.to < sent; };
+        m_near.erase(std::remove_if(m_near.begin(), m_near.end(), isOver), m_near.end());
+        const double constant = m_network.delay * m_factor + m_routeDelay + m_cycleDelay;
+        bool lost = m_draws.Chance(m_loss);
+        double arrived = sent + constant + DrawQueueing();
+        for (const Stall& stall : m_near)
         {
             if (sent >= stall.from)
             {
-                lost = lost || stall.loses;
-                arrived = std::max(arrived, stall.to + draws.Between(0, 0.002));
+                lost = m_draws.Chance(stall.loss) || lost;
+                arrived = stall.holds
+                              ? std::max(arrived, stall.to + constant + m_draws.Between(0, 0.002))
+                              : arrived + m_draws.Exponential(m_slower);
             }
             else if (sent >= stall.from - stall.warning)
             {
-                arrived += (network.queue + 0.02) * draws.Between(0.5, 4);
+                arrived += (m_network.queue + 0.02) * m_draws.Between(0.5, 4);
             }
         }
-        ++sequence;
-        if (!lost)
+        if (lost)
         {
-            latest = std::max(latest, arrived); // none overtakes another one
-            detection::PeerArrival heartbeat;
-            heartbeat.peer = peer;
-            heartbeat.sequence = sequence;
-            heartbeat.arrived = ToNanos(latest);
-            heartbeat.peerClock = ToNanos(sent);
-            heartbeats.push_back(heartbeat);
+            return std::nullopt;
+        }
+        m_latest = std::max(m_latest, arrived); // none overtakes another one
+        return m_latest;
+    }
+
+  private:
+    void AddStalls(double duration)
+    {
+        StallLaw path = m_network.path;
+        StallLaw burst = m_network.burst;
+        path.gap /= m_factor;
+        burst.gap /= m_factor;
+        for (const StallLaw& law : {path, m_network.host, burst, m_network.handover})
+        {
+            law.Append(0, duration, m_draws, m_stalls);
+        }
+        const Cycle& cycle = m_network.cycle;
+        for (double at = m_nextCycle; at < duration; at += cycle.length)
+        {
+            const bool fails = m_draws.Chance(cycle.outages);
+            const double lasts = fails ? cycle.outage * m_draws.Between(0.8, 1) : cycle.pause;
+            m_stalls.push_back({at, at + lasts, fails ? 1 : cycle.loss, 0, false});
+        }
+        const Spells& spells = m_network.spells;
+        for (double at = m_draws.Exponential(spells.gap); at < duration;)
+        {
+            const double end = at + m_draws.Exponential(spells.length);
+            m_stalls.push_back({at, end, spells.loss, 0, false});
+            spells.stalls.Append(at, end, m_draws, m_stalls);
+            m_slower = spells.slower * (m_network.queue + 0.003);
+            at = end + m_draws.Exponential(spells.gap);
+        }
+        std::stable_sort(m_stalls.begin(), m_stalls.end(), [](const Stall& a, const Stall& b) {
+            return a.from < b.from;
+        });
+    }
+
+    void ChangeRoute(double now)
+    {
+        if (now > m_nextRoute)
+        {
+            m_nextRoute += m_draws.Exponential(m_network.route);
+            m_routeDelay = m_draws.Between(0, m_network.routeDelay);
+            m_loss = m_draws.Chance(0.5) ? m_draws.Scale(1e-5, 0.05) : m_loss;
+        }
+        if (now > m_nextCycle)
+        {
+            m_nextCycle += m_network.cycle.length;
+            m_cycleDelay = m_draws.Between(0, m_network.cycle.delay);
         }
     }
-}
+
+    double DrawQueueing()
+    {
+        double delay = m_network.jitter > 0 ? m_network.jitter * std::abs(m_draws.Normal()) : 0;
+        if (m_network.queue > 0)
+        {
+            m_queue = m_kept * m_queue + std::sqrt(1 - m_kept * m_kept) * m_draws.Normal();
+            delay += m_network.queue * std::exp(m_network.queueSpread * m_queue);
+        }
+        return delay;
+    }
+
+    const Network& m_network;
+    Draws& m_draws;
+    double m_factor;             //!< by which it is worse than the usual path
+    std::vector<Stall> m_stalls; //!< by their beginning
+    std::size_t m_next{0};       //!< first one that is not near yet
+    std::vector<Stall> m_near;
+    double m_queue; //!< logarithm of its delay, in deviations
+    double m_kept{std::exp(-m_network.period / m_network.queueMemory)}; //!< of it, in a period
+    double m_loss;
+    double m_nextRoute;
+    double m_nextCycle;
+    double m_routeDelay{0};
+    double m_cycleDelay{0};
+    double m_slower{0}; //!< mean extra delay in stalls that hold no packet back
+    double m_latest{0}; //!< arrival
+};
 
 } // namespace
 
-RandomNetwork
+Observed
 MakeRandomNetwork(uint64_t seed, double hours)
 {
     constexpr double USUAL_PERIOD = 0.1;
     Draws draws(seed);
     const Network network(draws);
-    const double duration = hours * 3600 * std::max(1.0, network.period / USUAL_PERIOD);
+    const double duration = hours * 3600 * network.period / USUAL_PERIOD / network.peers;
     std::vector<Stall> own;
-    network.host.Append(duration, draws, own);
-    RandomNetwork made;
-    made.period = ToNanos(network.period);
-    for (uint32_t peer = 1; peer <= PEERS; ++peer)
+    network.host.Append(0, duration, draws, own);
+    network.handover.Append(0, duration, draws, own);
+    Observed made{ToNanos(network.period), {}};
+    for (uint32_t peer = 1; peer <= network.peers; ++peer)
     {
-        AppendPeer(network, peer, duration, own, draws, made.heartbeats);
-    }
-    std::stable_sort(made.heartbeats.begin(),
-                     made.heartbeats.end(),
-                     [](const auto& a, const auto& b) { return a.arrived < b.arrived; });
-    return made;
-}
-
-ForecastSamples
-SamplesOf(const RandomNetwork& network, std::size_t most, uint64_t seed)
-{
-    ForecastSamples samples(most, seed);
-    const auto observer = std::make_shared<ObserverRecord>();
-    std::vector<std::unique_ptr<SampleCollector>> peers;
-    for (const detection::PeerArrival& heartbeat : network.heartbeats)
-    {
-        while (peers.size() < heartbeat.peer)
+        Path path(network, duration, own, draws);
+        std::vector<Heard> heard;
+        uint64_t sequence = 0;
+        for (double due = network.period * draws.Share(); due < duration; due += network.period)
         {
-            peers.push_back(std::make_unique<SampleCollector>(network.period, observer, samples));
+            const double sent =
+                std::max(0.0, due + network.sending * network.period * draws.Between(-1, 1));
+            ++sequence;
+            if (const auto arrived = path.Carry(sent))
+            {
+                heard.push_back({peer, sequence, ToNanos(sent), ToNanos(*arrived)});
+            }
         }
-        peers[heartbeat.peer - 1]->OnArrival(heartbeat);
+        made.AddPeer(heard);
     }
-    samples.Finish();
-    return samples;
+    return made;
 }
 
 } // namespace ns3::forecast

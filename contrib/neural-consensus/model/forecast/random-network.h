@@ -2,43 +2,26 @@
 #ifndef RANDOM_NETWORK_H
 #define RANDOM_NETWORK_H
 
-#include "forecast-samples.h"
+#include "observed.h"
 
-#include "ns3/peer-arrival.h"
-
-#include <cstddef>
 #include <cstdint>
-#include <vector>
 
 namespace ns3::forecast
 {
 
-/** The heartbeats that one observer got from four healthy peers. */
-struct RandomNetwork
-{
-    detection::Nanos period{};
-    std::vector<detection::PeerArrival> heartbeats; //!< in the order of arrival
-};
-
 /**
  * Makes up a network, to learn from many kinds. It has a random few of these troubles, each with
- * random parameters: queues, jitter, single losses and bursts of them, stalls of paths and of hosts
- * that hold packets back or lose them (with a heavy tail or without, alone or in spells, with a
- * warning or without), satellites that change at fixed times, and routes that change.
+ * random parameters: queues, jitter, single losses and bursts of them, handovers, stalls of paths
+ * and of hosts that hold packets back or lose them (with a heavy tail or without, with a warning or
+ * without), spells of bad reception, pauses at fixed times, and routes that change.
  *
- * There is no simulated packet in it, so an hour takes a tenth of a second.
+ * There is no simulated packet in it, so an hour takes a hundredth of a second.
  *
  * @param seed the same one makes the same network
- * @param hours of heartbeats, for a period of 100 ms and below; more for longer ones
+ * @param hours of heartbeats from all peers together, were they sent each 100 ms
+ * @return what an observer got from one to six peers
  */
-RandomNetwork MakeRandomNetwork(uint64_t seed, double hours);
-
-/**
- * @param network to learn from
- * @param most samples of each sort
- * @param seed of the choice
- */
-ForecastSamples SamplesOf(const RandomNetwork& network, std::size_t most, uint64_t seed);
+Observed MakeRandomNetwork(uint64_t seed, double hours);
 
 } // namespace ns3::forecast
 

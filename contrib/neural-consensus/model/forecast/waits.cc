@@ -11,12 +11,12 @@ namespace
 
 using Moment = LatenessLaw<double>::Moment;
 
-constexpr std::size_t SOON = 12; //!< moments in the first period
+constexpr std::size_t SOON = 14; //!< moments in the first period
 constexpr std::size_t DUE = 5;   //!< heartbeats whose time is looked at more closely
-constexpr std::size_t LATE = 16; //!< moments after them
-constexpr double LATEST = 300;   //!< periods
-constexpr std::array<double, 6> AFTER{0, 0.01, 0.03, 0.08, 0.2, 0.5}; //!< one was due
-static_assert(MOMENTS == SOON + DUE * AFTER.size() + LATE);
+constexpr std::size_t LATE = 18; //!< moments after them, each a tenth later than the one before
+constexpr std::size_t LAST = 8;  //!< and each a third, up to 300 periods
+constexpr std::array<double, 8> AFTER{0, 0.01, 0.03, 0.08, 0.2, 0.35, 0.5, 0.75}; //!< one was due
+static_assert(MOMENTS == SOON + DUE * AFTER.size() + LATE + LAST);
 
 /** Moments at which a suspicion may begin, the first one first. */
 struct Choices
@@ -33,9 +33,22 @@ struct Choices
             moments.logDelay[next] = static_cast<float>(moment.logDelay);
             ++next;
         };
-        for (std::size_t i = 0; i < SOON; ++i)
+        for (const double at : std::array<double, SOON>{0.002,
+                                                        0.004,
+                                                        0.008,
+                                                        0.014,
+                                                        0.022,
+                                                        0.035,
+                                                        0.06,
+                                                        0.1,
+                                                        0.16,
+                                                        0.24,
+                                                        0.35,
+                                                        0.47,
+                                                        0.6,
+                                                        0.78})
         {
-            add(2e-3 * std::pow(500.0, static_cast<double>(i) / SOON));
+            add(at);
         }
         for (std::size_t due = 1; due <= DUE; ++due)
         {
@@ -44,9 +57,10 @@ struct Choices
                 add(static_cast<double>(due) + after);
             }
         }
-        for (std::size_t i = 0; i < LATE; ++i)
+        add(DUE + 1);
+        for (std::size_t i = 1; i < LATE + LAST; ++i)
         {
-            add((DUE + 1) * std::pow(LATEST / (DUE + 1), static_cast<double>(i) / (LATE - 1)));
+            add(lateness[next - 1] * (i < LATE ? 1.1 : 4.0 / 3));
         }
     }
 

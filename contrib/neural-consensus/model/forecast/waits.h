@@ -25,7 +25,7 @@ constexpr double LEAST_WORTH = 3;
 constexpr double WORTH_STEP = 4;
 
 /** Moments at which a suspicion may begin. */
-constexpr std::size_t MOMENTS = 58;
+constexpr std::size_t MOMENTS = 80;
 
 /** How late a heartbeat may be for each worth of a mistake. */
 struct Waits

@@ -254,7 +254,7 @@ TensorsOf(const StoredModel& model)
 
 /** Takes the weights of the forecast out of the tensors. */
 void
-TakeForecast(StoredModel& model)
+TakeForecast(StoredModel& model, uint32_t version)
 {
     const auto found =
         std::find_if(model.tensors.begin(), model.tensors.end(), [](const StoredTensor& tensor) {
@@ -262,7 +262,8 @@ TakeForecast(StoredModel& model)
         });
     if (found != model.tensors.end())
     {
-        model.forecast = forecast::LatenessNetwork::Shaped(found->values);
+        model.forecast = version == 5 ? forecast::LatenessNetwork::Widened(found->values)
+                                      : forecast::LatenessNetwork::Shaped(found->values);
         model.tensors.erase(found);
     }
 }
@@ -363,7 +364,7 @@ DecodeModelFile(const std::string& bytes, const std::string& name)
         {
             DropSilences(model);
         }
-        TakeForecast(model);
+        TakeForecast(model, version);
         return model;
     }
     catch (const json::exception& e)

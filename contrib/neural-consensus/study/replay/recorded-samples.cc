@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "recorded-samples.h"
 
+#include "heartbeat-reader.h"
 #include "recording-replay.h"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 
@@ -30,6 +32,33 @@ ReadSamples(const std::string& path,
     replay.Run(progress);
     samples.Finish();
     return samples;
+}
+
+std::vector<forecast::Observed>
+ReadPaths(const std::string& path)
+{
+    std::vector<forecast::Observed> paths;
+    for (const HeartbeatSurvey::Pair& pair : SurveyHeartbeats(path, nullptr).pairs)
+    {
+        paths.push_back({pair.period, {}});
+    }
+    HeartbeatReader reader(path);
+    HeartbeatPairs indices;
+    for (RecordedHeartbeat beat; reader.Next(beat);)
+    {
+        std::vector<forecast::Heard>& heard = paths.at(indices.IndexOf(beat)).heartbeats;
+        if (beat.arrived)
+        {
+            heard.push_back({1, beat.sequence, beat.sent, *beat.arrived});
+        }
+    }
+    for (forecast::Observed& each : paths)
+    {
+        std::stable_sort(each.heartbeats.begin(), each.heartbeats.end(), [](auto& a, auto& b) {
+            return a.arrived < b.arrived;
+        });
+    }
+    return paths;
 }
 
 } // namespace ns3

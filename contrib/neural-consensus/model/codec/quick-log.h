@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#ifndef QUICK_LOG_H
+#define QUICK_LOG_H
+
+#include <cstdint>
+#include <cstring>
+
+namespace ns3::codec
+{
+
+/**
+ * The natural logarithm of a number above 0, exact to 1e-6 and the same on every machine. Loops
+ * over it become vector instructions, unlike those over std::log().
+ */
+inline float
+QuickLog(float x)
+{
+    constexpr int32_t ROOT_OF_HALF = 0x3F3504F3; // its bits
+    constexpr int32_t OCTAVE = 1 << 23;
+    int32_t bits = 0;
+    std::memcpy(&bits, &x, sizeof bits);
+    // Whole octaves are in the exponent of the float, and the rest is within half an octave of 1.
+    const int32_t octaves = (bits - ROOT_OF_HALF) >> 23;
+    bits -= octaves * OCTAVE;
+    float rest = 0;
+    std::memcpy(&rest, &bits, sizeof rest);
+    const float z = (rest - 1) / (rest + 1);
+    const float square = z * z;
+    return static_cast<float>(octaves) * 0.693147181F +
+           2 * z * (1 + square * (1.0F / 3 + square * (1.0F / 5 + square * (1.0F / 7))));
+}
+
+} // namespace ns3::codec
+
+#endif /* QUICK_LOG_H */

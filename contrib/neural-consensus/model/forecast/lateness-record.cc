@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: MIT
+#include "lateness-record.h"
+
+#include "model/codec/quick-exp.h"
+
+#include <chrono>
+
+namespace ns3::forecast
+{
+
+void
+LatenessRecord::Add(Nanos now, float lateness, float unrest, std::size_t paths)
+{
+    constexpr Nanos FADING_STEP = std::chrono::seconds(20);
+    constexpr float BINS_A_LOG = STEPS * 1.44269504F;
+    const bool fades = now >= m_faded + FADING_STEP;
+    if (fades)
+    {
+        Fade(now);
+    }
+    const float log = Log(lateness);
+    const std::size_t place =
+        std::min(BINS - 1, static_cast<std::size_t>(std::max(0.0F, log - Log(0)) * BINS_A_LOG));
+    for (Bin* bin : {&m_bins[place], &m_all})
+    {
+        bin->count += 1;
+        bin->logs += log;
+        bin->unrest += unrest;
+    }
+    m_highest = std::max(m_highest, place);
+    if (fades || place >= m_lowest)
+    {
+        FindTail(paths);
+    }
+}
+
+void
+LatenessRecord::Fade(Nanos now)
+{
+    constexpr Nanos MEMORY = std::chrono::hours(2);
+    constexpr float FORGOTTEN = 1e-6F; // before floats become so small that they are slow
+    const float kept = codec::QuickExp(-Ratio(now - m_faded, MEMORY));
+    const auto fade = [kept](Bin& bin) {
+        bin = bin.count * kept < FORGOTTEN
+                  ? Bin{}
+                  : Bin{bin.count * kept, bin.logs * kept, bin.unrest * kept};
+    };
+    std::for_each(m_bins.begin(), m_bins.end(), fade);
+    fade(m_all);
+    m_faded = now;
+}
+
+void
+LatenessRecord::FindTail(std::size_t paths)
+{
+    m_tail.lateness.fill(Log(0));
+    m_tail.warning.fill(0);
+    float wanted = static_cast<float>(std::max<std::size_t>(paths, 1)) / 2;
+    std::size_t rank = 0;
+    Bin later;
+    // The first bin has the heartbeats that were not late at all.
+    for (m_lowest = m_highest + 1; m_lowest > 1 && rank < RANKS;)
+    {
+        const Bin& bin = m_bins[--m_lowest];
+        later.count += bin.count;
+        later.unrest += bin.unrest;
+        for (; rank < RANKS && later.count >= wanted; ++rank, wanted *= 4)
+        {
+            m_tail.lateness[rank] = bin.logs / bin.count;
+            m_tail.warning[rank] = later.unrest / later.count - UsualUnrest();
+        }
+    }
+}
+
+const LatenessRecord::Tail&
+LatenessRecord::GetTail() const
+{
+    return m_tail;
+}
+
+float
+LatenessRecord::Count() const
+{
+    return m_all.count;
+}
+
+float
+LatenessRecord::UsualUnrest() const
+{
+    return m_all.count > 0 ? m_all.unrest / m_all.count : 0;
+}
+
+} // namespace ns3::forecast
