@@ -2,7 +2,7 @@
 # at one false alarm a node-day. doc/results-classes.md has what came out.
 
 slow_peers:
-  options: --nodes=5 --profile=witness --heartbeat-trace
+  options: --nodes=5 --profile=witness --heartbeat-trace --ns3::NeuralFailureDetector::SlownessAlarm=true
   period_s: 0.1
   peers: 4 # that each node watches
   networks:
