@@ -1,10 +1,10 @@
 """How soon each detector notices a crash, at equal rates of wrong suspicions.
 
-python3 -m workflow.silences.judge CURVES RATIOS RATES NETWORK=QOS[+QOS...]...
+python3 -m workflow.silences.judge CURVES RATIOS RATES KIND:NETWORK=QOS[+QOS...]...
 
-QOS is what replay-detectors writes. Each detector has one number that is chosen with hindsight for each
-network: a timeout, a factor, or what a mistake is worth. Detectors that decide with those of other observers
-are compared with each other.
+KIND is phones, recorded or simulated, and QOS what replay-detectors writes. Each detector has one number that
+is chosen with hindsight for each network: a timeout, a factor, or what a mistake is worth. Detectors that
+decide with those of other observers also choose how many have to agree, and are compared with each other.
 """
 
 from __future__ import annotations
@@ -17,7 +17,10 @@ import pandas as pd
 LEARNED = "neural"
 CONTROL = "neural without weights"
 CONSTANT = "fixed-timeout"
+RULES = ["recent-delay", "longest-silence"]
 TOGETHER = " together"
+# Recordings of a few hours say little of rarer wrong suspicions.
+LEAST_RATE = 3
 
 
 def settings(paths: list[str]) -> pd.DataFrame:
@@ -52,24 +55,23 @@ def time_at(rate: float, curve: pd.DataFrame) -> float:
     return float(np.exp(place))
 
 
-def ratios(network: str, curves: pd.DataFrame, rates: list[float]) -> list[dict[str, object]]:
+def ratios(curves: pd.DataFrame, rates: list[float]) -> list[dict[str, float]]:
     """The time of each detector at each rate, and the learned one's over that of its rivals."""
+    tuned = curves[curves.promised.isna()]
     rows = []
     for rate in rates:
-        times = {name: time_at(rate, curve) for name, curve in curves.groupby("detector", sort=False)}
-        learned = times.get(LEARNED, float("nan"))
-        by_hand = [
-            time for name, time in times.items()
-            if name not in (LEARNED, CONTROL, CONSTANT) and not name.endswith(TOGETHER)
-        ]
+        times = {name: time_at(rate, curve) for name, curve in tuned.groupby("detector", sort=False)}
+        by_hand = np.fmin.reduce([times[name] for name in RULES])
         rows.append({
-            "network": network,
             "mistakes_per_hour": rate,
             **{f"{name}_s": time for name, time in times.items()},
-            "over_constant": learned / times[CONSTANT],
-            "over_rules": learned / np.nanmin(by_hand) if by_hand else float("nan"),
-            "together_over_constant": times.get(LEARNED + TOGETHER, float("nan"))
-            / times.get(CONSTANT + TOGETHER, float("nan")),
+            "over_constant": times[LEARNED] / times[CONSTANT],
+            "over_rules": times[LEARNED] / by_hand,
+            "rules_over_constant": by_hand / times[CONSTANT],
+            "control_over_constant": times[CONTROL] / times[CONSTANT],
+            "control_over_rules": times[CONTROL] / by_hand,
+            "together_over_constant": times.get(LEARNED + TOGETHER, np.nan)
+            / times.get(CONSTANT + TOGETHER, np.nan),
         })
     return rows
 
@@ -78,12 +80,14 @@ def main() -> None:
     curves_path, ratios_path, rates, *networks = sys.argv[1:]
     all_curves, all_ratios = [], []
     for each in networks:
-        network, _, paths = each.partition("=")
+        kind, _, rest = each.partition(":")
+        network, _, paths = rest.partition("=")
         curves = settings(paths.split("+"))
-        all_curves.append(curves.assign(network=network))
-        all_ratios += ratios(network, curves, [float(rate) for rate in rates.split(",")])
+        all_curves.append(curves.assign(network=network, kind=kind))
+        found = pd.DataFrame(ratios(curves, [float(rate) for rate in rates.split(",")]))
+        all_ratios.append(found.assign(network=network, kind=kind).set_index(["network", "kind"]))
     pd.concat(all_curves).to_csv(curves_path, index=False, float_format="%.5g")
-    pd.DataFrame(all_ratios).to_csv(ratios_path, index=False, float_format="%.4g")
+    pd.concat(all_ratios).to_csv(ratios_path, float_format="%.4g")
 
 
 if __name__ == "__main__":

@@ -1,47 +1,87 @@
-"""Mean time to notice a crash against wrong suspicions, a panel for each network."""
+"""Mean time to notice a crash against wrong suspicions: at a glance, and with a panel for each network."""
 
 import numpy as np
 import pandas as pd
 from matplotlib import pyplot as plt
+from matplotlib import ticker
 
-from workflow.shared.plot_style import COLOURS, save
+from workflow.shared.plot_style import COLOURS, plain, save
+from workflow.silences.judge import CONSTANT, LEARNED, LEAST_RATE, RULES, time_at
 
 LINES = {
-    "fixed-timeout": ("best constant timeout", COLOURS[7], "-"),
-    "recent-delay": ("best rule by hand", COLOURS[1], "-"),
-    "neural": ("neural detector", COLOURS[4], "-"),
+    "best constant timeout": ([CONSTANT], COLOURS[7]),
+    "best rule by hand": (RULES, COLOURS[1]),
+    "neural detector": ([LEARNED], COLOURS[4]),
 }
+RATES = np.geomspace(1, 100, 41)
 
 
-def frontier(curve: pd.DataFrame) -> pd.DataFrame:
-    """Settings that no quicker one beats, and that were wrong at all."""
-    ordered = curve[curve.mistakes > 0].sort_values("detection_s")
-    best = ordered.mistakes_per_hour < ordered.mistakes_per_hour.cummin().shift(fill_value=np.inf)
-    return ordered[best]
+def times_of(curves: pd.DataFrame, detectors: list[str]) -> np.ndarray:
+    """At each rate the time of the quickest detector; of several networks the geometric mean."""
+    times = [
+        np.fmin.reduce([[time_at(rate, mine[mine.detector == name]) for rate in RATES] for name in detectors])
+        for _, mine in curves[curves.promised.isna()].groupby("network")
+    ]
+    return np.exp(np.log(times).mean(axis=0))
 
 
-curves = pd.read_csv(snakemake.input.curves)
-networks = [
-    name for name, mine in curves.groupby("network", sort=False)
-    if len(frontier(mine[mine.detector == "fixed-timeout"])) > 1
-] or list(curves.network.unique())
-columns = min(4, len(networks))
-rows = -(-len(networks) // columns)
-figure, grid = plt.subplots(rows, columns, figsize=(2.9 * columns, 2.6 * rows), squeeze=False)
-for axes, network in zip(grid.flat, networks):
-    mine = curves[curves.network == network]
-    for detector, (label, colour, style) in LINES.items():
-        best = frontier(mine[mine.detector == detector])
-        axes.plot(best.mistakes_per_hour, best.detection_s, style, color=colour, label=label, linewidth=1.8)
-    axes.set(xscale="log", yscale="log", xlim=(0.3, 100), title=network)
-    axes.grid(which="major", alpha=0.3)
-for axes in grid.flat[len(networks):]:
-    axes.axis("off")
-for axes in grid[-1]:
-    axes.set_xlabel("wrong suspicions an hour")
-for axes in grid[:, 0]:
-    axes.set_ylabel("time to notice a crash, s")
-handles, labels = grid.flat[0].get_legend_handles_labels()
-figure.legend(handles, labels, loc="upper center", ncol=3, bbox_to_anchor=(0.5, 1.05))
-figure.tight_layout()
-save(figure, snakemake.output.picture)
+def draw_curves(axes: plt.Axes, curves: pd.DataFrame, title: str) -> None:
+    for label, (detectors, colour) in LINES.items():
+        axes.plot(RATES, times_of(curves, detectors), color=colour, label=label, linewidth=2)
+    axes.set(xscale="log", xlim=(RATES[0], RATES[-1]), ylim=(0, None), title=title)
+    axes.set_xticks([1, 3, 10, 30, 100])
+    axes.xaxis.set_major_formatter(ticker.ScalarFormatter())
+    axes.minorticks_off()
+    axes.grid(alpha=0.3)
+
+
+def draw_ratios(axes: plt.Axes, ratios: pd.DataFrame) -> None:
+    judged = ratios[ratios.mistakes_per_hour >= LEAST_RATE]
+    means = judged.groupby(["kind", "network"], sort=False)[["over_constant", "rules_over_constant"]].mean()
+    simulated = means.index.get_level_values("kind") == "simulated"
+    places = -(np.arange(len(means)) + 1.2 * simulated)
+    axes.axvline(1, color=COLOURS[7], linewidth=2)
+    axes.hlines(places, means.over_constant, 1, color=COLOURS[4], alpha=0.35, linewidth=3)
+    axes.plot(means.rules_over_constant, places, "D", color=COLOURS[1], markersize=5)
+    axes.plot(means.over_constant, places, "o", color=COLOURS[4], markersize=7)
+    axes.set_yticks(places, [plain(network) for _, network in means.index])
+    for name, mine in (("real networks", places[~simulated]), ("simulated networks", places[simulated])):
+        if len(mine):
+            axes.text(0.02, mine[0] + 0.8, name, fontweight="bold", va="center")
+    axes.set(xlim=(0, max(1.2, 1.05 * means.max().max())), ylim=(places[-1] - 0.7, places[0] + 1.4))
+    axes.set(title="Each network, at 3 to 30 wrong suspicions an hour")
+    axes.set_xlabel("time to notice a crash, over that of the best constant timeout")
+
+
+def at_a_glance(curves: pd.DataFrame, ratios: pd.DataFrame) -> plt.Figure:
+    figure, (left, right) = plt.subplots(1, 2, figsize=(10.5, 4.4), width_ratios=[1, 1.1])
+    phones = curves[curves.kind == "phones"]
+    shown, name = (curves, "All networks") if phones.empty else (phones, "Real phones in cars")
+    draw_curves(left, shown, f"{name}: {shown.groupby('network').hours.first().sum():.0f} hours, never seen")
+    left.set(xlabel="wrong suspicions an hour", ylabel="time to notice a crash, s")
+    left.legend()
+    draw_ratios(right, ratios)
+    figure.tight_layout()
+    return figure
+
+
+def by_network(curves: pd.DataFrame) -> plt.Figure:
+    networks = curves.network.unique()
+    columns = min(5, len(networks))
+    rows = -(-len(networks) // columns)
+    figure, grid = plt.subplots(rows, columns, figsize=(2.6 * columns, 2.3 * rows + 0.4), squeeze=False)
+    for axes, network in zip(grid.flat, networks):
+        draw_curves(axes, curves[curves.network == network], plain(network))
+    for axes in grid.flat[len(networks):]:
+        axes.axis("off")
+    figure.supxlabel("wrong suspicions an hour")
+    figure.supylabel("time to notice a crash, s")
+    lines, labels = grid.flat[0].get_legend_handles_labels()
+    figure.legend(lines, labels, loc="lower center", ncol=3, bbox_to_anchor=(0.5, 1))
+    figure.tight_layout()
+    return figure
+
+
+measured = pd.read_csv(snakemake.input.curves)
+save(at_a_glance(measured, pd.read_csv(snakemake.input.ratios)), snakemake.output.picture)
+save(by_network(measured), snakemake.output.curves)

@@ -1,7 +1,8 @@
 # How soon detectors notice crashes at equal rates of wrong suspicions, in networks that the neural one has
-# never seen: scripts/workflow.sh silences. silences_smoke is the same with little of everything.
+# never seen: scripts/workflow.sh silences. silences_smoke is the same with little of everything, and without
+# recordings.
 
-import shlex
+from workflow.silences.restarts import faults_of
 
 
 configfile: "workflow/silences/settings.yaml"
@@ -16,23 +17,31 @@ wildcard_constraints:
     recorded="[A-Za-z0-9-]+",
 
 
+include: "recordings.smk"
+
+
+def silence_seed(wildcards, number):
+    settings = SILENCES[wildcards.silences]
+    return settings["first_seed"] + 1000 * settings["networks"].index(wildcards.simulated) + number
+
+
 def silence_options(wildcards):
     settings = SILENCES[wildcards.silences]
-    place = settings["networks"].index(wildcards.simulated)
-    seed = settings["first_seed"] + 1000 * place + int(wildcards.number)
+    seed = silence_seed(wildcards, int(wildcards.number))
     return f"--topology={wildcards.simulated} {settings['options']} --duration={settings['run_s']}s --RngRun={seed}"
 
 
 def judged_silences(study):
-    """By network, what replay-detectors says of its recordings."""
+    """Of each network its name, its kind, and what replay-detectors says of its recordings."""
     settings = SILENCES[study]
-    return {
-        **{name: [f"results/{study}/recorded/{name}.csv"] for name in settings["recordings"]},
-        **{
-            name: [f"results/{study}/simulated/{name}-{number}.csv" for number in range(settings["runs"])]
-            for name in settings["networks"]
-        },
-    }
+    recorded = [
+        (each["name"], "phones" if each.get("phones") else "recorded", key)
+        for key, each in public_recordings(study).items()
+    ] + [(name, "recorded", name) for name in settings["recordings"]]
+    return [(name, kind, [f"results/{study}/recorded/{key}.csv"]) for name, kind, key in recorded] + [
+        (name, "simulated", [f"results/{study}/simulated/{name}-{run}.csv" for run in range(settings["runs"])])
+        for name in settings["networks"]
+    ]
 
 
 def steps(low, high, number):
@@ -40,35 +49,50 @@ def steps(low, high, number):
     return "/".join(f"{low * (high / low) ** (i / (number - 1)):.4g}" for i in range(number))
 
 
-def rivals(wildcards):
-    """Each detector with its settings: times from a period of 100 ms to 150 of them."""
-    count = SILENCES[wildcards.silences]["timeouts"]
-    times = steps(0.102, 15, count)
+def alone(wildcards, input):
+    """Detectors that use the heartbeats of one observer, each with its settings."""
+    settings = SILENCES[wildcards.silences]
+    times = steps(0.102, 30, settings["timeouts"])
     return (
         f"--detector=fixed-timeout:timeout={times} --detector=recent-delay:timeout={times}"
-        f" --detector=longest-silence:ceiling=60s,factor={steps(0.4, 6, max(count // 4, 2))}"
+        f" --detector=longest-silence:ceiling=60s,factor={steps(0.3, 6, settings['timeouts'] // 4)}"
+        f" --detector=neural:model={input.model},mistakes=1/3/10/30"
+        f" --detector=neural:model={input.model},worth={steps(30, 3e6, settings['worths'])}"
+        f" --detector=neural:model={input.zero},worth={steps(3, 3e6, settings['worths'] // 2)}"
     )
 
 
-def together(wildcards):
-    """Constant timeouts of several observers that have to agree."""
+def together(wildcards, input):
+    """Those of several observers that have to agree."""
     settings = SILENCES[wildcards.silences]
-    return f"--detector=fixed-timeout:gossip={settings['votes']},timeout={steps(0.102, 2, settings['timeouts'] // 2)}"
+    votes = f"gossip={settings['votes']}"
+    return (
+        f"--detector=fixed-timeout:{votes},timeout={steps(0.102, 4, settings['timeouts'] // 4)}"
+        f" --detector=neural:model={input.model},gossip=3,mistakes=1"
+        f" --detector=neural:model={input.model},{votes},worth={steps(10, 1e5, settings['worths'] // 2)}"
+    )
 
 
-WORTHS = "10/30/100/300/1000/3000/10000/30000/100000/300000/1000000/3000000/10000000"
+def model_for_recording(wildcards):
+    taught = wildcards.recorded in public_recordings(wildcards.silences, taught=True)
+    return f"results/forecast/without-{wildcards.recorded}.ncm" if taught else SILENCES[wildcards.silences]["model"]
+
+
+def results_of_silences(study):
+    return [f"results/{study}/{name}" for name in ("silences.png", "curves.png", "tables.md")]
+
+
+include: "adaptation.smk"
 
 
 rule silences:
     input:
-        "results/silences/silences.png",
-        "results/silences/tables.md",
+        results_of_silences("silences"),
 
 
 rule silences_smoke:
     input:
-        "results/silences_smoke/silences.png",
-        "results/silences_smoke/tables.md",
+        results_of_silences("silences_smoke"),
 
 
 rule silence_trace:
@@ -93,89 +117,100 @@ rule zero_model:
         "{PROGRAMS}/train-forecast --zero --model=models/core.ncm --out={output.model}"
 
 
-rule model_without_recording:
-    input:
-        lambda wildcards: list(SILENCES[wildcards.silences]["recordings"].values()),
-    output:
-        model="results/{silences}/without-{recorded}.ncm",
-    params:
-        build=BUILD,
-        settings=lambda wildcards: SILENCES[wildcards.silences],
-        others=lambda wildcards: " ".join(
-            f"--recording={shlex.quote(path)}"
-            for name, path in SILENCES[wildcards.silences]["recordings"].items()
-            if name != wildcards.recorded
-        ),
-    shell:
-        "{PROGRAMS}/train-forecast --model=models/core.ncm --out={output.model} --quiet {params.others}"
-        " --random-networks={params.settings[random_networks]} --steps={params.settings[steps]}"
-
-
 # The shipped model has seen no simulated network but those that train-forecast makes up.
 rule judge_simulated:
     input:
         trace="results/{silences}/simulated/{simulated}-{number}.trace",
-        model="models/core.ncm",
+        model=lambda wildcards: SILENCES[wildcards.silences]["model"],
         zero="results/{silences}/zero.ncm",
     output:
         qos="results/{silences}/simulated/{simulated}-{number}.csv",
     params:
         build=BUILD,
-        rivals=rivals,
+        alone=alone,
         together=together,
     shell:
-        "{PROGRAMS}/replay-detectors --quiet --trace={input.trace} --qos={output.qos} {params.rivals} {params.together}"
-        " --detector=neural:model={input.model},mistakes=1 --detector=neural:model={input.model},worth={WORTHS}"
-        " --detector=neural:model={input.model},gossip=3,mistakes=1"
-        " --detector=neural:model={input.model},gossip=3,worth={WORTHS}"
-        " --detector=neural:model={input.zero},worth={WORTHS}"
+        "{PROGRAMS}/replay-detectors --quiet --trace={input.trace} --qos={output.qos} {params.alone} {params.together}"
 
 
 rule judge_recorded:
     input:
-        trace=lambda wildcards: SILENCES[wildcards.silences]["recordings"][wildcards.recorded],
-        model="results/{silences}/without-{recorded}.ncm",
+        trace=lambda wildcards: SILENCES[wildcards.silences]["recordings"].get(
+            wildcards.recorded, f"results/recordings/{wildcards.recorded}.csv"
+        ),
+        model=model_for_recording,
         zero="results/{silences}/zero.ncm",
     output:
         qos="results/{silences}/recorded/{recorded}.csv",
     params:
         build=BUILD,
-        rivals=rivals,
+        alone=alone,
     shell:
-        "{PROGRAMS}/replay-detectors --quiet --trace={input.trace:q} --qos={output.qos} {params.rivals}"
-        " --detector=neural:model={input.model},mistakes=1 --detector=neural:model={input.model},worth={WORTHS}"
-        " --detector=neural:model={input.zero},worth={WORTHS}"
+        "{PROGRAMS}/replay-detectors --quiet --trace={input.trace:q} --qos={output.qos} {params.alone}"
+
+
+rule restart_of_observer:
+    input:
+        model=lambda wildcards: SILENCES[wildcards.silences]["model"],
+    output:
+        run=directory("results/{silences}/restarts/{simulated}-{observer}"),
+    wildcard_constraints:
+        observer="old|restarted",
+    params:
+        build=BUILD,
+        seed=lambda wildcards: silence_seed(wildcards, 999),
+        faults=lambda wildcards: faults_of(wildcards.observer, **SILENCES[wildcards.silences]["restarts"]),
+    shell:
+        "{PROGRAMS}/consensus-scenario --quiet --topology={wildcards.simulated} --nodes=5 --clients=0"
+        " --detector=neural:model={input.model} --RngRun={params.seed} {params.faults} --out={output.run}"
+
+
+rule compare_restarts:
+    input:
+        lambda wildcards: [
+            f"results/{wildcards.silences}/restarts/{name}-{observer}"
+            for name in SILENCES[wildcards.silences]["networks"]
+            for observer in ("old", "restarted")
+        ],
+    output:
+        restarts="results/{silences}/restarts.csv",
+    shell:
+        "{sys.executable} -m workflow.silences.restarts {output.restarts} {input}"
 
 
 rule compare_silences:
     input:
-        lambda wildcards: sum(judged_silences(wildcards.silences).values(), []),
+        lambda wildcards: [path for _, _, paths in judged_silences(wildcards.silences) for path in paths],
     output:
         curves="results/{silences}/curves.csv",
         ratios="results/{silences}/ratios.csv",
     params:
         rates=lambda wildcards: ",".join(str(rate) for rate in SILENCES[wildcards.silences]["rates"]),
-        networks=lambda wildcards: " ".join(
-            f"{name}={'+'.join(paths)}" for name, paths in judged_silences(wildcards.silences).items()
-        ),
+        networks=lambda wildcards: [
+            f"{kind}:{name}={'+'.join(paths)}" for name, kind, paths in judged_silences(wildcards.silences)
+        ],
     shell:
-        "{sys.executable} -m workflow.silences.judge {output.curves} {output.ratios} {params.rates} {params.networks}"
+        "{sys.executable} -m workflow.silences.judge {output.curves} {output.ratios} {params.rates}"
+        " {params.networks:q}"
 
 
 rule tables_of_silences:
     input:
         curves="results/{silences}/curves.csv",
         ratios="results/{silences}/ratios.csv",
+        restarts="results/{silences}/restarts.csv",
     output:
         tables="results/{silences}/tables.md",
     shell:
-        "{sys.executable} -m workflow.silences.tables {input.curves} {input.ratios} {output.tables}"
+        "{sys.executable} -m workflow.silences.tables {input.curves} {input.ratios} {input.restarts} {output.tables}"
 
 
 rule plot_silences:
     input:
         curves="results/{silences}/curves.csv",
+        ratios="results/{silences}/ratios.csv",
     output:
         picture="results/{silences}/silences.png",
+        curves="results/{silences}/curves.png",
     script:
         "plot.py"

@@ -2,25 +2,75 @@
 # never seen: scripts/workflow.sh silences.
 
 silences:
+  model: models/core.ncm
   options: --nodes=5 --clients=0 --evidence=0 --heartbeat-trace
   first_seed: 60000000
   run_s: 3600
   runs: 2 # of each network
   networks: [lan, wan, internet, starlink, lte, lte-driving, shifting]
-  # Recordings of real networks, by name. doc/silences.md has the commands that make them.
-  recordings: {}
-  # A network is trained for each recording, without it.
-  random_networks: 600
-  steps: 16000
-  timeouts: 40 # settings of each rule, from one period of the heartbeats to 150
+
+  # Public measurements, which the study clones (doc/silences.md has their credits and flaws).
+  sources:
+    drives-2022:
+      url: https://github.com/NUWiNS/imc2023-cellular-network-performance-on-wheels-data
+      commit: d2e04b4c1f9d5150afae3a2656b1c511dfa865f6
+      folder: throughput_rtt_coverage_ho/coverage/handover_logger
+      form: logcat
+    drives-2023:
+      url: https://github.com/NUWiNS/pam2025-multi-carrier-dataset
+      commit: 782b712599f3710f7d3acff57097af6ca14660ae
+      folder: datasets/raw_files/ping
+      form: ping
+    test-site:
+      url: https://github.com/zxr805/CICV5G
+      commit: ea215aa92c31d835b509abedeba8c01a38be18c6
+      folder: data
+      form: echoes
+    shipyard:
+      url: https://github.com/minarady1/wifi_for_industrial_robotics
+      commit: 1996e5bb69b9ba4d25060cbc14838ddedf65cff2
+      folder: logs
+      form: ros
+  # Recordings made of them. The shipped forecast has learned from those with `taught`, so each of these is
+  # judged by one that is trained without it. Those of `phones` make the headline.
+  public:
+    ATT-2022: {name: AT&T 2022, source: drives-2022, files: '_to_.*/R5CR', phones: true}
+    T-Mobile-2022: {name: T-Mobile 2022, source: drives-2022, files: '_to_.*/(1204|2615)', phones: true}
+    Verizon-2022: {name: Verizon 2022, source: drives-2022, files: '_to_.*/1C08', phones: true}
+    ATT-2023: {name: AT&T 2023, source: drives-2023, files: '(^|/)atnt/', phones: true, taught: true}
+    T-Mobile-2023: {name: T-Mobile 2023, source: drives-2023, files: '(^|/)tmobile/', phones: true, taught: true}
+    Verizon-2023: {name: Verizon 2023, source: drives-2023, files: '(^|/)verizon/', phones: true, taught: true}
+    # Without merged files, a copy, other periods, and a run whose sender pauses.
+    5G:
+      name: 5G test site
+      source: test-site
+      files: '^(?!.*(frequency|n78_v50_run03|arterial_n8_v50_run01|w2s_n8_v50_run0[456])).*_(run)?\d+\.txt$'
+      taught: true
+    # Without a run in which a clock jumps.
+    Wi-Fi: {name: Wi-Fi shipyard, source: shipyard, files: '^(?!.*ax_80mhz_5ghz_run2_loc3)log_perama_site_.*_loc\d\.json$'}
+  recordings: {} # files of your own, by name
+
+  # As train-forecast has them.
+  random_networks: 3000
+  steps: 30000
+
+  timeouts: 80 # settings of each rule, from 0.1 to 30 s
+  worths: 16 # of the neural detector
   votes: 2/3/4 # observers that have to agree, of four
   rates: [1, 3, 10, 30] # wrong suspicions an hour
+
+  # A server crashes again and again, once with an observer that has just restarted and once without.
+  restarts: {first_s: 300, crashes: 10, gap_s: 20, before_s: 2}
+
+  # Of the target `adaptation`: public recordings and simulated networks, and how much of each is learned from.
+  adaptation: {networks: [T-Mobile-2022, Verizon-2022, lte, internet], minutes: [10, 60]}
 
 silences_smoke:
   run_s: 300
   runs: 1
   networks: [lan, internet]
-  random_networks: 5
-  steps: 50
+  public: null
   timeouts: 12
+  worths: 6
   votes: 3
+  restarts: {first_s: 20, crashes: 2}

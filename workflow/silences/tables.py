@@ -1,6 +1,6 @@
-"""Writes the tables of doc/results.md: the neural detector beside its rivals, and its promise.
+"""Writes the tables of doc/results.md: the neural detector beside its rivals, its promise, and its goals.
 
-python3 -m workflow.silences.tables CURVES RATIOS TABLES
+python3 -m workflow.silences.tables CURVES RATIOS RESTARTS TABLES
 """
 
 from __future__ import annotations
@@ -11,7 +11,14 @@ from pathlib import Path
 import pandas as pd
 
 from workflow.shared.texts import markdown
+from workflow.silences.goals import goals
 from workflow.silences.judge import CONSTANT, LEARNED, TOGETHER, time_at
+
+RAREST = 0.05  # wrong suspicions an hour that a rival is tuned to, where the neural detector made fewer
+
+
+def number(value: float) -> str:
+    return "-" if pd.isna(value) else f"{value:.2f}"
 
 
 def comparison(ratios: pd.DataFrame) -> pd.DataFrame:
@@ -19,8 +26,8 @@ def comparison(ratios: pd.DataFrame) -> pd.DataFrame:
     rows = []
     for network, mine in ratios.groupby("network", sort=False):
         cells = {
-            f"{rate:g} an hour": f"{over:.2f} ({rules:.2f})" if over == over else "-"
-            for rate, over, rules in zip(mine.mistakes_per_hour, mine.over_constant, mine.over_rules)
+            f"{row.mistakes_per_hour:g} an hour": f"{number(row.over_constant)} ({number(row.over_rules)})"
+            for row in mine.itertuples()
         }
         rows.append({"network": network, **cells})
     return pd.DataFrame(rows)
@@ -31,27 +38,30 @@ def promise(curves: pd.DataFrame, votes: str = "") -> pd.DataFrame:
     observers together."""
     rows = []
     for network, mine in curves.groupby("network", sort=False):
-        defaults = mine[(mine.detector == LEARNED + votes) & mine.promised.notna()]
+        defaults = mine[(mine.detector == LEARNED + votes) & (mine.promised == 1)]
         if defaults.empty:
             continue  # no other observer was recorded
         default = defaults.iloc[0]
-        constant = time_at(max(default.mistakes_per_hour, 0.05), mine[mine.detector == CONSTANT + votes])
+        constant = time_at(max(default.mistakes_per_hour, RAREST), mine[mine.detector == CONSTANT + votes])
         rows.append({
             "network": network,
             "hours of pairs": f"{default.hours:.1f}",
-            "wrong suspicions an hour": f"{default.mistakes_per_hour:.2f}",
-            "time to notice a crash, s": f"{default.detection_s:.2f}",
-            "best constant timeout, s": f"{constant:.2f}",
+            "wrong suspicions an hour": number(default.mistakes_per_hour),
+            "time to notice a crash, s": number(default.detection_s),
+            "best constant timeout, s": number(constant),
+            "ratio": number(default.detection_s / constant),
         })
     return pd.DataFrame(rows)
 
 
 def main() -> None:
-    curves, ratios, tables = sys.argv[1:]
+    *paths, tables = sys.argv[1:]
+    curves, ratios, restarts = map(pd.read_csv, paths)
     parts = {
-        "unseen-ratios": comparison(pd.read_csv(ratios)),
-        "unseen-promise": promise(pd.read_csv(curves)),
-        "unseen-together": promise(pd.read_csv(curves), TOGETHER),
+        "unseen-goals": goals(curves, ratios, restarts),
+        "unseen-ratios": comparison(ratios),
+        "unseen-promise": promise(curves),
+        "unseen-together": promise(curves, TOGETHER),
     }
     text = ""
     for name, table in parts.items():
