@@ -1,5 +1,5 @@
 # The library that holds all that includes LibTorch. It is loaded at run time, from the folder of the
-# module's own library, and only where a run uses the neural detector.
+# module's own library, and only where a run needs it.
 #
 # nc_add_torch_library(<the module's library> <further libraries...>)
 # Sets NC_HAVE_TORCH.
@@ -7,13 +7,13 @@
 set(NC_HAVE_TORCH FALSE)
 function(nc_add_torch_library module)
   if(NOT NC_TORCH)
-    message(STATUS "LibTorch switched off: no neural detector, training or evaluation")
+    message(STATUS "LibTorch switched off: the shipped models run, but no classes are trained")
     return()
   endif()
   set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE)
   find_package(Torch QUIET)
   if(NOT Torch_FOUND)
-    message(STATUS "LibTorch not found: no neural detector, training or evaluation")
+    message(STATUS "LibTorch not found: the shipped models run, but no classes are trained")
     return()
   endif()
   message(STATUS "LibTorch ${Torch_VERSION}: the neural part is built")

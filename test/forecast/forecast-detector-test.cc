@@ -72,6 +72,16 @@ TEST(ForecastDetector, SuspectsAtItsDeadlineAndTrustsAtTheNextHeartbeat)
     EXPECT_FALSE(detector->Suspects(deadline + 1s));
 }
 
+TEST(ForecastDetector, DoesNotTakeAPathForCalmByItsFirstHeartbeats)
+{
+    const auto detector = MakeDetector(Learned());
+    for (int i = 1; i <= 4; ++i)
+    {
+        detector->OnArrival(Heartbeat(i, i * PERIOD));
+        EXPECT_EQ(detector->Deadline(), i * PERIOD + 2s);
+    }
+}
+
 TEST(ForecastDetector, IsPatientWithAPathOnWhichHeartbeatsAreLate)
 {
     const Nanos calm = ToleratedAfter(*MakeDetector(Learned()), 10ms, 11ms);

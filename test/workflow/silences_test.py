@@ -39,17 +39,21 @@ class Judgement(unittest.TestCase):
         restarts = pd.DataFrame({"old_s": [1, 2], "restarted_s": [1.1, 3]})
         return goals(curves, found, restarts).set_index("measure")
 
-    def test_times_between_two_settings_follow_a_line_in_logarithms(self):
-        self.assertAlmostEqual(time_at(10, curve(CONSTANT, 1)), 10**0.5)
+    def test_the_time_between_two_settings_is_that_of_taking_turns(self):
+        self.assertAlmostEqual(time_at(50.5, curve(CONSTANT, 1)), 5.5)
         self.assertEqual(time_at(1000, curve(CONSTANT, 1)), 1)
         self.assertTrue(pd.isna(time_at(0.5, curve(CONSTANT, 1))), "no setting is wrong so rarely")
+
+    def test_a_setting_without_mistakes_makes_no_quick_one_look_accurate(self):
+        steep = pd.DataFrame({"mistakes_per_hour": [200, 0], "detection_s": [0.1, 0.5]})
+        self.assertAlmostEqual(time_at(10, steep), 0.48)
 
     def test_a_model_without_weights_misses_the_goals_that_a_learned_one_meets(self):
         table = self.goals_of(learned=0.6, control=2)
         self.assertEqual(list(table.loc["time over the best constant timeout's: phones, mean"]),
-                         [0.75, "0.60", "2.00 (missed)"])
+                         ["0.75", "0.60", "2.00 (missed)"])
         self.assertEqual(list(table.loc["time over the best rule's: all networks, mean"]),
-                         [0.95, "0.75", "2.50 (missed)"])
+                         ["0.95", "0.75", "2.50 (missed)"])
 
     def test_the_worst_network_decides_on_restarts(self):
         self.assertIn("1.50 (missed)", list(self.goals_of(0.6, 2)["neural detector"]))

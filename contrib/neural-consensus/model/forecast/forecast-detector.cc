@@ -11,8 +11,8 @@ namespace ns3::forecast
 namespace
 {
 
-/** How long a peer is waited for that was never heard: nothing is known of its path. */
-constexpr int FIRST_PERIODS = 20;
+/** How long a peer is waited for while nothing is known of its path. */
+constexpr int BLIND_PERIODS = 20;
 
 } // namespace
 
@@ -30,7 +30,7 @@ ForecastDetector::ForecastDetector(std::shared_ptr<Forecaster> forecaster,
 void
 ForecastDetector::Start(Nanos now)
 {
-    Await(now, now + FIRST_PERIODS * m_period);
+    Await(now, now + BLIND_PERIODS * m_period);
 }
 
 void
@@ -61,6 +61,11 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
                               silence->lateness);
     }
     m_waits = m_forecaster->Ask(m_path->Describe(m_shared->record)).Find(m_shared->promise.Worth());
+    if (m_shared->promise.IsNew())
+    {
+        Start(arrival.arrived);
+        return;
+    }
     const Nanos wait(std::llround(m_waits.chosen * static_cast<double>(m_period.count())));
     Await(arrival.arrived, arrival.arrived + std::max(m_path->UntilDue() + wait, m_period / 100));
 }

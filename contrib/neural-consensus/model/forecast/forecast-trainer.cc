@@ -316,14 +316,15 @@ AdaptForecast(const Weights& weights,
     constexpr std::size_t SAMPLES = 200;
     std::vector<ForecastCourse> courses(2);
     courses[0].networks = std::move(recordings);
+    courses[1].weight = 3;
     for (uint64_t i = 0; i < NETWORKS; ++i)
     {
         courses[1].networks.push_back(
             SamplesOf(MakeRandomNetwork(1000 * seed + i, HOURS), SAMPLES, seed));
     }
     ForecastTraining training;
-    training.steps = 2000;
-    training.learningRate = 1e-3;
+    training.steps = 1000;
+    training.learningRate = 3e-4;
     training.seed = seed;
     training.progress = std::move(progress);
     return LearnForecast(weights, courses, training);

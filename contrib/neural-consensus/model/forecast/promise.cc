@@ -34,6 +34,9 @@ constexpr std::array<double, WORTHS> USUAL = [] {
 constexpr std::chrono::duration<double> YOUNG = std::chrono::minutes(5);
 constexpr double MOST_ALLOWED = 10; //!< times as often as promised
 
+/** In so many periods the first heartbeats of any path look calm. */
+constexpr int FIRST_PERIODS = 5;
+
 /** Where others have to agree, so many do not for one that does, until it is known better. */
 constexpr double USUAL_DISSENT = 10;
 
@@ -48,6 +51,7 @@ constexpr double PLANNED = 0.85;
 
 Promise::Promise(double mistakes, Nanos period, bool together)
     : m_together(together),
+      m_period(period),
       m_allowed(PLANNED * mistakes * std::chrono::duration<double>(period).count() / 3600)
 {
 }
@@ -103,6 +107,12 @@ Promise::Fix(double worth)
     m_fixed = worth;
 }
 
+bool
+Promise::IsNew() const
+{
+    return !m_fixed && m_now < FIRST_PERIODS * m_period;
+}
+
 double
 Promise::Worth() const
 {
@@ -110,10 +120,9 @@ Promise::Worth() const
     {
         return *m_fixed;
     }
-    const double sooner = m_together
-                              ? (USUAL_DISSENT + m_refuted) / (1 + m_agreed)
-                              : std::clamp(YOUNG / std::max(m_now, Nanos(1)), 1.0, MOST_ALLOWED);
-    const double allowed = m_allowed * sooner;
+    const double young = std::clamp(YOUNG / std::max(m_now, Nanos(1)), 1.0, MOST_ALLOWED);
+    const double dissent = m_together ? (USUAL_DISSENT + m_refuted) / (1 + m_agreed) : 1;
+    const double allowed = m_allowed * young * dissent;
     const std::array<double, WORTHS> rates = Rates();
     double worth = LEAST_WORTH;
     for (std::size_t i = 1; i < WORTHS && rates[i - 1] > allowed; ++i, worth *= WORTH_STEP)

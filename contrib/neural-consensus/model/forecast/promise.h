@@ -32,6 +32,9 @@ class Promise
     /** Has a mistake always be worth so much, whatever that does to the promise. */
     void Fix(double worth);
 
+    /** @return whether so few heartbeats have come that no forecast can keep the promise */
+    bool IsNew() const;
+
     /** @return what a mistake is worth at present, in periods */
     double Worth() const;
 
@@ -54,6 +57,7 @@ class Promise
     std::array<double, WORTHS> Rates() const;
 
     bool m_together;                         //!< whether others have to agree
+    Nanos m_period;                          //!< of the heartbeats
     std::optional<double> m_fixed;           //!< worth, if it is not learned
     double m_allowed;                        //!< mistakes a period
     Nanos m_now{};                           //!< of the last heartbeat
