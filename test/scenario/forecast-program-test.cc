@@ -1,7 +1,9 @@
 // train-forecast, adapt-detector --heartbeats and replay-detectors, as a user calls them.
 #include "trained-model.h"
 
+#include <cmath>
 #include <gtest/gtest.h>
+#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -71,6 +73,26 @@ TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
     EXPECT_EQ(adapted.substr(0, adapted.size() - FORECAST),
               shipped.substr(0, shipped.size() - FORECAST));
     EXPECT_NE(adapted, shipped);
+}
+
+TEST_F(ForecastPrograms, OnlyOnRequestDoesARuleByHandReportSlowPeers)
+{
+    const auto firstSlow = [&](const std::string& alarm) {
+        RunWell("consensus-scenario --quiet --nodes=3 --clients=0 --duration=133s --profile=witness"
+                " --detector=neural --fault=slow-link@130s:node=2,delay=30ms,exact=1"
+                " --ns3::NeuralFailureDetector::SlownessAlarm=" +
+                alarm + " --out=" + (m_folder / "slow"));
+        std::istringstream rows(ReadAll(m_folder / "slow/verdicts.csv"));
+        std::string row;
+        while (std::getline(rows, row) && row.find(",1,2,slow,") == std::string::npos)
+        {
+        }
+        return rows ? std::stod(row) - 130 : HUGE_VAL;
+    };
+    const double byRule = firstSlow("true");
+    EXPECT_GT(byRule, 0);
+    EXPECT_LT(byRule, 0.2);
+    EXPECT_GT(firstSlow("false"), byRule + 0.2);
 }
 
 TEST_F(ForecastPrograms, SayWhatIsMissing)

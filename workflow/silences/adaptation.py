@@ -9,6 +9,7 @@ from matplotlib import pyplot as plt
 from workflow.shared.plot_style import COLOURS, plain, save
 from workflow.shared.texts import markdown
 from workflow.silences.judge import CONSTANT, LEARNED, settings, time_at
+from workflow.silences.tables import number
 
 RATES = [3, 10, 30]
 
@@ -26,7 +27,7 @@ def ratios_of(path: str) -> pd.Series:
 
 table = pd.DataFrame({Path(path).parent.name: ratios_of(path) for path in snakemake.input})
 rows = [["minutes of recording", *table.columns]]
-rows += [[minutes, *(f"{ratio:.2f}" for ratio in row)] for minutes, row in table.iterrows()]
+rows += [[minutes, *map(number, row)] for minutes, row in table.iterrows()]
 Path(snakemake.output.tables).write_text("\n".join(["<!-- adaptation -->", *markdown(rows), ""]))
 
 figure, axes = plt.subplots(figsize=(5.5, 3.3))

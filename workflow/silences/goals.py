@@ -28,7 +28,7 @@ def goals(curves: pd.DataFrame, ratios: pd.DataFrame, restarts: pd.DataFrame) ->
     judged = ratios[ratios.mistakes_per_hour >= LEAST_RATE]
     phones, simulated = (judged[judged.kind == kind] for kind in ("phones", "simulated"))
     rows = [
-        [what, most, verdict(figure(among, column), most), verdict(figure(among, f"control_{column}"), most)]
+        [what, f"{most:g}", *(verdict(figure(among, whose + column), most) for whose in ("", "control_"))]
         for what, among, figure, column, most in [
             ("time over the best constant timeout's: phones, mean", phones, mean, "over_constant", 0.75),
             ("the same: phones, worst recording", phones, worst, "over_constant", 1),
@@ -40,7 +40,7 @@ def goals(curves: pd.DataFrame, ratios: pd.DataFrame, restarts: pd.DataFrame) ->
     ]
     promised = curves[(curves.detector == LEARNED) & curves.promised.notna()]
     rows += [
-        [what, most, verdict(value, most), "-"]
+        [what, f"{most:g}", verdict(value, most), "-"]
         for what, value, most in [
             ("time over the best gossip's: simulated networks, mean",
              mean(simulated, "together_over_constant"), 0.9),

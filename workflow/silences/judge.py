@@ -41,18 +41,16 @@ def settings(paths: list[str]) -> pd.DataFrame:
 
 
 def time_at(rate: float, curve: pd.DataFrame) -> float:
-    """The least mean time at a rate of mistakes; between two settings both logarithms follow a line."""
+    """The least mean time at a rate of mistakes. Between two settings it is that of taking turns with both,
+    which can really be had."""
     ordered = curve.sort_values("detection_s")
-    # A setting is no better than the quickest one that is wrong as rarely.
-    wrong = ordered.mistakes_per_hour.clip(lower=1e-3).cummin()
+    # A setting is no better than a quicker one that is wrong as rarely.
+    wrong = ordered.mistakes_per_hour.cummin()
     if not (wrong <= rate).any():
         return float("nan")
     first = int(np.argmax(wrong <= rate))
-    if first == 0:
-        return float(ordered.detection_s.iloc[0])
-    pair = slice(first - 1, first + 1)
-    place = np.interp(-np.log(rate), -np.log(wrong.iloc[pair]), np.log(ordered.detection_s.iloc[pair]))
-    return float(np.exp(place))
+    pair = slice(max(first - 1, 0), first + 1)
+    return float(np.interp(-rate, -wrong.iloc[pair], ordered.detection_s.iloc[pair]))
 
 
 def ratios(curves: pd.DataFrame, rates: list[float]) -> list[dict[str, float]]:

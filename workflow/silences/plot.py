@@ -13,7 +13,7 @@ LINES = {
     "best rule by hand": (RULES, COLOURS[1]),
     "neural detector": ([LEARNED], COLOURS[4]),
 }
-RATES = np.geomspace(1, 100, 41)
+RATES = np.geomspace(2, 50, 36)
 
 
 def times_of(curves: pd.DataFrame, detectors: list[str]) -> np.ndarray:
@@ -29,7 +29,7 @@ def draw_curves(axes: plt.Axes, curves: pd.DataFrame, title: str) -> None:
     for label, (detectors, colour) in LINES.items():
         axes.plot(RATES, times_of(curves, detectors), color=colour, label=label, linewidth=2)
     axes.set(xscale="log", xlim=(RATES[0], RATES[-1]), ylim=(0, None), title=title)
-    axes.set_xticks([1, 3, 10, 30, 100])
+    axes.set_xticks([2, 3, 5, 10, 20, 50])
     axes.xaxis.set_major_formatter(ticker.ScalarFormatter())
     axes.minorticks_off()
     axes.grid(alpha=0.3)

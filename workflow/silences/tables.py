@@ -12,7 +12,7 @@ import pandas as pd
 
 from workflow.shared.texts import markdown
 from workflow.silences.goals import goals
-from workflow.silences.judge import CONSTANT, LEARNED, TOGETHER, time_at
+from workflow.silences.judge import CONSTANT, LEARNED, LEAST_RATE, RULES, TOGETHER, time_at
 
 RAREST = 0.05  # wrong suspicions an hour that a rival is tuned to, where the neural detector made fewer
 
@@ -29,7 +29,13 @@ def comparison(ratios: pd.DataFrame) -> pd.DataFrame:
             f"{row.mistakes_per_hour:g} an hour": f"{number(row.over_constant)} ({number(row.over_rules)})"
             for row in mine.itertuples()
         }
-        rows.append({"network": network, **cells})
+        often = mine[mine.mistakes_per_hour >= LEAST_RATE]
+        rows.append({
+            "network": network,
+            **cells,
+            "weights at 0": number(often.control_over_constant.mean()),
+            "together": number(often.together_over_constant.mean()),
+        })
     return pd.DataFrame(rows)
 
 
@@ -54,12 +60,34 @@ def promise(curves: pd.DataFrame, votes: str = "") -> pd.DataFrame:
     return pd.DataFrame(rows)
 
 
+def promises(curves: pd.DataFrame) -> pd.DataFrame:
+    """By promise, the mean time over that of rivals that are wrong as often, and how well it is kept."""
+    found = []
+    for _, mine in curves.groupby("network", sort=False):
+        for row in mine[(mine.detector == LEARNED) & mine.promised.notna()].itertuples():
+            rate = max(row.mistakes_per_hour, RAREST)
+            constant, *rules = (time_at(rate, mine[mine.detector == name]) for name in (CONSTANT, *RULES))
+            found.append((row.promised, row.kind, row.detection_s / constant,
+                          row.detection_s / pd.Series(rules).min(), row.mistakes_per_hour / row.promised))
+    rows = []
+    table = pd.DataFrame(found, columns=["promised", "kind", "constant", "rule", "kept"])
+    for promised, mine in table.groupby("promised"):
+        cells = {
+            kind: f"{number(among.constant.mean())} ({number(among.rule.mean())})"
+            for kind, among in mine[mine.kind != "recorded"].groupby("kind")
+        }
+        worst = number(mine.kept.max())
+        rows.append({"`mistakes`": f"{promised:g}", **cells, "most wrong suspicions, over promised": worst})
+    return pd.DataFrame(rows)
+
+
 def main() -> None:
     *paths, tables = sys.argv[1:]
     curves, ratios, restarts = map(pd.read_csv, paths)
     parts = {
         "unseen-goals": goals(curves, ratios, restarts),
         "unseen-ratios": comparison(ratios),
+        "unseen-promises": promises(curves),
         "unseen-promise": promise(curves),
         "unseen-together": promise(curves, TOGETHER),
     }
