@@ -107,8 +107,14 @@ TEST(ForecastDetector, TheNetworkDecides)
 {
     LatenessNetwork::Weights nothing{};
     nothing.scale.fill(1);
-    const Nanos calm = ToleratedAfter(*MakeDetector(nothing), 10ms, 11ms);
-    EXPECT_GT(calm, 4 * ToleratedAfter(*MakeDetector(Learned()), 10ms, 11ms));
+    // A promise would make up for bad forecasts in time, so both weigh mistakes alike.
+    const auto tolerated = [](const LatenessNetwork::Weights& weights) {
+        const auto shared = std::make_shared<SharedForecast>(1, PERIOD, false);
+        shared->promise.Fix(1000);
+        ForecastDetector detector(std::make_shared<Forecaster>(weights), shared, PERIOD, {});
+        return ToleratedAfter(detector, 10ms, 11ms);
+    };
+    EXPECT_GT(tolerated(nothing), 4 * tolerated(Learned()));
 }
 
 TEST(ForecastDetector, KeepsToTheLongestSilenceThatItIsGiven)

@@ -113,7 +113,7 @@ TEST(NeuralModelFile, BeginsWithItsMagicAndVersion)
 {
     const std::string bytes = EncodeModelFile(Example());
     EXPECT_EQ(bytes.substr(0, 11), "NCMODEL\r\n\x1a\n");
-    EXPECT_EQ(bytes[11], '\x05');
+    EXPECT_EQ(bytes[11], '\x06');
 }
 
 TEST(NeuralModelFile, IsRefusedWhereItIsTruncatedAtAnyByte)

@@ -6,6 +6,11 @@
 namespace ns3::forecast
 {
 
+Rhythm::Rhythm()
+{
+    m_recent.reserve(RECENT);
+}
+
 /** @return the step of a time between two moments; 0 where it is too short or too long to count */
 std::size_t
 Rhythm::StepOf(Nanos lag)
@@ -26,7 +31,7 @@ Rhythm::Add(Nanos at)
     while (m_recent.size() >= RECENT ||
            (!m_recent.empty() && at - m_recent.front() >= static_cast<int>(STEPS) * STEP))
     {
-        m_recent.pop_front();
+        m_recent.erase(m_recent.begin());
     }
     for (const Nanos before : m_recent)
     {

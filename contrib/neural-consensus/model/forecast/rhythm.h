@@ -7,7 +7,7 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
-#include <deque>
+#include <vector>
 
 namespace ns3::forecast
 {
@@ -20,6 +20,8 @@ namespace ns3::forecast
 class Rhythm
 {
   public:
+    Rhythm();
+
     /** A silence began. */
     void Add(Nanos at);
 
@@ -41,7 +43,7 @@ class Rhythm
     static std::size_t StepOf(Nanos lag);
     void Fade(Nanos now);
 
-    std::deque<Nanos> m_recent;         //!< when silences began, the oldest first
+    std::vector<Nanos> m_recent;        //!< when silences began, the oldest first
     std::array<float, STEPS> m_pairs{}; //!< of silences, by the time between them, give or take
     float m_allPairs{0};                //!< their sum
     float m_mostPairs{0};               //!< their maximum

@@ -36,7 +36,7 @@ struct StallLaw
         ALIKE
     };
 
-    /** Long stalls, of paths and hosts. @param chance that there are any */
+    /** Long stalls, of paths and hosts. With 1 - `chance` there are none. */
     static StallLaw Long(double chance, Draws& draws);
 
     /** Short ones, in which packets are mostly lost. */
