@@ -2,6 +2,7 @@
 #include "lateness-network.h"
 
 #include "model/codec/quick-exp.h"
+#include "model/codec/wide-vectors.h"
 
 #include <algorithm>
 #include <cmath>
@@ -49,6 +50,24 @@ Squash(std::array<float, COUNT>& values)
     std::transform(values.begin(), values.end(), values.begin(), [](float x) {
         return codec::QuickTanh(x);
     });
+}
+
+NC_WIDE_VECTORS void
+RunLayers(const LatenessNetwork::Weights& w, const Inputs& inputs, LatenessNetwork::Trace& trace)
+{
+    for (std::size_t i = 0; i < INPUTS; ++i)
+    {
+        trace.inputs[i] = (inputs[i] - w.mean[i]) / w.scale[i];
+    }
+    trace.first = w.firstBias;
+    AddLayer(w.first, trace.inputs, trace.first);
+    Squash(trace.first);
+    trace.second = w.secondBias;
+    AddLayer(w.second, trace.first, trace.second);
+    Squash(trace.second);
+    trace.outputs = w.lastBias;
+    AddLayer(w.last, trace.second, trace.outputs);
+    AddLayer(w.past, trace.inputs, trace.outputs);
 }
 
 } // namespace
@@ -118,20 +137,7 @@ LatenessNetwork::LatenessNetwork(const Weights& weights)
 void
 LatenessNetwork::Run(const Inputs& inputs, Trace& trace) const
 {
-    const Weights& w = m_weights;
-    for (std::size_t i = 0; i < INPUTS; ++i)
-    {
-        trace.inputs[i] = (inputs[i] - w.mean[i]) / w.scale[i];
-    }
-    trace.first = w.firstBias;
-    AddLayer(w.first, trace.inputs, trace.first);
-    Squash(trace.first);
-    trace.second = w.secondBias;
-    AddLayer(w.second, trace.first, trace.second);
-    Squash(trace.second);
-    trace.outputs = w.lastBias;
-    AddLayer(w.last, trace.second, trace.outputs);
-    AddLayer(w.past, trace.inputs, trace.outputs);
+    RunLayers(m_weights, inputs, trace);
 }
 
 LatenessLaw<double>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "waits.h"
 
+#include "model/codec/wide-vectors.h"
+
 #include <cmath>
 
 namespace ns3::forecast
@@ -96,10 +98,16 @@ AllChoices()
     return choices;
 }
 
+NC_WIDE_VECTORS std::array<float, MOMENTS>
+ChancesOf(const LatenessLaw<double>& law, const Choices& choices)
+{
+    return law.BeyondAll(choices.moments);
+}
+
 } // namespace
 
 Outlook::Outlook(const LatenessLaw<double>& law)
-    : m_chances(law.BeyondAll(AllChoices().moments))
+    : m_chances(ChancesOf(law, AllChoices()))
 {
     std::size_t best = 0; // the more a mistake costs, the longer is waited
     double next = LEAST_WORTH;

@@ -2,11 +2,13 @@
 #include "streaming-scorer.h"
 
 #include "model/codec/quick-exp.h"
+#include "model/codec/wide-vectors.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <functional>
+#include <numeric>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -20,15 +22,68 @@ namespace
 
 using Values = std::vector<float>;
 
-/** Adds x times the weights to the sums: a loop that the compiler turns into vector instructions.
- */
-void
-AddScaled(const float* __restrict weights, float x, float* __restrict sums, std::size_t count)
+/** Sums that the processor keeps in its registers while it goes through the inputs. */
+constexpr std::size_t BLOCK = 32;
+
+/** A matrix, laid out so that its product with a vector becomes vector instructions. */
+class Matrix
 {
-    for (std::size_t i = 0; i < count; ++i)
+  public:
+    /** @param given [outputs, inputs] */
+    Matrix(const Values& given, std::size_t inputs)
+        : m_inputs(inputs),
+          m_outputs(given.size() / inputs),
+          m_weights((m_outputs + BLOCK - 1) / BLOCK * BLOCK * inputs)
     {
-        sums[i] += x * weights[i];
+        for (std::size_t out = 0; out < m_outputs; ++out)
+        {
+            for (std::size_t in = 0; in < inputs; ++in)
+            {
+                m_weights[(out / BLOCK * inputs + in) * BLOCK + out % BLOCK] =
+                    given[out * inputs + in];
+            }
+        }
     }
+
+    /** Adds the product with the inputs to the outputs. */
+    NC_WIDE_VECTORS void AddProduct(const float* inputs, float* outputs) const
+    {
+        const float* weights = m_weights.data();
+        for (std::size_t first = 0; first < m_outputs; first += BLOCK)
+        {
+            const std::size_t count = std::min(BLOCK, m_outputs - first);
+            std::array<float, BLOCK> sums{};
+            std::copy_n(outputs + first, count, sums.begin());
+            for (std::size_t in = 0; in < m_inputs; ++in, weights += BLOCK)
+            {
+                for (std::size_t i = 0; i < BLOCK; ++i)
+                {
+                    sums[i] += inputs[in] * weights[i];
+                }
+            }
+            std::copy_n(sums.begin(), count, outputs + first);
+        }
+    }
+
+  private:
+    std::size_t m_inputs;
+    std::size_t m_outputs;
+    Values m_weights; //!< by block of outputs, then input, then output
+};
+
+/** @return the values of a tensor of this shape */
+const Values&
+Find(const StoredModel& model, const std::string& name, const std::vector<std::size_t>& shape)
+{
+    const auto found = std::find_if(model.tensors.begin(),
+                                    model.tensors.end(),
+                                    [&](const auto& tensor) { return tensor.name == name; });
+    if (found == model.tensors.end() ||
+        found->shape != std::vector<int64_t>(shape.begin(), shape.end()))
+    {
+        throw std::invalid_argument("tensor " + name + ": expected a tensor of the model's sizes");
+    }
+    return found->values;
 }
 
 /** A linear layer. */
@@ -40,50 +95,15 @@ class Dense
           const std::string& name,
           std::size_t inputs,
           std::size_t outputs)
-        : m_weights(inputs * outputs),
-          m_bias(Find(model, name + ".bias", {static_cast<int64_t>(outputs)}))
+        : m_bias(Find(model, name + ".bias", {outputs})),
+          m_weights(Find(model, name + ".weight", {outputs, inputs}), inputs)
     {
-        const Values& given = Find(model,
-                                   name + ".weight",
-                                   {static_cast<int64_t>(outputs), static_cast<int64_t>(inputs)});
-        for (std::size_t in = 0; in < inputs; ++in)
-        {
-            for (std::size_t out = 0; out < outputs; ++out)
-            {
-                m_weights[in * outputs + out] = given[out * inputs + in];
-            }
-        }
-    }
-
-    /** @return the values of a tensor of this shape */
-    static const Values& Find(const StoredModel& model,
-                              const std::string& name,
-                              const std::vector<int64_t>& shape)
-    {
-        const auto found = std::find_if(model.tensors.begin(),
-                                        model.tensors.end(),
-                                        [&](const auto& tensor) { return tensor.name == name; });
-        if (found == model.tensors.end() || found->shape != shape)
-        {
-            throw std::invalid_argument("tensor " + name +
-                                        ": expected a tensor of the model's sizes");
-        }
-        return found->values;
     }
 
     void Run(const float* inputs, Values& outputs) const
     {
         outputs = m_bias;
-        for (std::size_t in = 0; in < m_weights.size() / m_bias.size(); ++in)
-        {
-            if (inputs[in] != 0) // as are half of the units after a ReLU
-            {
-                AddScaled(m_weights.data() + in * m_bias.size(),
-                          inputs[in],
-                          outputs.data(),
-                          m_bias.size());
-            }
-        }
+        m_weights.AddProduct(inputs, outputs.data());
     }
 
     void Shift(const ClassOffsets& offsets)
@@ -96,8 +116,8 @@ class Dense
     }
 
   private:
-    Values m_weights; //!< by input, then output
     Values m_bias;
+    Matrix m_weights;
 };
 
 void
@@ -107,6 +127,17 @@ Rectify(Values& values)
     {
         value = std::max(value, 0.0F);
     }
+}
+
+/** @return the inverse of a Cholesky factor, without the errors of rounding above its diagonal */
+Matrix
+LowerTriangle(Values square, std::size_t width)
+{
+    for (std::size_t row = 0; row < width; ++row)
+    {
+        std::fill_n(square.data() + row * width + row + 1, width - row - 1, 0.0F);
+    }
+    return {square, width};
 }
 
 class StreamingScorer : public PeerScorer
@@ -119,10 +150,8 @@ class StreamingScorer : public PeerScorer
           m_input(m_stored, "input", m_width, m_hidden),
           m_gates(m_stored, "gates", m_hidden, 3 * m_hidden),
           m_recurrence(m_stored, "recurrence", m_hidden, 3 * m_hidden),
-          m_healthy(Dense::Find(m_stored, "healthy", {static_cast<int64_t>(m_width)})),
-          m_whitening(Dense::Find(m_stored,
-                                  "whitening",
-                                  {static_cast<int64_t>(m_width), static_cast<int64_t>(m_width)}))
+          m_healthy(Find(m_stored, "healthy", {m_width})),
+          m_whitening(LowerTriangle(Find(m_stored, "whitening", {m_width, m_width}), m_width))
     {
         std::size_t inputs = m_hidden;
         std::vector<std::size_t> sizes = m_stored.config.classifier;
@@ -216,7 +245,7 @@ class StreamingScorer : public PeerScorer
 
   private:
     /** Leaves in m_after the state that follows from a normalised row (Cho et al. 2014). */
-    void Advance(const float* row, const float* before)
+    NC_WIDE_VECTORS void Advance(const float* row, const float* before)
     {
         m_input.Run(row, m_seen);
         Rectify(m_seen);
@@ -266,18 +295,10 @@ class StreamingScorer : public PeerScorer
     {
         m_distance.resize(m_width);
         std::transform(row, row + m_width, m_healthy.begin(), m_distance.begin(), std::minus<>());
-        float squares = 0;
-        for (std::size_t i = 0; i < m_width; ++i)
-        {
-            // The matrix is triangular: of a Cholesky factor.
-            float sum = 0;
-            const float* weights = m_whitening.data() + i * m_width;
-            for (std::size_t k = 0; k <= i; ++k)
-            {
-                sum += weights[k] * m_distance[k];
-            }
-            squares += sum * sum;
-        }
+        m_whitened.assign(m_width, 0);
+        m_whitening.AddProduct(m_distance.data(), m_whitened.data());
+        const float squares =
+            std::inner_product(m_whitened.begin(), m_whitened.end(), m_whitened.begin(), 0.0F);
         return squares / static_cast<float>(m_width);
     }
 
@@ -289,7 +310,7 @@ class StreamingScorer : public PeerScorer
     Dense m_recurrence; //!< what the state adds to them
     std::vector<Dense> m_classifier;
     Values m_healthy;   //!< mean of healthy rows, normalised
-    Values m_whitening; //!< brings their covariance to 1
+    Matrix m_whitening; //!< brings their covariance to 1
 
     std::vector<uint64_t> m_taken; //!< rows of each peer since it was forgotten
     Values m_rows;                 //!< the last one of each peer, normalised
@@ -303,6 +324,7 @@ class StreamingScorer : public PeerScorer
     Values m_after;
     std::array<Values, 2> m_layers;
     Values m_distance;
+    Values m_whitened;
 };
 
 } // namespace
