@@ -78,6 +78,14 @@ TEST(ScenarioCauses, ALoadShiftsByAFactorAndOnlyIfAsked)
     EXPECT_GE(shifting.front(), 500 * 0.7 / 4);
 }
 
+TEST(ScenarioCauses, LoadBeginsWhenAsked)
+{
+    const std::string history =
+        FileOf("consensus-scenario --quiet --duration=10s --request-rate=50 --load-start=7s",
+               "history.ndjson");
+    EXPECT_NEAR(std::stod(history.substr(history.find("\"call\":") + 7)), 7.1, 0.1);
+}
+
 TEST(ScenarioCauses, NodesDifferWhereAsked)
 {
     const std::string run = "consensus-scenario --quiet --duration=20s --observations ";
@@ -174,6 +182,7 @@ TEST(ScenarioCauses, OptionsOutOfRangeAreRefusedInOneLine)
 {
     const std::map<std::string, std::string> complaints = {
         {"--time-compression=0", "time-compression"},
+        {"--load-start=1h", "before the end of the run"},
         {"--load-shift=-1s", "load-shift"},
         {"--node-spread=9", "node-spread"},
         {"--label-strategy=guess", "plan, state or symptom"},

@@ -207,6 +207,7 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
         {"raft-trace", options.Writes("raft-trace.ndjson")},
         {"replication-trace", options.Writes("replication.csv")},
         {"node-spread", options.nodeSpread != 0},
+        {"load-start", !options.loadStart.IsZero()},
         {"load-shift", !options.loadShift.IsZero()},
         {"profile=vitals", raw.profile == "vitals"},
     };
@@ -420,6 +421,11 @@ ParseScenarioOptions(int argc, char* argv[])
                                           0,
                                           1e6,
                                           "a number of operations per second, 0 to 1000000");
+    options.loadStart = ReadTimeValue("load-start", raw.loadStart);
+    if (options.loadStart >= options.duration)
+    {
+        RefuseValue("load-start", raw.loadStart, "a time before the end of the run");
+    }
     options.loadShift = ReadTimeValue("load-shift", raw.loadShift);
     options.nodeSpread =
         ReadNumberValue("node-spread", raw.nodeSpread, 0, 2, "a standard deviation of 0 to 2");

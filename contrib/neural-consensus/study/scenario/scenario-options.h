@@ -48,6 +48,7 @@ struct ScenarioOptions
     /** How often each kind is among random faults, in the order of FaultKind. */
     decltype(faults::RandomPlanOptions::weights) faultWeights{faults::RandomPlanOptions().weights};
     double timeCompression{60};      //!< of degradations, against the field
+    Time loadStart;                  //!< when clients begin
     Time loadShift;                  //!< mean time between shifts of the load, 0 for none
     double nodeSpread{0};            //!< of what servers cost and take, see SpreadNodes()
     std::string out;                 //!< output folder, empty for none
