@@ -117,6 +117,27 @@ TEST(ForecastDetector, TheNetworkDecides)
     EXPECT_GT(tolerated(nothing), 4 * tolerated(Learned()));
 }
 
+TEST(ForecastDetector, NeverWaitsBeyondASilenceThatItWouldTakeForAFailure)
+{
+    LatenessNetwork::Weights fearful{};
+    fearful.scale.fill(1);
+    fearful.lastBias.fill(4); // expects heartbeats to be some 50 periods late
+    const auto tolerated = [&](Nanos late) {
+        const auto hardlyEverWrong = std::make_shared<SharedForecast>(1e-9, PERIOD, false);
+        ForecastDetector detector(std::make_shared<Forecaster>(fearful),
+                                  hardlyEverWrong,
+                                  PERIOD,
+                                  {});
+        for (int i = 1; i <= 100; ++i)
+        {
+            detector.OnArrival(Heartbeat(i, i * PERIOD + (i > 50 ? late : 0ms)));
+        }
+        return std::chrono::duration<double>(*detector.Deadline() - 100 * PERIOD - late).count();
+    };
+    EXPECT_NEAR(tolerated(0ms), 0.9, 0.01) << "nine periods at least";
+    EXPECT_NEAR(tolerated(500ms), 1.8, 0.05) << "three times the longest silence";
+}
+
 TEST(ForecastDetector, KeepsToTheLongestSilenceThatItIsGiven)
 {
     const auto detector = MakeDetector(Learned(), 120ms);

@@ -21,6 +21,7 @@ RULES = ["recent-delay", "longest-silence"]
 TOGETHER = " together"
 # Recordings of a few hours say little of rarer wrong suspicions.
 LEAST_RATE = 3
+DEFAULT_PROMISE = 3  # of --detector=neural
 
 
 def settings(paths: list[str]) -> pd.DataFrame:

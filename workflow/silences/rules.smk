@@ -2,6 +2,7 @@
 # never seen: scripts/workflow.sh silences. silences_smoke is the same with little of everything, and without
 # recordings.
 
+from workflow.silences.judge import DEFAULT_PROMISE
 from workflow.silences.restarts import faults_of
 
 
@@ -68,7 +69,7 @@ def together(wildcards, input):
     votes = f"gossip={settings['votes']}"
     return (
         f"--detector=fixed-timeout:{votes},timeout={steps(0.102, 4, settings['timeouts'] // 4)}"
-        f" --detector=neural:model={input.model},gossip=3,mistakes=1"
+        f" --detector=neural:model={input.model},gossip=3,mistakes={DEFAULT_PROMISE}"
         f" --detector=neural:model={input.model},{votes},worth={steps(10, 1e5, settings['worths'] // 2)}"
     )
 

@@ -12,7 +12,7 @@ import pandas as pd
 
 from workflow.shared.texts import markdown
 from workflow.silences.goals import goals
-from workflow.silences.judge import CONSTANT, LEARNED, LEAST_RATE, RULES, TOGETHER, time_at
+from workflow.silences.judge import CONSTANT, DEFAULT_PROMISE, LEARNED, LEAST_RATE, RULES, TOGETHER, time_at
 
 RAREST = 0.05  # wrong suspicions an hour that a rival is tuned to, where the neural detector made fewer
 
@@ -44,7 +44,7 @@ def promise(curves: pd.DataFrame, votes: str = "") -> pd.DataFrame:
     observers together."""
     rows = []
     for network, mine in curves.groupby("network", sort=False):
-        defaults = mine[(mine.detector == LEARNED + votes) & (mine.promised == 1)]
+        defaults = mine[(mine.detector == LEARNED + votes) & (mine.promised == DEFAULT_PROMISE)]
         if defaults.empty:
             continue  # no other observer was recorded
         default = defaults.iloc[0]

@@ -66,8 +66,17 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
         Start(arrival.arrived);
         return;
     }
-    const Nanos wait(std::llround(m_waits.chosen * static_cast<double>(m_period.count())));
-    Await(arrival.arrived, arrival.arrived + std::max(m_path->UntilDue() + wait, m_period / 100));
+    const Nanos wait = std::max(m_path->UntilDue() + Span(m_waits.chosen), m_period / 100);
+    // With a fixed worth the forecast alone decides, so that studies can measure it.
+    const Nanos failure =
+        m_shared->promise.IsFixed() ? wait : Span(m_path->ShortestFailure(m_shared->record));
+    Await(arrival.arrived, arrival.arrived + std::min(wait, failure));
+}
+
+Nanos
+ForecastDetector::Span(double periods) const
+{
+    return Nanos(std::llround(periods * static_cast<double>(m_period.count())));
 }
 
 void

@@ -33,7 +33,8 @@ struct SharedForecast
 
 /**
  * Suspects a peer when its next heartbeat is later than is worth waiting for. A network forecasts
- * how late a healthy peer's may be, from what the observer saw until the last one.
+ * how late a healthy peer's may be, from what the observer saw until the last one. It never
+ * waits beyond a silence that it would take for a failure (PathRecord::ShortestFailure()).
  *
  * The level is the silence over the one that is tolerated; suspicion begins at 1.
  */
@@ -59,6 +60,7 @@ class ForecastDetector : public detection::FailureDetector
     std::optional<Nanos> Deadline() const override;
 
   private:
+    Nanos Span(double periods) const;
     void Await(Nanos heard, Nanos deadline);
 
     std::shared_ptr<Forecaster> m_forecaster;

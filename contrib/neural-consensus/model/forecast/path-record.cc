@@ -58,13 +58,16 @@ PathRecord::SilenceUntil(Nanos now, const ObserverRecord& observer) const
 {
     Silence silence{Ratio(now - m_arrived, m_period),
                     Ratio(std::max(now - m_due, Nanos(0)), m_period)};
-    if (silence.length >= SHORTEST_FAILURE)
-    {
-        const float latest =
-            std::max(m_record.GetTail().lateness[0], observer.lateness.GetTail().lateness[0]);
-        silence.isFailure = silence.length > FAILURE_FACTOR * (1 + codec::QuickExp(latest));
-    }
+    silence.isFailure = silence.length >= ShortestFailure(observer);
     return silence;
+}
+
+float
+PathRecord::ShortestFailure(const ObserverRecord& observer) const
+{
+    const float latest =
+        std::max(m_record.GetTail().lateness[0], observer.lateness.GetTail().lateness[0]);
+    return std::max(SHORTEST_FAILURE, FAILURE_FACTOR * (1 + codec::QuickExp(latest)));
 }
 
 void

@@ -78,6 +78,9 @@ class PathRecord
     /** @return how long after the last heartbeat the next one is due, from 0 to a period */
     Nanos UntilDue() const;
 
+    /** @return the silence, in periods, that is too long for a healthy peer in this network */
+    float ShortestFailure(const ObserverRecord& observer) const;
+
     /**
      * New inputs are appended, so that earlier weights keep their meaning.
      *

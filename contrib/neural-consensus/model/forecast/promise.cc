@@ -108,6 +108,12 @@ Promise::Fix(double worth)
 }
 
 bool
+Promise::IsFixed() const
+{
+    return m_fixed.has_value();
+}
+
+bool
 Promise::IsNew() const
 {
     return !m_fixed && m_now < FIRST_PERIODS * m_period;

@@ -32,6 +32,9 @@ class Promise
     /** Has a mistake always be worth so much, whatever that does to the promise. */
     void Fix(double worth);
 
+    /** @return whether Fix() was called */
+    bool IsFixed() const;
+
     /** @return whether so few heartbeats have come that no forecast can keep the promise */
     bool IsNew() const;
 

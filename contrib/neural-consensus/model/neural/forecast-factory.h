@@ -14,8 +14,11 @@
 namespace ns3::neural
 {
 
-/** Promised suspicions of a healthy peer an hour, where nobody says otherwise. */
-constexpr double USUAL_MISTAKES = 1;
+/**
+ * Promised suspicions of a healthy peer an hour, where nobody says otherwise. Rarer ones leave too
+ * little evidence in the hours that an observer remembers, so it keeps smaller promises less well.
+ */
+constexpr double USUAL_MISTAKES = 3;
 
 /**
  * @param bytes of a model file, for programs without one: takes the place of models/core.ncm. They

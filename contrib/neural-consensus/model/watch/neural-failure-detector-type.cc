@@ -35,7 +35,7 @@ NeuralFailureDetector::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute(
                 "Mistakes",
-                "Promised rate, per hour of a peer, of suspicions of healthy peers. 0: 1 with a "
+                "Promised rate, per hour of a peer, of suspicions of healthy peers. 0: 3 with a "
                 "forecast; without, none, and SuspicionThreshold alone counts",
                 DoubleValue(0),
                 MakeDoubleAccessor(&NeuralFailureDetector::m_mistakes),
