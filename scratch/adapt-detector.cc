@@ -11,6 +11,7 @@
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
 #include "study/files/atomic-file.h"
+#include "study/options/option-kinds.h"
 #include "study/options/pass-progress.h"
 #include "study/options/program.h"
 #include "study/options/training-progress.h"
@@ -103,16 +104,6 @@ Describe(Options& options)
 }
 
 void
-Require(bool given, const char* option)
-{
-    if (!given)
-    {
-        throw std::invalid_argument(std::string("option --") + option +
-                                    " is missing: expected it once at least, see --help");
-    }
-}
-
-void
 WriteCard(const Options& options, const TrainingData& data, std::ostream& out)
 {
     const Calibration calibration = ReadModelFile(options.out).calibration;
@@ -179,9 +170,9 @@ AdaptDetector(int argc, char* argv[])
         std::cout << described;
         return 0;
     }
-    Require(!options.model.empty(), "model");
-    Require(!options.data.empty() || !options.heartbeats.empty(), "data");
-    Require(!options.out.empty(), "out");
+    RequireOption(!options.model.empty(), "model");
+    RequireOption(!options.data.empty() || !options.heartbeats.empty(), "data");
+    RequireOption(!options.out.empty(), "out");
     const Known known = ParseKnown(options.known);
     TrainingConfig training;
     training.epochs = options.epochs.value;

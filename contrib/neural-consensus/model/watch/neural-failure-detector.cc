@@ -1,6 +1,7 @@
+// The life of the neural failure detector, the way of rows and messages through it, and suspicions.
+
 #include "neural-failure-detector.h"
 
-#include "model/neural/calibration.h"
 #include "model/neural/class-decision.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
@@ -54,11 +55,6 @@ NeuralFailureDetector::Setup(Ptr<NeuralObserver> observer,
         m_targets.push_back(target);
     }
     m_firstPeer = service->AddPeers(*this, m_targets.size());
-    // Of what the model sees: an observer may see more.
-    const std::vector<std::string>& features = neural::FeatureNames(service->GetProfile());
-    const auto proof = std::find(features.begin(), features.end(), "guilty");
-    m_proof =
-        proof == features.end() ? SIZE_MAX : static_cast<std::size_t>(proof - features.begin());
     observer->TraceConnectWithoutContext("Liveness",
                                          MakeCallback(&NeuralFailureDetector::OnLiveness, this));
     observer->TraceConnectWithoutContext("Observation",
@@ -93,13 +89,6 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
     return opinion;
 }
 
-std::optional<NeuralVerdict>
-NeuralFailureDetector::GetVerdict(uint32_t target) const
-{
-    const Target* found = Find(target);
-    return found ? found->verdict : std::nullopt;
-}
-
 void
 NeuralFailureDetector::DoDispose()
 {
@@ -122,13 +111,12 @@ NeuralFailureDetector::OnLiveness(bool up)
     ++m_life;
     m_up = up;
     m_service->Forget(*this);
-    m_decisions = StartDecisions();
-    for (Target& target : m_targets)
+    if (up)
     {
-        if (up)
+        StartClasses();
+        for (Target& target : m_targets)
         {
             target.arrivals = 0;
-            target.verdict.reset();
             Decide(target, false, 0);
         }
     }
@@ -142,32 +130,6 @@ NeuralFailureDetector::OnLiveness(bool up)
     {
         m_rule->SetUp(up);
     }
-}
-
-std::vector<neural::ClassDecision>
-NeuralFailureDetector::StartDecisions() const
-{
-    if (!m_up)
-    {
-        return {};
-    }
-    // Shared out evenly between the peers and the classes beside `healthy`.
-    const double each =
-        m_falseAlarms /
-        static_cast<double>(std::max<std::size_t>(m_targets.size() * (neural::CLASS_COUNT - 1), 1));
-    return {m_targets.size(),
-            neural::ClassDecision(ThresholdsFor(each), m_service->GetCalibration().namingOffsets)};
-}
-
-std::array<double, neural::CLASS_COUNT>
-NeuralFailureDetector::ThresholdsFor(double perHour) const
-{
-    const neural::AlarmRates& rates = m_service->GetCalibration().alarmRates;
-    std::array<double, neural::CLASS_COUNT> thresholds{};
-    std::transform(rates.begin(), rates.end(), thresholds.begin(), [perHour](const auto& rate) {
-        return rate.ThresholdFor(perHour);
-    });
-    return thresholds;
 }
 
 void
@@ -186,54 +148,19 @@ NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::v
 void
 NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
 {
-    if (!m_up)
+    if (m_up)
     {
-        return;
+        const std::size_t index = IndexOf(arrival.peer);
+        ++m_targets[index].arrivals;
+        ReportSuddenSlowness(m_targets[index]);
+        m_rule->OnArrival(index, arrival);
     }
-    const std::size_t index = IndexOf(arrival.peer);
-    Target& target = m_targets[index];
-    ++target.arrivals;
-    if (target.verdict && target.verdict->failureClass == neural::FailureClass::HEALTHY &&
-        IsSlow(target))
-    {
-        NeuralVerdict verdict = *target.verdict;
-        verdict.time = Simulator::Now();
-        verdict.failureClass = neural::FailureClass::SLOW;
-        Name(target, verdict);
-    }
-    m_rule->OnArrival(index, arrival);
 }
 
 bool
 NeuralFailureDetector::KeepsOlderRules() const
 {
     return m_forecast.empty() || m_threshold > 0;
-}
-
-bool
-NeuralFailureDetector::IsSlow(const Target& target) const
-{
-    return (m_slownessAlarm || KeepsOlderRules()) &&
-           m_service->GetProfile() != neural::Profile::CORE && m_observer->IsSlow(target.host);
-}
-
-void
-NeuralFailureDetector::Name(Target& target, NeuralVerdict verdict)
-{
-    verdict.confidence =
-        verdict.scores.probability.at(static_cast<std::size_t>(verdict.failureClass));
-    const neural::FailureClass last =
-        target.verdict ? target.verdict->failureClass : neural::FailureClass::HEALTHY;
-    target.verdict = verdict;
-    m_verdictTrace(verdict);
-    if (verdict.failureClass != last)
-    {
-        NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " " << Label() << " at server "
-                               << verdict.observer << " classifies server " << target.host << " as "
-                               << detection::FailureClassName(verdict.failureClass)
-                               << " with confidence " << verdict.confidence);
-        Announce(target.host, OpinionOf(target.host));
-    }
 }
 
 void
@@ -243,25 +170,12 @@ NeuralFailureDetector::OnScores(const Request& request, const neural::Scores& sc
     {
         return; // nobody is there to draw conclusions
     }
-    Target& target = m_targets[request.peer - m_firstPeer];
+    const std::size_t index = request.peer - m_firstPeer;
     if (!request.provisional)
     {
-        neural::ClassDecision& decision = m_decisions[request.peer - m_firstPeer];
-        NeuralVerdict verdict;
-        verdict.time = request.time;
-        verdict.observer = m_observer->GetObserver();
-        verdict.target = target.host;
-        verdict.tickClass =
-            neural::NameClass(scores.probability, m_service->GetCalibration().namingOffsets);
-        verdict.failureClass = decision.Take(scores.probability, target.proven);
-        verdict.scores = scores;
-        if (verdict.failureClass == neural::FailureClass::HEALTHY && IsSlow(target))
-        {
-            verdict.failureClass = neural::FailureClass::SLOW;
-        }
-        Name(target, verdict);
+        ReportTick(index, request.time, scores);
     }
-    m_rule->OnScores(request.peer - m_firstPeer, request, scores);
+    m_rule->OnScores(index, request, scores);
 }
 
 void

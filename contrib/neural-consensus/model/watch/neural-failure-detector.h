@@ -64,16 +64,7 @@ struct NeuralVerdict
  * Classes have no part in it.
  *
  * Models of version 4 and earlier, and those from elsewhere, keep to the rules that they were made
- * for (ClassRule); so do others where SuspicionThreshold is set. There the level is the summed
- * probability of SuspectClasses, and a peer is suspected from SuspicionThreshold on. For that the
- * row of the moment is scored in place of the last tick's, too:
- * - when a heartbeat is overdue (OverdueFactor mean intervals and OverdueDeviations standard
- *   deviations after the last one), and every OverdueRepeat from then on until a heartbeat arrives
- *   or the peer is suspected;
- * - when a message arrives from a suspected peer.
- * With Mistakes, they suspect a peer after a silence that is rare by a record of silences instead
- * (neural::ToleratedSilence()). Silence for HardTimeout is suspicion at level 1 whatever the
- * network says.
+ * for (ClassRule); so do others where SuspicionThreshold is set.
  *
  * While the host's CPU is paused the detector changes its mind about nobody. A process that is down
  * neither judges nor suspects; after a restart all peers are trusted and the model begins anew.
@@ -117,7 +108,7 @@ class NeuralFailureDetector : public Object,
     /** @param label name in traces and files, where several models run side by side */
     void SetLabel(const std::string& label);
 
-    /** The level is the summed probability of the classes that count as suspicion. */
+    /** The level is the silence over the tolerated one; with older rules a probability. */
     detection::Opinion OpinionOf(uint32_t target) const override;
 
     /** @return the last verdict; nothing before the first one of this life */
@@ -169,16 +160,18 @@ class NeuralFailureDetector : public Object,
                        const std::vector<float>& row);
     void OnArrival(const detection::PeerArrival& arrival);
     bool KeepsOlderRules() const;
-    bool IsSlow(const Target& target) const;
-    void Name(Target& target, NeuralVerdict verdict);
     void OnScores(const Request& request, const neural::Scores& scores) override;
-    std::vector<neural::ClassDecision> StartDecisions() const;
-    /** @return of each class the evidence that keeps to a rate, per hour of a peer */
-    std::array<double, neural::CLASS_COUNT> ThresholdsFor(double perHour) const;
     void Submit(const Target& target, bool provisional, const std::vector<float>& row);
     void Decide(Target& target, bool suspected, double level);
     std::size_t IndexOf(uint32_t host) const;
     const Target* Find(uint32_t host) const;
+
+    // neural-failure-detector-classes.cc
+    void StartClasses();
+    void ReportTick(std::size_t index, Time tick, const neural::Scores& scores);
+    void ReportSuddenSlowness(Target& target);
+    bool IsSuddenlySlow(const Target& target) const;
+    void Report(Target& target, NeuralVerdict verdict);
 
     double m_falseAlarms{1};                           //!< attribute FalseAlarms
     bool m_slownessAlarm{false};                       //!< attribute SlownessAlarm

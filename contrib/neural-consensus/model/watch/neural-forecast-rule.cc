@@ -98,18 +98,6 @@ NeuralFailureDetector::ForecastRule::OnArrival(std::size_t /* index */,
 }
 
 void
-NeuralFailureDetector::ForecastRule::OnRow(std::size_t /* index */)
-{
-}
-
-void
-NeuralFailureDetector::ForecastRule::OnScores(std::size_t /* index */,
-                                              const Request& /* request */,
-                                              const neural::Scores& /* scores */)
-{
-}
-
-void
 NeuralFailureDetector::ForecastRule::Revise(uint32_t host)
 {
     const bool suspected = std::any_of(m_sources.begin(), m_sources.end(), [host](auto* source) {

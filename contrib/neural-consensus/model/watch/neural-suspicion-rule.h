@@ -30,12 +30,14 @@ class NeuralFailureDetector::Rule
     virtual void OnArrival(std::size_t index, const detection::PeerArrival& arrival) = 0;
 
     /** The row of a tick was submitted. */
-    virtual void OnRow(std::size_t index) = 0;
+    virtual void OnRow(std::size_t /* index */)
+    {
+    }
 
     /** The model scored a row, after the verdict on it if it was a tick's. */
-    virtual void OnScores(std::size_t index,
-                          const Request& request,
-                          const neural::Scores& scores) = 0;
+    virtual void OnScores(std::size_t /* index */, const Request&, const neural::Scores&)
+    {
+    }
 };
 
 /**
@@ -55,8 +57,6 @@ class NeuralFailureDetector::ForecastRule : public Rule
 
     void SetUp(bool up) override;
     void OnArrival(std::size_t index, const detection::PeerArrival& arrival) override;
-    void OnRow(std::size_t index) override;
-    void OnScores(std::size_t index, const Request& request, const neural::Scores& scores) override;
 
   private:
     detection::SuspicionSource* AddTo(FailureDetectorBank& bank,
@@ -73,6 +73,16 @@ class NeuralFailureDetector::ForecastRule : public Rule
 /**
  * The rules that models of version 4 and earlier were made for, by the classes that a model sees
  * and by records of silences. Also for models from elsewhere, which have no forecast.
+ *
+ * The level is the summed probability of SuspectClasses, and a peer is suspected from
+ * SuspicionThreshold on. For that the row of the moment is scored in place of the last tick's, too:
+ * - when a heartbeat is overdue (OverdueFactor mean intervals and OverdueDeviations standard
+ *   deviations after the last one), and every OverdueRepeat from then on until a heartbeat arrives
+ *   or the peer is suspected;
+ * - when a message arrives from a suspected peer.
+ * With Mistakes, they suspect a peer after a silence that is rare by a record of silences instead
+ * (neural::ToleratedSilence()). Silence for HardTimeout is suspicion at level 1 whatever the
+ * network says.
  */
 class NeuralFailureDetector::ClassRule : public Rule
 {
