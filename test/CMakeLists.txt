@@ -2,6 +2,7 @@
 # it is a CTest test of its own.
 find_package(GTest REQUIRED)
 include(discover-suites.cmake)
+include(unity.cmake)
 
 # What runs a network. A build without LibTorch has none, and these are left out of it.
 set(needs_torch "/(adaptation|neural-network|neural-reference|neural-streaming|training-program|training-bad-input)-test\\.cc$")
@@ -28,6 +29,10 @@ function(nc_test folder)
   target_link_libraries(nc-test-${folder} PRIVATE ${ARGN} GTest::gtest GTest::gtest_main)
   # A quarter less time to compile; what takes time in tests is in the libraries.
   target_compile_options(nc-test-${folder} PRIVATE $<$<CONFIG:Release>:-O1>)
+  list(FILTER sources INCLUDE REGEX "-test\\.cc$")
+  nc_unite(nc-test-${folder} ${sources})
+  # GCC takes the fixtures of tests that are compiled together for those of a header.
+  target_compile_options(nc-test-${folder} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   # Events in a heap, as in consensus-scenario: in the same order as in ns-3's tree, but faster.
   set(environment "NS_GLOBAL_VALUE=SchedulerType=ns3::PriorityQueueScheduler")
   set(properties "TIMEOUT 900")
@@ -95,6 +100,7 @@ foreach(name IN ITEMS torment twins)
   add_test(NAME tendermint.${name}-program COMMAND tendermint-${name} --first=1000 --seeds=20 --quiet)
 endforeach()
 nc_test(detection ${detection_library})
+target_compile_definitions(nc-test-detection PRIVATE NC_MANUAL="${CMAKE_CURRENT_SOURCE_DIR}/../doc")
 target_sources(nc-test-raft PRIVATE support/raft-allocation-count.cc)
 target_sources(nc-test-detection PRIVATE support/raft-allocation-count.cc)
 nc_test(evidence ${evidence_library})

@@ -1,0 +1,49 @@
+# Tests are compiled a folder at a time, as the module is (contrib/neural-consensus/unity.cmake).
+# These have helpers whose names another test of their folder has, too.
+set(nc_apart
+  codec/input-file-test.cc
+  compatibility/examples-test.cc
+  detection/swim-statement-test.cc
+  faults/byzantine-twin-packets-test.cc
+  faults/degradation-process-test.cc
+  faults/fault-byzantine-packets-test.cc
+  faults/fault-cascade-packets-test.cc
+  faults/fault-degradation-labels-test.cc
+  faults/fault-evidence-test.cc
+  faults/fault-gradual-packets-test.cc
+  faults/fault-kinds-packets-test.cc
+  faults/fault-oracle-test.cc
+  faults/fault-packets-test.cc
+  faults/fault-partition-packets-test.cc
+  faults/fault-pause-test.cc
+  neural/adaptation-test.cc
+  neural/neural-oracle-test.cc
+  neural/row-lanes-test.cc
+  raft/raft-health-test.cc
+  raft/raft-hostile-test.cc
+  raft/raft-membership-test.cc
+  raft/raft-memory-test.cc
+  raft/raft-partition-test.cc
+  raft/raft-persistence-test.cc
+  raft/raft-pipeline-test.cc
+  raft/raft-read-test.cc
+  raft/raft-stall-test.cc
+  raft/raft-suspicion-test.cc
+  raft/raft-vote-rules-test.cc
+  scenario/scenario-bad-input-test.cc
+  scenario/scenario-gossip-test.cc
+  scenario/scenario-qos-test.cc
+  scenario/scenario-swim-test.cc
+  server/raft-header-test.cc
+  server/raft-storage-test.cc
+  store/linearizability-test.cc
+  study/gossip-crashes-test.cc
+  study/program-test.cc
+  study/replay-hostile-test.cc
+  study/run-folder-test.cc
+  tendermint/tendermint-codec-test.cc
+  tendermint/tendermint-evidence-test.cc
+  topology/topology-file-test.cc
+  watch/heartbeat-header-test.cc
+  watch/heartbeat-suspicions-test.cc)
+list(TRANSFORM nc_apart PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
