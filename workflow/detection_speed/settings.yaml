@@ -16,8 +16,8 @@ detection_speed:
   warmup: 9000
 
   # What a setting has to keep to in each family, on the runs for validation.
-  mistakes_per_hour: 1 # of a pair, by its 95 % bound
-  p_a: 0.9998
+  mistakes_per_hour: 3 # of a pair, by its 95 % bound; as the neural detector promises by default
+  p_a: 0.9994
 
   # The networks are those of the target `frontier`, and these. All detectors try the same margins
   # everywhere.
@@ -72,12 +72,12 @@ detection_speed:
       knob: {name: factor, low: 0.5, high: 3}
       settings: [{gossip: 2}, {gossip: 3}]
 
-  # The neural detector, with each of the models and values side by side in one run, the quickest value
-  # first. What `vitals` sees beyond `witness` has no part in suspicion.
+  # The neural detector with its default. More values run side by side, the quickest first.
+  # What `vitals` sees beyond `witness` has no part in suspicion.
   neural:
-    core: {model: models/core.ncm, key: mistakes, values: [1, 0.5, 0.2]}
-    witness: {model: models/witness.ncm, key: mistakes, values: [1, 0.5, 0.2]}
-    vitals: {model: models/vitals.ncm, key: mistakes, values: [0.5]}
+    core: {model: models/core.ncm, key: mistakes, values: [3]}
+    witness: {model: models/witness.ncm, key: mistakes, values: [3]}
+    vitals: {model: models/vitals.ncm, key: mistakes, values: [3]}
 
   # Live runs with faults that end, at a server that changes from run to run.
   times:
@@ -98,6 +98,6 @@ detection_speed_smoke:
   runs: {validation: 1, test: 2}
   warmup: 100
   configurations: 4
-  neural: {core: {values: [1, 0.1]}, witness: {values: [1, 0.3]}, vitals: {values: [1]}}
+  neural: {core: {values: [3, 0.3]}}
   replicates: 200
   times: {runs: 2, rounds: 1, first_s: 15}

@@ -5,6 +5,8 @@ KINDS = ["choice", "crash", "quiet", "watch", "timeouts", "slow", "incidents"]
 # Seeds of a family and a kind of runs never meet those of another.
 SEEDS_OF_FAMILY = 100_000
 SEEDS_OF_KIND = 10_000
+# While a detector learns its network, clients would only take processor time.
+LOAD_BEFORE_S = 20
 
 
 def seeds_of(settings, family, kind):
@@ -40,6 +42,7 @@ def options_of(settings, family, kind, policy=None):
         *settings["options"].split(),
         *run.get("options", "--clients=0").split(),
         f"--duration={duration_of(run):g}s",
+        f"--load-start={max(run['from_s'] - LOAD_BEFORE_S, 0):g}s",
         f"--ns3::RaftClientApplication::RetryTimeout={settings['patience_s'][family]:g}s",
         *faults_of(run),
     ]

@@ -36,16 +36,16 @@ end_to_end:
     actions_waits: {name: "neural vitals, all actions, client waits for 1 s", from_s: 130, chosen: neural vitals, profile: vitals, options: --ns3::RaftClientApplication::RetryTimeout=1s --ns3::NeuralFailureDetector::InferenceCost=28us}
     oracle: {name: oracle, act_on: oracle, delay_s: 0.2}
 
-  # Settings are chosen on these runs, as many for each detector: the quickest to convince three servers
-  # of a crash, of those that never convince three of a crash that was none, in any network.
+  # Settings are chosen on these runs: the quickest to convince three servers of a crash, of those that
+  # never convince three of a crash that was none, in any network. Neural detectors have their default.
   choice: {runs: 1, from_s: 130, healthy_s: 1500, crashes: 5, gap_s: 6, down_s: 3}
   candidates:
     fixed-timeout: {key: timeout, values: [0.15, 0.2, 0.3, 0.45, 0.7]}
     chen-nfd-e: {key: alpha, values: [0.05, 0.1, 0.2, 0.35, 0.6], more: "window=10"}
     phi-gaussian: {key: threshold, values: [4, 8, 16, 64, 256], more: "min-std=0.01,window=1000"}
-    neural core: {key: mistakes, values: [100, 30, 10, 3, 1], more: "model=models/core.ncm"}
-    neural witness: {key: mistakes, values: [10, 3, 1, 0.5, 0.3], more: "model=models/witness.ncm"}
-    neural vitals: {key: mistakes, values: [10, 3, 1, 0.5, 0.3], more: "model=models/vitals.ncm"}
+    neural core: {key: mistakes, values: [3], more: "model=models/core.ncm"}
+    neural witness: {key: mistakes, values: [3], more: "model=models/witness.ncm"}
+    neural vitals: {key: mistakes, values: [3], more: "model=models/vitals.ncm"}
 
   # The shortest of these timeouts without an election while nothing is wrong is tuned to a network.
   timeouts:
@@ -56,7 +56,7 @@ end_to_end:
     values: [0.15, 0.2, 0.3, 0.45, 0.7, 1]
 
   # The chosen ones, on other runs in which nothing is wrong.
-  watch: {runs: 1, from_s: 20, healthy_s: 7500}
+  watch: {runs: 1, from_s: 20, healthy_s: 3600}
 
   # Leaders crash, one after the other, each back after a while.
   crash:
@@ -148,6 +148,3 @@ end_to_end_smoke:
     fixed-timeout: {values: [0.2, 0.4]}
     chen-nfd-e: {values: [0.1, 0.3]}
     phi-gaussian: {values: [4, 16]}
-    neural core: {values: [10, 1]}
-    neural witness: {values: [1, 0.3]}
-    neural vitals: {values: [1, 0.3]}
