@@ -55,6 +55,10 @@ class Judgement(unittest.TestCase):
         self.assertEqual(list(table.loc["time over the best rule's: all networks, mean"]),
                          ["0.95", "0.75", "2.50 (missed)"])
 
+    def test_a_promise_that_was_not_measured_counts_as_missed(self):
+        kept = list(self.goals_of(0.6, 2)["neural detector"])[-2:]
+        self.assertEqual(kept, ["- (missed)", "1.00"], "the default, and any promise")
+
     def test_the_worst_network_decides_on_restarts(self):
         self.assertIn("1.50 (missed)", list(self.goals_of(0.6, 2)["neural detector"]))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pandas as pd
 
-from workflow.silences.judge import LEARNED, LEAST_RATE
+from workflow.silences.judge import DEFAULT_PROMISE, LEARNED, LEAST_RATE
 
 
 def verdict(value: float, most: float) -> str:
@@ -39,6 +39,7 @@ def goals(curves: pd.DataFrame, ratios: pd.DataFrame, restarts: pd.DataFrame) ->
         if not among.empty
     ]
     promised = curves[(curves.detector == LEARNED) & curves.promised.notna()]
+    kept = promised.mistakes_per_hour / promised.promised
     rows += [
         [what, f"{most:g}", verdict(value, most), "-"]
         for what, value, most in [
@@ -46,8 +47,9 @@ def goals(curves: pd.DataFrame, ratios: pd.DataFrame, restarts: pd.DataFrame) ->
              mean(simulated, "together_over_constant"), 0.9),
             ("time after a restart of the observer, over that without: worst network",
              (restarts.restarted_s / restarts.old_s).max(), 1.3),
-            ("wrong suspicions over promised ones: worst network and promise",
-             (promised.mistakes_per_hour / promised.promised).max(), 2),
+            ("wrong suspicions over promised ones: worst network, by default",
+             kept[promised.promised == DEFAULT_PROMISE].max(), 2),
+            ("the same: with any promise", kept.max(), 2),
         ]
     ]
     head = ["measure", "goal, at most", "neural detector", "with all weights at 0"]
