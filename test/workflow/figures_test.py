@@ -127,6 +127,36 @@ class Excerpts(unittest.TestCase):
         stated = [number for _, number in table_of("verification.md", f"| in the {len(rows)} scenarios")]
         self.assertEqual(stated, [f"{number:,}" for number in sums])
 
+    def test_of_elections_on_a_lan(self):
+        with open(ROOT / "doc/tables/thesis-lan.csv") as file:
+            rows = {(row["reading"], row["range_ms"]): row for row in csv.DictReader(file)}
+        columns = {"median": "median_ms", "mean": "mean_ms", "longest of 1000": "max_ms"}
+        for timeout, figure, _, *cells in table_of("verification.md", "| simulated: network 15 ms"):
+            for reading, cell in zip(("network", "disk", "fast-disk"), cells):
+                row = rows[reading, timeout.split()[0].replace("–", "-")]
+                if figure:
+                    self.assertTrue(agrees(cell.split()[0], row[columns[figure]]), f"{cell}: {row}")
+                else:
+                    self.assertEqual(row["without_leader"], row["trials"])
+
+    def test_of_elections_on_a_wan(self):
+        with open(ROOT / "doc/tables/thesis-wan.csv") as file:
+            rows = {(row["failed"], row["logs"]): row for row in csv.DictReader(file)}
+        for failed, logs, figure, _, cell in table_of("verification.md", "| failed servers | logs"):
+            row = rows[failed, logs]
+            measured = row["mean_ms"] if figure == "mean" else float(row["p99_9_ms"]) / 1000
+            self.assertTrue(agrees(cell.split()[0], measured), f"{cell}: {row}")
+
+    def test_of_tendermint(self):
+        with open(ROOT / "doc/tables/tendermint.csv") as file:
+            rows = [row for row in csv.DictReader(file) if not re.search("undisturbed|silent", row["what"])]
+        cells = " ".join(cell for _, cell in table_of("tendermint.md", "| | calculated |"))
+        stated = re.findall(r"[\d.]+", cells)
+        self.assertEqual(len(stated), len(rows))
+        for cell, row in zip(stated, rows):
+            self.assertTrue(agrees(cell, row["expected"]), f"{cell}: {row}")
+            self.assertLessEqual(abs(float(row["difference_percent"])), 0.01)
+
     def test_of_costs(self):
         self.assert_excerpt("reproduce.md", "| times bare UDP |", "simulation-cost.csv", slice(3, None))
 

@@ -1,6 +1,6 @@
 # What of byzantine behaviour gets proven, and is anybody proven guilty who is not? Random scenarios
 # with crashes, recoveries, changes of membership and lying witnesses: scripts/workflow.sh evidence
-# or, with Tendermint, scripts/workflow.sh evidence_tendermint
+# or, with Tendermint alone, scripts/workflow.sh evidence_tendermint
 
 EVIDENCE_RUNS = {"evidence": 1000, "evidence_tendermint": 600}
 EVIDENCE_PROTOCOLS = {"evidence": "raft", "evidence_tendermint": "tendermint"}
@@ -13,7 +13,7 @@ wildcard_constraints:
 
 rule evidence:
     input:
-        "results/evidence/summary.md",
+        "results/evidence/tables.md",
 
 
 rule evidence_tendermint:
@@ -46,3 +46,14 @@ rule evidence_table:
         "results/{evidence}/summary.md",
     shell:
         "{sys.executable} -m workflow.evidence.table {output} {input}"
+
+
+rule evidence_of_both:
+    input:
+        expand("results/{evidence}/summary.md", evidence=EVIDENCE_RUNS),
+    output:
+        "results/evidence/tables.md",
+    params:
+        folders=expand("results/{evidence}/batches", evidence=EVIDENCE_RUNS),
+    shell:
+        "{sys.executable} -m workflow.evidence.beside {output} {params.folders}"
