@@ -56,13 +56,13 @@ end_to_end:
     values: [0.15, 0.2, 0.3, 0.45, 0.7, 1]
 
   # The chosen ones, on other runs in which nothing is wrong.
-  watch: {runs: 1, from_s: 20, healthy_s: 3600}
+  watch: {runs: 1, from_s: 20, healthy_s: 2400}
 
   # Leaders crash, one after the other, each back after a while.
   crash:
     policies: [etcd, waits, rank, first, tuned, dynatune, silence, classical, swim, core, witness, actions, actions_waits, oracle]
-    runs: 10
-    crashes: 3
+    runs: 6
+    crashes: 5
     from_s: 12
     gap_s: 10
     down_s: 4
@@ -105,7 +105,7 @@ end_to_end:
   incidents:
     families: [lan, wan]
     policies: [etcd, tuned, classical, actions, oracle]
-    runs: 10
+    runs: 5
     from_s: 12
     healthy_s: 16
     options: --clients=1 --request-rate=50 --operation=transfer@5s:node=3
@@ -127,7 +127,7 @@ end_to_end:
   # client waits.
   named:
     policies: [etcd, silent, classical, core, actions, oracle]
-    runs: 10
+    runs: 5
     stories: all # or a list of names
   timeline: {story: leader-stalled-disk, policies: [etcd, silent, actions]}
 
