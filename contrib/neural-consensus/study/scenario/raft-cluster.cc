@@ -27,7 +27,6 @@ RaftCluster::RaftCluster(const ScenarioOptions& options, const ConsensusTopology
     InstallClients(options, topology);
     m_operator = std::make_unique<RaftOperator>(m_servers, options.operations);
     m_servers.Start(topology.WarmUp());
-    m_clients.Start(topology.WarmUp());
 }
 
 void

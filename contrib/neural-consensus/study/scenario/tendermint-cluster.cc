@@ -29,7 +29,6 @@ TendermintCluster::TendermintCluster(const ScenarioOptions& options,
     TendermintHelper::AssignStreams(m_servers, PROTOCOL_STREAMS);
     InstallClients(options, topology);
     m_servers.Start(topology.WarmUp());
-    m_clients.Start(topology.WarmUp());
 }
 
 void
