@@ -11,6 +11,7 @@ import unittest
 from pathlib import Path
 
 from workflow.shared.texts import seconds
+from workflow.silences.judge import DEFAULT_PROMISE
 
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_BIN", os.environ.get("NC_PROGRAMS", "build/bin"))
@@ -127,6 +128,19 @@ class Options(unittest.TestCase):
                 with self.subTest(detector, said=said), open(f"{folder}/{detector}.csv") as file:
                     rows = [{**row, "parameters": ""} for row in csv.DictReader(file)]
                     self.assertEqual(rows[::2], rows[1::2])
+
+    @needs("replay-detectors")
+    def test_the_study_of_silences_takes_the_default_promise_for_the_default(self):
+        with tempfile.TemporaryDirectory() as folder:
+            write_recording(f"{folder}/heartbeats.csv")
+            said_by(
+                "replay-detectors", f"--trace={folder}/heartbeats.csv", f"--qos={folder}/qos.csv",
+                "--detector=neural", f"--detector=neural:mistakes={DEFAULT_PROMISE}/{2 * DEFAULT_PROMISE}",
+            )
+            with open(f"{folder}/qos.csv") as file:
+                times = [row["t_d_mean_s"] for row in csv.DictReader(file)]
+        self.assertEqual(times[0::3], times[1::3])
+        self.assertNotEqual(times[0::3], times[2::3])
 
     @needs("consensus-scenario")
     def test_keys_of_the_neural_detector_have_the_defaults_of_its_attributes(self):
