@@ -84,6 +84,7 @@ def results_of_silences(study):
 
 
 include: "adaptation.smk"
+include: "likeness.smk"
 
 
 rule silences:

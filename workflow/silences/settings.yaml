@@ -65,6 +65,9 @@ silences:
   # Of the target `adaptation`: public recordings and simulated networks, and how much of each is learned from.
   adaptation: {networks: [T-Mobile-2022, Verizon-2022, lte, internet], minutes: [10, 60]}
 
+  # Of the target `likeness`: the topologies that are compared with the drives of 2023.
+  likeness: [lte-driving, lte]
+
 silences_smoke:
   run_s: 300
   runs: 1
