@@ -9,7 +9,7 @@ FIXED = struct.Struct("<11sII")  # magic, version, length of the header
 
 
 def header_of(model):
-    """The JSON at the beginning of a model file (doc/neural-detector.md)."""
+    """The JSON at the beginning of a model file (doc/training.md)."""
     _, _, length = FIXED.unpack_from(model)
     return json.loads(model[FIXED.size : FIXED.size + length])
 
