@@ -10,7 +10,7 @@ from workflow.silences.judge import CONSTANT, LEARNED, LEAST_RATE, RULES, time_a
 
 LINES = {
     "best constant timeout": ([CONSTANT], COLOURS[7]),
-    "best rule by hand": (RULES, COLOURS[1]),
+    "best hand-written rule": (RULES, COLOURS[1]),
     "neural detector": ([LEARNED], COLOURS[4]),
 }
 RATES = np.geomspace(2, 50, 36)
@@ -42,15 +42,17 @@ def draw_ratios(axes: plt.Axes, ratios: pd.DataFrame) -> None:
     places = -(np.arange(len(means)) + 1.2 * simulated)
     axes.axvline(1, color=COLOURS[7], linewidth=2)
     axes.hlines(places, means.over_constant, 1, color=COLOURS[4], alpha=0.35, linewidth=3)
-    axes.plot(means.rules_over_constant, places, "D", color=COLOURS[1], markersize=5)
-    axes.plot(means.over_constant, places, "o", color=COLOURS[4], markersize=7)
+    axes.plot(means.rules_over_constant, places, "D", color=COLOURS[1], markersize=5,
+              label="best hand-written rule")
+    axes.plot(means.over_constant, places, "o", color=COLOURS[4], markersize=7, label="neural detector")
+    axes.legend(loc="lower left", frameon=True, facecolor="#f2f2f2", borderaxespad=0.8, labelspacing=0.2)
     axes.set_yticks(places, [plain(network) for _, network in means.index])
     for name, mine in (("real networks", places[~simulated]), ("simulated networks", places[simulated])):
         if len(mine):
             axes.text(0.02, mine[0] + 0.8, name, fontweight="bold", va="center")
     axes.set(xlim=(0, max(1.2, 1.05 * means.max().max())), ylim=(places[-1] - 0.7, places[0] + 1.4))
     axes.set(title="Each network, at 3 to 30 wrong suspicions an hour")
-    axes.set_xlabel("time to notice a crash, over that of the best constant timeout")
+    axes.set_xlabel("time to notice a crash; 1 is the best constant timeout")
 
 
 def at_a_glance(curves: pd.DataFrame, ratios: pd.DataFrame) -> plt.Figure:
