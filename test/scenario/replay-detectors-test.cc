@@ -317,7 +317,7 @@ TEST_F(ReplayDetectors, PrintsATableOverAllPairs)
               "none was seen)");
     std::getline(lines, line);
     std::vector<std::vector<std::string>> words;
-    while (std::getline(lines, line))
+    while (std::getline(lines, line) && !line.empty())
     {
         std::istringstream fields(line);
         words.emplace_back(std::istream_iterator<std::string>(fields),
@@ -328,6 +328,11 @@ TEST_F(ReplayDetectors, PrintsATableOverAllPairs)
     EXPECT_EQ(words[2][3], "0");
     EXPECT_EQ(words[2][4][0], '<');
     EXPECT_EQ(words[2][7], "1.0000000");
+    const std::string legend(std::istreambuf_iterator<char>(lines), {});
+    for (const std::string symbol : {"T_MR", "T_M", "P_A", "T_D"})
+    {
+        EXPECT_NE(legend.find(symbol + ": "), std::string::npos) << legend;
+    }
 }
 
 TEST_F(ReplayDetectors, OfNoHeartbeatsMeasuresNothing)

@@ -158,6 +158,8 @@ PrintQos(const RecordingReplay& replay,
         rows.push_back(TableRow(detectors[i], pooled));
     }
     PrintTable(rows, out);
+    out << "\nT_MR: time between mistakes; T_M: length of one; P_A: share of the time without one\n"
+           "T_D: time to notice a crash, with its median, 99th percentile and maximum\n";
 }
 
 } // namespace
