@@ -116,8 +116,13 @@ TEST(FaultEvidence, HeartbeatsOfAnIdleClusterTellNothing)
     ClusterOptions options;
     options.evidence = true;
     const ClusterRun run = RunCluster(options);
-    for (const Seen& seen : run.From(0, 0, 10, 20))
+    for (uint32_t server = 1; server <= 5; ++server)
     {
-        EXPECT_TRUE(seen.heartbeat.GetSection(HeartbeatSection::EVIDENCE).empty());
+        const std::vector<Seen> heartbeats = run.From(server, 0, 10, 20);
+        ASSERT_FALSE(heartbeats.empty()) << server;
+        for (const Seen& seen : heartbeats)
+        {
+            EXPECT_TRUE(seen.heartbeat.GetSection(HeartbeatSection::EVIDENCE).empty());
+        }
     }
 }
