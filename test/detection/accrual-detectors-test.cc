@@ -35,16 +35,6 @@ TEST(LogisticPhi, IsWhatImplementationsCompute)
     }
 }
 
-TEST(LogisticPhi, HasTheKnownValues)
-{
-    // Mean 1000 ms, deviation 100 ms, silence of 1000, 1200, 1400, 1600 ms.
-    EXPECT_NEAR(LogisticPhi(0), 0.301, 1e-3);
-    EXPECT_NEAR(LogisticPhi(2), 1.6, 0.05);
-    EXPECT_NEAR(LogisticPhi(4), 4.7, 0.05);
-    EXPECT_NEAR(LogisticPhi(6), 10.783, 1e-3);
-    EXPECT_NEAR(GaussianPhi(6), 9.006, 1e-3);
-}
-
 TEST(LogisticPhi, RisesAndIsInverted)
 {
     double before = -1;

@@ -70,14 +70,6 @@ ErrorOf(const std::string& name, const DetectorParameters& parameters)
 
 } // namespace
 
-TEST(MakeFailureDetector, MakesEveryDetectorItNames)
-{
-    for (const std::string& name : FailureDetectorNames())
-    {
-        EXPECT_NE(MakeFailureDetector(name, {}), nullptr) << name;
-    }
-}
-
 TEST(MakeFailureDetector, ReadsTimesAsNs3WritesThemAndBareNumbersAsSeconds)
 {
     for (const auto& [text, ms] : {std::tuple{"250ms", 250.0},

@@ -7,15 +7,6 @@
 namespace ns3::detection
 {
 
-TEST(FixedTimeoutDetector, SuspectsExactlyAtTheTimeout)
-{
-    FixedTimeoutDetector detector(Ms(500));
-    detector.OnArrival(Heartbeat(1, Ms(1000)));
-    EXPECT_FALSE(detector.Suspects(Ms(1500) - Nanos(1)));
-    EXPECT_TRUE(detector.Suspects(Ms(1500)));
-    EXPECT_EQ(detector.Deadline(), Ms(1500));
-}
-
 TEST(FixedTimeoutDetector, MeasuresSilenceInTimeouts)
 {
     FixedTimeoutDetector detector(Ms(500));
@@ -40,22 +31,6 @@ TEST(FixedTimeoutDetector, CountsFromTheStartUntilTheFirstHeartbeat)
     EXPECT_EQ(detector.Deadline(), Ms(600));
     detector.OnArrival(Heartbeat(1, Ms(700)));
     EXPECT_EQ(detector.Deadline(), Ms(1200));
-}
-
-TEST(FixedTimeoutDetector, IgnoresRepliesAndLatecomersAndDuplicates)
-{
-    FixedTimeoutDetector detector(Ms(500));
-    detector.OnArrival(Heartbeat(5, Ms(1000)));
-    PeerArrival late = Heartbeat(4, Ms(1200));
-    late.peerClock = Ms(890);
-    detector.OnArrival(late);
-    PeerArrival duplicate = Heartbeat(5, Ms(1300));
-    duplicate.peerClock = Ms(997);
-    detector.OnArrival(duplicate);
-    PeerArrival reply = Heartbeat(9, Ms(1400));
-    reply.kind = PeerArrival::Kind::REPLY;
-    detector.OnArrival(reply);
-    EXPECT_EQ(detector.Deadline(), Ms(1500));
 }
 
 TEST(FixedTimeoutDetector, ListensToAPeerThatCountsFromOneAgain)

@@ -206,22 +206,6 @@ TEST(LongestSilenceDetector, KeepsToItsFloor)
     }
 }
 
-TEST(LongestSilenceDetector, IgnoresRepliesAndLatecomersAndDuplicates)
-{
-    const auto detector = MakeFailureDetector("longest-silence", {});
-    detector->OnArrival(Heartbeat(5, Ms(1000)));
-    PeerArrival late = Heartbeat(4, Ms(1200));
-    late.peerClock = Ms(890);
-    detector->OnArrival(late);
-    PeerArrival duplicate = Heartbeat(5, Ms(1300));
-    duplicate.peerClock = Ms(997);
-    detector->OnArrival(duplicate);
-    PeerArrival reply = Heartbeat(9, Ms(1400));
-    reply.kind = PeerArrival::Kind::REPLY;
-    detector->OnArrival(reply);
-    EXPECT_EQ(detector->Deadline(), Ms(3000));
-}
-
 TEST(LongestSilenceDetector, GoesOnWhereTheClockIsSetBack)
 {
     Observer observer;

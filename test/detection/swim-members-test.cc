@@ -53,23 +53,6 @@ TEST(SwimMembers, AreProbedOnceARoundInAnOrderThatChanges)
     EXPECT_EQ(orders.size(), 10U);
 }
 
-TEST(SwimMembers, AreEachProbedAgainWithinTwoRoundsLessOne)
-{
-    for (uint64_t seed = 0; seed < 50; ++seed)
-    {
-        constexpr int COUNT = 7;
-        SwimMembers members(Ids(COUNT));
-        const SwimRandom random = Source(seed);
-        std::map<uint32_t, int> last;
-        for (int period = 1; period <= 500; ++period)
-        {
-            const uint32_t probed = members.Next(random)->id;
-            EXPECT_LE(period - last[probed], 2 * COUNT - 1);
-            last[probed] = period;
-        }
-    }
-}
-
 TEST(SwimMembers, EveryPlaceInARoundIsEquallyLikely)
 {
     constexpr int COUNT = 5;

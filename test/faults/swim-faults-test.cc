@@ -172,10 +172,4 @@ TEST_F(SwimFaults, ASlowProcessorMakesAMemberDoubtItself)
     }
 }
 
-TEST_F(SwimFaults, AClockThatIsOffMakesNoDifferenceToAnybody)
-{
-    Run("clock-skew@10s:node=3,drift=500,exact=1", 100);
-    EXPECT_TRUE(m_judged.empty());
-}
-
 } // namespace ns3

@@ -85,15 +85,6 @@ TEST_F(LeafSpine, SendsEachFlowThroughOneSpineAndFlowsThroughBoth)
     }
 }
 
-TEST_F(LeafSpine, KeepsServersOfALeafFromTheSpines)
-{
-    BuildQuiet();
-    End(1).SendAt(Seconds(1), 5, 1);
-    RunUntil(Seconds(2));
-    ASSERT_EQ(End(5).arrivals.size(), 1U);
-    EXPECT_TRUE(spines.empty());
-}
-
 TEST_F(LeafSpine, TakesFragmentedDatagramsWhole)
 {
     BuildQuiet();

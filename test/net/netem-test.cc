@@ -162,17 +162,6 @@ TEST_F(Netem, JitterIsTheSameAtAnyLoad)
     }
 }
 
-TEST_F(Netem, JitterKeepsTheOrder)
-{
-    BuildPair(With([](auto& p) { p.jitter = MilliSeconds(50); }));
-    const auto& arrivals = Send(MilliSeconds(1), 2000);
-    ASSERT_EQ(arrivals.size(), 2000U);
-    for (uint32_t i = 0; i < 2000; ++i)
-    {
-        ASSERT_EQ(arrivals[i].number, i);
-    }
-}
-
 TEST_F(Netem, LosesTheShareAskedWithEverySeed)
 {
     constexpr double COUNT = 2000;

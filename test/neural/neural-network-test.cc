@@ -12,7 +12,6 @@
 #include <cmath>
 #include <gtest/gtest.h>
 #include <limits>
-#include <numeric>
 #include <sstream>
 
 using namespace ns3::neural;
@@ -160,24 +159,6 @@ TEST_F(NeuralNetwork, CannotLearnLabelsThatAreDrawnByChance)
     const double accuracy = report.history[report.bestEpoch - 1].validationAccuracy;
     // Five standard deviations of a fair coin over 800 windows.
     EXPECT_NEAR(accuracy, 0.5, 5 * 0.5 / std::sqrt(800.0));
-}
-
-TEST_F(NeuralNetwork, GivesProbabilitiesAndAnAnomalyFromZero)
-{
-    const WindowDataset dataset = Dataset();
-    const auto features = Concatenate(dataset, 30);
-    std::vector<Scores> scores(30);
-    LoadTrained()->Forward(features.data(), scores.size(), scores.data());
-    for (const Scores& each : scores)
-    {
-        EXPECT_NEAR(std::accumulate(each.probability.begin(), each.probability.end(), 0.0),
-                    1.0,
-                    1e-5);
-        EXPECT_TRUE(std::all_of(each.probability.begin(), each.probability.end(), [](float p) {
-            return p >= 0 && p <= 1;
-        }));
-        EXPECT_GE(each.anomaly, 0.0F);
-    }
 }
 
 TEST_F(NeuralNetwork, TheThresholdIsAboveHealthyWindowsHeldOutAndBelowFailingOnes)

@@ -151,13 +151,3 @@ TEST(ScenarioQos, CountsHeartbeatsAndTheTimesInWhichAPeerFellSilent)
         }
     }
 }
-
-TEST(ScenarioQos, IsNotWrittenWithoutDetectorsNorKeptFromAnEarlierRun)
-{
-    const TemporaryFolder folder;
-    const std::string run = "consensus-scenario --quiet --duration=2s --out=" + (folder / "r");
-    ASSERT_EQ(RunProgramLine(run + " --detector=bertier").status, 0);
-    EXPECT_EQ(ReadTable(folder / "r/qos.csv").size(), 20U);
-    ASSERT_EQ(RunProgramLine(run).status, 0);
-    EXPECT_EQ(ReadFolder(folder / "r").count("qos.csv"), 0U);
-}

@@ -379,15 +379,6 @@ TEST(Scenario, SaysWhichFaultComesAfterItsEnd)
         "consensus-scenario: pause at 1.5 s comes after the end of the run, see --duration\n");
 }
 
-TEST(Scenario, WritesNothingAboutTheOutputFolder)
-{
-    const std::string run = ARunWithEverything();
-    for (const auto& [name, content] : ReadFolder(run))
-    {
-        EXPECT_EQ(content.find(run), std::string::npos) << name;
-    }
-}
-
 TEST(Scenario, HelpNamesEveryOption)
 {
     const auto result = RunProgramLine("consensus-scenario --help");

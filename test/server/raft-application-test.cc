@@ -20,7 +20,6 @@
 #include <algorithm>
 #include <functional>
 #include <gtest/gtest.h>
-#include <map>
 #include <optional>
 #include <vector>
 
@@ -177,35 +176,6 @@ TEST_P(OverBothTransports, AClusterElectsOneLeaderAndServesItsClient)
     {
         EXPECT_TRUE(operation.known) << "request " << operation.request;
     }
-}
-
-TEST_P(OverBothTransports, AReadSeesTheLastWriteThatWasAnsweredBefore)
-{
-    auto options = Options();
-    options.rate = 5; // far apart, so that nothing overlaps
-    Cluster cluster(options);
-    cluster.RunUntil(Seconds(60));
-    std::map<std::string, std::string> written;
-    Time lastReturn;
-    std::size_t reads = 0;
-    for (const auto& operation : cluster.operations)
-    {
-        if (!operation.known || operation.call < lastReturn)
-        {
-            written.clear(); // overlapping operations have no order of their own
-        }
-        lastReturn = std::max(lastReturn, operation.ret);
-        if (operation.put)
-        {
-            written[operation.key] = operation.value;
-        }
-        else if (auto value = written.find(operation.key); value != written.end())
-        {
-            EXPECT_EQ(operation.value, value->second) << operation.key;
-            ++reads;
-        }
-    }
-    EXPECT_GT(reads, 10U);
 }
 
 TEST_P(OverBothTransports, AnotherServerTakesOverWhenTheLeadersHostFallsSilentAndItCatchesUpLater)

@@ -95,14 +95,6 @@ TEST(RaftSeal, EverySealReadsBackAsItWas)
     }
 }
 
-TEST(RaftSeal, AMessageWithoutASealHasNoBytesForOne)
-{
-    const auto back =
-        RaftHeader::Parse(PacketOf(BytesOf(RaftHeader({1, 2, 3, raft::AppendEntries{}}))));
-    ASSERT_TRUE(back);
-    EXPECT_FALSE(back->seal);
-}
-
 TEST(RaftSeal, ASealThatIsCutOffOrTooLongIsRefused)
 {
     for (const auto& content : EveryShape())

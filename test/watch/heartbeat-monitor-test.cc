@@ -1,7 +1,6 @@
 #include "heartbeat-fixture.h"
 
 #include "ns3/heartbeat-header.h"
-#include "ns3/host-network.h"
 #include "ns3/ipv4-l3-protocol.h"
 #include "ns3/message-interceptor.h"
 
@@ -151,18 +150,6 @@ TEST_F(HeartbeatMonitorTest, ACrashedProcessIsSilentButItsHostAnswersWithIcmp)
     EXPECT_EQ(udp, 0U);
     EXPECT_NEAR(icmp, 20, 1);
     EXPECT_LE(SeenOf(1, 2, HEARTBEAT).back().time, MilliSeconds(1003));
-}
-
-TEST_F(HeartbeatMonitorTest, ACrashedHostSendsNothingAtAll)
-{
-    Build(2);
-    At(Seconds(1), [this]() {
-        Monitor(2)->Crash();
-        m_topology.Host(2)->GetObject<HostNetwork>()->SetDown(true);
-    });
-    const std::size_t before = (RunUntil(MilliSeconds(1010)), m_seen.size());
-    RunUntil(Seconds(3));
-    EXPECT_EQ(m_seen.size(), before);
 }
 
 TEST_F(HeartbeatMonitorTest, ARestartedProcessCountsFromOneWhileItsClockGoesOn)

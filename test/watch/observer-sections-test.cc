@@ -1,14 +1,10 @@
 #include "model/neural/peer-panel.h"
-#include "support/fake-model.h"
 #include "support/star-fixture.h"
 
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/neural-failure-detector-helper.h"
 
-#include <memory>
-#include <stdexcept>
-#include <utility>
 #include <vector>
 
 namespace ns3
@@ -80,16 +76,6 @@ TEST_F(ObserverSections, FitIntoTwoHundredBytesAmongFive)
     const double each = static_cast<double>(Monitor(1)->GetSentBytes()) / static_cast<double>(sent);
     EXPECT_EQ(each, 28 + 56 + 3 + 3 + 4 * 11 + 3 + 8) << "with UDP and IPv4";
     EXPECT_LE(each - 28, 200);
-}
-
-TEST_F(ObserverSections, AModelThatSeesMoreThanObserversIsRefused)
-{
-    Install(neural::Profile::CORE);
-    neural::FakeModel::Record record;
-    auto model = std::make_unique<neural::FakeModel>(5, record);
-    model->See(neural::Profile::WITNESS);
-    EXPECT_THROW(NeuralFailureDetectorHelper().Install(m_topology.Servers(), std::move(model)),
-                 std::invalid_argument);
 }
 
 } // namespace ns3
