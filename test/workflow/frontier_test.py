@@ -8,7 +8,7 @@ import unittest
 import numpy as np
 import pandas as pd
 
-from workflow.frontier import plan
+from workflow.shared import comparison
 from workflow.shared.choice import choose, frontier, quickest, specifications, stretches_of
 from workflow.shared.quality import per_run, pooled
 from workflow.frontier.theory import EmpiricalDelay, LogNormalDelay, detection_time, mean_of, nfd_s
@@ -54,24 +54,24 @@ class Plan(unittest.TestCase):
         seeds = [
             seed
             for family in SETTINGS["catalogue"]
-            for split in plan.SPLITS
-            for seed in plan.seeds_of(SETTINGS, family, split)
+            for split in comparison.SPLITS
+            for seed in comparison.seeds_of(SETTINGS, family, split)
         ]
         self.assertEqual(len(seeds), 2 * (4 + 12 + 3))
         self.assertEqual(len(set(seeds)), len(seeds))
 
     def test_every_detector_may_try_equally_many_configurations(self):
         for family in ("lan", "wan"):
-            for sweeps in plan.sweeps_of(SETTINGS, family).values():
+            for sweeps in comparison.sweeps_of(SETTINGS, family).values():
                 tried = sum(sweep.split(":")[1].split(",")[0].count("/") + 1 for sweep in sweeps)
                 self.assertEqual(tried, 8)
 
     def test_settings_that_would_get_unequal_shares_are_refused(self):
         with self.assertRaisesRegex(ValueError, "chen-nfd-e: expected a number of settings that divides 7"):
-            plan.sweeps_of(changed(configurations=7), "lan")
+            comparison.sweeps_of(changed(configurations=7), "lan")
 
     def test_knobs_span_the_familys_margins_and_timeouts_begin_after_a_period(self):
-        sweeps = plan.sweeps_of(SETTINGS, "lan")
+        sweeps = comparison.sweeps_of(SETTINGS, "lan")
         timeouts = [float(value) for value in sweeps["fixed-timeout"][0].split("=")[1].split("/")]
         self.assertAlmostEqual(timeouts[0], 0.11)
         self.assertAlmostEqual(timeouts[-1], 1.1)
@@ -80,11 +80,11 @@ class Plan(unittest.TestCase):
         self.assertRegex(sweeps["chen-nfd-e"][1], r"^chen-nfd-e:alpha=0\.01/.*/1,window=9$")
 
     def test_faults_follow_one_another_and_fit_into_the_run(self):
-        options = plan.options_of(SETTINGS, "lan", "times", 5)
+        options = comparison.options_of(SETTINGS, "lan", "times", 5)
         self.assertIn("--fault=host-crash@30s+5s:node=random --fault=partition@40s+5s", options)
         self.assertIn("--fault=partition@50s+5s", options)
         self.assertIn("--duration=60s --RngRun=5", options)
-        self.assertNotIn("--fault", plan.options_of(SETTINGS, "lan", "test", 5))
+        self.assertNotIn("--fault", comparison.options_of(SETTINGS, "lan", "test", 5))
 
 
 class Theory(unittest.TestCase):

@@ -3,7 +3,7 @@
 import hashlib
 from pathlib import Path
 
-from workflow.frontier import plan
+from workflow.shared import comparison
 
 
 def with_networks(settings, networks):
@@ -15,7 +15,7 @@ def with_networks(settings, networks):
 
 def sweeps_of(settings, family):
     """What replay-detectors tries of both leagues."""
-    leagues = [plan.sweeps_of({**settings, "detectors": settings[league]}, family) for league in ("alone", "witnesses")]
+    leagues = [comparison.sweeps_of({**settings, "detectors": settings[league]}, family) for league in ("alone", "witnesses")]
     return [sweep for sweeps in leagues for detector in sweeps.values() for sweep in detector]
 
 

@@ -2,6 +2,7 @@
 # scripts/workflow.sh detection_speed. With _smoke it goes through every step in a minute or two.
 
 from workflow.detection_speed import plan as speed_plan
+from workflow.shared import comparison
 
 
 configfile: "workflow/detection_speed/settings.yaml"
@@ -25,7 +26,7 @@ def speed_settings(wildcards):
 
 def speed_options(split):
     """What consensus-scenario is told for a run, but for its folder and its detectors."""
-    return lambda wildcards: frontier_plan.options_of(
+    return lambda wildcards: comparison.options_of(
         speed_settings(wildcards), wildcards.place, split or wildcards.speed_split, wildcards.seed
     )
 
@@ -36,7 +37,7 @@ def speed_runs(speed, split, pattern):
     return {
         place: [
             pattern.format(speed=speed, split=split, place=place, seed=seed)
-            for seed in frontier_plan.seeds_of(settings, place, split)
+            for seed in comparison.seeds_of(settings, place, split)
         ]
         for place in families_of(settings)
     }

@@ -4,6 +4,7 @@
 import json
 
 from workflow.false_positives import plan as false_plan
+from workflow.shared import comparison
 
 
 configfile: "workflow/false_positives/settings.yaml"
@@ -33,7 +34,7 @@ def false_runs(wildcards):
     return {
         condition: [
             f"results/{wildcards.false}/runs/{condition}-{seed}"
-            for seed in frontier_plan.seeds_of(settings, condition, false_split(condition))
+            for seed in comparison.seeds_of(settings, condition, false_split(condition))
         ]
         for condition in settings["catalogue"]
     }
@@ -73,7 +74,7 @@ rule false_run:
         folder=directory("results/{false}/runs/{condition}-{seed}"),
     params:
         build=BUILD,
-        options=lambda wildcards: frontier_plan.options_of(
+        options=lambda wildcards: comparison.options_of(
             false_settings(wildcards), wildcards.condition, false_split(wildcards.condition), wildcards.seed
         ),
         begin=lambda wildcards: false_settings(wildcards)["warmup"] * false_settings(wildcards)["period_s"],

@@ -1,7 +1,7 @@
 # Every classical detector on the same arrivals: how soon it notices a crash, and how often it is
 # wrong: scripts/workflow.sh frontier. frontier_smoke goes through every step in a minute.
 
-from workflow.frontier import plan as frontier_plan
+from workflow.shared import comparison
 from workflow.shared.settings import families_of, sizes_of
 
 
@@ -28,7 +28,7 @@ def frontier_runs(frontier, network, split, pattern):
         frontier=frontier,
         network=network,
         split=split,
-        seed=frontier_plan.seeds_of(FRONTIERS[frontier], network, split),
+        seed=comparison.seeds_of(FRONTIERS[frontier], network, split),
     )
 
 
@@ -81,7 +81,7 @@ rule frontier_simulate:
         folder=temp(directory("results/{frontier}/runs/validation/{network}-{seed}")),
     params:
         build=BUILD,
-        options=lambda wildcards: frontier_plan.options_of(
+        options=lambda wildcards: comparison.options_of(
             frontier_settings(wildcards), wildcards.network, "validation", wildcards.seed
         ),
     shell:
@@ -99,7 +99,7 @@ rule frontier_tuning_replay:
         warmup=lambda wildcards: frontier_settings(wildcards)["warmup"],
         detectors=lambda wildcards: [
             f"--detector={sweep}"
-            for sweeps in frontier_plan.sweeps_of(
+            for sweeps in comparison.sweeps_of(
                 frontier_settings(wildcards), wildcards.network
             ).values()
             for sweep in sweeps
@@ -134,7 +134,7 @@ rule frontier_simulate_live:
         folder=temp(directory("results/{frontier}/runs/{live}/{network}-{seed}")),
     params:
         build=BUILD,
-        options=lambda wildcards: frontier_plan.options_of(
+        options=lambda wildcards: comparison.options_of(
             frontier_settings(wildcards), wildcards.network, wildcards.live, wildcards.seed
         ),
     shell:

@@ -1,5 +1,4 @@
-"""Which runs the frontier is measured on, and which configurations of detectors it compares:
-follows from the configuration alone."""
+"""Which runs detectors are compared on, and in which configurations: follows from the settings of a study alone."""
 
 import numpy as np
 
