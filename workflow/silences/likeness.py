@@ -34,7 +34,7 @@ ROWS = {
 
 def joined(recordings: list[pd.DataFrame]) -> pd.DataFrame:
     """Recordings of one pair each, as pairs of one observer."""
-    return pd.concat(rows.assign(observer=1, target=target) for target, rows in enumerate(recordings, start=2))
+    return pd.concat(rows.assign(observer=1, target=2 + place) for place, rows in enumerate(recordings))
 
 
 def cell_of(measures: pd.Series, row: str) -> str:
