@@ -48,7 +48,7 @@ class Details {
     const lasts = end < run.duration ? `for ${inWords(end - start)}` : "to the end of the run";
     this.#say(
       `Server ${observer} suspects server ${target}`,
-      `So says ${detector} from ${(start / SECOND).toFixed(6)} s on, ${lasts}; level ${level}.`,
+      `Detector ${detector}, from ${(start / SECOND).toFixed(6)} s on, ${lasts}. Its level was ${level}.`,
       `At this moment: ${faults.join(", ") || "nothing is broken"}.`,
       mistake && `A mistake${mistake.start > start ? ` after ${inWords(mistake.start - start)}` : ""}: server ${target} was up, and could be reached.`,
     );

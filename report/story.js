@@ -39,11 +39,11 @@ function succession(run, fault) {
   const before = run.leaderAt(fault.start - 1);
   const end = fault.end < 0 ? run.duration : Math.min(fault.end + 5 * SECOND, run.duration);
   const next = run.elections.find(({ time }) => time > fault.start && time < end);
-  const led = before ? `server ${before}` : "nobody";
+  const led = before ? `server ${before}` : "none";
   if (next) {
-    return `${led}; after ${inWords(next.time - fault.start)} server ${next.server}`;
+    return `${led}, then server ${next.server} after ${inWords(next.time - fault.start)}`;
   }
-  return run.leaderAt(end - 1) === before ? `${led}, all along` : `${led}; then nobody`;
+  return run.leaderAt(end - 1) === before ? `${led}, all along` : `${led}, then none`;
 }
 
 /** How long clients waited for what they asked for, or still waited for, during a fault. */
