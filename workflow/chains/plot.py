@@ -25,7 +25,7 @@ def scores(axis: Any, table: pd.DataFrame) -> None:
     axis.set_xticks(range(len(WAYS)), [textwrap.fill(way, 20) for way in WAYS.values()], fontsize=7.5)
     axis.set_ylim(0, 1)
     axis.set_ylabel("mean F1 of the classes")
-    axis.set_title("Do detectors that learnt from Raft work on Tendermint?")
+    axis.set_title("Do the shipped detectors work on Tendermint?")
     axis.legend(loc="lower right")
 
 

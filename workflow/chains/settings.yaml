@@ -1,4 +1,4 @@
-# What the target `chains` measures: detectors that learnt from Raft alone, on validators of Tendermint,
+# What the target `chains` measures: the shipped detectors on validators of Tendermint,
 # beside the monitors that operators of chains use. doc/validators.md has what came out.
 
 chains:
