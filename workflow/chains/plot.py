@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Left: what detectors that learnt from Raft are worth on Tendermint. Right: when a crashed validator is
+"""Left: what the shipped detectors are worth on Tendermint. Right: when a crashed validator is
 noticed, by detectors and by the monitors in use."""
 
 import textwrap

@@ -42,7 +42,7 @@ struct StoredModel
 constexpr uint32_t MODEL_FILE_VERSION = 6;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
-/** @return the bytes of a model file, as doc/neural-detector.md describes them; the same for the
+/** @return the bytes of a model file, as doc/training.md describes them; the same for the
  * same model. */
 std::string EncodeModelFile(const StoredModel& model);
 
