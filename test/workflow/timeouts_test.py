@@ -131,7 +131,7 @@ class Answers(unittest.TestCase):
         page = (ROOT / "doc/timeouts.md").read_text()
         files = sorted((ROOT / "examples/recordings").glob("server-*.rec"))
         said = self.answer(*files, "--system=etcd")
-        for line in (r"^recommended +\d+ +\d+", r"^    etcd --.*", r"^3 servers, .*"):
+        for line in (r"^recommended +\d+ +\d+", r"^    etcd --.*", r"^3 servers, .*", r".*too short.*"):
             self.assertIn(re.search(line, said, re.MULTILINE)[0], page)
 
     def test_a_whole_folder_is_as_good_as_its_recordings(self):

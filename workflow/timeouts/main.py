@@ -165,7 +165,8 @@ def advice(given: argparse.Namespace, system: System, best: Tried | None, is_sur
     lines += [f"    {line}" for line in system.lines(best.values)]
     if not is_sure:
         lines += ["", f"This is a guess: up to {answer.count(best.high)} needless elections a month are "
-                      "possible. Measure for a day or longer."]
+                      "possible. Measure for a day or longer.",
+                  "The recording is too short to advise a shorter timeout than your present one."]
     return lines
 
 
