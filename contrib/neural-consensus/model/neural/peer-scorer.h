@@ -76,7 +76,7 @@ bool IsScript(const std::string& path);
  * Reads a model file. LibTorch, which takes most of a second to load, is needed only for models of
  * the type LSTM_AUTOENCODER and for TorchScript modules.
  * @param path a model file as for ReadModelFile(), or a TorchScript module that does the same
- *        (doc/neural-detector.md)
+ *        (doc/training.md)
  * @param device "cpu" or "cuda"
  * @throws std::runtime_error in one line that names the file and what was expected, where it is
  *         missing, corrupt, not a model of this project or of another version, and as
