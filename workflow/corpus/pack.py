@@ -94,7 +94,7 @@ def class_codes(names, path):
 
 def read_rows(folder):
     """Observations joined with labels and, where it was asked for, the oracle, by pair and time."""
-    rows = read(folder / "observations.csv", float_precision="round_trip")
+    rows = read(folder / "observations.csv")
     features = [name for name in rows if name not in ("time_ns", "observer", "target")]
     labels = read(folder / "labels.csv", dtype={"label": "category", "subtype": "category", "seconds_to_crash": str})
     merged = rows.merge(labels, on=["time_ns", "observer", "target"], how="left", validate="one_to_one")
