@@ -105,7 +105,11 @@ const std::vector<BadFile> BAD_FILES{
      "net.csv: no way from 1 to x, expected all places to be connected"},
     {"NoServer",
      EDGES + "1,x,5ms,,\n",
-     "net.csv: no place for server 2, expected all of 1 to 2 or other names for all places"},
+     "net.csv: no place for server 2, expected all of 1 to 2, other names for all places, or "
+     "fewer servers (--nodes=1)"},
+    {"NoFirstServer",
+     EDGES + "2,x,5ms,,\n",
+     "net.csv: no place for server 1, expected all of 1 to 2 or other names for all places"},
     {"ControlCharacter",
      EDGES + "1,2\x01,5ms,,\n",
      "net.csv:2: a control character, expected text"},

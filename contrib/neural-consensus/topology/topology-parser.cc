@@ -263,10 +263,12 @@ TopologyParser::Parse()
     {
         if (!m_file.PlaceOf(id))
         {
-            throw std::invalid_argument(m_file.name + ": no place for server " +
-                                        std::to_string(id) + ", expected all of 1 to " +
-                                        std::to_string(m_servers) +
-                                        " or other names for all places");
+            const std::string names = "other names for all places";
+            const std::string fewer = "fewer servers (--nodes=" + std::to_string(id - 1) + ")";
+            throw std::invalid_argument(
+                m_file.name + ": no place for server " + std::to_string(id) +
+                ", expected all of 1 to " + std::to_string(m_servers) +
+                (id == 1 ? " or " + names : ", " + names + ", or " + fewer));
         }
     }
     m_file.isWindows1252 = m_lines.IsWindows1252();
