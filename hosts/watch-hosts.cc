@@ -150,6 +150,7 @@ Read(const Options& options, boost::asio::io_context& context)
     const auto numberOf = [&names](const std::string& name) {
         return static_cast<uint32_t>(std::distance(names.begin(), names.find(name))) + 1;
     };
+    settings.name = options.name;
     settings.id = numberOf(options.name);
     for (const std::string& peer : options.peers)
     {
@@ -184,7 +185,7 @@ Run(int argc, char* argv[])
         return 0;
     }
     boost::asio::io_context context(1);
-    Watcher watcher(context, Read(options, context), std::cout);
+    Watcher watcher(context, Read(options, context), std::cout, std::cerr);
     std::optional<MetricsServer> metrics;
     if (!options.metrics.empty())
     {

@@ -34,6 +34,7 @@ struct Watcher::Peer
     boost::asio::steady_timer deadline; //!< looks whether it is to be suspected
     bool waits{false};                  //!< whether that runs
     bool known{false};                  //!< whether it has ever been heard
+    bool misnames{false};               //!< whether it has called this host by another name
     bool suspected{false};
     std::string kind;  //!< as which it is suspected
     Nanos since{};     //!< it is suspected

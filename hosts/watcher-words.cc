@@ -65,6 +65,15 @@ Watcher::Say(const Peer& peer, const std::string& event, const std::string& kind
     m_out << words.str() << std::endl;
 }
 
+void
+Watcher::WarnOfName(const Peer& peer)
+{
+    m_warnings << "watch-hosts: " << peer.host.name << " does not list this host as "
+               << m_settings.name
+               << ", so it may seem to be down or get another number in recordings;"
+               << " give --name as it is listed there" << std::endl;
+}
+
 std::string
 Watcher::Metrics() const
 {

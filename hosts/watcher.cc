@@ -49,11 +49,16 @@ Filter(udp::socket& socket, std::vector<sock_filter> steps)
 
 } // namespace
 
-Watcher::Watcher(boost::asio::io_context& context, WatcherSettings settings, std::ostream& out)
+Watcher::Watcher(boost::asio::io_context& context,
+                 WatcherSettings settings,
+                 std::ostream& out,
+                 std::ostream& warnings)
     : m_context(context),
       m_settings(std::move(settings)),
       m_out(out),
+      m_warnings(warnings),
       m_seal(m_settings.key),
+      m_tag(m_seal.Tag(m_settings.name)),
       m_epoch(std::chrono::system_clock::now().time_since_epoch() -
               std::chrono::steady_clock::now().time_since_epoch()),
       m_observer(nullptr, &hd_close),
@@ -186,6 +191,10 @@ void
 Watcher::Take(Peer& peer, std::size_t size)
 {
     const auto message = m_seal.Read(peer.bytes.data(), size);
+    if (message && message->receiver != m_tag && !std::exchange(peer.misnames, true))
+    {
+        WarnOfName(peer);
+    }
     // What was meant for another host was passed on by one that cannot sign.
     const auto isMeant = [&message](const auto& each) { return each->tag == message->receiver; };
     if (!message || std::any_of(m_peers.begin(), m_peers.end(), isMeant))

@@ -39,6 +39,7 @@ struct WatcherSettings
     Nanos period{std::chrono::milliseconds(100)}; //!< of heartbeats, the same on all hosts
     std::string detector{"neural"};
     std::vector<Peer> peers;
+    std::string name;   //!< of this host, as its peers should list it
     uint32_t id{0};     //!< of this host in the recording
     std::string record; //!< file, or empty
     bool json{false};   //!< lines for programs in place of people
@@ -56,9 +57,13 @@ class Watcher
      * @param context that runs it
      * @param settings what to do
      * @param out takes a line for each change
+     * @param warnings takes a line for each peer that calls this host by another name
      * @throws std::runtime_error in one line where the detector, the address or the file is no good
      */
-    Watcher(boost::asio::io_context& context, WatcherSettings settings, std::ostream& out);
+    Watcher(boost::asio::io_context& context,
+            WatcherSettings settings,
+            std::ostream& out,
+            std::ostream& warnings);
     ~Watcher();
 
     /** @return the present state in Prometheus' text format */
@@ -80,6 +85,7 @@ class Watcher
     void Judge(Peer& peer, bool areRead);
     void Suspect(Peer& peer);
     void Say(const Peer& peer, const std::string& event, const std::string& kind, Nanos at);
+    void WarnOfName(const Peer& peer);
     std::string KindOf(const Peer& peer, Nanos now) const;
     void Beat();
     void Record(Nanos now);
@@ -87,7 +93,9 @@ class Watcher
     boost::asio::io_context& m_context;
     WatcherSettings m_settings;
     std::ostream& m_out;
+    std::ostream& m_warnings;
     Seal m_seal;
+    uint64_t m_tag;  //!< for this host's name
     Nanos m_epoch{}; //!< 1970 by the steady clock
     std::unique_ptr<hd_observer, decltype(&hd_close)> m_observer;
     std::unique_ptr<PackedTable> m_heartbeats;

@@ -90,12 +90,12 @@ class WatchHosts(unittest.TestCase):
         self.folder = Path(folder.name)
         (self.folder / "key").write_bytes(KEY)
 
-    def start(self, host, *options, peers=None):
+    def start(self, host, *options, peers=None, name=None, stderr=None):
         others = peers or [each for each in HOSTS if each != host]
         process = subprocess.Popen(
             [PROGRAMS / "watch-hosts", f"--key={self.folder / 'key'}", f"--listen={host}:9700",
-             f"--name={host}", "--json", *options, *others],
-            stdout=subprocess.PIPE, text=True)
+             f"--name={name or host}", "--json", *options, *others],
+            stdout=subprocess.PIPE, stderr=stderr, text=True)
         self.addCleanup(process.stdout.close)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
@@ -161,6 +161,16 @@ class WatchHosts(unittest.TestCase):
             found = [line["peer"] for line in map(json.loads, process.stdout) if line["event"] == "found"]
             self.assertEqual(len(found), 1)
             self.assertNotIn(HOSTS[2], found)
+
+    def test_warn_once_of_a_name_that_a_peer_does_not_list(self):
+        misnamed = self.start(HOSTS[0], peers=[HOSTS[1]], name="server-1", stderr=subprocess.PIPE)
+        listed = self.start(HOSTS[1], peers=[HOSTS[0]], stderr=subprocess.PIPE)
+        self.until(misnamed, "found", HOSTS[1])
+        self.until(listed, "found", HOSTS[0])
+        misnamed.terminate()
+        listed.terminate()
+        self.assertRegex(misnamed.communicate()[1], r"\A.*127.0.0.2 does not list .* server-1.*--name.*\n\Z")
+        self.assertEqual(listed.communicate()[1], "")
 
     def test_say_that_they_may_be_cut_off_once_all_are_silent(self):
         first = self.start(HOSTS[0])
