@@ -56,6 +56,12 @@ def span_of(folder: Path) -> tuple[float, float]:
     return began, began + seconds(summary["options"]["duration"])
 
 
+def validity(folder: Path) -> str:
+    """Whether the machine kept up with real time."""
+    summary = json.loads((folder / "run/summary.json").read_text())
+    return "yes" if summary["real_time"]["valid"] else "no"
+
+
 def simulated(folder: Path) -> list[Suspicion]:
     """Suspicions of simulated observers, in seconds of the run."""
     with (folder / "run/suspicions.csv").open(newline="") as rows:
@@ -111,7 +117,7 @@ def quiet_row(name: str, folder: Path) -> list[str]:
     low, high = rate_interval(mistakes, hours)
     total, alone = differences(folder)
     return [f"`{name}`", f"{hours:.0f}", str(mistakes), f"{mistakes / hours:.2f} ({low:.2f} to {high:.2f})",
-            f"{total - alone} of {total}"]
+            f"{total - alone} of {total}", validity(folder)]
 
 
 def crash_row(name: str, folder: Path) -> list[str]:
@@ -120,16 +126,16 @@ def crash_row(name: str, folder: Path) -> list[str]:
     own = detection_times(folder, [each._replace(time=each.time - begin) for each in logged(folder)])
     theirs = detection_times(folder, simulated(folder))
     return [f"`{name}`", f"{np.median(own):.3f}", f"{np.median(theirs):.3f}",
-            f"{np.median(own) / np.median(theirs):.2f}", f"{len(own)}, {len(theirs)}"]
+            f"{np.median(own) / np.median(theirs):.2f}", f"{len(own)}, {len(theirs)}", validity(folder)]
 
 
 if "snakemake" in globals():
     inputs = snakemake.input
     quiet = [quiet_row(name, Path(folder)) for name, folder in zip(snakemake.params.quiet, inputs.quiet)]
     crashes = [crash_row(name, Path(folder)) for name, folder in zip(snakemake.params.crashes, inputs.real)]
-    of_crashes = ["network", "`watch-hosts`, s", "simulated observers, s", "ratio", "noticed"]
+    of_crashes = ["network", "`watch-hosts`, s", "simulated observers, s", "ratio", "noticed", "valid"]
     of_mistakes = ["network", "hours of pairs", "wrong suspicions", "an hour (95 % interval)",
-                   "the same in a replay"]
+                   "the same in a replay", "valid"]
     lines = ["<!-- watched-crashes -->", *markdown([of_crashes, *crashes]),
              "<!-- watched-quiet -->", *markdown([of_mistakes, *quiet])]
     Path(snakemake.output[0]).write_text("\n".join(lines) + "\n")
