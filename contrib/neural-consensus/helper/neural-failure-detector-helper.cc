@@ -78,10 +78,16 @@ NameOf(neural::Profile profile)
 } // namespace
 
 Ptr<NeuralObserver>
-NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node, neural::Profile profile) const
+NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node,
+                                            neural::Profile profile,
+                                            bool features) const
 {
     if (Ptr<NeuralObserver> present = node->GetObject<NeuralObserver>())
     {
+        if (features)
+        {
+            present->SetFeatures(true);
+        }
         return present;
     }
     Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
@@ -90,6 +96,7 @@ NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node, neural::Profile prof
     withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
     Ptr<NeuralObserver> observer = withInterval.Create<NeuralObserver>();
     observer->SetProfile(profile);
+    observer->SetFeatures(features);
     observer->Setup(HostIdOf(node), NodeClock::Of(node), monitor->GetWatched());
     observer->SetStatusSource([monitor]() { return monitor->GetStatus(); });
     if (profile != neural::Profile::CORE)
@@ -142,12 +149,13 @@ NeuralFailureDetectorHelper::SetServiceAttribute(const std::string& name,
 }
 
 std::vector<Ptr<NeuralObserver>>
-NeuralFailureDetectorHelper::InstallObservers(const NodeContainer& nodes) const
+NeuralFailureDetectorHelper::InstallObservers(const NodeContainer& nodes, bool features) const
 {
     std::vector<Ptr<NeuralObserver>> observers;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        observers.push_back(AttachObserver(*node, m_profile.value_or(neural::Profile::CORE)));
+        observers.push_back(
+            AttachObserver(*node, m_profile.value_or(neural::Profile::CORE), features));
     }
     return observers;
 }
@@ -192,9 +200,9 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
     std::vector<Ptr<NeuralFailureDetector>> detectors;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        Ptr<NeuralObserver> observer = AttachObserver(*node, profile);
         Ptr<NeuralFailureDetector> detector = m_detectorFactory.Create<NeuralFailureDetector>();
         detector->SetForecast(forecast);
+        Ptr<NeuralObserver> observer = AttachObserver(*node, profile, detector->NeedsFeatures());
         detector->Setup(observer, NodeCpu::Of(*node), service);
         observer->Adopt(detector);
         detectors.push_back(detector);

@@ -44,8 +44,10 @@ class NeuralFailureDetectorHelper
     /**
      * Attaches observers alone: observations without a model. A node that has one keeps it.
      * @param nodes with a HeartbeatMonitor whose watched peers are set, before the start
+     * @param features false where observers are only there to send the heartbeats of their profile
      */
-    std::vector<Ptr<NeuralObserver>> InstallObservers(const NodeContainer& nodes) const;
+    std::vector<Ptr<NeuralObserver>> InstallObservers(const NodeContainer& nodes,
+                                                      bool features = true) const;
 
     /**
      * Attaches observers and detectors.
@@ -68,7 +70,9 @@ class NeuralFailureDetectorHelper
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
                                                     std::unique_ptr<neural::PeerScorer> scorer,
                                                     const std::string& forecast) const;
-    Ptr<NeuralObserver> AttachObserver(Ptr<Node> node, neural::Profile profile) const;
+    Ptr<NeuralObserver> AttachObserver(Ptr<Node> node,
+                                       neural::Profile profile,
+                                       bool features) const;
 
     std::optional<neural::Profile> m_profile; //!< of observers
     ObjectFactory m_observerFactory;          //!< makes observers

@@ -88,6 +88,10 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
         verdict.scores.probability.at(static_cast<std::size_t>(verdict.failureClass));
     const FailureClass last = target.verdict ? target.verdict->failureClass : FailureClass::HEALTHY;
     target.verdict = verdict;
+    if (!m_classes)
+    {
+        return;
+    }
     m_verdictTrace(verdict);
     if (verdict.failureClass != last)
     {
@@ -104,7 +108,7 @@ std::optional<NeuralVerdict>
 NeuralFailureDetector::GetVerdict(uint32_t target) const
 {
     const Target* found = Find(target);
-    return found ? found->verdict : std::nullopt;
+    return found && m_classes ? found->verdict : std::nullopt;
 }
 
 } // namespace ns3

@@ -21,6 +21,12 @@ NeuralFailureDetector::GetTypeId()
             .SetParent<Object>()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<NeuralFailureDetector>()
+            .AddAttribute("Classes",
+                          "Whether it classifies peers, too; suspicions alone take half the time "
+                          "to simulate. Set it before Install()",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&NeuralFailureDetector::m_classes),
+                          MakeBooleanChecker())
             .AddAttribute(
                 "FalseAlarms",
                 "Promised rate, per hour of this node, of classes named for healthy peers",

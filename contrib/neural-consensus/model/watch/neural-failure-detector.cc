@@ -33,6 +33,12 @@ NeuralFailureDetector::SetForecast(const std::string& model)
     m_forecast = model;
 }
 
+bool
+NeuralFailureDetector::NeedsFeatures() const
+{
+    return m_classes || KeepsOlderRules();
+}
+
 Ptr<NeuralObserver>
 NeuralFailureDetector::GetObserver() const
 {
@@ -82,7 +88,7 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
         return {};
     }
     detection::Opinion opinion{target->suspected, target->level, std::nullopt, target->since};
-    if (target->verdict)
+    if (m_classes && target->verdict)
     {
         opinion.failureClass = target->verdict->failureClass;
     }
@@ -135,7 +141,7 @@ NeuralFailureDetector::OnLiveness(bool up)
 void
 NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::vector<float>& row)
 {
-    if (m_up)
+    if (m_up && NeedsFeatures())
     {
         const std::size_t index = IndexOf(host);
         Target& target = m_targets[index];

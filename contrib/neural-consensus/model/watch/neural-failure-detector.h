@@ -69,9 +69,10 @@ struct NeuralVerdict
  * While the host's CPU is paused the detector changes its mind about nobody. A process that is down
  * neither judges nor suspects; after a restart all peers are trusted and the model begins anew.
  *
- * The host's processor spends InferenceCost on each row.
+ * The host's processor spends InferenceCost on each row. Without Classes there are no verdicts, and
+ * rows are scored only where suspicions depend on them.
  *
- * Attributes: FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold, SuspectClasses,
+ * Attributes: Classes, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold, SuspectClasses,
  * HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost. Traces: Verdict,
  * Suspicion.
  */
@@ -97,6 +98,9 @@ class NeuralFailureDetector : public Object,
      * @param model file with the forecast
      */
     void SetForecast(const std::string& model);
+
+    /** @return whether it scores rows of features: for Classes, or for rules of older models */
+    bool NeedsFeatures() const;
 
     /** @return by whose rows it judges */
     Ptr<NeuralObserver> GetObserver() const;
@@ -173,6 +177,7 @@ class NeuralFailureDetector : public Object,
     bool IsSuddenlySlow(const Target& target) const;
     void Report(Target& target, NeuralVerdict verdict);
 
+    bool m_classes{true};                              //!< attribute Classes
     double m_falseAlarms{1};                           //!< attribute FalseAlarms
     bool m_slownessAlarm{false};                       //!< attribute SlownessAlarm
     double m_mistakes{0};                              //!< attribute Mistakes

@@ -125,6 +125,14 @@ NeuralObserver::GetProfile() const
 }
 
 void
+NeuralObserver::SetFeatures(bool wanted)
+{
+    NS_ABORT_MSG_IF(m_up && wanted != m_hasFeatures,
+                    "an observer gets its features before it starts");
+    m_hasFeatures = wanted;
+}
+
+void
 NeuralObserver::SetLatenessSource(std::function<double()> source)
 {
     m_lateness = std::move(source);
@@ -159,7 +167,10 @@ NeuralObserver::SetUp(bool up)
         {
             m_panel->Start(m_clock->Monotonic());
         }
-        ScheduleTick();
+        if (m_hasFeatures)
+        {
+            ScheduleTick();
+        }
     }
     m_livenessTrace(up);
 }
@@ -176,7 +187,10 @@ NeuralObserver::OnArrival(const detection::PeerArrival& arrival)
     Target* target = Find(arrival.peer);
     if (m_up && target)
     {
-        target->features.OnArrival(arrival);
+        if (m_hasFeatures)
+        {
+            target->features.OnArrival(arrival);
+        }
         if (m_panel)
         {
             m_panel->OnArrival(IndexOf(*target), arrival);
@@ -191,7 +205,7 @@ void
 NeuralObserver::OnSent(uint32_t peer, uint64_t sequence)
 {
     Target* target = Find(peer);
-    if (m_up && target)
+    if (m_up && m_hasFeatures && target)
     {
         target->features.OnSent(sequence, m_clock->Monotonic());
     }
@@ -249,6 +263,10 @@ NeuralObserver::TellPeer(uint32_t to, detection::WitnessReports& reports) const
 void
 NeuralObserver::Hear(std::size_t index, SilenceScope scope, detection::Nanos alive)
 {
+    if (!m_hasFeatures)
+    {
+        return;
+    }
     const std::optional<neural::Silence> ended =
         m_silences[static_cast<std::size_t>(scope)].Hear(index, alive, m_clock->Monotonic());
     if (ended)

@@ -74,6 +74,13 @@ class NeuralObserver : public Object
     void SetProfile(neural::Profile profile);
     neural::Profile GetProfile() const;
 
+    /**
+     * Features take half of the time of a run. Without them an observer only passes arrivals on,
+     * and tells its peers what it would tell them anyway: it has no ticks and no silences.
+     * @param wanted whether it computes them, as it does by default; set before it starts
+     */
+    void SetFeatures(bool wanted);
+
     /** @param source yields this node's own status; without one it knows only its peers' */
     void SetStatusSource(std::function<detection::PeerStatus()> source);
 
@@ -222,6 +229,7 @@ class NeuralObserver : public Object
     std::vector<neural::SilenceWatch> m_silences;
     std::function<detection::PeerStatus()> m_status; //!< own status, may be empty
     std::function<double()> m_lateness;              //!< of own software, may be empty
+    bool m_hasFeatures{true};                        //!< whether it computes any
     bool m_up{false};                                //!< whether it observes
     std::vector<float> m_look;                       //!< the last answer of Look()
     std::vector<neural::FeatureRow> m_core;          //!< of the present tick, by target

@@ -2,7 +2,9 @@
 
 #include "option-values.h"
 
+#include "ns3/attribute.h"
 #include "ns3/failure-detector.h"
+#include "ns3/type-id.h"
 
 #include <algorithm>
 #include <sstream>
@@ -86,6 +88,13 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
             {
                 ReadNumberValue(option, value, 0, 1, "a threshold from 0 to 1");
             }
+            else if (key == "classes")
+            {
+                if (value != "0" && value != "1")
+                {
+                    RefuseValue(option, "classes=" + value, "classes=0 or classes=1");
+                }
+            }
             else if (key == "false-alarms")
             {
                 ReadNumberValue(option, value, 1e-6, 1e6, "false-alarms from 1e-6 to 1e6");
@@ -103,10 +112,11 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
             }
             else if (key != "model")
             {
-                throw std::invalid_argument("option --" + option +
-                                            ": neural takes the keys model, "
-                                            "threshold, mistakes, timeout and false-alarms, set "
-                                            "attributes of ns3::NeuralFailureDetector instead");
+                throw std::invalid_argument(
+                    "option --" + option +
+                    ": neural takes the keys model, "
+                    "threshold, mistakes, timeout, classes and false-alarms, set "
+                    "attributes of ns3::NeuralFailureDetector instead");
             }
         }
         if (parameters.emplace("model", model).first->second.empty())
@@ -145,6 +155,23 @@ Read(const std::string& text,
 }
 
 } // namespace
+
+bool
+ReportsClasses(const DetectorRequest& detector)
+{
+    if (detector.kind != DetectorKind::NEURAL)
+    {
+        return false;
+    }
+    if (const auto given = detector.spec.parameters.find("classes");
+        given != detector.spec.parameters.end())
+    {
+        return given->second == "1";
+    }
+    TypeId::AttributeInformation classes; // whose default may have been set
+    TypeId::LookupByName("ns3::NeuralFailureDetector").LookupAttributeByName("Classes", &classes);
+    return classes.initialValue->SerializeToString(classes.checker) == "true";
+}
 
 bool
 WantsDetector(const std::vector<DetectorRequest>& detectors, DetectorKind kind)

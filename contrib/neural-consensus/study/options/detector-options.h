@@ -26,6 +26,9 @@ struct DetectorRequest
     std::string label; //!< in files: the name, for a further one of the name all of the text
 };
 
+/** @return whether it is a neural detector that says more than whom it suspects */
+bool ReportsClasses(const DetectorRequest& detector);
+
 /** @return whether any of them is run by this */
 bool WantsDetector(const std::vector<DetectorRequest>& detectors, DetectorKind kind);
 
