@@ -1,7 +1,10 @@
 #include "consensus-topology-builder.h"
 
+#include "model/net/direct-stack.h"
+
 #include "ns3/abort.h"
 #include "ns3/arp-cache.h"
+#include "ns3/arp-l3-protocol.h"
 #include "ns3/ecmp-routing.h"
 #include "ns3/host-network.h"
 #include "ns3/host-routing.h"
@@ -47,6 +50,21 @@ InstallStack(const NodeContainer& nodes, const Ipv4RoutingHelper& routing)
     internet.Install(nodes);
 }
 
+/** Gives a host what InternetStackHelper does, with a DirectStack in place of UDP and TCP. */
+void
+InstallDirectStack(Ptr<Node> host)
+{
+    const auto arp = CreateObject<ArpL3Protocol>();
+    const auto ipv4 = CreateObject<Ipv4L3Protocol>();
+    const auto control = CreateObject<TrafficControlLayer>();
+    host->AggregateObject(arp);
+    host->AggregateObject(ipv4);
+    ipv4->SetRoutingProtocol(CreateObject<HostRouting>());
+    host->AggregateObject(control);
+    arp->SetTrafficControl(control);
+    host->AggregateObject(CreateObject<DirectStack>());
+}
+
 Ipv4Address
 SubnetAddress(uint32_t host)
 {
@@ -79,10 +97,16 @@ ConsensusTopologyBuilder::ConsensusTopologyBuilder(const TopologyOptions& option
     m_topology.m_servers.Create(options.servers);
     m_topology.m_clients.Create(options.clients);
     m_topology.m_devices.resize(HostCount());
-    InstallStack(m_topology.m_servers, RoutingHelper<HostRouting>());
-    InstallStack(m_topology.m_clients, RoutingHelper<HostRouting>());
     for (uint32_t id = 1; id <= HostCount(); ++id)
     {
+        if (options.stack == TopologyOptions::Stack::DIRECT)
+        {
+            InstallDirectStack(Host(id));
+        }
+        else
+        {
+            InstallStack(Host(id), RoutingHelper<HostRouting>());
+        }
         Ptr<HostNetwork> network = CreateObject<HostNetwork>();
         network->SetHostId(id);
         Host(id)->AggregateObject(network);

@@ -34,6 +34,7 @@ struct Family
     TopologyRange jitterMs; ///< standard deviation
     TopologyRange loss;
     TopologyRange burstLoss;
+    bool needsIp{false}; ///< whether it has a shared medium, or traffic of others
 };
 
 constexpr TopologyRange NONE{0, 0, 0};
@@ -54,11 +55,11 @@ Families()
         {"lte-driving", &BuildLteDriving, true, false, false, {4, 2, 6}, {0, 0, 1e-3}, NONE},
         {"anything", &BuildAnything, true, false, false, NONE, NONE, NONE},
         {"shifting", &BuildShifting, true, false, false, NONE, NONE, NONE},
-        {"leaf-spine", &BuildLeafSpine, true, true, true, NONE, {0, 0, 1e-5}, NONE},
+        {"leaf-spine", &BuildLeafSpine, true, true, true, NONE, {0, 0, 1e-5}, NONE, true},
 #ifdef NC_HAVE_WIFI
-        {"wifi", &BuildWifi, false, false, true, NONE, NONE, NONE},
+        {"wifi", &BuildWifi, false, false, true, NONE, NONE, NONE, true},
 #endif
-        {"csma", &BuildCsma, true, true, false, {0, 0, 0.05}, {0, 0, 2e-5}, NONE},
+        {"csma", &BuildCsma, true, true, false, {0, 0, 0.05}, {0, 0, 2e-5}, NONE, true},
     };
     return families;
 }
@@ -139,6 +140,10 @@ Check(const TopologyOptions& options, const Family& family)
         reject("background load is " + std::to_string(*options.backgroundLoad) +
                ", expected a share from 0 to 1");
     }
+    if (options.stack == TopologyOptions::Stack::DIRECT && family.needsIp)
+    {
+        reject("the direct stack has no shared media and no traffic of others, expected ip");
+    }
     options.impairment.Validate();
 }
 
@@ -153,6 +158,12 @@ BuildTopology(const TopologyOptions& options)
     builder.DrawImpairment(family.jitterMs, family.loss, family.burstLoss);
     family.build(builder);
     return builder.Finish();
+}
+
+bool
+HasDirectStack(const std::string& name)
+{
+    return !FindFamily(name).needsIp;
 }
 
 const std::vector<std::string>&

@@ -46,6 +46,15 @@ struct TopologyOptions
     /// Of the first servers, where only these have a radio or dish and all other hosts are on
     /// wires.
     std::optional<uint32_t> radios{};
+
+    /** What carries the hosts' messages (doc/topologies.md#two-stacks). */
+    enum class Stack : uint8_t
+    {
+        IP,    ///< ns-3's own protocols, queue discs and devices
+        DIRECT ///< UDP alone and far faster; devices and channels see no packets
+    };
+
+    Stack stack{Stack::IP};
 };
 
 /**
@@ -156,6 +165,9 @@ class ConsensusTopology
  *         expected
  */
 ConsensusTopology BuildTopology(const TopologyOptions& options);
+
+/** @return whether a topology can be built with TopologyOptions::Stack::DIRECT */
+bool HasDirectStack(const std::string& name);
 
 /** @return the names that BuildTopology() knows, in the order of its documentation. */
 const std::vector<std::string>& TopologyNames();

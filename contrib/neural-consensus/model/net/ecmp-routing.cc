@@ -65,6 +65,15 @@ EcmpRouting::SetPaths(Ipv4Address network, const std::vector<NextHop>& paths)
     }
 }
 
+Ptr<Ipv4Route>
+EcmpRouting::GetOnlyRoute(Ipv4Address destination) const
+{
+    const auto at = m_paths.find(NetworkOf(destination));
+    NS_ABORT_MSG_IF(at == m_paths.end() || at->second.size() != 1,
+                    "expected one path to " << destination);
+    return at->second.front();
+}
+
 bool
 EcmpRouting::RouteInput(Ptr<const Packet> packet,
                         const Ipv4Header& header,

@@ -66,6 +66,9 @@ class EcmpRouting : public Ipv4StaticRouting
      */
     void SetPaths(Ipv4Address network, const std::vector<NextHop>& paths);
 
+    /** @return the route to a destination; aborts unless SetPaths() gave it exactly one */
+    Ptr<Ipv4Route> GetOnlyRoute(Ipv4Address destination) const;
+
     bool RouteInput(Ptr<const Packet> packet,
                     const Ipv4Header& header,
                     Ptr<const NetDevice> device,

@@ -26,7 +26,11 @@ HostNetwork::GetTypeId()
                             "A packet that this host sent was lost by a rule, a cut or by being "
                             "down.",
                             MakeTraceSourceAccessor(&HostNetwork::m_lost),
-                            "ns3::HostNetwork::LostCallback");
+                            "ns3::HostNetwork::LostCallback")
+            .AddTraceSource("Down",
+                            "The machine fell silent, or speaks again.",
+                            MakeTraceSourceAccessor(&HostNetwork::m_downTrace),
+                            "ns3::HostNetwork::DownCallback");
     return tid;
 }
 
@@ -66,8 +70,10 @@ HostNetwork::AddDevice(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
 {
     m_ports.push_back(std::make_unique<HostPort>(device, disc));
     m_discs.push_back(disc);
-    disc->TraceConnectWithoutContext("DropBeforeEnqueue", MakeCallback(&HostNetwork::OnDrop, this));
-    disc->TraceConnectWithoutContext("DropAfterDequeue", MakeCallback(&HostNetwork::OnDrop, this));
+    disc->TraceConnectWithoutContext("DropBeforeEnqueue",
+                                     MakeCallback(&HostNetwork::ReportLoss, this));
+    disc->TraceConnectWithoutContext("DropAfterDequeue",
+                                     MakeCallback(&HostNetwork::ReportLoss, this));
 }
 
 void
@@ -112,6 +118,7 @@ HostNetwork::SetDown(bool down)
     {
         port->SetDown(down);
     }
+    m_downTrace(down);
 }
 
 bool
@@ -180,7 +187,7 @@ HostNetwork::RouteTo(uint32_t host) const
 }
 
 void
-HostNetwork::OnDrop(Ptr<const QueueDiscItem> item, const char* reason)
+HostNetwork::ReportLoss(Ptr<const QueueDiscItem> item, const char* reason)
 {
     const auto* ipv4 = dynamic_cast<const Ipv4QueueDiscItem*>(PeekPointer(item));
     m_lost(m_id, ipv4 ? HostOf(ipv4->GetHeader().GetDestination()) : 0, item, reason);

@@ -24,7 +24,8 @@ class HostPort;
  * switches by which faults work on what the host sends and hears. Hosts have ids from 1; the
  * topologies of ConsensusTopology create one HostNetwork per host.
  *
- * Trace source Lost: a packet that this host sent was lost by a rule, a cut or by being down.
+ * Trace sources: Lost, a packet that this host sent was lost by a rule, a cut or by being down; and
+ * Down.
  */
 class HostNetwork : public Object
 {
@@ -40,6 +41,9 @@ class HostNetwork : public Object
                                  uint32_t to,
                                  Ptr<const QueueDiscItem> item,
                                  const char* reason);
+
+    /** TracedCallback signature of Down. @param down whether the machine is silent from now on */
+    typedef void (*DownCallback)(bool down);
 
     /** @return the TypeId */
     static TypeId GetTypeId();
@@ -115,6 +119,9 @@ class HostNetwork : public Object
      */
     int64_t AssignStreams(int64_t stream);
 
+    /** Traces a packet as Lost. @param reason one of the constants of NetemQueueDisc */
+    void ReportLoss(Ptr<const QueueDiscItem> item, const char* reason);
+
   protected:
     void DoDispose() override;
 
@@ -126,7 +133,6 @@ class HostNetwork : public Object
     };
 
     const Route& RouteTo(uint32_t host) const;
-    void OnDrop(Ptr<const QueueDiscItem> item, const char* reason);
 
     uint32_t m_id;
     bool m_down;
@@ -135,6 +141,7 @@ class HostNetwork : public Object
     std::unordered_map<uint32_t, Route> m_routes;           //!< by host
     std::unordered_map<uint32_t, uint32_t> m_hostByAddress; //!< by the address as an integer
     TracedCallback<uint32_t, uint32_t, Ptr<const QueueDiscItem>, const char*> m_lost;
+    TracedCallback<bool> m_downTrace;
 };
 
 } // namespace ns3

@@ -111,8 +111,9 @@ NetemStage::IsNeutral() const
 }
 
 const char*
-NetemStage::DrawLoss(Ptr<Packet> packet)
+NetemStage::DrawLoss()
 {
+    const Ptr<Packet> packet; // neither model looks at it
     // Both draw for every packet: each process runs on whatever the other does.
     const bool lost = m_parameters.loss > 0.0 && m_loss->IsCorrupt(packet);
     const bool lostInBurst =
@@ -164,7 +165,7 @@ NetemFlow::IsNeutral() const
 }
 
 const char*
-NetemFlow::DrawLoss(Ptr<Packet> packet, Time now)
+NetemFlow::DrawLoss(Time now)
 {
     const char* reason = nullptr;
     processDelay = Time(0);
@@ -176,7 +177,7 @@ NetemFlow::DrawLoss(Ptr<Packet> packet, Time now)
     }
     for (auto& stage : stages)
     {
-        const char* lost = stage.DrawLoss(packet);
+        const char* lost = stage.DrawLoss();
         reason = reason ? reason : lost;
     }
     return reason;

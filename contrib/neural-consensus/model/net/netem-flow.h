@@ -40,7 +40,7 @@ class NetemStage
     bool IsNeutral() const;
 
     /** @return the reason, a constant of NetemQueueDisc, if the packet is lost; null otherwise */
-    const char* DrawLoss(Ptr<Packet> packet);
+    const char* DrawLoss();
     /** @param now when the packet reaches this stage */
     Time DrawDelay(Time now);
     Time DrawHold();
@@ -76,7 +76,7 @@ struct NetemFlow
     bool IsNeutral() const;
 
     /** @return why the packet that comes now is lost, null if it is not */
-    const char* DrawLoss(Ptr<Packet> packet, Time now);
+    const char* DrawLoss(Time now);
 
     /** @return when that packet, which is not lost, is to leave; after DrawLoss() */
     Time DrawDue(Time now);

@@ -41,7 +41,6 @@ NetemQueueDisc::NetemQueueDisc()
     : QueueDisc(QueueDiscSizePolicy::SINGLE_INTERNAL_QUEUE, QueueSizeUnit::PACKETS),
       m_impaired(false),
       m_down(false),
-      m_copying(false),
       m_firstStream(-1)
 {
     m_flows.push_back(std::make_unique<NetemFlow>());
@@ -191,37 +190,46 @@ NetemQueueDisc::NoteChange()
     });
 }
 
+NetemQueueDisc::Fate
+NetemQueueDisc::DrawFate(Ipv4Address to, Time now, bool othersWait)
+{
+    // A packet that still waits must not be overtaken once its rule is gone.
+    if (m_down || (!m_impaired && !othersWait))
+    {
+        return {m_down ? DOWN : nullptr, now, std::nullopt};
+    }
+    const auto position = m_flowByAddress.find(to.Get());
+    NetemFlow& flow = position == m_flowByAddress.end() ? *m_flows.front() : *position->second;
+    if (const char* reason = flow.cut ? CUT : flow.DrawLoss(now))
+    {
+        return {reason, now, std::nullopt};
+    }
+    const bool duplicate = flow.DrawDuplicate();
+    const Time due = flow.DrawDue(now);
+    return {nullptr, due, duplicate ? std::optional(std::max(now, flow.lastDue)) : std::nullopt};
+}
+
 bool
 NetemQueueDisc::DoEnqueue(Ptr<QueueDiscItem> item)
 {
-    if (m_down)
+    if (m_copyDue)
     {
-        DropBeforeEnqueue(item, DOWN);
-        return false;
+        return HoldUntil(item, *m_copyDue);
     }
-    const Time now = Simulator::Now();
     const auto* ipv4 = dynamic_cast<const Ipv4QueueDiscItem*>(PeekPointer(item));
-    // A packet that still waits must not be overtaken once its rule is gone.
-    if ((!m_impaired && m_delayQueue->IsEmpty()) || !ipv4)
+    const Time now = Simulator::Now();
+    const Fate fate =
+        ipv4 ? DrawFate(ipv4->GetHeader().GetDestination(), now, !m_delayQueue->IsEmpty())
+             : Fate{m_down ? DOWN : nullptr, now, std::nullopt};
+    if (fate.loss)
     {
-        return HoldUntil(item, now);
-    }
-    const auto position = m_flowByAddress.find(ipv4->GetHeader().GetDestination().Get());
-    NetemFlow& flow = position == m_flowByAddress.end() ? *m_flows.front() : *position->second;
-    if (m_copying)
-    {
-        return HoldUntil(item, std::max(now, flow.lastDue));
-    }
-    if (const char* reason = flow.cut ? CUT : flow.DrawLoss(item->GetPacket(), now))
-    {
-        DropBeforeEnqueue(item, reason);
+        DropBeforeEnqueue(item, fate.loss);
         return false;
     }
-    const bool duplicate = flow.DrawDuplicate();
-    const bool held = HoldUntil(item, flow.DrawDue(now));
-    if (held && duplicate)
+    const bool held = HoldUntil(item, fate.due);
+    if (held && fate.copyDue)
     {
-        EnqueueCopy(*ipv4);
+        EnqueueCopy(*ipv4, *fate.copyDue);
     }
     return held;
 }
@@ -238,7 +246,7 @@ NetemQueueDisc::HoldUntil(Ptr<QueueDiscItem> item, Time due)
 }
 
 void
-NetemQueueDisc::EnqueueCopy(const Ipv4QueueDiscItem& item)
+NetemQueueDisc::EnqueueCopy(const Ipv4QueueDiscItem& item, Time due)
 {
     // As in Linux the copy comes in by the front door, so that all statistics see it.
     Ptr<Ipv4QueueDiscItem> copy = Create<Ipv4QueueDiscItem>(item.GetPacket()->Copy(),
@@ -246,9 +254,9 @@ NetemQueueDisc::EnqueueCopy(const Ipv4QueueDiscItem& item)
                                                             item.GetProtocol(),
                                                             item.GetHeader());
     copy->SetTxQueueIndex(item.GetTxQueueIndex());
-    m_copying = true;
+    m_copyDue = due;
     Enqueue(copy);
-    m_copying = false;
+    m_copyDue.reset();
 }
 
 Ptr<QueueDiscItem>

@@ -13,6 +13,7 @@
 #include <array>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -60,6 +61,14 @@ class NetemQueueDisc : public QueueDisc
     static constexpr const char* CUT = "Path is cut";
     static constexpr const char* DOWN = "Host is down";
     static constexpr const char* LIMIT = "Queue disc limit exceeded";
+
+    /** What the rules make of a packet. */
+    struct Fate
+    {
+        const char* loss{nullptr};   //!< why it is lost, or null
+        Time due;                    //!< when it leaves otherwise
+        std::optional<Time> copyDue; //!< when its duplicate leaves, if it has one
+    };
 
     /** @return the TypeId */
     static TypeId GetTypeId();
@@ -114,6 +123,14 @@ class NetemQueueDisc : public QueueDisc
      */
     int64_t AssignStreams(int64_t stream);
 
+    /**
+     * Draws the fate of a packet that is sent. For those who hold packets in the disc's place.
+     * @param to its destination
+     * @param now the simulator's time
+     * @param othersWait whether earlier packets are still held
+     */
+    Fate DrawFate(Ipv4Address to, Time now, bool othersWait);
+
   protected:
     void DoDispose() override;
 
@@ -127,18 +144,18 @@ class NetemQueueDisc : public QueueDisc
     NetemFlow& FlowFor(Ipv4Address to);
     void NoteChange();
     bool HoldUntil(Ptr<QueueDiscItem> item, Time due);
-    void EnqueueCopy(const Ipv4QueueDiscItem& item);
+    void EnqueueCopy(const Ipv4QueueDiscItem& item, Time due);
 
     std::array<NetemParameters, 2> m_defaults;                //!< by layer
     std::vector<std::unique_ptr<NetemFlow>> m_flows;          //!< [0] is for unknown destinations
     std::unordered_map<uint32_t, NetemFlow*> m_flowByAddress; //!< by the address as an integer
     Ptr<NetemDelayQueue> m_delayQueue;
-    EventId m_wake;        //!< runs the disc when a waiting packet is due
-    Time m_wakeTime;       //!< of m_wake
-    bool m_impaired;       //!< whether any rule or cut is in force
-    bool m_down;           //!< whether the device is silenced
-    bool m_copying;        //!< whether the item being enqueued is a duplicate
-    int64_t m_firstStream; //!< -1 where streams are ns-3's choice
+    EventId m_wake;                //!< runs the disc when a waiting packet is due
+    Time m_wakeTime;               //!< of m_wake
+    bool m_impaired;               //!< whether any rule or cut is in force
+    bool m_down;                   //!< whether the device is silenced
+    std::optional<Time> m_copyDue; //!< while a duplicate is being enqueued
+    int64_t m_firstStream;         //!< -1 where streams are ns-3's choice
 };
 
 } // namespace ns3

@@ -4,6 +4,7 @@
 #include "study/options/option-kinds.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
+#include "study/options/stack-value.h"
 #include "study/options/topology-value.h"
 
 #include <algorithm>
@@ -24,7 +25,7 @@ namespace
 /** The options as text, before they are read. */
 struct RawOptions
 {
-    std::string config, nodes, topology, linkRate, linkDelay, latencyRange;
+    std::string config, nodes, topology, stack, linkRate, linkDelay, latencyRange;
     std::string timeoutMin, timeoutMax, heartbeat, trials, down, crash, logs, giveUp;
 };
 
@@ -46,6 +47,7 @@ Describe(RawOptions& raw, ElectionTrialsOptions& options)
 
     po::options_description network("Network");
     network.add_options()("topology", Text(raw.topology, "NAME", "lan"), TOPOLOGY_HELP);
+    network.add_options()("stack", Text(raw.stack, "NAME", "ip"), STACK_HELP);
     network.add_options()("link-rate",
                           Text(raw.linkRate, "RATE"),
                           "rate of every link, as 100Mbps (default: the topology's)");
@@ -207,6 +209,7 @@ ParseElectionTrialsOptions(int argc, char* argv[])
     RefuseOwnAttributes(unknown, OwnAttributes(), "here");
     PassToNs3(unknown, argv[0]);
     ReadNetwork(raw, values["nodes"].defaulted(), options);
+    ReadStackValue(raw.stack, "", unknown, options.topology);
     ReadCluster(raw, options);
     ReadTrials(raw, options);
     return options;

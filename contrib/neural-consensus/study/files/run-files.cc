@@ -49,12 +49,13 @@ RunFiles()
         {"raft-trace.ndjson",
          "raft-trace",
          "raft-trace.ndjson, or tendermint-trace.ndjson: every step of every server, large"},
-        {"pcap/", "pcap", "pcap/: a capture of every host's device"},
-        {"ascii/", "ascii", "ascii/: ns-3's text trace of every host"},
-        {"flowmon.xml", "flowmon", "flowmon.xml: ns-3's flow statistics"},
+        {"pcap/", "pcap", "pcap/: a capture of every host's device", true},
+        {"ascii/", "ascii", "ascii/: ns-3's text trace of every host", true},
+        {"flowmon.xml", "flowmon", "flowmon.xml: ns-3's flow statistics", true},
         {"netanim.xml",
          "netanim",
-         "netanim.xml: packets, roles and faults as an animation for NetAnim"}};
+         "netanim.xml: packets, roles and faults as an animation for NetAnim",
+         true}};
     return files;
 }
 

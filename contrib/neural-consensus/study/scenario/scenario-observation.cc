@@ -1,6 +1,7 @@
 #include "scenario-observation.h"
 
 #include "scenario-streams.h"
+#include "study/files/run-files.h"
 
 #include "ns3/failure-detector-bank-helper.h"
 #include "ns3/heartbeat-monitor-helper.h"
@@ -11,8 +12,8 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
+#include <set>
 #include <string>
 
 namespace ns3
@@ -23,6 +24,7 @@ namespace
 
 /** Keys of a neural detector, and the attributes of its own that they set. */
 const std::map<std::string, std::string> NEURAL_ATTRIBUTES = {
+    {"classes", "Classes"},
     {"false-alarms", "FalseAlarms"},
     {"mistakes", "Mistakes"},
     {"threshold", "SuspicionThreshold"},
@@ -43,19 +45,16 @@ MayHaveLiars(const ScenarioOptions& options)
 bool
 HasListeners(const ScenarioOptions& options)
 {
-    constexpr std::array FILES = {"heartbeats.csv",
-                                  "round-trips.csv",
-                                  "observations.csv",
-                                  "silences.csv",
-                                  "pcap/",
-                                  "ascii/",
-                                  "flowmon.xml",
-                                  "netanim.xml"};
+    const std::set<std::string> ofHeartbeats{"heartbeats.csv",
+                                             "round-trips.csv",
+                                             "observations.csv",
+                                             "silences.csv"};
     return options.areReal || !options.detectors.empty() ||
            options.profile != neural::Profile::CORE ||
            (options.evidence && MayHaveLiars(options)) ||
-           std::any_of(FILES.begin(), FILES.end(), [&](const char* file) {
-               return options.Writes(file);
+           std::any_of(RunFiles().begin(), RunFiles().end(), [&](const RunFile& file) {
+               return options.Writes(file.name) &&
+                      (file.showsPackets || ofHeartbeats.count(file.name) > 0);
            });
 }
 
@@ -160,10 +159,10 @@ ScenarioObservation::InstallDetectors(const ScenarioOptions& options,
         }
     }
     // What peers tell each other is the same whether anybody records it.
-    if (options.Writes("observations.csv") || options.Writes("silences.csv") ||
-        options.profile != neural::Profile::CORE)
+    const bool isRecorded = options.Writes("observations.csv") || options.Writes("silences.csv");
+    if (isRecorded || options.profile != neural::Profile::CORE)
     {
-        m_observers = neural.InstallObservers(servers);
+        m_observers = neural.InstallObservers(servers, isRecorded);
         for (uint32_t i = 0; i < servers.GetN(); ++i)
         {
             HostVitals::Of(servers.Get(i))->AssignStreams(VITALS_STREAMS + 2 * i);

@@ -3,6 +3,7 @@
 #include "model/codec/text-values.h"
 #include "study/files/run-files.h"
 #include "study/options/option-kinds.h"
+#include "study/options/stack-value.h"
 #include "study/options/topology-value.h"
 #include "study/real/real-system.h"
 
@@ -84,7 +85,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     }
     detectors = "NAME[:key=value,...][,NAME...]: " + detectors +
                 "swim, neural (doc/options.md). With gossip=K a classical one suspects a peer when "
-                "K of those who watch it do";
+                "K of those who watch it do. neural:classes=0 only suspects, in half the time";
 
     std::string servers =
         "what runs on the servers: raft (default) or tendermint, both simulated; or real "
@@ -120,6 +121,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Switch(options.topology.random),
           "draw what the options leave open (delays, jitter, loss, rates, places) from the "
           "topology's ranges, by the seed"},
+         {"stack", Text(raw.stack, "NAME", "ip"), STACK_HELP},
          {"nodes", Text(raw.nodes, "N", "5"), "servers, 1 to 200"},
          {"clients", Text(raw.clients, "N", "1"), "client hosts, 0 to 50"},
          {"link-rate",

@@ -6,10 +6,12 @@
 #include "model/neural/shipped-file.h"
 #include "scenario-option-table.h"
 #include "scenario-record.h"
+#include "study/files/run-files.h"
 #include "study/options/detector-options.h"
 #include "study/options/ns3-options.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
+#include "study/options/stack-value.h"
 #include "study/options/topology-value.h"
 #include "topology/topology-file.h"
 
@@ -337,7 +339,8 @@ ChooseFiles(ScenarioOptions& options)
         {"votes.csv", isTendermint},
         {"qos.csv", !options.detectors.empty()},
         {"mistakes.csv", !options.detectors.empty()},
-        {"verdicts.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
+        {"verdicts.csv",
+         std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},
         {"replication.csv", hasReport && !options.areReal},
@@ -354,6 +357,22 @@ ChooseFiles(ScenarioOptions& options)
     {
         options.files.erase("raft-trace.ndjson");
     }
+}
+
+/** @return the option that needs ns-3's own stack, empty if none does */
+std::string
+WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
+{
+    for (const RunFile& file : RunFiles())
+    {
+        if (file.showsPackets && options.Writes(file.name))
+        {
+            return std::string("--") + file.option;
+        }
+    }
+    return options.areReal              ? "--servers=" + raw.servers
+           : options.transport != "udp" ? "--transport=" + options.transport
+                                        : "";
 }
 
 /** What the program sets by itself, and what to use instead. */
@@ -444,6 +463,7 @@ ParseScenarioOptions(int argc, char* argv[])
         options.inputs.push_back(raw.topology);
     }
     ChooseFiles(options);
+    ReadStackValue(raw.stack, WhatNeedsIp(raw, options), unknown, options.topology);
     RecordOptions(description, values, unknown, options);
     return options;
 }
