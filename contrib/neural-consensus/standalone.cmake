@@ -19,6 +19,9 @@ foreach(module IN ITEMS core network internet bridge point-to-point csma traffic
 endforeach()
 set(nc_definitions NC_VERSION="${PROJECT_VERSION}" NC_NS3_VERSION="${ns3_VERSION}" NC_HAVE_WIFI)
 
+# Nobody replaces the library's functions from outside, so calls between them may be direct or inlined.
+add_compile_options(-fno-semantic-interposition)
+
 # A library for each pure folder, so that its tests and benchmarks link nothing else. The module takes
 # its objects, which are compiled without ns-3 within reach.
 set(nc_pure_objects)
@@ -50,6 +53,7 @@ target_include_directories(neural-consensus
   PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
 target_compile_definitions(neural-consensus PRIVATE ${nc_definitions})
 target_link_libraries(neural-consensus PUBLIC ${nc_ns3_targets} PRIVATE nc-options ZLIB::ZLIB ${CMAKE_DL_LIBS})
+target_link_options(neural-consensus PRIVATE -Wl,-Bsymbolic-functions)
 target_compile_features(neural-consensus INTERFACE cxx_std_${ns3_CXX_STANDARD})
 # Programs that were linked with another minor version say so when they start.
 set(nc_soversion ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})

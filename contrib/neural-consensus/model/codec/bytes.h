@@ -15,6 +15,23 @@ namespace ns3::codec
 {
 
 /**
+ * Writes a number into memory.
+ * @param out has room for all bytes of its type
+ * @param value what to write
+ * @return the number of bytes
+ */
+template <typename T>
+std::size_t
+PutNumber(char* out, T value)
+{
+    for (std::size_t i = 0; i < sizeof(T); ++i)
+    {
+        out[i] = static_cast<char>(static_cast<uint8_t>(value >> (8 * (sizeof(T) - 1 - i))));
+    }
+    return sizeof(T);
+}
+
+/**
  * Appends a number.
  * @param out where it goes
  * @param value what to write; all bytes of its type
@@ -23,10 +40,8 @@ template <typename T>
 void
 WriteNumber(std::string& out, T value)
 {
-    for (std::size_t i = sizeof(T); i-- > 0;)
-    {
-        out.push_back(static_cast<char>(static_cast<uint8_t>(value >> (8 * i))));
-    }
+    char bytes[sizeof(T)];
+    out.append(bytes, PutNumber(bytes, value));
 }
 
 /** Appends a text behind its length of 4 bytes. */
@@ -56,10 +71,14 @@ class ByteReader
     T Number()
     {
         const std::string_view bytes = Bytes(sizeof(T));
-        uint64_t value = 0;
-        for (const char byte : bytes)
+        if (!m_ok)
         {
-            value = value << 8 | static_cast<uint8_t>(byte);
+            return T{};
+        }
+        uint64_t value = 0;
+        for (std::size_t i = 0; i < sizeof(T); ++i) // a constant length, so it becomes one load
+        {
+            value |= uint64_t{static_cast<uint8_t>(bytes[i])} << (8 * (sizeof(T) - 1 - i));
         }
         return static_cast<T>(value);
     }

@@ -68,7 +68,11 @@ std::chrono::nanoseconds
 NodeClock::Elapsed() const
 {
     const int64_t now = Simulator::Now().GetNanoSeconds();
-    // Only the small deviation goes through floating point, so that a clock without drift is exact.
+    if (m_driftPpm == 0)
+    {
+        return std::chrono::nanoseconds(now + m_bent);
+    }
+    // Only the small deviation goes through floating point.
     const int64_t bent = std::llround(static_cast<double>(now - m_anchorTime) * m_driftPpm * 1e-6);
     return std::chrono::nanoseconds(now + m_bent + bent);
 }

@@ -144,6 +144,7 @@ FailureDetectorBank::SetUp(bool up)
     {
         Watch& watch = m_watches[i];
         watch.timer.Cancel();
+        watch.timerAt = std::min(watch.timerAt, Simulator::Now());
         watch.reads = false;
         if (up)
         {
@@ -293,8 +294,10 @@ FailureDetectorBank::Revise(std::size_t index, Basis basis)
         return;
     }
     const Time wait = m_clock->UntilMonotonic(*deadline);
-    const Time moment = Simulator::Now() + wait;
-    if (watch.timer.IsExpired() || moment < watch.timerAt)
+    const Time now = Simulator::Now();
+    const Time moment = now + wait;
+    const bool isRunning = watch.timerAt > now || !watch.timer.IsExpired();
+    if (!isRunning || moment < watch.timerAt)
     {
         watch.timer.Cancel();
         watch.timer = Simulator::Schedule(wait, &FailureDetectorBank::OnTimer, this, index);

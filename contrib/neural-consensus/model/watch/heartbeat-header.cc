@@ -27,10 +27,16 @@ HeartbeatHeader::~HeartbeatHeader() = default;
 std::optional<HeartbeatHeader>
 HeartbeatHeader::Parse(Ptr<const Packet> packet)
 {
-    HeartbeatHeader header;
-    if (packet->PeekHeader(header) != packet->GetSize() || !header.IsValid())
+    const uint32_t size = packet->GetSize();
+    std::array<char, FRAME_SIZE>
+        usual; // copied in one piece, whereas Deserialize() gets single bytes
+    std::string longer(size > usual.size() ? size : 0, '\0');
+    char* bytes = longer.empty() ? usual.data() : longer.data();
+    packet->CopyData(reinterpret_cast<uint8_t*>(bytes), size);
+    std::optional<HeartbeatHeader> header(std::in_place);
+    if (header->Decode({bytes, size}) != size || !header->IsValid())
     {
-        return std::nullopt;
+        header.reset();
     }
     return header;
 }
@@ -185,17 +191,25 @@ HeartbeatHeader::GetSerializedSize() const
 void
 HeartbeatHeader::Serialize(Buffer::Iterator start) const
 {
-    start.WriteU8(MAGIC);
-    start.WriteU8(VERSION);
-    start.WriteU8(m_type);
-    start.WriteU8(m_status.coordinator ? FLAG_COORDINATOR : 0);
-    start.WriteHtonU32(m_sender);
-    start.WriteHtonU64(m_sequence);
-    start.WriteHtonU64(static_cast<uint64_t>(m_sentAt.count()));
-    start.WriteHtonU64(static_cast<uint64_t>(m_echoedAt.count()));
-    start.WriteHtonU64(m_status.attempt);
-    start.WriteHtonU64(m_status.progress);
-    start.WriteHtonU64(m_status.settled);
+    // In one piece: ns-3 checks each byte that is written by itself.
+    char fixed[SIZE];
+    char* at = fixed;
+    const uint8_t flags = m_status.coordinator ? FLAG_COORDINATOR : 0;
+    for (const uint8_t byte : {MAGIC, VERSION, static_cast<uint8_t>(m_type), flags})
+    {
+        at += codec::PutNumber(at, byte);
+    }
+    at += codec::PutNumber(at, m_sender);
+    for (const uint64_t number : {m_sequence,
+                                  static_cast<uint64_t>(m_sentAt.count()),
+                                  static_cast<uint64_t>(m_echoedAt.count()),
+                                  m_status.attempt,
+                                  m_status.progress,
+                                  m_status.settled})
+    {
+        at += codec::PutNumber(at, number);
+    }
+    start.Write(reinterpret_cast<const uint8_t*>(fixed), SIZE);
     for (std::size_t i = 0; i < MAX_SECTIONS; ++i)
     {
         const std::string& section = m_sections[i];
@@ -213,10 +227,17 @@ HeartbeatHeader::Serialize(Buffer::Iterator start) const
 uint32_t
 HeartbeatHeader::Deserialize(Buffer::Iterator start)
 {
-    m_valid = false;
     std::string rest(start.GetRemainingSize(), '\0');
     start.Read(reinterpret_cast<uint8_t*>(rest.data()), start.GetRemainingSize());
-    codec::ByteReader in(rest);
+    return Decode(rest);
+}
+
+/** @return the number of bytes that were read */
+uint32_t
+HeartbeatHeader::Decode(std::string_view message)
+{
+    m_valid = false;
+    codec::ByteReader in(message);
     const auto magic = in.Number<uint8_t>();
     const auto version = in.Number<uint8_t>();
     const auto type = in.Number<uint8_t>();

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace ns3
 {
@@ -118,6 +119,8 @@ class HeartbeatHeader : public Header
     void Print(std::ostream& os) const override;
 
   private:
+    uint32_t Decode(std::string_view message);
+
     Type m_type{HEARTBEAT};
     uint32_t m_sender{0};                             //!< sending server
     uint64_t m_sequence{0};                           //!< of this heartbeat, or of the one answered
