@@ -68,9 +68,19 @@ CsvTable::FindColumns(const std::vector<std::string>& others, std::vector<std::s
     return places;
 }
 
+void
+CsvTable::Watch(std::function<void(uint64_t, uint64_t)> progress)
+{
+    m_progress = std::move(progress);
+}
+
 bool
 CsvTable::Next()
 {
+    if (m_progress && ++m_rows % 4096 == 0)
+    {
+        m_progress(m_lines.Position(), m_file.Size());
+    }
     if (!m_table.Next(m_cells))
     {
         return false;

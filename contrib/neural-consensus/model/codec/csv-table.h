@@ -7,6 +7,7 @@
 #include "text-values.h"
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -33,6 +34,9 @@ class CsvTable
              std::vector<std::string> columns,
              const std::vector<std::string>& others = {},
              const std::vector<std::string>& optional = {});
+
+    /** @param progress hears now and then how many bytes are read, and of how many; may be null */
+    void Watch(std::function<void(uint64_t read, uint64_t all)> progress);
 
     /** @return whether there was another row */
     bool Next();
@@ -96,6 +100,8 @@ class CsvTable
     std::size_t m_width{0}; //!< cells in the header
     TextTable::Row m_cells; //!< of the line, in its order
     TableColumns m_places;  //!< of the columns in it
+    std::function<void(uint64_t, uint64_t)> m_progress;
+    uint64_t m_rows{0}; //!< read so far
 };
 
 } // namespace ns3::codec

@@ -1,6 +1,7 @@
 #include "qos-metrics.h"
 
 #include <algorithm>
+#include <iterator>
 #include <stdexcept>
 
 namespace ns3::detection
@@ -100,6 +101,15 @@ HealthySpans(const std::vector<FaultInterval>& faults, Nanos begin, Nanos end, N
     return spans;
 }
 
+/** @return the first of the spans, which are in order, that ends at this time or later */
+std::vector<Span>::const_iterator
+FirstEndingFrom(const std::vector<Span>& spans, Nanos time)
+{
+    return std::partition_point(spans.begin(), spans.end(), [time](const Span& span) {
+        return span.end < time;
+    });
+}
+
 /** @return T_D of one fault */
 std::optional<Nanos>
 DetectionTime(const FaultInterval& fault,
@@ -109,12 +119,10 @@ DetectionTime(const FaultInterval& fault,
 {
     const Nanos start = std::max(fault.start, begin);
     const Nanos last = fault.end ? std::min(*fault.end, end) : end;
-    for (const Span& span : suspected)
+    const auto span = FirstEndingFrom(suspected, last);
+    if (span != suspected.end() && span->start < last && start < last)
     {
-        if (span.start < last && span.end >= last && start < last)
-        {
-            return std::max(span.start - fault.start, Nanos(0));
-        }
+        return std::max(span->start - fault.start, Nanos(0));
     }
     return std::nullopt;
 }
@@ -123,10 +131,12 @@ void
 AddMistakes(const Span& healthy, const std::vector<Span>& suspected, QosReport& report)
 {
     bool first = true;
-    for (const Span& span : suspected)
+    for (auto span = FirstEndingFrom(suspected, healthy.start);
+         span != suspected.end() && span->start < healthy.end;
+         ++span)
     {
-        const Nanos start = std::max(span.start, healthy.start);
-        const Nanos end = std::min(span.end, healthy.end);
+        const Nanos start = std::max(span->start, healthy.start);
+        const Nanos end = std::min(span->end, healthy.end);
         if (start >= end)
         {
             continue;
@@ -198,18 +208,15 @@ MeasureQos(const std::vector<SuspicionChange>& changes,
 std::optional<Nanos>
 TimeToTrust(const std::vector<SuspicionChange>& changes, Nanos from, Nanos end)
 {
-    bool suspected = false;
-    for (const SuspicionChange& change : changes)
+    auto next = std::partition_point(changes.begin(), changes.end(), [=](const auto& change) {
+        return change.time <= from && change.time < end;
+    });
+    const bool suspected = next != changes.begin() && std::prev(next)->suspected;
+    for (; suspected && next != changes.end() && next->time < end; ++next)
     {
-        const bool later = change.time > from;
-        if (change.time >= end || (later && !suspected))
+        if (!next->suspected)
         {
-            break;
-        }
-        suspected = change.suspected;
-        if (later && !suspected)
-        {
-            return change.time - from;
+            return next->time - from;
         }
     }
     return suspected ? std::nullopt : std::make_optional(Nanos(0));

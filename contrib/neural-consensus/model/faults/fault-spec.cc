@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstdio>
 
 namespace ns3::faults
@@ -45,14 +46,13 @@ FormatSeconds(Nanos time)
     const int64_t count = time.count();
     // Written by hand: a double keeps nine decimals only up to 100 days.
     const uint64_t magnitude = count < 0 ? 0 - static_cast<uint64_t>(count) : count;
-    char text[40];
-    std::snprintf(text,
-                  sizeof(text),
-                  "%s%llu.%09llu",
-                  count < 0 ? "-" : "",
-                  static_cast<unsigned long long>(magnitude / 1000000000),
-                  static_cast<unsigned long long>(magnitude % 1000000000));
-    return text;
+    constexpr uint64_t SECOND = 1000000000;
+    char text[32] = "-";
+    char* point = std::to_chars(text + (count < 0 ? 1 : 0), text + 20, magnitude / SECOND).ptr;
+    // A leading 1 keeps the zeros of the decimals, and gives its place to the point.
+    char* end = std::to_chars(point, point + 10, SECOND + magnitude % SECOND).ptr;
+    *point = '.';
+    return {text, end};
 }
 
 std::string

@@ -14,26 +14,41 @@
 namespace ns3
 {
 
+namespace
+{
+
+/// Far longer than anything stays on its way; keeps the search short where much is lost.
+constexpr std::size_t REMEMBERED = 1024;
+/// While nothing arrives: a paused observer reads all of them when it goes on.
+constexpr std::size_t REMEMBERED_IN_SILENCE = 65536;
+
+} // namespace
+
 void
 ArrivalLog::Send(uint32_t observer, uint32_t target, uint64_t sequence)
 {
-    m_underWay[{observer, target}].push_back(m_beats.size());
-    m_beats.push_back({observer, target, sequence, Simulator::Now(), Time()});
+    const Beat beat{observer, target, sequence, Simulator::Now().GetNanoSeconds(), 0};
+    auto& underWay = m_underWay[{observer, target}];
+    underWay.emplace_back(beat, m_beats.Size());
+    m_beats.Add(beat);
+    if (underWay.size() > REMEMBERED_IN_SILENCE)
+    {
+        underWay.pop_front();
+    }
 }
 
 void
 ArrivalLog::Arrive(uint32_t observer, uint32_t target, uint64_t sequence)
 {
-    // Far longer than anything stays on its way; keeps the search short where much is lost.
-    constexpr std::size_t REMEMBERED = 1024;
     auto& underWay = m_underWay[{observer, target}];
     // The latest of this number: an earlier one that was lost may have been replayed.
-    const auto at = std::find_if(underWay.rbegin(), underWay.rend(), [&](std::size_t beat) {
-        return m_beats[beat].sequence == sequence;
+    const auto at = std::find_if(underWay.rbegin(), underWay.rend(), [&](const auto& each) {
+        return each.first.sequence == sequence;
     });
     if (at != underWay.rend())
     {
-        m_beats[*at].arrived = Simulator::Now();
+        at->first.arrived = Simulator::Now().GetNanoSeconds();
+        m_beats.Set(at->second, at->first);
         underWay.erase(std::next(at).base());
     }
     while (underWay.size() > REMEMBERED)
@@ -43,19 +58,47 @@ ArrivalLog::Arrive(uint32_t observer, uint32_t target, uint64_t sequence)
 }
 
 void
-ArrivalLog::Write(const std::string& path)
+ArrivalLog::Write(const ChosenFiles& files, const char* name) const
 {
-    std::stable_sort(m_beats.begin(), m_beats.end(), [](const Beat& a, const Beat& b) {
-        return std::tie(a.sent, a.observer, a.target) < std::tie(b.sent, b.observer, b.target);
-    });
-    AtomicFile file(path);
+    AtomicFile file(files.PathOf(name));
     file.Stream() << "observer,target,seq,sent_s,arrived_s\n";
-    for (const Beat& beat : m_beats)
-    {
-        file.Stream() << beat.observer << ',' << beat.target << ',' << beat.sequence << ','
-                      << FormatFileTime(beat.sent) << ','
-                      << (beat.arrived.IsZero() ? "" : FormatFileTime(beat.arrived)) << '\n';
-    }
+    const FileProgress progress = files.Watch(name);
+    std::size_t written = 0;
+    std::vector<Beat> simultaneous;
+    std::string line;
+    const auto flush = [&] {
+        if (simultaneous.size() > 1)
+        {
+            std::stable_sort(simultaneous.begin(), simultaneous.end(), [](auto& a, auto& b) {
+                return std::tie(a.observer, a.target) < std::tie(b.observer, b.target);
+            });
+        }
+        for (const Beat& beat : simultaneous)
+        {
+            line.clear();
+            for (const uint64_t number :
+                 {uint64_t{beat.observer}, uint64_t{beat.target}, beat.sequence})
+            {
+                line += std::to_string(number);
+                line += ',';
+            }
+            line += FormatFileTime(NanoSeconds(beat.sent));
+            line += ',';
+            line += beat.arrived == 0 ? "" : FormatFileTime(NanoSeconds(beat.arrived));
+            line += '\n';
+            file.Stream() << line;
+            progress(++written, m_beats.Size());
+        }
+        simultaneous.clear();
+    };
+    m_beats.ForEach([&](const Beat& beat) {
+        if (!simultaneous.empty() && beat.sent != simultaneous.front().sent)
+        {
+            flush();
+        }
+        simultaneous.push_back(beat);
+    });
+    flush();
     file.Commit();
 }
 
@@ -113,11 +156,11 @@ HeartbeatFiles::Commit()
 {
     if (m_heartbeats)
     {
-        m_heartbeats->Write(m_files.PathOf("heartbeats.csv"));
+        m_heartbeats->Write(m_files, "heartbeats.csv");
     }
     if (m_roundTrips)
     {
-        m_roundTrips->Write(m_files.PathOf("round-trips.csv"));
+        m_roundTrips->Write(m_files, "round-trips.csv");
     }
 }
 

@@ -3,6 +3,7 @@
 #define HEARTBEAT_FILES_H
 
 #include "chosen-files.h"
+#include "spool.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/nstime.h"
@@ -34,7 +35,7 @@ class ArrivalLog
     void Arrive(uint32_t observer, uint32_t target, uint64_t sequence);
 
     /** Writes it all, in the order of sending. */
-    void Write(const std::string& path);
+    void Write(const ChosenFiles& files, const char* name) const;
 
   private:
     struct Beat
@@ -42,13 +43,14 @@ class ArrivalLog
         uint32_t observer;
         uint32_t target;
         uint64_t sequence;
-        Time sent;
-        Time arrived; //!< zero while it has not
+        int64_t sent;    //!< in ns
+        int64_t arrived; //!< zero while it has not
     };
 
-    std::vector<Beat> m_beats;
-    /** Positions in m_beats that have not arrived, by (observer, target), oldest first. */
-    std::map<std::pair<uint32_t, uint32_t>, std::deque<std::size_t>> m_underWay;
+    Spool<Beat> m_beats; //!< in the order of sending
+    /** Beats that have not arrived, with their place in m_beats, by (observer, target), oldest
+     * first. */
+    std::map<std::pair<uint32_t, uint32_t>, std::deque<std::pair<Beat, std::size_t>>> m_underWay;
 };
 
 /** heartbeats.csv and round-trips.csv, as far as they are chosen. */

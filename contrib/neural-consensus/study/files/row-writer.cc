@@ -2,10 +2,11 @@
 
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
+#include "model/host/nanos.h"
+
+#include "ns3/fault-spec.h"
 
 #include <algorithm>
-#include <cinttypes>
-#include <cstdio>
 #include <tuple>
 
 namespace ns3
@@ -14,16 +15,7 @@ namespace ns3
 std::string
 FormatFileTime(Time time)
 {
-    const int64_t nanoseconds = time.GetNanoSeconds();
-    const int64_t magnitude = nanoseconds < 0 ? -nanoseconds : nanoseconds;
-    char text[40];
-    std::snprintf(text,
-                  sizeof(text),
-                  "%s%" PRId64 ".%09" PRId64,
-                  nanoseconds < 0 ? "-" : "",
-                  magnitude / 1000000000,
-                  magnitude % 1000000000);
-    return text;
+    return faults::FormatSeconds(ToNanos(time));
 }
 
 std::string
@@ -84,12 +76,15 @@ RowWriter::Flush()
     std::stable_sort(m_rows.begin(), end, [](const Row& a, const Row& b) {
         return std::tie(a.observer, a.target) < std::tie(b.observer, b.target);
     });
-    const std::string time = FormatFileTime(m_time);
+    const std::string time = FormatFileTime(m_time) + ',';
+    std::string lines;
     for (auto row = m_rows.begin(); row != end; ++row)
     {
-        m_file.Stream() << time << ',' << row->observer << ',' << row->target << ',' << row->rest
-                        << '\n';
+        lines.append(time).append(std::to_string(row->observer)).push_back(',');
+        lines.append(std::to_string(row->target)).push_back(',');
+        lines.append(row->rest).push_back('\n');
     }
+    m_file.Stream() << lines;
     m_used = 0;
 }
 

@@ -1,6 +1,7 @@
 #ifndef RUN_RECORD_H
 #define RUN_RECORD_H
 
+#include "latency-record.h"
 #include "model/detection/qos-metrics.h"
 
 #include "ns3/client-operation.h"
@@ -59,7 +60,9 @@ struct RunRecord
     std::vector<ClassRecord> classes;
     std::vector<StandingRecord> standings;
     std::vector<ProofRecord> proofs;
-    std::vector<ClientOperation> operations;
+    std::vector<ClientOperation> operations;      //!< only where the run writes files
+    uint64_t asked{0};                            //!< operations of clients
+    LatencyRecord latencies;                      //!< of those that were answered
     std::map<ObserverPair, uint64_t> heartbeats;  //!< that the target sent to the observer
     std::map<std::string, double> bytesPerServer; //!< of a detector's messages, in the mean
     uint64_t commits{0};                          //!< last entry that any server knew committed

@@ -25,27 +25,15 @@ RunRecorder::Commit(const faults::FaultLog& log,
     AtomicFile faultFile(m_files.PathOf("faults.csv"));
     faults::WriteFaults(faultFile.Stream(), log);
 
-    std::vector<faults::LabelKey> keys;
-    for (Time time = ticks; time <= end; time += ticks)
-    {
-        for (const auto& [observer, target] : pairs)
-        {
-            keys.push_back({ToNanos(time), observer, target});
-        }
-    }
-    AtomicFile labelFile(m_files.PathOf("labels.csv"));
-    faults::WriteLabels(labelFile.Stream(), labels, keys);
+    WriteTruth("labels.csv", faults::LabelColumns(labels), ticks, pairs, end);
+    const faults::FaultOracle oracle(labels);
     if (m_files.Writes("oracle.csv"))
     {
-        AtomicFile file(m_files.PathOf("oracle.csv"));
-        faults::WriteOracle(file.Stream(), faults::FaultOracle(labels), keys);
-        file.Commit();
+        WriteTruth("oracle.csv", faults::OracleColumns(oracle), ticks, pairs, end);
     }
     if (m_files.Writes("labels-state.csv"))
     {
-        AtomicFile file(m_files.PathOf("labels-state.csv"));
-        faults::WriteStateLabels(file.Stream(), faults::FaultOracle(labels), std::move(keys));
-        file.Commit();
+        WriteTruth("labels-state.csv", faults::StateColumns(oracle), ticks, pairs, end);
     }
 
     WriteRoles();
@@ -59,13 +47,35 @@ RunRecorder::Commit(const faults::FaultLog& log,
         WriteHistory();
     }
     faultFile.Commit();
-    labelFile.Commit();
     m_suspicionFile->Commit();
     m_neuralFiles.Commit();
     if (m_proofFile)
     {
         m_proofFile->Commit();
     }
+}
+
+/** Writes a row for each tick and pair. */
+void
+RunRecorder::WriteTruth(const char* name,
+                        faults::TruthColumns columns,
+                        Time ticks,
+                        std::vector<ObserverPair> pairs,
+                        Time end) const
+{
+    std::sort(pairs.begin(), pairs.end());
+    const FileProgress progress = m_files.Watch(name);
+    AtomicFile file(m_files.PathOf(name));
+    faults::TruthTable table(file.Stream(), std::move(columns));
+    for (Time time = ticks; time <= end; time += ticks)
+    {
+        for (const auto& [observer, target] : pairs)
+        {
+            table.Add({ToNanos(time), observer, target});
+        }
+        progress(time.GetTimeStep(), end.GetTimeStep());
+    }
+    file.Commit();
 }
 
 void
@@ -81,8 +91,11 @@ RunRecorder::WriteHistory()
         return std::tie(a->call, a->client, a->request) < std::tie(b->call, b->client, b->request);
     });
     AtomicFile file(m_files.PathOf("history.ndjson"));
+    const FileProgress progress = m_files.Watch("history.ndjson");
+    std::size_t written = 0;
     for (const auto* operation : operations)
     {
+        progress(written++, operations.size());
         // Times are written as text, since a JSON library rounds or shortens numbers.
         const std::string value = operation->known || operation->put ? operation->value : "";
         file.Stream() << "{\"client\":" << operation->client << ",\"op\":\""

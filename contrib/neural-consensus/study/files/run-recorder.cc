@@ -160,7 +160,15 @@ RunRecorder::OnMalformedDatagram(uint64_t, const std::string&)
 void
 RunRecorder::OnOperation(const ClientOperation& operation)
 {
-    m_record.operations.push_back(operation);
+    ++m_record.asked;
+    if (operation.known)
+    {
+        m_record.latencies.Add(operation.ret - operation.call);
+    }
+    if (!m_files.folder.empty())
+    {
+        m_record.operations.push_back(operation);
+    }
 }
 
 void

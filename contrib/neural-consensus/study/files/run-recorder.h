@@ -90,6 +90,11 @@ class RunRecorder
                      const detection::Opinion& opinion);
     void OnVerdict(const std::string& detector, const NeuralVerdict& verdict);
     void WatchMalformed(Ptr<DatagramProcess> process);
+    void WriteTruth(const char* name,
+                    faults::TruthColumns columns,
+                    Time ticks,
+                    std::vector<ObserverPair> pairs,
+                    Time end) const;
     void WriteHistory();
     void WriteRoles();
 

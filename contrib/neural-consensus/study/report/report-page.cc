@@ -126,15 +126,18 @@ WriteReport(const std::vector<std::string>& folders, const std::string& file)
     nlohmann::ordered_json runs = nlohmann::ordered_json::array();
     for (const std::string& folder : folders)
     {
-        runs.push_back(ReadRunData(folder, NameOfRun(folder)));
+        runs.push_back(ReadRunData(folder, NameOfRun(folder), false));
     }
     WriteRuns(runs, file);
 }
 
 void
-WriteReportOf(const std::string& folder, const std::string& future, const std::string& file)
+WriteReportOf(const std::string& folder,
+              const std::string& future,
+              const std::string& file,
+              bool quiet)
 {
-    WriteRuns(nlohmann::ordered_json::array({ReadRunData(folder, NameOfRun(future))}), file);
+    WriteRuns(nlohmann::ordered_json::array({ReadRunData(folder, NameOfRun(future), quiet)}), file);
 }
 
 void

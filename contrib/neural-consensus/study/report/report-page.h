@@ -27,8 +27,12 @@ void WriteReport(const std::vector<std::string>& folders, const std::string& fil
  * @param folder of the run
  * @param future folder of the run
  * @param file to write
+ * @param quiet whether a terminal shows no progress
  */
-void WriteReportOf(const std::string& folder, const std::string& future, const std::string& file);
+void WriteReportOf(const std::string& folder,
+                   const std::string& future,
+                   const std::string& file,
+                   bool quiet);
 
 /**
  * Writes such a page over a study or a sweep: its pictures, tables and runs.

@@ -135,7 +135,7 @@ ReadMargins(const std::string& path)
 
 /** Probabilities of the classes in percent, by detector and pair. */
 Json
-ReadVerdicts(const std::string& path)
+ReadVerdicts(const std::string& path, const PassListener& progress)
 {
     using Percents = std::array<int, detection::CLASS_COUNT>;
 
@@ -154,6 +154,7 @@ ReadVerdicts(const std::string& path)
         columns.push_back("p_" + name);
     }
     codec::CsvTable table(path, columns);
+    table.Watch(progress);
     std::map<std::string, std::map<WatchedPair, Verdicts>, std::less<>> detectors;
     while (table.Next())
     {
@@ -232,11 +233,12 @@ ReadOperations(const std::string& path, Calls& calls)
 
 /** Times after the client's call, by operation and server. */
 Json
-ReadReplication(const std::string& path, const Calls& calls)
+ReadReplication(const std::string& path, const Calls& calls, const PassListener& progress)
 {
     codec::CsvTable table(
         path,
         {"call_s", "client", "server", "index", "logged_s", "stored_s", "committed_s"});
+    table.Watch(progress);
     Steps operations;
     Json servers = Json::array();
     Json indices = Json::array();
@@ -282,7 +284,7 @@ ReadSummary(const std::string& path)
 }
 
 Json
-ReadRunData(const std::string& folder, const std::string& name)
+ReadRunData(const std::string& folder, const std::string& name, bool quiet)
 {
     const auto path = [&](const char* name) { return folder + "/" + name; };
     const auto exists = [&](const char* name) { return std::filesystem::exists(path(name)); };
@@ -297,6 +299,9 @@ ReadRunData(const std::string& folder, const std::string& name)
         throw std::runtime_error(folder + " has only the summary of its run, as sweeps keep it: "
                                           "expected all files, see doc/report.md");
     }
+    const auto watch = [quiet](const char* file) {
+        return WatchPass(quiet, std::string("report: reading ") + file);
+    };
     Json run;
     run["name"] = name;
     const Json summary = ReadSummary(path("summary.json"));
@@ -319,11 +324,11 @@ ReadRunData(const std::string& folder, const std::string& name)
     }
     if (exists("verdicts.csv"))
     {
-        run["verdicts"] = ReadVerdicts(path("verdicts.csv"));
+        run["verdicts"] = ReadVerdicts(path("verdicts.csv"), watch("verdicts.csv"));
     }
     if (exists("heartbeats.csv"))
     {
-        run.update(ReadHeartbeats(path("heartbeats.csv"), alarms));
+        run.update(ReadHeartbeats(path("heartbeats.csv"), alarms, watch("heartbeats.csv")));
     }
     Calls calls;
     if (exists("history.ndjson"))
@@ -332,7 +337,8 @@ ReadRunData(const std::string& folder, const std::string& name)
     }
     if (exists("replication.csv"))
     {
-        run["replication"] = ReadReplication(path("replication.csv"), calls);
+        run["replication"] =
+            ReadReplication(path("replication.csv"), calls, watch("replication.csv"));
     }
     return run;
 }

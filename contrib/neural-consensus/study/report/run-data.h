@@ -24,10 +24,11 @@ nlohmann::ordered_json ReadSummary(const std::string& path);
  *
  * @param folder of the run, with its summary.json
  * @param name of the run
+ * @param quiet whether a terminal shows no progress
  * @return the data; parts whose file the run did not write are missing
  * @throws std::runtime_error in one line, where a file is not as the run wrote it
  */
-nlohmann::ordered_json ReadRunData(const std::string& folder, const std::string& name);
+nlohmann::ordered_json ReadRunData(const std::string& folder, const std::string& name, bool quiet);
 
 } // namespace ns3
 

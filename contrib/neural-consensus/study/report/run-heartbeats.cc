@@ -77,7 +77,7 @@ MicrosOf(const codec::CsvTable& table, std::size_t column)
 }
 
 Json
-ReadHeartbeats(const std::string& path, const Alarms& alarms)
+ReadHeartbeats(const std::string& path, const Alarms& alarms, const PassListener& progress)
 {
     constexpr int64_t BEFORE = 5 * SECOND;
     constexpr int64_t AFTER = SECOND;
@@ -92,6 +92,7 @@ ReadHeartbeats(const std::string& path, const Alarms& alarms)
     };
 
     codec::CsvTable table(path, {"observer", "target", "seq", "sent_s", "arrived_s"});
+    table.Watch(progress);
     std::map<WatchedPair, Beats> all;
     while (table.Next())
     {

@@ -3,6 +3,7 @@
 #define RUN_HEARTBEATS_H
 
 #include "model/codec/csv-table.h"
+#include "study/options/pass-progress.h"
 
 #include <cstdint>
 #include <map>
@@ -33,7 +34,9 @@ using Alarms = std::map<WatchedPair, std::vector<int64_t>>;
  * @return `links`: by pair and second, the median delay in microseconds (-1 without any arrival)
  * and the number lost; `heartbeats`: those around alarms, by pair
  */
-nlohmann::ordered_json ReadHeartbeats(const std::string& path, const Alarms& alarms);
+nlohmann::ordered_json ReadHeartbeats(const std::string& path,
+                                      const Alarms& alarms,
+                                      const PassListener& progress);
 
 } // namespace ns3
 

@@ -75,11 +75,13 @@ LiveOracle::Look()
 }
 
 std::vector<LiveOracle::Sight>
-LiveOracle::LookAround() const
+LiveOracle::LookAround()
 {
-    const faults::FaultLabeller labels(m_injector->GetLog(), m_options);
-    const faults::FaultOracle oracle(labels);
     const faults::Nanos now = ToNanos(Simulator::Now());
+    const faults::FaultLabeller labels(
+        m_recent.Update(m_injector->GetLog(), now - m_options.memory),
+        m_options);
+    const faults::FaultOracle oracle(labels);
     std::vector<Sight> sights;
     for (uint32_t observer = 1; observer <= m_options.servers; ++observer)
     {

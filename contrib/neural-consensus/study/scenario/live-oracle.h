@@ -2,6 +2,7 @@
 #define LIVE_ORACLE_H
 
 #include "study/truth/fault-history.h"
+#include "study/truth/recent-faults.h"
 
 #include "ns3/failure-class.h"
 #include "ns3/fault-injector.h"
@@ -45,10 +46,11 @@ class LiveOracle
 
     void Look();
     /** @return all at once: whoever is told something may make the log of faults grow */
-    std::vector<Sight> LookAround() const;
+    std::vector<Sight> LookAround();
 
     Ptr<const FaultInjector> m_injector;
     faults::LabelOptions m_options;
+    faults::RecentFaults m_recent;
     std::vector<std::unique_ptr<Voice>> m_voices; //!< by server id - 1
 };
 

@@ -1,13 +1,15 @@
 #ifndef RUN_PROGRESS_H
 #define RUN_PROGRESS_H
 
+#include "study/options/pass-progress.h"
+
 #include "ns3/event-id.h"
 #include "ns3/nstime.h"
 
 namespace ns3
 {
 
-/** Prints to standard error how far the simulation is, and leaves the line empty at its end. */
+/** Shows on a terminal how far the simulation is and how long it still takes. */
 class RunProgress
 {
   public:
@@ -21,8 +23,9 @@ class RunProgress
   private:
     void Show();
 
-    Time m_duration; //!< of the simulation
-    EventId m_next;  //!< the next line
+    Time m_duration;         //!< of the simulation
+    PassListener m_listener; //!< null where nobody looks
+    EventId m_next;          //!< the next line
 };
 
 using ConsensusRunProgress = RunProgress; //!< its name in older programs

@@ -25,7 +25,8 @@ RunQos::RunQos(const RunRecord& record,
 {
     for (const ObserverPair& pair : m_pairs)
     {
-        const auto excused = faults::ExcusedTimes(m_log, pair.first, pair.second);
+        const auto& excused = m_excused[pair] =
+            faults::ExcusedTimes(m_log, pair.first, pair.second);
         for (const std::string& detector : m_detectors)
         {
             m_reports[{detector, pair}] = detection::MeasureQos(m_record.MindOf(detector, pair),
@@ -59,6 +60,12 @@ const detection::QosReport&
 RunQos::Of(const std::string& detector, ObserverPair pair) const
 {
     return m_reports.at({detector, pair});
+}
+
+const std::vector<detection::FaultInterval>&
+RunQos::ExcusedOf(ObserverPair pair) const
+{
+    return m_excused.at(pair);
 }
 
 void

@@ -48,6 +48,9 @@ class RunQos
     /** @return mistakes and exposure of a detector that ran, for a pair under watch */
     const detection::QosReport& Of(const std::string& detector, ObserverPair pair) const;
 
+    /** @return when suspicion is no mistake (faults::ExcusedTimes), for a pair under watch */
+    const std::vector<detection::FaultInterval>& ExcusedOf(ObserverPair pair) const;
+
     /**
      * Writes qos.csv; T_D there is that of the times in which the target fell silent for the
      * observer (faults::SilentTimes).
@@ -68,6 +71,7 @@ class RunQos
     std::vector<ObserverPair> m_pairs;
     std::vector<std::string> m_detectors;
     RunSpan m_span;
+    std::map<ObserverPair, std::vector<detection::FaultInterval>> m_excused;
     std::map<std::pair<std::string, ObserverPair>, detection::QosReport> m_reports;
 };
 

@@ -59,28 +59,20 @@ Describe(const FaultNotice& notice)
 }
 
 Json
-DescribeClients(const std::vector<ClientOperation>& operations, Time length)
+DescribeClients(const RunRecord& run, Time length)
 {
-    std::vector<Time> latencies;
-    for (const auto& operation : operations)
-    {
-        if (operation.known)
-        {
-            latencies.push_back(operation.ret - operation.call);
-        }
-    }
-    std::sort(latencies.begin(), latencies.end());
-    const double answered = static_cast<double>(latencies.size());
-    const double asked = static_cast<double>(operations.size());
-    return {{"operations", operations.size()},
-            {"answered", latencies.size()},
+    const LatencyRecord& latencies = run.latencies;
+    const double answered = static_cast<double>(latencies.Count());
+    const double asked = static_cast<double>(run.asked);
+    return {{"operations", run.asked},
+            {"answered", latencies.Count()},
             {"throughput_per_s", answered / length.GetSeconds()},
-            {"availability", operations.empty() ? Json(nullptr) : Json(answered / asked)},
+            {"availability", run.asked == 0 ? Json(nullptr) : Json(answered / asked)},
             {"latency_s",
-             {{"p50", Percentile(latencies, 0.5)},
-              {"p90", Percentile(latencies, 0.9)},
-              {"p99", Percentile(latencies, 0.99)},
-              {"max", Percentile(latencies, 1)}}}};
+             {{"p50", SecondsOf(latencies.Percentile(0.5))},
+              {"p90", SecondsOf(latencies.Percentile(0.9))},
+              {"p99", SecondsOf(latencies.Percentile(0.99))},
+              {"max", SecondsOf(latencies.Percentile(1))}}}};
 }
 
 Json
@@ -249,8 +241,7 @@ RunSummary::WriteJson(std::ostream& out,
     summary[options.areReal ? "cluster" : options.protocol] =
         options.protocol == "tendermint" ? DescribeTendermint(m_record, m_qos.GetSpan().end)
                                          : DescribeRaft(m_record, GetLeaderlessTime(operations));
-    summary["clients"] =
-        DescribeClients(m_record.operations, m_qos.GetSpan().end - m_qos.GetSpan().begin);
+    summary["clients"] = DescribeClients(m_record, m_qos.GetSpan().end - m_qos.GetSpan().begin);
     if (!m_record.lateness.empty())
     {
         summary["real_time"] = DescribeRealTime(m_record);
@@ -352,10 +343,9 @@ RunSummary::Print(std::ostream& out,
         }
         out << '\n';
     }
-    if (!m_record.operations.empty())
+    if (m_record.asked > 0)
     {
-        const Json clients =
-            DescribeClients(m_record.operations, m_qos.GetSpan().end - m_qos.GetSpan().begin);
+        const Json clients = DescribeClients(m_record, m_qos.GetSpan().end - m_qos.GetSpan().begin);
         out << "Clients: " << clients["answered"] << " of " << clients["operations"]
             << " operations answered, " << Rounded(clients["throughput_per_s"]) << "/s";
         if (clients["answered"] > 0)

@@ -2,10 +2,10 @@
 
 #include "model/faults/fault-kind.h"
 #include "model/host/nanos.h"
-#include "study/truth/excused-times.h"
 #include "study/truth/running-leader.h"
 
 #include <algorithm>
+#include <iterator>
 #include <numeric>
 #include <utility>
 
@@ -30,6 +30,22 @@ Summarise(std::vector<Time> times, std::size_t observers)
         notice.median = times[(times.size() - 1) / 2];
     }
     return notice;
+}
+
+/** @return the changes of mind in [start, end), after the last one before them */
+std::vector<SuspicionChange>
+ChangesDuring(const std::vector<SuspicionChange>& mind,
+              detection::Nanos start,
+              detection::Nanos end)
+{
+    const auto firstFrom = [&mind](detection::Nanos time) {
+        return std::partition_point(
+            mind.begin(),
+            mind.end(),
+            [time](const SuspicionChange& change) { return change.time < time; });
+    };
+    const auto first = firstFrom(start);
+    return {first == mind.begin() ? first : std::prev(first), firstFrom(end)};
 }
 
 /** @return when which server led; one that dies leads no more */
@@ -178,15 +194,17 @@ RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
     {
         return std::nullopt;
     }
+    const std::vector<SuspicionChange> changes = ChangesDuring(mind, start, end);
     if (faults::Describe(fault.kind).isUnreachable)
     {
-        const auto qos = detection::MeasureQos(mind, {{start, end}}, detection::Nanos(0), end);
+        const auto qos = detection::MeasureQos(changes, {{start, end}}, detection::Nanos(0), end);
         return qos.detectionTimes.empty() ? std::nullopt : qos.detectionTimes.front();
     }
-    const auto first = std::find_if(mind.begin(), mind.end(), [&](const SuspicionChange& change) {
-        return change.suspected && change.time >= start && change.time < end;
-    });
-    return first == mind.end() ? std::nullopt : std::make_optional(first->time - start);
+    const auto first =
+        std::find_if(changes.begin(), changes.end(), [&](const SuspicionChange& change) {
+            return change.suspected && change.time >= start;
+        });
+    return first == changes.end() ? std::nullopt : std::make_optional(first->time - start);
 }
 
 FaultNotice
@@ -207,14 +225,13 @@ RunSummary::Notice(const FaultOutcome& outcome, const std::string& detector) con
 detection::Nanos
 RunSummary::UndisturbedUntil(ObserverPair pair, detection::Nanos from) const
 {
-    for (const auto& excused : faults::ExcusedTimes(m_log, pair.first, pair.second))
-    {
-        if (!excused.end || *excused.end > from)
-        {
-            return std::clamp(excused.start, from, ToNanos(m_qos.GetSpan().end));
-        }
-    }
-    return ToNanos(m_qos.GetSpan().end);
+    const auto& excused = m_qos.ExcusedOf(pair);
+    const auto next =
+        std::partition_point(excused.begin(), excused.end(), [from](const auto& time) {
+            return time.end && *time.end <= from;
+        });
+    const detection::Nanos end = ToNanos(m_qos.GetSpan().end);
+    return next == excused.end() ? end : std::clamp(next->start, from, end);
 }
 
 FaultNotice
@@ -248,9 +265,14 @@ RunSummary::NoticeByClass(const FaultOutcome& outcome, const std::string& detect
     const Time end =
         span.end ? std::min(ToTime(*span.end), m_qos.GetSpan().end) : m_qos.GetSpan().end;
     std::map<ObserverPair, Time> first;
-    for (const ClassRecord& record : m_record.classes)
+    const std::vector<ClassRecord>& classes = m_record.classes;
+    const auto isEarlier = [start](const ClassRecord& record) { return record.time < start; };
+    for (auto at = std::partition_point(classes.begin(), classes.end(), isEarlier);
+         at != classes.end() && at->time < end;
+         ++at)
     {
-        if (record.detector == detector && record.time >= start && record.time < end &&
+        const ClassRecord& record = *at;
+        if (record.detector == detector &&
             detection::FailureClassName(record.failureClass) == outcome.expectedClass &&
             std::find(outcome.pairs.begin(), outcome.pairs.end(), record.pair) !=
                 outcome.pairs.end())

@@ -11,6 +11,7 @@
 #include "scenario-cluster.h"
 #include "scenario-observation.h"
 #include "scenario-streams.h"
+#include "soon-first-scheduler.h"
 #include "study/files/network-animation.h"
 #include "study/files/network-captures.h"
 #include "study/files/replication-trace.h"
@@ -36,7 +37,6 @@
 #include <memory>
 #include <sstream>
 #include <string>
-#include <unistd.h>
 
 namespace ns3
 {
@@ -44,10 +44,7 @@ namespace ns3
 namespace
 {
 
-/**
- * Has events kept in a heap, unless the user chose something else than ns-3's default, a tree. The
- * order of events is the same; with many timers a heap is faster.
- */
+/** Takes a faster scheduler, unless the user chose another than ns-3's default. */
 void
 ChooseScheduler()
 {
@@ -55,7 +52,7 @@ ChooseScheduler()
     GlobalValue::GetValueByName("SchedulerType", chosen);
     if (chosen.Get() == MapScheduler::GetTypeId())
     {
-        Simulator::SetScheduler(ObjectFactory("ns3::PriorityQueueScheduler"));
+        Simulator::SetScheduler(ObjectFactory(SoonFirstScheduler::GetTypeId().GetName()));
     }
 }
 
@@ -226,6 +223,9 @@ Scenario::Record()
     files.folder = m_options.out;
     files.names.insert(m_options.files.begin(), m_options.files.end());
     files.profile = m_options.profile;
+    files.watch = [quiet = m_options.quiet](const char* name) {
+        return WatchPass(quiet, std::string("writing ") + name);
+    };
     m_recorder = std::make_unique<RunRecorder>(files, m_topology.WarmUp());
     if (m_options.Writes("replication.csv"))
     {
@@ -306,7 +306,7 @@ Scenario::Run()
                   << std::endl;
     }
     std::unique_ptr<RunProgress> progress;
-    if (!m_options.quiet && isatty(STDERR_FILENO) == 1)
+    if (!m_options.quiet)
     {
         progress = std::make_unique<RunProgress>(m_options.duration);
     }
@@ -332,7 +332,7 @@ Scenario::Finish()
     std::vector<std::string> classifiers;
     for (const DetectorRequest& detector : m_options.detectors)
     {
-        if (detector.kind == DetectorKind::NEURAL)
+        if (ReportsClasses(detector))
         {
             classifiers.push_back(detector.label);
         }
@@ -418,7 +418,7 @@ RunScenario(const ScenarioOptions& given)
         }
         if (hasReport)
         {
-            WriteReportOf(options.out, given.out, options.out + "/report.html");
+            WriteReportOf(options.out, given.out, options.out + "/report.html", options.quiet);
         }
         folder->Commit();
     }

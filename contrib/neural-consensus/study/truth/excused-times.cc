@@ -35,22 +35,17 @@ Merge(std::vector<FaultInterval> times)
     return merged;
 }
 
-bool
-Overlap(const FaultInterval& a, const Span& b)
-{
-    return (!a.end || b.start < *a.end) && (!b.end || a.start < *b.end);
-}
-
 } // namespace
 
 std::vector<FaultInterval>
 ExcusedTimes(const FaultLog& log, uint32_t observer, uint32_t target)
 {
     std::vector<FaultInterval> times;
+    const LinkDelays delays(log);
     // Behind a slow link a peer is heard again so much later.
     const auto excuse = [&](const Span& span) {
         const std::optional<Nanos> end =
-            span.end ? std::make_optional(*span.end + LinkDelay(log, *span.end, target, observer))
+            span.end ? std::make_optional(*span.end + delays.Between(*span.end, target, observer))
                      : std::nullopt;
         times.push_back({span.start, end});
     };
@@ -91,10 +86,20 @@ SilentTimes(const FaultLog& log, uint32_t observer, uint32_t target)
         }
     }
     times = Merge(std::move(times));
+    std::vector<Span> absences; // of the observer, which follow each other
+    for (const DownSpan& down : log.downs)
+    {
+        if (down.node == observer)
+        {
+            absences.push_back(down.span);
+        }
+    }
     const auto missed = [&](const FaultInterval& time) {
-        return std::any_of(log.downs.begin(), log.downs.end(), [&](const DownSpan& down) {
-            return down.node == observer && Overlap(time, down.span);
-        });
+        const auto next =
+            std::partition_point(absences.begin(), absences.end(), [&](const Span& span) {
+                return span.end && *span.end <= time.start;
+            });
+        return next != absences.end() && (!time.end || next->start < *time.end);
     };
     times.erase(std::remove_if(times.begin(), times.end(), missed), times.end());
     return times;

@@ -19,11 +19,8 @@ Check(bool good, const char* expected)
     }
 }
 
-} // namespace
-
-FaultHistory::FaultHistory(const FaultLog& log, const LabelOptions& options)
-    : m_log(log),
-      m_options(options)
+const LabelOptions&
+Checked(const LabelOptions& options)
 {
     Check(options.servers >= 1, "at least one server");
     Check(options.heartbeatPeriod > Nanos{} && options.memory > Nanos{} &&
@@ -31,21 +28,88 @@ FaultHistory::FaultHistory(const FaultLog& log, const LabelOptions& options)
           "a heartbeat period, memory, horizon and window above 0s");
     Check(options.pathLatency >= Nanos{} && options.delayNoise >= Nanos{},
           "a path latency and a noise of 0s or more");
-    for (const PauseSpan& pause : log.pauses)
+    return options;
+}
+
+std::vector<DeviationOnset>
+OnsetsOf(const std::vector<Deviation>& deviations, Nanos memory)
+{
+    std::vector<DeviationOnset> onsets;
+    std::map<std::pair<uint32_t, uint32_t>, Nanos> latest;
+    for (const Deviation& deviation : deviations)
     {
-        m_pauses[pause.node].push_back(pause.span);
-        m_longestPause = std::max(m_longestPause, *pause.span.end - pause.span.start);
+        const auto [last, isFirst] = latest.try_emplace({deviation.from, deviation.to});
+        if (isFirst || deviation.at - last->second > memory)
+        {
+            onsets.push_back({deviation.at, deviation.from, deviation.to});
+        }
+        last->second = deviation.at;
+    }
+    return onsets;
+}
+
+} // namespace
+
+template <typename Item>
+SpanIndex<Item>
+FaultHistory::IndexWithAftermath(const std::vector<Item>& items) const
+{
+    return {items, [this](const Item& item) { return WithAftermath(item.span); }};
+}
+
+FaultHistory::FaultHistory(const FaultLog& log, const LabelOptions& options)
+    : m_log(log),
+      m_options(Checked(options)),
+      m_delays(log),
+      m_onsetList(OnsetsOf(log.deviations, options.memory)),
+      m_downs(IndexWithAftermath(log.downs)),
+      m_cuts(IndexWithAftermath(log.cuts)),
+      m_symptoms(IndexWithAftermath(log.symptoms)),
+      m_onsets(m_onsetList,
+               [this](const DeviationOnset& onset) {
+                   return WithAftermath({onset.at, onset.at});
+               }),
+      m_pauses(log.pauses),
+      m_skews(log.skews),
+      m_undurable(IndexWithAftermath(log.undurable)),
+      m_degradations(log.degradations,
+                     [](const DegradationRecord& each) {
+                         return Span{each.start,
+                                     std::min(each.start + each.process->End(),
+                                              each.cancelled.value_or(Nanos::max()))};
+                     }),
+      m_symptomsOf(log.degradations.size())
+{
+    for (const SymptomSpan& symptom : log.symptoms)
+    {
+        if (symptom.cause)
+        {
+            m_symptomsOf.at(*symptom.cause).push_back(symptom);
+        }
+    }
+    for (const DownSpan& down : log.downs)
+    {
+        m_crashes[down.node].push_back(&down);
+    }
+    for (auto& [node, crashes] : m_crashes)
+    {
+        std::stable_sort(crashes.begin(), crashes.end(), [](const auto* a, const auto* b) {
+            return a->span.start < b->span.start;
+        });
     }
     for (const Deviation& deviation : log.deviations)
     {
-        const Pair pair{deviation.from, deviation.to};
-        auto& known = m_deviations[pair];
-        if (known.empty() || deviation.at - known.back()->at > options.memory)
-        {
-            m_onsets[pair].push_back(deviation.at);
-        }
-        known.push_back(&deviation);
+        m_deviations[{deviation.from, deviation.to}].push_back(&deviation);
     }
+}
+
+Span
+FaultHistory::WithAftermath(const Span& span) const
+{
+    const Nanos onTheWay =
+        2 * m_options.pathLatency + m_options.heartbeatPeriod +
+        std::max(m_delays.Bound(span.start), m_delays.Bound(span.end.value_or(span.start)));
+    return Prolonged(span, std::max(m_options.window, onTheWay));
 }
 
 const FaultLog&
@@ -60,10 +124,46 @@ FaultHistory::Options() const
     return m_options;
 }
 
+const LinkDelays&
+FaultHistory::Delays() const
+{
+    return m_delays;
+}
+
+const SpanIndex<DownSpan>&
+FaultHistory::Downs() const
+{
+    return m_downs;
+}
+
+const SpanIndex<CutSpan>&
+FaultHistory::Cuts() const
+{
+    return m_cuts;
+}
+
+const SpanIndex<SymptomSpan>&
+FaultHistory::Symptoms() const
+{
+    return m_symptoms;
+}
+
+const SpanIndex<DeviationOnset>&
+FaultHistory::Onsets() const
+{
+    return m_onsets;
+}
+
+const SpanIndex<SymptomSpan>::Items&
+FaultHistory::SymptomsOf(std::size_t degradation) const
+{
+    return m_symptomsOf.at(degradation);
+}
+
 const DownSpan*
 FaultHistory::DownAt(Nanos t, uint32_t node) const
 {
-    for (const DownSpan& down : m_log.downs)
+    for (const DownSpan& down : m_downs.At(t))
     {
         if (down.node == node && down.span.Contains(t))
         {
@@ -76,53 +176,41 @@ FaultHistory::DownAt(Nanos t, uint32_t node) const
 const DownSpan*
 FaultHistory::NextCrash(Nanos t, uint32_t node) const
 {
-    const DownSpan* next = nullptr;
-    for (const DownSpan& down : m_log.downs)
+    const auto known = m_crashes.find(node);
+    if (known == m_crashes.end())
     {
-        if (down.node == node && down.span.start > t &&
-            (!next || down.span.start < next->span.start))
-        {
-            next = &down;
-        }
+        return nullptr;
     }
-    return next;
+    const auto next = std::partition_point(known->second.begin(),
+                                           known->second.end(),
+                                           [t](const auto* down) { return down->span.start <= t; });
+    return next == known->second.end() ? nullptr : *next;
 }
 
 bool
 FaultHistory::IsPaused(Nanos t, uint32_t node) const
 {
-    const auto known = m_pauses.find(node);
-    if (known == m_pauses.end())
-    {
-        return false;
-    }
-    const std::vector<Span>& pauses = known->second;
-    auto after = std::upper_bound(pauses.begin(), pauses.end(), t, [](Nanos at, const Span& p) {
-        return at < p.start;
-    });
-    // Pauses of two causes may overlap.
-    while (after != pauses.begin() && t - (--after)->start <= m_longestPause)
-    {
-        if (after->Contains(t))
-        {
-            return true;
-        }
-    }
-    return false;
+    return m_pauses.Any(t, [node](const PauseSpan& pause) { return pause.node == node; });
+}
+
+bool
+FaultHistory::IsSkewed(Nanos t, uint32_t node) const
+{
+    return m_skews.Any(t, [node](const SkewSpan& skew) { return skew.node == node; });
 }
 
 bool
 FaultHistory::StandsStill(Nanos t, uint32_t node) const
 {
-    return std::any_of(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const SymptomSpan& s) {
-        return s.node == node && s.subtype == "pause" && s.span.Contains(t);
+    return m_symptoms.Any(t, [&](const SymptomSpan& s) {
+        return s.node == node && s.span.Contains(t) && s.subtype == "pause";
     });
 }
 
 bool
 FaultHistory::IsCut(Nanos t, uint32_t from, uint32_t to) const
 {
-    return std::any_of(m_log.cuts.begin(), m_log.cuts.end(), [&](const CutSpan& cut) {
+    return m_cuts.Any(t, [&](const CutSpan& cut) {
         return cut.cut == Cut{from, to} && cut.span.Contains(t);
     });
 }
@@ -152,12 +240,11 @@ FaultHistory::WentWithOthers(Nanos t, uint32_t observer, uint32_t target) const
     const auto silences = [&](const CutSpan& cut) {
         return cut.cut.to == observer && cut.span.Contains(t);
     };
-    return std::any_of(m_log.cuts.begin(), m_log.cuts.end(), [&](const CutSpan& cut) {
-        return cut.cut.from == target && silences(cut) &&
-               std::any_of(m_log.cuts.begin(), m_log.cuts.end(), [&](const CutSpan& other) {
-                   return other.cut.from != target && silences(other) &&
-                          other.span.start == cut.span.start && !DownAt(t, other.cut.from);
-               });
+    return m_cuts.Any(t, [&](const CutSpan& cut) {
+        return cut.cut.from == target && silences(cut) && m_cuts.Any(t, [&](const CutSpan& other) {
+            return other.cut.from != target && silences(other) &&
+                   other.span.start == cut.span.start && !DownAt(t, other.cut.from);
+        });
     });
 }
 
@@ -191,9 +278,9 @@ Nanos
 FaultHistory::UndurableTime(Nanos t, uint32_t node) const
 {
     Nanos sum{};
-    for (const UndurableSpan& each : m_log.undurable)
+    for (const UndurableSpan& each : m_undurable.At(t))
     {
-        if (each.node == node && each.span.start<t&& * each.span.end> t - m_options.window)
+        if (each.node == node && t > each.span.start && *each.span.end > t - m_options.window)
         {
             sum += std::min(*each.span.end, t) - std::max(each.span.start, t - m_options.window);
         }
@@ -205,22 +292,14 @@ double
 FaultHistory::CrashProbability(Nanos t, uint32_t server, Nanos horizon) const
 {
     double survival = 1;
-    for (const DegradationRecord& degradation : m_log.degradations)
+    for (const DegradationRecord& degradation : m_degradations.At(t))
     {
-        if (degradation.node == server && t >= degradation.start &&
-            !(degradation.cancelled && t >= *degradation.cancelled))
+        if (degradation.node == server)
         {
             survival *= 1 - degradation.process->HazardProbability(t - degradation.start, horizon);
         }
     }
     return 1 - survival;
-}
-
-std::vector<Nanos>
-FaultHistory::DeviationOnsets(uint32_t from, uint32_t to) const
-{
-    const auto known = m_onsets.find({from, to});
-    return known == m_onsets.end() ? std::vector<Nanos>() : known->second;
 }
 
 } // namespace ns3::faults

@@ -1,7 +1,8 @@
 #ifndef FAULT_HISTORY_H
 #define FAULT_HISTORY_H
 
-#include "ns3/fault-log.h"
+#include "link-delay.h"
+#include "span-index.h"
 
 #include <cstdint>
 #include <map>
@@ -35,7 +36,18 @@ struct Deviant
     uint32_t withheld{0};                       //!< how many
 };
 
-/** What was broken at any moment of a run. Pure, as all of study/truth. */
+/** The moment at which a server began to deviate towards another, after `memory` without. */
+struct DeviationOnset
+{
+    Nanos at{};
+    uint32_t from{0};
+    uint32_t to{0};
+};
+
+/**
+ * What was broken at any moment of a run. An answer takes about as long after thousands of faults
+ * as after one. Pure, as all of study/truth.
+ */
 class FaultHistory
 {
   public:
@@ -45,9 +57,24 @@ class FaultHistory
      * @throws std::invalid_argument naming the option that is out of range
      */
     FaultHistory(const FaultLog& log, const LabelOptions& options);
+    FaultHistory(const FaultHistory&) = delete;
+    FaultHistory& operator=(const FaultHistory&) = delete;
 
     const FaultLog& Log() const;
     const LabelOptions& Options() const;
+    const LinkDelays& Delays() const;
+
+    /// @name Parts of the log, each from its start until no observer can be catching up with its
+    /// end
+    /// @{
+    const SpanIndex<DownSpan>& Downs() const;
+    const SpanIndex<CutSpan>& Cuts() const;
+    const SpanIndex<SymptomSpan>& Symptoms() const;
+    const SpanIndex<DeviationOnset>& Onsets() const;
+    /// @}
+
+    /** @return the symptoms of a degradation, by its place in the log */
+    const SpanIndex<SymptomSpan>::Items& SymptomsOf(std::size_t degradation) const;
 
     /** @return the span of t in which the server is down, or null */
     const DownSpan* DownAt(Nanos t, uint32_t node) const;
@@ -67,8 +94,7 @@ class FaultHistory
      */
     bool WentWithOthers(Nanos t, uint32_t observer, uint32_t target) const;
     Deviant DeviantAt(Nanos t, uint32_t from, uint32_t to) const;
-    /** @return the moments at which a server began to deviate after `memory` without, in order */
-    std::vector<Nanos> DeviationOnsets(uint32_t from, uint32_t to) const;
+    bool IsSkewed(Nanos t, uint32_t node) const;
     /** @return for how much of the last `window` a server held entries that its disk had not */
     Nanos UndurableTime(Nanos t, uint32_t node) const;
     /** @return the chance that a degradation crashes the server in (t, t + horizon] */
@@ -77,12 +103,26 @@ class FaultHistory
   private:
     using Pair = std::pair<uint32_t, uint32_t>;
 
+    /** @return for how long a fault can show after its end: in a window, or in late messages */
+    Span WithAftermath(const Span& span) const;
+    template <typename Item>
+    SpanIndex<Item> IndexWithAftermath(const std::vector<Item>& items) const;
+
     const FaultLog& m_log;
     LabelOptions m_options;
-    std::map<uint32_t, std::vector<Span>> m_pauses;             //!< by node, by start
-    Nanos m_longestPause{};                                     //!< of any node
+    LinkDelays m_delays;
+    std::vector<DeviationOnset> m_onsetList;
+    SpanIndex<DownSpan> m_downs;
+    SpanIndex<CutSpan> m_cuts;
+    SpanIndex<SymptomSpan> m_symptoms;
+    SpanIndex<DeviationOnset> m_onsets;
+    SpanIndex<PauseSpan> m_pauses;
+    SpanIndex<SkewSpan> m_skews;
+    SpanIndex<UndurableSpan> m_undurable;
+    SpanIndex<DegradationRecord> m_degradations;
+    std::vector<SpanIndex<SymptomSpan>::Items> m_symptomsOf;    //!< by degradation
+    std::map<uint32_t, std::vector<const DownSpan*>> m_crashes; //!< by node, by start
     std::map<Pair, std::vector<const Deviation*>> m_deviations; //!< by pair, by time
-    std::map<Pair, std::vector<Nanos>> m_onsets;                //!< of deviations
 };
 
 } // namespace ns3::faults

@@ -1,6 +1,6 @@
 #include "fault-labeller.h"
 
-#include <algorithm>
+#include <utility>
 
 namespace ns3::faults
 {
@@ -22,7 +22,6 @@ FaultLabeller::FaultLabeller(const FaultLog& log, const LabelOptions& options)
     : m_history(log, options),
       m_visibility(m_history),
       m_identifiability(m_history, m_visibility),
-      m_log(log),
       m_options(m_history.Options())
 {
     for (const DegradationRecord& degradation : log.degradations)
@@ -77,11 +76,10 @@ FaultLabeller::At(Nanos t, uint32_t observer, uint32_t target) const
     {
         label.label = "healthy";
         label.identifiable = true;
-        const bool skewed =
-            std::any_of(m_log.skews.begin(), m_log.skews.end(), [&](const SkewSpan& skew) {
-                return skew.node == target && skew.span.Contains(t);
-            });
-        label.subtype = skewed ? "clock-skew" : "";
+        if (m_history.IsSkewed(t, target))
+        {
+            label.subtype = "clock-skew";
+        }
     }
     label.identifiableV2 = label.identifiable;
     const Identifiable seen = m_identifiability.Judge(t,
@@ -176,10 +174,9 @@ FaultLabeller::LabelPreFailure(Nanos t, uint32_t observer, uint32_t target, Faul
     {
         return false;
     }
-    for (const SymptomSpan& symptom : m_log.symptoms)
+    for (const SymptomSpan& symptom : m_history.SymptomsOf(*crash->cause))
     {
-        if (symptom.cause == crash->cause && symptom.span.start <= t &&
-            FaultVisibility::Feels(symptom, observer, target))
+        if (symptom.span.start <= t && FaultVisibility::Feels(symptom, observer, target))
         {
             label.label = "pre-failure";
             label.subtype = symptom.subtype;
@@ -200,7 +197,7 @@ FaultLabeller::LabelSlow(Nanos t, uint32_t observer, uint32_t target, FaultLabel
         return true;
     }
     bool slow = false;
-    for (const SymptomSpan& symptom : m_log.symptoms)
+    for (const SymptomSpan& symptom : m_history.Symptoms().At(t))
     {
         if (!symptom.span.Contains(t) || !FaultVisibility::Feels(symptom, observer, target))
         {
@@ -219,22 +216,35 @@ FaultLabeller::LabelSlow(Nanos t, uint32_t observer, uint32_t target, FaultLabel
     return slow;
 }
 
+TruthColumns
+LabelColumns(const FaultLabeller& labels)
+{
+    return {"label,subtype,seconds_to_crash,predictable,identifiable,grace,identifiable_core,"
+            "identifiable_vitals,identifiable_v2",
+            [&labels](const LabelKey& key, std::string& line) {
+                const FaultLabel label = labels.At(key.at, key.observer, key.target);
+                line.append(label.label).append(1, ',').append(label.subtype).append(1, ',');
+                if (label.timeToCrash)
+                {
+                    line += FormatSeconds(*label.timeToCrash);
+                }
+                for (const bool flag : {label.predictable,
+                                        label.identifiable,
+                                        label.grace,
+                                        label.identifiableCore,
+                                        label.identifiableVitals,
+                                        label.identifiableV2})
+                {
+                    line += ',';
+                    line += flag ? '1' : '0';
+                }
+            }};
+}
+
 void
 WriteLabels(std::ostream& out, const FaultLabeller& labels, std::vector<LabelKey> rows)
 {
-    std::sort(rows.begin(), rows.end());
-    out << "time_s,observer,target,label,subtype,seconds_to_crash,predictable,identifiable,grace,"
-           "identifiable_core,identifiable_vitals,identifiable_v2\n";
-    for (const LabelKey& row : rows)
-    {
-        const FaultLabel label = labels.At(row.at, row.observer, row.target);
-        out << FormatSeconds(row.at) << ',' << row.observer << ',' << row.target << ','
-            << label.label << ',' << label.subtype << ','
-            << (label.timeToCrash ? FormatSeconds(*label.timeToCrash) : "") << ','
-            << label.predictable << ',' << label.identifiable << ',' << label.grace << ','
-            << label.identifiableCore << ',' << label.identifiableVitals << ','
-            << label.identifiableV2 << '\n';
-    }
+    TruthTable(out, LabelColumns(labels)).AddAll(std::move(rows));
 }
 
 } // namespace ns3::faults

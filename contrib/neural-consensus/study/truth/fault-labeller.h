@@ -4,11 +4,11 @@
 #include "fault-history.h"
 #include "fault-visibility.h"
 #include "identifiability.h"
+#include "truth-table.h"
 
 #include <optional>
 #include <ostream>
 #include <string>
-#include <tuple>
 #include <vector>
 
 namespace ns3::faults
@@ -26,19 +26,6 @@ struct FaultLabel
     bool identifiableVitals{false};   //!< also by what it tells of its resources
     bool identifiableV2{false};       //!< by the rules of the second version of the corpus
     bool grace{false};                //!< a change is too fresh to have shown
-};
-
-/** A row that is asked for. */
-struct LabelKey
-{
-    Nanos at{};
-    uint32_t observer{0};
-    uint32_t target{0};
-
-    bool operator<(const LabelKey& o) const
-    {
-        return std::tie(at, observer, target) < std::tie(o.at, o.observer, o.target);
-    }
 };
 
 /**
@@ -77,15 +64,15 @@ class FaultLabeller
     FaultHistory m_history;
     FaultVisibility m_visibility;
     Identifiability m_identifiability;
-    const FaultLog& m_log;
     const LabelOptions& m_options;
     std::vector<bool> m_predictable; //!< by degradation
 };
 
+/** @return the columns of labels.csv (doc/files.md); the labeller has to outlive them */
+TruthColumns LabelColumns(const FaultLabeller& labels);
+
 /**
- * Writes labels.csv: time_s,observer,target,label,subtype,seconds_to_crash,predictable,
- * identifiable,grace,identifiable_core,identifiable_vitals,identifiable_v2, by time, observer and
- * target.
+ * Writes labels.csv, by time, observer and target.
  * @param out where to
  * @param labels the truth
  * @param rows which rows, in any order

@@ -1,25 +1,11 @@
 #include "fault-oracle.h"
 
-#include <algorithm>
 #include <cstdio>
 #include <string_view>
+#include <utility>
 
 namespace ns3::faults
 {
-
-namespace
-{
-
-/** Calls f with the rows in the order of files. */
-template <typename F>
-void
-ForEachRow(std::vector<LabelKey>& rows, F&& f)
-{
-    std::sort(rows.begin(), rows.end());
-    std::for_each(rows.begin(), rows.end(), f);
-}
-
-} // namespace
 
 FaultOracle::FaultOracle(const FaultLabeller& labels)
     : m_labels(labels)
@@ -35,13 +21,11 @@ FaultOracle::CrashProbability(Nanos t, uint32_t server, Nanos horizon) const
 bool
 FaultOracle::ShowsDanger(Nanos t, uint32_t observer, uint32_t target) const
 {
-    const std::vector<SymptomSpan>& symptoms = m_labels.History().Log().symptoms;
-    const bool shows =
-        std::any_of(symptoms.begin(), symptoms.end(), [&](const SymptomSpan& symptom) {
-            return symptom.cause && symptom.span.Contains(t) &&
-                   FaultVisibility::Feels(symptom, observer, target) &&
-                   m_labels.Visibility().IsVisible(t, symptom);
-        });
+    const bool shows = m_labels.History().Symptoms().Any(t, [&](const SymptomSpan& symptom) {
+        return symptom.cause && symptom.span.Contains(t) &&
+               FaultVisibility::Feels(symptom, observer, target) &&
+               m_labels.Visibility().IsVisible(t, symptom);
+    });
     return shows && CrashProbability(t, target, m_labels.History().Options().horizon) >= 0.5;
 }
 
@@ -91,30 +75,39 @@ FaultOracle::StateAt(Nanos t, uint32_t observer, uint32_t target) const
     return m_labels.History().DownAt(t, target) ? "crashed" : "healthy";
 }
 
+TruthColumns
+OracleColumns(const FaultOracle& oracle)
+{
+    return {"class,p_crash", [&oracle](const LabelKey& key, std::string& line) {
+                constexpr Nanos horizon = std::chrono::seconds(5);
+                char cell[16] = ",0.000000"; // as in most rows
+                if (const double chance = oracle.CrashProbability(key.at, key.target, horizon);
+                    chance != 0)
+                {
+                    std::snprintf(cell, sizeof(cell), ",%.6f", chance);
+                }
+                line.append(oracle.At(key.at, key.observer, key.target)).append(cell);
+            }};
+}
+
+TruthColumns
+StateColumns(const FaultOracle& oracle)
+{
+    return {"label", [&oracle](const LabelKey& key, std::string& line) {
+                line += oracle.StateAt(key.at, key.observer, key.target);
+            }};
+}
+
 void
 WriteOracle(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows)
 {
-    constexpr Nanos horizon = std::chrono::seconds(5);
-    out << "time_s,observer,target,class,p_crash\n";
-    ForEachRow(rows, [&](const LabelKey& row) {
-        char chance[16];
-        std::snprintf(chance,
-                      sizeof(chance),
-                      "%.6f",
-                      oracle.CrashProbability(row.at, row.target, horizon));
-        out << FormatSeconds(row.at) << ',' << row.observer << ',' << row.target << ','
-            << oracle.At(row.at, row.observer, row.target) << ',' << chance << '\n';
-    });
+    TruthTable(out, OracleColumns(oracle)).AddAll(std::move(rows));
 }
 
 void
 WriteStateLabels(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows)
 {
-    out << "time_s,observer,target,label\n";
-    ForEachRow(rows, [&](const LabelKey& row) {
-        out << FormatSeconds(row.at) << ',' << row.observer << ',' << row.target << ','
-            << oracle.StateAt(row.at, row.observer, row.target) << '\n';
-    });
+    TruthTable(out, StateColumns(oracle)).AddAll(std::move(rows));
 }
 
 } // namespace ns3::faults

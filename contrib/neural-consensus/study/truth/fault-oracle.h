@@ -43,10 +43,16 @@ class FaultOracle
     const FaultLabeller& m_labels;
 };
 
-/** Writes oracle.csv: time_s,observer,target,class,p_crash (within 5 s); else as WriteLabels(). */
+/** @return the columns of oracle.csv: class,p_crash (within 5 s); the oracle has to outlive them */
+TruthColumns OracleColumns(const FaultOracle& oracle);
+
+/** @return the column of labels-state.csv, likewise */
+TruthColumns StateColumns(const FaultOracle& oracle);
+
+/** Writes oracle.csv, as WriteLabels() does. */
 void WriteOracle(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows);
 
-/** Writes labels-state.csv: time_s,observer,target,label; else as WriteLabels(). */
+/** Writes labels-state.csv, likewise. */
 void WriteStateLabels(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows);
 
 } // namespace ns3::faults

@@ -1,7 +1,5 @@
 #include "fault-visibility.h"
 
-#include "link-delay.h"
-
 #include <algorithm>
 #include <optional>
 
@@ -138,7 +136,7 @@ FaultVisibility::JustChanged(Nanos t, Nanos change, uint32_t observer, uint32_t 
     const
 {
     const Nanos fresh = ways * m_options.pathLatency + m_options.heartbeatPeriod;
-    return t >= change && t < change + fresh + LinkDelay(m_log, change, target, observer);
+    return t >= change && t < change + fresh + m_history.Delays().Between(change, target, observer);
 }
 
 bool
@@ -148,14 +146,14 @@ FaultVisibility::Grace(Nanos t, uint32_t observer, uint32_t target) const
         return JustChanged(t, span.start, observer, target, ways) ||
                (span.end && JustChanged(t, *span.end, observer, target, ways));
     };
-    for (const DownSpan& down : m_log.downs)
+    for (const DownSpan& down : m_history.Downs().At(t))
     {
         if ((down.node == target || down.node == observer) && justChanged(down.span, 1))
         {
             return true;
         }
     }
-    for (const CutSpan& cut : m_log.cuts)
+    for (const CutSpan& cut : m_history.Cuts().At(t))
     {
         // A cut on the way out shows by answers that are missing: a round trip later.
         if ((cut.cut == Cut{target, observer} && justChanged(cut.span, 1)) ||
@@ -164,7 +162,7 @@ FaultVisibility::Grace(Nanos t, uint32_t observer, uint32_t target) const
             return true;
         }
     }
-    for (const SymptomSpan& symptom : m_log.symptoms)
+    for (const SymptomSpan& symptom : m_history.Symptoms().At(t))
     {
         // What the target doesn't hear shows by answers that are missing, too.
         const bool deaf =
@@ -176,9 +174,9 @@ FaultVisibility::Grace(Nanos t, uint32_t observer, uint32_t target) const
             return true;
         }
     }
-    const std::vector<Nanos> onsets = m_history.DeviationOnsets(target, observer);
-    return std::any_of(onsets.begin(), onsets.end(), [&](Nanos onset) {
-        return JustChanged(t, onset, observer, target, 1);
+    return m_history.Onsets().Any(t, [&](const DeviationOnset& onset) {
+        return onset.from == target && onset.to == observer &&
+               JustChanged(t, onset.at, observer, target, 1);
     });
 }
 

@@ -117,10 +117,10 @@ Identifiability::IsTroubleSeen(Nanos t,
     {
         return false;
     }
-    const DownSpan* crash = fatal ? m_history.NextCrash(t, target) : nullptr;
-    return std::any_of(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const SymptomSpan& s) {
-        const bool concerns =
-            fatal ? s.cause == crash->cause && s.span.start <= t : s.span.Contains(t);
+    const auto& symptoms = fatal ? m_history.SymptomsOf(*m_history.NextCrash(t, target)->cause)
+                                 : m_history.Symptoms().At(t);
+    return std::any_of(symptoms.begin(), symptoms.end(), [&](const SymptomSpan& s) {
+        const bool concerns = fatal ? s.span.start <= t : s.span.Contains(t);
         return concerns && FaultVisibility::Feels(s, observer, target) && Shows(t, s, profile);
     });
 }
@@ -177,7 +177,7 @@ Identifiability::HadSymptom(Nanos t, const DegradationRecord& degradation) const
 bool
 Identifiability::IsBriefCut(Nanos t, uint32_t observer, uint32_t target) const
 {
-    return std::none_of(m_log.cuts.begin(), m_log.cuts.end(), [&](const CutSpan& cut) {
+    return !m_history.Cuts().Any(t, [&](const CutSpan& cut) {
         const bool concerns = cut.cut == Cut{observer, target} || cut.cut == Cut{target, observer};
         return concerns && cut.span.Contains(t) &&
                (!cut.span.end ||
@@ -188,7 +188,7 @@ Identifiability::IsBriefCut(Nanos t, uint32_t observer, uint32_t target) const
 bool
 Identifiability::IsObserverWeak(Nanos t, uint32_t observer, uint32_t target) const
 {
-    return std::any_of(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const SymptomSpan& s) {
+    return m_history.Symptoms().Any(t, [&](const SymptomSpan& s) {
         const bool lasts = t >= s.span.start && (!s.span.end || t < *s.span.end + m_options.window);
         return s.node == observer && !s.link && s.subtype != "disk" && lasts &&
                FaultVisibility::Feels(s, target, observer) &&

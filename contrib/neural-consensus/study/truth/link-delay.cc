@@ -5,20 +5,37 @@
 namespace ns3::faults
 {
 
+LinkDelays::LinkDelays(const FaultLog& log)
+    : m_slowLinks(log.symptoms, [](const SymptomSpan& slow) {
+          // A link that has just recovered still brings what was on its way.
+          return slow.subtype == "link" ? Prolonged(slow.span, slow.delay) : Span{{}, Nanos{}};
+      })
+{
+}
+
 Nanos
-LinkDelay(const FaultLog& log, Nanos t, uint32_t server, uint32_t observer)
+LinkDelays::Between(Nanos t, uint32_t server, uint32_t observer) const
 {
     Nanos delay{};
-    for (const SymptomSpan& slow : log.symptoms)
+    for (const SymptomSpan& slow : m_slowLinks.At(t))
     {
-        const bool concerns = slow.subtype == "link" && slow.node == server &&
-                              (slow.peers.empty() ||
-                               std::binary_search(slow.peers.begin(), slow.peers.end(), observer));
-        // A link that has just recovered still brings what was on its way.
-        if (concerns && t >= slow.span.start && (!slow.span.end || t < *slow.span.end + slow.delay))
+        if (slow.node == server &&
+            (slow.peers.empty() ||
+             std::binary_search(slow.peers.begin(), slow.peers.end(), observer)))
         {
             delay += slow.delay;
         }
+    }
+    return delay;
+}
+
+Nanos
+LinkDelays::Bound(Nanos t) const
+{
+    Nanos delay{};
+    for (const SymptomSpan& slow : m_slowLinks.At(t))
+    {
+        delay += slow.delay;
     }
     return delay;
 }

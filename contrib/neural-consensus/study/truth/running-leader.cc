@@ -58,6 +58,7 @@ TimeLed(const FaultHistory& history,
     {
         moments.insert(membership.from);
     }
+    const SpanIndex<Leadership> leaders(leaderships);
     Nanos led{};
     for (auto at = moments.find(begin); *at < end; ++at)
     {
@@ -66,11 +67,9 @@ TimeLed(const FaultHistory& history,
         {
             voters = change->voters;
         }
-        const bool isLed =
-            std::any_of(leaderships.begin(), leaderships.end(), [&](const Leadership& each) {
-                return each.span.Contains(t) && Runs(history, t, each.server) &&
-                       HasMajority(history, t, each.server, voters);
-            });
+        const bool isLed = leaders.Any(t, [&](const Leadership& each) {
+            return Runs(history, t, each.server) && HasMajority(history, t, each.server, voters);
+        });
         led += isLed ? *std::next(at) - t : Nanos(0);
     }
     return led;
