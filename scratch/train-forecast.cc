@@ -13,11 +13,14 @@
 #include "study/replay/recorded-samples.h"
 
 #include <algorithm>
+#include <atomic>
 #include <boost/program_options.hpp>
+#include <future>
 #include <iostream>
 #include <optional>
 #include <stdexcept>
 #include <string>
+#include <thread>
 #include <vector>
 
 namespace
@@ -35,6 +38,7 @@ struct Options
     WholeNumber random{3000};
     WholeNumber steps{30000};
     WholeNumber seed{1};
+    WholeNumber threads{0};
     bool goOn{false};
     bool zero{false};
     bool quiet{false};
@@ -73,6 +77,9 @@ Describe(Options& options)
         "seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
         "of all that is random")(
+        "threads",
+        po::value(&options.threads)->value_name("N")->default_value(options.threads),
+        "that make up networks, 0 for one on each core; the result is the same")(
         "zero",
         po::bool_switch(&options.zero),
         "learn nothing: all weights are 0, to see what the detector does without them")(
@@ -93,14 +100,31 @@ MakeUp(uint64_t networks, const Options& options)
     constexpr uint64_t SEEDS = 1000000;
     ForecastCourse course;
     const PassListener progress = WatchPass(options.quiet, "making networks up");
-    for (uint64_t i = 0; i < networks; ++i)
-    {
-        const uint64_t seed = SEEDS * options.seed.value + i;
-        course.networks.push_back(SamplesOf(MakeRandomNetwork(seed, i % 2 ? 2 : 5), SAMPLES, seed));
-        if (progress)
+    // Each network has a seed and a place of its own, so the threads don't change the result.
+    course.networks.resize(networks, ForecastSamples(SAMPLES, 0));
+    std::atomic<uint64_t> next{0};
+    const auto work = [&](bool reports) {
+        for (uint64_t i = next++; i < networks; i = next++)
         {
-            progress(i + 1, networks);
+            const uint64_t seed = SEEDS * options.seed.value + i;
+            course.networks[i] = SamplesOf(MakeRandomNetwork(seed, i % 2 ? 2 : 5), SAMPLES, seed);
+            if (reports && progress)
+            {
+                progress(i + 1, networks);
+            }
         }
+    };
+    const uint64_t threads =
+        options.threads.value > 0 ? options.threads.value : std::thread::hardware_concurrency();
+    std::vector<std::future<void>> others;
+    while (others.size() + 1 < std::min(threads, networks))
+    {
+        others.push_back(std::async(std::launch::async, work, false));
+    }
+    work(true);
+    for (std::future<void>& other : others)
+    {
+        other.get();
     }
     return course;
 }

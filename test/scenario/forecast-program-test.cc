@@ -45,6 +45,17 @@ TEST_F(ForecastPrograms, AModelLearnsFromRecordingsAndJudgesThem)
     RunWell("consensus-scenario --quiet --duration=5s --detector=neural:model=" + model);
 }
 
+TEST_F(ForecastPrograms, ThreadsDoNotChangeWhatIsLearned)
+{
+    for (const std::string threads : {"1", "3"})
+    {
+        RunWell("train-forecast --quiet --model=models/core.ncm --random-networks=4 --steps=20 "
+                "--threads=" +
+                threads + " --out=" + (m_folder / threads));
+    }
+    EXPECT_TRUE(ReadAll(m_folder / "1") == ReadAll(m_folder / "3"));
+}
+
 TEST_F(ForecastPrograms, GoingOnGivesWhatTrainingAtOnceGives)
 {
     const std::string train = "train-forecast --quiet --random-networks=1 --steps=20 --model=";

@@ -6,6 +6,7 @@
 #include "window-scorer.h"
 
 #include <array>
+#include <cstdlib>
 #include <dlfcn.h>
 #include <filesystem>
 #include <fstream>
@@ -59,6 +60,9 @@ OpenLibrary()
             file = place;
         }
     }
+    // OpenMP reads this when it is loaded. By default its threads spin for milliseconds while they
+    // wait for each other, which on a busy machine takes the processor from the one they wait for.
+    setenv("OMP_WAIT_POLICY", "passive", 0);
     // LibTorch calls thousands of functions; to find all at once takes .2 s.
     void* library = dlopen(file.c_str(), RTLD_LAZY | RTLD_LOCAL);
     if (library == nullptr)
