@@ -51,6 +51,7 @@ def simulate(topology: str, hours: float, period: float, seed: int, folder: str)
     radios = ["--radios=1"] if topology.startswith(("lte", "starlink")) else []
     command = [
         str(PROGRAMS / "consensus-scenario"),
+        "--stack=auto",
         f"--topology={topology}",
         f"--duration={hours * 3600:.0f}s",
         f"--ns3::HeartbeatMonitor::Interval={period:.6f}s",

@@ -67,7 +67,7 @@ rule chain_run:
         command=lambda wildcards: chain_plan.run_options(CHAINS[wildcards.chains], wildcards),
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.command} --observations --out={params.folder}"
+        "{SIMULATE} {params.command} --observations --out={params.folder}"
 
 
 rule chain_model_shipped:
@@ -132,7 +132,7 @@ rule chain_watch:
         command=lambda wildcards: chain_plan.watch_options(CHAINS[wildcards.chains], wildcards.chain_preset),
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.command} --out={params.folder}"
+        "{SIMULATE} {SUSPICIONS_ALONE} {params.command} --out={params.folder}"
 
 
 rule chain_votes:
@@ -145,7 +145,7 @@ rule chain_votes:
         command=lambda wildcards: chain_plan.votes_options(CHAINS[wildcards.chains], wildcards.chain_network),
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.command} --out={params.folder}"
+        "{SIMULATE} {params.command} --out={params.folder}"
 
 
 rule chain_incident:
@@ -158,7 +158,7 @@ rule chain_incident:
         build=BUILD,
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet --config={input.scenario} --detector=neural --profile=witness"
+        "{SIMULATE} --config={input.scenario} --detector=neural --profile=witness"
         " --out={params.folder}"
 
 

@@ -19,12 +19,13 @@ from pathlib import Path
 
 from workflow.corpus import pack
 from workflow.shared import shard
+from workflow.shared.programs import IN_BULK
 from workflow.shared.shard import sha256_of
 
 PROGRAM = "build/bin/consensus-scenario"
 # On top of a run's network: all that writes a file, and faults of many kinds in a minute.
 PROBE_OPTIONS = (
-    "--quiet --duration=60s --random-faults --fault-gap=3s --profile=vitals --observations --oracle --heartbeat-trace"
+    "--duration=60s --random-faults --fault-gap=3s --profile=vitals --observations --oracle --heartbeat-trace"
     " --detector=fixed-timeout,phi-gaussian --node-spread=0.5 --load-shift=20s --RngRun=11"
 )
 PACKED = [f"{name}.csv" for name in ("faults", "heartbeats", "labels", "observations", "oracle", "roles", "suspicions")]
@@ -36,7 +37,7 @@ def cache():
 
 
 def simulate(options, folder):
-    subprocess.run([PROGRAM, *options, f"--out={folder}"], check=True)
+    subprocess.run([PROGRAM, *IN_BULK, *options, f"--out={folder}"], check=True)
 
 
 def network_of(options):
@@ -71,7 +72,7 @@ def make(path, thinning, attributes, build, options):
     kept = cache() / f"{hashlib.sha256(json.dumps(recipe).encode()).hexdigest()}.h5"
     if not kept.exists():
         with tempfile.TemporaryDirectory() as folder:
-            simulate(["--quiet", *options], folder)
+            simulate(options, folder)
             put(kept, lambda unfinished: pack.pack(folder, unfinished, attributes, thinning))
     put(Path(path), lambda unfinished: shutil.copyfile(kept, unfinished))
 

@@ -76,7 +76,7 @@ rule simulate_train:
         family="|".join(DEMO["families"]),
     priority: 1
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.network} --duration={params.duration}"
+        "{SIMULATE} {params.network} --duration={params.duration}"
         " {params.faults} --observations --RngRun={wildcards.seed} --out={params.folder}"
 
 
@@ -133,7 +133,7 @@ rule live:
         build=BUILD,
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet --config={input.scenario} --out={params.folder}"
+        "{SIMULATE} --config={input.scenario} --out={params.folder}"
 
 
 rule detection_table:

@@ -89,7 +89,7 @@ rule speed_validate:
         ],
         models=lambda wildcards: speed_plan.digests_of(speed_settings(wildcards)),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} {params.neural} --out={output.folder}"
+        "{SIMULATE} {SUSPICIONS_ALONE} {params.options} {params.neural} --out={output.folder}"
         " && {PROGRAMS}/replay-detectors --quiet --trace={output.folder}/heartbeats.csv --warmup={params.warmup}"
         " --qos={output.folder}/replayed.csv {params.classical}"
         " && cd {output.folder} && rm heartbeats.csv verdicts.csv labels.csv history.ndjson"
@@ -118,7 +118,7 @@ rule speed_live:
         build=BUILD,
         options=speed_options(None),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} $(cat {input.detectors}/{wildcards.place})"
+        "{SIMULATE} {SUSPICIONS_ALONE} {params.options} $(cat {input.detectors}/{wildcards.place})"
         " --out={output.folder}"
         " && cd {output.folder} && rm -f heartbeats.csv verdicts.csv labels.csv history.ndjson"
 

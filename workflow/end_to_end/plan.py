@@ -1,6 +1,8 @@
 """Who drives elections, in which networks and runs: follows from the settings, and from the choice
 of detectors where a policy waits for it."""
 
+from workflow.shared.programs import SUSPICIONS_ALONE
+
 KINDS = ["choice", "crash", "quiet", "watch", "timeouts", "slow", "incidents"]
 # Seeds of a family and a kind of runs never meet those of another.
 SEEDS_OF_FAMILY = 100_000
@@ -59,7 +61,7 @@ def candidates_of(settings):
 
 def detectors_in(texts):
     """Detectors that watch side by side, and what they need."""
-    return ["--profile=vitals", *(f"--detector={text}" for text in texts)]
+    return ["--profile=vitals", SUSPICIONS_ALONE, *(f"--detector={text}" for text in texts)]
 
 
 def live_in(settings, chosen):

@@ -7,10 +7,11 @@ from pathlib import Path
 
 from workflow.end_to_end.measure import agreements, crashes_in, measure, rows_of
 from workflow.end_to_end.plan import detectors_in, live_in, policy_options
+from workflow.shared.programs import IN_BULK
 
 
 def run(program, options, seed, folder):
-    subprocess.run([program, "--quiet", *options, f"--RngRun={seed}", f"--out={folder}"], check=True)
+    subprocess.run([program, *IN_BULK, *options, f"--RngRun={seed}", f"--out={folder}"], check=True)
 
 
 def watched(folder, begin, end):

@@ -11,13 +11,14 @@ import pandas as pd
 
 from workflow.evidence.judge import judge
 from workflow.evidence.scenarios import DURATION, SCENARIOS
+from workflow.shared.programs import IN_BULK
 
 
 def run(program, protocol, number):
     scenario = SCENARIOS[protocol](number)
     options = scenario["options"]
     with tempfile.TemporaryDirectory() as folder:
-        command = [program, "--quiet", "--raft-trace", f"--out={folder}", *options]
+        command = [program, *IN_BULK, "--raft-trace", f"--out={folder}", *options]
         subprocess.run(command, check=True)
         result = judge(folder, DURATION)
     return {"scenario": number, "kind": scenario["kind"], "nodes": scenario["nodes"], **result}

@@ -79,7 +79,7 @@ rule false_run:
         ),
         begin=lambda wildcards: false_settings(wildcards)["warmup"] * false_settings(wildcards)["period_s"],
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} $(cat {input.detectors}) --out={output.folder}"
+        "{SIMULATE} {params.options} $(cat {input.detectors}) --out={output.folder}"
         " && {sys.executable} -m workflow.false_positives.named {output.folder}/verdicts.csv {params.begin}"
         " {output.folder}/named.csv"
         " && cd {output.folder} && rm -f heartbeats.csv verdicts.csv labels.csv history.ndjson"

@@ -85,7 +85,7 @@ rule frontier_simulate:
             frontier_settings(wildcards), wildcards.network, "validation", wildcards.seed
         ),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} --out={output.folder}"
+        "{SIMULATE} {params.options} --out={output.folder}"
 
 
 # Before the next simulation, so that no more than a few traces lie about.
@@ -138,7 +138,7 @@ rule frontier_simulate_live:
             frontier_settings(wildcards), wildcards.network, wildcards.live, wildcards.seed
         ),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} $(cat {input.detectors})"
+        "{SIMULATE} {params.options} $(cat {input.detectors})"
         " --out={output.folder}"
 
 

@@ -26,7 +26,7 @@ rule safety_scenario:
         options=lambda wildcards: safety_scenarios.describe(int(wildcards.scenario))["options"],
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet --check-invariants {params.options:q}"
+        "{SIMULATE} --check-invariants {params.options:q}"
         " --out={params.folder}"
         " && {PROGRAMS}/check-history {output[0]} | tee {output.verdict}"
 

@@ -28,7 +28,7 @@ rule named_scenario:
         build=BUILD,
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet --config={input.scenario} --out={params.folder}"
+        "{SIMULATE} --config={input.scenario} --out={params.folder}"
 
 
 rule plot_named_scenario:

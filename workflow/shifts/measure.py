@@ -6,6 +6,7 @@ import tempfile
 from pathlib import Path
 
 from workflow.models.card import scores_of
+from workflow.shared.programs import IN_BULK
 from workflow.shared.windows import PROFILES
 
 
@@ -15,7 +16,7 @@ def main(program, evaluator, options, seeds, out):
         for family, own in seeds.items():
             for seed in own:
                 given = [*options, f"--topology={family}", f"--RngRun={seed}", f"--out={folder}/runs/{family}-{seed}"]
-                subprocess.run([program, "--quiet", *given], check=True)
+                subprocess.run([program, *IN_BULK, *given], check=True)
         for profile in PROFILES:
             model = [f"--model=models/{profile}.ncm", f"--data={folder}/runs", f"--out={folder}/{profile}"]
             subprocess.run([evaluator, *model], check=True, stdout=subprocess.DEVNULL)

@@ -106,7 +106,7 @@ rule silence_trace:
         build=BUILD,
         options=silence_options,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} --out={output.trace}.run"
+        "{SIMULATE} {params.options} --out={output.trace}.run"
         " && mv {output.trace}.run/heartbeats.csv {output.trace} && rm -r {output.trace}.run"
 
 
@@ -163,7 +163,7 @@ rule restart_of_observer:
         seed=lambda wildcards: silence_seed(wildcards, 999),
         faults=lambda wildcards: faults_of(wildcards.observer, **SILENCES[wildcards.silences]["restarts"]),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet --topology={wildcards.simulated} --nodes=5 --clients=0"
+        "{SIMULATE} {SUSPICIONS_ALONE} --topology={wildcards.simulated} --nodes=5 --clients=0"
         " --detector=neural:model={input.model} --RngRun={params.seed} {params.faults} --out={output.run}"
 
 

@@ -57,7 +57,7 @@ rule slow_quiet_run:
         options=lambda wildcards: slow_options(wildcards, wildcards.kind),
         settings=lambda wildcards: json.dumps(SLOW_PEERS[wildcards.slow_peers]),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} --out={output.folder}"
+        "{SIMULATE} {params.options} --out={output.folder}"
         " && {sys.executable} -m workflow.slow_peers.quiet {output.folder} {params.settings:q}"
         " && cd {output.folder} && rm -f heartbeats.csv verdicts.csv labels.csv history.ndjson"
 
@@ -69,7 +69,7 @@ rule slow_run:
         build=BUILD,
         options=lambda wildcards: slow_options(wildcards, "slow"),
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} --out={output.folder}"
+        "{SIMULATE} {params.options} --out={output.folder}"
         " && cd {output.folder} && rm -f verdicts.csv labels.csv history.ndjson"
 
 

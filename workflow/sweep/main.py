@@ -200,7 +200,8 @@ def main() -> int:
 
     to_do = missing()
     print(f"{path.stem}: {len(runs)} runs, {len(to_do)} to do", flush=True)
-    commands = [["workflow/sweep/run.sh", str(place), PROGRAM, *run.options] for run, place in to_do]
+    commands = [["workflow/sweep/run.sh", str(place), PROGRAM, *plan.with_stack(run.options)]
+                for run, place in to_do]
     starts = range(0, len(commands), given.per_job)
     jobs = [commands[start:][: given.per_job] for start in starts]
     (folder / "jobs.json").write_text(json.dumps(jobs, indent=1) + "\n")

@@ -237,6 +237,11 @@ def check(sweep: Sweep, complaint: Callable[[list[str]], str]) -> None:
                 raise Mistake(f"{value.line}: {said}")
 
 
+def with_stack(options: list[str]) -> list[str]:
+    """Runs do without the IP stack wherever that applies, unless the sweep names a stack."""
+    return options if any(option.startswith("--stack=") for option in options) else ["--stack=auto", *options]
+
+
 def complaint_of(program: str) -> Callable[[list[str]], str]:
     """What the program says of options that it cannot use, from a run that ends at once."""
 

@@ -3,7 +3,7 @@
 
 # Nothing but the network takes time.
 TENDERMINT_EXACT = (
-    "--protocol=tendermint --quiet --clients=0 --raft-trace --ns3::NodeDisk::MedianLatency=0s"
+    "--protocol=tendermint --clients=0 --raft-trace --ns3::NodeDisk::MedianLatency=0s"
     " --ns3::TendermintApplication::Relay=0"
 )
 # 50 ms from each to each other; the first height is over when servers crash.
@@ -47,7 +47,7 @@ rule tendermint_run:
         options=lambda wildcards: TENDERMINT_RUNS[wildcards.tendermint_run],
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario {TENDERMINT_EXACT} {params.options} --out={params.folder}"
+        "{SIMULATE} {TENDERMINT_EXACT} {params.options} --out={params.folder}"
 
 
 rule tendermint_picture:

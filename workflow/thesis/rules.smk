@@ -66,7 +66,7 @@ rule election_trials:
         # Each has its own seed: points of a picture that share their randomness err together.
         seed=lambda wildcards: zlib.crc32(wildcards.experiment.encode()),
     shell:
-        "{PROGRAMS}/election-trials --quiet {params.options} {params.raft}"
+        "{PROGRAMS}/election-trials {IN_BULK} {params.options} {params.raft}"
         " --RngRun={params.seed} --trials={params.trials} --out={output}"
 
 

@@ -13,7 +13,7 @@ import numpy as np
 
 from scripts.importers.program import Refusal
 from workflow.shared.intervals import rate_interval
-from workflow.shared.programs import PROGRAMS
+from workflow.shared.programs import IN_BULK, PROGRAMS
 from workflow.timeouts.answer import Tried
 from workflow.timeouts.needless import MONTH
 from workflow.timeouts.systems import Values
@@ -40,7 +40,7 @@ def summary(network: Path, servers: int, seconds: float, options: list[str]) -> 
     """That of a run."""
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(
-            [f"{PROGRAMS}/consensus-scenario", "--quiet", f"--topology={network}", f"--nodes={servers}",
+            [f"{PROGRAMS}/consensus-scenario", *IN_BULK, f"--topology={network}", f"--nodes={servers}",
              "--act-on=neural:replace=crashed+partitioned,avoid=", f"--duration={seconds:g}s",
              f"--out={folder}", *options], capture_output=True, text=True)
         if run.returncode != 0:

@@ -13,7 +13,7 @@ from typing import NamedTuple
 import numpy as np
 
 from scripts.importers.program import Refusal, refusing
-from workflow.shared.programs import PROGRAMS
+from workflow.shared.programs import IN_BULK, PROGRAMS
 from workflow.timeouts.disks import Disk, is_metrics, read_host_file, read_metrics
 from workflow.timeouts.recording import (halved, Heartbeats, is_recording, joined,
                                          Pair, read_recording, unpacked)
@@ -118,7 +118,7 @@ def simulated(name: str) -> dict[Pair, Heartbeats]:
     """Heartbeats as servers on this network would have them, for as long as it was measured."""
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(
-            [f"{PROGRAMS}/consensus-scenario", "--quiet", f"--topology={name}", f"--nodes={places_in(name)}",
+            [f"{PROGRAMS}/consensus-scenario", *IN_BULK, f"--topology={name}", f"--nodes={places_in(name)}",
              "--clients=0", "--heartbeat-trace", f"--duration={SIMULATED_S}s", f"--out={folder}"],
             capture_output=True, text=True)
         if run.returncode != 0:

@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 
 from scripts.importers.program import Refusal
-from workflow.shared.programs import PROGRAMS
+from workflow.shared.programs import IN_BULK, PROGRAMS
 from workflow.timeouts.systems import Behaviour
 
 CRASHES = 200
@@ -46,7 +46,7 @@ def simulated(behaviour: Behaviour, network: Path, servers: int, disk: float) ->
             f"{RAFT}SilentWhileWriting": int(behaviour.waits_for_disk),
             "--ns3::NodeDisk::MedianLatency": f"{disk}s",
         }
-        command = [f"{PROGRAMS}/election-trials", "--quiet", *(f"{k}={v}" for k, v in options.items())]
+        command = [f"{PROGRAMS}/election-trials", *IN_BULK, *(f"{k}={v}" for k, v in options.items())]
         run = subprocess.run(command, capture_output=True, text=True)
         if run.returncode != 0:
             raise Refusal(run.stderr.strip() or "election-trials failed")

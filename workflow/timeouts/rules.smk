@@ -58,7 +58,7 @@ rule timeouts_run:
         options=timeout_options,
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} --out={params.folder}"
+        "{SIMULATE} {params.options} --out={params.folder}"
         " && gzip -f {params.folder}/heartbeats.csv && rm -f {params.folder}/labels.csv"
 
 

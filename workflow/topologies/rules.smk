@@ -21,7 +21,7 @@ rule topology_run:
         build=BUILD,
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet --topology={wildcards.topology} --duration=180s"
+        "{SIMULATE} --topology={wildcards.topology} --duration=180s"
         " --heartbeat-trace --out={params.folder}"
 
 

@@ -9,6 +9,7 @@ import pandas as pd
 
 from workflow.false_positives.named import named_in
 from workflow.shared.live import labels_of
+from workflow.shared.programs import IN_BULK
 
 settings = snakemake.params.settings  # noqa: F821
 models = {(Path(path).stem, adapted): path for path in snakemake.input for adapted, path in ((0, f"models/{Path(path).name}"), (1, path))}  # noqa: F821
@@ -19,7 +20,7 @@ detectors = {
 }
 seconds = settings["judge_s"]
 with tempfile.TemporaryDirectory() as folder:
-    command = [f"{snakemake.params.programs}/consensus-scenario", "--quiet", *snakemake.params.options.split()]  # noqa: F821
+    command = [f"{snakemake.params.programs}/consensus-scenario", *IN_BULK, *snakemake.params.options.split()]  # noqa: F821
     command += [f"--duration={seconds}s", f"--RngRun={settings['first_seed'] + 1}", f"--out={folder}"]
     subprocess.run([*command, *(f"--detector={text}" for text in detectors)], check=True)
     verdicts = pd.read_csv(f"{folder}/verdicts.csv", usecols=["time_s", "class", "detector", "observer", "target"])

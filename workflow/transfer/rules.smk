@@ -147,7 +147,7 @@ rule record_healthy:
         seed=lambda wildcards: healthy_settings(wildcards)["first_seed"],
         folder=folder_of_output,
     shell:
-        "{PROGRAMS}/consensus-scenario --quiet {params.options} --observations --duration={params.duration}s"
+        "{SIMULATE} {params.options} --observations --duration={params.duration}s"
         " --RngRun={params.seed} --out={params.folder}"
 
 
