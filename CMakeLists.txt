@@ -43,8 +43,9 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/lib")
 find_program(NC_CCACHE ccache)
 if(NC_CCACHE)
-  # One cache serves several checkouts.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" "${NC_CCACHE}")
+  # One cache serves several checkouts. Without the sloppiness it leaves out what uses precompiled headers.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}"
+                                  CCACHE_SLOPPINESS=pch_defines,time_macros "${NC_CCACHE}")
 endif()
 find_program(NC_MOLD mold)
 if(NC_MOLD)

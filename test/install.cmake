@@ -15,8 +15,8 @@ if(TARGET neural-consensus-torch)
   set_tests_properties(install.neural-detector PROPERTIES FIXTURES_REQUIRED installed)
 endif()
 
-# Other projects use the module, installed or as a part of them. The second compiles it again, without
-# optimisation, and what has not changed comes from the compiler cache.
+# Other projects use the module, installed or as a part of them. The second takes the objects of this
+# build, unless they need a sanitizer's library.
 function(nc_test_consumer name build options)
   add_test(NAME install.${name}
            COMMAND ${CMAKE_CTEST_COMMAND} --build-and-test
@@ -30,5 +30,8 @@ endfunction()
 nc_test_consumer(find-package "${PROJECT_BINARY_DIR}/consumer/installed"
                  "-DCMAKE_PREFIX_PATH=${installed}" ${model})
 set_tests_properties(install.find-package PROPERTIES FIXTURES_REQUIRED installed)
-nc_test_consumer(fetch-content "${PROJECT_BINARY_DIR}/consumer/source"
-                 "-DNC_SOURCE=${PROJECT_SOURCE_DIR};-DCMAKE_BUILD_TYPE=None")
+set(options -DNC_SOURCE=${PROJECT_SOURCE_DIR} -DCMAKE_BUILD_TYPE=None -DNC_UNITY=${NC_UNITY})
+if(NOT NC_SANITIZE)
+  list(APPEND options -DNC_BUILT=${PROJECT_BINARY_DIR})
+endif()
+nc_test_consumer(fetch-content "${PROJECT_BINARY_DIR}/consumer/source" "${options}")

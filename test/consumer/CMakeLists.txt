@@ -3,6 +3,10 @@
 cmake_minimum_required(VERSION 3.21)
 project(consumer LANGUAGES CXX)
 
+if(NC_BUILT) # a build of the module, whose objects save minutes
+  set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_SOURCE_DIR}/reuse-objects.sh" "${NC_BUILT}")
+  set(NC_CCACHE OFF)
+endif()
 if(NC_SOURCE)
   include(FetchContent)
   FetchContent_Declare(neural-consensus SOURCE_DIR "${NC_SOURCE}")
