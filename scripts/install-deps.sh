@@ -18,7 +18,7 @@ packages=(
   snakemake python3-matplotlib python3-pandas python3-h5py python3-sklearn python3-xgboost
   python3-torch python3-networkx python3-lxml
 )
-developer_packages=(clang clang-format clang-tidy libclang-rt-14-dev doxygen libbenchmark-dev flake8 mypy
+developer_packages=(clang clang-format clang-tidy libclang-rt-14-dev doxygen libbenchmark-dev flake8 mypy time
   chromium chromium-driver python3-selenium tshark)
 real_packages=(etcd-server openvswitch-common nats-server zookeeper default-jre-headless)
 

@@ -239,7 +239,8 @@ def check(sweep: Sweep, complaint: Callable[[list[str]], str]) -> None:
 
 def with_stack(options: list[str]) -> list[str]:
     """Runs do without the IP stack wherever that applies, unless the sweep names a stack."""
-    return options if any(option.startswith("--stack=") for option in options) else ["--stack=auto", *options]
+    is_named = any(option.startswith("--stack=") for option in options)
+    return options if is_named else ["--stack=auto", *options]
 
 
 def complaint_of(program: str) -> Callable[[list[str]], str]:
