@@ -54,6 +54,7 @@ class Timeline {
     const { run } = this;
     const rows = [{ title: "", height: 22, draw: this.#drawAxis }];
     this.faultLanes = Timeline.#stack(run.faults, run.duration);
+    this.nextInLane = Timeline.#successors(run.faults, this.faultLanes);
     if (run.faults.length > 0) {
       const height = 16 * (1 + d3.max(this.faultLanes));
       rows.push({ title: "Faults", height, draw: this.#drawFaults, pick: this.#pickFault });
@@ -102,6 +103,16 @@ class Timeline {
       ends[lane] = end < 0 ? duration : end;
       return lane;
     });
+  }
+
+  static #successors(faults, lanes) {
+    const following = []; // by lane
+    const successors = new Array(faults.length);
+    for (let i = faults.length - 1; i >= 0; --i) {
+      successors[i] = following[lanes[i]];
+      following[lanes[i]] = faults[i];
+    }
+    return successors;
   }
 
   draw() {
@@ -204,9 +215,7 @@ class Timeline {
       pen.fillRect(left, y, width, 14);
       const text = fault.title;
       const length = pen.measureText(text).width + 8;
-      const next = this.run.faults.find((other, k) => {
-        return this.faultLanes[k] === this.faultLanes[i] && other.start > fault.start;
-      });
+      const next = this.nextInLane[i];
       if (length < width) {
         pen.fillStyle = "#fff";
         pen.fillText(text, left + 4, y + 7.5);

@@ -42,7 +42,6 @@ struct FaultInjector::Planned
     Ptr<UniformRandomVariable> random;   //!< what this fault draws
     EventId next;                        //!< its start, then its end
     std::unique_ptr<ActiveFault> active; //!< from its start on
-    bool running{false};                 //!< between Begin() and End()
     std::size_t record{0};               //!< row in the log's faults, unless it is composite
 };
 
@@ -103,6 +102,7 @@ FaultInjector::DoDispose()
     {
         fault.next.Cancel();
     }
+    m_running.clear();
     m_planned.clear();
     m_site->Dispose();
     Object::DoDispose();
@@ -228,7 +228,7 @@ FaultInjector::Begin(std::size_t index)
     const KindDescription& kind = Describe(spec.kind);
     FaultScene scene{*m_site, spec, index, 0, 0, fault.random, m_timeCompression, {}};
     scene.finish = [this, index] { End(index); };
-    fault.running = true;
+    m_running.insert(index);
     if (!kind.isComposite)
     {
         const FaultParameters& p = spec.parameters;
@@ -258,11 +258,10 @@ FaultInjector::End(std::size_t index)
 {
     NS_LOG_FUNCTION(this << index);
     Planned& fault = m_planned[index];
-    if (!fault.running)
+    if (m_running.erase(index) == 0)
     {
         return;
     }
-    fault.running = false;
     fault.active->End();
     if (!Describe(fault.spec.kind).isComposite)
     {
@@ -273,9 +272,9 @@ FaultInjector::End(std::size_t index)
 void
 FaultInjector::OnCrash(std::size_t key, uint32_t node)
 {
-    for (std::size_t i = 0; i < m_planned.size(); ++i)
+    for (const std::size_t i : std::set(m_running)) // a copy, since faults may end
     {
-        if (i != key && m_planned[i].running)
+        if (i != key && m_running.count(i) > 0)
         {
             m_planned[i].active->OnCrash(node);
         }

@@ -11,6 +11,7 @@
 #include "ns3/traced-callback.h"
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -91,6 +92,7 @@ class FaultInjector : public Object
     faults::FaultPlan m_plan;
     std::unique_ptr<faults::FaultSite> m_site; //!< what is broken, and the log
     std::vector<Planned> m_planned;            //!< by index in the plan
+    std::set<std::size_t> m_running;           //!< of them, those between Begin() and End()
     Ptr<UniformRandomVariable> m_jitter;       //!< start jitter
     Ptr<UniformRandomVariable> m_choice;       //!< targets by role
     bool m_started{false};

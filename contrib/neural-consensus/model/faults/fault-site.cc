@@ -106,12 +106,14 @@ FaultSite::Crash(std::size_t key, uint32_t node, bool host, std::optional<std::s
         LogWrite(node, wait); // it never will be, but was waited for all the same
     }
     Host(node).Crash(key, host);
-    for (PauseSpan& pause : m_log.pauses)
+    for (std::size_t i = m_endedPauses; i < m_log.pauses.size(); ++i)
     {
+        PauseSpan& pause = m_log.pauses[i];
         if (pause.node == node && pause.span.end > Now())
         {
             pause.span.end = Now(); // what restarts is not paused any more
         }
+        m_endedPauses += i == m_endedPauses && pause.span.end <= Now() ? 1 : 0;
     }
     LogLiveness(node, cause);
     m_listener.crashed(key, node);

@@ -84,6 +84,7 @@ class FaultSite
     Listener m_listener;
     std::vector<std::unique_ptr<FaultHost>> m_hosts; //!< by server id - 1
     std::map<uint32_t, std::size_t> m_openDown;      //!< by server, index in the log's downs
+    std::size_t m_endedPauses{0};                    //!< at the front of the log's
     std::map<Cut, std::size_t> m_openCut;            //!< index in the log's cuts
     FaultLog m_log;
 };
