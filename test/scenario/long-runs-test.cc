@@ -76,6 +76,18 @@ TEST(LongRuns, ANeuralDetectorWithoutClassesSuspectsAlike)
     }
 }
 
+TEST(LongRuns, CapturesAreTheSameWhetherFeaturesAreRecordedOrNot)
+{
+    const auto capture = [](const std::string& more) {
+        const TemporaryFolder folder;
+        RunProgramLine("consensus-scenario --duration=7s --clients=0 --profile=vitals --pcap "
+                       "--fault=pause@2s+3s:node=1 --out=" +
+                       folder.path + more);
+        return ReadFolder(folder.path).at("pcap/server-1-0.pcap");
+    };
+    EXPECT_TRUE(capture("") == capture(" --observations"));
+}
+
 TEST(LongRuns, OthersStillGetFeaturesBesideADetectorWithoutClasses)
 {
     const std::string run = "--duration=8s --fault=host-crash@5s --profile=witness --observations ";

@@ -25,7 +25,10 @@ TEST(Spool, GivesBackWhatWasAddedAndSetInItsFileAndInMemory)
     spool.Set(3, -3);
     spool.Set(8, -8);
     std::vector<int> items;
-    spool.ForEach([&](int item) { items.push_back(item); });
+    Spool<int, 4> copy;
+    copy = spool;
+    spool.Set(0, 99);
+    copy.ForEach([&](int item) { items.push_back(item); });
     EXPECT_EQ(items, (std::vector{0, 1, 2, -3, 4, 5, 6, 7, -8, 9}));
     EXPECT_EQ(spool.Size(), 10U);
 }

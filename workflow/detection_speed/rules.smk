@@ -92,7 +92,7 @@ rule speed_validate:
         "{SIMULATE} {SUSPICIONS_ALONE} {params.options} {params.neural} --out={output.folder}"
         " && {PROGRAMS}/replay-detectors --quiet --trace={output.folder}/heartbeats.csv --warmup={params.warmup}"
         " --qos={output.folder}/replayed.csv {params.classical}"
-        " && cd {output.folder} && rm heartbeats.csv verdicts.csv labels.csv history.ndjson"
+        " && cd {output.folder} && rm heartbeats.csv labels.csv history.ndjson"
 
 
 rule speed_choose:
@@ -120,7 +120,7 @@ rule speed_live:
     shell:
         "{SIMULATE} {SUSPICIONS_ALONE} {params.options} $(cat {input.detectors}/{wildcards.place})"
         " --out={output.folder}"
-        " && cd {output.folder} && rm -f heartbeats.csv verdicts.csv labels.csv history.ndjson"
+        " && cd {output.folder} && rm -f heartbeats.csv labels.csv history.ndjson"
 
 
 rule speed_table:

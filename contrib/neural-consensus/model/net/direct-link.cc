@@ -3,6 +3,7 @@
 
 #include "departures.h"
 
+#include "ns3/abort.h"
 #include "ns3/channel.h"
 #include "ns3/ipv4-queue-disc-item.h"
 #include "ns3/point-to-point-net-device.h"
@@ -59,7 +60,12 @@ DirectLink::DirectLink(Ptr<NetDevice> device)
     PeerOf(device)->GetAttribute("ReceiveErrorModel", errors);
     m_rate = rate.Get();
     m_delay = delay.Get();
-    m_capacity = queue.Get<Queue<Packet>>()->GetMaxSize().GetValue();
+    const QueueSize capacity = queue.Get<Queue<Packet>>()->GetMaxSize();
+    NS_ABORT_MSG_IF(device->GetMtu() != DirectFrame::MTU || capacity.GetUnit() != PACKETS ||
+                        device->GetChannel()->GetNDevices() != 2,
+                    "the direct stack needs links of two devices, with an MTU of 1500 bytes and "
+                    "queues that count packets");
+    m_capacity = capacity.GetValue();
     m_errors = errors.Get<ErrorModel>();
 
     // ns-3 divides in 128 bits for each of them. A mesh has thousands of links, but few rates.

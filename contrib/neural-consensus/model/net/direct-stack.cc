@@ -77,7 +77,9 @@ struct DirectStack::Frame : DirectFrame
             return;
         }
         const Path& path = *datagram->path;
-        if (link < path.links.size() && path.links[link]->Corrupts(*this))
+        const bool isLast = link + 1 == path.links.size();
+        if ((isLast && path.receivingHost->IsDown()) ||
+            (link < path.links.size() && path.links[link]->Corrupts(*this)))
         {
             return;
         }
@@ -87,7 +89,7 @@ struct DirectStack::Frame : DirectFrame
             PassBridge(path, now);
             path.links[link]->Forward(Ptr<DirectFrame>(this), now);
         }
-        else if (path.links.empty() || !path.receivingHost->IsDown())
+        else
         {
             path.receiver->Receive(*this);
         }
@@ -300,7 +302,10 @@ DirectStack::Refuse(const Datagram& datagram)
 {
     const Ptr<Datagram> error = Create<Datagram>();
     error->path = PathTo(datagram.path->source);
-    error->Send(ICMP_ERROR);
+    if (error->path)
+    {
+        error->Send(ICMP_ERROR);
+    }
 }
 
 } // namespace ns3

@@ -119,6 +119,8 @@ NeuralFailureDetector::OnLiveness(bool up)
     m_service->Forget(*this);
     if (up)
     {
+        NS_ABORT_MSG_IF(NeedsFeatures() && !m_observer->HasFeatures(),
+                        "without Classes, set Classes and SuspicionThreshold before Install()");
         StartClasses();
         for (Target& target : m_targets)
         {

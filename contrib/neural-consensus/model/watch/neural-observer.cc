@@ -132,6 +132,12 @@ NeuralObserver::SetFeatures(bool wanted)
     m_hasFeatures = wanted;
 }
 
+bool
+NeuralObserver::HasFeatures() const
+{
+    return m_hasFeatures;
+}
+
 void
 NeuralObserver::SetLatenessSource(std::function<double()> source)
 {

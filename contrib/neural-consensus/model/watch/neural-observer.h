@@ -80,6 +80,7 @@ class NeuralObserver : public Object
      * @param wanted whether it computes them, as it does by default; set before it starts
      */
     void SetFeatures(bool wanted);
+    bool HasFeatures() const;
 
     /** @param source yields this node's own status; without one it knows only its peers' */
     void SetStatusSource(std::function<detection::PeerStatus()> source);

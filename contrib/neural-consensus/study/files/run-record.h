@@ -60,7 +60,7 @@ struct RunRecord
     std::vector<ClassRecord> classes;
     std::vector<StandingRecord> standings;
     std::vector<ProofRecord> proofs;
-    std::vector<ClientOperation> operations;      //!< only where the run writes files
+    std::vector<ClientOperation> operations;      //!< with ChosenFiles::keepsOperations
     uint64_t asked{0};                            //!< operations of clients
     LatencyRecord latencies;                      //!< of those that were answered
     std::map<ObserverPair, uint64_t> heartbeats;  //!< that the target sent to the observer

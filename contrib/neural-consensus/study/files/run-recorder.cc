@@ -165,7 +165,7 @@ RunRecorder::OnOperation(const ClientOperation& operation)
     {
         m_record.latencies.Add(operation.ret - operation.call);
     }
-    if (!m_files.folder.empty())
+    if (m_files.keepsOperations)
     {
         m_record.operations.push_back(operation);
     }

@@ -10,6 +10,7 @@
 #include <string>
 #include <type_traits>
 #include <unistd.h>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -25,6 +26,23 @@ class Spool
     static_assert(std::is_trivially_copyable_v<Item>);
 
   public:
+    Spool() = default;
+
+    Spool(const Spool& other)
+    {
+        other.ForEach([this](const Item& item) { Add(item); });
+    }
+
+    Spool(Spool&&) noexcept = default;
+
+    Spool& operator=(Spool other) noexcept
+    {
+        m_file = std::move(other.m_file);
+        m_stored = other.m_stored;
+        m_newest = std::move(other.m_newest);
+        return *this;
+    }
+
     std::size_t Size() const
     {
         return m_stored + m_newest.size();

@@ -12,8 +12,8 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
-#include <set>
 #include <string>
 
 namespace ns3
@@ -41,20 +41,27 @@ MayHaveLiars(const ScenarioOptions& options)
            });
 }
 
+bool
+ShowsPackets(const ScenarioOptions& options)
+{
+    return std::any_of(RunFiles().begin(), RunFiles().end(), [&](const RunFile& file) {
+        return file.showsPackets && options.Writes(file.name);
+    });
+}
+
 /** @return whether detectors, evidence, files or what records all packets want heartbeats */
 bool
 HasListeners(const ScenarioOptions& options)
 {
-    const std::set<std::string> ofHeartbeats{"heartbeats.csv",
-                                             "round-trips.csv",
-                                             "observations.csv",
-                                             "silences.csv"};
+    constexpr std::array FILES = {"heartbeats.csv",
+                                  "round-trips.csv",
+                                  "observations.csv",
+                                  "silences.csv"};
     return options.areReal || !options.detectors.empty() ||
            options.profile != neural::Profile::CORE ||
-           (options.evidence && MayHaveLiars(options)) ||
-           std::any_of(RunFiles().begin(), RunFiles().end(), [&](const RunFile& file) {
-               return options.Writes(file.name) &&
-                      (file.showsPackets || ofHeartbeats.count(file.name) > 0);
+           (options.evidence && MayHaveLiars(options)) || ShowsPackets(options) ||
+           std::any_of(FILES.begin(), FILES.end(), [&](const char* file) {
+               return options.Writes(file);
            });
 }
 
@@ -158,11 +165,12 @@ ScenarioObservation::InstallDetectors(const ScenarioOptions& options,
             m_neural.push_back(judges[i]);
         }
     }
-    // What peers tell each other is the same whether anybody records it.
+    // What peers tell each other is the same whether anybody records it. Only the noise in their
+    // readings depends on ticks, and only captures show it.
     const bool isRecorded = options.Writes("observations.csv") || options.Writes("silences.csv");
     if (isRecorded || options.profile != neural::Profile::CORE)
     {
-        m_observers = neural.InstallObservers(servers, isRecorded);
+        m_observers = neural.InstallObservers(servers, isRecorded || ShowsPackets(options));
         for (uint32_t i = 0; i < servers.GetN(); ++i)
         {
             HostVitals::Of(servers.Get(i))->AssignStreams(VITALS_STREAMS + 2 * i);

@@ -85,7 +85,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     }
     detectors = "NAME[:key=value,...][,NAME...]: " + detectors +
                 "swim, neural (doc/options.md). With gossip=K a classical one suspects a peer when "
-                "K of those who watch it do. neural:classes=0 only suspects, in half the time";
+                "K of those who watch it do. neural:classes=0 only suspects, and simulates faster";
 
     std::string servers =
         "what runs on the servers: raft (default) or tendermint, both simulated; or real "

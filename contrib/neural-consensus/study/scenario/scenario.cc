@@ -223,6 +223,7 @@ Scenario::Record()
     files.folder = m_options.out;
     files.names.insert(m_options.files.begin(), m_options.files.end());
     files.profile = m_options.profile;
+    files.keepsOperations = m_options.Writes("history.ndjson");
     files.watch = [quiet = m_options.quiet](const char* name) {
         return WatchPass(quiet, std::string("writing ") + name);
     };
