@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "direct-socket.h"
 
-#include "ns3/node.h"
 #include "ns3/packet.h"
 
 #include <utility>

@@ -5,6 +5,7 @@
 #include "direct-stack.h"
 
 #include "ns3/inet-socket-address.h"
+#include "ns3/node.h"
 #include "ns3/socket.h"
 
 #include <deque>

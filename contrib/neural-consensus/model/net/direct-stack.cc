@@ -6,6 +6,7 @@
 
 #include "ns3/bridge-net-device.h"
 #include "ns3/ipv4.h"
+#include "ns3/node.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
