@@ -65,7 +65,8 @@ raft::Health
 RaftHelper::HealthIn(const detection::Opinion& opinion)
 {
     using detection::FailureClass;
-    switch (opinion.failureClass.value_or(FailureClass::HEALTHY))
+    const FailureClass reported = opinion.failureClass.value_or(FailureClass::HEALTHY);
+    switch (opinion.standsOut ? reported : FailureClass::HEALTHY)
     {
     case FailureClass::PRE_FAILURE:
         return raft::Health::PRE_FAILURE;

@@ -21,6 +21,9 @@ struct Opinion
     double level{0};                          //!< on the detector's own scale
     std::optional<FailureClass> failureClass; //!< nothing from a detector that names none
     std::chrono::nanoseconds since{};         //!< own clock when it last began or ceased to suspect
+    //! Whether a slow or soon failing peer differs from the others and from its past; only then is
+    //! its class worth acting on
+    bool standsOut{true};
 };
 
 /**

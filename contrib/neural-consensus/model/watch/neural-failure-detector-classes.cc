@@ -3,13 +3,16 @@
 
 #include "model/neural/calibration.h"
 #include "model/neural/class-decision.h"
+#include "model/neural/weak-peers.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
 
 #include "ns3/log.h"
+#include "ns3/node-clock.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -30,9 +33,12 @@ NeuralFailureDetector::StartClasses()
     }
     m_decisions.assign(m_targets.size(),
                        neural::ClassDecision(thresholds, calibration.namingOffsets));
+    m_weak =
+        std::make_unique<neural::WeakPeers>(m_targets.size(), m_observer->GetClock()->Monotonic());
     for (Target& target : m_targets)
     {
         target.verdict.reset();
+        target.standsOut = true;
     }
     // Of what the model sees: an observer may see more.
     const std::vector<std::string>& features = neural::FeatureNames(m_service->GetProfile());
@@ -92,6 +98,11 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
     {
         return;
     }
+    const bool isWeak = verdict.failureClass == FailureClass::SLOW ||
+                        verdict.failureClass == FailureClass::PRE_FAILURE;
+    const bool standsOut =
+        m_weak->Take(IndexOf(target.host), isWeak, m_observer->GetClock()->Monotonic()) || !isWeak;
+    const bool stoodOut = std::exchange(target.standsOut, standsOut);
     m_verdictTrace(verdict);
     if (verdict.failureClass != last)
     {
@@ -100,6 +111,9 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
                                << verdict.observer << " classifies server " << target.host << " as "
                                << detection::FailureClassName(verdict.failureClass)
                                << " with confidence " << verdict.confidence);
+    }
+    if (verdict.failureClass != last || standsOut != stoodOut)
+    {
         Announce(target.host, OpinionOf(target.host));
     }
 }

@@ -22,7 +22,7 @@ NeuralFailureDetector::GetTypeId()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<NeuralFailureDetector>()
             .AddAttribute("Classes",
-                          "Whether it classifies peers, too; suspicions alone take half the time "
+                          "Whether it classifies peers, too; suspicions alone are far faster "
                           "to simulate. Set it before Install()",
                           BooleanValue(true),
                           MakeBooleanAccessor(&NeuralFailureDetector::m_classes),

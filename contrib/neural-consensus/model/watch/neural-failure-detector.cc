@@ -3,6 +3,7 @@
 #include "neural-failure-detector.h"
 
 #include "model/neural/class-decision.h"
+#include "model/neural/weak-peers.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
 
@@ -91,6 +92,7 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
     if (m_classes && target->verdict)
     {
         opinion.failureClass = target->verdict->failureClass;
+        opinion.standsOut = target->standsOut;
     }
     return opinion;
 }

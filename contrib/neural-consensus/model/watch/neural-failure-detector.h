@@ -30,6 +30,7 @@ class NodeCpu;
 namespace neural
 {
 class ClassDecision;
+class WeakPeers;
 } // namespace neural
 
 /** What the neural detector says of a peer at a tick. */
@@ -153,6 +154,7 @@ class NeuralFailureDetector : public Object,
         double level{0};                      //!< last level of the network
         std::chrono::nanoseconds since{};     //!< own clock when `suspected` last changed
         uint64_t arrivals{0};                 //!< messages in this life
+        bool standsOut{true};                 //!< see detection::Opinion
         bool proven{false};                   //!< to lie, as of the last tick
         std::optional<NeuralVerdict> verdict; //!< the last one
     };
@@ -193,6 +195,7 @@ class NeuralFailureDetector : public Object,
     Ptr<NeuralInferenceService> m_service;             //!< scores
     std::vector<Target> m_targets;                     //!< by id
     std::vector<neural::ClassDecision> m_decisions;    //!< what each is said to be, in this life
+    std::unique_ptr<neural::WeakPeers> m_weak;         //!< in this life
     std::string m_forecast;                            //!< model file with one, or empty
     std::unique_ptr<Rule> m_rule;                      //!< decides on suspicions; made at the start
     std::size_t m_proof{0};  //!< column of proofs, beyond any row if there is none

@@ -97,8 +97,9 @@ NeuralObserver::Setup(uint32_t observer, Ptr<NodeClock> clock, std::vector<uint3
     neural::FeatureSettings settings;
     settings.interval = ToNanos(m_heartbeatInterval);
     settings.tick = ToNanos(m_tickInterval);
-    settings.horizon = ToNanos(m_horizon);
-    settings.baseHorizon = ToNanos(m_baseHorizon);
+    // With rare heartbeats, features look back to the last one at least.
+    settings.horizon = ToNanos(std::max(m_horizon, m_heartbeatInterval));
+    settings.baseHorizon = ToNanos(std::max(m_baseHorizon, m_heartbeatInterval));
     m_targets.clear();
     for (uint32_t host : m_watched)
     {

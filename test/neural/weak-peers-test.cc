@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#include "model/neural/weak-peers.h"
+
+#include <gtest/gtest.h>
+#include <string>
+#include <vector>
+
+namespace
+{
+
+/**
+ * @param reports for each peer, a letter for each 5 s: `w` where it is weak
+ * @return for the first peer, `!` where it stands out
+ */
+std::string
+WhenTheFirstStandsOut(const std::vector<std::string>& reports)
+{
+    ns3::neural::WeakPeers peers(reports.size(), {});
+    std::string result;
+    for (std::size_t step = 0; step < reports.front().size(); ++step)
+    {
+        for (std::size_t peer = reports.size(); peer-- > 0;)
+        {
+            const bool isWeak = step < reports[peer].size() && reports[peer][step] == 'w';
+            const bool standsOut = peers.Take(peer, isWeak, std::chrono::seconds(5 * step));
+            result += peer > 0 ? "" : standsOut ? "!" : ".";
+        }
+    }
+    return result;
+}
+
+} // namespace
+
+TEST(WeakPeers, OneThatUsedToBeHealthyStandsOutAtOnce)
+{
+    EXPECT_EQ(WhenTheFirstStandsOut({"..ww.w", ""}), "..!!.!");
+}
+
+TEST(WeakPeers, OneThatIsWeakFromTheStartStandsOutOnceItsReportHasLasted)
+{
+    EXPECT_EQ(WhenTheFirstStandsOut({".wwwwww", ""}), ".....!!");
+    EXPECT_EQ(WhenTheFirstStandsOut({".ww.ww.www", ""}), "..........");
+    EXPECT_EQ(WhenTheFirstStandsOut({".w" + std::string(60, '.') + "w", ""}).back(), '!');
+}
+
+TEST(WeakPeers, NoneStandsOutWhileMostOthersHaveBeenWeakLately)
+{
+    EXPECT_EQ(WhenTheFirstStandsOut({"..wwwwwwwww", "...w"}), "..!......!!");
+    EXPECT_EQ(WhenTheFirstStandsOut({"..wwww", "...www", "....ww", ""}), "..!!..");
+}

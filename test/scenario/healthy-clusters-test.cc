@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: MIT
+// The neural detector drives elections in clusters that are unlike those of its training.
+#include "program-runner.h"
+
+#include <gtest/gtest.h>
+
+namespace
+{
+
+int
+ElectionsWon(const std::string& options)
+{
+    const nctest::ProgramResult result = nctest::RunProgramLine(
+        "consensus-scenario --stack=direct --topology=multi-az --act-on=neural --duration=100s " +
+        options);
+    EXPECT_EQ(result.status, 0) << result.errors;
+    return std::stoi(result.output.substr(std::string("Raft: ").size()));
+}
+
+} // namespace
+
+TEST(HealthyClusters, KeepTheirLeaderWhereAllServersLookSlow)
+{
+    for (const char* options : {"--profile=witness --ns3::NodeDisk::MedianLatency=40ms",
+                                "--profile=vitals --ns3::NodeDisk::MedianLatency=100ms",
+                                "--profile=core --ns3::HeartbeatMonitor::Interval=500ms",
+                                "--profile=witness --ns3::HeartbeatMonitor::Interval=500ms",
+                                "--profile=core --ns3::HeartbeatMonitor::Interval=2s"})
+    {
+        EXPECT_EQ(ElectionsWon(std::string("--nodes=3 ") + options), 1) << options;
+    }
+}
+
+TEST(HealthyClusters, StillReplaceALeaderThatAloneIsSlow)
+{
+    for (const std::string start : {"4s", "40s"})
+    {
+        EXPECT_EQ(
+            ElectionsWon("--nodes=3 --profile=vitals --fault=slow-cpu@" + start + ":node=leader"),
+            2)
+            << start;
+    }
+}
