@@ -9,7 +9,8 @@ set(sanitizers address,undefined)
 add_library(nc-fuzz-options INTERFACE)
 target_include_directories(nc-fuzz-options INTERFACE "${CMAKE_BINARY_DIR}/include" "${module}")
 target_compile_options(nc-fuzz-options INTERFACE
-  -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all -fno-omit-frame-pointer -O1 -g)
+  -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all -fno-omit-frame-pointer -O1
+  -gline-tables-only)
 target_link_libraries(nc-fuzz-options INTERFACE nc-options)
 
 file(GLOB raft_sources CONFIGURE_DEPENDS "${module}/model/codec/*.cc"

@@ -54,11 +54,18 @@ syntax() ( # a subshell, for the trap
     g++ -std=c++17 -M -MG -I"$headers" -I"$module" "$source" | tr ' ' '\n' | grep ns3/ |
       grep -vF "$headers" >/dev/null || sources+=("$source")
   done
+  # One of the two passes is enough to notice a missing #include, so the other reads them only once.
+  printf '#include <%s>\n' algorithm array chrono cmath functional map memory optional string vector \
+    >"$headers/common.h"
+  options=(-Wall -Wextra -Wpedantic -Werror -I"$headers" -I"$module")
+  g++ -std=c++20 "${options[@]}" "$headers/common.h"
   for standard in 20 23; do
+    common=()
+    [ "$standard" != 20 ] || common=(-include "$headers/common.h")
     say "syntax: ${#sources[@]} files as C++$standard"
     printf '%s\0' "${sources[@]}" |
-      xargs -0 -P "$(nproc)" -n 1 g++ -std="c++$standard" -fsyntax-only -Wall -Wextra -Wpedantic \
-        -Werror -I"$headers" -I"$module" || fail "not everything compiles as C++$standard"
+      xargs -0 -P "$(nproc)" -n 1 g++ -std="c++$standard" -fsyntax-only "${options[@]}" "${common[@]}" ||
+      fail "not everything compiles as C++$standard"
   done
 )
 

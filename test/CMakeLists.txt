@@ -7,6 +7,9 @@ include(unity.cmake)
 
 # Half the time to compile of -O3. What takes time in tests is in libraries.
 set(nc_test_optimisation $<$<CONFIG:Release>:-Og>)
+if(NC_SANITIZE) # whose checks in long bodies of tests take minutes to optimise
+  set(nc_test_optimisation -O0)
+endif()
 
 # What runs a network. A build without LibTorch has none, and these are left out of it.
 set(needs_torch "/(adaptation|neural-network|neural-reference|neural-streaming|training-program|training-bad-input)-test\\.cc$")
@@ -186,6 +189,7 @@ if(NC_PYTHON)
         ENVIRONMENT
         "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/..;NC_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
     endforeach()
+    set_tests_properties(workflow.timeouts_test workflow.figures_test PROPERTIES COST 60) # the longest begin
     set_tests_properties(workflow.real_servers_test workflow.watch_hosts_test PROPERTIES RUN_SERIAL TRUE) # in real time
   endif()
 endif()

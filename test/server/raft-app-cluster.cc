@@ -30,6 +30,10 @@ AppCluster::AppCluster(const AppClusterOptions& options)
     network.servers = options.servers;
     network.clients = options.clients + options.spareHosts;
     network.impairment = options.impairment;
+    if (!options.tcp && HasDirectStack(network.name)) // faster, and alike (scenario/stacks-test.cc)
+    {
+        network.stack = TopologyOptions::Stack::DIRECT;
+    }
     m_topology = BuildTopology(network);
     m_topology.AssignStreams(1);
 
