@@ -13,9 +13,9 @@ namespace
  * @return for the first peer, `!` where it stands out
  */
 std::string
-WhenTheFirstStandsOut(const std::vector<std::string>& reports)
+WhenTheFirstStandsOut(const std::vector<std::string>& reports, int periodMs = 100)
 {
-    ns3::neural::WeakPeers peers(reports.size(), {});
+    ns3::neural::WeakPeers peers(reports.size(), std::chrono::milliseconds(periodMs), {});
     std::string result;
     for (std::size_t step = 0; step < reports.front().size(); ++step)
     {
@@ -41,6 +41,12 @@ TEST(WeakPeers, OneThatIsWeakFromTheStartStandsOutOnceItsReportHasLasted)
     EXPECT_EQ(WhenTheFirstStandsOut({".wwwwww", ""}), ".....!!");
     EXPECT_EQ(WhenTheFirstStandsOut({".ww.ww.www", ""}), "..........");
     EXPECT_EQ(WhenTheFirstStandsOut({".w" + std::string(60, '.') + "w", ""}).back(), '!');
+}
+
+TEST(WeakPeers, RareHeartbeatsTakeLongerToShowThatOneIsHealthy)
+{
+    EXPECT_EQ(WhenTheFirstStandsOut({"......w", ""}, 500), ".......");
+    EXPECT_EQ(WhenTheFirstStandsOut({".......w", ""}, 500), ".......!");
 }
 
 TEST(WeakPeers, NoneStandsOutWhileMostOthersHaveBeenWeakLately)

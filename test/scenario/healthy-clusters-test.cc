@@ -41,3 +41,8 @@ TEST(HealthyClusters, StillReplaceALeaderThatAloneIsSlow)
             << start;
     }
 }
+
+TEST(HealthyClusters, StillReplaceALeaderWhoseDiskHangsSoonAfterTheStart)
+{
+    EXPECT_EQ(ElectionsWon("--profile=vitals --fault=disk-stall@8s+3s:node=leader"), 2);
+}

@@ -141,7 +141,7 @@ end_to_end_smoke:
   watch: {runs: 1, healthy_s: 10, from_s: 10}
   crash: {runs: 2, crashes: 1, from_s: 6, gap_s: 6}
   quiet: {runs: 2, healthy_s: 5, from_s: 6}
-  slow: {families: [lan], runs: 1, from_s: 6, healthy_s: 4, within_s: 2}
+  slow: {families: [lan], runs: 1, from_s: 8, healthy_s: 4, within_s: 2}
   incidents: {families: [lan], runs: 1, from_s: 7, healthy_s: 10}
   named: {policies: [etcd, oracle], runs: 1, stories: [leader-crash]}
   candidates:

@@ -11,8 +11,9 @@ namespace
 
 using namespace std::chrono_literals;
 
-/// Reports on servers that are all alike begin within this time of the start.
-constexpr WeakPeers::Nanos FIRST_LOOK = 10s;
+/// Reports on servers that are all alike mostly begin within this time, and so many periods.
+constexpr WeakPeers::Nanos FIRST_LOOK = 7s;
+constexpr int FIRST_PERIODS = 70;
 /// A peer that was reported so early counts as healthy only after this long without a report,
 constexpr WeakPeers::Nanos SECOND_LOOK = 5min;
 /// and until then stands out only once a report has lasted this long. By then others have theirs.
@@ -22,8 +23,8 @@ constexpr WeakPeers::Nanos LATELY = 30s;
 
 } // namespace
 
-WeakPeers::WeakPeers(std::size_t peers, Nanos now)
-    : m_start(now),
+WeakPeers::WeakPeers(std::size_t peers, Nanos period, Nanos now)
+    : m_firstLookEnd(now + std::max(FIRST_LOOK, FIRST_PERIODS * period)),
       m_peers(peers)
 {
 }
@@ -32,8 +33,8 @@ bool
 WeakPeers::Take(std::size_t index, bool isWeak, Nanos now)
 {
     Peer& peer = m_peers.at(index);
-    peer.wasHealthy = peer.wasHealthy || (peer.lastWeak ? now - *peer.lastWeak >= SECOND_LOOK
-                                                        : now - m_start >= FIRST_LOOK);
+    peer.wasHealthy = peer.wasHealthy ||
+                      (peer.lastWeak ? now - *peer.lastWeak >= SECOND_LOOK : now >= m_firstLookEnd);
     if (!isWeak)
     {
         peer.weakSince.reset();

@@ -22,8 +22,12 @@ class WeakPeers
   public:
     using Nanos = std::chrono::nanoseconds;
 
-    /** @param peers that the observer watches @param now when it begins to */
-    WeakPeers(std::size_t peers, Nanos now);
+    /**
+     * @param peers that the observer watches
+     * @param period of their heartbeats
+     * @param now when it begins to
+     */
+    WeakPeers(std::size_t peers, Nanos period, Nanos now);
 
     /**
      * Takes a report on a peer.
@@ -40,7 +44,7 @@ class WeakPeers
         bool wasHealthy{false};         //!< for long enough to tell, at some time
     };
 
-    Nanos m_start;
+    Nanos m_firstLookEnd; //!< a peer without a report until then counts as healthy
     std::vector<Peer> m_peers;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Which class the neural failure detector reports of each peer.
 
+#include "model/host/nanos.h"
 #include "model/neural/calibration.h"
 #include "model/neural/class-decision.h"
 #include "model/neural/weak-peers.h"
@@ -33,8 +34,9 @@ NeuralFailureDetector::StartClasses()
     }
     m_decisions.assign(m_targets.size(),
                        neural::ClassDecision(thresholds, calibration.namingOffsets));
-    m_weak =
-        std::make_unique<neural::WeakPeers>(m_targets.size(), m_observer->GetClock()->Monotonic());
+    m_weak = std::make_unique<neural::WeakPeers>(m_targets.size(),
+                                                 ToNanos(m_observer->GetHeartbeatInterval()),
+                                                 m_observer->GetClock()->Monotonic());
     for (Target& target : m_targets)
     {
         target.verdict.reset();
