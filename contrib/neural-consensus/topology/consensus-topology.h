@@ -47,7 +47,7 @@ struct TopologyOptions
     /// wires.
     std::optional<uint32_t> radios{};
 
-    /** What carries the hosts' messages (doc/topologies.md#two-stacks). */
+    /** What carries the hosts' messages (doc/topologies.md). */
     enum class Stack : uint8_t
     {
         IP,    ///< ns-3's own protocols, queue discs and devices

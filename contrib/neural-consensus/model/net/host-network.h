@@ -119,7 +119,7 @@ class HostNetwork : public Object
      */
     int64_t AssignStreams(int64_t stream);
 
-    /** Traces a packet as Lost. @param reason one of the constants of NetemQueueDisc */
+    /** Traces a packet as Lost, with one of the reasons of NetemQueueDisc. */
     void ReportLoss(Ptr<const QueueDiscItem> item, const char* reason);
 
   protected:

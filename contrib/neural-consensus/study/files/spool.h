@@ -59,7 +59,7 @@ class Spool
         m_newest.push_back(item);
     }
 
-    /** Replaces an item. @param place below Size() */
+    /** Replaces the item at a place below Size(). */
     void Set(std::size_t place, const Item& item)
     {
         if (place < m_stored)

@@ -37,7 +37,7 @@ struct TruthColumns
 class TruthTable
 {
   public:
-    /** Writes the header. @param out has to live as long as this */
+    /** Writes the header. The stream has to live as long as this. */
     TruthTable(std::ostream& out, TruthColumns columns);
 
     void Add(const LabelKey& key);
