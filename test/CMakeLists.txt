@@ -8,7 +8,7 @@ include(unity.cmake)
 # Half the time to compile of -O3. What takes time in tests is in libraries.
 set(nc_test_optimisation $<$<CONFIG:Release>:-Og>)
 if(NC_SANITIZE) # whose checks in long bodies of tests take minutes to optimise
-  set(nc_test_optimisation -O0)
+  set(nc_test_optimisation -Og)
 endif()
 
 # What runs a network. A build without LibTorch has none, and these are left out of it.
