@@ -3,8 +3,8 @@
 //   adapt-detector --model=models/witness.ncm --known=healthy --data=results/quiet
 //   --out=adapted.ncm
 
-#include "model/forecast/forecast-trainer.h"
 #include "model/learning/adaptation.h"
+#include "model/learning/forecast-trainer.h"
 #include "model/learning/run-reader.h"
 #include "model/learning/training.h"
 #include "model/learning/window-dataset.h"

@@ -3,9 +3,9 @@
 //
 //   train-forecast --model=models/core.ncm --recording=mine.csv --out=results/core.ncm
 
-#include "model/forecast/forecast-samples.h"
-#include "model/forecast/forecast-trainer.h"
-#include "model/forecast/random-network.h"
+#include "model/learning/forecast-samples.h"
+#include "model/learning/forecast-trainer.h"
+#include "model/learning/random-network.h"
 #include "model/neural/model-file.h"
 #include "study/files/atomic-file.h"
 #include "study/options/pass-progress.h"

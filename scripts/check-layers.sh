@@ -21,6 +21,7 @@ declare -A may=(
   [model/server]="ns3 model/codec model/store model/raft model/tendermint model/evidence model/host
                   model/net"
   [model/watch]="ns3 model/codec model/detection model/neural model/host model/net"
+  [model/legacy]="ns3 model/neural model/host model/watch"
   [model/faults]="ns3 model/codec model/detection model/host model/net"
   [model/faults/kinds]="ns3 model/faults"
   [model/byzantine]="ns3 model/raft model/tendermint model/evidence model/detection model/host model/server model/watch
@@ -32,7 +33,7 @@ declare -A may=(
   [study/truth]="model/detection model/faults"
   [study/files]="ns3 model/codec model/store model/raft model/evidence model/detection model/neural model/host
                  model/net model/server model/watch model/faults topology study/truth"
-  [study/replay]="model/codec model/detection model/forecast study/files study/options"
+  [study/replay]="model/codec model/detection model/forecast model/learning study/files study/options"
   [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
   [study/real]="ns3 model/neural model/host model/net topology"
   [study/report]="model/codec model/neural study/files study/options"

@@ -1,4 +1,5 @@
-#include "forecast-support.h"
+#include "model/forecast/path-record.h"
+#include "support/forecast-support.h"
 
 #include <algorithm>
 #include <cmath>

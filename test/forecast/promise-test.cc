@@ -1,4 +1,4 @@
-#include "model/forecast/draws.h"
+#include "model/codec/draws.h"
 #include "model/forecast/promise.h"
 
 #include <cmath>
@@ -10,29 +10,29 @@ namespace ns3::forecast
 namespace
 {
 
-using Law = LatenessLaw<double>;
+using Distribution = LatenessDistribution<double>;
 using namespace std::chrono_literals;
 
 /** All heartbeats are held up, with one median and one width. */
-Law
+Distribution
 HeldUp(double median, double width)
 {
-    Law::Parameters raw{};
+    Distribution::Parameters raw{};
     raw.fill(-30);
     raw[0] = 0;
-    raw[Law::HELD_UP] = std::log(median);
-    raw[2 * Law::HELD_UP] = std::log(std::expm1(width - 0.05));
-    return Law(raw);
+    raw[Distribution::HELD_UP] = std::log(median);
+    raw[2 * Distribution::HELD_UP] = std::log(std::expm1(width - 0.05));
+    return Distribution(raw);
 }
 
 /** @return mistakes an hour in the second of two days, of heartbeats each 100 ms */
 double
-MistakesMade(double promised, const Law& forecast, double median, double width)
+MistakesMade(double promised, const Distribution& forecast, double median, double width)
 {
     constexpr int HEARTBEATS = 2 * 864000;
-    Draws draws(1);
+    codec::Draws draws(1);
     Promise promise(promised, 100ms);
-    Waits waits = Outlook(forecast).Find(promise.Worth());
+    Waits waits = Outlook(forecast).Find(promise.Cost());
     int mistakes = 0;
     for (int i = 0; i < HEARTBEATS; ++i)
     {
@@ -42,7 +42,7 @@ MistakesMade(double promised, const Law& forecast, double median, double width)
         promise.Add(i * 100ms, 1, waits, lateness);
         if (i % 100 == 0) // it changes slowly
         {
-            waits = Outlook(forecast).Find(promise.Worth());
+            waits = Outlook(forecast).Find(promise.Cost());
         }
     }
     return mistakes / 24.0;
@@ -52,9 +52,9 @@ MistakesMade(double promised, const Law& forecast, double median, double width)
 
 TEST(Outlook, WaitsLongerWhereAMistakeCostsMore)
 {
-    const Waits waits = Outlook(HeldUp(0.01, 0.5)).Find(LEAST_WORTH);
+    const Waits waits = Outlook(HeldUp(0.01, 0.5)).Find(LEAST_COST);
     EXPECT_EQ(waits.chosen, waits.lateness.front());
-    for (std::size_t i = 1; i < WORTHS; ++i)
+    for (std::size_t i = 1; i < COSTS; ++i)
     {
         EXPECT_GE(waits.lateness[i], waits.lateness[i - 1]);
         EXPECT_LE(waits.chance[i], waits.chance[i - 1]);
@@ -85,9 +85,9 @@ TEST(Promise, IsKeptWhereForecastsAreWrong)
 
 TEST(Promise, AllowsMoreMistakesWhereOthersDoNotAgree)
 {
-    const auto worthAfter = [](int refuted, int agreed) {
+    const auto costAfter = [](int refuted, int agreed) {
         Promise promise(1, 100ms, true);
-        const Waits waits = Outlook(HeldUp(0.1, 0.7)).Find(LEAST_WORTH);
+        const Waits waits = Outlook(HeldUp(0.1, 0.7)).Find(LEAST_COST);
         for (int i = 0; i < 36000; ++i)
         {
             promise.Add(i * 100ms, 1, waits, i % 500 == 0 ? 400 : 0.01);
@@ -96,11 +96,11 @@ TEST(Promise, AllowsMoreMistakesWhereOthersDoNotAgree)
         {
             promise.OnRefuted(i < agreed);
         }
-        return promise.Worth();
+        return promise.Cost();
     };
-    const double lonely = worthAfter(40, 0);
-    EXPECT_GT(worthAfter(0, 0), lonely);
-    EXPECT_GT(worthAfter(40, 40), 2 * lonely);
+    const double lonely = costAfter(40, 0);
+    EXPECT_GT(costAfter(0, 0), lonely);
+    EXPECT_GT(costAfter(40, 40), 2 * lonely);
 }
 
 } // namespace ns3::forecast

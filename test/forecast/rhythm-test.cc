@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/forecast/draws.h"
-#include "model/forecast/observed.h"
+#include "model/codec/draws.h"
 #include "model/forecast/rhythm.h"
+#include "model/learning/observed.h"
 
 #include <gtest/gtest.h>
 
@@ -31,7 +31,7 @@ TEST(Rhythm, ExpectsASilenceWhenItsCycleComesRound)
 TEST(Rhythm, FindsNoneInSilencesThatComeAtRandom)
 {
     Rhythm rhythm;
-    Draws draws(1);
+    codec::Draws draws(1);
     Nanos now{};
     for (int i = 0; i < 2000; ++i)
     {

@@ -1,5 +1,5 @@
 #include "model/learning/split-mix.h"
-#include "model/neural/silence-limit.h"
+#include "model/legacy/silence-limit.h"
 #include "model/neural/silence-watch.h"
 
 #include <array>

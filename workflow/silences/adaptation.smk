@@ -57,7 +57,7 @@ rule judge_adapted:
     params:
         from_s=lambda wildcards: 60 * max(ADAPTATION["minutes"]) * (wildcards.adapted in public_recordings()),
         detectors=lambda wildcards, input: [
-            f"--detector=neural:model={model},worth={steps(100, 3e6, 12)}" for model in (input.shipped, *input.models)
+            f"--detector=neural:model={model},cost={steps(100, 3e6, 12)}" for model in (input.shipped, *input.models)
         ]
         + [f"--detector=fixed-timeout:timeout={steps(0.2, 20, 60)}"],
     shell:

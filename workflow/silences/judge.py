@@ -3,7 +3,7 @@
 python3 -m workflow.silences.judge CURVES RATIOS RATES KIND:NETWORK=QOS[+QOS...]...
 
 KIND is phones, recorded or simulated, and QOS what replay-detectors writes. Each detector has one number that
-is chosen with hindsight for each network: a timeout, a factor, or what a mistake is worth. Detectors that
+is chosen with hindsight for each network: a timeout, a factor, or what a mistake costs. Detectors that
 decide with those of other observers also choose how many have to agree, and are compared with each other.
 """
 

@@ -58,8 +58,8 @@ def alone(wildcards, input):
         f"--detector=fixed-timeout:timeout={times} --detector=recent-delay:timeout={times}"
         f" --detector=longest-silence:ceiling=60s,factor={steps(0.3, 6, settings['timeouts'] // 4)}"
         f" --detector=neural:model={input.model},mistakes=1/3/10/30"
-        f" --detector=neural:model={input.model},worth={steps(30, 3e6, settings['worths'])}"
-        f" --detector=neural:model={input.zero},worth={steps(3, 3e6, settings['worths'] // 2)}"
+        f" --detector=neural:model={input.model},cost={steps(30, 3e6, settings['costs'])}"
+        f" --detector=neural:model={input.zero},cost={steps(3, 3e6, settings['costs'] // 2)}"
     )
 
 
@@ -70,7 +70,7 @@ def together(wildcards, input):
     return (
         f"--detector=fixed-timeout:{votes},timeout={steps(0.102, 4, settings['timeouts'] // 4)}"
         f" --detector=neural:model={input.model},gossip=3,mistakes={DEFAULT_PROMISE}"
-        f" --detector=neural:model={input.model},{votes},worth={steps(10, 1e5, settings['worths'] // 2)}"
+        f" --detector=neural:model={input.model},{votes},cost={steps(10, 1e5, settings['costs'] // 2)}"
     )
 
 

@@ -55,7 +55,7 @@ silences:
   steps: 30000
 
   timeouts: 80 # settings of each rule, from 0.1 to 30 s
-  worths: 16 # of the neural detector
+  costs: 16 # of the neural detector
   votes: 2/3/4 # observers that have to agree, of four
   rates: [1, 3, 10, 30] # wrong suspicions an hour
 
@@ -74,6 +74,6 @@ silences_smoke:
   networks: [lan, internet]
   public: null
   timeouts: 12
-  worths: 6
+  costs: 6
   votes: 3
   restarts: {first_s: 20, crashes: 2}

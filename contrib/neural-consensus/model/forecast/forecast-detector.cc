@@ -60,14 +60,14 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
                               m_waits,
                               silence->lateness);
     }
-    m_waits = m_forecaster->Ask(m_path->Describe(m_shared->record)).Find(m_shared->promise.Worth());
+    m_waits = m_forecaster->Ask(m_path->Describe(m_shared->record)).Find(m_shared->promise.Cost());
     if (m_shared->promise.IsNew())
     {
         Start(arrival.arrived);
         return;
     }
     const Nanos wait = std::max(m_path->UntilDue() + Span(m_waits.chosen), m_period / 100);
-    // With a fixed worth the forecast alone decides, so that studies can measure it.
+    // With a fixed cost the forecast alone decides, so that studies can measure it.
     const Nanos failure =
         m_shared->promise.IsFixed() ? wait : Span(m_path->ShortestFailure(m_shared->record));
     Await(arrival.arrived, arrival.arrived + std::min(wait, failure));

@@ -34,7 +34,7 @@ struct SharedForecast
 /**
  * Suspects a peer when its next heartbeat is later than is worth waiting for. A network forecasts
  * how late a healthy peer's may be, from what the observer saw until the last one. Unless the
- * worth of a mistake is fixed, it never waits beyond PathRecord::ShortestFailure().
+ * cost of a mistake is fixed, it never waits beyond PathRecord::ShortestFailure().
  *
  * The level is the silence over the one that is tolerated; suspicion begins at 1.
  */

@@ -140,14 +140,14 @@ LatenessNetwork::Run(const Inputs& inputs, Trace& trace) const
     RunLayers(m_weights, inputs, trace);
 }
 
-LatenessLaw<double>
+LatenessDistribution<double>
 LatenessNetwork::Forecast(const Inputs& inputs) const
 {
     Trace trace;
     Run(inputs, trace);
-    LatenessLaw<double>::Parameters raw{};
+    LatenessDistribution<double>::Parameters raw{};
     std::copy(trace.outputs.begin(), trace.outputs.end(), raw.begin());
-    return LatenessLaw<double>(raw);
+    return LatenessDistribution<double>(raw);
 }
 
 } // namespace ns3::forecast

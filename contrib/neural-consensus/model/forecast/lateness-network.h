@@ -2,7 +2,7 @@
 #ifndef LATENESS_NETWORK_H
 #define LATENESS_NETWORK_H
 
-#include "lateness-law.h"
+#include "lateness-distribution.h"
 #include "path-record.h"
 
 #include <array>
@@ -20,7 +20,7 @@ class LatenessNetwork
 {
   public:
     static constexpr std::size_t UNITS = 32;
-    static constexpr std::size_t OUTPUTS = LatenessLaw<double>::PARAMETERS;
+    static constexpr std::size_t OUTPUTS = LatenessDistribution<double>::PARAMETERS;
 
     /** Weights by layer, each by output and then by input. */
     struct Weights
@@ -67,7 +67,7 @@ class LatenessNetwork
     explicit LatenessNetwork(const Weights& weights);
 
     /** @return the forecast for what is known */
-    LatenessLaw<double> Forecast(const Inputs& inputs) const;
+    LatenessDistribution<double> Forecast(const Inputs& inputs) const;
 
     /** Likewise, keeping what the layers said. */
     void Run(const Inputs& inputs, Trace& trace) const;

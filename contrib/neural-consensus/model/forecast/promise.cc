@@ -18,11 +18,11 @@ constexpr Nanos COUNTS_STEP = std::chrono::minutes(1);
 
 /** Before an observer knows its network, it expects an average one, for so many periods. */
 constexpr double USUAL_PERIODS = 3000;
-constexpr double USUAL_MISTAKES = 0.02; //!< a period, for the least worth
-constexpr double USUAL_FALL = 2.25;     //!< from one worth to the next
-constexpr std::array<double, WORTHS> USUAL = [] {
-    std::array<double, WORTHS> mistakes{USUAL_MISTAKES * USUAL_PERIODS};
-    for (std::size_t i = 1; i < WORTHS; ++i)
+constexpr double USUAL_MISTAKES = 0.02; //!< a period, for the least cost
+constexpr double USUAL_FALL = 2.25;     //!< from one cost to the next
+constexpr std::array<double, COSTS> USUAL = [] {
+    std::array<double, COSTS> mistakes{USUAL_MISTAKES * USUAL_PERIODS};
+    for (std::size_t i = 1; i < COSTS; ++i)
     {
         mistakes[i] = mistakes[i - 1] / USUAL_FALL;
     }
@@ -40,7 +40,7 @@ constexpr int FIRST_PERIODS = 5;
 /** Where others have to agree, so many do not for one that does, until it is known better. */
 constexpr double USUAL_DISSENT = 10;
 
-/** Forecasts are taken to be as right as for the next smaller worth, which has seen more mistakes,
+/** Forecasts are taken to be as right as for the next smaller cost, which has seen more mistakes,
  *  until so many speak against it. */
 constexpr double TRUST = 2;
 
@@ -64,7 +64,7 @@ Promise::Add(Nanos now, double silence, const Waits& waits, double lateness)
         const double kept = std::exp(-std::chrono::duration<double>(now - m_faded) /
                                      std::chrono::duration<double>(COUNTS_MEMORY));
         m_periods *= kept;
-        for (std::size_t i = 0; i < WORTHS; ++i)
+        for (std::size_t i = 0; i < COSTS; ++i)
         {
             m_expected[i] *= kept;
             m_made[i] *= kept;
@@ -73,20 +73,20 @@ Promise::Add(Nanos now, double silence, const Waits& waits, double lateness)
     }
     m_now = now;
     m_periods += silence;
-    for (std::size_t i = 0; i < WORTHS; ++i)
+    for (std::size_t i = 0; i < COSTS; ++i)
     {
         m_expected[i] += waits.chance[i];
         m_made[i] += lateness > waits.lateness[i] ? 1 : 0;
     }
 }
 
-/** @return mistakes a period, for each worth of a mistake */
-std::array<double, WORTHS>
+/** @return mistakes a period, for each cost of a mistake */
+std::array<double, COSTS>
 Promise::Rates() const
 {
-    std::array<double, WORTHS> rates{};
+    std::array<double, COSTS> rates{};
     double correction = 1; // mistakes that are made, over those that are forecast
-    for (std::size_t i = 0; i < WORTHS; ++i)
+    for (std::size_t i = 0; i < COSTS; ++i)
     {
         correction = (TRUST * correction + m_made[i]) / (TRUST + m_expected[i]);
         rates[i] = correction * (m_expected[i] + USUAL[i]) / (m_periods + USUAL_PERIODS);
@@ -102,9 +102,9 @@ Promise::OnRefuted(bool agreed)
 }
 
 void
-Promise::Fix(double worth)
+Promise::Fix(double cost)
 {
-    m_fixed = worth;
+    m_fixed = cost;
 }
 
 bool
@@ -120,7 +120,7 @@ Promise::IsNew() const
 }
 
 double
-Promise::Worth() const
+Promise::Cost() const
 {
     if (m_fixed)
     {
@@ -129,18 +129,18 @@ Promise::Worth() const
     const double young = std::clamp(YOUNG / std::max(m_now, Nanos(1)), 1.0, MOST_ALLOWED);
     const double dissent = m_together ? (USUAL_DISSENT + m_refuted) / (1 + m_agreed) : 1;
     const double allowed = m_allowed * young * dissent;
-    const std::array<double, WORTHS> rates = Rates();
-    double worth = LEAST_WORTH;
-    for (std::size_t i = 1; i < WORTHS && rates[i - 1] > allowed; ++i, worth *= WORTH_STEP)
+    const std::array<double, COSTS> rates = Rates();
+    double cost = LEAST_COST;
+    for (std::size_t i = 1; i < COSTS && rates[i - 1] > allowed; ++i, cost *= COST_STEP)
     {
         if (rates[i] <= allowed)
         {
             // Between the two the logarithms follow a straight line.
             const double way = std::log(rates[i - 1] / allowed) / std::log(rates[i - 1] / rates[i]);
-            return worth * std::pow(WORTH_STEP, way);
+            return cost * std::pow(COST_STEP, way);
         }
     }
-    return worth;
+    return cost;
 }
 
 } // namespace ns3::forecast

@@ -14,7 +14,7 @@ namespace ns3::forecast
 {
 
 /**
- * Learns what a mistake has to be worth in this network, so that healthy peers are suspected as
+ * Learns what a mistake has to cost in this network, so that healthy peers are suspected as
  * often as promised. For all peers of one observer.
  */
 class Promise
@@ -29,8 +29,8 @@ class Promise
      */
     Promise(double mistakes, Nanos period, bool together = false);
 
-    /** Has a mistake always be worth so much, whatever that does to the promise. */
-    void Fix(double worth);
+    /** Has a mistake always cost so much, whatever that does to the promise. */
+    void Fix(double cost);
 
     /** @return whether Fix() was called */
     bool IsFixed() const;
@@ -38,8 +38,8 @@ class Promise
     /** @return whether so few heartbeats have come that no forecast can keep the promise */
     bool IsNew() const;
 
-    /** @return what a mistake is worth at present, in periods */
-    double Worth() const;
+    /** @return what a mistake costs at present, in periods */
+    double Cost() const;
 
     /**
      * A heartbeat arrived.
@@ -57,19 +57,19 @@ class Promise
     void OnRefuted(bool agreed);
 
   private:
-    std::array<double, WORTHS> Rates() const;
+    std::array<double, COSTS> Rates() const;
 
-    bool m_together;                         //!< whether others have to agree
-    Nanos m_period;                          //!< of the heartbeats
-    std::optional<double> m_fixed;           //!< worth, if it is not learned
-    double m_allowed;                        //!< mistakes a period
-    Nanos m_now{};                           //!< of the last heartbeat
-    Nanos m_faded{};                         //!< when counts were last lowered
-    double m_periods{0};                     //!< of all peers, that count
-    std::array<double, WORTHS> m_expected{}; //!< mistakes, by the forecasts
-    std::array<double, WORTHS> m_made{};     //!< those there would have been
-    double m_refuted{0};                     //!< own suspicions, where others have to agree
-    double m_agreed{0};                      //!< those of them with which they did
+    bool m_together;                        //!< whether others have to agree
+    Nanos m_period;                         //!< of the heartbeats
+    std::optional<double> m_fixed;          //!< cost, if it is not learned
+    double m_allowed;                       //!< mistakes a period
+    Nanos m_now{};                          //!< of the last heartbeat
+    Nanos m_faded{};                        //!< when counts were last lowered
+    double m_periods{0};                    //!< of all peers, that count
+    std::array<double, COSTS> m_expected{}; //!< mistakes, by the forecasts
+    std::array<double, COSTS> m_made{};     //!< those there would have been
+    double m_refuted{0};                    //!< own suspicions, where others have to agree
+    double m_agreed{0};                     //!< those of them with which they did
 };
 
 } // namespace ns3::forecast

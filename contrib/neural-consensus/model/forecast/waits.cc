@@ -11,7 +11,7 @@ namespace ns3::forecast
 namespace
 {
 
-using Moment = LatenessLaw<double>::Moment;
+using Moment = LatenessDistribution<double>::Moment;
 
 constexpr std::size_t SOON = 14; //!< moments in the first period
 constexpr std::size_t DUE = 5;   //!< heartbeats whose time is looked at more closely
@@ -67,24 +67,24 @@ struct Choices
     }
 
     std::array<double, MOMENTS> lateness{}; //!< in periods
-    LatenessLaw<double>::Moments<MOMENTS> moments;
+    LatenessDistribution<double>::Moments<MOMENTS> moments;
 };
 
 /** @return the index of the moment with the least cost, from `first` on */
 std::size_t
 FindCheapest(const std::array<double, MOMENTS>& lateness,
              const std::array<float, MOMENTS>& chances,
-             double worth,
+             double cost,
              std::size_t first)
 {
     std::size_t best = first;
-    double least = lateness[first] + worth * chances[first];
+    double least = lateness[first] + cost * chances[first];
     for (std::size_t i = first + 1; i < MOMENTS && lateness[i] < least; ++i)
     {
-        const double cost = lateness[i] + worth * chances[i];
-        if (cost < least)
+        const double total = lateness[i] + cost * chances[i];
+        if (total < least)
         {
-            least = cost;
+            least = total;
             best = i;
         }
     }
@@ -99,19 +99,19 @@ AllChoices()
 }
 
 NC_WIDE_VECTORS std::array<float, MOMENTS>
-ChancesOf(const LatenessLaw<double>& law, const Choices& choices)
+ChancesOf(const LatenessDistribution<double>& distribution, const Choices& choices)
 {
-    return law.BeyondAll(choices.moments);
+    return distribution.SurvivalAll(choices.moments);
 }
 
 } // namespace
 
-Outlook::Outlook(const LatenessLaw<double>& law)
-    : m_chances(ChancesOf(law, AllChoices()))
+Outlook::Outlook(const LatenessDistribution<double>& distribution)
+    : m_chances(ChancesOf(distribution, AllChoices()))
 {
     std::size_t best = 0; // the more a mistake costs, the longer is waited
-    double next = LEAST_WORTH;
-    for (std::size_t i = 0; i < WORTHS; ++i, next *= WORTH_STEP)
+    double next = LEAST_COST;
+    for (std::size_t i = 0; i < COSTS; ++i, next *= COST_STEP)
     {
         best = FindCheapest(AllChoices().lateness, m_chances, next, best);
         m_waits.lateness[i] = AllChoices().lateness[best];
@@ -120,10 +120,10 @@ Outlook::Outlook(const LatenessLaw<double>& law)
 }
 
 Waits
-Outlook::Find(double worth) const
+Outlook::Find(double cost) const
 {
     Waits waits = m_waits;
-    waits.chosen = AllChoices().lateness[FindCheapest(AllChoices().lateness, m_chances, worth, 0)];
+    waits.chosen = AllChoices().lateness[FindCheapest(AllChoices().lateness, m_chances, cost, 0)];
     return waits;
 }
 

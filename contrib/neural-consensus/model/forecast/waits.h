@@ -2,7 +2,7 @@
 #ifndef WAITS_H
 #define WAITS_H
 
-#include "lateness-law.h"
+#include "lateness-distribution.h"
 
 #include <array>
 #include <cstddef>
@@ -12,40 +12,40 @@
  * How long to wait for a heartbeat, given how late a healthy peer's may be.
  *
  * Waiting costs time if the peer has crashed, and not waiting costs a mistake if it has not. Where
- * a mistake is worth m periods, the best moment to suspect a peer is that with the least t + m *
+ * a mistake costs m periods, the best moment to suspect a peer is that with the least t + m *
  * (chance that the heartbeat is later than t). One m serves a whole network: then a mistake is made
  * where it saves most.
  */
 namespace ns3::forecast
 {
 
-/** What a mistake may be worth, in periods: each four times the one before. */
-constexpr std::size_t WORTHS = 13;
-constexpr double LEAST_WORTH = 3;
-constexpr double WORTH_STEP = 4;
+/** What a mistake may cost, in periods: each four times the one before. */
+constexpr std::size_t COSTS = 13;
+constexpr double LEAST_COST = 3;
+constexpr double COST_STEP = 4;
 
 /** Moments at which a suspicion may begin. */
 constexpr std::size_t MOMENTS = 80;
 
-/** How late a heartbeat may be for each worth of a mistake. */
+/** How late a heartbeat may be for each cost of a mistake. */
 struct Waits
 {
-    std::array<double, WORTHS> lateness{}; //!< in periods
-    std::array<double, WORTHS> chance{};   //!< that a healthy peer's is later
-    double chosen{0};                      //!< for the worth that was asked for
+    std::array<double, COSTS> lateness{}; //!< in periods
+    std::array<double, COSTS> chance{};   //!< that a healthy peer's is later
+    double chosen{0};                     //!< for the cost that was asked for
 };
 
-/** What a law says of all moments, to be asked for any worth of a mistake. */
+/** What a distribution says of all moments, to be asked for any cost of a mistake. */
 class Outlook
 {
   public:
     Outlook() = default;
 
-    /** @param law of the next heartbeat */
-    explicit Outlook(const LatenessLaw<double>& law);
+    /** @param distribution of the next heartbeat */
+    explicit Outlook(const LatenessDistribution<double>& distribution);
 
-    /** @param worth of a mistake, in periods */
-    Waits Find(double worth) const;
+    /** @param cost of a mistake, in periods */
+    Waits Find(double cost) const;
 
   private:
     std::array<float, MOMENTS> m_chances{}; //!< that the heartbeat is later

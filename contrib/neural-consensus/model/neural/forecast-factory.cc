@@ -70,15 +70,15 @@ MakeNeural(detection::DetectorParameterReader& keys,
     const std::string model = keys.Text("model", USUAL_MODEL);
     const double mistakes = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
     const detection::Nanos longest = keys.Duration("timeout", detection::Nanos(0), false);
-    const double worth = keys.PositiveNumber("worth", HUGE_VAL);
+    const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
     if (!memory.kept)
     {
         memory.kept = std::make_shared<SharedForecast>(mistakes, period, keys.Has("gossip"));
     }
     const auto shared = std::static_pointer_cast<SharedForecast>(memory.kept);
-    if (worth < HUGE_VAL)
+    if (cost < HUGE_VAL)
     {
-        shared->promise.Fix(worth);
+        shared->promise.Fix(cost);
     }
     return std::make_unique<ForecastDetector>(ForecasterOf(model),
                                               shared,

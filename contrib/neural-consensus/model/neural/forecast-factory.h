@@ -9,7 +9,8 @@
  * @file
  * The detector `neural` for MakeFailureDetector(), so that it runs wherever classical ones do. Its
  * keys: `model`, a model file; `mistakes`, promised an hour for each peer; `timeout`, the longest
- * silence that is ever tolerated; `worth`, what a mistake costs in periods, in place of a promise.
+ * silence that is ever tolerated; `cost` (earlier `worth`) of a mistake in periods, in place of a
+ * promise.
  */
 namespace ns3::neural
 {

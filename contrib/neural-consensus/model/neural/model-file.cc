@@ -270,7 +270,7 @@ TakeForecast(StoredModel& model, uint32_t version)
 
 /**
  * Models of version 3 knew by themselves how long healthy peers are silent. What all models go by
- * now has learnt it from more networks (silence-limit.h).
+ * now has learnt it from more networks (model/legacy).
  */
 void
 DropSilences(StoredModel& model)

@@ -3,7 +3,7 @@
 #define RECORDED_SAMPLES_H
 
 #include "heartbeat-survey.h"
-#include "model/forecast/forecast-samples.h"
+#include "model/learning/forecast-samples.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -2,9 +2,9 @@
 #ifndef FORECAST_SAMPLES_H
 #define FORECAST_SAMPLES_H
 
-#include "draws.h"
+#include "model/codec/draws.h"
+#include "model/forecast/path-record.h"
 #include "observed.h"
-#include "path-record.h"
 
 #include "ns3/failure-detector.h"
 #include "ns3/heartbeat-order.h"
@@ -66,7 +66,7 @@ class ForecastSamples
     static constexpr double SMALLER = 8; //!< than the part before
 
     std::size_t m_most;
-    Draws m_draws;
+    codec::Draws m_draws;
     std::size_t m_count{0};
     std::array<std::vector<Sample>, PARTS> m_latest; //!< heaps, least late on top, until Finish()
     std::vector<Sample> m_some;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/forecast/observed.h"
+#include "model/learning/observed.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -1,5 +1,7 @@
-#include "forecast-support.h"
 #include "model/forecast/forecast-detector.h"
+#include "model/learning/forecast-trainer.h"
+#include "model/learning/random-network.h"
+#include "support/forecast-support.h"
 
 #include <gtest/gtest.h>
 #include <memory>

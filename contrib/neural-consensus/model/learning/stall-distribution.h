@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#ifndef STALL_LAW_H
-#define STALL_LAW_H
+#ifndef STALL_DISTRIBUTION_H
+#define STALL_DISTRIBUTION_H
 
-#include "draws.h"
+#include "model/codec/draws.h"
 
 #include <cstdint>
 #include <limits>
@@ -10,6 +10,8 @@
 
 namespace ns3::forecast
 {
+
+using codec::Draws;
 
 /** The time between troubles that a network does not have. */
 constexpr double NEVER = std::numeric_limits<double>::infinity();
@@ -25,7 +27,7 @@ struct Stall
 };
 
 /** How often stalls come, and how long they last. Each of the makers draws one at random. */
-struct StallLaw
+struct StallDistribution
 {
     /** How lengths are distributed, from a shortest one to a longest one. */
     enum class Lengths : uint8_t
@@ -37,13 +39,13 @@ struct StallLaw
     };
 
     /** Long stalls, of paths and hosts. With 1 - `chance` there are none. */
-    static StallLaw Long(double chance, Draws& draws);
+    static StallDistribution Long(double chance, Draws& draws);
 
     /** Short ones, in which packets are mostly lost. */
-    static StallLaw Burst(double chance, Draws& draws);
+    static StallDistribution Burst(double chance, Draws& draws);
 
     /** Frequent ones that a protocol ends in time, as when a radio changes its cell. */
-    static StallLaw Handover(double chance, Draws& draws);
+    static StallDistribution Handover(double chance, Draws& draws);
 
     /** Appends stalls that begin in a time. */
     void Append(double from, double to, Draws& draws, std::vector<Stall>& stalls) const;
@@ -63,4 +65,4 @@ struct StallLaw
 
 } // namespace ns3::forecast
 
-#endif /* STALL_LAW_H */
+#endif /* STALL_DISTRIBUTION_H */

@@ -2,7 +2,7 @@
 #include "forecast-trainer.h"
 
 #include "derivative.h"
-#include "draws.h"
+#include "model/codec/draws.h"
 #include "random-network.h"
 
 #include <algorithm>
@@ -12,6 +12,8 @@
 namespace ns3::forecast
 {
 
+using codec::Draws;
+
 namespace
 {
 
@@ -19,7 +21,7 @@ using Weights = LatenessNetwork::Weights;
 using Trace = LatenessNetwork::Trace;
 using Outputs = std::array<float, LatenessNetwork::OUTPUTS>;
 using Number = Derivative<LatenessNetwork::OUTPUTS>;
-using Law = LatenessLaw<Number>;
+using Distribution = LatenessDistribution<Number>;
 
 constexpr std::size_t RAREST = 2; //!< heartbeats that are later, at least, than one that is drawn
 constexpr double COMMONEST = 0.3; //!< share of heartbeats that are later, at most
@@ -44,68 +46,69 @@ struct Contrast
     float limit{0};  //!< the lateness
 };
 
-Law
-LawOf(const Outputs& outputs)
+Distribution
+DistributionOf(const Outputs& outputs)
 {
-    Law::Parameters raw;
+    Distribution::Parameters raw;
     for (std::size_t i = 0; i < raw.size(); ++i)
     {
         raw[i] = Number::Parameter(outputs[i], i);
     }
-    return Law(raw);
+    return Distribution(raw);
 }
 
 /** @return the loss of telling a sample that is later from all others */
 Number
 LossOf(const Contrast& contrast, const Sample& sample, bool isLater, const Outputs& outputs)
 {
-    const Law law = LawOf(outputs);
-    const Number beyond = law.Beyond(Law::Moment(contrast.limit)) + 1e-12;
-    const Number odds = beyond / contrast.share;
+    const Distribution distribution = DistributionOf(outputs);
+    const Number survival = distribution.Survival(Distribution::Moment(contrast.limit)) + 1e-12;
+    const Number odds = survival / contrast.share;
     if (!isLater)
     {
         return log(odds + 1.0);
     }
     const Number density =
-        law.Density(Law::Moment(std::max(sample.lateness, LEAST_LATENESS))) + 1e-12;
-    return log(1.0 / odds + 1.0) - log(density / beyond);
+        distribution.Density(Distribution::Moment(std::max(sample.lateness, LEAST_LATENESS))) +
+        1e-12;
+    return log(1.0 / odds + 1.0) - log(density / survival);
 }
 
 /** Adds to the gradient of a layer. The inputs are a copy, so that the loop is one of vectors. */
 template <std::size_t IN, std::size_t OUT>
 void
 AddGradient(const std::array<float, IN> inputs,
-            const std::array<float, OUT>& slopes,
+            const std::array<float, OUT>& deltas,
             std::array<std::array<float, IN>, OUT>& gradient)
 {
     for (std::size_t out = 0; out < OUT; ++out)
     {
-        const float slope = slopes[out];
+        const float delta = deltas[out];
         for (std::size_t in = 0; in < IN; ++in)
         {
-            gradient[out][in] += slope * inputs[in];
+            gradient[out][in] += delta * inputs[in];
         }
     }
 }
 
-/** @return the slopes of the units below a layer, before their tanh, given what they said */
+/** @return the gradient by the units below a layer, before their tanh, given their activations */
 template <std::size_t IN, std::size_t OUT>
 std::array<float, IN>
-SlopesBelow(const std::array<std::array<float, IN>, OUT>& weights,
-            const std::array<float, OUT>& slopes,
-            const std::array<float, IN>& said)
+GradientBelow(const std::array<std::array<float, IN>, OUT>& weights,
+              const std::array<float, OUT>& deltas,
+              const std::array<float, IN>& activations)
 {
     std::array<float, IN> below{};
     for (std::size_t out = 0; out < OUT; ++out)
     {
         for (std::size_t in = 0; in < IN; ++in)
         {
-            below[in] += slopes[out] * weights[out][in];
+            below[in] += deltas[out] * weights[out][in];
         }
     }
     for (std::size_t in = 0; in < IN; ++in)
     {
-        below[in] *= 1 - said[in] * said[in];
+        below[in] *= 1 - activations[in] * activations[in];
     }
     return below;
 }
@@ -119,13 +122,13 @@ AddTo(std::array<float, COUNT>& sum, const std::array<float, COUNT>& more)
 
 /** Adds what a sample says to the gradient of all weights. */
 void
-Backpropagate(const Weights& weights, const Trace& trace, const Outputs& slopes, Weights& gradient)
+Backpropagate(const Weights& weights, const Trace& trace, const Outputs& deltas, Weights& gradient)
 {
-    const auto second = SlopesBelow(weights.last, slopes, trace.second);
-    const auto first = SlopesBelow(weights.second, second, trace.first);
-    AddTo(gradient.lastBias, slopes);
-    AddGradient(trace.inputs, slopes, gradient.past);
-    AddGradient(trace.second, slopes, gradient.last);
+    const auto second = GradientBelow(weights.last, deltas, trace.second);
+    const auto first = GradientBelow(weights.second, second, trace.first);
+    AddTo(gradient.lastBias, deltas);
+    AddGradient(trace.inputs, deltas, gradient.past);
+    AddGradient(trace.second, deltas, gradient.last);
     AddTo(gradient.secondBias, second);
     AddGradient(trace.first, second, gradient.second);
     AddTo(gradient.firstBias, first);
@@ -133,7 +136,7 @@ Backpropagate(const Weights& weights, const Trace& trace, const Outputs& slopes,
 }
 
 /** Steps against the gradient (AdamW, Loshchilov & Hutter 2019). */
-class Descent
+class AdamW
 {
   public:
     void Step(Weights& weights, const Weights& gradient, double rate)
@@ -144,11 +147,11 @@ class Descent
         constexpr double LONGEST = 5;
         constexpr std::size_t FIXED = 2 * INPUTS; // mean and scale of the inputs stay
         std::vector<float> values = LatenessNetwork::Flat(weights);
-        const std::vector<float> slopes = LatenessNetwork::Flat(gradient);
+        const std::vector<float> deltas = LatenessNetwork::Flat(gradient);
         double norm = 0;
-        for (const float slope : slopes)
+        for (const float delta : deltas)
         {
-            norm += static_cast<double>(slope) * slope;
+            norm += static_cast<double>(delta) * delta;
         }
         const double shorter = std::min(1.0, LONGEST / (std::sqrt(norm) + 1e-9));
         ++m_steps;
@@ -156,9 +159,9 @@ class Descent
         const double second = 1 - std::pow(SECOND, m_steps);
         for (std::size_t i = FIXED; i < values.size(); ++i)
         {
-            const double slope = slopes[i] * shorter;
-            m_first[i] = FIRST * m_first[i] + (1 - FIRST) * slope;
-            m_second[i] = SECOND * m_second[i] + (1 - SECOND) * slope * slope;
+            const double delta = deltas[i] * shorter;
+            m_first[i] = FIRST * m_first[i] + (1 - FIRST) * delta;
+            m_second[i] = SECOND * m_second[i] + (1 - SECOND) * delta * delta;
             const double step = m_first[i] / first / (std::sqrt(m_second[i] / second) + 1e-8);
             values[i] -= static_cast<float>(rate * (step + DECAY * values[i]));
         }
@@ -186,7 +189,7 @@ RateAt(std::size_t step, const ForecastTraining& training)
 
 template <std::size_t IN, std::size_t OUT>
 void
-Scatter(std::array<std::array<float, IN>, OUT>& layer, double size, Draws& draws)
+Initialise(std::array<std::array<float, IN>, OUT>& layer, double size, Draws& draws)
 {
     for (auto& row : layer)
     {
@@ -247,19 +250,19 @@ StartForecast(const std::vector<ForecastCourse>& courses, uint64_t seed)
         weights.scale[i] = static_cast<float>(std::sqrt(variance) + 0.1);
     }
     Draws draws(seed);
-    Scatter(weights.first, 1, draws);
-    Scatter(weights.second, 1, draws);
-    Scatter(weights.last, 0.1, draws);
-    Scatter(weights.past, 0.1, draws);
-    constexpr std::size_t LAWS = Law::HELD_UP;
+    Initialise(weights.first, 1, draws);
+    Initialise(weights.second, 1, draws);
+    Initialise(weights.last, 0.1, draws);
+    Initialise(weights.past, 0.1, draws);
+    constexpr std::size_t COMPONENTS = Distribution::HELD_UP;
     weights.lastBias.fill(0.5);
-    for (std::size_t i = 0; i < LAWS; ++i)
+    for (std::size_t i = 0; i < COMPONENTS; ++i)
     {
-        weights.lastBias[LAWS + i] = -6 + 8 * static_cast<float>(i) / (LAWS - 1);
+        weights.lastBias[COMPONENTS + i] = -6 + 8 * static_cast<float>(i) / (COMPONENTS - 1);
     }
-    weights.lastBias[3 * LAWS] = 0;
-    weights.lastBias[3 * LAWS + 1] = 0;
-    weights.lastBias[3 * LAWS + 3] = -3;
+    weights.lastBias[3 * COMPONENTS] = 0;
+    weights.lastBias[3 * COMPONENTS + 1] = 0;
+    weights.lastBias[3 * COMPONENTS + 3] = -3;
     return weights;
 }
 
@@ -270,7 +273,7 @@ LearnForecast(const Weights& weights,
 {
     Weights learned = weights;
     Draws draws(training.seed);
-    Descent descent;
+    AdamW optimiser;
     Trace trace;
     for (std::size_t step = 0; step < training.steps; ++step)
     {
@@ -279,13 +282,13 @@ LearnForecast(const Weights& weights,
         const auto learn = [&](const Contrast& contrast, const Sample& sample, bool isLater) {
             network.Run(sample.known, trace);
             const Number loss = LossOf(contrast, sample, isLater, trace.outputs);
-            Outputs slopes{};
+            Outputs deltas{};
             const auto rows = static_cast<double>(training.networks * training.samples);
-            for (std::size_t i = 0; i < slopes.size(); ++i)
+            for (std::size_t i = 0; i < deltas.size(); ++i)
             {
-                slopes[i] = static_cast<float>(loss.by[i] / rows);
+                deltas[i] = static_cast<float>(loss.by[i] / rows);
             }
-            Backpropagate(learned, trace, slopes, gradient);
+            Backpropagate(learned, trace, deltas, gradient);
         };
         for (std::size_t i = 0; i < training.networks; ++i)
         {
@@ -296,7 +299,7 @@ LearnForecast(const Weights& weights,
                 learn(contrast, (*contrast.some)[draws.Below(contrast.some->size())], false);
             }
         }
-        descent.Step(learned, gradient, RateAt(step, training));
+        optimiser.Step(learned, gradient, RateAt(step, training));
         if (training.progress)
         {
             training.progress(step + 1, training.steps);

@@ -1,4 +1,6 @@
-#include "forecast-support.h"
+#include "model/learning/forecast-trainer.h"
+#include "model/learning/random-network.h"
+#include "support/forecast-support.h"
 
 #include <gtest/gtest.h>
 #include <map>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "observed.h"
 
-#include "draws.h"
+#include "model/codec/draws.h"
 
 #include <algorithm>
 #include <chrono>
@@ -9,6 +9,8 @@
 
 namespace ns3::forecast
 {
+
+using codec::Draws;
 
 namespace
 {

@@ -2,7 +2,7 @@
 #ifndef OBSERVED_H
 #define OBSERVED_H
 
-#include "periods.h"
+#include "model/forecast/periods.h"
 
 #include <cstdint>
 #include <vector>

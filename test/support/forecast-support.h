@@ -1,8 +1,7 @@
 #ifndef FORECAST_SUPPORT_H
 #define FORECAST_SUPPORT_H
 
-#include "model/forecast/forecast-trainer.h"
-#include "model/forecast/random-network.h"
+#include "model/forecast/periods.h"
 
 #include "ns3/peer-arrival.h"
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <random>
 
-namespace ns3::forecast
+namespace ns3::codec
 {
 
 /** Random numbers that are the same with every standard library. */
@@ -62,6 +62,6 @@ class Draws
     std::mt19937_64 m_random;
 };
 
-} // namespace ns3::forecast
+} // namespace ns3::codec
 
 #endif /* DRAWS_H */

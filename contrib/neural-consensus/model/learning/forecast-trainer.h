@@ -3,7 +3,7 @@
 #define FORECAST_TRAINER_H
 
 #include "forecast-samples.h"
-#include "lateness-network.h"
+#include "model/forecast/lateness-network.h"
 
 #include <cstddef>
 #include <cstdint>

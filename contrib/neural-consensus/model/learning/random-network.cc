@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "random-network.h"
 
-#include "draws.h"
-#include "stall-law.h"
+#include "model/codec/draws.h"
+#include "stall-distribution.h"
 
 #include <algorithm>
 #include <array>
@@ -49,7 +49,7 @@ struct Spells
           length(draws.Scale(2, 60)),
           slower(draws.Scale(1, 6) - 1),
           loss(draws.Chance(0.5) ? draws.Scale(1e-3, 0.1) : 0),
-          stalls(StallLaw::Long(1, draws))
+          stalls(StallDistribution::Long(1, draws))
     {
         stalls.gap = draws.Scale(1, 30);
         stalls.least = draws.Scale(0.02, 0.2);
@@ -59,7 +59,7 @@ struct Spells
     double length; //!< mean
     double slower; //!< mean extra delay, over that of the queue
     double loss;   //!< share of packets
-    StallLaw stalls;
+    StallDistribution stalls;
 };
 
 /** What the paths of a network have in common. */
@@ -79,10 +79,10 @@ struct Network
           routeDelay(draws.Scale(0.002, 0.2)),
           cycle(draws),
           spells(draws),
-          path(StallLaw::Long(0.25, draws)),
-          host(StallLaw::Long(0.3, draws)),
-          burst(StallLaw::Burst(0.4, draws)),
-          handover(StallLaw::Handover(0.3, draws)),
+          path(StallDistribution::Long(0.25, draws)),
+          host(StallDistribution::Long(0.3, draws)),
+          burst(StallDistribution::Burst(0.4, draws)),
+          handover(StallDistribution::Handover(0.3, draws)),
           difference(draws.Chance(0.5) ? 0 : draws.Between(0, 1))
     {
     }
@@ -100,11 +100,11 @@ struct Network
     double routeDelay;  //!< highest extra delay of a route
     Cycle cycle;
     Spells spells;
-    StallLaw path;
-    StallLaw host; //!< of the observer, and of each peer
-    StallLaw burst;
-    StallLaw handover; //!< of the observer, and of each peer
-    double difference; //!< between peers, deviation of a logarithm
+    StallDistribution path;
+    StallDistribution host; //!< of the observer, and of each peer
+    StallDistribution burst;
+    StallDistribution handover; //!< of the observer, and of each peer
+    double difference;          //!< between peers, deviation of a logarithm
 };
 
 /** The path from one peer. */
@@ -165,13 +165,14 @@ class Path
   private:
     void AddStalls(double duration)
     {
-        StallLaw path = m_network.path;
-        StallLaw burst = m_network.burst;
+        StallDistribution path = m_network.path;
+        StallDistribution burst = m_network.burst;
         path.gap /= m_factor;
         burst.gap /= m_factor;
-        for (const StallLaw& law : {path, m_network.host, burst, m_network.handover})
+        for (const StallDistribution& distribution :
+             {path, m_network.host, burst, m_network.handover})
         {
-            law.Append(0, duration, m_draws, m_stalls);
+            distribution.Append(0, duration, m_draws, m_stalls);
         }
         const Cycle& cycle = m_network.cycle;
         for (double at = m_nextCycle; at < duration; at += cycle.length)

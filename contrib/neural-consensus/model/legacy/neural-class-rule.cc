@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/host/nanos.h"
-#include "model/neural/silence-limit.h"
 #include "model/neural/silence-watch.h"
-#include "neural-suspicion-rule.h"
+#include "model/watch/neural-suspicion-rule.h"
+#include "silence-limit.h"
 
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"

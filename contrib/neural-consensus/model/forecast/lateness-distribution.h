@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#ifndef LATENESS_LAW_H
-#define LATENESS_LAW_H
+#ifndef LATENESS_DISTRIBUTION_H
+#define LATENESS_DISTRIBUTION_H
 
 #include "model/codec/quick-exp.h"
 
@@ -16,7 +16,8 @@ namespace ns3::forecast
 {
 
 /**
- * The chance that a heartbeat is later than so many periods. A mixture of two kinds of laws:
+ * The chance that a heartbeat is later than so many periods. A mixture of two kinds of
+ * distributions:
  *
  * - Four log-logistic ones for heartbeats that are held up. Their tails are power laws, as those of
  *   real stalls are, also where data are rare.
@@ -26,7 +27,7 @@ namespace ns3::forecast
  * @tparam Real double, or a number that knows its derivatives
  */
 template <typename Real>
-class LatenessLaw
+class LatenessDistribution
 {
   public:
     static constexpr std::size_t HELD_UP = 4;
@@ -35,11 +36,11 @@ class LatenessLaw
     using Parameters = std::array<Real, PARAMETERS>;
 
     /**
-     * @param raw what the network says: weights, places and widths of the laws of heartbeats that
-     *        are held up; then weight, place and width of the number of losses, place and width of
-     *        the delay after them
+     * @param raw what the network says: weights, locations and widths of the distributions of
+     * heartbeats that are held up; then weight, location and width of the number of losses,
+     * location and width of the delay after them
      */
-    explicit LatenessLaw(const Parameters& raw)
+    explicit LatenessDistribution(const Parameters& raw)
     {
         using std::exp;
         Real sum = exp(raw[LOST]);
@@ -51,14 +52,15 @@ class LatenessLaw
         {
             m_heldUp[i] = {exp(raw[i]) / sum,
                            raw[HELD_UP + i],
-                           1.0 / (Positive(raw[2 * HELD_UP + i]) + 0.05)};
+                           1.0 / (Softplus(raw[2 * HELD_UP + i]) + 0.05)};
         }
         m_lost = exp(raw[LOST]) / sum;
-        m_count = {Real(1), raw[LOST + 1], 1.0 / (Positive(raw[LOST + 2]) + 0.1)};
-        m_delay = {Real(1), raw[LOST + 3], 1.0 / (Positive(raw[LOST + 4]) + 0.1)};
+        m_count = {Real(1), raw[LOST + 1], 1.0 / (Softplus(raw[LOST + 2]) + 0.1)};
+        m_delay = {Real(1), raw[LOST + 3], 1.0 / (Softplus(raw[LOST + 4]) + 0.1)};
     }
 
-    /** A moment at which the law is asked, with what does not depend on the law. */
+    /** A moment at which the distribution is asked, with what does not depend on the distribution.
+     */
     struct Moment
     {
         explicit Moment(double periods)
@@ -80,14 +82,14 @@ class LatenessLaw
     };
 
     /** @return the chance that the heartbeat comes later */
-    Real Beyond(const Moment& moment) const
+    Real Survival(const Moment& moment) const
     {
-        const Real more = m_count.Beyond(moment.logNext);
-        const Real now = moment.lost > 0 ? m_count.Beyond(moment.logLost) : Real(1);
-        Real chance = m_lost * (more + (now - more) * m_delay.Beyond(moment.logDelay));
-        for (const Part& part : m_heldUp)
+        const Real more = m_count.Survival(moment.logNext);
+        const Real now = moment.lost > 0 ? m_count.Survival(moment.logLost) : Real(1);
+        Real chance = m_lost * (more + (now - more) * m_delay.Survival(moment.logDelay));
+        for (const Component& component : m_heldUp)
         {
-            chance = chance + part.weight * part.Beyond(moment.log);
+            chance = chance + component.weight * component.Survival(moment.log);
         }
         return chance;
     }
@@ -95,18 +97,18 @@ class LatenessLaw
     /** @return its density, by the logarithm of time */
     Real Density(const Moment& moment) const
     {
-        const Real more = m_count.Beyond(moment.logNext);
-        const Real now = moment.lost > 0 ? m_count.Beyond(moment.logLost) : Real(1);
+        const Real more = m_count.Survival(moment.logNext);
+        const Real now = moment.lost > 0 ? m_count.Survival(moment.logLost) : Real(1);
         const double stretch = moment.lateness * std::exp(-moment.logDelay);
         Real density = m_lost * (now - more) * m_delay.Density(moment.logDelay) * stretch;
-        for (const Part& part : m_heldUp)
+        for (const Component& component : m_heldUp)
         {
-            density = density + part.weight * part.Density(moment.log);
+            density = density + component.weight * component.Density(moment.log);
         }
         return density;
     }
 
-    /** Moments side by side, for BeyondAll(). */
+    /** Moments side by side, for SurvivalAll(). */
     template <std::size_t COUNT>
     struct Moments
     {
@@ -116,23 +118,23 @@ class LatenessLaw
         std::array<float, COUNT> logDelay{};
     };
 
-    /** As Beyond() for many moments, quickly and to six digits. */
+    /** As Survival() for many moments, quickly and to six digits. */
     template <std::size_t COUNT>
-    std::array<float, COUNT> BeyondAll(const Moments<COUNT>& moments) const
+    std::array<float, COUNT> SurvivalAll(const Moments<COUNT>& moments) const
     {
         std::array<float, COUNT> chances{};
-        for (const Part& part : m_heldUp)
+        for (const Component& component : m_heldUp)
         {
-            const auto beyond = part.BeyondAll(moments.log);
-            const auto weight = static_cast<float>(part.weight);
+            const auto survival = component.SurvivalAll(moments.log);
+            const auto weight = static_cast<float>(component.weight);
             for (std::size_t i = 0; i < COUNT; ++i)
             {
-                chances[i] += weight * beyond[i];
+                chances[i] += weight * survival[i];
             }
         }
-        const auto more = m_count.BeyondAll(moments.logNext);
-        const auto now = m_count.BeyondAll(moments.logLost);
-        const auto delay = m_delay.BeyondAll(moments.logDelay);
+        const auto more = m_count.SurvivalAll(moments.logNext);
+        const auto now = m_count.SurvivalAll(moments.logLost);
+        const auto delay = m_delay.SurvivalAll(moments.logDelay);
         const auto lost = static_cast<float>(m_lost);
         for (std::size_t i = 0; i < COUNT; ++i)
         {
@@ -147,24 +149,24 @@ class LatenessLaw
     static constexpr double TINY = 1e-6;
     static constexpr float LEAST_CHANCE = 1e-18F; //!< products of far smaller floats are slow
 
-    /** A log-logistic law. */
-    struct Part
+    /** A log-logistic distribution. */
+    struct Component
     {
         Real weight{};
-        Real place{}; //!< logarithm of the median
-        Real slope{}; //!< of the tail
+        Real location{}; //!< logarithm of the median
+        Real shape{};    //!< exponent of the tail
 
-        Real Beyond(double log) const
+        Real Survival(double log) const
         {
             using std::exp;
-            return 1.0 / (exp((log - place) * slope) + 1.0);
+            return 1.0 / (exp((log - location) * shape) + 1.0);
         }
 
         template <std::size_t COUNT>
-        std::array<float, COUNT> BeyondAll(const std::array<float, COUNT>& logs) const
+        std::array<float, COUNT> SurvivalAll(const std::array<float, COUNT>& logs) const
         {
-            const auto own = static_cast<float>(place);
-            const auto steep = static_cast<float>(slope);
+            const auto own = static_cast<float>(location);
+            const auto steep = static_cast<float>(shape);
             std::array<float, COUNT> chances;
             for (std::size_t i = 0; i < COUNT; ++i)
             {
@@ -175,25 +177,25 @@ class LatenessLaw
 
         Real Density(double log) const
         {
-            const Real beyond = Beyond(log);
-            return slope * beyond * (1.0 - beyond);
+            const Real survival = Survival(log);
+            return shape * survival * (1.0 - survival);
         }
     };
 
     /** @return a number above 0 that grows with x: log(1 + exp(x)) */
-    static Real Positive(const Real& x)
+    static Real Softplus(const Real& x)
     {
         using std::exp;
         using std::log;
         return log(exp(x) + 1.0);
     }
 
-    std::array<Part, HELD_UP> m_heldUp;
-    Real m_lost{};  //!< weight
-    Part m_count{}; //!< of heartbeats that are lost in a row
-    Part m_delay{}; //!< of the first one after them
+    std::array<Component, HELD_UP> m_heldUp;
+    Real m_lost{};       //!< weight
+    Component m_count{}; //!< of heartbeats that are lost in a row
+    Component m_delay{}; //!< of the first one after them
 };
 
 } // namespace ns3::forecast
 
-#endif /* LATENESS_LAW_H */
+#endif /* LATENESS_DISTRIBUTION_H */
