@@ -10,8 +10,10 @@
 #include <cstdio>
 #include <exception>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 using namespace ns3::detection;
@@ -25,7 +27,8 @@ struct hd_peer
     hd_observer* observer{nullptr};
     uint32_t id{0};
     std::unique_ptr<FailureDetector> detector;
-    Nanos heard{}; //!< the last heartbeat, or when it was first expected
+    Nanos heard{};                   //!< the last heartbeat, or when it was first expected
+    std::optional<HeapReading> heap; //!< of the next heartbeat
 };
 
 struct hd_observer
@@ -109,8 +112,21 @@ hd_heard(hd_peer* peer, uint64_t number, int64_t sent, int64_t now)
     heartbeat.sequence = number;
     heartbeat.peerClock = Nanos(sent);
     heartbeat.arrived = Nanos(now);
+    heartbeat.heap = std::exchange(peer->heap, std::nullopt);
     peer->detector->OnArrival(heartbeat);
     peer->heard = Nanos(now);
+}
+
+int
+hd_heap(hd_peer* peer, double young, double old)
+{
+    peer->heap.reset();
+    if (!(young >= 0 && young <= 1 && old >= 0 && old <= 1))
+    {
+        return -1;
+    }
+    peer->heap = {static_cast<float>(young), static_cast<float>(old)};
+    return 0;
 }
 
 int

@@ -52,6 +52,15 @@ extern "C"
      */
     void hd_heard(hd_peer* peer, uint64_t number, int64_t sent, int64_t now);
 
+    /**
+     * The peer tells how full the heap of its garbage collector is. Call it before hd_heard() for
+     * each heartbeat with such a reading. "neural" then is patient only when a collection is near.
+     * @param young share in use of the part for new objects (eden), from 0 to 1
+     * @param old share in use of the part for old ones, likewise
+     * @return 0, or -1 where a share is out of range: then the heartbeat counts without a reading
+     */
+    int hd_heap(hd_peer* peer, double young, double old);
+
     /** @return whether the peer is suspected at a time, not before the last heartbeat */
     int hd_suspected(const hd_peer* peer, int64_t now);
 

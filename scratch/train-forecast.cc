@@ -35,8 +35,8 @@ struct Options
     std::vector<std::string> models;
     std::vector<std::string> out;
     std::vector<std::string> recordings;
-    WholeNumber random{3000};
-    WholeNumber steps{30000};
+    WholeNumber random{5000};
+    WholeNumber steps{40000};
     WholeNumber seed{1};
     WholeNumber threads{0};
     bool goOn{false};
@@ -66,11 +66,11 @@ Describe(Options& options)
         "heartbeats of healthy servers in a real network, any number (doc/files.md)")(
         "random-networks",
         po::value(&options.random)->value_name("N")->default_value(options.random),
-        "networks that are made up, with 2 or 5 hours of heartbeats each; a tenth of them stay "
-        "when it goes on to the recordings")(
+        "networks that are made up, half of them with hosts that stall, with 2 or 4 hours of "
+        "heartbeats each; a fifth of them stay when it goes on to the recordings")(
         "steps",
         po::value(&options.steps)->value_name("N")->default_value(options.steps),
-        "of gradient descent on these networks; a fifth as many follow with the recordings")(
+        "of gradient descent on these networks; 1 in 25 of that number follow with the recordings")(
         "go-on",
         po::bool_switch(&options.goOn),
         "begin with the forecast of the first --model, and go on to the recordings at once")(
@@ -90,8 +90,8 @@ Describe(Options& options)
 }
 
 /** Of the networks that are made up, and of the steps, this share serves beside recordings. */
-constexpr uint64_t FEWER_NETWORKS = 10;
-constexpr uint64_t FEWER_STEPS = 5;
+constexpr uint64_t FEWER_NETWORKS = 5;
+constexpr uint64_t FEWER_STEPS = 25;
 
 ForecastCourse
 MakeUp(uint64_t networks, const Options& options)
@@ -107,7 +107,8 @@ MakeUp(uint64_t networks, const Options& options)
         for (uint64_t i = next++; i < networks; i = next++)
         {
             const uint64_t seed = SEEDS * options.seed.value + i;
-            course.networks[i] = SamplesOf(MakeRandomNetwork(seed, i % 2 ? 2 : 5), SAMPLES, seed);
+            const auto make = i % 4 < 2 ? MakeRandomNetwork : MakeRandomHosts;
+            course.networks[i] = SamplesOf(make(seed, i % 2 ? 2 : 4), SAMPLES, seed);
             if (reports && progress)
             {
                 progress(i + 1, networks);
@@ -196,9 +197,9 @@ Learn(const Options& options, const std::optional<LatenessNetwork::Weights>& fir
     std::vector<ForecastCourse> courses;
     courses.push_back(MakeUp((options.random.value - 1) / FEWER_NETWORKS + 1, options));
     courses.push_back(std::move(recorded));
-    courses.front().weight = 1.5;
+    courses.front().weight = 2;
     training.steps = options.steps.value / FEWER_STEPS;
-    training.learningRate = 2e-3;
+    training.learningRate = 7e-4; // gently, or it learns the few long silences by heart
     training.progress = WatchPass(options.quiet, "learning from recordings");
     return LearnForecast(weights, courses, training);
 }

@@ -13,14 +13,15 @@ declare -A may=(
   [model/tendermint]="model/codec"
   [model/evidence]="model/codec model/raft model/tendermint"
   [model/detection]="model/codec"
+  [model/stalls]="model/codec model/detection"
   [model/forecast]="model/codec model/detection"
   [model/neural]="model/codec model/detection model/forecast"
-  [model/learning]="model/codec model/detection model/forecast model/neural"
-  [model/host]="ns3"
+  [model/learning]="model/codec model/detection model/forecast model/neural model/stalls"
+  [model/host]="ns3 model/stalls"
   [model/net]="ns3 model/codec model/host"
   [model/server]="ns3 model/codec model/store model/raft model/tendermint model/evidence model/host
                   model/net"
-  [model/watch]="ns3 model/codec model/detection model/neural model/host model/net"
+  [model/watch]="ns3 model/codec model/detection model/forecast model/neural model/host model/net"
   [model/legacy]="ns3 model/neural model/host model/watch"
   [model/faults]="ns3 model/codec model/detection model/host model/net"
   [model/faults/kinds]="ns3 model/faults"
@@ -38,7 +39,7 @@ declare -A may=(
   [study/real]="ns3 model/neural model/host model/net topology"
   [study/report]="model/codec model/neural study/files study/options"
   [study/scenario]="ns3 model/codec model/detection model/neural model/raft model/tendermint model/host model/net
-                    model/server model/watch model/faults topology helper study/files study/options study/real study/report study/truth"
+                    model/stalls model/server model/watch model/faults topology helper study/files study/options study/real study/report study/truth"
   [study/programs]="study/options study/real study/replay study/report study/scenario"
 )
 

@@ -4,7 +4,8 @@
     run.py ADAPTER SERVERS FOLDER check WANTED     is all there that the system needs? WANTED may be
                                                    empty, or hand-over
     run.py ADAPTER SERVERS FOLDER prepare          files, before the first start
-    run.py ADAPTER SERVERS FOLDER serve HOST       a server, and 10 times a second how far it is
+    run.py ADAPTER SERVERS FOLDER serve HOST PROBE a server, and 10 times a second how far it is; unless
+                                                   PROBE is empty, also how long its disk takes
     run.py ADAPTER SERVERS FOLDER form             until the cluster takes writes
     run.py ADAPTER SERVERS FOLDER load HOST RATE TIMEOUT SEED    a client
     run.py ADAPTER SERVERS FOLDER hand-over FROM TO
@@ -29,6 +30,7 @@ from pathlib import Path
 from system import Client, Refused, System
 
 STATUS_PERIOD = 0.1
+PROBE_PERIOD = 0.2
 KEYS = 16
 GIVE_UP = 10.0  # seconds after which a client leaves an operation that every server refuses
 
@@ -67,16 +69,35 @@ def check(kind: type[System], servers: int, wanted: str) -> None:
         sys.exit("it has no way to transfer leadership, which --act-on needs")
 
 
-def serve(system: System, host: int) -> None:
+def say(*words: object) -> None:
+    """Prints a line in one piece, whichever thread does."""
+    os.write(sys.stdout.fileno(), (" ".join(map(str, words)) + "\n").encode())
+
+
+def probe(disk: Path) -> None:
+    """Says when a synced write to a server's disk begins, and how long it took."""
+    file = os.open(disk / "probe", os.O_WRONLY | os.O_CREAT)
+    while True:
+        say("writing")
+        start = time.monotonic()
+        os.pwrite(file, b".", 0)
+        os.fdatasync(file)
+        say("wrote", f"{time.monotonic() - start:.6f}")
+        time.sleep(PROBE_PERIOD)
+
+
+def serve(system: System, host: int, probes: bool) -> None:
     """Runs a server's programs, and says how far the server is as long as they live."""
     processes = [subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=sys.stderr)
                  for command in system.commands(host)]
+    if probes:
+        threading.Thread(target=probe, args=(system.disk(host),), daemon=True).start()
     due = time.monotonic()
     latest = ""
     while all(process.poll() is None for process in processes):
         try:
             status = system.status(host)
-            print(status.attempt, status.last, status.settled, status.role, flush=True)
+            say(status.attempt, status.last, status.settled, status.role)
         except Exception as error:  # it starts, or is too busy to answer
             if str(error) != latest:
                 latest = str(error)
@@ -85,7 +106,7 @@ def serve(system: System, host: int) -> None:
         time.sleep(due - time.monotonic() if due > time.monotonic() else 0)
     log = Path(os.readlink("/proc/self/fd/2")).read_text(errors="replace").splitlines()
     system.ended(host).write_text(log[-1] if log else "it printed nothing")
-    print("ended", flush=True)
+    say("ended")
 
 
 def form(system: System) -> None:
@@ -199,7 +220,7 @@ def main() -> None:
             system.disk(host).mkdir(exist_ok=True)
         system.prepare()
     elif role == "serve":
-        serve(system, int(rest[0]))
+        serve(system, int(rest[0]), any(rest[1:]))
     elif role == "form":
         form(system)
     elif role == "load":

@@ -586,6 +586,8 @@ declare {
     {"heartbeat.vitals.processor", "u8", "Remaining processor time (%)", most = 100},
     {"heartbeat.vitals.link", "u8", "Remaining margin of the link (%)", most = 100},
     {"heartbeat.vitals.disk", "u8", "Remaining disk (%)", most = 100},
+    {"heartbeat.heap.young", "u16", "Young heap in use (of 10,000)", most = 10000},
+    {"heartbeat.heap.old", "u16", "Old heap in use (of 10,000)", most = 10000},
 
     {"swim.type", "u8", "Type", names = SWIM_TYPES},
     {"swim.statements", "u8", "Number of statements"},
@@ -976,8 +978,10 @@ local VITALS = {
     "heartbeat.vitals.link", "heartbeat.vitals.disk",
 }
 
+local HEAP = {"heartbeat.heap.young", "heartbeat.heap.old"}
+
 WORDS.section = function(item)
-    return ({"Digest", "Suspicions", "Witness report", "Vitals", "Doubts"})[item.section_id]
+    return ({"Digest", "Suspicions", "Witness report", "Vitals", "Doubts", "Heap"})[item.section_id]
         or fill("Section {section_id}", item)
 end
 
@@ -986,7 +990,7 @@ local SECTIONS = list({as = "sections", title = "{section}"}, {
     "heartbeat.section.id", ascending("section_id"), "heartbeat.section.length",
     -- A receiver drops a section that makes no sense, and uses the rest.
     within("heartbeat.section.length", {choose("heartbeat.section.id", {
-        DIGEST, SUSPICIONS, WITNESS, VITALS, SUSPICIONS, UNKNOWN, UNKNOWN, UNKNOWN,
+        DIGEST, SUSPICIONS, WITNESS, VITALS, SUSPICIONS, HEAP, UNKNOWN, UNKNOWN,
     })}, true),
 })
 

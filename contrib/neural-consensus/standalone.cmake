@@ -25,7 +25,7 @@ add_compile_options(-fno-semantic-interposition)
 # A library for each pure folder, so that its tests and benchmarks link nothing else. The module takes
 # its objects, which are compiled without ns-3 within reach.
 set(nc_pure_objects)
-foreach(folder IN ITEMS codec store raft tendermint detection forecast evidence)
+foreach(folder IN ITEMS codec store raft tendermint detection stalls forecast evidence)
   set(folder_sources ${nc_sources})
   list(FILTER folder_sources INCLUDE REGEX "^model/${folder}/")
   list(REMOVE_ITEM nc_sources ${folder_sources})
@@ -41,6 +41,7 @@ target_link_libraries(nc-codec
           ZLIB::ZLIB)    # for files that gzip compressed
 target_link_libraries(nc-store PUBLIC nc-codec)
 target_link_libraries(nc-detection PUBLIC nc-codec)
+target_link_libraries(nc-stalls PUBLIC nc-detection)
 target_link_libraries(nc-forecast PUBLIC nc-detection)
 target_link_libraries(nc-raft PUBLIC nc-store)
 target_link_libraries(nc-tendermint PUBLIC nc-codec)

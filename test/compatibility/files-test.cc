@@ -40,20 +40,24 @@ TEST_F(OlderFiles, ARecordingIsJudgedAsItWasThen)
 
 TEST_F(OlderFiles, AForecastWithFewerInputsNoticesACrash)
 {
-    Run("consensus-scenario --quiet --nodes=3 --clients=0 --duration=61s "
-        "--fault=host-crash@60s:node=3"
-        " --detector=neural:model=" +
-        FILES + "/../files-2026-12-22/model.ncm --out=" + (m_folder / "run"));
-    std::istringstream rows(ReadAll(m_folder / "run/suspicions.csv"));
-    std::vector<double> times;
-    rows.ignore(1000, '\n');
-    for (std::string row; std::getline(rows, row);)
+    for (const char* day : {"2026-12-22", "2026-12-26"}) // versions 5 and 6
     {
-        times.push_back(std::stod(row));
+        SCOPED_TRACE(day);
+        Run("consensus-scenario --quiet --nodes=3 --clients=0 --duration=61s "
+            "--fault=host-crash@60s:node=3"
+            " --detector=neural:model=" +
+            FILES + "/../files-" + day + "/model.ncm --out=" + (m_folder / "run"));
+        std::istringstream rows(ReadAll(m_folder / "run/suspicions.csv"));
+        std::vector<double> times;
+        rows.ignore(1000, '\n');
+        for (std::string row; std::getline(rows, row);)
+        {
+            times.push_back(std::stod(row));
+        }
+        ASSERT_EQ(times.size(), 2U) << "one for each observer, and no wrong one";
+        EXPECT_GT(times.front(), 60);
+        EXPECT_LT(times.back(), 60.5);
     }
-    ASSERT_EQ(times.size(), 2U) << "one for each observer, and no wrong one";
-    EXPECT_GT(times.front(), 60);
-    EXPECT_LT(times.back(), 60.5);
 }
 
 TEST_F(OlderFiles, AnIniFileMeansWhatItMeant)

@@ -77,10 +77,15 @@ TEST(Promise, IsKeptWhereForecastsAreWrong)
     // Heartbeats are five times as late as the forecast says, or a fifth.
     for (const double factor : {5.0, 0.2})
     {
-        const double made = MistakesMade(10, HeldUp(0.01, 0.5), 0.01 * factor, 0.5);
+        const double made = MistakesMade(10, HeldUp(0.1, 0.5), 0.1 * factor, 0.5);
         EXPECT_GT(made, 3) << factor;
         EXPECT_LT(made, 20) << factor;
     }
+}
+
+TEST(Promise, IsNotUsedUpWhereThatSavesNoTime)
+{
+    EXPECT_LT(MistakesMade(10, HeldUp(0.002, 0.3), 0.002, 0.3), 4) << "it waits 3 ms";
 }
 
 TEST(Promise, AllowsMoreMistakesWhereOthersDoNotAgree)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/codec/draws.h"
 #include "model/forecast/rhythm.h"
-#include "model/learning/observed.h"
 
 #include <gtest/gtest.h>
 
@@ -35,7 +34,7 @@ TEST(Rhythm, FindsNoneInSilencesThatComeAtRandom)
     Nanos now{};
     for (int i = 0; i < 2000; ++i)
     {
-        now += ToNanos(draws.Exponential(5));
+        now += std::chrono::round<Nanos>(draws.Exponential(5) * 1s);
         rhythm.Add(now);
     }
     for (Nanos ahead = 0s; ahead < 10s; ahead += 100ms)

@@ -79,3 +79,29 @@ TEST(HeartbeatDetector, SaysWhatIsWrongWithADetector)
     EXPECT_NE(complaint("neural", 0).find("period"), std::string::npos);
     EXPECT_NE(complaint("fixed-timeout:gossip=2", MS).find("alone"), std::string::npos);
 }
+
+TEST(HeartbeatDetector, IsPatientOnlyWhileAPeersHeapIsNearlyFull)
+{
+    hd_observer* observer = hd_open("neural", 100 * MS, nullptr, 0);
+    hd_peer* peer = hd_watch(observer, 2, 0);
+    int64_t now = 0;
+    uint64_t number = 0;
+    int64_t whenEmpty = 0;
+    int64_t whenFull = 0;
+    for (int collection = 0; collection < 60; ++collection, now += 1000 * MS)
+    {
+        const int periods = 60 + collection * 37 % 100;
+        for (int i = 1; i <= periods; ++i)
+        {
+            now += 100 * MS;
+            EXPECT_EQ(hd_heap(peer, static_cast<double>(i) / periods, 0.5), 0);
+            hd_heard(peer, ++number, now, now);
+            whenEmpty = i == 30 ? hd_deadline(peer) - now : whenEmpty;
+            whenFull = hd_deadline(peer) - now;
+        }
+    }
+    EXPECT_LT(whenEmpty, 500 * MS);
+    EXPECT_GT(whenFull, 1100 * MS);
+    EXPECT_EQ(hd_heap(peer, 90, 0.5), -1) << "no share";
+    hd_close(observer);
+}

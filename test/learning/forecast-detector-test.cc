@@ -37,7 +37,7 @@ std::unique_ptr<ForecastDetector>
 MakeDetector(const LatenessNetwork::Weights& weights, std::optional<Nanos> longest = std::nullopt)
 {
     return std::make_unique<ForecastDetector>(std::make_shared<Forecaster>(weights),
-                                              std::make_shared<SharedForecast>(1, PERIOD, false),
+                                              std::make_shared<SharedForecast>(Promise(1, PERIOD)),
                                               PERIOD,
                                               longest);
 }
@@ -111,21 +111,21 @@ TEST(ForecastDetector, TheNetworkDecides)
     nothing.scale.fill(1);
     // A promise would make up for bad forecasts in time, so both weigh mistakes alike.
     const auto tolerated = [](const LatenessNetwork::Weights& weights) {
-        const auto shared = std::make_shared<SharedForecast>(1, PERIOD, false);
-        shared->promise.Fix(1000);
+        const auto shared = std::make_shared<SharedForecast>(Promise(1, PERIOD));
+        shared->fresh.Fix(1000);
         ForecastDetector detector(std::make_shared<Forecaster>(weights), shared, PERIOD, {});
         return ToleratedAfter(detector, 10ms, 11ms);
     };
     EXPECT_GT(tolerated(nothing), 4 * tolerated(Learned()));
 }
 
-TEST(ForecastDetector, NeverWaitsBeyondASilenceThatItWouldTakeForAFailure)
+TEST(ForecastDetector, NeverWaitsMuchLongerThanTheLongestSilence)
 {
     LatenessNetwork::Weights fearful{};
     fearful.scale.fill(1);
     fearful.lastBias.fill(4); // expects heartbeats to be some 50 periods late
     const auto tolerated = [&](Nanos late) {
-        const auto hardlyEverWrong = std::make_shared<SharedForecast>(1e-9, PERIOD, false);
+        const auto hardlyEverWrong = std::make_shared<SharedForecast>(Promise(1e-9, PERIOD));
         ForecastDetector detector(std::make_shared<Forecaster>(fearful),
                                   hardlyEverWrong,
                                   PERIOD,
@@ -137,7 +137,7 @@ TEST(ForecastDetector, NeverWaitsBeyondASilenceThatItWouldTakeForAFailure)
         return std::chrono::duration<double>(*detector.Deadline() - 100 * PERIOD - late).count();
     };
     EXPECT_NEAR(tolerated(0ms), 0.9, 0.01) << "nine periods at least";
-    EXPECT_NEAR(tolerated(500ms), 1.8, 0.05) << "three times the longest silence";
+    EXPECT_NEAR(tolerated(700ms), 1.2, 0.05) << "one and a half times the longest silence";
 }
 
 TEST(ForecastDetector, KeepsToTheLongestSilenceThatItIsGiven)

@@ -23,7 +23,8 @@ Recorded()
     {
         if (i < 700 || i >= 710)
         {
-            path.heartbeats.push_back({1, static_cast<uint64_t>(i), i * 200ms, i * 200ms + 30ms});
+            path.heartbeats.push_back(
+                {1, static_cast<uint64_t>(i), i * 200ms, i * 200ms + 30ms, {}});
         }
     }
     return path;

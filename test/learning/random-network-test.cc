@@ -47,7 +47,7 @@ TEST(ForecastSamples, StandForTheLatestHeartbeatsHoweverManyAreAskedFor)
     ForecastSamples samples(100, 1);
     for (int i = 0; i < ALL; ++i)
     {
-        samples.Add({{}, static_cast<float>(i * 7 % ALL)});
+        samples.Add(static_cast<float>(i * 7 % ALL), [] { return Inputs{}; });
     }
     samples.Finish();
     EXPECT_EQ(samples.Count(), 100000U);

@@ -188,11 +188,13 @@ TEST(NeuralFeaturesAudit, NoFeatureSeesTheTimeSinceTheStart)
 TEST(NeuralFeaturesAudit, NothingButTheWrittenWhitelistReachesAFeature)
 {
     // All that a feature can be made of: a field more, and these lines no longer compile.
-    const auto [kind, peer, sequence, arrived, peerClock, roundTrip, status] = PeerArrival{};
+    const auto [kind, peer, sequence, arrived, peerClock, roundTrip, status, heap, waited] =
+        PeerArrival{};
     const auto [term, lastIndex, commitIndex, leader] = status;
     EXPECT_EQ(kind, PeerArrival::Kind::HEARTBEAT);
     EXPECT_EQ(peer + sequence + term + lastIndex + commitIndex, 0U);
-    EXPECT_EQ(arrived + peerClock + roundTrip, Nanos(0));
+    EXPECT_EQ(arrived + peerClock + roundTrip + waited, Nanos(0));
+    EXPECT_FALSE(heap);
     EXPECT_FALSE(leader);
 }
 

@@ -54,3 +54,39 @@ TEST(WeakPeers, NoneStandsOutWhileMostOthersHaveBeenWeakLately)
     EXPECT_EQ(WhenTheFirstStandsOut({"..wwwwwwwww", "...w"}), "..!......!!");
     EXPECT_EQ(WhenTheFirstStandsOut({"..wwww", "...www", "....ww", ""}), "..!!..");
 }
+
+TEST(WeakPeers, LeadershipMovesEverMoreRarelyWhereEachLeaderIsWeak)
+{
+    using namespace std::chrono_literals;
+    ns3::neural::WeakPeers peers(8, 100ms, {});
+    std::size_t leader = 0;
+    std::vector<int> moves; // s
+    for (int second = 0; second < 1200; ++second)
+    {
+        const std::size_t leading = leader;
+        for (std::size_t peer = 0; peer < 8; ++peer)
+        {
+            peers.SetLeading(peer, peer == leading, second * 1s);
+            if (peers.Take(peer, peer == leading && second >= 100, second * 1s))
+            {
+                leader = (leader + 1) % 8;
+                moves.push_back(second);
+            }
+        }
+    }
+    EXPECT_EQ(moves, (std::vector{100, 101, 122, 163, 244, 405, 726}));
+}
+
+TEST(WeakPeers, AClusterIsUnfamiliarWhereMostPeersAreWeakForLong)
+{
+    using namespace std::chrono_literals;
+    ns3::neural::WeakPeers peers(3, 100ms, {});
+    std::string unfamiliar;
+    for (int second = 0; second <= 60; second += 10)
+    {
+        peers.Take(0, true, second * 1s);
+        peers.Take(1, second >= 30, second * 1s);
+        unfamiliar += peers.IsUnfamiliar() ? '!' : '.';
+    }
+    EXPECT_EQ(unfamiliar, ".....!!");
+}

@@ -261,6 +261,47 @@ TEST(RaftHealth, ALeaderThatIsAboutToFailHandsOverToTheHealthiestVoterWithAllTha
     EXPECT_TRUE(leader.core.IsTransferring());
 }
 
+TEST(RaftHealth, ALeaderThatExpectsAPauseTransfersToAHealthyHeirThatAnswers)
+{
+    const auto stays = std::make_shared<HealthPolicy>(std::set{Health::CRASHED}, ALL);
+
+    const struct
+    {
+        const char* what;
+        std::shared_ptr<const ElectionPolicy> policy;
+        int at;
+        ServerId heir;
+        bool transfers;
+    } cases[] = {{"as asked", nullptr, 3000, 2, true},
+                 {"it was elected at 1000 ms", nullptr, 2900, 2, false},
+                 {"the heir is slow", nullptr, 3000, 3, false},
+                 {"the heir has not answered lately", nullptr, 3000, 4, false},
+                 {"the heir is no member", nullptr, 3000, 9, false},
+                 {"the policy replaces only crashed leaders", stays, 3000, 2, false}};
+
+    for (const auto& each : cases)
+    {
+        Driver leader = Driver::AsLeader(Minding(5, each.policy), 1);
+        leader.now = Ms(each.at);
+        leader.Receive(2, 1, Holds(1));
+        leader.Receive(3, 1, Holds(1));
+        Tell(leader, 3, Health::SLOW);
+        leader.Step(Event{leader.now, 0, TransferLeadership{each.heir, true}});
+        EXPECT_EQ(leader.core.IsTransferring(), each.transfers) << each.what;
+    }
+}
+
+TEST(RaftHealth, CandidatesSpreadOverTenRoundsWhereTheOpinionTellsThem)
+{
+    const auto standsAt = [](Duration round) {
+        Driver follower = MakeFollower(Minding(5));
+        return follower.Step(Event{follower.now, 0.5, Opinion{2, Health::CRASHED, round}}).deadline;
+    };
+    EXPECT_EQ(standsAt(std::chrono::milliseconds(2)), Ms(110));
+    EXPECT_EQ(standsAt(Duration(0)), Ms(600)) << "half of the range of the election timeout";
+    EXPECT_EQ(standsAt(std::chrono::milliseconds(300)), Ms(600)) << "and never more";
+}
+
 TEST(RaftHealth, ALeaderStaysWhereTheOnlyHealthyVoterLacksWhatIsCommitted)
 {
     Driver leader = Driver::AsLeader(Minding(3), 1);

@@ -46,3 +46,24 @@ TEST(HealthyClusters, StillReplaceALeaderWhoseDiskHangsSoonAfterTheStart)
 {
     EXPECT_EQ(ElectionsWon("--profile=vitals --fault=disk-stall@8s+3s:node=leader"), 2);
 }
+
+TEST(HealthyClusters, AModelThatFindsMostServersSlowSaysSo)
+{
+    const auto warns = [](const std::string& options) {
+        const nctest::ProgramResult result = nctest::RunProgramLine(
+            "consensus-scenario --quiet --stack=direct --topology=multi-az --profile=witness "
+            "--detector=neural --duration=40s " +
+            options);
+        return result.errors.find("unlike those of its training") != std::string::npos;
+    };
+    EXPECT_TRUE(warns("--ns3::NodeDisk::MedianLatency=40ms"));
+    EXPECT_FALSE(warns("--fault=slow-cpu@4s:node=leader"));
+}
+
+TEST(HealthyClusters, KeepTheirLeaderWhereTheNetworkLosesOrDelaysHeartbeats)
+{
+    for (const char* options : {"--loss=0.05", "--jitter=20ms"})
+    {
+        EXPECT_EQ(ElectionsWon(std::string("--nodes=3 ") + options), 1) << options;
+    }
+}

@@ -93,6 +93,18 @@ class RealServers(unittest.TestCase):
         self.assertGreater(summary["cluster"]["leaderless_s"], 0.5)
         self.assertGreater(summary["clients"]["availability"], 0.7)
 
+    @unittest.skipUnless(shutil.which("etcd") and os.access("/dev/fuse", os.W_OK), "no etcd-server or FUSE")
+    def test_vitals_tell_a_hanging_disk_and_hosts_pause_as_recorded(self):
+        pauses = self.folder / "recorded.csv"
+        pauses.write_text("start_s,pause_s\n2,0.7\n60,0.7\n")
+        summary = self.run_scenario("--servers=etcd", "--nodes=3", "--duration=13s", "--profile=vitals",
+                                    "--fault=disk-stall@8s+4s:node=2", f"--host-stalls=3={pauses}",
+                                    "--detector=neural,fixed-timeout:timeout=500ms")
+        self.assertEqual(summary["faults"][0]["named"]["noticed"], 2)
+        suspected = [row["target"] for row in rows(self.folder / "suspicions.csv")
+                     if row["detector"] == "fixed-timeout" and 2 < float(row["time_s"]) < 2.7]
+        self.assertEqual(suspected, ["3", "3"])
+
     def test_each_system_elects_a_leader_and_serves_clients(self):
         programs = {"ovsdb": "/usr/sbin/ovsdb-server", "nats": "/usr/sbin/nats-server",
                     "zookeeper:tick=200": "/usr/share/java/zookeeper.jar"}

@@ -51,8 +51,8 @@ silences:
   recordings: {} # files of your own, by name
 
   # As train-forecast has them.
-  random_networks: 3000
-  steps: 30000
+  random_networks: 5000
+  steps: 40000
 
   timeouts: 80 # settings of each rule, from 0.1 to 30 s
   costs: 16 # of the neural detector

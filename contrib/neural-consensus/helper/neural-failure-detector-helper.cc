@@ -6,6 +6,7 @@
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-config.h"
 #include "model/neural/peer-scorer.h"
+#include "model/watch/heap-section.h"
 #include "model/watch/observer-sections.h"
 #include "model/watch/suspicion-section.h"
 
@@ -66,6 +67,7 @@ AttachSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObserver> ob
     if (observer->GetProfile() == neural::Profile::VITALS)
     {
         monitor.AddSection(std::make_shared<VitalsSection>(observer, HostVitals::Of(node)));
+        monitor.AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
     }
 }
 

@@ -66,7 +66,8 @@ RaftHelper::HealthIn(const detection::Opinion& opinion)
 {
     using detection::FailureClass;
     const FailureClass reported = opinion.failureClass.value_or(FailureClass::HEALTHY);
-    switch (opinion.standsOut ? reported : FailureClass::HEALTHY)
+    // A paused leader cannot transfer leadership, as a slow one is asked to.
+    switch (opinion.standsOut && !opinion.overdue ? reported : FailureClass::HEALTHY)
     {
     case FailureClass::PRE_FAILURE:
         return raft::Health::PRE_FAILURE;
@@ -79,15 +80,16 @@ RaftHelper::HealthIn(const detection::Opinion& opinion)
     case FailureClass::BYZANTINE: // which takes a proof
         break;
     }
-    return opinion.suspected ? raft::Health::CRASHED : raft::Health::HEALTHY;
+    return opinion.suspected || opinion.overdue ? raft::Health::CRASHED : raft::Health::HEALTHY;
 }
 
 void
 RaftHelper::Connect(const Ptr<RaftApplication>& server, detection::SuspicionSource& detector)
 {
     detector.Listen([to = PeekPointer(server)](uint32_t peer, const detection::Opinion& opinion) {
-        to->Consider(peer, HealthIn(opinion));
+        to->Consider(peer, HealthIn(opinion), NanoSeconds(opinion.round.count()));
     });
+    detector.Advise([to = PeekPointer(server)](uint32_t heir) { return to->ExpectPause(heir); });
 }
 
 ApplicationContainer

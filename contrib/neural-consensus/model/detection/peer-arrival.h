@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 
 /**
  * @file
@@ -27,6 +28,13 @@ struct PeerStatus
     bool coordinator{false}; //!< whether it says that it decides what comes next: Raft's leader
 };
 
+/** How full a peer says that the heap of its garbage collector is, in shares from 0 to 1. */
+struct HeapReading
+{
+    float young{0}; //!< of the part that takes new objects, and is collected when it is full
+    float old{0};   //!< of the part for objects that have survived
+};
+
 /** A message of the heartbeat protocol that arrived from a peer. */
 struct PeerArrival
 {
@@ -43,6 +51,8 @@ struct PeerArrival
     Nanos peerClock{};    //!< peer's clock when it sent the message
     Nanos roundTrip{};    //!< only for REPLY: from the sending of the heartbeat to `arrived`
     PeerStatus status;
+    std::optional<HeapReading> heap; //!< where a heartbeat carries one
+    Nanos waited{}; //!< for the observer's own processor, up to `arrived`; 0 where it is not known
 };
 
 } // namespace ns3::detection

@@ -24,6 +24,11 @@ struct Opinion
     //! Whether a slow or soon failing peer differs from the others and from its past; only then is
     //! its class worth acting on
     bool standsOut{true};
+    //! Whether its host seems to pause, and waiting on is expected to cost more than an election.
+    //! That is no suspicion. Only after SuspicionSource::Advise().
+    bool overdue{false};
+    //! A round trip with a write in this cluster; 0 unless the peer's host is known to pause
+    std::chrono::nanoseconds round{};
 };
 
 /**
@@ -35,7 +40,8 @@ class SuspicionSource
   public:
     /**
      * Called at each change of mind about a peer, with what the detector thinks now: suspicion or
-     * trust, for SWIM also that a suspect is dead, and another class where the detector names any.
+     * trust, for SWIM also that a suspect is dead, another class where the detector names any,
+     * and that a peer is overdue or no longer.
      */
     using Listener = std::function<void(uint32_t peer, const Opinion& opinion)>;
 
@@ -49,6 +55,17 @@ class SuspicionSource
 
     /** @return what it thinks of a peer now; trust in a peer that it does not watch */
     virtual Opinion OpinionOf(uint32_t peer) const = 0;
+
+    /** Asks the observer's server to transfer leadership; returns whether it begins to. */
+    using Transfer = std::function<bool(uint32_t heir)>;
+
+    /**
+     * The observer's server elects by this detector. One with a forecast then also says which peers
+     * are overdue, and asks for a transfer before its own host pauses. Before the start.
+     */
+    virtual void Advise(const Transfer& /* transfer */)
+    {
+    }
 
     /** @param listener called at every change from now on, in the order of Listen() */
     void Listen(Listener listener)

@@ -14,6 +14,10 @@ namespace
 /** How long a peer is waited for while nothing is known of its path. */
 constexpr int BLIND_PERIODS = 20;
 
+/** The longest wait: so many times the longest silence on record, but at least so many periods. */
+constexpr float LIMIT_FACTOR = 1.5F;
+constexpr float LEAST_LIMIT = 9;
+
 } // namespace
 
 ForecastDetector::ForecastDetector(std::shared_ptr<Forecaster> forecaster,
@@ -45,32 +49,34 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
     {
         return;
     }
-    const bool restarted = !m_path || order == detection::HeartbeatOrder::Verdict::RESTART;
-    if (!m_path)
+    const bool restarted = !m_promise || order == detection::HeartbeatOrder::Verdict::RESTART;
+    if (!m_promise)
     {
-        m_path = &m_shared->paths.try_emplace(arrival.peer, m_period).first->second;
-        m_shared->record.paths = m_shared->paths.size();
+        m_promise = &m_shared->promises.try_emplace(arrival.peer, m_shared->fresh).first->second;
     }
-    const std::optional<Silence> silence = m_path->Add(arrival, restarted, m_shared->record);
+    detection::PeerArrival delivered = arrival; // a pause of the observer is none of the peer
+    delivered.arrived -= arrival.waited;
+    ObserverRecord& record = m_shared->record;
+    const std::optional<Silence> silence = record.Add(delivered, m_period, restarted);
+    const PathRecord& path = record.PathOf(arrival.peer);
     m_failed = !silence || silence->isFailure;
     if (!m_failed)
     {
-        m_shared->promise.Add(m_shared->record.Since(arrival.arrived),
-                              silence->length,
-                              m_waits,
-                              silence->lateness);
+        m_promise->Add(path.Age(), silence->length, m_waits, silence->lateness);
     }
-    m_waits = m_forecaster->Ask(m_path->Describe(m_shared->record)).Find(m_shared->promise.Cost());
-    if (m_shared->promise.IsNew())
+    m_waits = m_forecaster->Ask(record.Describe(arrival.peer)).Find(m_promise->Cost());
+    if (m_promise->IsNew())
     {
         Start(arrival.arrived);
         return;
     }
-    const Nanos wait = std::max(m_path->UntilDue() + Span(m_waits.chosen), m_period / 100);
-    // With a fixed cost the forecast alone decides, so that studies can measure it.
-    const Nanos failure =
-        m_shared->promise.IsFixed() ? wait : Span(m_path->ShortestFailure(m_shared->record));
-    Await(arrival.arrived, arrival.arrived + std::min(wait, failure));
+    Nanos wait = path.UntilDue() + Span(m_waits.chosen);
+    if (!m_promise
+             ->IsFixed()) // otherwise the forecast alone decides, so that studies can measure it
+    {
+        wait = std::min(wait, Span(std::max(LEAST_LIMIT, LIMIT_FACTOR * path.LongestSilence())));
+    }
+    Await(arrival.arrived, arrival.arrived + std::max(wait - arrival.waited, m_period / 100));
 }
 
 Nanos
@@ -82,9 +88,9 @@ ForecastDetector::Span(double periods) const
 void
 ForecastDetector::OnRefuted(bool agreed)
 {
-    if (!m_failed)
+    if (m_promise && !m_failed)
     {
-        m_shared->promise.OnRefuted(agreed);
+        m_promise->OnRefuted(agreed);
     }
 }
 

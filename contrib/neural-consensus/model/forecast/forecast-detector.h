@@ -3,7 +3,7 @@
 #define FORECAST_DETECTOR_H
 
 #include "forecaster.h"
-#include "path-record.h"
+#include "observer-record.h"
 #include "promise.h"
 
 #include "ns3/failure-detector.h"
@@ -20,21 +20,22 @@ namespace ns3::forecast
 /** What the forecast detectors of one observer remember, also when its process restarts. */
 struct SharedForecast
 {
-    /** The parameters are those of Promise. */
-    SharedForecast(double mistakes, Nanos period, bool together)
-        : promise(mistakes, period, together)
+    /** @param first what each peer is promised at first */
+    explicit SharedForecast(const Promise& first)
+        : fresh(first)
     {
     }
 
     ObserverRecord record;
-    std::map<uint32_t, PathRecord> paths; //!< by peer
-    Promise promise;
+    Promise fresh;
+    std::map<uint32_t, Promise> promises; //!< by peer
 };
 
 /**
  * Suspects a peer when its next heartbeat is later than is worth waiting for. A network forecasts
- * how late a healthy peer's may be, from what the observer saw until the last one. Unless the
- * cost of a mistake is fixed, it never waits beyond PathRecord::ShortestFailure().
+ * how late a healthy peer's may be, from what the observer saw until the last one. Unless the cost
+ * of a mistake is fixed, it never waits longer than nine periods or one and a half times
+ * PathRecord::LongestSilence(), whichever is more. No reading of the peer changes this limit.
  *
  * The level is the silence over the one that is tolerated; suspicion begins at 1.
  */
@@ -67,7 +68,7 @@ class ForecastDetector : public detection::FailureDetector
     std::shared_ptr<SharedForecast> m_shared;
     Nanos m_period;
     std::optional<Nanos> m_longest;
-    PathRecord* m_path{nullptr}; //!< of the shared ones, once the peer is known
+    Promise* m_promise{nullptr}; //!< of the shared ones, once the peer is known
     detection::HeartbeatOrder m_order;
     Waits m_waits;                //!< for the next heartbeat
     bool m_failed{false};         //!< whether it came after a failure of the peer

@@ -97,36 +97,34 @@ LatenessNetwork::Shaped(const std::vector<float>& flat)
 }
 
 LatenessNetwork::Weights
-LatenessNetwork::Widened(const std::vector<float>& flat)
+LatenessNetwork::Widened(const std::vector<float>& flat, std::size_t inputs, std::size_t units)
 {
-    constexpr std::size_t FEWER = 31;
-    constexpr std::size_t ADDED = INPUTS - FEWER;
-    constexpr std::size_t EARLIER_SIZE = SIZE - ADDED * (2 + UNITS + OUTPUTS);
-    if (flat.size() != EARLIER_SIZE)
+    const std::size_t size =
+        inputs * (2 + units + OUTPUTS) + units + (units + 1) * (units + OUTPUTS);
+    if (flat.size() != size)
     {
-        throw std::invalid_argument("forecast: expected " + std::to_string(EARLIER_SIZE) +
-                                    " weights");
+        throw std::invalid_argument("forecast: expected " + std::to_string(size) + " weights");
     }
-    std::vector<float> wide;
-    wide.reserve(SIZE);
-    auto next = flat.begin();
-    const auto take = [&](std::ptrdiff_t count) {
-        wide.insert(wide.end(), next, next + count);
+    Weights wide{};
+    wide.scale.fill(1);
+    const float* next = flat.data();
+    const auto take = [&next](auto& row, std::size_t count) {
+        std::copy_n(next, count, row.begin());
         next += count;
     };
-    const auto takeRows = [&](std::size_t rows, float added) {
-        for (std::size_t row = 0; row < rows; ++row)
-        {
-            take(FEWER);
-            wide.insert(wide.end(), ADDED, added);
-        }
+    const auto takeRows = [&take](auto& layer, std::size_t rows, std::size_t count) {
+        std::for_each_n(layer.begin(), rows, [&](auto& row) { take(row, count); });
     };
-    takeRows(1, 0);                                // mean
-    takeRows(1, 1);                                // scale
-    takeRows(UNITS, 0);                            // first
-    take(UNITS + (UNITS + 1) * (UNITS + OUTPUTS)); // firstBias to lastBias
-    takeRows(OUTPUTS, 0);                          // past
-    return Shaped(wide);
+    take(wide.mean, inputs);
+    take(wide.scale, inputs);
+    takeRows(wide.first, units, inputs);
+    take(wide.firstBias, units);
+    takeRows(wide.second, units, units);
+    take(wide.secondBias, units);
+    takeRows(wide.last, OUTPUTS, units);
+    take(wide.lastBias, OUTPUTS);
+    takeRows(wide.past, OUTPUTS, inputs);
+    return Shaped(Flat(wide));
 }
 
 LatenessNetwork::LatenessNetwork(const Weights& weights)

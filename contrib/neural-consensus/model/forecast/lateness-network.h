@@ -13,13 +13,13 @@ namespace ns3::forecast
 {
 
 /**
- * The network that forecasts how late the next heartbeat may be: two layers of 32 units, and
- * connections past them. 4,500 weights, in plain C++.
+ * The network that forecasts how late the next heartbeat may be: two layers of 48 units, and
+ * connections past them. 10,000 weights, in plain C++.
  */
 class LatenessNetwork
 {
   public:
-    static constexpr std::size_t UNITS = 32;
+    static constexpr std::size_t UNITS = 48;
     static constexpr std::size_t OUTPUTS = LatenessDistribution<double>::PARAMETERS;
 
     /** Weights by layer, each by output and then by input. */
@@ -48,13 +48,15 @@ class LatenessNetwork
     static Weights Shaped(const std::vector<float>& flat);
 
     /**
-     * @param flat the weights of a model file of version 5, whose network had the first 31 inputs
-     * @return weights that say the same, and ignore the other inputs
+     * @param flat the weights of a smaller network, as in older model files
+     * @param inputs the first ones, which it had
+     * @param units in each of its layers
+     * @return weights that give the same forecast, and ignore the other inputs
      * @throws std::invalid_argument as Shaped()
      */
-    static Weights Widened(const std::vector<float>& flat);
+    static Weights Widened(const std::vector<float>& flat, std::size_t inputs, std::size_t units);
 
-    /** What the layers said, for training. */
+    /** The activations of the layers, for training. */
     struct Trace
     {
         std::array<float, INPUTS> inputs{};
@@ -66,10 +68,15 @@ class LatenessNetwork
     /** @param weights of the network */
     explicit LatenessNetwork(const Weights& weights);
 
+    const Weights& GetWeights() const
+    {
+        return m_weights;
+    }
+
     /** @return the forecast for what is known */
     LatenessDistribution<double> Forecast(const Inputs& inputs) const;
 
-    /** Likewise, keeping what the layers said. */
+    /** Likewise, keeping the activations. */
     void Run(const Inputs& inputs, Trace& trace) const;
 
   private:

@@ -9,7 +9,7 @@ namespace ns3::forecast
 {
 
 void
-LatenessRecord::Add(Nanos now, float lateness, float unrest, std::size_t paths)
+LatenessRecord::Add(Nanos now, float lateness, float unrest)
 {
     constexpr Nanos FADING_STEP = std::chrono::seconds(20);
     constexpr float BINS_A_LOG = STEPS * 1.44269504F;
@@ -30,7 +30,7 @@ LatenessRecord::Add(Nanos now, float lateness, float unrest, std::size_t paths)
     m_highest = std::max(m_highest, place);
     if (fades || place >= m_lowest)
     {
-        FindTail(paths);
+        FindTail();
     }
 }
 
@@ -51,23 +51,28 @@ LatenessRecord::Fade(Nanos now)
 }
 
 void
-LatenessRecord::FindTail(std::size_t paths)
+LatenessRecord::FindTail()
 {
     m_tail.lateness.fill(Log(0));
+    m_tail.between.fill(Log(0));
     m_tail.warning.fill(0);
-    float wanted = static_cast<float>(std::max<std::size_t>(paths, 1)) / 2;
-    std::size_t rank = 0;
+    float wanted = 0.5F;
+    constexpr std::size_t HALVES = 2 * RANKS - 1; // the last rank has nothing after it
+    std::size_t half = 0;
     Bin later;
     // The first bin has the heartbeats that were not late at all.
-    for (m_lowest = m_highest + 1; m_lowest > 1 && rank < RANKS;)
+    for (m_lowest = m_highest + 1; m_lowest > 1 && half < HALVES;)
     {
         const Bin& bin = m_bins[--m_lowest];
         later.count += bin.count;
         later.unrest += bin.unrest;
-        for (; rank < RANKS && later.count >= wanted; ++rank, wanted *= 4)
+        for (; half < HALVES && later.count >= wanted; ++half, wanted *= 2)
         {
-            m_tail.lateness[rank] = bin.logs / bin.count;
-            m_tail.warning[rank] = later.unrest / later.count - UsualUnrest();
+            (half % 2 == 0 ? m_tail.lateness : m_tail.between)[half / 2] = bin.logs / bin.count;
+            if (half % 2 == 0)
+            {
+                m_tail.warning[half / 2] = later.unrest / later.count - UsualUnrest();
+            }
         }
     }
 }

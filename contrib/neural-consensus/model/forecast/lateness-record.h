@@ -19,20 +19,20 @@ class LatenessRecord
   public:
     static constexpr std::size_t RANKS = 6;
 
-    /** The latest heartbeats: 1, 4, 16 and so on of each path. Half as many do, since they fade. */
+    /** The latest heartbeats: 1, 4, 16 and so on. Half as many do, since they fade. */
     struct Tail
     {
         std::array<float, RANKS> lateness{}; //!< logarithm of the least one among them
         std::array<float, RANKS> warning{};  //!< mean unrest before them, beyond the usual one
+        std::array<float, RANKS> between{};  //!< as `lateness`, for twice as many
     };
 
     /**
      * @param now since the record began
      * @param lateness of a heartbeat, in periods
      * @param unrest of its path before it (PathTrend::Unrest())
-     * @param paths that have a part in the record
      */
-    void Add(Nanos now, float lateness, float unrest, std::size_t paths);
+    void Add(Nanos now, float lateness, float unrest);
 
     const Tail& GetTail() const;
 
@@ -55,14 +55,16 @@ class LatenessRecord
     };
 
     void Fade(Nanos now);
-    void FindTail(std::size_t paths);
+    void FindTail();
 
     Nanos m_faded{};                //!< when counts were last lowered
     std::array<Bin, BINS> m_bins{}; //!< by lateness
     Bin m_all;                      //!< sum of them
     std::size_t m_highest{0};       //!< bin with a heartbeat
     std::size_t m_lowest{1};        //!< bin that has a part in the tail
-    Tail m_tail{{Log(0), Log(0), Log(0), Log(0), Log(0), Log(0)}, {}};
+    Tail m_tail{{Log(0), Log(0), Log(0), Log(0), Log(0), Log(0)},
+                {},
+                {Log(0), Log(0), Log(0), Log(0), Log(0), Log(0)}};
 };
 
 } // namespace ns3::forecast

@@ -14,9 +14,13 @@ namespace
 
 constexpr Nanos QUICKEST_PIECE = std::chrono::seconds(15);
 
-/** A failure is a silence of so many periods, and so many times the longest one on record. */
-constexpr float SHORTEST_FAILURE = 9;
-constexpr float FAILURE_FACTOR = 3;
+/** A rare silence lasts so many periods, and so many times the longest one on record. */
+constexpr float SHORTEST_RARE = 9;
+constexpr float RARE_FACTOR = 3;
+
+/** A stall is a lateness of so many periods. A long one has this share of the fourth highest. */
+constexpr float LEAST_STALL = 0.3F;
+constexpr float LONG_STALL = 0.5F;
 
 /** From this lateness on, in periods, a heartbeat was missed. */
 constexpr float MISSED = 0.7F;
@@ -30,17 +34,21 @@ PathRecord::PathRecord(Nanos period)
              RecentPast(std::chrono::seconds(20)),
              RecentPast(std::chrono::seconds(60)),
              RecentPast(std::chrono::seconds(600))},
-      m_trend(period)
+      m_trend(period),
+      m_stalls(period),
+      m_longStalls(period)
 {
 }
 
 std::optional<Silence>
-PathRecord::Add(const detection::PeerArrival& heartbeat, bool restarted, ObserverRecord& observer)
+PathRecord::Add(const detection::PeerArrival& heartbeat, bool restarted, const Trouble& common)
 {
-    const Nanos now = observer.Since(heartbeat.arrived);
+    m_origin = m_any ? m_origin : heartbeat.arrived;
+    const Nanos now = heartbeat.arrived - m_origin;
     const Nanos delay = heartbeat.arrived - heartbeat.peerClock;
+    const bool losesHeartbeats = heartbeat.sequence > m_sequence + 2;
     const auto silence =
-        m_any && !restarted ? std::optional(SilenceUntil(now, observer)) : std::nullopt;
+        m_any && !restarted ? std::optional(Judge(now, losesHeartbeats, common)) : std::nullopt;
     const bool teaches = silence && !silence->isFailure;
     // Delays cannot rise faster than time goes on: otherwise the peer's clock was set back.
     if (!teaches || delay - m_lastDelay > now - m_arrived + m_period)
@@ -49,29 +57,50 @@ PathRecord::Add(const detection::PeerArrival& heartbeat, bool restarted, Observe
     }
     m_begun = teaches ? m_begun : now;
     m_any = true;
-    Remember(now, delay, teaches ? *silence : Silence{}, observer);
+    m_sequence = heartbeat.sequence;
+    Remember(now, delay, teaches ? *silence : Silence{});
+    if (!silence)
+    {
+        m_heap.Add(std::nullopt, 0, 0); // the empty heap of a new process is no collection
+    }
+    if (m_heap.Add(heartbeat.heap, silence ? silence->length : 0, m_past[0].Get().lateness))
+    {
+        m_stalls.OnCollection(now);
+        m_longStalls.OnCollection(now);
+    }
     return silence;
 }
 
+/** @return the silence until now. If it shows that earlier ones were no failures, learns these. */
 Silence
-PathRecord::SilenceUntil(Nanos now, const ObserverRecord& observer) const
+PathRecord::Judge(Nanos now, bool losesHeartbeats, const Trouble& common)
 {
-    Silence silence{Ratio(now - m_arrived, m_period),
-                    Ratio(std::max(now - m_due, Nanos(0)), m_period)};
-    silence.isFailure = silence.length >= ShortestFailure(observer);
+    Silence silence{Ratio(now - m_arrived, m_period), LatenessAt(m_origin + now)};
+    if (silence.length < SHORTEST_RARE ||
+        silence.length < RARE_FACTOR * std::max(LongestSilence(), 1 + codec::QuickExp(common[0])))
+    {
+        return silence;
+    }
+    const auto earlier =
+        m_rare.Recall({m_due, silence.lateness, m_heap.Estimate()}, losesHeartbeats);
+    for (const StallRecord::Stall& stall : earlier)
+    {
+        m_record.Add(now, stall.lateness, m_record.UsualUnrest());
+        RememberStall(stall);
+    }
+    silence.isFailure = earlier.empty();
     return silence;
-}
-
-float
-PathRecord::ShortestFailure(const ObserverRecord& observer) const
-{
-    const float latest =
-        std::max(m_record.GetTail().lateness[0], observer.lateness.GetTail().lateness[0]);
-    return std::max(SHORTEST_FAILURE, FAILURE_FACTOR * (1 + codec::QuickExp(latest)));
 }
 
 void
-PathRecord::Remember(Nanos now, Nanos delay, const Silence& silence, ObserverRecord& observer)
+PathRecord::RememberStall(const StallRecord::Stall& stall)
+{
+    m_stalls.Add(stall, LEAST_STALL);
+    m_longStalls.Add(stall, LONG_STALL * codec::QuickExp(m_record.GetTail().lateness[1]));
+}
+
+void
+PathRecord::Remember(Nanos now, Nanos delay, const Silence& silence)
 {
     m_lateness = silence.lateness;
     m_delay = Ratio(ExcessOf(now, delay), m_period);
@@ -79,14 +108,14 @@ PathRecord::Remember(Nanos now, Nanos delay, const Silence& silence, ObserverRec
     {
         past.Add(now, m_delay, m_lateness);
     }
-    observer.second.Add(now, m_delay, m_lateness);
-    observer.moment.Add(now, m_delay, m_lateness);
-    const float unrest = m_trend.Unrest();
-    m_record.Add(now, m_lateness, unrest, 1);
-    observer.lateness.Add(now, m_lateness, unrest, observer.paths);
+    m_record.Add(now, m_lateness, m_trend.Unrest());
+    if (m_lateness >= LEAST_STALL)
+    {
+        RememberStall({m_due, m_lateness, m_heap.Estimate()});
+    }
     if (m_lateness > MISSED && silence.length > 1 + MISSED)
     {
-        observer.rhythm.Add(m_due);
+        m_rhythm.Add(m_due);
     }
     m_trend.Add(m_delay, silence.length);
     const double early = std::min(m_delay - m_trend.LastingDelay(), 1.0F);
@@ -123,9 +152,53 @@ PathRecord::UntilDue() const
     return m_due - m_arrived;
 }
 
-Inputs
-PathRecord::Describe(const ObserverRecord& observer) const
+float
+PathRecord::LatenessAt(Nanos arrival) const
 {
+    return Ratio(std::max(arrival - m_origin - m_due, Nanos(0)), m_period);
+}
+
+Nanos
+PathRecord::Age() const
+{
+    return m_arrived;
+}
+
+float
+PathRecord::LongestSilence() const
+{
+    return 1 + codec::QuickExp(m_record.GetTail().lateness[0]);
+}
+
+Trouble
+PathRecord::TroubleAt(Nanos now) const
+{
+    const Nanos silence = now - m_origin - m_arrived;
+    Trouble trouble = NO_TROUBLE;
+    if (m_any && silence < std::chrono::minutes(10))
+    {
+        const auto& tail = m_record.GetTail().lateness;
+        std::copy(tail.begin(), tail.end(), trouble.begin());
+    }
+    for (std::size_t i = 0; m_any && i < 2; ++i)
+    {
+        if (silence <= std::chrono::seconds(i == 0 ? 1 : 5))
+        {
+            trouble[LatenessRecord::RANKS + 2 * i] = Log(m_past[i].Get().delay);
+            trouble[LatenessRecord::RANKS + 2 * i + 1] = Log(m_past[i].Get().lateness);
+        }
+    }
+    return trouble;
+}
+
+Inputs
+PathRecord::Describe(const Trouble& common) const
+{
+    Trouble worst = TroubleAt(m_origin + m_arrived);
+    for (std::size_t i = 0; i < worst.size(); ++i)
+    {
+        worst[i] = std::max(worst[i], common[i]);
+    }
     Inputs inputs{};
     auto next = inputs.begin();
     const auto append = [&next](const auto& values, std::size_t from, std::size_t count) {
@@ -141,28 +214,32 @@ PathRecord::Describe(const ObserverRecord& observer) const
         *next++ = Log(seen.lateness);
         *next++ = Log(1.05F - std::min(1.0F, seen.count / sent));
     }
-    const LatenessRecord::Tail& tail = observer.lateness.GetTail();
-    append(m_record.GetTail().lateness, 0, 4);
+    const LatenessRecord::Tail& tail = m_record.GetTail();
     append(tail.lateness, 0, 4);
-    for (const RecentPast* past : {&observer.second, &observer.moment})
-    {
-        *next++ = Log(past->Get().delay);
-        *next++ = Log(past->Get().lateness);
-    }
-    const float tenSeconds = Ratio(std::chrono::seconds(10), m_period);
-    *next++ = Log(m_record.Count() / tenSeconds);
-    *next++ = Log(observer.lateness.Count() / static_cast<float>(observer.paths) / tenSeconds);
+    append(worst, 0, 4);
+    append(worst, LatenessRecord::RANKS, 4);
+    next = std::fill_n(next, 2, Log(m_record.Count() / Ratio(std::chrono::seconds(10), m_period)));
     append(m_trend.Describe(), 0, PathTrend::INPUTS);
-    append(observer.rhythm.Describe(m_due), 0, 4);
-    append(tail.lateness, 4, 2);
+    append(m_rhythm.Describe(m_due), 0, 4);
+    append(worst, 4, 2);
     for (std::size_t rank = 0; rank < 3; ++rank)
     {
-        *next++ = Log(0.03F + tail.lateness[rank] - tail.lateness[rank + 1]);
+        *next++ = Log(0.03F + worst[rank] - worst[rank + 1]);
     }
     *next++ = tail.warning[1];
     *next++ = tail.warning[3];
-    *next++ = m_trend.Unrest() - observer.lateness.UsualUnrest();
+    *next++ = m_trend.Unrest() - m_record.UsualUnrest();
     *next++ = Log(Ratio(m_period, std::chrono::seconds(1)));
+    const auto heap = m_heap.Estimate();
+    append(m_stalls.Describe(m_due, heap), 0, StallRecord::INPUTS);
+    append(m_longStalls.Describe(m_due, heap), 0, StallRecord::INPUTS);
+    append(m_heap.Describe(), 0, HeapRecord::INPUTS);
+    append(tail.between, 0, 4);
+    for (std::size_t rank = 1; rank < 3; ++rank)
+    {
+        *next++ = Log(0.03F + tail.lateness[rank] - tail.between[rank]);
+        *next++ = Log(0.03F + tail.between[rank] - tail.lateness[rank + 1]);
+    }
     return inputs;
 }
 

@@ -44,6 +44,9 @@ constexpr double USUAL_DISSENT = 10;
  *  until so many speak against it. */
 constexpr double TRUST = 2;
 
+/** All promised mistakes are not worth making for less than this share of a period in each wait. */
+constexpr double LEAST_GAIN = 0.03;
+
 /** Share of the promise that is planned for. Silences that look like failures take the rest. */
 constexpr double PLANNED = 0.85;
 
@@ -130,6 +133,7 @@ Promise::Cost() const
     const double dissent = m_together ? (USUAL_DISSENT + m_refuted) / (1 + m_agreed) : 1;
     const double allowed = m_allowed * young * dissent;
     const std::array<double, COSTS> rates = Rates();
+    const double least = LEAST_GAIN / allowed;
     double cost = LEAST_COST;
     for (std::size_t i = 1; i < COSTS && rates[i - 1] > allowed; ++i, cost *= COST_STEP)
     {
@@ -137,10 +141,10 @@ Promise::Cost() const
         {
             // Between the two the logarithms follow a straight line.
             const double way = std::log(rates[i - 1] / allowed) / std::log(rates[i - 1] / rates[i]);
-            return cost * std::pow(COST_STEP, way);
+            return std::max(least, cost * std::pow(COST_STEP, way));
         }
     }
-    return cost;
+    return std::max(least, cost);
 }
 
 } // namespace ns3::forecast

@@ -14,8 +14,8 @@ namespace ns3::forecast
 {
 
 /**
- * Learns what a mistake has to cost in this network, so that healthy peers are suspected as
- * often as promised. For all peers of one observer.
+ * Learns what a mistake has to cost on one path, so that its healthy peer is suspected as often as
+ * promised.
  */
 class Promise
 {
@@ -23,7 +23,7 @@ class Promise
     using Nanos = detection::Nanos;
 
     /**
-     * @param mistakes an hour and pair, above 0
+     * @param mistakes an hour, above 0
      * @param period of the heartbeats
      * @param together whether a suspicion only counts where other observers agree
      */
@@ -65,7 +65,7 @@ class Promise
     double m_allowed;                       //!< mistakes a period
     Nanos m_now{};                          //!< of the last heartbeat
     Nanos m_faded{};                        //!< when counts were last lowered
-    double m_periods{0};                    //!< of all peers, that count
+    double m_periods{0};                    //!< that count
     std::array<double, COSTS> m_expected{}; //!< mistakes, by the forecasts
     std::array<double, COSTS> m_made{};     //!< those there would have been
     double m_refuted{0};                    //!< own suspicions, where others have to agree

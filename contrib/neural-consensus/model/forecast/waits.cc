@@ -3,6 +3,7 @@
 
 #include "model/codec/wide-vectors.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace ns3::forecast
@@ -125,6 +126,38 @@ Outlook::Find(double cost) const
     Waits waits = m_waits;
     waits.chosen = AllChoices().lateness[FindCheapest(AllChoices().lateness, m_chances, cost, 0)];
     return waits;
+}
+
+double
+Outlook::ExpectedWait(double from, double to) const
+{
+    const auto& lateness = AllChoices().lateness;
+    double wait = 0;
+    for (std::size_t i = 1; i < MOMENTS && lateness[i - 1] < to; ++i)
+    {
+        const double span = std::min(lateness[i], to) - std::max(lateness[i - 1], from);
+        wait += std::max(span, 0.0) * (m_chances[i - 1] + m_chances[i]) / 2;
+    }
+    return wait;
+}
+
+double
+Outlook::Patience(double cost) const
+{
+    const auto& lateness = AllChoices().lateness;
+    std::size_t best = 0;
+    double least = cost * m_chances[0];
+    double wait = 0;
+    for (std::size_t i = 1; i < MOMENTS; ++i)
+    {
+        wait += (lateness[i] - lateness[i - 1]) * (m_chances[i - 1] + m_chances[i]) / 2;
+        if (const double total = wait + cost * m_chances[i]; total < least)
+        {
+            least = total;
+            best = i;
+        }
+    }
+    return lateness[best];
 }
 
 } // namespace ns3::forecast

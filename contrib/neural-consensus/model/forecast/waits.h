@@ -47,6 +47,15 @@ class Outlook
     /** @param cost of a mistake, in periods */
     Waits Find(double cost) const;
 
+    /** @return how much of the time between two latenesses is expected to be spent waiting */
+    double ExpectedWait(double from, double to) const;
+
+    /**
+     * @param cost of giving up, in periods
+     * @return the lateness at which to give up, so that waiting and giving up cost least together
+     */
+    double Patience(double cost) const;
+
   private:
     std::array<float, MOMENTS> m_chances{}; //!< that the heartbeat is later
     Waits m_waits;                          //!< without the chosen one

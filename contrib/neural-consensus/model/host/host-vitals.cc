@@ -106,6 +106,12 @@ HostVitals::SetConsumed(HostGauge gauge, std::function<double()> consumed)
 }
 
 void
+HostVitals::SetSource(std::function<HostReading()> source)
+{
+    m_source = std::move(source);
+}
+
+void
 HostVitals::SetFrameErrors(double share)
 {
     const Time now = Simulator::Now();
@@ -136,6 +142,7 @@ HostVitals::DoDispose()
     m_normal = nullptr;
     m_uniform = nullptr;
     m_consumed = {};
+    m_source = nullptr;
     Object::DoDispose();
 }
 
@@ -143,7 +150,12 @@ const HostReading&
 HostVitals::Read()
 {
     const int64_t second = Simulator::Now().GetNanoSeconds() / 1'000'000'000;
-    if (second != m_second)
+    if (second != m_second && m_source)
+    {
+        m_second = second;
+        m_reading = m_source();
+    }
+    else if (second != m_second)
     {
         Live(m_second < 0 ? 0 : second - m_second);
         m_second = second;

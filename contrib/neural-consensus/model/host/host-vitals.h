@@ -69,6 +69,10 @@ class HostVitals : public Object
      */
     void SetConsumed(HostGauge gauge, std::function<double()> consumed);
 
+    /** @param source is asked once a second in place of the simulated instruments; for real hosts
+     */
+    void SetSource(std::function<HostReading()> source);
+
     /** @param share of frames that the NIC spoils from now on */
     void SetFrameErrors(double share);
 
@@ -101,6 +105,7 @@ class HostVitals : public Object
     Ptr<NormalRandomVariable> m_normal;                          //!< standard normal
     Ptr<UniformRandomVariable> m_uniform;                        //!< from 0 to 1
     std::array<std::function<double()>, HOST_GAUGES> m_consumed; //!< may be empty
+    std::function<HostReading()> m_source;                       //!< may be empty
     int64_t m_second{-1}; //!< that m_reading is of; -1 before the first
     HostReading m_reading;
     // The life of a healthy host.

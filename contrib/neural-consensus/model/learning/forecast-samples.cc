@@ -16,20 +16,17 @@ IsLater(const Sample& a, const Sample& b)
     return a.lateness > b.lateness;
 }
 
+/** Puts a sample into a heap, in place of the least late one if the heap is full. */
 void
-KeepIfLate(const Sample& sample, std::size_t most, std::vector<Sample>& heap)
+Keep(const Sample& sample, std::size_t most, std::vector<Sample>& heap)
 {
-    if (heap.size() < most)
-    {
-        heap.push_back(sample);
-        std::push_heap(heap.begin(), heap.end(), IsLater);
-    }
-    else if (IsLater(sample, heap.front()))
+    if (heap.size() == most)
     {
         std::pop_heap(heap.begin(), heap.end(), IsLater);
-        heap.back() = sample;
-        std::push_heap(heap.begin(), heap.end(), IsLater);
+        heap.pop_back();
     }
+    heap.push_back(sample);
+    std::push_heap(heap.begin(), heap.end(), IsLater);
 }
 
 } // namespace
@@ -41,22 +38,25 @@ ForecastSamples::ForecastSamples(std::size_t most, uint64_t seed)
 }
 
 void
-ForecastSamples::Add(const Sample& sample)
+ForecastSamples::Add(float lateness, const std::function<Inputs()>& describe)
 {
     ++m_count;
     double lot = m_draws.Share();
     for (auto part = m_latest.begin(); part != m_latest.end() && lot < 1; ++part, lot *= SMALLER)
     {
-        KeepIfLate(sample, m_most, *part);
+        if (part->size() < m_most || lateness > part->front().lateness)
+        {
+            Keep({describe(), lateness}, m_most, *part);
+        }
     }
     // Each sample stays with the same chance, however many follow (reservoir sampling).
     if (m_some.size() < 3 * m_most)
     {
-        m_some.push_back(sample);
+        m_some.push_back({describe(), lateness});
     }
     else if (const std::size_t place = m_draws.Below(m_count); place < m_some.size())
     {
-        m_some[place] = sample;
+        m_some[place] = {describe(), lateness};
     }
 }
 
@@ -107,9 +107,8 @@ SampleCollector::SampleCollector(Nanos period,
                                  ForecastSamples& samples)
     : m_observer(std::move(observer)),
       m_samples(samples),
-      m_path(period)
+      m_period(period)
 {
-    ++m_observer->paths;
 }
 
 void
@@ -128,11 +127,13 @@ SampleCollector::OnArrival(const detection::PeerArrival& arrival)
     {
         return;
     }
-    if (const auto silence = m_path.Add(arrival, order == Verdict::RESTART, *m_observer))
+    if (m_common && order == Verdict::NEXT)
     {
-        m_samples.Add({m_known, silence->lateness});
+        const PathRecord& path = m_observer->PathOf(arrival.peer);
+        m_samples.Add(path.LatenessAt(arrival.arrived), [&] { return path.Describe(*m_common); });
     }
-    m_known = m_path.Describe(*m_observer);
+    m_observer->Add(arrival, m_period, order == Verdict::RESTART);
+    m_common = m_observer->Common();
 }
 
 double
@@ -170,6 +171,7 @@ SamplesOf(const Observed& observed, std::size_t most, uint64_t seed)
         arrival.sequence = heard.sequence;
         arrival.peerClock = heard.sent;
         arrival.arrived = heard.arrived;
+        arrival.heap = heard.heap;
         peers[heard.peer - 1]->OnArrival(arrival);
     }
     samples.Finish();

@@ -3,7 +3,7 @@
 #define FORECAST_SAMPLES_H
 
 #include "model/codec/draws.h"
-#include "model/forecast/path-record.h"
+#include "model/forecast/observer-record.h"
 #include "observed.h"
 
 #include "ns3/failure-detector.h"
@@ -12,6 +12,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -47,7 +48,11 @@ class ForecastSamples
      */
     ForecastSamples(std::size_t most, uint64_t seed);
 
-    void Add(const Sample& sample);
+    /**
+     * @param lateness of a heartbeat, in periods
+     * @param describe what was known before it; called only for the few samples that are kept
+     */
+    void Add(float lateness, const std::function<Inputs()>& describe);
 
     /** Puts samples in order, after the last Add(). */
     void Finish();
@@ -94,9 +99,9 @@ class SampleCollector : public detection::FailureDetector
   private:
     std::shared_ptr<ObserverRecord> m_observer;
     ForecastSamples& m_samples;
-    PathRecord m_path;
+    Nanos m_period;
     detection::HeartbeatOrder m_order;
-    Inputs m_known{}; //!< as of the last heartbeat
+    std::optional<Trouble> m_common; //!< as of the last heartbeat, if there was one
 };
 
 /**

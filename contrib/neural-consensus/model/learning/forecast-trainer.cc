@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "forecast-trainer.h"
 
-#include "derivative.h"
+#include "forecast-gradient.h"
 #include "model/codec/draws.h"
 #include "random-network.h"
 
@@ -18,10 +18,6 @@ namespace
 {
 
 using Weights = LatenessNetwork::Weights;
-using Trace = LatenessNetwork::Trace;
-using Outputs = std::array<float, LatenessNetwork::OUTPUTS>;
-using Number = Derivative<LatenessNetwork::OUTPUTS>;
-using Distribution = LatenessDistribution<Number>;
 
 constexpr std::size_t RAREST = 2; //!< heartbeats that are later, at least, than one that is drawn
 constexpr double COMMONEST = 0.3; //!< share of heartbeats that are later, at most
@@ -46,104 +42,14 @@ struct Contrast
     float limit{0};  //!< the lateness
 };
 
-Distribution
-DistributionOf(const Outputs& outputs)
-{
-    Distribution::Parameters raw;
-    for (std::size_t i = 0; i < raw.size(); ++i)
-    {
-        raw[i] = Number::Parameter(outputs[i], i);
-    }
-    return Distribution(raw);
-}
-
-/** @return the loss of telling a sample that is later from all others */
-Number
-LossOf(const Contrast& contrast, const Sample& sample, bool isLater, const Outputs& outputs)
-{
-    const Distribution distribution = DistributionOf(outputs);
-    const Number survival = distribution.Survival(Distribution::Moment(contrast.limit)) + 1e-12;
-    const Number odds = survival / contrast.share;
-    if (!isLater)
-    {
-        return log(odds + 1.0);
-    }
-    const Number density =
-        distribution.Density(Distribution::Moment(std::max(sample.lateness, LEAST_LATENESS))) +
-        1e-12;
-    return log(1.0 / odds + 1.0) - log(density / survival);
-}
-
-/** Adds to the gradient of a layer. The inputs are a copy, so that the loop is one of vectors. */
-template <std::size_t IN, std::size_t OUT>
-void
-AddGradient(const std::array<float, IN> inputs,
-            const std::array<float, OUT>& deltas,
-            std::array<std::array<float, IN>, OUT>& gradient)
-{
-    for (std::size_t out = 0; out < OUT; ++out)
-    {
-        const float delta = deltas[out];
-        for (std::size_t in = 0; in < IN; ++in)
-        {
-            gradient[out][in] += delta * inputs[in];
-        }
-    }
-}
-
-/** @return the gradient by the units below a layer, before their tanh, given their activations */
-template <std::size_t IN, std::size_t OUT>
-std::array<float, IN>
-GradientBelow(const std::array<std::array<float, IN>, OUT>& weights,
-              const std::array<float, OUT>& deltas,
-              const std::array<float, IN>& activations)
-{
-    std::array<float, IN> below{};
-    for (std::size_t out = 0; out < OUT; ++out)
-    {
-        for (std::size_t in = 0; in < IN; ++in)
-        {
-            below[in] += deltas[out] * weights[out][in];
-        }
-    }
-    for (std::size_t in = 0; in < IN; ++in)
-    {
-        below[in] *= 1 - activations[in] * activations[in];
-    }
-    return below;
-}
-
-template <std::size_t COUNT>
-void
-AddTo(std::array<float, COUNT>& sum, const std::array<float, COUNT>& more)
-{
-    std::transform(sum.begin(), sum.end(), more.begin(), sum.begin(), std::plus<>());
-}
-
-/** Adds what a sample says to the gradient of all weights. */
-void
-Backpropagate(const Weights& weights, const Trace& trace, const Outputs& deltas, Weights& gradient)
-{
-    const auto second = GradientBelow(weights.last, deltas, trace.second);
-    const auto first = GradientBelow(weights.second, second, trace.first);
-    AddTo(gradient.lastBias, deltas);
-    AddGradient(trace.inputs, deltas, gradient.past);
-    AddGradient(trace.second, deltas, gradient.last);
-    AddTo(gradient.secondBias, second);
-    AddGradient(trace.first, second, gradient.second);
-    AddTo(gradient.firstBias, first);
-    AddGradient(trace.inputs, first, gradient.first);
-}
-
 /** Steps against the gradient (AdamW, Loshchilov & Hutter 2019). */
 class AdamW
 {
   public:
-    void Step(Weights& weights, const Weights& gradient, double rate)
+    void Step(Weights& weights, const Weights& gradient, double rate, double decay)
     {
         constexpr double FIRST = 0.9;
         constexpr double SECOND = 0.999;
-        constexpr double DECAY = 0.1;
         constexpr double LONGEST = 5;
         constexpr std::size_t FIXED = 2 * INPUTS; // mean and scale of the inputs stay
         std::vector<float> values = LatenessNetwork::Flat(weights);
@@ -163,7 +69,7 @@ class AdamW
             m_first[i] = FIRST * m_first[i] + (1 - FIRST) * delta;
             m_second[i] = SECOND * m_second[i] + (1 - SECOND) * delta * delta;
             const double step = m_first[i] / first / (std::sqrt(m_second[i] / second) + 1e-8);
-            values[i] -= static_cast<float>(rate * (step + DECAY * values[i]));
+            values[i] -= static_cast<float>(rate * (step + decay * values[i]));
         }
         weights = LatenessNetwork::Shaped(values);
     }
@@ -254,7 +160,7 @@ StartForecast(const std::vector<ForecastCourse>& courses, uint64_t seed)
     Initialise(weights.second, 1, draws);
     Initialise(weights.last, 0.1, draws);
     Initialise(weights.past, 0.1, draws);
-    constexpr std::size_t COMPONENTS = Distribution::HELD_UP;
+    constexpr std::size_t COMPONENTS = LatenessDistribution<double>::HELD_UP;
     weights.lastBias.fill(0.5);
     for (std::size_t i = 0; i < COMPONENTS; ++i)
     {
@@ -274,21 +180,16 @@ LearnForecast(const Weights& weights,
     Weights learned = weights;
     Draws draws(training.seed);
     AdamW optimiser;
-    Trace trace;
     for (std::size_t step = 0; step < training.steps; ++step)
     {
         Weights gradient{};
         const LatenessNetwork network(learned);
         const auto learn = [&](const Contrast& contrast, const Sample& sample, bool isLater) {
-            network.Run(sample.known, trace);
-            const Number loss = LossOf(contrast, sample, isLater, trace.outputs);
-            Outputs deltas{};
             const auto rows = static_cast<double>(training.networks * training.samples);
-            for (std::size_t i = 0; i < deltas.size(); ++i)
-            {
-                deltas[i] = static_cast<float>(loss.by[i] / rows);
-            }
-            Backpropagate(learned, trace, deltas, gradient);
+            AddGradient(network,
+                        {&sample, isLater, contrast.limit, contrast.share},
+                        1 / rows,
+                        gradient);
         };
         for (std::size_t i = 0; i < training.networks; ++i)
         {
@@ -299,7 +200,7 @@ LearnForecast(const Weights& weights,
                 learn(contrast, (*contrast.some)[draws.Below(contrast.some->size())], false);
             }
         }
-        optimiser.Step(learned, gradient, RateAt(step, training));
+        optimiser.Step(learned, gradient, RateAt(step, training), training.weightDecay);
         if (training.progress)
         {
             training.progress(step + 1, training.steps);
@@ -314,7 +215,7 @@ AdaptForecast(const Weights& weights,
               uint64_t seed,
               std::function<void(uint64_t, uint64_t)> progress)
 {
-    constexpr uint64_t NETWORKS = 60;
+    constexpr uint64_t NETWORKS = 120;
     constexpr double HOURS = 2;
     constexpr std::size_t SAMPLES = 200;
     std::vector<ForecastCourse> courses(2);
@@ -322,8 +223,8 @@ AdaptForecast(const Weights& weights,
     courses[1].weight = 3;
     for (uint64_t i = 0; i < NETWORKS; ++i)
     {
-        courses[1].networks.push_back(
-            SamplesOf(MakeRandomNetwork(1000 * seed + i, HOURS), SAMPLES, seed));
+        const auto make = i % 2 == 0 ? MakeRandomNetwork : MakeRandomHosts;
+        courses[1].networks.push_back(SamplesOf(make(1000 * seed + i, HOURS), SAMPLES, seed));
     }
     ForecastTraining training;
     training.steps = 1000;

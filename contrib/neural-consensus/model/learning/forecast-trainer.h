@@ -17,9 +17,10 @@ namespace ns3::forecast
 struct ForecastTraining
 {
     std::size_t steps{8000};   //!< of gradient descent
-    std::size_t networks{48};  //!< drawn in each step
-    std::size_t samples{8};    //!< of each sort, from each of them
-    double learningRate{8e-3}; //!< at its highest
+    std::size_t networks{96};  //!< drawn in each step
+    std::size_t samples{4};    //!< of each sort, from each of them
+    double learningRate{4e-3}; //!< at its highest
+    double weightDecay{0.04};
     uint64_t seed{1};
     //! Hears of each step, and how many there are; may be empty
     std::function<void(uint64_t step, uint64_t steps)> progress;
@@ -51,8 +52,8 @@ LatenessNetwork::Weights LearnForecast(const LatenessNetwork::Weights& weights,
                                        const ForecastTraining& training);
 
 /**
- * Learns on from heartbeats of one's own network. Networks that are made up keep it from forgetting
- * what is rare there.
+ * Learns on from heartbeats of one's own network. Networks and hosts that are made up keep it from
+ * forgetting what is rare there.
  * @param weights to begin with
  * @param recordings of healthy servers, at least one
  * @param seed of all that is random

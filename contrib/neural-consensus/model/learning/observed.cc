@@ -49,7 +49,8 @@ VaryPath(const Observed& path, uint32_t peer, const Variation& variation, Draws&
             varied.push_back({peer,
                               number / variation.every,
                               stretched(heard.sent + later),
-                              varied.empty() ? arrived : std::max(arrived, varied.back().arrived)});
+                              varied.empty() ? arrived : std::max(arrived, varied.back().arrived),
+                              heard.heap});
         }
     }
     return varied;

@@ -5,6 +5,7 @@
 #include "model/forecast/periods.h"
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 namespace ns3::forecast
@@ -17,6 +18,7 @@ struct Heard
     uint64_t sequence{0};
     Nanos sent{};
     Nanos arrived{};
+    std::optional<detection::HeapReading> heap;
 };
 
 /** The heartbeats that one observer got from healthy peers. */

@@ -2,11 +2,14 @@
 #include "random-network.h"
 
 #include "model/codec/draws.h"
+#include "model/stalls/random-life.h"
 #include "stall-distribution.h"
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cmath>
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -85,6 +88,16 @@ struct Network
           handover(StallDistribution::Handover(0.3, draws)),
           difference(draws.Chance(0.5) ? 0 : draws.Between(0, 1))
     {
+    }
+
+    /** Leaves little of the troubles, as in a data centre. */
+    void Calm(Draws& draws)
+    {
+        queue = draws.Scale(1e-5, 2e-3);
+        jitter = 0;
+        sending = draws.Chance(0.6) ? 0.01 : draws.Scale(1e-4, 0.02);
+        loss = draws.Chance(0.2) ? draws.Scale(1e-5, 1e-3) : 0;
+        route = cycle.length = spells.gap = path.gap = host.gap = burst.gap = handover.gap = NEVER;
     }
 
     uint32_t peers;
@@ -238,14 +251,67 @@ class Path
     double m_latest{0}; //!< arrival
 };
 
-} // namespace
+double
+InSeconds(Nanos time)
+{
+    return std::chrono::duration<double>(time).count();
+}
 
+/** The host of a peer. */
+struct Sender
+{
+    stalls::HostLife life{{}, {}, Nanos(1)};
+    bool tellsHeap{false};
+    //! Whether all heartbeats that are due in a pause leave at its end; otherwise only one does
+    bool catchesUp{false};
+};
+
+/** @return what arrives of the heartbeats of one peer */
+std::vector<Heard>
+Send(uint32_t peer,
+     const Sender& sender,
+     Path& path,
+     const Network& network,
+     double end,
+     Draws& draws)
+{
+    std::vector<Heard> heard;
+    auto pause = sender.life.Pauses().begin();
+    double resumes = 0;
+    uint64_t sequence = 0;
+    for (double due = network.period * draws.Share(); due < end; due += network.period)
+    {
+        const double planned =
+            std::max(0.0, due + network.sending * network.period * draws.Between(-1, 1));
+        for (; pause != sender.life.Pauses().end() &&
+               InSeconds(pause->start) <= std::max(planned, resumes);
+             ++pause)
+        {
+            resumes = std::max(resumes, InSeconds(pause->start + pause->length));
+        }
+        const double sent = std::max(planned, resumes);
+        due = sender.catchesUp || sent < due + network.period ? due : sent;
+        ++sequence;
+        if (const auto arrived = path.Carry(sent))
+        {
+            heard.push_back({peer,
+                             sequence,
+                             ToNanos(sender.catchesUp ? planned : sent),
+                             ToNanos(*arrived),
+                             sender.tellsHeap ? sender.life.HeapAt(ToNanos(sent)) : std::nullopt});
+        }
+    }
+    return heard;
+}
+
+/** @param makeSender for a peer and the seconds that it has to live */
 Observed
-MakeRandomNetwork(uint64_t seed, double hours)
+Observe(const Network& network,
+        double hours,
+        Draws& draws,
+        const std::function<Sender(uint32_t, double)>& makeSender)
 {
     constexpr double USUAL_PERIOD = 0.1;
-    Draws draws(seed);
-    const Network network(draws);
     const double duration = hours * 3600 * network.period / USUAL_PERIOD / network.peers;
     std::vector<Stall> own;
     network.host.Append(0, duration, draws, own);
@@ -254,21 +320,44 @@ MakeRandomNetwork(uint64_t seed, double hours)
     for (uint32_t peer = 1; peer <= network.peers; ++peer)
     {
         Path path(network, duration, own, draws);
-        std::vector<Heard> heard;
-        uint64_t sequence = 0;
-        for (double due = network.period * draws.Share(); due < duration; due += network.period)
-        {
-            const double sent =
-                std::max(0.0, due + network.sending * network.period * draws.Between(-1, 1));
-            ++sequence;
-            if (const auto arrived = path.Carry(sent))
-            {
-                heard.push_back({peer, sequence, ToNanos(sent), ToNanos(*arrived)});
-            }
-        }
-        made.AddPeer(heard);
+        made.AddPeer(Send(peer, makeSender(peer, duration), path, network, duration, draws));
     }
     return made;
+}
+
+} // namespace
+
+Observed
+MakeRandomNetwork(uint64_t seed, double hours)
+{
+    Draws draws(seed);
+    return Observe(Network(draws), hours, draws, [](uint32_t, double) { return Sender{}; });
+}
+
+Observed
+MakeRandomHosts(uint64_t seed, double hours)
+{
+    Draws draws(seed);
+    Network network(draws);
+    network.peers = draws.Chance(0.7) ? 1 : 2 + static_cast<uint32_t>(draws.Below(3));
+    network.period = draws.Chance(0.7) ? 0.1 : draws.Scale(0.03, 0.5);
+    if (draws.Chance(0.85))
+    {
+        network.Calm(draws);
+    }
+    const bool tellsHeap = draws.Chance(0.55);
+    const bool isMeasured = tellsHeap && draws.Chance(0.5);
+    const bool catchesUp = draws.Chance(0.4);
+    const bool areAlike = draws.Chance(0.6);
+    return Observe(network, hours, draws, [&](uint32_t peer, double duration) {
+        const uint64_t own = ~(8 * seed + peer);
+        return Sender{stalls::MakeRandomLife(areAlike ? ~(8 * seed) : own,
+                                             3 * own,
+                                             ToNanos(duration + 60),
+                                             isMeasured),
+                      tellsHeap,
+                      catchesUp};
+    });
 }
 
 } // namespace ns3::forecast

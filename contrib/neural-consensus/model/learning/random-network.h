@@ -23,6 +23,12 @@ namespace ns3::forecast
  */
 Observed MakeRandomNetwork(uint64_t seed, double hours);
 
+/**
+ * Makes up a cluster whose hosts stall (stalls::MakeRandomLife()), mostly on a calm network. In
+ * half of the clusters, heartbeats tell the heap. The parameters are as for MakeRandomNetwork().
+ */
+Observed MakeRandomHosts(uint64_t seed, double hours);
+
 } // namespace ns3::forecast
 
 #endif /* RANDOM_NETWORK_H */

@@ -42,7 +42,40 @@ Read(const std::string& path)
                : ReadModelFile(path);
 }
 
-/** @return the forecast of a model file, which all detectors share that use it at the time */
+std::unique_ptr<detection::FailureDetector>
+MakeNeural(detection::DetectorParameterReader& keys,
+           detection::Nanos period,
+           detection::ObserverMemory& memory)
+{
+    const std::string model = keys.Text("model", USUAL_MODEL);
+    const double mistakes = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
+    const detection::Nanos longest = keys.Duration("timeout", detection::Nanos(0), false);
+    const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
+    if (!memory.kept)
+    {
+        forecast::Promise promise(mistakes, period, keys.Has("gossip"));
+        if (cost < HUGE_VAL)
+        {
+            promise.Fix(cost);
+        }
+        memory.kept = std::make_shared<SharedForecast>(promise);
+    }
+    const auto shared = std::static_pointer_cast<SharedForecast>(memory.kept);
+    return std::make_unique<ForecastDetector>(ForecasterOf(model),
+                                              shared,
+                                              period,
+                                              longest > detection::Nanos(0) ? std::optional(longest)
+                                                                            : std::nullopt);
+}
+
+/** Before main(), as ns-3 registers its types. */
+[[maybe_unused]] const bool REGISTERED = [] {
+    detection::AddOwnDetector("neural", MakeNeural);
+    return true;
+}();
+
+} // namespace
+
 std::shared_ptr<Forecaster>
 ForecasterOf(const std::string& path)
 {
@@ -61,39 +94,6 @@ ForecasterOf(const std::string& path)
     }
     return forecaster;
 }
-
-std::unique_ptr<detection::FailureDetector>
-MakeNeural(detection::DetectorParameterReader& keys,
-           detection::Nanos period,
-           detection::ObserverMemory& memory)
-{
-    const std::string model = keys.Text("model", USUAL_MODEL);
-    const double mistakes = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
-    const detection::Nanos longest = keys.Duration("timeout", detection::Nanos(0), false);
-    const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
-    if (!memory.kept)
-    {
-        memory.kept = std::make_shared<SharedForecast>(mistakes, period, keys.Has("gossip"));
-    }
-    const auto shared = std::static_pointer_cast<SharedForecast>(memory.kept);
-    if (cost < HUGE_VAL)
-    {
-        shared->promise.Fix(cost);
-    }
-    return std::make_unique<ForecastDetector>(ForecasterOf(model),
-                                              shared,
-                                              period,
-                                              longest > detection::Nanos(0) ? std::optional(longest)
-                                                                            : std::nullopt);
-}
-
-/** Before main(), as ns-3 registers its types. */
-[[maybe_unused]] const bool REGISTERED = [] {
-    detection::AddOwnDetector("neural", MakeNeural);
-    return true;
-}();
-
-} // namespace
 
 void
 SetBuiltInModel(std::string_view bytes)

@@ -2,6 +2,9 @@
 #ifndef FORECAST_FACTORY_H
 #define FORECAST_FACTORY_H
 
+#include "model/forecast/forecaster.h"
+
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -33,6 +36,13 @@ void SetBuiltInModel(std::string_view bytes);
  * @throws std::runtime_error as ReadModelFile()
  */
 bool HasForecast(const std::string& path);
+
+/**
+ * @param path of a model file
+ * @return its forecast, which all share that use it at the time
+ * @throws std::exception as ReadModelFile(), and where it has none
+ */
+std::shared_ptr<forecast::Forecaster> ForecasterOf(const std::string& path);
 
 } // namespace ns3::neural
 

@@ -262,8 +262,10 @@ TakeForecast(StoredModel& model, uint32_t version)
         });
     if (found != model.tensors.end())
     {
-        model.forecast = version == 5 ? forecast::LatenessNetwork::Widened(found->values)
-                                      : forecast::LatenessNetwork::Shaped(found->values);
+        using forecast::LatenessNetwork;
+        model.forecast = version == 5   ? LatenessNetwork::Widened(found->values, 31, 32)
+                         : version == 6 ? LatenessNetwork::Widened(found->values, 56, 32)
+                                        : LatenessNetwork::Shaped(found->values);
         model.tensors.erase(found);
     }
 }

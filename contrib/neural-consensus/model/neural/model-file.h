@@ -39,7 +39,7 @@ struct StoredModel
 };
 
 /** Version of the format written here, and the earliest that is read. */
-constexpr uint32_t MODEL_FILE_VERSION = 6;
+constexpr uint32_t MODEL_FILE_VERSION = 7;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
 /** @return the bytes of a model file, as doc/training.md describes them; the same for the

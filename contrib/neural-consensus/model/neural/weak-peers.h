@@ -36,16 +36,33 @@ class WeakPeers
      */
     bool Take(std::size_t index, bool isWeak, Nanos now);
 
+    /**
+     * Takes whether a peer says that it leads. If it turns weak right after it has replaced a weak
+     * leader, leading itself is the cause. Each time, reports then have to last twice as long.
+     */
+    void SetLeading(std::size_t index, bool leads, Nanos now);
+
+    /** @return whether most peers, and at least two, have been weak for a long time */
+    bool IsUnfamiliar() const;
+
   private:
+    void JudgeSuccessor(std::size_t index, Nanos now);
+
     struct Peer
     {
         std::optional<Nanos> lastWeak;
         std::optional<Nanos> weakSince; //!< of the present report
-        bool wasHealthy{false};         //!< for long enough to tell, at some time
+        std::optional<Nanos> leadsSince;
+        bool wasHealthy{false}; //!< for long enough to tell, at some time
     };
 
     Nanos m_firstLookEnd; //!< a peer without a report until then counts as healthy
     std::vector<Peer> m_peers;
+    Nanos m_now{};                   //!< of the last report
+    std::optional<Nanos> m_replaced; //!< when a leader last stood out
+    std::size_t m_replacedPeer{0};
+    int m_futile{0};  //!< changes of the leader that did not help
+    Nanos m_judged{}; //!< when the last of them was found out
 };
 
 } // namespace ns3::neural

@@ -138,7 +138,7 @@ RaftCore::Step(const Event& event)
     }
     else if (const auto* transfer = std::get_if<TransferLeadership>(&event.what))
     {
-        OnTransfer(transfer->target);
+        transfer->beforePause ? OnPauseExpected(transfer->target) : OnTransfer(transfer->target);
     }
     else if (const auto* opinion = std::get_if<Opinion>(&event.what))
     {

@@ -161,6 +161,8 @@ class RaftCore
 
     // raft-health.cc: what opinions lead to
     void OnOpinion(const Opinion& opinion);
+    void OnPauseExpected(ServerId heir);
+    Duration DrawDelayAgainstLeader() const;
     const char* WhyReplace(ServerId leader) const;
     const char* WhyShun(ServerId server) const; // for proven lies, whatever else is thought of it
     const char* WhyAvoid(ServerId server) const;
@@ -258,6 +260,7 @@ class RaftCore
     bool m_disruptLeader{false};                //!< candidate at the leader's own wish
     Index m_heardCommitIndex{0};                //!< the leader's, as it last said
     std::map<ServerId, Health> m_health;        //!< of all that a detector holds unhealthy
+    std::map<ServerId, Duration> m_rounds;      //!< as the last opinion on each told
     std::set<ServerId> m_liars;                 //!< proven in this life
 
     // Leader.

@@ -78,6 +78,7 @@ struct ChangeMembership
 struct TransferLeadership
 {
     ServerId target{NO_SERVER}; //!< a voter, or NO_SERVER for the one whose log is longest
+    bool beforePause{false};    //!< not an operator asks, but a detector; the policy has to agree
 };
 
 /** A failure detector changed its mind about a server, which may be this one. */
@@ -85,6 +86,9 @@ struct Opinion
 {
     ServerId server{NO_SERVER};
     Health health{Health::HEALTHY}; //!< from now on
+    //! A round trip with a write, or 0. If this server is the leader to be replaced, candidates
+    //! then spread over ten of them instead of the whole range of the election timeout.
+    Duration round{};
 };
 
 /** One step's input. Time and randomness come from the caller. */

@@ -4,6 +4,7 @@
 #include "raft-core.h"
 
 #include <algorithm>
+#include <chrono>
 
 namespace ns3::raft
 {
@@ -15,6 +16,7 @@ RaftCore::OnOpinion(const Opinion& opinion)
     {
         return;
     }
+    m_rounds[opinion.server] = opinion.round;
     if (opinion.health == Health::BYZANTINE)
     {
         m_liars.insert(opinion.server); // for good: a detector that trusts it refutes no proof
@@ -109,8 +111,24 @@ RaftCore::ReviewLeader()
     else if (m_standDeadline == TimePoint::max())
     {
         m_standDeadline = std::max({m_now, PromisedUntil(), m_mayStandAt}) +
-                          std::max(DrawCandidacyDelay(), Duration(1)); // not within this step
+                          std::max(DrawDelayAgainstLeader(), Duration(1)); // not within this step
     }
+}
+
+Duration
+RaftCore::DrawDelayAgainstLeader() const
+{
+    // Split votes are rare in a range of ten round trips (section 5.6).
+    constexpr int ROUNDS = 10;
+    const auto round = m_rounds.find(m_leader);
+    const Duration range = m_config.electionTimeoutMax - m_config.electionTimeoutMin;
+    if (round == m_rounds.end() || round->second <= Duration(0) || round->second >= range / ROUNDS)
+    {
+        return DrawCandidacyDelay();
+    }
+    const double share =
+        static_cast<double>(DrawCandidacyDelay().count()) / static_cast<double>(range.count());
+    return std::chrono::round<Duration>(share * ROUNDS * round->second);
 }
 
 void
@@ -216,6 +234,22 @@ RaftCore::WhyRetire() const
     return static_cast<std::size_t>(dissenters) >= GetMembership().QuorumSize()
                ? "a majority would replace the leader"
                : WhyReplace(m_config.id);
+}
+
+void
+RaftCore::OnPauseExpected(ServerId heir)
+{
+    // A pause is a short failure, and a transfer before it is as rare as one for health.
+    const Peer* peer = FindPeer(heir);
+    if (!m_config.policy || !m_config.policy->WhyReplace(Health::PRE_FAILURE) ||
+        WhyNoTransfer(heir) || m_now < m_mayRetireAt || HealthOf(heir) != Health::HEALTHY ||
+        m_now - peer->heardAt > 2 * m_config.heartbeatInterval)
+    {
+        return;
+    }
+    m_mayRetireAt = m_now + m_config.electionTimeoutMax;
+    m_update.actions.push_back({heir, "is asked to lead", "the leader expects a pause"});
+    OnTransfer(heir);
 }
 
 void

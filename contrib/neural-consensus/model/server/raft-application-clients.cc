@@ -197,11 +197,17 @@ RaftApplication::ChangeMembership(const raft::ChangeMembership& change)
 bool
 RaftApplication::HandOver(uint32_t to)
 {
+    return Transfer({to});
+}
+
+bool
+RaftApplication::Transfer(const raft::TransferLeadership& transfer)
+{
     if (!m_core || m_stepping || m_cpu->IsPaused() || m_core->IsTransferring())
     {
         return false;
     }
-    Feed({raft::TransferLeadership{to}});
+    Feed({transfer});
     return m_core && m_core->IsTransferring();
 }
 

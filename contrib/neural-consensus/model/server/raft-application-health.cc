@@ -16,12 +16,18 @@ RaftApplication::SetPolicy(std::shared_ptr<const ElectionPolicy> policy)
 }
 
 void
-RaftApplication::Consider(uint32_t server, Health health)
+RaftApplication::Consider(uint32_t server, Health health, Time round)
 {
     if (m_core && m_policy)
     {
-        Feed({Opinion{server, health}});
+        Feed({Opinion{server, health, Duration(round.GetNanoSeconds())}});
     }
+}
+
+bool
+RaftApplication::ExpectPause(uint32_t heir)
+{
+    return Transfer({heir, true});
 }
 
 void

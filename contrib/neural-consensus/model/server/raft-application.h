@@ -87,8 +87,17 @@ class RaftApplication : public ReplicaApplication
      * Takes an opinion of whoever watches servers on this host; forgotten in a crash.
      * @param server of whom, maybe this one
      * @param health what is thought of it from now on
+     * @param round as in raft::Opinion
      */
-    void Consider(uint32_t server, raft::Health health);
+    void Consider(uint32_t server, raft::Health health, Time round = Time(0));
+
+    /**
+     * The host is about to pause. If this server leads and its policy agrees, it transfers
+     * leadership.
+     * @param heir a server whose host expects no pause
+     * @return whether it has begun to
+     */
+    bool ExpectPause(uint32_t heir);
 
     void TellPeer(uint32_t peer, evidence::Digest& digest) override;
     void ListenToPeer(uint32_t peer, const evidence::Digest& digest) override;
@@ -169,6 +178,7 @@ class RaftApplication : public ReplicaApplication
     void NoteForSecondVoice(const Work& work);
 
     // raft-application-health.cc: what is thought of servers
+    bool Transfer(const raft::TransferLeadership& transfer);
     void FollowHandOver();
 
     /** A client that waits for the entry at an index. */

@@ -159,9 +159,11 @@ DatagramProcess::OnReadable(Ptr<Socket> socket)
         {
             continue;
         }
-        Execute([this, packet, source = InetSocketAddress::ConvertFrom(from)] {
-            Receive(packet, source);
-        });
+        Execute(
+            [this, packet, source = InetSocketAddress::ConvertFrom(from), came = Simulator::Now()] {
+                m_waited = Simulator::Now() - came;
+                Receive(packet, source);
+            });
         if (socket != m_socket)
         {
             return; // the process died of what it read

@@ -106,6 +106,7 @@ class DatagramProcess : public HostProcess
     Ptr<HostNetwork> m_network;          //!< addresses; null before the start
     Ptr<NodeClock> m_clock;              //!< own clock
     Ptr<NodeCpu> m_cpu;                  //!< own processor
+    Time m_waited; //!< for the processor, by the packet in Receive(), as a kernel's stamp tells
 
   private:
     void StartApplication() override;

@@ -264,12 +264,20 @@ HeartbeatMonitor::SendNews()
 }
 
 void
-HeartbeatMonitor::ReadSections(const HeartbeatHeader& header, const detection::PeerArrival& arrival)
+HeartbeatMonitor::ReadSections(const HeartbeatHeader& header, detection::PeerArrival& arrival)
 {
     for (const std::shared_ptr<HeartbeatSection>& section : m_sections)
     {
         const std::string& bytes = header.GetSection(section->GetId());
-        if (!bytes.empty() && !section->Read(arrival, bytes))
+        if (bytes.empty())
+        {
+            continue;
+        }
+        if (section->Read(arrival, bytes))
+        {
+            section->AddTo(arrival);
+        }
+        else
         {
             Drop("section that makes no sense");
         }
@@ -294,6 +302,7 @@ HeartbeatMonitor::Receive(Ptr<const Packet> packet, const InetSocketAddress& sou
     arrival.peer = host;
     arrival.sequence = header->GetSequence();
     arrival.arrived = m_clock->Monotonic();
+    arrival.waited = ToNanos(m_waited);
     arrival.peerClock = header->GetSentAt();
     arrival.status = header->GetStatus();
     Peer* peer = FindPeer(host);

@@ -119,7 +119,7 @@ class HeartbeatMonitor : public DatagramProcess
     void OnTimer(std::size_t peer);
     void SendHeartbeat(std::size_t peer);
     void SendNews();
-    void ReadSections(const HeartbeatHeader& header, const detection::PeerArrival& arrival);
+    void ReadSections(const HeartbeatHeader& header, detection::PeerArrival& arrival);
     void Answer(const HeartbeatHeader& heartbeat, const InetSocketAddress& source);
     bool Transmit(HeartbeatHeader& header, uint32_t host, const InetSocketAddress& destination);
     Peer* FindPeer(uint32_t host);

@@ -26,7 +26,8 @@ class HeartbeatSection
         SUSPICIONS = 2, //!< whom the sender suspects, by detector (detection::Suspicions)
         WITNESS = 3,    //!< what it hears of others (detection::WitnessReports)
         VITALS = 4,     //!< how its own resources are (detection::VitalSigns)
-        DOUBTS = 5      //!< whom its neural detectors suspect by themselves, as SUSPICIONS
+        DOUBTS = 5,     //!< whom its neural detectors suspect by themselves, as SUSPICIONS
+        HEAP = 6        //!< how full its heap is (detection::HeapReading)
     };
 
     virtual ~HeartbeatSection() = default;
@@ -57,6 +58,12 @@ class HeartbeatSection
      * @return false where they make no sense: they are counted as malformed
      */
     virtual bool Read(const detection::PeerArrival& heartbeat, std::string_view bytes) = 0;
+
+    /** Adds what Read() has just taken to the heartbeat that all detectors get. Most add nothing.
+     */
+    virtual void AddTo(detection::PeerArrival& /* heartbeat */) const
+    {
+    }
 };
 
 } // namespace ns3

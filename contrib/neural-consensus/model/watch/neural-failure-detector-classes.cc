@@ -102,8 +102,13 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
     }
     const bool isWeak = verdict.failureClass == FailureClass::SLOW ||
                         verdict.failureClass == FailureClass::PRE_FAILURE;
+    const bool wasUnfamiliar = m_weak->IsUnfamiliar();
     const bool standsOut =
         m_weak->Take(IndexOf(target.host), isWeak, m_observer->GetClock()->Monotonic()) || !isWeak;
+    if (m_weak->IsUnfamiliar() && !wasUnfamiliar)
+    {
+        m_unfamiliarTrace(verdict.observer);
+    }
     const bool stoodOut = std::exchange(target.standsOut, standsOut);
     m_verdictTrace(verdict);
     if (verdict.failureClass != last)

@@ -84,6 +84,11 @@ NeuralFailureDetector::GetTypeId()
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&NeuralFailureDetector::m_inferenceCost),
                           MakeTimeChecker(Time(0)))
+            .AddTraceSource("Unfamiliar",
+                            "Most peers have been reported as weak for long: the cluster is unlike "
+                            "those of the training",
+                            MakeTraceSourceAccessor(&NeuralFailureDetector::m_unfamiliarTrace),
+                            "ns3::NeuralFailureDetector::UnfamiliarCallback")
             .AddTraceSource("Verdict",
                             "A tick was judged",
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_verdictTrace),

@@ -2,6 +2,7 @@
 
 #include "neural-failure-detector.h"
 
+#include "election-adviser.h"
 #include "model/neural/class-decision.h"
 #include "model/neural/weak-peers.h"
 #include "neural-observer.h"
@@ -94,7 +95,17 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
         opinion.failureClass = target->verdict->failureClass;
         opinion.standsOut = target->standsOut;
     }
+    if (m_adviser)
+    {
+        m_adviser->Complete(host, opinion);
+    }
     return opinion;
+}
+
+void
+NeuralFailureDetector::Advise(const Transfer& transfer)
+{
+    m_transfer = transfer;
 }
 
 void
@@ -106,6 +117,7 @@ NeuralFailureDetector::DoDispose()
         OnLiveness(false);
     }
     m_rule = nullptr;
+    m_adviser = nullptr;
     m_observer = nullptr;
     m_cpu = nullptr;
     m_service = nullptr;
@@ -135,6 +147,18 @@ NeuralFailureDetector::OnLiveness(bool up)
         // Not earlier: attributes may be set until the start.
         m_rule = KeepsOlderRules() ? std::unique_ptr<Rule>(std::make_unique<ClassRule>(*this))
                                    : std::make_unique<ForecastRule>(*this, m_forecast);
+        if (m_transfer && !KeepsOlderRules())
+        {
+            m_adviser = std::make_unique<ElectionAdviser>(
+                m_observer,
+                m_forecast,
+                m_transfer,
+                [this](uint32_t peer) { Announce(peer, OpinionOf(peer)); });
+        }
+    }
+    if (m_adviser)
+    {
+        m_adviser->SetUp(up);
     }
     if (m_rule)
     {
@@ -162,8 +186,13 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
     {
         const std::size_t index = IndexOf(arrival.peer);
         ++m_targets[index].arrivals;
+        m_weak->SetLeading(index, arrival.status.coordinator, arrival.arrived);
         ReportSuddenSlowness(m_targets[index]);
         m_rule->OnArrival(index, arrival);
+        if (m_adviser)
+        {
+            m_adviser->OnArrival(arrival);
+        }
     }
 }
 

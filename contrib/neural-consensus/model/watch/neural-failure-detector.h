@@ -24,6 +24,7 @@
 namespace ns3
 {
 
+class ElectionAdviser;
 class NeuralObserver;
 class NodeCpu;
 
@@ -75,7 +76,7 @@ struct NeuralVerdict
  *
  * Attributes: Classes, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold, SuspectClasses,
  * HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost. Traces: Verdict,
- * Suspicion.
+ * Suspicion, Unfamiliar.
  */
 class NeuralFailureDetector : public Object,
                               public detection::SuspicionSource,
@@ -116,6 +117,9 @@ class NeuralFailureDetector : public Object,
     /** The level is the silence over the tolerated one; with older rules a probability. */
     detection::Opinion OpinionOf(uint32_t target) const override;
 
+    /** Only a detector that suspects by a forecast has advice (forecast::LeaderAdvice). */
+    void Advise(const Transfer& transfer) override;
+
     /** @return the last verdict; nothing before the first one of this life */
     std::optional<NeuralVerdict> GetVerdict(uint32_t target) const;
 
@@ -137,6 +141,13 @@ class NeuralFailureDetector : public Object,
                                       const std::string& detector,
                                       bool suspected,
                                       double level);
+
+    /**
+     * The classifier has begun to report most peers as slow or about to fail, all the time. So the
+     * cluster is unlike those of its training, and these reports lead to no action.
+     * @param observer this node
+     */
+    typedef void (*UnfamiliarCallback)(uint32_t observer);
 
   protected:
     void DoDispose() override;
@@ -198,11 +209,14 @@ class NeuralFailureDetector : public Object,
     std::unique_ptr<neural::WeakPeers> m_weak;         //!< in this life
     std::string m_forecast;                            //!< model file with one, or empty
     std::unique_ptr<Rule> m_rule;                      //!< decides on suspicions; made at the start
+    Transfer m_transfer;                               //!< empty unless a server elects by it
+    std::unique_ptr<ElectionAdviser> m_adviser;        //!< then made at the start
     std::size_t m_proof{0};  //!< column of proofs, beyond any row if there is none
     uint32_t m_firstPeer{0}; //!< number of the first one, for m_service
     uint64_t m_life{0};      //!< work of earlier lives is void
     bool m_up{false};        //!< whether the process runs
     TracedCallback<const NeuralVerdict&> m_verdictTrace; //!< Verdict
+    TracedCallback<uint32_t> m_unfamiliarTrace;          //!< Unfamiliar
     //! Suspicion; also takes callbacks without the detector's name
     DualTrace<void(Time, uint32_t, uint32_t, const std::string&, bool, double),
               void(Time, uint32_t, uint32_t, bool, double)>

@@ -204,10 +204,7 @@ void
 NeuralObserver::TellPeer(uint32_t to, detection::WitnessReports& reports) const
 {
     NS_ABORT_MSG_IF(!m_panel, "an observer of the profile core has nothing to tell");
-    m_panel->Tell(to,
-                  m_clock->Monotonic(),
-                  m_status ? m_status() : detection::PeerStatus(),
-                  reports);
+    m_panel->Tell(to, m_clock->Monotonic(), GetStatus(), reports);
 }
 
 void
@@ -237,6 +234,12 @@ const neural::SilenceWatch&
 NeuralObserver::GetSilences(SilenceScope scope) const
 {
     return m_silences[std::min(static_cast<std::size_t>(scope), m_silences.size() - 1)];
+}
+
+detection::PeerStatus
+NeuralObserver::GetStatus() const
+{
+    return m_status ? m_status() : detection::PeerStatus{};
 }
 
 uint32_t

@@ -118,6 +118,9 @@ class NeuralObserver : public Object
     void TellPeer(uint32_t to, detection::WitnessReports& reports) const;
 
     uint32_t GetObserver() const;
+
+    /** @return how far the server on this node is */
+    detection::PeerStatus GetStatus() const;
     const std::vector<uint32_t>& GetWatched() const;
     Ptr<NodeClock> GetClock() const;
     /**

@@ -27,7 +27,7 @@ constexpr std::size_t REMEMBERED_IN_SILENCE = 65536;
 void
 ArrivalLog::Send(uint32_t observer, uint32_t target, uint64_t sequence)
 {
-    const Beat beat{observer, target, sequence, Simulator::Now().GetNanoSeconds(), 0};
+    const Beat beat{observer, target, sequence, Simulator::Now().GetNanoSeconds(), 0, {}};
     auto& underWay = m_underWay[{observer, target}];
     underWay.emplace_back(beat, m_beats.Size());
     m_beats.Add(beat);
@@ -38,16 +38,18 @@ ArrivalLog::Send(uint32_t observer, uint32_t target, uint64_t sequence)
 }
 
 void
-ArrivalLog::Arrive(uint32_t observer, uint32_t target, uint64_t sequence)
+ArrivalLog::Arrive(uint32_t observer, const detection::PeerArrival& arrival)
 {
-    auto& underWay = m_underWay[{observer, target}];
+    auto& underWay = m_underWay[{observer, arrival.peer}];
     // The latest of this number: an earlier one that was lost may have been replayed.
     const auto at = std::find_if(underWay.rbegin(), underWay.rend(), [&](const auto& each) {
-        return each.first.sequence == sequence;
+        return each.first.sequence == arrival.sequence;
     });
     if (at != underWay.rend())
     {
         at->first.arrived = Simulator::Now().GetNanoSeconds();
+        at->first.heap = arrival.heap;
+        m_hasHeaps = m_hasHeaps || arrival.heap;
         m_beats.Set(at->second, at->first);
         underWay.erase(std::next(at).base());
     }
@@ -61,7 +63,7 @@ void
 ArrivalLog::Write(const ChosenFiles& files, const char* name) const
 {
     AtomicFile file(files.PathOf(name));
-    file.Stream() << "observer,target,seq,sent_s,arrived_s\n";
+    file.Stream() << "observer,target,seq,sent_s,arrived_s" << (m_hasHeaps ? ",young,old\n" : "\n");
     const FileProgress progress = files.Watch(name);
     std::size_t written = 0;
     std::vector<Beat> simultaneous;
@@ -85,6 +87,12 @@ ArrivalLog::Write(const ChosenFiles& files, const char* name) const
             line += FormatFileTime(NanoSeconds(beat.sent));
             line += ',';
             line += beat.arrived == 0 ? "" : FormatFileTime(NanoSeconds(beat.arrived));
+            if (m_hasHeaps)
+            {
+                line += beat.heap ? ',' + FormatFileNumber(beat.heap->young) + ',' +
+                                        FormatFileNumber(beat.heap->old)
+                                  : ",,";
+            }
             line += '\n';
             file.Stream() << line;
             progress(++written, m_beats.Size());
@@ -147,7 +155,7 @@ HeartbeatFiles::OnArrival(uint32_t observer, const detection::PeerArrival& arriv
     const bool isHeartbeat = arrival.kind == detection::PeerArrival::Kind::HEARTBEAT;
     if (std::optional<ArrivalLog>& log = isHeartbeat ? m_heartbeats : m_roundTrips)
     {
-        log->Arrive(observer, arrival.peer, arrival.sequence);
+        log->Arrive(observer, arrival);
     }
 }
 

@@ -32,7 +32,7 @@ class ArrivalLog
     void Send(uint32_t observer, uint32_t target, uint64_t sequence);
 
     /** What the observer waited for is there. */
-    void Arrive(uint32_t observer, uint32_t target, uint64_t sequence);
+    void Arrive(uint32_t observer, const detection::PeerArrival& arrival);
 
     /** Writes it all, in the order of sending. */
     void Write(const ChosenFiles& files, const char* name) const;
@@ -45,9 +45,11 @@ class ArrivalLog
         uint64_t sequence;
         int64_t sent;    //!< in ns
         int64_t arrived; //!< zero while it has not
+        std::optional<detection::HeapReading> heap;
     };
 
-    Spool<Beat> m_beats; //!< in the order of sending
+    Spool<Beat> m_beats;    //!< in the order of sending
+    bool m_hasHeaps{false}; //!< whether any of them told its heap
     /** Beats that have not arrived, with their place in m_beats, by (observer, target), oldest
      * first. */
     std::map<std::pair<uint32_t, uint32_t>, std::deque<std::pair<Beat, std::size_t>>> m_underWay;

@@ -10,6 +10,7 @@ RunFiles()
     static const std::vector<RunFile> files{
         {"summary.json", "", ""},
         {"faults.csv", "", ""},
+        {"pauses.csv", "", ""},
         {"labels.csv", "", ""},
         {"labels-state.csv", "", ""},
         {"labels-symptom.csv", "", ""},

@@ -185,9 +185,12 @@ RunRecorder::OnSuspicion(uint32_t observer,
 {
     const Time now = Simulator::Now();
     auto& minds = m_record.minds[detector][{observer, target}];
-    if (opinion.failureClass && opinion.suspected == (!minds.empty() && minds.back().suspected))
+    const bool wasOverdue =
+        std::exchange(m_overdue[{detector, {observer, target}}], opinion.overdue);
+    if ((opinion.failureClass || opinion.overdue != wasOverdue) &&
+        opinion.suspected == (!minds.empty() && minds.back().suspected))
     {
-        return; // another class, which verdicts tell
+        return; // another class, which verdicts tell, or advice for elections
     }
     minds.push_back({ToNanos(now), opinion.suspected});
     if (m_suspicionFile)

@@ -107,6 +107,7 @@ class RunRecorder
     std::unique_ptr<LatenessWatch> m_lateness; //!< null where nobody asked
     RunRecord m_record;
     std::map<std::pair<std::string, ObserverPair>, detection::FailureClass> m_lastClass;
+    std::map<std::pair<std::string, ObserverPair>, bool> m_overdue;
     std::map<std::string, std::vector<Ptr<DatagramProcess>>> m_carriers; //!< by detector
     std::set<Ptr<DatagramProcess>> m_processes; //!< whose malformed messages are counted
 };

@@ -90,6 +90,12 @@ RealCpu::Listen()
                                                  });
 }
 
+RealVitals&
+RealCpu::Vitals()
+{
+    return m_vitals;
+}
+
 void
 RealCpu::PauseFor(Time span)
 {
@@ -133,6 +139,7 @@ RealCpu::Halt()
         m_group = 0;
     }
     m_turns.reset();
+    m_vitals.Forget();
     m_pulse = Descriptor();
     m_waiting.clear();
     m_isAsked = false;
@@ -170,6 +177,7 @@ RealCpu::OnTurn()
     {
         m_turnTrace(Simulator::Now() - m_askedAt);
     }
+    m_vitals.OnTurn(Simulator::Now() - m_askedAt, m_waiting.size());
     const uint64_t life = m_life;
     for (const auto& work : std::exchange(m_waiting, {}))
     {

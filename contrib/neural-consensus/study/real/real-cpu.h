@@ -5,6 +5,7 @@
 #include "cpu-quota.h"
 #include "descriptor-reader.h"
 #include "real-host.h"
+#include "real-vitals.h"
 
 #include "ns3/event-id.h"
 #include "ns3/node-cpu.h"
@@ -55,6 +56,9 @@ class RealCpu : public NodeCpu
     /** Turns come from now on; the simulator has to run in real time by then. */
     void Listen();
 
+    /** @return the readings of this host, to which the processor adds its turns */
+    RealVitals& Vitals();
+
     void PauseFor(Time span) override;
     void SetSlowdown(double factor, Time meanSchedulingLatency) override;
     /** Kills all programs of the host. */
@@ -78,6 +82,7 @@ class RealCpu : public NodeCpu
     std::vector<std::function<void()>> m_waiting;
     bool m_isAsked{false}; //!< whether a turn is under way
     Time m_askedAt;
+    RealVitals m_vitals;
     TracedCallback<Time> m_turnTrace; //!< Turn
     uint64_t m_life{0};               //!< turns of earlier lives are void
     Time m_pausedUntil;

@@ -4,6 +4,7 @@
 #include "ns3/log.h"
 #include "ns3/simulator.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
@@ -37,6 +38,8 @@ void
 RealServer::Launch(const RealServerSetup& setup)
 {
     m_setup = setup;
+    HostVitals::Of(GetNode())->SetSource(
+        [cpu = PeekPointer(Cpu())] { return cpu->Vitals().Read(); });
     Start();
 }
 
@@ -55,7 +58,8 @@ RealServer::Start()
     const Descriptor status(output[1]);
     Cpu()->Boot(GetNode()->GetId(), *m_setup.host);
     Cpu()->Run(*m_setup.host,
-               m_setup.system->Command({"serve", std::to_string(m_setup.id)}),
+               m_setup.system->Command(
+                   {"serve", std::to_string(m_setup.id), m_setup.probesDisk ? "probe" : ""}),
                {nothing.Get(), status.Get(), log.Get()});
     m_isUp = true;
 }
@@ -94,6 +98,7 @@ RealServer::Kill()
     m_status = Descriptor();
     m_text.clear();
     m_progress = {};
+    m_beforeWrite.reset();
     m_standing = {};
 }
 
@@ -189,6 +194,28 @@ RealServer::Take(const std::string& text)
     }
 }
 
+/** @return whether the line is one of the probe of the disk */
+bool
+RealServer::TakeWrite(const std::string& line)
+{
+    std::istringstream words(line);
+    std::string word;
+    double seconds = 0;
+    words >> word;
+    if (word == "writing")
+    {
+        Cpu()->Vitals().OnWriteBegin();
+        m_beforeWrite = m_progress.progress;
+    }
+    else if (word == "wrote" && words >> seconds)
+    {
+        Cpu()->Vitals().OnWriteEnd(Seconds(seconds));
+        m_beforeWrite.reset();
+        m_progress.durable = m_progress.progress;
+    }
+    return word == "writing" || word == "wrote";
+}
+
 void
 RealServer::Report(const std::string& line)
 {
@@ -197,6 +224,10 @@ RealServer::Report(const std::string& line)
         std::cerr << "consensus-scenario: server " << m_setup.id << " ended by itself, see "
                   << m_setup.log << std::endl;
         Crash();
+        return;
+    }
+    if (TakeWrite(line))
+    {
         return;
     }
     std::istringstream words(line);
@@ -209,7 +240,7 @@ RealServer::Report(const std::string& line)
         m_malformedTrace(m_setup.id, "status line that makes no sense");
         return;
     }
-    progress.durable = progress.progress;
+    progress.durable = std::min(progress.progress, m_beforeWrite.value_or(progress.progress));
     progress.coordinator = standing.role == "leader";
     standing.attempt = progress.attempt;
     standing.coordinator = progress.coordinator;

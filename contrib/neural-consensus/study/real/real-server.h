@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace ns3
@@ -22,7 +23,8 @@ struct RealServerSetup
     uint32_t id{0};
     const RealSystem* system{nullptr};
     const RealHost* host{nullptr};
-    std::string log; //!< file for what its programs print
+    std::string log;        //!< file for what its programs print
+    bool probesDisk{false}; //!< whether a probe beside it measures synced writes
 };
 
 /**
@@ -62,9 +64,12 @@ class RealServer : public ConsensusServer
     Ptr<RealCpu> Cpu() const;
     void Take(const std::string& text);
     void Report(const std::string& line);
+    bool TakeWrite(const std::string& line);
 
     RealServerSetup m_setup;
     bool m_isUp{false};
+    //! The last entry when the probe began a write that still lasts; no later one can be on disk
+    std::optional<uint64_t> m_beforeWrite;
     bool m_isWatched{false}; //!< whether the simulation has begun
     Descriptor m_status;
     std::unique_ptr<DescriptorReader> m_reader;

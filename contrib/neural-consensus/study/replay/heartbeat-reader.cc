@@ -162,9 +162,13 @@ HeartbeatReader::FindColumns(const std::string& path)
     }
     const std::vector<std::string> servers{"observer", "target"};
     const auto columnsOf = [&](const codec::TextTable::Row& header) {
-        return codec::TableColumns(header,
-                                   {"observer", "target", "seq", "sent_s", "arrived_s"},
-                                   servers);
+        std::vector<std::string> names{"observer", "target", "seq", "sent_s", "arrived_s"};
+        m_hasHeap = codec::TableColumns(header, {"young", "old"}).AreThere();
+        if (m_hasHeap)
+        {
+            names.insert(names.end(), {"young", "old"});
+        }
+        return codec::TableColumns(header, names, servers);
     };
     const auto isHeader = [&](const codec::TextTable::Row& header) {
         const codec::TableColumns columns = columnsOf(header);
@@ -198,6 +202,19 @@ HeartbeatReader::Time(Column column)
     return ParseTimeCell(m_table, Cell(column), m_columns.Unit(column));
 }
 
+float
+HeartbeatReader::Share(Column column)
+{
+    const float share =
+        codec::ParseAs<float>(m_table.WithPoint(m_columns.Quantity(m_row, column))).value_or(-1);
+    if (!(share >= 0 && share <= 1))
+    {
+        m_lines.Refuse((column == YOUNG ? "young is " : "old is ") + Quoted(Cell(column)),
+                       "a share of the heap from 0 to 1");
+    }
+    return share;
+}
+
 bool
 HeartbeatReader::Next(RecordedHeartbeat& heartbeat)
 {
@@ -226,6 +243,11 @@ HeartbeatReader::Next(RecordedHeartbeat& heartbeat)
         m_lines.Refuse("sent_s is " + Quoted(Cell(SENT)), "a time in seconds, as 1.250000000");
     }
     heartbeat.sent = *sent;
+    heartbeat.heap.reset();
+    if (m_hasHeap && !(codec::IsMissing(Cell(YOUNG)) && codec::IsMissing(Cell(OLD))))
+    {
+        heartbeat.heap = {Share(YOUNG), Share(OLD)};
+    }
     heartbeat.arrived.reset();
     const std::string_view arrived = Cell(ARRIVED);
     if (!arrived.empty())

@@ -35,17 +35,18 @@ std::optional<detection::Nanos> ParseTimeCell(codec::TextTable& table,
 /** A heartbeat of a recording. */
 struct RecordedHeartbeat
 {
-    uint32_t observer{0};                    //!< server, 0 where the file does not say
-    uint32_t target{0};                      //!< server that sent it, likewise
-    uint64_t sequence{0};                    //!< its number
-    detection::Nanos sent{};                 //!< by the target's clock
-    std::optional<detection::Nanos> arrived; //!< by the observer's clock; nothing where lost
+    uint32_t observer{0};                       //!< server, 0 where the file does not say
+    uint32_t target{0};                         //!< server that sent it, likewise
+    uint64_t sequence{0};                       //!< its number
+    detection::Nanos sent{};                    //!< by the target's clock
+    std::optional<detection::Nanos> arrived;    //!< by the observer's clock; nothing where lost
+    std::optional<detection::HeapReading> heap; //!< of the target, where the file tells it
 };
 
 /**
  * Reads a recording of heartbeats (`heartbeats.csv`, doc/files.md) row by row: a codec::TextTable
  * with the columns `observer,target,seq,sent_s,arrived_s`, of which the first two may be left out
- * together.
+ * together. The columns `young,old` may follow.
  */
 class HeartbeatReader
 {
@@ -76,7 +77,9 @@ class HeartbeatReader
         TARGET,
         SEQUENCE,
         SENT,
-        ARRIVED
+        ARRIVED,
+        YOUNG,
+        OLD
     };
 
     codec::TableColumns FindColumns(const std::string& path);
@@ -88,11 +91,13 @@ class HeartbeatReader
 
     uint32_t Server(Column column);
     std::optional<detection::Nanos> Time(Column column);
+    float Share(Column column);
 
     LineReader m_lines;
     codec::TextTable m_table;
     codec::TextTable::Row m_row;
     bool m_hasArrivals{false}; //!< whether a heartbeat arrived after 0 s
+    bool m_hasHeap{false};     //!< whether the file has these columns
     codec::TableColumns m_columns;
     std::size_t m_width{0}; //!< cells in the header
 };

@@ -49,7 +49,7 @@ ReadPaths(const std::string& path)
         std::vector<forecast::Heard>& heard = paths.at(indices.IndexOf(beat)).heartbeats;
         if (beat.arrived)
         {
-            heard.push_back({1, beat.sequence, beat.sent, *beat.arrived});
+            heard.push_back({1, beat.sequence, beat.sent, *beat.arrived, beat.heap});
         }
     }
     for (forecast::Observed& each : paths)

@@ -227,7 +227,8 @@ RecordingReplay::Run(const ReadingProgress& progress)
             m_pairs[place].replay->OnSent(beat.sequence, beat.sent, !beat.arrived);
         if (beat.arrived)
         {
-            m_waiting.push_back({*beat.arrived, row, place, heartbeat, beat.sequence, beat.sent});
+            m_waiting.push_back(
+                {*beat.arrived, row, place, heartbeat, beat.sequence, beat.sent, beat.heap});
             std::push_heap(m_waiting.begin(), m_waiting.end(), IsLater);
         }
         if (progress && row % REPORT_ROWS == 0)
@@ -268,6 +269,7 @@ RecordingReplay::Handle(const Arrival& arrival)
     message.sequence = arrival.sequence;
     message.arrived = arrival.arrived;
     message.peerClock = arrival.sent;
+    message.heap = arrival.heap;
     pair.replay->OnArrival(arrival.heartbeat, message);
 }
 

@@ -114,6 +114,7 @@ class RecordingReplay
         uint64_t heartbeat{0}; //!< as PairReplay knows it
         uint64_t sequence{0};
         detection::Nanos sent{};
+        std::optional<detection::HeapReading> heap;
     };
 
     /** Whether an arrival is handled after another one. */

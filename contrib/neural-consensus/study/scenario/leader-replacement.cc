@@ -27,9 +27,19 @@ LeaderReplacement::LeaderReplacement(std::vector<Ptr<ConsensusServer>> servers,
 void
 LeaderReplacement::Listen(uint32_t observer, detection::SuspicionSource& detector)
 {
-    detector.Listen([this, observer](uint32_t peer, const detection::Opinion& opinion) {
+    detector.Listen([this, observer](uint32_t peer, detection::Opinion opinion) {
+        opinion.overdue = false; // the system itself decides how long it waits for a leader
         m_health[peer][observer] = RaftHelper::HealthIn(opinion);
         Consider();
+    });
+    detector.Advise([this, observer](uint32_t heir) {
+        if (Simulator::Now() < m_next || Leader() != observer ||
+            !m_policy->WhyReplace(raft::Health::PRE_FAILURE))
+        {
+            return false;
+        }
+        m_next = Simulator::Now() + Seconds(PAUSE_SECONDS);
+        return m_servers[observer - 1]->HandOver(heir);
     });
 }
 

@@ -108,8 +108,11 @@ RealCluster::InstallServers(const ScenarioOptions& options, const ConsensusTopol
         const Ptr<Node> node = topology.Servers().Get(id - 1);
         const auto server = CreateObject<RealServer>();
         node->AddApplication(server);
-        server->Launch(
-            {id, &m_system, &m_network.Host(id), logs + "/" + std::to_string(id) + ".log"});
+        server->Launch({id,
+                        &m_system,
+                        &m_network.Host(id),
+                        logs + "/" + std::to_string(id) + ".log",
+                        options.profile == neural::Profile::VITALS});
         m_servers.Add(server);
     }
 }

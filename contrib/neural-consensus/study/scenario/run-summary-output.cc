@@ -64,10 +64,14 @@ DescribeClients(const RunRecord& run, Time length)
     const LatencyRecord& latencies = run.latencies;
     const double answered = static_cast<double>(latencies.Count());
     const double asked = static_cast<double>(run.asked);
+    // Requests come at random moments, so their share is that of the time (doc/evaluation.md).
+    const Time tooLong = latencies.Percentile(0.5).value_or(Time(0)) + MilliSeconds(50);
+    const double lost = asked - static_cast<double>(latencies.CountUpTo(tooLong));
     return {{"operations", run.asked},
             {"answered", latencies.Count()},
             {"throughput_per_s", answered / length.GetSeconds()},
             {"availability", run.asked == 0 ? Json(nullptr) : Json(answered / asked)},
+            {"lost_s_per_hour", run.asked == 0 ? Json(nullptr) : Json(3600 * lost / asked)},
             {"latency_s",
              {{"p50", SecondsOf(latencies.Percentile(0.5))},
               {"p90", SecondsOf(latencies.Percentile(0.9))},

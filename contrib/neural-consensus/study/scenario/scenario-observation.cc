@@ -163,6 +163,11 @@ ScenarioObservation::InstallDetectors(const ScenarioOptions& options,
             judges[i]->SetLabel(detector.label);
             add(i, *judges[i]);
             m_neural.push_back(judges[i]);
+            judges[i]->TraceConnectWithoutContext(
+                "Unfamiliar",
+                Callback<void, uint32_t>([this, label = detector.label](uint32_t observer) {
+                    m_unfamiliar[label].insert(observer);
+                }));
         }
     }
     // What peers tell each other is the same whether anybody records it. Only the noise in their
@@ -201,6 +206,22 @@ ScenarioObservation::Watch(RunRecorder& recorder) const
     for (const auto& detector : m_neural)
     {
         recorder.WatchVerdicts(detector);
+    }
+}
+
+void
+ScenarioObservation::WarnOfUnfamiliarCluster(std::ostream& out) const
+{
+    for (const auto& [label, observers] : m_unfamiliar)
+    {
+        if (2 * observers.size() > m_monitors.GetN()) // to one slow observer, all others seem slow
+        {
+            out << "consensus-scenario: " << label
+                << " reports most servers as slow or about to fail, so this cluster is unlike "
+                   "those "
+                   "of its training. Such reports lead to no action; adapt-detector adapts a model."
+                << std::endl;
+        }
     }
 }
 

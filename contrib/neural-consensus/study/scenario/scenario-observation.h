@@ -14,6 +14,9 @@
 #include "ns3/suspicion-source.h"
 
 #include <cstdint>
+#include <map>
+#include <ostream>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,6 +37,9 @@ class ScenarioObservation
 
     /** Has everything that is observed recorded. */
     void Watch(RunRecorder& recorder) const;
+
+    /** Prints a line for each neural detector that most servers have found out of its depth. */
+    void WarnOfUnfamiliarCluster(std::ostream& out) const;
 
     /** @return the detector on a server that was asked for as this text */
     detection::SuspicionSource& Source(uint32_t observer, const std::string& text) const;
@@ -72,9 +78,10 @@ class ScenarioObservation
     std::vector<Ptr<NeuralObserver>> m_observers;     //!< where observations are written
     std::vector<Ptr<NeuralFailureDetector>> m_neural; //!< where the neural detector runs
     const ScenarioOptions& m_options;
-    std::vector<Detector> m_detectors; //!< all that were asked for
-    std::vector<ObserverPair> m_pairs; //!< sorted
-    std::vector<std::string> m_labels; //!< of the detectors
+    std::vector<Detector> m_detectors;                      //!< all that were asked for
+    std::vector<ObserverPair> m_pairs;                      //!< sorted
+    std::vector<std::string> m_labels;                      //!< of the detectors
+    std::map<std::string, std::set<uint32_t>> m_unfamiliar; //!< observers, by detector
 };
 
 } // namespace ns3

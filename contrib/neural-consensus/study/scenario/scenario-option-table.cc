@@ -166,6 +166,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.nodeSpread, "X", "0"),
           "how servers differ: standard deviation of the logarithm of message costs and disk "
           "latencies, 0 to 2; above 0 clocks are off, too"},
+         {"host-stalls",
+          List(raw.hostStalls, "[ID=]FILE|random"),
+          "pauses of healthy hosts, recorded or made up: for all servers, each from another "
+          "stretch, or for server ID from the beginning (doc/host-stalls.md)"},
          {"transport",
           Text(raw.transport, "NAME", "udp"),
           "what carries servers' and clients' messages: udp or tcp"},

@@ -16,7 +16,7 @@ struct RawScenarioOptions
     std::string topology, nodes, linkRate, linkDelay, jitter, loss, burstLoss, duplicate, reorder;
     std::string radios, backgroundLoad, duration, clients, requestRate, transport, watch, profile;
     std::vector<std::string> detectors, faults;
-    std::vector<std::string> operations;
+    std::vector<std::string> operations, hostStalls;
     std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;
     std::string actOn, stack;
     std::string protocol, servers, blockSize, commitDelay, powers, preset;

@@ -211,7 +211,6 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
         {"node-spread", options.nodeSpread != 0},
         {"load-start", !options.loadStart.IsZero()},
         {"load-shift", !options.loadShift.IsZero()},
-        {"profile=vitals", raw.profile == "vitals"},
     };
     for (const auto& [name, given] : foreign)
     {
@@ -331,6 +330,7 @@ ChooseFiles(ScenarioOptions& options)
     const std::pair<const char*, bool> others[] = {
         {"summary.json", true},
         {"faults.csv", true},
+        {"pauses.csv", !options.stalls.empty()},
         {"labels.csv", true},
         {"suspicions.csv", true},
         {"roles.csv", true},
@@ -458,6 +458,11 @@ ParseScenarioOptions(int argc, char* argv[])
     ReadDetection(raw, options);
     ReadLabelStrategies(raw, options);
     options.inputs = {raw.faultFile, options.model};
+    options.stalls = ReadStallSources(raw.hostStalls, options.topology.servers);
+    for (const StallSource& source : options.stalls)
+    {
+        options.inputs.push_back(source.file);
+    }
     if (IsTopologyFile(raw.topology))
     {
         options.inputs.push_back(raw.topology);

@@ -4,6 +4,7 @@
 #include "election-options.h"
 #include "model/faults/random-plan.h"
 #include "raft-operator.h"
+#include "scenario-stalls.h"
 #include "study/options/detector-options.h"
 
 #include "ns3/consensus-topology.h"
@@ -51,6 +52,7 @@ struct ScenarioOptions
     Time loadStart;                  //!< when clients begin
     Time loadShift;                  //!< mean time between shifts of the load, 0 for none
     double nodeSpread{0};            //!< of what servers cost and take, see SpreadNodes()
+    std::vector<StallSource> stalls; //!< pauses of healthy hosts
     std::string out;                 //!< output folder, empty for none
     std::set<std::string> files;     //!< to write there, by the names in RunFiles()
     std::vector<std::string> inputs; //!< files that the run reads

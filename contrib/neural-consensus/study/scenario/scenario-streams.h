@@ -18,6 +18,7 @@ constexpr int64_t OBSERVATION_STREAMS = 300000000; //!< heartbeats
 constexpr int64_t SWIM_STREAMS = 380000000;        //!< SWIM: phases, orders and helpers
 constexpr int64_t RING_STREAM = 390000000;         //!< who watches whom
 constexpr int64_t NODE_STREAM = 390000001;         //!< how nodes differ
+constexpr int64_t STALL_STREAM = 390000002;        //!< where hosts are in their lives
 constexpr int64_t VITALS_STREAMS = 395000000;      //!< what healthy hosts are up to
 constexpr int64_t PLAN_STREAM = 400000000;         //!< random faults: which and when
 constexpr int64_t FAULT_STREAMS = 400000001;       //!< what faults do

@@ -100,6 +100,7 @@ Scenario::Scenario(const ScenarioOptions& options, const RunFolder* folder)
     m_topology.AssignStreams(NETWORK_STREAMS);
     SpreadNodes(m_topology.Servers(), options.nodeSpread, NODE_STREAM);
     m_cluster = ScenarioCluster::Install(options, m_topology);
+    InstallStalls(options.stalls, m_topology.Servers(), options.duration);
     m_observation = std::make_unique<ScenarioObservation>(options, m_topology);
     RefuseSharedPort();
     BuildFaults();
@@ -321,6 +322,7 @@ std::string
 Scenario::Finish()
 {
     m_cluster->FinishClients();
+    m_observation->WarnOfUnfamiliarCluster(std::cerr);
     const faults::FaultLog& log = m_injector->GetLog();
     const Time latency = m_topology.PathLatency();
     const Time period = m_observation->Period();
@@ -364,6 +366,10 @@ Scenario::WriteFiles(const RunQos& qos, const RunSummary& summary)
     {
         qos.Write(m_options.out + "/qos.csv", m_options.detectors);
         qos.WriteMistakes(m_options.out + "/mistakes.csv");
+    }
+    if (m_options.Writes("pauses.csv"))
+    {
+        WritePauses(m_options.out + "/pauses.csv", m_topology.Servers(), m_options.duration);
     }
     m_cluster->Commit();
     if (m_replication)

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: MIT
+#include "scenario-stalls.h"
+
+#include "model/codec/text-values.h"
+#include "model/host/host-stalls.h"
+#include "model/host/nanos.h"
+#include "model/stalls/life-file.h"
+#include "model/stalls/random-life.h"
+#include "scenario-streams.h"
+#include "study/files/atomic-file.h"
+#include "study/files/row-writer.h"
+#include "study/options/option-values.h"
+
+#include "ns3/random-variable-stream.h"
+
+#include <algorithm>
+#include <chrono>
+#include <tuple>
+
+namespace ns3
+{
+
+namespace
+{
+
+const StallSource*
+SourceOf(const std::vector<StallSource>& sources, uint32_t server)
+{
+    const auto found = std::find_if(sources.begin(), sources.end(), [server](const auto& source) {
+        return source.server == server;
+    });
+    return found != sources.end() ? &*found : nullptr;
+}
+
+} // namespace
+
+std::vector<StallSource>
+ReadStallSources(const std::vector<std::string>& texts, uint32_t servers)
+{
+    std::vector<StallSource> sources;
+    for (const std::string& text : texts)
+    {
+        const std::size_t equals = text.find('=');
+        const auto id = equals == std::string::npos
+                            ? std::nullopt
+                            : codec::ParseAs<uint32_t>(text.substr(0, equals));
+        if (id && (*id == 0 || *id > servers))
+        {
+            RefuseValue("host-stalls", text, "a server from 1 to " + std::to_string(servers));
+        }
+        StallSource source{id.value_or(0), id ? text.substr(equals + 1) : text, nullptr};
+        if (SourceOf(sources, source.server))
+        {
+            RefuseValue("host-stalls", text, "one file for all servers, or ID=FILE once for each");
+        }
+        if (source.file == "random")
+        {
+            source.file.clear();
+        }
+        else
+        {
+            source.life = std::make_shared<stalls::HostLife>(stalls::ReadHostLife(source.file));
+        }
+        sources.push_back(source);
+    }
+    return sources;
+}
+
+void
+InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& servers, Time end)
+{
+    if (sources.empty())
+    {
+        return;
+    }
+    const auto random = CreateObject<UniformRandomVariable>();
+    random->SetStream(STALL_STREAM);
+    const double phase = random->GetValue();
+    const auto kind = static_cast<uint64_t>(random->GetValue() * 0x1p40);
+    for (uint32_t i = 0; i < servers.GetN(); ++i)
+    {
+        const StallSource* own = SourceOf(sources, i + 1);
+        const StallSource* source = own ? own : SourceOf(sources, 0);
+        if (source && source->life)
+        {
+            // Servers that share a file are spread evenly over it.
+            const double share = own ? 0 : phase + static_cast<double>(i) / servers.GetN();
+            HostStalls::Install(servers.Get(i),
+                                source->life,
+                                std::chrono::round<stalls::Nanos>(share * source->life->Length()));
+        }
+        else if (source)
+        {
+            // Each begins at another moment of its cycles, as hosts do that have run for a while.
+            const auto offset =
+                std::chrono::round<stalls::Nanos>(random->GetValue(1, 2) * std::chrono::minutes(5));
+            HostStalls::Install(servers.Get(i),
+                                std::make_shared<stalls::HostLife>(
+                                    stalls::MakeRandomLife(kind,
+                                                           kind + i + 1,
+                                                           offset + ToNanos(end + Minutes(5)),
+                                                           false)),
+                                offset);
+        }
+    }
+}
+
+void
+WritePauses(const std::string& path, const NodeContainer& servers, Time end)
+{
+    std::vector<std::tuple<stalls::Nanos, uint32_t, stalls::Nanos>> rows;
+    for (uint32_t i = 0; i < servers.GetN(); ++i)
+    {
+        const Ptr<HostStalls> host = servers.Get(i)->GetObject<HostStalls>();
+        for (auto pause = host ? host->NextPause(stalls::Nanos(0)) : std::nullopt;
+             pause && pause->start < ToNanos(end);
+             pause = host->NextPause(pause->start + stalls::Nanos(1)))
+        {
+            rows.emplace_back(pause->start, i + 1, pause->length);
+        }
+    }
+    std::sort(rows.begin(), rows.end());
+    AtomicFile file(path);
+    file.Stream() << "server,start_s,pause_s\n";
+    for (const auto& [start, server, length] : rows)
+    {
+        file.Stream() << server << ',' << FormatFileTime(ToTime(start)) << ','
+                      << FormatFileTime(ToTime(length)) << '\n';
+    }
+    file.Commit();
+}
+
+} // namespace ns3

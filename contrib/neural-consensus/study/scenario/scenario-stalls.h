@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: MIT
+#ifndef SCENARIO_STALLS_H
+#define SCENARIO_STALLS_H
+
+#include "model/stalls/host-life.h"
+
+#include "ns3/node-container.h"
+#include "ns3/nstime.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+
+/** One value of --host-stalls. */
+struct StallSource
+{
+    uint32_t server{0};                           //!< 0 for all that have none of their own
+    std::string file;                             //!< empty for random hosts
+    std::shared_ptr<const stalls::HostLife> life; //!< of the file
+};
+
+/**
+ * @param texts FILE, random, ID=FILE or ID=random each
+ * @param servers of the cluster
+ * @throws std::exception with one line that names the option or the file, and what was expected
+ */
+std::vector<StallSource> ReadStallSources(const std::vector<std::string>& texts, uint32_t servers);
+
+/** Has the hosts of the servers pause for as long as a run lasts. */
+void InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& servers, Time end);
+
+/** Writes pauses.csv (doc/files.md). */
+void WritePauses(const std::string& path, const NodeContainer& servers, Time end);
+
+} // namespace ns3
+
+#endif /* SCENARIO_STALLS_H */
