@@ -35,7 +35,7 @@ def in_order(pauses: list[Pause]) -> list[Pause]:
     ordered = [pauses[0]]
     shift = 0.0
     for before, pause in zip(pauses, pauses[1:]):
-        if pause.start < before.start - OVERLAP:
+        if pause.start + pause.length < before.start - OVERLAP:
             note("the time goes back from {:.3f} to {:.3f} s, so the rest follows at once",
                  before.start, pause.start)
             shift += before.start + before.length + 1 - pause.start
@@ -52,6 +52,8 @@ def main() -> None:
         for file in options.file:
             with refusing(file):
                 pauses += pauses_of(read_text(file))
+                if len({pause.is_uptime for pause in pauses}) > 1:
+                    raise Refusal("dates and times since the start of the JVM, expected one kind of time")
         rows = in_order(pauses)
         if options.readings:
             with refusing(options.readings):

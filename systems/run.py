@@ -31,6 +31,7 @@ from system import Client, Refused, System
 
 STATUS_PERIOD = 0.1
 PROBE_PERIOD = 0.2
+SLOW_WRITE = 0.01  # seconds; on such a disk a server is writing all the time, and so is the probe
 KEYS = 16
 GIVE_UP = 10.0  # seconds after which a client leaves an operation that every server refuses
 
@@ -82,8 +83,11 @@ def probe(disk: Path) -> None:
         start = time.monotonic()
         os.pwrite(file, b".", 0)
         os.fdatasync(file)
-        say("wrote", f"{time.monotonic() - start:.6f}")
-        time.sleep(PROBE_PERIOD)
+        took = time.monotonic() - start
+        say("wrote", f"{took:.6f}")
+        if took < SLOW_WRITE:
+            say("resting")
+            time.sleep(PROBE_PERIOD)
 
 
 def serve(system: System, host: int, probes: bool) -> None:

@@ -47,6 +47,8 @@ def _heap_of_java_8(record: str) -> tuple[float | None, float | None]:
     without_classes = re.sub(r"\[(\w*Perm\w*|CMS Perm|Metaspace)[^]]*]", "", record)
     whole = re.search(rf"[\])] +{CHANGE}|GC +{CHANGE}", without_classes)
     heap = [size for size in whole.groups() if size] if whole else []
+    if old := re.search(rf"(?:\[CMS|Tenured|OldGen|mode failure\)): {CHANGE}", record):
+        return _share(young[1], young[3]) if young else None, _share(old[2], old[3])
     if young:
         return _share(young[1], young[3]), _share(heap[1], heap[2], (young[2], young[3])) if heap else None
     return None, _share(heap[1], heap[2]) if heap else None
@@ -54,9 +56,11 @@ def _heap_of_java_8(record: str) -> tuple[float | None, float | None]:
 
 def _pauses_of_java_8(text: str) -> Iterator[Pause]:
     """A record begins a line with its time, and may take many lines."""
-    stamp = rf"(?:({DATE}): )?(?:(\d+[.,]\d{{3}}): )?(?:#\d+: )?"
-    for record in re.split(rf"(?m)^(?=(?:{DATE}: |\d+[.,]\d{{3}}: )+(?:#\d+: )?\[(?:GC|Full GC|CMS-))", text):
-        start = re.match(stamp + r"\[(?:GC|Full GC)(?! concurrent)", record)
+    stamps = rf"(?:{DATE}: |\d+[.,]\d{{3}}: )+(?:#\d+: )?"
+    # G1's concurrent threads print their lines into the middle of others.
+    text = re.sub(rf"(?:{DATE}: )?(?:\d+[.,]\d{{3}}: )?\[GC concurrent-[^]\n]*]\n?", "", text)
+    for record in re.split(rf"(?m)^(?={stamps}\[(?:GC|Full GC|CMS-))", text):
+        start = re.match(rf"(?:({DATE}): )*(?:(\d+[.,]\d{{3}}): )*(?:#\d+: )?\[(?:GC|Full GC)", record)
         # Phases have their times too, and that of the whole pause is the longest.
         lengths = re.findall(r"(\d+[.,]\d{7}) secs]", record)
         if start and lengths and (start[1] or start[2]):

@@ -83,6 +83,7 @@ TEST(PathRecord, ASilenceThatComesAgainIsNoFailure)
     for (const Case& each :
          {Case{"pauses", {15, 15, 15}, false, "x.."},
           {"each of its own kind", {15, 600, 100}, false, "xxx"},
+          {"too long to wait for", {400, 400, 400}, false, "xxx"},
           {"a cut path", {15, 15, 15, 15, 15}, true, "xxx.."},
           {"hours apart", {15, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 15}, false, "x............x"}})
     {

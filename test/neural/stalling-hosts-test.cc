@@ -122,7 +122,7 @@ struct Leader
                 advice.OnArrival(coming[i]);
             }
         }
-        advice.OnTimer(timer.arrived, timer.heap, 200us);
+        advice.OnTimer(timer.arrived, timer.heap, 200us, false);
         return timer.arrived;
     }
 

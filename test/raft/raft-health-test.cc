@@ -276,6 +276,7 @@ TEST(RaftHealth, ALeaderThatExpectsAPauseTransfersToAHealthyHeirThatAnswers)
                  {"it was elected at 1000 ms", nullptr, 2900, 2, false},
                  {"the heir is slow", nullptr, 3000, 3, false},
                  {"the heir has not answered lately", nullptr, 3000, 4, false},
+                 {"the heir lacks what is committed", nullptr, 3000, 5, false},
                  {"the heir is no member", nullptr, 3000, 9, false},
                  {"the policy replaces only crashed leaders", stays, 3000, 2, false}};
 
@@ -285,6 +286,7 @@ TEST(RaftHealth, ALeaderThatExpectsAPauseTransfersToAHealthyHeirThatAnswers)
         leader.now = Ms(each.at);
         leader.Receive(2, 1, Holds(1));
         leader.Receive(3, 1, Holds(1));
+        leader.Receive(5, 1, Holds(0));
         Tell(leader, 3, Health::SLOW);
         leader.Step(Event{leader.now, 0, TransferLeadership{each.heir, true}});
         EXPECT_EQ(leader.core.IsTransferring(), each.transfers) << each.what;

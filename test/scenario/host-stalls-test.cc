@@ -118,6 +118,13 @@ TEST_F(StallingCluster, ALeaderWhoseHostIsCalmStays)
     EXPECT_LE(summary["raft"]["elections_won"], 2) << "the first one, and the operator's";
 }
 
+TEST_F(StallingCluster, HostsThatAreAllThrottledAlikeKeepTheirLeader)
+{
+    std::ofstream(m_pauses) << "start_s,pause_s\n0,0.06\n0.13,0.04\n0.31,0.07\n";
+    const auto summary = Run("--nodes=3 --duration=120s --act-on=neural --host-stalls=" + m_pauses);
+    EXPECT_EQ(summary["raft"]["elections_won"], 1);
+}
+
 TEST_F(StallingCluster, SayWhatIsWrongWithTheOption)
 {
     const std::pair<std::string, const char*> cases[] = {

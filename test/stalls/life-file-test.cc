@@ -66,8 +66,8 @@ TEST(LifeFile, KeepsTheTimeBeforeTheFirstPauseAndACycle)
 
 TEST(LifeFile, TakesLateTimersOfWatchHostsForPauses)
 {
-    EXPECT_EQ(Told("time_s,timer_late_s,disk_write_s\n1797939346.5,0,0.1\n1797939347.5,0.3,\n"),
-              "1000+300, of 2000");
+    EXPECT_EQ(Told("time_s,timer_late_s,disk_write_s\n1797939346.5,0,0.1\n1797939347.5,0.25,\n"),
+              "750+250, of 1500");
 }
 
 TEST(LifeFile, SaysWhatIsWrong)

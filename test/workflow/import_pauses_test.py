@@ -17,7 +17,7 @@ CMS = """\
  (concurrent mode failure): 3900K->1000K(4000K), 41.0000000 secs] 4800K->1000K(5000K), \
 [CMS Perm : 65K->65K(109K)], 41.5000000 secs] [Times: user=41.5 sys=0.0, real=41.50 secs]
 """
-OF_CMS = [HEADER, "0.0000,0.050000,0.9000,0.5000", "2.0000,0.300000,,", "10.0000,41.500000,,0.2000"]
+OF_CMS = [HEADER, "0.0000,0.050000,0.9000,0.5000", "2.0000,0.300000,,", "10.0000,41.500000,,0.2500"]
 
 G1_OF_JAVA_8 = """\
 2019-02-01T02:14:25.000+0000: [GC pause (G1 Evacuation Pause) (young)
@@ -54,6 +54,14 @@ class ImportPauses(Importing):
         self.check(CMS, "", OF_CMS)
         self.check(G1_OF_JAVA_8, "", [HEADER, "0.0000,0.250000,0.5000,0.2500", "2.5000,0.100000,,"])
 
+    def test_reads_lines_that_threads_have_mixed(self):
+        mixed = ("10.000: [GC pause (young)10.000: [GC concurrent-mark-end, 9.9000000 secs]\n"
+                 ", 0.0200000 secs]\n"
+                 "20.000: [GC pause (young)20.030: [GC concurrent-root-region-scan-end, 0.0300000 secs]\n"
+                 "20.030: [GC concurrent-mark-start]\n, 0.9000000 secs]\n"
+                 "30.000: 30.000: [GC pause (young), 2.5000000 secs]\n")
+        self.check(mixed, "", [HEADER, "0.0000,0.020000,,", "10.0000,0.900000,,", "20.0000,2.500000,,"])
+
     def test_reads_java_9_on(self):
         self.check(UNIFIED, "", OF_UNIFIED)
         self.check(PARALLEL, "", [HEADER, "0.0000,0.052000,1.0000,0.7500"])
@@ -76,7 +84,8 @@ class ImportPauses(Importing):
                         "1.5000,0.000000,0.0150,0.2500"])
 
     def test_says_what_is_missing(self):
-        cases = {"start_s,pause_s\n1,2\n": "no collection with a time",
+        cases = {UNIFIED + PARALLEL: "expected one kind of time",
+                 "start_s,pause_s\n1,2\n": "no collection with a time",
                  "[info][gc] GC(0) Pause Young 7M->1M(8M) 1.000ms\n": "FILE:1: a pause without a time"}
         for text, cause in cases.items():
             done = run(self.program, text)

@@ -87,7 +87,7 @@ void
 RaftHelper::Connect(const Ptr<RaftApplication>& server, detection::SuspicionSource& detector)
 {
     detector.Listen([to = PeekPointer(server)](uint32_t peer, const detection::Opinion& opinion) {
-        to->Consider(peer, HealthIn(opinion), NanoSeconds(opinion.round.count()));
+        to->TakeOpinion({peer, HealthIn(opinion), opinion.round});
     });
     detector.Advise([to = PeekPointer(server)](uint32_t heir) { return to->ExpectPause(heir); });
 }

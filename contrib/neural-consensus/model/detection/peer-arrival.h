@@ -51,7 +51,7 @@ struct PeerArrival
     Nanos peerClock{};    //!< peer's clock when it sent the message
     Nanos roundTrip{};    //!< only for REPLY: from the sending of the heartbeat to `arrived`
     PeerStatus status;
-    std::optional<HeapReading> heap; //!< where a heartbeat carries one
+    std::optional<HeapReading> heap{}; //!< where a heartbeat carries one
     Nanos waited{}; //!< for the observer's own processor, up to `arrived`; 0 where it is not known
 };
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <utility>
 
 namespace ns3::forecast
@@ -12,12 +13,13 @@ namespace ns3::forecast
 namespace
 {
 
-/** Clients hardly notice a pause that makes a heartbeat less late. */
+/** Clients hardly notice a pause that makes a heartbeat less late, in periods and in time. */
 constexpr float NOTICED = 0.25F;
+constexpr Nanos LEAST_NOTICED = std::chrono::milliseconds(25);
 
 /** An election takes a pre-vote, a vote and a first entry; clients then have to find the leader. */
 constexpr double ELECTION_ROUNDS = 4;
-constexpr double FINDING_THE_LEADER = 0.5;
+constexpr double FINDING_THE_LEADER = 2; //!< times the lateness that is noticed
 
 /** A transfer takes a message to the heir, a vote and a first entry, and is never quite free. */
 constexpr double TRANSFER_ROUNDS = 3;
@@ -36,6 +38,7 @@ constexpr int LONGEST_BACK_OFF = 15;
 LeaderAdvice::LeaderAdvice(std::shared_ptr<Forecaster> forecaster, Nanos period)
     : m_forecaster(std::move(forecaster)),
       m_period(period),
+      m_noticed(std::max(NOTICED, Ratio(LEAST_NOTICED, period))),
       m_own(period)
 {
 }
@@ -48,6 +51,7 @@ LeaderAdvice::Restart()
     for (auto& [id, peer] : m_peers)
     {
         peer.last.reset();
+        peer.overdue.reset();
         peer.order = {};
     }
 }
@@ -64,7 +68,10 @@ LeaderAdvice::OnArrival(const detection::PeerArrival& arrival)
         const Nanos took = std::max(arrival.roundTrip - arrival.waited, Nanos(0));
         const Nanos usual = peer.roundTrip.value_or(took);
         peer.roundTrip = usual + (std::min(took, 2 * usual + Nanos(1000)) - usual) / 8;
-        peer.answered = delivered.arrived;
+        if (peer.last && delivered.arrived > peer.last->arrived + m_period)
+        {
+            peer.overdue.reset(); // its host runs, so its heartbeat is lost or held up
+        }
         return;
     }
     const auto order = peer.order.Take(arrival);
@@ -72,15 +79,35 @@ LeaderAdvice::OnArrival(const detection::PeerArrival& arrival)
     {
         peer.last.reset();
     }
-    if (order != detection::HeartbeatOrder::Verdict::LATE && Hear(peer, delivered) &&
-        m_heir == arrival.peer)
+    if (order == detection::HeartbeatOrder::Verdict::LATE)
+    {
+        return;
+    }
+    if (peer.last && peer.overdue && delivered.arrived > *peer.overdue)
+    {
+        // Giving up on the leader has helped if an election could end before the pause did.
+        const bool hasHelped = Ratio(delivered.arrived - *peer.overdue, m_period) > ElectionCost();
+        m_needless = std::clamp(m_needless + (hasHelped ? -1 : 1), 0, LONGEST_BACK_OFF);
+    }
+    if (Hear(peer, delivered) && m_heir == arrival.peer)
     {
         JudgeTransfer(false);
+    }
+    peer.overdue.reset();
+    if (arrival.status.coordinator && Pauses(peer))
+    {
+        const double cost = ElectionCost() * std::exp2(m_needless / 2.0);
+        const double patience = m_forecaster->Ask(peer.path.Describe()).Patience(cost);
+        // From the arrival on, since a clock that is set back would make the next one due sooner.
+        peer.overdue = delivered.arrived + std::chrono::round<Nanos>((1 + patience) * m_period);
     }
 }
 
 void
-LeaderAdvice::OnTimer(Nanos now, const std::optional<detection::HeapReading>& heap, Nanos write)
+LeaderAdvice::OnTimer(Nanos now,
+                      const std::optional<detection::HeapReading>& heap,
+                      Nanos write,
+                      bool leads)
 {
     m_write = write;
     detection::PeerArrival beat;
@@ -89,7 +116,7 @@ LeaderAdvice::OnTimer(Nanos now, const std::optional<detection::HeapReading>& he
     beat.heap = heap;
     if (Hear(m_own, beat) && m_heir)
     {
-        JudgeTransfer(true);
+        JudgeTransfer(!leads);
     }
 }
 
@@ -99,7 +126,7 @@ LeaderAdvice::Hear(Host& host, const detection::PeerArrival& heartbeat) const
 {
     const auto before = std::exchange(host.last, heartbeat);
     const auto silence = host.path.Add(heartbeat, !before);
-    if (!before || !silence || silence->lateness < NOTICED)
+    if (!before || !silence || silence->lateness < m_noticed)
     {
         return false;
     }
@@ -108,7 +135,10 @@ LeaderAdvice::Hear(Host& host, const detection::PeerArrival& heartbeat) const
         heartbeat.sequence == before->sequence + 1 &&
         Ratio(heartbeat.peerClock - before->peerClock, m_period) - 1 > silence->lateness / 2;
     host.pauses = 0.9F * host.pauses + (hasPaused ? 1.0F : -1.0F);
-    host.paused = hasPaused ? heartbeat.arrived : host.paused;
+    if (hasPaused)
+    {
+        host.pausedBefore = std::exchange(host.paused, heartbeat.arrived);
+    }
     return hasPaused;
 }
 
@@ -140,32 +170,21 @@ LeaderAdvice::RoundFor(uint32_t peer) const
 double
 LeaderAdvice::ElectionCost() const
 {
-    return FINDING_THE_LEADER + ELECTION_ROUNDS * Ratio(Round(), m_period);
+    return FINDING_THE_LEADER * m_noticed + ELECTION_ROUNDS * Ratio(Round(), m_period);
 }
 
 std::optional<Nanos>
 LeaderAdvice::OverdueAt(uint32_t peer) const
 {
     const auto found = m_peers.find(peer);
-    if (found == m_peers.end() || !Pauses(found->second))
-    {
-        return std::nullopt;
-    }
-    const Host& host = found->second;
-    const Nanos due = host.last->arrived + host.path.UntilDue();
-    if (!host.last->status.coordinator || host.answered > due)
-    {
-        return std::nullopt;
-    }
-    const double patience = m_forecaster->Ask(host.path.Describe()).Patience(ElectionCost());
-    return due + std::chrono::round<Nanos>(patience * m_period);
+    return found != m_peers.end() ? found->second.overdue : std::nullopt;
 }
 
 /** @return what clients would lose in the next period if this host led, until an election */
 double
 LeaderAdvice::ExpectedLoss(const Host& host) const
 {
-    return m_forecaster->Ask(host.path.Describe()).ExpectedWait(NOTICED, 1 + ElectionCost());
+    return m_forecaster->Ask(host.path.Describe()).ExpectedWait(m_noticed, 1 + ElectionCost());
 }
 
 std::vector<uint32_t>
@@ -181,7 +200,12 @@ LeaderAdvice::Heirs(Nanos now) const
     std::vector<std::pair<double, uint32_t>> better;
     for (const auto& [id, peer] : m_peers)
     {
-        const bool isAwake = most > 0 && peer.last && peer.path.LatenessAt(now) < NOTICED;
+        // The forecast is for one period, and a host that pauses all the time is never good for
+        // long.
+        const bool isRestless =
+            peer.pausedBefore && Ratio(now - *peer.pausedBefore, m_period) < 2 * HORIZON;
+        const bool isAwake =
+            most > 0 && !isRestless && peer.last && peer.path.LatenessAt(now) < m_noticed;
         if (const double loss = isAwake ? ExpectedLoss(peer) : own; loss < most)
         {
             better.emplace_back(loss, id);

@@ -44,8 +44,12 @@ class LeaderAdvice
      * @param now when it fires
      * @param heap of the own host, if it is known
      * @param write how long the own disk needs for a write
+     * @param leads whether the own server does
      */
-    void OnTimer(Nanos now, const std::optional<detection::HeapReading>& heap, Nanos write);
+    void OnTimer(Nanos now,
+                 const std::optional<detection::HeapReading>& heap,
+                 Nanos write,
+                 bool leads);
 
     /**
      * @return when waiting for a peer that leads is expected to cost more than an election; nothing
@@ -63,7 +67,8 @@ class LeaderAdvice
     std::vector<uint32_t> Heirs(Nanos now) const;
 
     /**
-     * Leadership is transferred. That has helped if this host pauses before the heir does.
+     * Leadership is transferred. That has helped if this host pauses before the heir does,
+     * and leads no longer by then.
      * Otherwise the time until the next transfer grows.
      */
     void OnTransfer(uint32_t heir, Nanos now);
@@ -80,10 +85,11 @@ class LeaderAdvice
         PathRecord path;
         detection::HeartbeatOrder order;
         std::optional<detection::PeerArrival> last; //!< heartbeat in this life of the server
-        Nanos answered{};                           //!< when its last answer arrived
+        std::optional<Nanos> overdue;               //!< OverdueAt()
         std::optional<Nanos> roundTrip;             //!< typical one
         float pauses{0}; //!< fading count of its late heartbeats that left late, less the others
         Nanos paused{};  //!< when the last of these arrived
+        std::optional<Nanos> pausedBefore; //!< and the one before
     };
 
     bool Hear(Host& host, const detection::PeerArrival& heartbeat) const;
@@ -95,12 +101,14 @@ class LeaderAdvice
 
     std::shared_ptr<Forecaster> m_forecaster;
     Nanos m_period;
+    float m_noticed; //!< lateness from which on a pause counts
     Host m_own;
     std::map<uint32_t, Host> m_peers;
     Nanos m_write{};
     std::optional<uint32_t> m_heir;     //!< of a transfer that is not judged yet
     std::optional<Nanos> m_transferred; //!< when the last one was
     int m_backOff{0};                   //!< the next one waits for 2 to the power of this periods
+    int m_needless{0}; //!< leaders that were overdue and soon back; two double an election's cost
 };
 
 } // namespace ns3::forecast

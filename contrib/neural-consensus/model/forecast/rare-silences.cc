@@ -13,7 +13,12 @@ RareSilences::Recall(const StallRecord::Stall& stall, bool losesHeartbeats)
 {
     constexpr Nanos MEMORY = std::chrono::hours(2);
     constexpr std::size_t MOST = 16;
-    constexpr float ALIKE = 2.5F; // the longer of two silences over the shorter one, at most
+    constexpr float ALIKE = 2.5F;       // the longer of two silences over the shorter one, at most
+    constexpr float LONGEST_WAIT = 300; // periods, as of the moments in waits.cc
+    if (stall.lateness > LONGEST_WAIT)
+    {
+        return {};
+    }
     while (m_stalls.size() >= MOST || (!m_stalls.empty() && stall.due - m_stalls[0].due > MEMORY))
     {
         m_stalls.erase(m_stalls.begin());

@@ -11,7 +11,8 @@ namespace ns3::forecast
 
 /**
  * Silences of one peer that were far longer than all on record, and ended without a restart. One
- * of a kind was a failure. If they come again within two hours, they are part of the peer's life.
+ * of a kind was a failure. If they come again within two hours, they are part of the peer's life,
+ * unless they last longer than any forecast can wait.
  */
 class RareSilences
 {

@@ -60,7 +60,7 @@ WeakPeers::Take(std::size_t index, bool isWeak, Nanos now)
     const Nanos wait = m_futile > 1      ? LASTING * (1 << (m_futile - 2))
                        : peer.wasHealthy ? 0s
                                          : LASTING;
-    const bool standsOut = areOthersFit && now - *peer.weakSince >= wait;
+    const bool standsOut = areOthersFit && !IsUnfamiliar() && now - *peer.weakSince >= wait;
     if (standsOut && peer.leadsSince)
     {
         m_replaced = now;

@@ -243,7 +243,7 @@ RaftCore::OnPauseExpected(ServerId heir)
     const Peer* peer = FindPeer(heir);
     if (!m_config.policy || !m_config.policy->WhyReplace(Health::PRE_FAILURE) ||
         WhyNoTransfer(heir) || m_now < m_mayRetireAt || HealthOf(heir) != Health::HEALTHY ||
-        m_now - peer->heardAt > 2 * m_config.heartbeatInterval)
+        peer->matchIndex < m_commitIndex || m_now - peer->heardAt > 2 * m_config.heartbeatInterval)
     {
         return;
     }

@@ -16,11 +16,17 @@ RaftApplication::SetPolicy(std::shared_ptr<const ElectionPolicy> policy)
 }
 
 void
-RaftApplication::Consider(uint32_t server, Health health, Time round)
+RaftApplication::Consider(uint32_t server, Health health)
+{
+    TakeOpinion({server, health});
+}
+
+void
+RaftApplication::TakeOpinion(const Opinion& opinion)
 {
     if (m_core && m_policy)
     {
-        Feed({Opinion{server, health, Duration(round.GetNanoSeconds())}});
+        Feed({opinion});
     }
 }
 

@@ -87,9 +87,11 @@ class RaftApplication : public ReplicaApplication
      * Takes an opinion of whoever watches servers on this host; forgotten in a crash.
      * @param server of whom, maybe this one
      * @param health what is thought of it from now on
-     * @param round as in raft::Opinion
      */
-    void Consider(uint32_t server, raft::Health health, Time round = Time(0));
+    void Consider(uint32_t server, raft::Health health);
+
+    /** Likewise, with all that an opinion can tell. */
+    void TakeOpinion(const raft::Opinion& opinion);
 
     /**
      * The host is about to pause. If this server leads and its policy agrees, it transfers

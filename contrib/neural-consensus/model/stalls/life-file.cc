@@ -51,7 +51,9 @@ class LifeTable
             {
                 Refuse(std::to_string(m_row.size()) + " cells", std::to_string(width));
             }
-            rows.push_back({Time(START, 4e9), Time(LENGTH, 3600), Share(YOUNG), Share(OLD)});
+            Pause row{Time(START, 4e9), Time(LENGTH, 3600), Share(YOUNG), Share(OLD)};
+            row.start -= IsOfWatchHosts() ? row.length : Nanos(0); // it writes when it is back
+            rows.push_back(row);
         }
         if (rows.size() < 2)
         {

@@ -80,10 +80,12 @@ ElectionAdviser::OnTick()
 {
     AwaitTick();
     const detection::Nanos now = m_clock->Monotonic();
+    const bool leads = m_observer->GetStatus().coordinator;
     m_advice.OnTimer(now,
                      m_stalls ? m_stalls->ReadHeap() : std::nullopt,
-                     ToNanos(m_disk->UsualLatency()));
-    if (!m_observer->GetStatus().coordinator)
+                     ToNanos(m_disk->UsualLatency()),
+                     leads);
+    if (!leads)
     {
         return;
     }

@@ -98,7 +98,7 @@ RealServer::Kill()
     m_status = Descriptor();
     m_text.clear();
     m_progress = {};
-    m_beforeWrite.reset();
+    m_durable.reset();
     m_standing = {};
 }
 
@@ -194,7 +194,12 @@ RealServer::Take(const std::string& text)
     }
 }
 
-/** @return whether the line is one of the probe of the disk */
+/**
+ * Servers do not tell which entries are on disk. So an entry counts as being there once a write of
+ * the probe that began after it has ended, or when the probe rests, as it does on a quick disk.
+ *
+ * @return whether the line is one of the probe
+ */
 bool
 RealServer::TakeWrite(const std::string& line)
 {
@@ -206,14 +211,23 @@ RealServer::TakeWrite(const std::string& line)
     {
         Cpu()->Vitals().OnWriteBegin();
         m_beforeWrite = m_progress.progress;
+        m_durable = m_durable.value_or(m_beforeWrite);
     }
     else if (word == "wrote" && words >> seconds)
     {
         Cpu()->Vitals().OnWriteEnd(Seconds(seconds));
-        m_beforeWrite.reset();
-        m_progress.durable = m_progress.progress;
+        m_durable = m_beforeWrite;
     }
-    return word == "writing" || word == "wrote";
+    else if (word == "resting")
+    {
+        m_durable.reset();
+    }
+    else
+    {
+        return false;
+    }
+    m_progress.durable = std::min(m_progress.progress, m_durable.value_or(m_progress.progress));
+    return true;
 }
 
 void
@@ -240,7 +254,7 @@ RealServer::Report(const std::string& line)
         m_malformedTrace(m_setup.id, "status line that makes no sense");
         return;
     }
-    progress.durable = std::min(progress.progress, m_beforeWrite.value_or(progress.progress));
+    progress.durable = std::min(progress.progress, m_durable.value_or(progress.progress));
     progress.coordinator = standing.role == "leader";
     standing.attempt = progress.attempt;
     standing.coordinator = progress.coordinator;

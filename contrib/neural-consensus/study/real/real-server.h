@@ -68,9 +68,10 @@ class RealServer : public ConsensusServer
 
     RealServerSetup m_setup;
     bool m_isUp{false};
-    //! The last entry when the probe began a write that still lasts; no later one can be on disk
-    std::optional<uint64_t> m_beforeWrite;
-    bool m_isWatched{false}; //!< whether the simulation has begun
+    //! While the probe writes: the last entry that is known to be on disk
+    std::optional<uint64_t> m_durable;
+    uint64_t m_beforeWrite{0}; //!< the last entry when its last write began
+    bool m_isWatched{false};   //!< whether the simulation has begun
     Descriptor m_status;
     std::unique_ptr<DescriptorReader> m_reader;
     std::string m_text; //!< that is no whole line yet

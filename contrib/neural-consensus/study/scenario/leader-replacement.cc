@@ -33,12 +33,13 @@ LeaderReplacement::Listen(uint32_t observer, detection::SuspicionSource& detecto
         Consider();
     });
     detector.Advise([this, observer](uint32_t heir) {
-        if (Simulator::Now() < m_next || Leader() != observer ||
+        if (Simulator::Now() < m_next || Leader() != observer || !MayLead(heir, observer) ||
             !m_policy->WhyReplace(raft::Health::PRE_FAILURE))
         {
             return false;
         }
         m_next = Simulator::Now() + Seconds(PAUSE_SECONDS);
+        Simulator::Schedule(Seconds(PAUSE_SECONDS), &LeaderReplacement::Consider, this);
         return m_servers[observer - 1]->HandOver(heir);
     });
 }
@@ -80,23 +81,29 @@ LeaderReplacement::Leader() const
     return leader;
 }
 
-/** The first server that runs and that nobody has anything against, 0 without one. */
+/** Whether a server runs, and no other than the leader has anything against it. */
+bool
+LeaderReplacement::MayLead(uint32_t server, uint32_t leader) const
+{
+    const auto reports = m_health.find(server);
+    const bool isAvoided =
+        reports != m_health.end() &&
+        std::any_of(reports->second.begin(), reports->second.end(), [&](const auto& report) {
+            // To a slow leader all others seem late.
+            return report.first != leader && m_policy->WhyAvoid(report.second) != nullptr;
+        });
+    return server != leader && m_servers[server - 1]->IsUp() && !isAvoided;
+}
+
+/** The first server that may lead, 0 without one. */
 uint32_t
 LeaderReplacement::Successor(uint32_t leader) const
 {
     for (const auto& server : m_servers)
     {
-        const uint32_t id = server->GetServerId();
-        const auto reports = m_health.find(id);
-        const bool isAvoided =
-            reports != m_health.end() &&
-            std::any_of(reports->second.begin(), reports->second.end(), [&](const auto& report) {
-                // To a slow leader all others seem late.
-                return report.first != leader && m_policy->WhyAvoid(report.second) != nullptr;
-            });
-        if (id != leader && server->IsUp() && !isAvoided)
+        if (MayLead(server->GetServerId(), leader))
         {
-            return id;
+            return server->GetServerId();
         }
     }
     return 0;

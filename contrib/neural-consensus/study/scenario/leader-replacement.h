@@ -37,6 +37,7 @@ class LeaderReplacement
   private:
     void Consider();
     uint32_t Leader() const;
+    bool MayLead(uint32_t server, uint32_t leader) const;
     uint32_t Successor(uint32_t leader) const;
 
     std::vector<Ptr<ConsensusServer>> m_servers;
