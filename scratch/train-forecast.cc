@@ -198,7 +198,7 @@ Learn(const Options& options, const std::optional<LatenessNetwork::Weights>& fir
     courses.push_back(MakeUp((options.random.value - 1) / FEWER_NETWORKS + 1, options));
     courses.push_back(std::move(recorded));
     courses.front().weight = 2;
-    training.steps = options.steps.value / FEWER_STEPS;
+    training.steps = (options.steps.value + FEWER_STEPS - 1) / FEWER_STEPS;
     training.learningRate = 7e-4; // gently, or it learns the few long silences by heart
     training.progress = WatchPass(options.quiet, "learning from recordings");
     return LearnForecast(weights, courses, training);

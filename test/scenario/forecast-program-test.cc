@@ -79,7 +79,7 @@ TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
     const std::string& adapted = files.at("a.ncm");
     EXPECT_EQ(adapted, files.at("b.ncm")) << "same seed, same bytes";
     const std::string shipped = ReadAll(NC_SCENARIOS "/../../models/core.ncm");
-    constexpr std::size_t FORECAST = 4 * 4505 + 4; // its weights come last, and a checksum
+    constexpr std::size_t FORECAST = 4 * 10201 + 4; // its weights come last, and a checksum
     ASSERT_EQ(adapted.size(), shipped.size());
     EXPECT_EQ(adapted.substr(0, adapted.size() - FORECAST),
               shipped.substr(0, shipped.size() - FORECAST));

@@ -17,6 +17,9 @@ wildcard_constraints:
     real_series="(" + "|".join(real_plan.PARTS) + ")-[^/]+",
 
 
+include: "classes.smk"
+
+
 def real_series(wildcards):
     return REAL_SERVERS[wildcards.real_servers], REAL_SERIES[wildcards.real_servers][wildcards.real_series]
 

@@ -76,3 +76,19 @@ real_servers_smoke:
   systems_compared: {systems: [etcd], faults: {hanging disk: null, only server 1 reaches the others: null}, rounds: 1}
   detection: {systems: [etcd], faults: {slow disk: null, leader cut off: null}, rounds: 1}
   acting: {faults: {slow disk: null}, runs: 1}
+
+# Of the target `real_classes`.
+real_classes:
+  first_seed: 23900000
+  options: --profile=vitals --request-rate=50
+  systems: {etcd: etcd, ZooKeeper: "zookeeper:tick=200"}
+  faults:
+    crash: "host-crash@{span}:node={server}"
+    cut link: "partition@{span}:cut={server}-{neighbour}"
+    slow processor: "slow-cpu@{span}:node={server},factor=100"
+    slow disk: "slow-disk@{span}:node={server},factor=100"
+    hanging disk: "disk-stall@{span}:node={server}"
+  rounds: {taught: 2, judged: 6}
+  from_s: 20
+  gap_s: 15
+  lasts_s: 8

@@ -6,7 +6,7 @@ silences:
   options: --nodes=5 --clients=0 --evidence=0 --heartbeat-trace
   first_seed: 60000000
   run_s: 3600
-  runs: 2 # of each network
+  runs: 1 # of each network
   networks: [lan, wan, internet, starlink, lte, lte-driving, shifting]
 
   # Public measurements, which the study clones (doc/silences.md has their credits and flaws).
