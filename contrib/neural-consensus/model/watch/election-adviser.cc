@@ -20,7 +20,7 @@ namespace ns3
 ElectionAdviser::ElectionAdviser(Ptr<NeuralObserver> observer,
                                  const std::string& model,
                                  detection::SuspicionSource::Transfer transfer,
-                                 std::function<void(uint32_t)> onChange)
+                                 std::function<void(uint32_t peer)> onChange)
     : m_observer(observer),
       m_clock(observer->GetClock()),
       m_cpu(NodeCpu::Of(observer->GetObject<Node>())),
