@@ -46,12 +46,13 @@ Told(const std::string& text)
 
 TEST(LifeFile, IsTheSameHoweverPeopleSaveIt)
 {
-    for (const char* text : {"start_s,pause_s,young_before,old_after\n0,1.5,0.9,0.5\n300,0.25,,\n",
-                             "\xEF\xBB\xBFSTART_S;Pause_s;young_before;old_after\r\n0;1,5;0,9;0,"
-                             "5\r\n\r\n300;0,25;;\r\n",
-                             "pause (ms)\tstart (s)\tyoung_before (%)\n250\t300\tNA\n1500\t0\t90\n",
-                             "\"start_s\",\"pause_s\",\"young_before\"\n\"1797939346\",1.5e0,90%"
-                             "\n1797939646,250 ms,\n"})
+    for (const char* text :
+         {"start_s,pause_s,young_before,old_after\n0,1.5,0.9,0.5\n300,0.25,,\n",
+          "\xEF\xBB\xBFSTART_S;Pause_s;young_before;old_after\r\n0;1,5;0,9;0,"
+          "5\r\n\r\n300;0,25;;\r\n",
+          "Pauses\n\npause (ms)\tstart (s)\tyoung_before (%)\n250\t300\tNA\n1500\t0\t90\n",
+          "\"start_s\",\"pause_s\",\"young_before\"\n\"1797939346\",1.5e0,90%"
+          "\n1797939646,250 ms,\n"})
     {
         EXPECT_EQ(Told(text), "0+1500 at 0.90, 300000+250, of 600000") << text;
     }

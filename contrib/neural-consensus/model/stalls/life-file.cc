@@ -70,7 +70,7 @@ class LifeTable
   private:
     codec::TableColumns FindColumns()
     {
-        m_table.ReadHeader([](const auto& /* header */) { return true; }, m_row);
+        m_table.ReadHeader([](const auto& header) { return header.size() > 1; }, m_row);
         m_names =
             codec::TableColumns(m_row, OF_WATCH_HOSTS).AreThere() ? &OF_WATCH_HOSTS : &OF_PAUSES;
         codec::TableColumns columns(m_row, *m_names, {OF_PAUSES[YOUNG], OF_PAUSES[OLD]});
