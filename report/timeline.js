@@ -67,8 +67,9 @@ class Timeline {
       rows.push({ title, height: 40, name: this.#nameMargins, draw: this.#drawMargins });
     }
     for (const detector of run.detectors) {
-      const wrong = run.summary.detectors[detector].mistakes;
-      const title = `Suspected by ${detector} (${wrong} ${wrong === 1 ? "mistake" : "mistakes"})`;
+      const { mistakes: wrong, decided_by: decider } = run.summary.detectors[detector];
+      const count = `${wrong} ${wrong === 1 ? "mistake" : "mistakes"}`;
+      const title = `Suspected by ${detector} (${count})${decider ? `, as ${decider} decides` : ""}`;
       const spans = run.suspicions.filter((span) => span.detector === detector);
       const mistakes = run.mistakes.filter((mistake) => mistake.detector === detector);
       const draw = this.#drawSuspicions;

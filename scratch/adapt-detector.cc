@@ -45,6 +45,8 @@ struct Options
     std::string card;
     WholeNumber episodes{0};
     WholeNumber epochs{10};
+    WholeNumber windowsPerEpoch{5000};
+    bool freezeEncoder{false};
     double learningRate{1e-3};
     WholeNumber seed{1};
     bool quiet{false};
@@ -58,48 +60,56 @@ Describe(Options& options)
         "[option]...\n"
         "Adapts a trained detector to another deployment, from recordings of it",
         100);
-    all.add_options()("help", "show this and leave")(
-        "config",
+    auto add = all.add_options();
+    add("help", "show this and leave");
+    add("config",
         po::value<std::string>()->value_name("FILE"),
-        "INI file with any of these options; the command line wins")(
-        "model",
-        po::value(&options.model)->value_name("FILE"),
-        "a model file of the type streaming")(
-        "data",
+        "INI file with any of these options; the command line wins");
+    add("model", po::value(&options.model)->value_name("FILE"), "a model file of either type");
+    add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
-        "shards; any number")("heartbeats",
-                              po::value(&options.heartbeats)->value_name("FILE"),
-                              "a recording of heartbeats of healthy servers (doc/files.md), any "
-                              "number: adapts when silent "
-                              "peers are suspected; an hour serves better than ten minutes")(
-        "known",
+        "shards; any number");
+    add("heartbeats",
+        po::value(&options.heartbeats)->value_name("FILE"),
+        "a recording of heartbeats of healthy servers (doc/files.md), any number: adapts when "
+        "silent peers are suspected; an hour serves better than ten minutes");
+    add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
         "of the data. healthy: nothing went wrong in it, ten minutes are enough; sets how often "
-        "alarms are false and what is anomalous. nothing: learns how often each class occurs. "
-        "labels: learns on from labels.csv")("out",
-                                             po::value(&options.out)->value_name("FILE"),
-                                             "the model file to write")(
-        "card",
+        "alarms are false and what is anomalous, and an lstm-autoencoder learns to reconstruct it. "
+        "nothing: learns how often each class occurs. labels: learns on from labels.csv");
+    add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
+    add("card",
         po::value(&options.card)->value_name("FILE"),
-        "Markdown to write: what was adapted, from what and how")(
-        "split",
+        "Markdown to write: what was adapted, from what and how");
+    add("split",
         po::value(&options.split)->value_name("NAME")->default_value(options.split),
-        "which runs of a corpus: train, validation or test")(
-        "episodes",
+        "which runs of a corpus: train, validation or test");
+    add("episodes",
         po::value(&options.episodes)->value_name("N")->default_value(options.episodes),
-        "with labels: learn from so many episodes of each class, drawn at random; 0 for all")(
-        "epochs",
+        "with labels: learn from so many episodes of each class, drawn at random; 0 for all");
+    add("epochs",
         po::value(&options.epochs)->value_name("N")->default_value(options.epochs),
-        "with labels: so many with the classifier alone, and as many with all weights, 1 to "
-        "100000")("learning-rate",
-                  po::value(&options.learningRate)
-                      ->value_name("X")
-                      ->default_value(options.learningRate, "0.001"),
-                  "with labels: of the classifier; a tenth of it for all weights")(
-        "seed",
+        "so many for the layers behind the encoder, and then as many for all, 1 to 100000");
+    add("freeze-encoder",
+        po::bool_switch(&options.freezeEncoder),
+        "only the layers behind the encoder learn: the classifier, and the decoder if there is "
+        "one");
+    add("windows-per-epoch",
+        po::value(&options.windowsPerEpoch)
+            ->value_name("N")
+            ->default_value(options.windowsPerEpoch),
+        "of an lstm-autoencoder: windows drawn for an epoch at most, 1 to 100000000");
+    add("learning-rate",
+        po::value(&options.learningRate)
+            ->value_name("X")
+            ->default_value(options.learningRate, "0.001"),
+        "of the layers behind the encoder; a tenth of it for all");
+    add("seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
-        "of what is drawn")("quiet", po::bool_switch(&options.quiet), "no progress");
+        "of what is drawn");
+    add("quiet", po::bool_switch(&options.quiet), "no progress");
     return all;
 }
 
@@ -108,8 +118,10 @@ WriteCard(const Options& options, const TrainingData& data, std::ostream& out)
 {
     const Calibration calibration = ReadModelFile(options.out).calibration;
     out << "# `" << options.out << "`\n\nAdapted from `" << options.model
-        << "` by `adapt-detector --known=" << options.known << "`, seed " << options.seed << ", to "
-        << data.training.size() << " windows of " << data.dataset->RunCount() << " run(s):\n\n";
+        << "` by `adapt-detector --known=" << options.known
+        << (options.freezeEncoder ? " --freeze-encoder" : "") << "`, seed " << options.seed
+        << ", to " << data.training.size() << " windows of " << data.dataset->RunCount()
+        << " run(s):\n\n";
     for (const std::string& path : options.data)
     {
         out << "- `" << path << "`\n";
@@ -177,6 +189,8 @@ AdaptDetector(int argc, char* argv[])
     TrainingConfig training;
     training.epochs = options.epochs.value;
     training.learningRate = options.learningRate;
+    training.windowsPerEpoch = options.windowsPerEpoch.value;
+    training.freezeEncoder = options.freezeEncoder;
     training.seed = options.seed.value;
     training.Validate();
 

@@ -5,6 +5,7 @@
 #include "model/learning/run-reader.h"
 #include "model/learning/training.h"
 #include "model/learning/window-dataset.h"
+#include "model/neural/decider.h"
 #include "model/neural/model-config.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
@@ -320,6 +321,12 @@ Train(int argc, char* argv[])
               << ": validation accuracy " << std::fixed << std::setprecision(3)
               << best.validationAccuracy << ", macro-F1 " << best.validationMacroF1 << "; wrote "
               << options.out << std::endl;
+    if (forecast)
+    {
+        std::cout << "Its suspicions are decided by " << NameForecast(options.forecast)
+                  << ". The trained network decides with --detector=neural:model=" << options.out
+                  << ",threshold=0.5" << std::endl;
+    }
     return 0;
 }
 

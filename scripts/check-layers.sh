@@ -34,7 +34,8 @@ declare -A may=(
   [study/truth]="model/detection model/faults"
   [study/files]="ns3 model/codec model/store model/raft model/evidence model/detection model/neural model/host
                  model/net model/server model/watch model/faults topology study/truth"
-  [study/replay]="model/codec model/detection model/forecast model/learning study/files study/options"
+  [study/replay]="model/codec model/detection model/forecast model/neural model/learning study/files
+                  study/options"
   [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
   [study/real]="ns3 model/neural model/host model/net topology"
   [study/report]="model/codec model/neural study/files study/options"

@@ -3,7 +3,7 @@
 # comes with the project watch five servers in five regions, while one fault follows the other.
 #
 #   scripts/demo.sh           results/demo/timeline.png and detection.csv
-#   scripts/demo.sh --train   also trains a small detector and scores it on runs that it never saw
+#   scripts/demo.sh --train   also runs the research plan, as scripts/workflow.sh plan does
 #   scripts/demo.sh --smoke   both in small, to check that everything runs: results/smoke/
 # It takes about ten minutes on a bare machine with two cores.
 # Interrupted, it goes on where it was when called again.

@@ -71,7 +71,12 @@ def follow(label: str, command: list[str]) -> int:
     said: list[str] = []
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
         assert process.stdout is not None
-        show(label, kept(process.stdout, said))
+        try:
+            show(label, kept(process.stdout, said))
+        except KeyboardInterrupt:  # the command has got it, too, and tidies up
+            process.communicate()
+            say(f"\n{label}: interrupted; the next call goes on from here")
+            return 130
     if process.returncode != 0:
         print("".join(said), file=sys.stderr)
     end = "failed" if process.returncode else "done"

@@ -3,11 +3,34 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if [ $# -eq 0 ]; then
-  echo "workflow.sh: expected a target, one of" >&2
-  sed -n 's/^include: .*  # /  /p' workflow/Snakefile >&2
-  exit 2
-fi
+targets() { sed -n 's/^include: .*  # /  /p' workflow/Snakefile; }
+case "${1:-}" in
+  "")
+    echo "workflow.sh: expected a target, one of" >&2
+    targets >&2
+    exit 2
+    ;;
+  -h | --help)
+    cat <<END
+Usage: scripts/workflow.sh TARGET... [OPTION...]
+Runs studies on all cores, and writes their tables and pictures to results/TARGET/. An interrupted
+study goes on where it was. doc/reproduce.md says how long each takes.
+
+Targets:
+$(targets)
+
+Options:
+  --config STUDY='{"KEY": VALUE}'  changes settings of workflow/STUDY/settings.yaml
+  --configfile FILE                the same from a file; for plan, a changed copy of configs/default.yaml
+  --dry-run                        lists the steps, and runs none
+  --slurm --jobs N                 runs the steps on a cluster
+All further options go to Snakemake: see snakemake --help.
+END
+    exit 0
+    ;;
+  demo | smoke) ;;
+  *) [ -x build/bin/train-detector ] || scripts/progress.py Building scripts/build.sh programs ;;
+esac
 cores=$(nproc) # before the settings below, which it would heed
 # Debian's own, whatever Python comes first on the PATH: it has the plotting libraries.
 snakemake=(/usr/bin/snakemake)
@@ -25,5 +48,11 @@ flock --nonblock 9 || {
   echo "workflow.sh: another run is under way in this folder" >&2
   exit 2
 }
-exec "${snakemake[@]}" "$@" --snakefile workflow/Snakefile --cores "$cores" --nolock \
-  --rerun-incomplete --rerun-triggers mtime params
+snakemake+=("$@" --snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
+# The plan is the first study of many users: it shows one line of progress, unless options ask for more.
+if [ "$1" != plan ] || [[ " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
+  exec "${snakemake[@]}"
+fi
+scripts/progress.py "The plan" "${snakemake[@]}"
+echo "Tables:   results/plan/tables.md"
+printf 'Picture:  %s\n' results/plan/*.png

@@ -68,6 +68,8 @@ class NeuralAdaptation : public ::testing::Test
         std::string bytes;
         TrainOn(s_home->Path("runs"), SmallStreamingModel(), training, bytes);
         WriteFile(Model(), bytes);
+        TrainOn(s_home->Path("runs"), SmallModel(), ShortTraining(), bytes);
+        WriteFile(Autoencoder(), bytes);
     }
 
     static void TearDownTestSuite()
@@ -80,15 +82,24 @@ class NeuralAdaptation : public ::testing::Test
         return s_home->Path("model");
     }
 
+    static std::string Autoencoder()
+    {
+        return s_home->Path("autoencoder");
+    }
+
     /** @return the file of the adapted model */
-    std::string Adapt(const WindowDataset& dataset, Known known) const
+    std::string Adapt(const WindowDataset& dataset,
+                      Known known,
+                      const std::string& model = Model(),
+                      bool freezeEncoder = false) const
     {
         TrainingConfig training = ShortTraining();
-        training.batchSize = 4;
+        training.batchSize = model == Model() ? 4 : training.batchSize;
+        training.freezeEncoder = freezeEncoder;
         TrainingObserver nobody;
         std::ostringstream out;
         LoadBackend()
-            .Adapt(ReadModelFile(Model()), known, training, WindowsToAdaptTo(dataset), out, nobody);
+            .Adapt(ReadModelFile(model), known, training, WindowsToAdaptTo(dataset), out, nobody);
         std::string file = m_folder.Path("adapted");
         WriteFile(file, out.str());
         return file;
@@ -111,6 +122,22 @@ class NeuralAdaptation : public ::testing::Test
             confusion.Add(dataset.Windows()[i].label, NameClass(scores[i].probability, {}));
         }
         return confusion.MacroF1();
+    }
+
+    /** @return the parts of a network, such as `encoder`, whose weights differ */
+    static std::set<std::string> ChangedParts(const std::string& before, const std::string& after)
+    {
+        const std::vector<StoredTensor> old = ReadModelFile(before).tensors;
+        const std::vector<StoredTensor> now = ReadModelFile(after).tensors;
+        std::set<std::string> parts;
+        for (std::size_t i = 0; i < old.size(); ++i)
+        {
+            if (old[i].values != now.at(i).values)
+            {
+                parts.insert(old[i].name.substr(0, old[i].name.find('.')));
+            }
+        }
+        return parts;
     }
 
     static std::unique_ptr<TestFolder> s_home;
@@ -172,6 +199,61 @@ TEST_F(NeuralAdaptation, ToLabelsLearnsWhatFailuresLookLikeThere)
     const WindowDataset dataset = ReadRuns(m_folder.Path("other"), WINDOW);
     EXPECT_LT(MacroF1(Model(), dataset), 0.4);
     EXPECT_GT(MacroF1(Adapt(dataset, Known::LABELS), dataset), 0.9);
+}
+
+TEST_F(NeuralAdaptation, AnAutoencoderLearnsFromLabelsWithItsEncoderFrozenOrNot)
+{
+    Deployment other;
+    other.turn = 1;
+    other.shift = 2;
+    WriteDeployment(m_folder.Path("other"), other);
+    const WindowDataset dataset = ReadRuns(m_folder.Path("other"), WINDOW);
+    EXPECT_LT(MacroF1(Autoencoder(), dataset), 0.4);
+
+    const std::string frozen = Adapt(dataset, Known::LABELS, Autoencoder(), true);
+    EXPECT_GT(MacroF1(frozen, dataset), 0.8);
+    EXPECT_EQ(ChangedParts(Autoencoder(), frozen),
+              (std::set<std::string>{"classifier", "decoder", "to_features"}));
+
+    const std::string whole = Adapt(dataset, Known::LABELS, Autoencoder());
+    EXPECT_GT(MacroF1(whole, dataset), 0.8);
+    EXPECT_EQ(ChangedParts(Autoencoder(), whole).count("encoder"), 1U);
+}
+
+TEST_F(NeuralAdaptation, AnAutoencoderAdaptsToHealthyPeersAndStillKnowsFailures)
+{
+    Deployment shifted;
+    shifted.shift = 3;
+    WriteDeployment(m_folder.Path("failing"), shifted);
+    shifted.classes = {0, 0, 0};
+    WriteDeployment(m_folder.Path("quiet"), shifted);
+    const WindowDataset failing = ReadRuns(m_folder.Path("failing"), WINDOW);
+    const WindowDataset quiet = ReadRuns(m_folder.Path("quiet"), WINDOW);
+
+    const std::string adapted = Adapt(quiet, Known::HEALTHY, Autoencoder());
+
+    EXPECT_LT(ScoresOf(adapted, quiet).front().anomaly,
+              ScoresOf(Autoencoder(), quiet).front().anomaly / 2);
+    EXPECT_LT(MacroF1(Autoencoder(), failing), 0.6);
+    EXPECT_GT(MacroF1(adapted, failing), 0.8);
+    EXPECT_EQ(ChangedParts(Autoencoder(), adapted).count("classifier"), 0U);
+}
+
+TEST_F(NeuralAdaptation, AStreamingModelWithAFrozenEncoderChangesItsClassifierAlone)
+{
+    const WindowDataset dataset = ReadRuns(s_home->Path("runs"), WINDOW);
+    EXPECT_EQ(ChangedParts(Model(), Adapt(dataset, Known::LABELS, Model(), true)),
+              std::set<std::string>{"classifier"});
+}
+
+TEST(FiveClassF1, LeavesOutPreFailureAndClassesThatDoNotOccur)
+{
+    ConfusionMatrix confusion;
+    confusion.Add(FailureClass::HEALTHY, FailureClass::HEALTHY);
+    confusion.Add(FailureClass::SLOW, FailureClass::SLOW);
+    confusion.Add(FailureClass::PRE_FAILURE, FailureClass::SLOW);
+    EXPECT_DOUBLE_EQ(confusion.FiveClassF1(), (1 + 2.0 / 3) / 2);
+    EXPECT_DOUBLE_EQ(confusion.MacroF1(), (1 + 2.0 / 3 + 0) / 3);
 }
 
 TEST_F(NeuralAdaptation, TakesSoManyEpisodesOfEachClass)

@@ -7,6 +7,7 @@
 #include "ns3/failure-detector.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <gtest/gtest.h>
 #include <string>
@@ -273,6 +274,44 @@ TEST(LeaderAdvice, GivesUpOnALeaderOnlyWhereItsHostPausesAndAnElectionIsQuicker)
     EXPECT_LT(patienceWith(1ms, true), 200ms);
     EXPECT_GT(patienceWith(400ms, true), 1s) << "the pause is over before an election would be";
     EXPECT_EQ(patienceWith(1ms, false), 1h) << "the network holds heartbeats up";
+}
+
+TEST(LeaderAdvice, GivesUpEverMoreRarelyWherePausesEndBeforeAnElectionWould)
+{
+    forecast::LeaderAdvice advice(neural::ForecasterOf("models/core.ncm"), PERIOD);
+    std::array<int, 2> needless{}; // in the first and in the second half
+    for (int i = 1; i <= 12000; ++i)
+    {
+        // The host pauses for 40 ms now and then, and each pause is one of a kind in its length.
+        const Nanos pause = i % 97 == 0 ? 40ms + (i % 7) * 1ms : 0ms;
+        PeerArrival heartbeat;
+        heartbeat.peer = 2;
+        heartbeat.sequence = i;
+        heartbeat.status.coordinator = true;
+        heartbeat.peerClock = heartbeat.arrived = i * PERIOD + pause;
+        needless.at((i - 1) / 6000) +=
+            advice.OverdueAt(2).value_or(Nanos::max()) < heartbeat.arrived;
+        advice.OnArrival(heartbeat);
+    }
+    EXPECT_TRUE(advice.OverdueAt(2)) << "it knows that the host pauses";
+    EXPECT_LE(needless[1], 1) << "of 62 pauses; before: " << needless[0];
+}
+
+TEST(LeaderAdvice, AClockThatIsSetBackMakesNoLeaderOverdue)
+{
+    forecast::LeaderAdvice advice(neural::ForecasterOf("models/core.ncm"), PERIOD);
+    Host leader = Uneven(2, 1s);
+    for (int i = 1; i < 3010; ++i)
+    {
+        PeerArrival heartbeat = leader.Next();
+        heartbeat.status.coordinator = true;
+        heartbeat.peerClock -= i >= 3000 ? 10s : 0s;
+        advice.OnArrival(heartbeat);
+        if (i >= 3000)
+        {
+            EXPECT_GE(advice.OverdueAt(2).value(), heartbeat.arrived + PERIOD) << i;
+        }
+    }
 }
 
 } // namespace ns3::stalling

@@ -137,7 +137,7 @@ TEST_F(TrainingRefuses, OptionsOfTrainingThatAreUnknownMissingOrOutOfRange)
     ExpectRefused("train-detector --data=" + Runs(), "--out");
 }
 
-TEST_F(TrainingRefuses, OptionsOfAdaptationAndModelsThatSeeWindows)
+TEST_F(TrainingRefuses, OptionsOfAdaptation)
 {
     const std::string start =
         "adapt-detector --model=" + Model() + " --data=" + Runs() + " --out=" + m_out + "/a.ncm ";
@@ -146,7 +146,7 @@ TEST_F(TrainingRefuses, OptionsOfAdaptationAndModelsThatSeeWindows)
         {"--epochs=0", "epochs"},
         {"--learning-rate=0", "learning-rate"},
         {"--episodes=-1", "-1"},
-        {"", "expected one of the type streaming"},
+        {"--windows-per-epoch=0", "windows-per-epoch"},
     };
     for (const BadInput& each : cases)
     {

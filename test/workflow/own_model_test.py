@@ -82,6 +82,13 @@ class OwnModel(unittest.TestCase):
         result = self.scenario_with(self.place / "gpu.pt")
         self.assertEqual((result.returncode, result.stderr), (0, ""))
 
+    def test_a_traced_module_is_told_what_to_change(self):
+        traced = torch.jit.trace(Bare(self.rows, self.classes), (torch.zeros(2, 16), torch.zeros(2, 0)))
+        traced.save(self.place / "traced.pt")
+        refused = self.scenario_with(self.place / "traced.pt")
+        self.assertEqual((refused.returncode, refused.stderr.count("\n")), (2, 1), refused.stderr)
+        self.assertIn("torch.jit.trace drops attributes: save a classifier with torch.jit.script", refused.stderr)
+
     def test_weights_alone_are_no_module(self):
         torch.save(torch.nn.Linear(2, 2).state_dict(), self.place / "weights.pth")
         refused = self.scenario_with(self.place / "weights.pth")

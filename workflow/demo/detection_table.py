@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 
+from workflow.shared.deciders import note_of_runs
 from workflow.shared.texts import aligned
 
 summary = json.loads(Path(snakemake.input.summary).read_text())  # noqa: F821
@@ -50,4 +51,5 @@ lines += aligned([header] + body) + [""]
 for detector in detectors:
     figures = summary["detectors"][detector]
     lines.append(f"{detector}: {figures['mistakes']} mistakes in {figures['pair_hours']:.2f} pair-hours of exposure")
+lines.append(note_of_runs([summary]))
 Path(snakemake.output.text).write_text("\n".join(lines) + "\n")  # noqa: F821

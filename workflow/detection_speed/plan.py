@@ -4,6 +4,7 @@ import hashlib
 from pathlib import Path
 
 from workflow.shared import comparison
+from workflow.shared.deciders import keys_of
 
 
 def with_networks(settings, networks):
@@ -28,15 +29,15 @@ def neural_texts(settings):
     }
 
 
+def made_models(settings: dict) -> list[str]:
+    """Those that the workflow may still have to train."""
+    return [own["model"] for own in settings["neural"].values() if own["model"].startswith("results/")]
+
+
 def digests_of(settings):
     """Other models are other detectors, whatever their files are called."""
-    return {name: hashlib.sha256(Path(own["model"]).read_bytes()).hexdigest() for name, own in settings["neural"].items()}
-
-
-def keys_of(text):
-    """The keys of NAME[:key=value,...]."""
-    parameters = text.partition(":")[2]
-    return dict(part.split("=", 1) for part in parameters.split(",") if part)
+    given = {name: own["model"] for name, own in settings["neural"].items() if own["model"] not in made_models(settings)}
+    return {name: hashlib.sha256(Path(model).read_bytes()).hexdigest() for name, model in given.items()}
 
 
 def name_of(text):

@@ -4,7 +4,8 @@ Rivals that break the limits or miss crashes are left out; a neural detector abo
 import pandas as pd
 
 from workflow.detection_speed.table import rivals_in, sound_in
-from workflow.shared.look import NEURAL
+from workflow.shared.deciders import note_of
+from workflow.shared.look import look_of
 from workflow.shared.plot_style import plt, save
 
 TITLES = {"alone": "Alone: one observer's heartbeats", "witnesses": "With witnesses: what others hear, too"}
@@ -21,7 +22,7 @@ def draw(axis, table, rivals, column):
     places = {name: place for place, name in enumerate(dict.fromkeys(table[column]))}
     broken = set(table.detector[~table.keeps])
     table = table.groupby([column, "detector"], sort=False)[["mean_s", "low_s", "high_s"]].mean().reset_index()
-    neural = table.detector.isin(NEURAL)
+    neural = table.detector.str.startswith("neural")
     others, own = table[~neural], table[neural]
     axis.plot(others[column].map(places), others.mean_s, "o", color="#cccccc", markersize=4, label="other rivals, one setting for all")
     for tuning, look in RIVALS.items():
@@ -29,12 +30,12 @@ def draw(axis, table, rivals, column):
         axis.plot(best.index.map(places), best, **look)
     names = list(dict.fromkeys(own.detector))
     for number, name in enumerate(names):
-        mine, look = own[own.detector == name], NEURAL[name]
+        mine, look = own[own.detector == name], look_of(name)
         x = mine[column].map(places) + (number - (len(names) - 1) / 2) * 0.22
         if column == "family":
             axis.vlines(x, mine.low_s, mine.high_s, color=look["colour"], linewidth=1.2)
         fill, note = ("white", ", above the limit of mistakes") if name in broken else (look["colour"], "")
-        axis.plot(x, mine.mean_s, look["marker"], color=look["colour"], markerfacecolor=fill, markersize=7, label=name + note)
+        axis.plot(x, mine.mean_s, linestyle="", marker=look["marker"], color=look["colour"], markerfacecolor=fill, markersize=7, label=name + note)
     axis.set_xticks(range(len(places)), places)
     axis.set_xlim(-0.5, len(places) - 0.5)
     axis.set_yscale("log")
@@ -46,7 +47,7 @@ def draw(axis, table, rivals, column):
 table = pd.read_csv(snakemake.input.times)  # noqa: F821
 keys = ["league", "family", "tuning", "text"]
 rivals = rivals_in(table)[keys]
-sound = (table.detector.isin(sound_in(table)) | table.detector.isin(NEURAL)) & (table.tuning == "one")
+sound = (table.detector.isin(sound_in(table)) | table.detector.str.startswith("neural")) & (table.tuning == "one")
 table = table.rename(columns={f"t_d_s_mean{end}": f"{name}_s" for end, name in (("", "mean"), ("_low", "low"), ("_high", "high"))})
 figure, axes = plt.subplots(2, 2, figsize=(12, 8), sharey=True)
 for column, (league, title) in enumerate(TITLES.items()):
@@ -58,4 +59,4 @@ for column, (league, title) in enumerate(TITLES.items()):
 axes[0, 0].set_ylabel("crash to suspicion, mean (s)")
 axes[1, 0].set_ylabel("failure to suspicion, mean over networks (s)")
 figure.tight_layout()
-save(figure, snakemake.output.picture)  # noqa: F821
+save(figure, snakemake.output.picture, note_of(dict(zip(table.detector, table.text))))  # noqa: F821

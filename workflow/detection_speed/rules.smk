@@ -8,10 +8,15 @@ from workflow.shared import comparison
 configfile: "workflow/detection_speed/settings.yaml"
 
 
-SPEEDS = {
-    size: speed_plan.with_networks(settings, FRONTIERS["frontier"]["catalogue"])
-    for size, settings in sizes_of(config, "detection_speed").items()
+SPEEDS = sizes_of(config, "detection_speed")
+SPEEDS |= {
+    f"{name}/detection_speed": plan_settings.detection_speed_of(name, plan, SPEEDS["detection_speed"])
+    for name, plan in PLANS.items()
 }
+with refusing():
+    for size, settings in SPEEDS.items():
+        neural = {name: by_own_decisions(own, f"model={own['model']}") for name, own in settings["neural"].items() if own}
+        SPEEDS[size] = speed_plan.with_networks(settings | {"neural": neural}, FRONTIERS["frontier"]["catalogue"])
 
 
 wildcard_constraints:
@@ -77,6 +82,8 @@ rule detection_speed_smoke:
 
 # What nobody reads again is large and goes at once: verdicts of many detectors, heartbeats.
 rule speed_validate:
+    input:
+        lambda wildcards: speed_plan.made_models(speed_settings(wildcards)),
     output:
         folder=directory("results/{speed}/validation/{place}-{seed}"),
     params:

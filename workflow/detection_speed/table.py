@@ -8,6 +8,7 @@ import numpy as np
 import pandas as pd
 
 from workflow.detection_speed.plan import league_of, live_in
+from workflow.shared.deciders import note_of
 from workflow.shared.live import accuracies, labels_of
 from workflow.shared.times import tabulate
 from workflow.shared.intervals import draws_of, ratio_interval
@@ -152,5 +153,7 @@ if "snakemake" in globals():
     )
     for table, path in ((times, "times"), (mistakes, "mistakes"), (ratios, "ratios")):
         table.to_csv(snakemake.output[path], index=False, float_format="%.6g")  # noqa: F821
-    lines = [line for name, table in pages_of(times, rivals, mistakes, ratios).items() for line in (f"<!-- {name} -->", *table, "")]
+    note = note_of(dict(zip(chosen.detector, chosen.text)))
+    pages = pages_of(times, rivals, mistakes, ratios)
+    lines = [line for name, table in pages.items() for line in (f"<!-- {name} -->", *table, "", note, "")]
     Path(snakemake.output.tables).write_text("\n".join(lines))  # noqa: F821

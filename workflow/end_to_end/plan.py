@@ -1,6 +1,7 @@
 """Who drives elections, in which networks and runs: follows from the settings, and from the choice
 of detectors where a policy waits for it."""
 
+from workflow.shared.deciders import THRESHOLD, by_own_decisions, needs_threshold, note_of
 from workflow.shared.programs import SUSPICIONS_ALONE
 
 KINDS = ["choice", "crash", "quiet", "watch", "timeouts", "slow", "incidents"]
@@ -57,6 +58,34 @@ def candidates_of(settings):
         more = f",{tried['more']}" if "more" in tried else ""
         texts[name] = [f"{name.partition(' ')[0]}:{tried['key']}={value:g}{more}" for value in tried["values"]]
     return texts
+
+
+def with_own_decisions(settings: dict) -> dict:
+    """The settings with which a user's model decides by itself, as a candidate or in a policy."""
+    candidates = {
+        name: by_own_decisions(tried, tried.get("more", "")) if name.startswith("neural") else tried
+        for name, tried in settings["candidates"].items()
+    }
+    policies = {
+        name: policy | {"act_on": f"{policy['act_on']},threshold={THRESHOLD}"}
+        if "decides" not in policy and needs_threshold(detector_in(policy.get("act_on", ""))) else policy
+        for name, policy in settings["policies"].items()
+    }
+    return settings | {"candidates": candidates, "policies": policies}
+
+
+def detector_in(act_on: str) -> str:
+    """Without the keys that say how servers act on it."""
+    name, _, keys = act_on.partition(":")
+    own = [key for key in keys.split(",") if key.startswith(("model=", "forecast=", "threshold=", "mistakes="))]
+    return f"{name}:{','.join(own)}".rstrip(":")
+
+
+def deciders_in(policies: dict, chosen: dict[str, str]) -> str:
+    """A sentence on the neural detectors that these policies act on."""
+    texts = {policy.get("chosen", policy["name"]): chosen.get(policy.get("chosen"), policy.get("act_on", ""))
+             for policy in policies.values()}
+    return note_of({name: detector_in(text) for name, text in texts.items()})
 
 
 def detectors_in(texts):

@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.colors import LogNorm
 
+from workflow.end_to_end.plan import deciders_in
 from workflow.end_to_end.slow import BIN_S
 from workflow.shared.plot_style import plt, save
 
@@ -59,7 +60,7 @@ def draw_pauses(table, names, first, path):
     cells.spines[:].set_visible(False)
     cells.set_title("median time without an answer, ms")
     figure.tight_layout()
-    save(figure, path)
+    save(figure, path, note)
 
 
 def draw_parts(table, names, path):
@@ -81,7 +82,7 @@ def draw_parts(table, names, path):
     handles, labels = axes[0, 0].get_legend_handles_labels()
     figure.legend(handles, labels, loc="lower center", ncol=4, bbox_to_anchor=(0.5, -0.07))
     figure.tight_layout()
-    save(figure, path)
+    save(figure, path, note)
 
 
 def draw_slow(courses, names, path):
@@ -104,7 +105,7 @@ def draw_slow(courses, names, path):
         axis.set_ylim(bottom=0)
     figure.legend(*axes[0, 0].get_legend_handles_labels(), loc="lower center", ncol=3, bbox_to_anchor=(0.5, -0.09))
     figure.tight_layout()
-    save(figure, path)
+    save(figure, path, note)
 
 
 def draw_named(named, names, path):
@@ -123,10 +124,12 @@ def draw_named(named, names, path):
     axis.set_xlabel("longest time without an answered write, s, median of the runs")
     figure.legend(loc="lower center", ncol=3, bbox_to_anchor=(0.5, -0.09))
     figure.tight_layout()
-    save(figure, path)
+    save(figure, path, note)
 
 
 table = pd.read_csv(snakemake.input.table)  # noqa: F821
+chosen = pd.read_csv(snakemake.input.chosen)  # noqa: F821
+note = deciders_in(snakemake.params.settings["policies"], dict(zip(chosen.detector, chosen.text)))  # noqa: F821
 names = {name: policy["name"] for name, policy in snakemake.params.settings["policies"].items()}  # noqa: F821
 first = {name: json.loads(Path(path).read_text())[0]["around_s"] for name, path in snakemake.params.first.items()}  # noqa: F821
 crashed = {name: names[name] for name in first}

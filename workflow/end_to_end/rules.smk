@@ -7,17 +7,20 @@ from workflow.end_to_end import plan as end_plan
 configfile: "workflow/end_to_end/settings.yaml"
 
 
-ENDS = {
-    size: {**settings, "catalogue": SPEEDS["detection_speed"]["catalogue"]}
-    for size, settings in sizes_of(config, "end_to_end").items()
-}
+ENDS = sizes_of(config, "end_to_end")
+ENDS |= {f"{name}/end_to_end": plan_settings.end_to_end_of(name, plan, ENDS["end_to_end"]) for name, plan in PLANS.items()}
+with refusing():
+    ENDS = {
+        size: end_plan.with_own_decisions(settings) | {"catalogue": SPEEDS["detection_speed"]["catalogue"]}
+        for size, settings in ENDS.items()
+    }
 
 
 wildcard_constraints:
     end="|".join(ENDS),
     end_kind="crash|quiet",
     end_faults="slow|incidents",
-    policy="|".join(ENDS["end_to_end"]["policies"]),
+    policy="|".join({name: None for settings in ENDS.values() for name in settings["policies"]}),
 
 
 def end_settings(wildcards):
@@ -69,7 +72,7 @@ def end_setting(wildcards):
     """What a policy waits for."""
     if "timeout" in end_settings(wildcards)["policies"][wildcards.policy]:
         return f"results/{wildcards.end}/timeouts/{wildcards.place}.json"
-    return f"results/{wildcards.end}/chosen.csv"
+    return end_settings(wildcards).get("chosen", f"results/{wildcards.end}/chosen.csv")
 
 
 def results_of_end(end):
@@ -262,6 +265,7 @@ rule plot_end:
         table="results/{end}/end_to_end.csv",
         courses="results/{end}/slow_leaders.csv",
         named="results/{end}/named.csv",
+        chosen="results/{end}/chosen.csv",
     output:
         picture="results/{end}/end_to_end.png",
         times="results/{end}/recovery_time.png",

@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from workflow.end_to_end.plan import live_in
+from workflow.end_to_end.plan import deciders_in, live_in
 from workflow.end_to_end.slow import BIN_S
 from workflow.shared.live import labels_of
 from workflow.shared.times import statistics
@@ -231,7 +231,8 @@ def main(snakemake):
     pages["end-slow"] = slow_page(courses, names, settings["slow"]["within_s"])
     pages["end-incidents"] = incidents_page(incidents, names)
     pages["end-named"] = named_page(named, names)
-    lines = [line for name, page in pages.items() for line in (f"<!-- {name} -->", *page, "")]
+    note = deciders_in(settings["policies"], dict(zip(chosen.detector, chosen.text)))
+    lines = [line for name, page in pages.items() for line in (f"<!-- {name} -->", *page, "", note, "")]
     Path(snakemake.output.tables).write_text("\n".join(lines))
 
 

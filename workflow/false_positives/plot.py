@@ -6,7 +6,8 @@ import numpy as np
 import pandas as pd
 from matplotlib.colors import LogNorm
 
-from workflow.shared.look import NEURAL, name_of
+from workflow.shared.deciders import note_of
+from workflow.shared.look import look_of, name_of
 from workflow.shared.intervals import rate_interval
 from workflow.shared.plot_style import plt, save
 
@@ -48,9 +49,9 @@ total = named.groupby(["detector", "promised"], sort=False)[["count", "node_hour
 ends = [total.promised.min(), total.promised.max()]
 promises.plot(ends, ends, ":", color="#000000", label="as promised")
 for name, own in total.groupby("detector", sort=False):
-    look, rate = NEURAL[name], own["count"] / own.node_hours
+    look, rate = look_of(name), own["count"] / own.node_hours
     low, high = np.transpose([rate_interval(*each) for each in zip(own["count"], own.node_hours)])
-    promises.errorbar(own.promised, rate, [rate - low, high - rate], fmt=look["marker"] + "-", color=look["colour"],
+    promises.errorbar(own.promised, rate, [rate - low, high - rate], marker=look["marker"], color=look["colour"],
                       linewidth=1, label=name)
 promises.set_xscale("log")
 promises.set_yscale("symlog", linthresh=1)
@@ -60,4 +61,5 @@ promises.set_ylabel("measured")
 promises.set_title("classes named wrongly per node-hour")
 promises.legend(fontsize=8)
 figure.tight_layout()
-save(figure, snakemake.output.picture)  # noqa: F821
+chosen = pd.read_csv(snakemake.input.chosen).query("detector in @detectors")  # noqa: F821
+save(figure, snakemake.output.picture, note_of(dict(zip(chosen.detector, chosen.text))))  # noqa: F821

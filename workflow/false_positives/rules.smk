@@ -10,14 +10,20 @@ from workflow.shared import comparison
 configfile: "workflow/false_positives/settings.yaml"
 
 
-FALSE = {
-    size: false_plan.with_conditions(settings) for size, settings in sizes_of(config, "false_positives").items()
-}
+FALSE = sizes_of(config, "false_positives")
+with refusing():
+    FALSE |= {
+        f"{name}/false_positives": plan_settings.false_positives_of(
+            plan, FALSE["false_positives"], SPEEDS["detection_speed"]["catalogue"]
+        )
+        for name, plan in PLANS.items()
+    }
+FALSE = {size: false_plan.with_conditions(settings) for size, settings in FALSE.items()}
 
 
 wildcard_constraints:
     false="|".join(FALSE),
-    condition="|".join(FALSE["false_positives"]["catalogue"]),
+    condition="|".join({name: None for settings in FALSE.values() for name in settings["catalogue"]}),
 
 
 def false_settings(wildcards):
@@ -106,6 +112,7 @@ rule plot_false:
         mistakes="results/{false}/false_positives.csv",
         named="results/{false}/named.csv",
         blackout="results/{false}/blackout.csv",
+        chosen=lambda wildcards: f"results/{wildcards.false.replace('false_positives', 'detection_speed')}/chosen.csv",
     output:
         picture="results/{false}/false_positives.png",
     script:

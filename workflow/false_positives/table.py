@@ -7,6 +7,7 @@ from pathlib import Path
 import pandas as pd
 
 from workflow.false_positives.plan import FAULTS, texts_of
+from workflow.shared.deciders import note_of
 from workflow.shared.live import accuracies, labels_of
 from workflow.shared.times import tabulate
 from workflow.shared.intervals import rate_interval, upper_rate
@@ -108,6 +109,6 @@ if "snakemake" in globals():
     mistakes, named, blackout = map(pd.DataFrame, (mistakes, named, blackout))
     for table, path in ((mistakes, "mistakes"), (named, "named"), (blackout, "blackout")):
         table.to_csv(snakemake.output[path], index=False, float_format="%.6g")  # noqa: F821
-    pages = pages_of(named, blackout)
-    lines = [line for name, table in pages.items() for line in (f"<!-- {name} -->", *table, "")]
+    pages, note = pages_of(named, blackout), note_of({name: group[0] for name, group in texts.items()})
+    lines = [line for name, table in pages.items() for line in (f"<!-- {name} -->", *table, "", note, "")]
     Path(snakemake.output.tables).write_text("\n".join(lines))  # noqa: F821

@@ -50,10 +50,10 @@ rule train_model:
         history="results/{models}/{profile}.csv",
     params:
         build=BUILD,
-        training=lambda wildcards: MODELS[wildcards.models]["training"],
+        training=lambda wildcards: f"--profile={wildcards.profile} {MODELS[wildcards.models]['training']}",
         data=lambda wildcards: data_options(*MODELS[wildcards.models]["corpora"]),
     shell:
-        "{PROGRAMS}/train-detector --profile={wildcards.profile} {params.training} {params.data}"
+        "{PROGRAMS}/train-detector {params.training} {params.data}"
         " --out={output.model} --history={output.history}"
 
 

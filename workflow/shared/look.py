@@ -16,6 +16,12 @@ NAMES = {
 }
 
 
+def look_of(detector: str) -> dict[str, str]:
+    """Of a neural detector; a user's model has its initial as a marker."""
+    initial = next((letter for letter in detector.removeprefix("neural ") if letter.isalnum()), "x")
+    return NEURAL.get(detector, {"colour": "#7b3294", "marker": f"${initial}$"})
+
+
 def name_of(detector):
     name, found, _ = detector.partition(" gossip")
     return NAMES.get(detector) or NAMES.get(name, name) + found

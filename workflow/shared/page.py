@@ -2,7 +2,7 @@
 
 python3 -m workflow.shared.page PAGE TABLES
 
-TABLES has lines `<!-- NAME -->`, each followed by a table; in the page a table stands between
+TABLES has lines `<!-- NAME -->`, each followed by a table and any other paragraphs; in the page a table stands between
 `<!-- NAME -->` and `<!-- /NAME -->`. One that the page only links to, as tables/NAME.csv, is written
 there.
 """
@@ -16,7 +16,7 @@ from pathlib import Path
 def tables_in(text):
     """By name."""
     parts = re.split(r"^<!-- (\S+) -->\n", text, flags=re.MULTILINE)
-    return {name: table.strip("\n") for name, table in zip(parts[1::2], parts[2::2])}
+    return {name: table.strip("\n").partition("\n\n")[0] for name, table in zip(parts[1::2], parts[2::2])}
 
 
 def put_into(page, tables):

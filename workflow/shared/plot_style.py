@@ -1,6 +1,7 @@
 """What all pictures share: fonts, sizes, and colours that stay apart for colour-blind readers."""
 
 import os
+import textwrap
 
 import matplotlib
 
@@ -40,9 +41,14 @@ def plain(name: object) -> str:
     return f"\u200b{text}" if text.startswith("_") else text
 
 
-def save(figure, path):
+def save(figure, path, note=""):
     """Writes a picture that says who drew it, and has nothing that changes from one run to the next. It appears
-    whole or not at all."""
+    whole or not at all. A note stands below all else."""
+    if note:
+        drawn = figure.get_tightbbox(figure.canvas.get_renderer())
+        lines = textwrap.fill(plain(note), int(17 * drawn.width), break_on_hyphens=False)
+        figure.text(drawn.x0 / figure.get_figwidth(), (drawn.y0 - 0.08) / figure.get_figheight(), lines,
+                    va="top", fontsize=7.5, color="#555555")
     part = f"{path}.part"
     try:
         figure.savefig(part, format="png", bbox_inches="tight", metadata={"Software": "neural-consensus"})

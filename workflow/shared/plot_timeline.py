@@ -12,6 +12,7 @@ import pandas as pd
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
+from workflow.shared.deciders import note_of_runs
 from workflow.shared.plot_style import CLASS_COLOURS, CLASSES, plain, plt, save
 from workflow.shared.texts import seconds, servers_in
 
@@ -166,4 +167,4 @@ figure.legend(
 name = Path(files["summary"]).resolve().parent.name
 topology = summary["options"]["topology"]
 panels[0, 0].set_title(plain(f"{name} ({topology}, {servers} servers): {title}"), pad=10)
-save(figure, picture)
+save(figure, picture, note_of_runs([summary]))

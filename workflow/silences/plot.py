@@ -5,6 +5,7 @@ import pandas as pd
 from matplotlib import pyplot as plt
 from matplotlib import ticker
 
+from workflow.shared.deciders import note_of_models
 from workflow.shared.plot_style import COLOURS, plain, save
 from workflow.silences.judge import CONSTANT, LEARNED, LEAST_RATE, RULES, time_at
 
@@ -85,5 +86,6 @@ def by_network(curves: pd.DataFrame) -> plt.Figure:
 
 
 measured = pd.read_csv(snakemake.input.curves)
-save(at_a_glance(measured, pd.read_csv(snakemake.input.ratios)), snakemake.output.picture)
-save(by_network(measured), snakemake.output.curves)
+note = note_of_models([snakemake.params.model])
+save(at_a_glance(measured, pd.read_csv(snakemake.input.ratios)), snakemake.output.picture, note)
+save(by_network(measured), snakemake.output.curves, note)

@@ -203,8 +203,11 @@ rule tables_of_silences:
         restarts="results/{silences}/restarts.csv",
     output:
         tables="results/{silences}/tables.md",
+    params:
+        model=lambda wildcards: SILENCES[wildcards.silences]["model"],
     shell:
-        "{sys.executable} -m workflow.silences.tables {input.curves} {input.ratios} {input.restarts} {output.tables}"
+        "{sys.executable} -m workflow.silences.tables {input.curves} {input.ratios} {input.restarts} {params.model}"
+        " {output.tables}"
 
 
 rule plot_silences:
@@ -214,5 +217,7 @@ rule plot_silences:
     output:
         picture="results/{silences}/silences.png",
         curves="results/{silences}/curves.png",
+    params:
+        model=lambda wildcards: SILENCES[wildcards.silences]["model"],
     script:
         "plot.py"

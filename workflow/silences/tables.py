@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pandas as pd
 
+from workflow.shared.deciders import note_of_models
 from workflow.shared.texts import markdown
 from workflow.silences.goals import goals
 from workflow.silences.judge import CONSTANT, DEFAULT_PROMISE, LEARNED, LEAST_RATE, RULES, TOGETHER, time_at
@@ -82,7 +83,7 @@ def promises(curves: pd.DataFrame) -> pd.DataFrame:
 
 
 def main() -> None:
-    *paths, tables = sys.argv[1:]
+    *paths, model, tables = sys.argv[1:]
     curves, ratios, restarts = map(pd.read_csv, paths)
     parts = {
         "unseen-goals": goals(curves, ratios, restarts),
@@ -94,7 +95,7 @@ def main() -> None:
     text = ""
     for name, table in parts.items():
         lines = markdown([list(table.columns), *table.to_numpy().tolist()])
-        text += "\n".join([f"<!-- {name} -->", *lines, "", ""])
+        text += "\n".join([f"<!-- {name} -->", *lines, "", note_of_models([model]), "", ""])
     Path(tables).write_text(text)
 
 

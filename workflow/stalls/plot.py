@@ -6,6 +6,7 @@ import pandas as pd
 from matplotlib import pyplot as plt
 from matplotlib import ticker
 
+from workflow.shared.deciders import note_of_models
 from workflow.shared.plot_style import COLOURS, plain, save
 from workflow.stalls.plan import ALONE, RECORDED, WITH_HEAP
 from workflow.stalls.tables import TOLD
@@ -33,4 +34,4 @@ if "snakemake" in globals():
     draw(right, lost[ALONE], lost[WITH_HEAP], "Time that clients lose",
          "1 is the best timeout that elects at most as often")
     figure.legend(*left.get_legend_handles_labels(), loc="lower center", ncol=3, bbox_to_anchor=(0.5, -0.09))
-    save(figure, snakemake.output.picture)
+    save(figure, snakemake.output.picture, note_of_models(snakemake.params.models))

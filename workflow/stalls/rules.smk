@@ -139,6 +139,8 @@ rule tables_of_stalls:
         detection="results/{stalls}/detection.csv",
         clients="results/{stalls}/clients.csv",
         tables="results/{stalls}/tables.md",
+    params:
+        models=lambda wildcards: list(stall_settings(wildcards)["models"].values()),
     script:
         "tables.py"
 
@@ -149,6 +151,8 @@ rule plot_stalls:
         clients="results/{stalls}/clients.csv",
     output:
         picture="results/{stalls}/stalls.png",
+    params:
+        models=lambda wildcards: list(stall_settings(wildcards)["models"].values()),
     script:
         "plot.py"
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from workflow.shared.deciders import note_of_models
 from workflow.shared.intervals import SEED
 from workflow.shared.texts import markdown
 from workflow.stalls.plan import ALONE, ETCD, RECORDED, WITH_HEAP
@@ -126,5 +127,6 @@ if "snakemake" in globals():
     lost.to_csv(snakemake.output.clients, index=False, float_format="%.5g")
     tables = {"stalls-summary": summary(noticed, lost), "stalls-hosts": by_host(noticed),
               "stalls-detectors": by_detector(noticed), "stalls-clients": losses(lost)}
-    Path(snakemake.output.tables).write_text(
-        "".join(f"<!-- {name} -->\n" + "\n".join(markdown(rows)) + "\n\n" for name, rows in tables.items()))
+    note = note_of_models(snakemake.params.models)
+    Path(snakemake.output.tables).write_text("".join(
+        "\n".join([f"<!-- {name} -->", *markdown(rows), "", note, "", ""]) for name, rows in tables.items()))

@@ -246,18 +246,20 @@ def report(failed: list[tuple[plan.Run, Path]], of: int, folder: Path) -> None:
 
 def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folder: Path) -> None:
     # These load pandas and matplotlib, which takes longer than all that is above.
+    from workflow.shared.deciders import note_of_runs
     from workflow.sweep.figures import tidy
     from workflow.sweep.means import means_of, page_of, save
     from workflow.sweep.plot import draw
 
+    note = note_of_runs(json.loads((place / "summary.json").read_text()) for _, _, place in runs)
     table = tidy(runs)
     means = means_of(table)
     save(table, folder / "runs.csv")
     save(means, folder / "means.csv")
-    (folder / "means.md").write_text("\n".join(page_of(means)) + "\n")
+    (folder / "means.md").write_text("\n".join([*page_of(means), "", note]).rstrip() + "\n")
     seeds = table.seed.nunique()
     shown = f": means of {seeds} runs with 95 % intervals, and the runs" if seeds > 1 else ""
-    draw(table, means, wanted, folder.name + shown, folder / "means.png")
+    draw(table, means, wanted, folder.name + shown, folder / "means.png", note)
     print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md\nPicture: {folder}/means.png")
 
 

@@ -42,7 +42,8 @@ def places_of(values: list[str]) -> tuple[dict[str, float], str]:
     return {value: (number - first) / step for value, number in zip(values, numbers)}, remark
 
 
-def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, path: Path) -> None:
+def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, path: Path,
+         note: str = "") -> None:
     vary = list(means.columns[: list(means.columns).index("figure")])
     x = wanted.x if wanted.x in vary else ""
     panel = wanted.panels if wanted.panels in vary else ""
@@ -98,7 +99,7 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
         handles, labels = axes[0, 0].get_legend_handles_labels()
         place = {"loc": "center left", "bbox_to_anchor": (1, 0.5)}
         figure.legend(handles, labels, title=", ".join(lines), alignment="left", **place)
-    save(figure, path)
+    save(figure, path, note)
 
 
 def named(table: pd.DataFrame, lines: list[str]) -> list[str]:

@@ -16,6 +16,7 @@
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
+#include "ns3/string.h"
 
 #include <stdexcept>
 
@@ -203,7 +204,9 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         Ptr<NeuralFailureDetector> detector = m_detectorFactory.Create<NeuralFailureDetector>();
-        detector->SetForecast(forecast);
+        StringValue chosen;
+        detector->GetAttribute("Forecast", chosen);
+        detector->SetForecast(chosen.Get().empty() ? forecast : chosen.Get());
         Ptr<NeuralObserver> observer = AttachObserver(*node, profile, detector->NeedsFeatures());
         detector->Setup(observer, NodeCpu::Of(*node), service);
         observer->Adopt(detector);

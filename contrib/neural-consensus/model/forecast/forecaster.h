@@ -5,6 +5,9 @@
 #include "lateness-network.h"
 #include "waits.h"
 
+#include <functional>
+#include <utility>
+
 namespace ns3::forecast
 {
 
@@ -12,9 +15,20 @@ namespace ns3::forecast
 class Forecaster
 {
   public:
-    /** @param weights of the network */
+    /** Says what is to be expected of the next heartbeat; the same for the same inputs. */
+    using Forecast = std::function<Outlook(const Inputs&)>;
+
+    /** @param forecast not null */
+    explicit Forecaster(Forecast forecast)
+        : m_forecast(std::move(forecast))
+    {
+    }
+
+    /** @param weights of the project's own network */
     explicit Forecaster(const LatenessNetwork::Weights& weights)
-        : m_network(weights)
+        : Forecaster([network = LatenessNetwork(weights)](const Inputs& known) {
+              return Outlook(network.Forecast(known));
+          })
     {
     }
 
@@ -23,15 +37,15 @@ class Forecaster
     {
         if (!m_asked || known != m_known)
         {
+            m_outlook = m_forecast(known);
             m_known = known;
-            m_outlook = Outlook(m_network.Forecast(known));
             m_asked = true;
         }
         return m_outlook;
     }
 
   private:
-    LatenessNetwork m_network;
+    Forecast m_forecast;
     bool m_asked{false};
     Inputs m_known{}; //!< when it was last asked
     Outlook m_outlook;

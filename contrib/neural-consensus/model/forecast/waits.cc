@@ -108,7 +108,12 @@ ChancesOf(const LatenessDistribution<double>& distribution, const Choices& choic
 } // namespace
 
 Outlook::Outlook(const LatenessDistribution<double>& distribution)
-    : m_chances(ChancesOf(distribution, AllChoices()))
+    : Outlook(ChancesOf(distribution, AllChoices()))
+{
+}
+
+Outlook::Outlook(const std::array<float, MOMENTS>& chances)
+    : m_chances(chances)
 {
     std::size_t best = 0; // the more a mistake costs, the longer is waited
     double next = LEAST_COST;
@@ -118,6 +123,12 @@ Outlook::Outlook(const LatenessDistribution<double>& distribution)
         m_waits.lateness[i] = AllChoices().lateness[best];
         m_waits.chance[i] = m_chances[best];
     }
+}
+
+const std::array<double, MOMENTS>&
+Outlook::Moments()
+{
+    return AllChoices().lateness;
 }
 
 Waits

@@ -44,6 +44,12 @@ class Outlook
     /** @param distribution of the next heartbeat */
     explicit Outlook(const LatenessDistribution<double>& distribution);
 
+    /** @param chances that the next heartbeat is later than each of Moments() */
+    explicit Outlook(const std::array<float, MOMENTS>& chances);
+
+    /** @return the latenesses at which a suspicion may begin, in periods, the least one first */
+    static const std::array<double, MOMENTS>& Moments();
+
     /** @param cost of a mistake, in periods */
     Waits Find(double cost) const;
 

@@ -1,12 +1,14 @@
 #include "adaptation.h"
 
 #include "evaluation.h"
+#include "model/neural/calibration.h"
 #include "split-mix.h"
-#include "training.h"
 #include "window-dataset.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
+#include <numeric>
 #include <set>
 #include <stdexcept>
 
@@ -74,6 +76,33 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
     const auto isLeftOut = [&](uint32_t index) { return kept.count(episodes[index]) == 0; };
     data.training.erase(std::remove_if(data.training.begin(), data.training.end(), isLeftOut),
                         data.training.end());
+}
+
+std::vector<Stage>
+StagesOf(const TrainingConfig& config)
+{
+    std::vector<Stage> stages{{config, false}};
+    if (!config.freezeEncoder)
+    {
+        stages.push_back({config, true});
+        stages.back().config.learningRate *= 0.1;
+    }
+    return stages;
+}
+
+std::array<float, CLASS_COUNT>
+WeightsToGoOn(const Calibration& start, const std::array<double, CLASS_COUNT>& labelled)
+{
+    const double total = std::accumulate(labelled.begin(), labelled.end(), 0.0);
+    std::array<float, CLASS_COUNT> weights{};
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        // Without its offsets a model takes classes for as frequent as they were weighted.
+        const double expected =
+            start.classShares[i] * std::exp(-static_cast<double>(start.classOffsets[i]));
+        weights[i] = labelled[i] > 0 ? static_cast<float>(expected * total / labelled[i]) : 0;
+    }
+    return weights;
 }
 
 } // namespace ns3::neural

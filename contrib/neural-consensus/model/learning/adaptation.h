@@ -1,6 +1,9 @@
 #ifndef ADAPTATION_H
 #define ADAPTATION_H
 
+#include "training.h"
+
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -9,8 +12,7 @@
 namespace ns3::neural
 {
 
-struct TrainingData; // training.h
-class WindowDataset; // window-dataset.h
+struct Calibration; // calibration.h
 
 /** What is known of the runs of another deployment that a model is adapted to. */
 enum class Known : uint8_t
@@ -41,6 +43,28 @@ TrainingData WindowsToAdaptTo(const WindowDataset& dataset);
  * @param seed of the draw
  */
 void KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed);
+
+/** A part of an adaptation. */
+struct Stage
+{
+    TrainingConfig config;     //!< how it learns
+    bool encoderLearns{false}; //!< otherwise only the layers behind the encoder do
+};
+
+/**
+ * @return first the layers behind the encoder; then, unless the encoder is frozen, all layers at a
+ *         tenth of the learning rate
+ */
+std::vector<Stage> StagesOf(const TrainingConfig& config);
+
+/**
+ * @param start what was measured of the model that learns on
+ * @param labelled how much of each class it is shown
+ * @return weights by which it goes on to expect classes as often as before, so that its offsets
+ *         stay right
+ */
+std::array<float, CLASS_COUNT> WeightsToGoOn(const Calibration& start,
+                                             const std::array<double, CLASS_COUNT>& labelled);
 
 } // namespace ns3::neural
 

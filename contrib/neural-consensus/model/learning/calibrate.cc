@@ -6,6 +6,7 @@
 #include "window-scores.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cmath>
 #include <numeric>
@@ -126,6 +127,33 @@ void
 CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration& calibration)
 {
     MeasureHealthy(data, ScoreValidation(scorer, data, PeerScorer::Wanted::ALL), calibration);
+}
+
+void
+CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration)
+{
+    const std::vector<Scores> scores = ScoreValidation(scorer, data, PeerScorer::Wanted::ALL);
+    std::vector<JudgedRow> judged = Judge(data, scores);
+    std::array<double, CLASS_COUNT> labelled{};
+    const auto labelOf = [&](std::size_t row) {
+        return static_cast<std::size_t>(data.dataset->Windows()[data.validation[row]].label);
+    };
+    for (std::size_t row = 0; row < judged.size(); ++row)
+    {
+        labelled[labelOf(row)] += judged[row].weight;
+    }
+    for (std::size_t row = 0; row < judged.size(); ++row)
+    {
+        const std::size_t label = labelOf(row);
+        judged[row].weight *= static_cast<float>(calibration.classShares[label] / labelled[label] *
+                                                 static_cast<double>(judged.size()));
+    }
+    const ClassOffsets naming = FitNamingOffsets(judged, calibration.classOffsets);
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        calibration.namingOffsets[i] = labelled[i] > 0 ? naming[i] : calibration.namingOffsets[i];
+    }
+    MeasureHealthy(data, scores, calibration);
 }
 
 void

@@ -24,6 +24,12 @@ Calibration Calibrate(PeerScorer& scorer, const TrainingData& data);
 void CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
 
 /**
+ * As CalibrateHealthy(), for a model that has learned on from these labels. Also fits the naming
+ * offsets of the classes that occur, as if each were as frequent as the model expects.
+ */
+void CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
+
+/**
  * Expects classes as often as they seem to occur, where nobody knows the truth: EstimateShares().
  * @param scorer the network, without offsets
  * @param data whose validation windows are judged

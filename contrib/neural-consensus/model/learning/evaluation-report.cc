@@ -53,6 +53,12 @@ OrNull(const std::optional<double>& value)
     return value ? Json(*value) : Json(nullptr);
 }
 
+Json
+OrNull(const std::optional<Interval>& interval)
+{
+    return interval ? Json{interval->low, interval->high} : Json(nullptr);
+}
+
 /** Weighted windows are told as whole ones. */
 long long
 Whole(double count)
@@ -78,15 +84,12 @@ ScoringJson(const Scoring& scoring, const ConfusionMatrix& episodes, std::size_t
         });
         counts.push_back(row);
     });
-    Json interval = nullptr;
-    if (scoring.macroF1)
-    {
-        interval = {scoring.macroF1->low, scoring.macroF1->high};
-    }
     return {{"total", Whole(scoring.confusion.Total())},
             {"accuracy", scoring.confusion.Accuracy()},
             {"macro_f1", scoring.confusion.MacroF1()},
-            {"macro_f1_ci95", interval},
+            {"macro_f1_ci95", OrNull(scoring.macroF1)},
+            {"five_class_f1", scoring.confusion.FiveClassF1()},
+            {"five_class_f1_ci95", OrNull(scoring.fiveClassF1)},
             {"classes", classes},
             {"confusion", counts}};
 }
@@ -127,12 +130,17 @@ WriteTablePart(const char* title, const Scoring& scoring, std::ostream& out)
     const auto text = [](const std::optional<double>& value) {
         return Decimal(value, TABLE_DECIMALS, "-");
     };
-    out << title << ": macro-F1 " << text(scoring.confusion.MacroF1());
-    if (scoring.macroF1)
-    {
-        out << " (95 % interval " << text(scoring.macroF1->low) << " to "
-            << text(scoring.macroF1->high) << ")";
-    }
+    const auto write = [&](double score, const std::optional<Interval>& interval) {
+        out << text(score);
+        if (interval)
+        {
+            out << " (" << text(interval->low) << " to " << text(interval->high) << ")";
+        }
+    };
+    out << title << ": five classes ";
+    write(scoring.confusion.FiveClassF1(), scoring.fiveClassF1);
+    out << ", macro-F1 ";
+    write(scoring.confusion.MacroF1(), scoring.macroF1);
     out << ", accuracy " << text(scoring.confusion.Accuracy()) << '\n';
 }
 
@@ -226,6 +234,8 @@ WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
         WriteTablePart("oracle, by window       ", evaluation.oracle->identifiable.windows, out);
         WriteTablePart("oracle, by episode      ", evaluation.oracle->identifiable.episodes, out);
     }
+    out << "five classes: mean F1 without pre-failure; macro-F1: with it; in brackets 95 % "
+           "intervals\n";
     if (anyThin)
     {
         out << "thin: fewer than " << evaluation.options.thinBelow

@@ -25,7 +25,9 @@ using RunMatrices = std::vector<ConfusionMatrix>;
 
 /** Percentile bootstrap over runs (Efron & Tibshirani 1993, chapter 13). */
 std::optional<Interval>
-BootstrapMacroF1(const RunMatrices& runs, const EvaluationOptions& options)
+Bootstrap(const RunMatrices& runs,
+          double (ConfusionMatrix::*score)() const,
+          const EvaluationOptions& options)
 {
     if (runs.size() < 2 || options.replicates == 0)
     {
@@ -41,7 +43,7 @@ BootstrapMacroF1(const RunMatrices& runs, const EvaluationOptions& options)
         {
             sum.Add(runs[random.Below(runs.size())]);
         }
-        values.push_back(sum.MacroF1());
+        values.push_back((sum.*score)());
     }
     std::sort(values.begin(), values.end());
     const auto at = [&values](double share) {
@@ -64,8 +66,27 @@ Score(const RunMatrices& runs, const EvaluationOptions& options)
             used.push_back(run);
         }
     }
-    scoring.macroF1 = BootstrapMacroF1(used, options);
+    scoring.macroF1 = Bootstrap(used, &ConfusionMatrix::MacroF1, options);
+    scoring.fiveClassF1 = Bootstrap(used, &ConfusionMatrix::FiveClassF1, options);
     return scoring;
+}
+
+/** @return the mean F1 of the classes that occur, but for one that may be left out */
+double
+MeanF1(const ConfusionMatrix& matrix, std::optional<FailureClass> without)
+{
+    double sum = 0;
+    std::size_t classes = 0;
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        const auto each = static_cast<FailureClass>(i);
+        if (const auto f1 = matrix.F1(each); f1 && each != without)
+        {
+            sum += *f1;
+            ++classes;
+        }
+    }
+    return classes == 0 ? 0.0 : sum / static_cast<double>(classes);
 }
 
 /** Votes of the windows of one episode. */
@@ -201,17 +222,13 @@ ConfusionMatrix::F1(FailureClass c) const
 double
 ConfusionMatrix::MacroF1() const
 {
-    double sum = 0;
-    std::size_t classes = 0;
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-    {
-        if (const auto f1 = F1(static_cast<FailureClass>(i)))
-        {
-            sum += *f1;
-            ++classes;
-        }
-    }
-    return classes == 0 ? 0.0 : sum / static_cast<double>(classes);
+    return MeanF1(*this, std::nullopt);
+}
+
+double
+ConfusionMatrix::FiveClassF1() const
+{
+    return MeanF1(*this, FailureClass::PRE_FAILURE);
 }
 
 double

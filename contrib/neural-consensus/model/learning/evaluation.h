@@ -52,6 +52,9 @@ class ConfusionMatrix
     /** @return mean F1 over the classes that occur; 0 where there is nothing at all. */
     double MacroF1() const;
 
+    /** @return likewise without pre-failure, which depends on chance: the mean of the manual. */
+    double FiveClassF1() const;
+
     /** @return share that is right; 0 where there is nothing at all. */
     double Accuracy() const;
 
@@ -95,6 +98,7 @@ struct Scoring
     ConfusionMatrix confusion;
     std::optional<Interval>
         macroF1; //!< bootstrap over runs; nothing where there are fewer than two
+    std::optional<Interval> fiveClassF1; //!< likewise
 };
 
 /** Scores on one choice of windows. */

@@ -120,6 +120,30 @@ MakeScorer(const StoredModel& stored, const std::string& device)
     return std::make_unique<WindowScorer>(std::make_unique<TorchModel>(stored, FindDevice(device)));
 }
 
+/** @return the model with the weights that follow from what is known of the data */
+StoredModel
+LearnOn(StoredModel stored,
+        Known known,
+        TrainingConfig training,
+        const TrainingData& data,
+        TrainingObserver& observer)
+{
+    if (known == Known::NOTHING)
+    {
+        return stored;
+    }
+    if (stored.config.type == ModelType::STREAMING)
+    {
+        return known == Known::LABELS ? ContinueStreaming(stored, training, data, observer)
+                                      : MeasureHealthy(stored, data);
+    }
+    if (known == Known::HEALTHY)
+    {
+        training.classificationWeight = 0; // or it would learn that all peers are always healthy
+    }
+    return ContinueAutoencoder(stored, training, data, observer);
+}
+
 class TorchBackend : public Backend
 {
   public:
@@ -146,6 +170,12 @@ class TorchBackend : public Backend
     {
         at::set_num_threads(1);
         return WithTorchErrors([&] { return neural::LoadScript(path); });
+    }
+
+    std::unique_ptr<forecast::Forecaster> LoadForecast(const std::string& path) override
+    {
+        at::set_num_threads(1);
+        return WithTorchErrors([&] { return LoadScriptForecast(path); });
     }
 
     TrainingReport Train(const ModelConfig& model,
@@ -179,22 +209,19 @@ class TorchBackend : public Backend
                TrainingObserver& observer) override
     {
         training.Validate();
-        if (stored.config.type != ModelType::STREAMING)
-        {
-            throw std::invalid_argument(
-                "the model sees windows: expected one of the type streaming");
-        }
         data.validation = data.training; // of few runs none can be spared
         WithTorchErrors([&] {
-            stored = known == Known::LABELS    ? ContinueStreaming(stored, training, data, observer)
-                     : known == Known::HEALTHY ? MeasureHealthy(stored, data)
-                                               : stored;
+            stored = LearnOn(std::move(stored), known, training, data, observer);
             StoredModel bare = stored;
             bare.calibration = {};
             const auto scorer = MakeScorer(bare, "cpu");
             if (known == Known::NOTHING)
             {
                 CalibrateShares(*scorer, data, stored.calibration);
+            }
+            else if (known == Known::LABELS && stored.config.type != ModelType::STREAMING)
+            {
+                CalibrateLabels(*scorer, data, stored.calibration);
             }
             else
             {

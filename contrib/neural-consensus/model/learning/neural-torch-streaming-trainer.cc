@@ -1,3 +1,4 @@
+#include "adaptation.h"
 #include "evaluation.h"
 #include "model/neural/neural-torch-network.h"
 #include "model/neural/neural-torch-streaming.h"
@@ -8,7 +9,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 #include <stdexcept>
 #include <torch/torch.h>
 
@@ -307,16 +307,8 @@ StreamingTrainer::StartFrom(const StoredModel& start, bool classifierAlone)
             parameter.value().set_requires_grad(false);
         }
     }
-    const std::array<double, CLASS_COUNT> labelled = CountClasses(m_data);
-    const double total = std::accumulate(labelled.begin(), labelled.end(), 0.0);
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-    {
-        // Without its offsets it takes classes for as frequent as they were weighted.
-        const double expected = start.calibration.classShares[i] *
-                                std::exp(-static_cast<double>(start.calibration.classOffsets[i]));
-        m_classWeights[static_cast<int64_t>(i)] =
-            labelled[i] > 0 ? expected * total / labelled[i] : 0;
-    }
+    m_classWeights =
+        torch::tensor(at::ArrayRef<float>(WeightsToGoOn(start.calibration, CountClasses(m_data))));
 }
 
 void
@@ -380,12 +372,10 @@ ContinueStreaming(const StoredModel& start,
     StoredModel adapted = start;
     at::set_num_threads(config.threads);
     torch::manual_seed(config.seed);
-    for (const bool classifierAlone : {true, false})
+    for (const Stage& stage : StagesOf(config))
     {
-        TrainingConfig course = config;
-        course.learningRate *= classifierAlone ? 1 : 0.1;
-        StreamingTrainer trainer(start.config, course, data, start.normaliser);
-        trainer.StartFrom(adapted, classifierAlone);
+        StreamingTrainer trainer(start.config, stage.config, data, start.normaliser);
+        trainer.StartFrom(adapted, !stage.encoderLearns);
         TrainingReport report;
         trainer.Run(adapted, observer, report);
     }

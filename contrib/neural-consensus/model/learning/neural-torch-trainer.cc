@@ -1,5 +1,6 @@
 #include "neural-torch-trainer.h"
 
+#include "adaptation.h"
 #include "evaluation.h"
 #include "model/neural/neural-torch-network.h"
 #include "neural-torch-course.h"
@@ -10,6 +11,7 @@
 #include <memory>
 #include <stdexcept>
 #include <torch/torch.h>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -62,12 +64,17 @@ struct LossParts
 class Trainer : public TrainingCourse
 {
   public:
-    Trainer(const ModelConfig& model, const TrainingConfig& config, const TrainingData& data);
+    Trainer(const ModelConfig& model,
+            const TrainingConfig& config,
+            const TrainingData& data,
+            Normaliser normaliser);
 
-    const Normaliser& GetNormaliser() const
-    {
-        return m_normaliser;
-    }
+    /**
+     * Goes on from a model.
+     * @param start the model
+     * @param encoderLearns too
+     */
+    void StartFrom(const StoredModel& start, bool encoderLearns);
 
     std::size_t ValidationCount() const
     {
@@ -110,6 +117,7 @@ class Trainer : public TrainingCourse
     Normaliser m_normaliser;
     WindowSampler m_sampler;
     std::vector<uint32_t> m_validation;
+    std::array<double, CLASS_COUNT> m_counts; //!< of the classes, as they are drawn
     std::unique_ptr<Network> m_network;
     torch::Tensor m_classWeights;
 };
@@ -147,27 +155,46 @@ DrawValidation(const TrainingConfig& config, const TrainingData& data)
     return windows;
 }
 
-Trainer::Trainer(const ModelConfig& model, const TrainingConfig& config, const TrainingData& data)
+Trainer::Trainer(const ModelConfig& model,
+                 const TrainingConfig& config,
+                 const TrainingData& data,
+                 Normaliser normaliser)
     : TrainingCourse(config),
       m_dataset(*data.dataset),
       m_device(FindDevice(config.device)),
-      m_normaliser(Normaliser::Fit(*data.dataset, data.training)),
+      m_normaliser(std::move(normaliser)),
       m_sampler(*data.dataset,
                 data.training,
                 config.windowsPerEpoch,
                 config.balanced,
                 config.seed ^ SAMPLER_STREAM),
-      m_validation(DrawValidation(config, data))
+      m_validation(DrawValidation(config, data)),
+      m_counts(CountClasses(m_dataset, data.training, config.balanced))
 {
     RequireHealthy(m_dataset, data.training, "training");
     RequireHealthy(m_dataset, m_validation, "validation");
     at::set_num_threads(config.threads);
     torch::manual_seed(config.seed);
     m_network = std::make_unique<Network>(model, m_device);
-    const auto weights = ClassWeights(CountClasses(m_dataset, data.training, config.balanced),
-                                      config.maxClassWeight);
     m_classWeights =
-        torch::tensor(at::ArrayRef<float>(weights.data(), weights.size())).to(m_device);
+        torch::tensor(at::ArrayRef<float>(ClassWeights(m_counts, config.maxClassWeight)))
+            .to(m_device);
+}
+
+void
+Trainer::StartFrom(const StoredModel& start, bool encoderLearns)
+{
+    RestoreParameters(Modules(), start.tensors);
+    for (auto& parameter : Modules().named_parameters())
+    {
+        const std::string& name = parameter.key();
+        if (name.rfind("encoder", 0) == 0 || name.rfind("to_latent", 0) == 0)
+        {
+            parameter.value().set_requires_grad(encoderLearns);
+        }
+    }
+    m_classWeights =
+        torch::tensor(at::ArrayRef<float>(WeightsToGoOn(start.calibration, m_counts))).to(m_device);
 }
 
 Trainer::Batch
@@ -273,6 +300,21 @@ Trainer::Validate(EpochReport& report)
     report.validationMacroF1 = confusion.MacroF1();
 }
 
+/**
+ * @return the means of another deployment. No scale shrinks: a feature that never moves in a short
+ *         recording would otherwise make every later move look huge.
+ */
+Normaliser
+Centred(const Normaliser& before, const Normaliser& there)
+{
+    std::vector<float> scale = before.Scale();
+    for (std::size_t i = 0; i < scale.size(); ++i)
+    {
+        scale[i] = std::max(scale[i], there.Scale()[i]);
+    }
+    return {there.Mean(), std::move(scale)};
+}
+
 } // namespace
 
 StoredModel
@@ -288,12 +330,31 @@ TrainAutoencoder(const ModelConfig& model,
                                     std::to_string(data.dataset->WindowLength()) +
                                     " rows: expected " + std::to_string(model.window));
     }
-    Trainer trainer(model, config, data);
-    report.validationWindows = trainer.ValidationCount();
     StoredModel trained;
-    trained.normaliser = trainer.GetNormaliser();
+    trained.normaliser = Normaliser::Fit(*data.dataset, data.training);
+    Trainer trainer(model, config, data, trained.normaliser);
+    report.validationWindows = trainer.ValidationCount();
     trainer.Run(trained, observer, report);
     return trained;
+}
+
+StoredModel
+ContinueAutoencoder(const StoredModel& start,
+                    const TrainingConfig& config,
+                    const TrainingData& data,
+                    TrainingObserver& observer)
+{
+    StoredModel adapted = start;
+    adapted.normaliser = Centred(start.normaliser, Normaliser::Fit(*data.dataset, data.training));
+    for (Stage& stage : StagesOf(config))
+    {
+        stage.config.balanced = true; // few steps would hardly meet a rare class
+        Trainer trainer(start.config, stage.config, data, adapted.normaliser);
+        trainer.StartFrom(adapted, stage.encoderLearns);
+        TrainingReport report;
+        trainer.Run(adapted, observer, report);
+    }
+    return adapted;
 }
 
 } // namespace ns3::neural

@@ -32,10 +32,10 @@ TrainFunction TrainAutoencoder;
 TrainFunction TrainStreaming;
 
 /**
- * Has a model of the type STREAMING learn on, from labels of another deployment: first the
- * classifier alone, then everything at a tenth of the rate.
+ * Has a model of the type STREAMING learn on, from labels of another deployment, in the stages
+ * of StagesOf().
  * @param start the model; its offsets stay
- * @param config how to train; all epochs count twice
+ * @param config how to train; each stage has all its epochs
  * @param data whose training windows are learnt from; validation windows only choose the epoch
  * @param observer told of the progress
  */
@@ -43,6 +43,16 @@ StoredModel ContinueStreaming(const StoredModel& start,
                               const TrainingConfig& config,
                               const TrainingData& data,
                               TrainingObserver& observer);
+
+/**
+ * As ContinueStreaming(), for the type LSTM_AUTOENCODER. Its inputs are first centred on the
+ * healthy windows of the deployment. With a classification weight of 0 it learns by its
+ * reconstruction alone, which needs no labels.
+ */
+StoredModel ContinueAutoencoder(const StoredModel& start,
+                                const TrainingConfig& config,
+                                const TrainingData& data,
+                                TrainingObserver& observer);
 
 /** @return the streaming model, with what it takes for healthy measured on the training runs */
 StoredModel MeasureHealthy(const StoredModel& start, const TrainingData& data);

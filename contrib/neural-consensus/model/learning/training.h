@@ -37,6 +37,7 @@ struct TrainingConfig
     uint64_t seed{1};                    //!< of initial weights, dropout, the split and the drawing
     int threads{1};                      //!< of LibTorch, 1..64; only 1 gives the same bytes again
     std::string device{"cpu"};           //!< cpu or cuda
+    bool freezeEncoder{false}; //!< whether an adaptation leaves the recurrent layers alone
 
     /** @throws std::invalid_argument naming the first value out of its range, and the range */
     void Validate() const;

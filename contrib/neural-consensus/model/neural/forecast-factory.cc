@@ -8,6 +8,9 @@
 #include "model/detection/own-detectors.h"
 #include "model/forecast/forecast-detector.h"
 
+#include <algorithm>
+#include <array>
+#include <boost/crc.hpp>
 #include <cmath>
 #include <map>
 #include <memory>
@@ -34,6 +37,13 @@ BuiltInModel()
     return bytes;
 }
 
+ForeignForecasts&
+Foreign()
+{
+    static ForeignForecasts load = nullptr;
+    return load;
+}
+
 StoredModel
 Read(const std::string& path)
 {
@@ -47,7 +57,7 @@ MakeNeural(detection::DetectorParameterReader& keys,
            detection::Nanos period,
            detection::ObserverMemory& memory)
 {
-    const std::string model = keys.Text("model", USUAL_MODEL);
+    const std::string model = ForecastFileIn(keys);
     const double mistakes = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
     const detection::Nanos longest = keys.Duration("timeout", detection::Nanos(0), false);
     const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
@@ -81,6 +91,10 @@ ForecasterOf(const std::string& path)
 {
     static std::map<std::string, std::weak_ptr<Forecaster>> known;
     std::shared_ptr<Forecaster> forecaster = known[path].lock();
+    if (!forecaster && Foreign())
+    {
+        forecaster = Foreign()(path);
+    }
     if (!forecaster)
     {
         const StoredModel model = Read(path);
@@ -90,9 +104,31 @@ ForecasterOf(const std::string& path)
                                         ": has no forecast, expected one of version 5 or later");
         }
         forecaster = std::make_shared<Forecaster>(*model.forecast);
-        known[path] = forecaster;
     }
+    known[path] = forecaster;
     return forecaster;
+}
+
+std::string
+ForecastFileIn(detection::DetectorParameterReader& keys)
+{
+    return keys.Text("forecast", keys.Text("model", USUAL_MODEL));
+}
+
+bool
+IsShipped(const forecast::LatenessNetwork::Weights& forecast)
+{
+    // Of the biases of the outputs, which any training changes and no change of the format has.
+    constexpr std::array<uint32_t, 4> CHECKSUMS{0x2ca6f613, 0xceef5d53, 0x1ee00ae9, 0xbdabec20};
+    boost::crc_32_type crc;
+    crc.process_bytes(forecast.lastBias.data(), sizeof(forecast.lastBias));
+    return std::find(CHECKSUMS.begin(), CHECKSUMS.end(), crc.checksum()) != CHECKSUMS.end();
+}
+
+void
+SetForeignForecasts(ForeignForecasts load)
+{
+    Foreign() = load;
 }
 
 void

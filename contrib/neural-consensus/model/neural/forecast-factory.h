@@ -2,6 +2,7 @@
 #ifndef FORECAST_FACTORY_H
 #define FORECAST_FACTORY_H
 
+#include "model/detection/detector-parameter-reader.h"
 #include "model/forecast/forecaster.h"
 
 #include <memory>
@@ -11,9 +12,10 @@
 /**
  * @file
  * The detector `neural` for MakeFailureDetector(), so that it runs wherever classical ones do. Its
- * keys: `model`, a model file; `mistakes`, promised an hour for each peer; `timeout`, the longest
- * silence that is ever tolerated; `cost` (earlier `worth`) of a mistake in periods, in place of a
- * promise.
+ * keys: `model`, a model file; `forecast`, a model file or a module of TorchScript whose forecast
+ * takes the place of the model's; `mistakes`, promised an hour for each peer; `timeout`, the
+ * longest silence that is ever tolerated; `cost` (earlier `worth`) of a mistake in periods, in
+ * place of a promise.
  */
 namespace ns3::neural
 {
@@ -30,6 +32,15 @@ constexpr double USUAL_MISTAKES = 3;
  */
 void SetBuiltInModel(std::string_view bytes);
 
+/** @return the file whose forecast decides for the detector with these keys */
+std::string ForecastFileIn(detection::DetectorParameterReader& keys);
+
+/** Loads the forecast of a file that is no model file; returns null for other files. */
+using ForeignForecasts = std::unique_ptr<forecast::Forecaster> (*)(const std::string& path);
+
+/** @param load is asked first. Programs without the plugin for LibTorch have none. */
+void SetForeignForecasts(ForeignForecasts load);
+
 /**
  * @param path of a model file
  * @return whether it holds a forecast, by which the detector `neural` decides
@@ -38,7 +49,13 @@ void SetBuiltInModel(std::string_view bytes);
 bool HasForecast(const std::string& path);
 
 /**
- * @param path of a model file
+ * @param forecast weights of one
+ * @return whether a version of the project has shipped these weights. train-detector copies them.
+ */
+bool IsShipped(const forecast::LatenessNetwork::Weights& forecast);
+
+/**
+ * @param path of a model file, or of a forecast in TorchScript
  * @return its forecast, which all share that use it at the time
  * @throws std::exception as ReadModelFile(), and where it has none
  */

@@ -1,5 +1,6 @@
 #include "neural-backend.h"
 
+#include "forecast-factory.h"
 #include "model-file.h"
 #include "shipped-file.h"
 #include "streaming-scorer.h"
@@ -93,6 +94,14 @@ OpenBackend()
     WarnOfReferenceBlas(library);
     return *make();
 }
+
+/** Before main(), as ns-3 registers its types. */
+[[maybe_unused]] const bool KNOWS_SCRIPTS = [] {
+    SetForeignForecasts([](const std::string& path) {
+        return IsScript(path) ? LoadBackend().LoadForecast(path) : nullptr;
+    });
+    return true;
+}();
 
 } // namespace
 

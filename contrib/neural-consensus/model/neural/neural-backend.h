@@ -9,6 +9,11 @@
 #include <memory>
 #include <string>
 
+namespace ns3::forecast
+{
+class Forecaster; // forecaster.h
+}
+
 namespace ns3::neural
 {
 
@@ -80,6 +85,9 @@ class Backend
      */
     virtual std::unique_ptr<PeerScorer> LoadScript(const std::string& path) = 0;
 
+    /** As LoadScript(), for a module that forecasts how late heartbeats are. */
+    virtual std::unique_ptr<forecast::Forecaster> LoadForecast(const std::string& path) = 0;
+
     /**
      * Trains a model and writes it as a model file (doc/training.md).
      * @param model sizes of the network
@@ -97,9 +105,9 @@ class Backend
 
     /**
      * Adapts a model to another deployment and writes it as a model file.
-     * @param stored a model of the type STREAMING
+     * @param stored a model of either type
      * @param known what is known of the runs
-     * @param training how to learn from labels
+     * @param training how to learn
      * @param data its training windows are taken
      * @param out takes the bytes of the file, once, at the end; binary
      * @param observer told of the progress of learning
@@ -114,7 +122,7 @@ class Backend
 };
 
 /** Changes whenever Backend, Model or what they pass changes; both libraries must agree. */
-constexpr uint32_t BACKEND_ABI = 9;
+constexpr uint32_t BACKEND_ABI = 10;
 
 /** What the library neural-consensus-torch exports, with C linkage. */
 using BackendAbiFunction = uint32_t (*)();

@@ -4,6 +4,7 @@
 #include "model-config.h"
 
 #include <algorithm>
+#include <array>
 #include <stdexcept>
 #include <torch/script.h>
 #include <utility>
@@ -21,8 +22,10 @@ Texts(const torch::jit::Module& module, const char* name)
     const c10::IValue value = module.attr(name, c10::IValue());
     if (!value.isList())
     {
-        throw std::invalid_argument(std::string("expected an attribute '") + name +
-                                    "', a list of names");
+        throw std::invalid_argument(
+            std::string("expected an attribute '") + name +
+            "', a list of names. torch.jit.trace drops attributes: save a classifier with "
+            "torch.jit.script(module).save(), and name a forecast by the key forecast");
     }
     for (const c10::IValue& each : value.toListRef())
     {
@@ -235,7 +238,97 @@ ReadModule(const std::string& path)
     }
 }
 
+/** Asks a module for the chances that the next heartbeat is later than each moment. */
+class ScriptForecast
+{
+  public:
+    ScriptForecast(const torch::jit::Module& module, std::string path)
+        : m_module(module),
+          m_path(std::move(path)),
+          m_moments(
+              torch::tensor(at::ArrayRef<double>(forecast::Outlook::Moments())).to(torch::kFloat))
+    {
+        m_module.eval();
+        (*this)({}); // a module that does not fit is refused before the run
+    }
+
+    forecast::Outlook operator()(const forecast::Inputs& known)
+    {
+        constexpr float ROUNDING = 1e-4F;
+        const c10::InferenceMode inference;
+        const torch::Tensor answer = Ask(torch::tensor(at::ArrayRef<float>(known)).unsqueeze(0));
+        std::array<float, forecast::MOMENTS> chances{};
+        std::copy_n(answer.data_ptr<float>(), chances.size(), chances.begin());
+        float before = 1;
+        for (const float chance : chances)
+        {
+            if (!(chance >= -ROUNDING && chance <= before + ROUNDING))
+            {
+                Refuse("got the chance " + std::to_string(chance) + " after " +
+                       std::to_string(before));
+            }
+            before = chance;
+        }
+        return forecast::Outlook(chances);
+    }
+
+  private:
+    torch::Tensor Ask(const torch::Tensor& inputs)
+    {
+        c10::IValue answer;
+        try
+        {
+            answer = m_module.forward({inputs, m_moments.clone()});
+        }
+        catch (const c10::Error& e)
+        {
+            const std::string reason = e.what_without_backtrace();
+            Refuse("LibTorch says: " + reason.substr(0, reason.find('\n')));
+        }
+        catch (const std::exception& e)
+        {
+            // The interpreter tells the cause behind a traceback.
+            const std::string reason = e.what();
+            const std::size_t end = reason.find_last_not_of('\n') + 1;
+            const std::size_t begin = reason.rfind('\n', end - 1) + 1;
+            Refuse("LibTorch says: " + reason.substr(begin, end - begin));
+        }
+        if (!answer.isTensor() ||
+            answer.toTensor().sizes() != at::IntArrayRef({1, m_moments.size(0)}))
+        {
+            Refuse("got another shape");
+        }
+        return answer.toTensor().to(torch::kFloat).contiguous();
+    }
+
+    [[noreturn]] void Refuse(const std::string& what) const
+    {
+        const std::string moments = std::to_string(forecast::MOMENTS);
+        throw std::runtime_error("forecast " + m_path + ": expected forward(inputs [1, " +
+                                 std::to_string(forecast::INPUTS) + "], lateness [" + moments +
+                                 "]) to return chances [1, " + moments +
+                                 "] that fall from at most 1 to at least 0; " + what);
+    }
+
+    torch::jit::Module m_module;
+    std::string m_path;
+    torch::Tensor m_moments; //!< in periods
+};
+
 } // namespace
+
+std::unique_ptr<forecast::Forecaster>
+LoadScriptForecast(const std::string& path)
+{
+    try
+    {
+        return std::make_unique<forecast::Forecaster>(ScriptForecast(ReadModule(path), path));
+    }
+    catch (const std::invalid_argument& e)
+    {
+        throw std::runtime_error("forecast " + path + ": " + e.what());
+    }
+}
 
 std::unique_ptr<PeerScorer>
 LoadScript(const std::string& path)

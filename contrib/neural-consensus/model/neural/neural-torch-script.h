@@ -1,6 +1,7 @@
 #ifndef NEURAL_TORCH_SCRIPT_H
 #define NEURAL_TORCH_SCRIPT_H
 
+#include "model/forecast/forecaster.h"
 #include "peer-scorer.h"
 
 #include <memory>
@@ -17,6 +18,9 @@ namespace ns3::neural
  * @throws std::runtime_error in one line that names the file and what was expected
  */
 std::unique_ptr<PeerScorer> LoadScript(const std::string& path);
+
+/** As LoadScript(), for a module in the place of the forecast: "A forecast from PyTorch" there. */
+std::unique_ptr<forecast::Forecaster> LoadScriptForecast(const std::string& path);
 
 } // namespace ns3::neural
 

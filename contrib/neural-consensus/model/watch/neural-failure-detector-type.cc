@@ -33,6 +33,12 @@ NeuralFailureDetector::GetTypeId()
                 DoubleValue(1),
                 MakeDoubleAccessor(&NeuralFailureDetector::m_falseAlarms),
                 MakeDoubleChecker<double>(1e-6, 1e6))
+            .AddAttribute("Forecast",
+                          "Model file or module of TorchScript whose forecast decides on "
+                          "suspicions. Empty: that of the model. Set it before Install()",
+                          StringValue(""),
+                          MakeStringAccessor(&NeuralFailureDetector::m_forecast),
+                          MakeStringChecker())
             .AddAttribute("SlownessAlarm",
                           "Whether a rule by hand reports a peer as slow after its first late "
                           "message. Always so where no forecast decides",

@@ -1,5 +1,6 @@
 #include "detector-options.h"
 
+#include "model/neural/forecast-factory.h"
 #include "option-values.h"
 
 #include "ns3/attribute.h"
@@ -110,11 +111,22 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
                     RefuseValue(option, "timeout=" + value, "a timeout of 1us or more");
                 }
             }
+            else if (key == "forecast")
+            {
+                if (parameters.count("threshold") > 0)
+                {
+                    RefuseValue(
+                        option,
+                        request.text,
+                        "either a forecast, or a threshold at which the classifier decides");
+                }
+                neural::ForecasterOf(value); // refuses a file without one
+            }
             else if (key != "model")
             {
                 throw std::invalid_argument(
                     "option --" + option +
-                    ": neural takes the keys model, "
+                    ": neural takes the keys model, forecast, "
                     "threshold, mistakes, timeout, classes and false-alarms, set "
                     "attributes of ns3::NeuralFailureDetector instead");
             }

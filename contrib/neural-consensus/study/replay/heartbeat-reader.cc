@@ -138,6 +138,12 @@ ParseTimeCell(codec::TextTable& table, std::string_view cell, const std::string&
         codec::InSeconds(time.substr(0, end), end < time.size() ? time.substr(end) : unit));
 }
 
+bool
+ParseWholeCell(std::string_view cell, uint64_t& number)
+{
+    return ParseWhole(cell, number);
+}
+
 HeartbeatReader::HeartbeatReader(const std::string& path)
     : m_lines(path, "a heartbeats.csv"),
       m_table(m_lines.Lines()),

@@ -32,6 +32,13 @@ std::optional<detection::Nanos> ParseTimeCell(codec::TextTable& table,
                                               std::string_view cell,
                                               const std::string& unit);
 
+/**
+ * @param cell with a whole number, as 7 or 7.0
+ * @param number set to it
+ * @return whether the cell has one
+ */
+bool ParseWholeCell(std::string_view cell, uint64_t& number);
+
 /** A heartbeat of a recording. */
 struct RecordedHeartbeat
 {

@@ -25,7 +25,7 @@ constexpr Nanos LONGEST_PERIOD = std::chrono::hours(24 * 365);
 constexpr uint64_t REPORT_ROWS = 1U << 14;
 
 std::string
-ToText(Nanos time)
+TimeInWords(Nanos time)
 {
     return FormatFileTime(NanoSeconds(time.count()));
 }
@@ -118,8 +118,8 @@ class Surveyor
     {
         if (beat.arrived && std::chrono::abs(*beat.arrived - beat.sent) > LONGEST_DELAY)
         {
-            lines.Refuse("arrived_s is " + ToText(*beat.arrived) + " and sent_s " +
-                             ToText(beat.sent),
+            lines.Refuse("arrived_s is " + TimeInWords(*beat.arrived) + " and sent_s " +
+                             TimeInWords(beat.sent),
                          "clocks that are at most 2000000000 s apart");
         }
         if (!state.any)
@@ -128,8 +128,8 @@ class Surveyor
         }
         if (beat.sent < state.sent)
         {
-            lines.Refuse("sent_s is " + ToText(beat.sent) + " after " + ToText(state.sent) +
-                             " in an earlier row of the same pair",
+            lines.Refuse("sent_s is " + TimeInWords(beat.sent) + " after " +
+                             TimeInWords(state.sent) + " in an earlier row of the same pair",
                          "rows in the order of their sending");
         }
         // A lower number that is sent later is a restart's, which may have withheld its first ones.

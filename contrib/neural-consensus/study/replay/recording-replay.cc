@@ -75,14 +75,18 @@ RecordingReplay::AddPair(const HeartbeatSurvey::Pair& known,
         {
             continue;
         }
-        pair->replay->AddDetector(
-            detection::MakeFailureDetector(spec.name, spec.parameters, known.period, &memories[i]),
-            [this, pair, i](Nanos time, bool suspected, double level) {
-                if (m_suspicionListener)
-                {
-                    m_suspicionListener(*pair, i, time, suspected, level);
-                }
-            });
+        auto own = m_setup.ofPair ? m_setup.ofPair(spec, known) : nullptr;
+        pair->replay->AddDetector(own ? std::move(own)
+                                      : detection::MakeFailureDetector(spec.name,
+                                                                       spec.parameters,
+                                                                       known.period,
+                                                                       &memories[i]),
+                                  [this, pair, i](Nanos time, bool suspected, double level) {
+                                      if (m_suspicionListener)
+                                      {
+                                          m_suspicionListener(*pair, i, time, suspected, level);
+                                      }
+                                  });
     }
     if (m_setup.listener)
     {

@@ -26,6 +26,10 @@ struct ReplaySetup
     //! Makes one more detector for each pair, which only listens; may be empty
     std::function<std::unique_ptr<detection::FailureDetector>(const HeartbeatSurvey::Pair&)>
         listener;
+    //! Makes detectors that depend on the pair, and returns null for all others; may be empty
+    std::function<std::unique_ptr<detection::FailureDetector>(const detection::DetectorSpec&,
+                                                              const HeartbeatSurvey::Pair&)>
+        ofPair;
 };
 
 /**

@@ -34,7 +34,7 @@ constexpr std::size_t MOST_DETECTORS = 10000;
 /** The options as text, before they are read. */
 struct RawOptions
 {
-    std::string config, crashPhase, warmUp, at;
+    std::string config, crashPhase, warmUp, at, equalRates;
     std::vector<std::string> detectors;
 };
 
@@ -52,6 +52,14 @@ Describe(RawOptions& raw, ReplayOptions& options)
         po::value<std::vector<std::string>>(&raw.detectors)->value_name("NAMES"),
         "NAME[:key=value,...][,NAME...], any number of times, all on the same arrivals; "
         "key=a/b/c tries several values, with several such keys all combinations");
+    add("deadlines",
+        Text(options.deadlines, "FILE"),
+        "CSV file with the columns observer,target,seq,wait_s: how long to wait after each "
+        "heartbeat. It is judged as the detector deadlines");
+    add("equal-rates",
+        Text(raw.equalRates, "N/N..."),
+        "tunes each detector until it is wrong so often in an hour of a pair, and compares them "
+        "there; files then have these settings");
     add("crash-phase",
         Text(raw.crashPhase, "WHEN", "uniform"),
         "when after a heartbeat its sender crashes, for the detection time: uniform (until the "
@@ -65,6 +73,10 @@ Describe(RawOptions& raw, ReplayOptions& options)
     add("suspicions",
         Text(options.suspicions, "FILE"),
         "CSV file to write: when each detector began and ceased to suspect whom");
+    add("inputs",
+        Text(options.inputs, "FILE"),
+        "CSV file to write: the inputs of the forecast after each heartbeat, and how late the "
+        "next one was");
     add("at",
         Text(raw.at, "FILE"),
         "times by the observer's clock, one in seconds a line; with --levels");
@@ -122,7 +134,8 @@ Expand(const detection::DetectorSpec& swept, std::vector<detection::DetectorSpec
             for (std::size_t begin = 0; begin <= values.size();)
             {
                 // A file's name has slashes of its own.
-                const std::size_t slash = key == "model" ? values.size() : values.find('/', begin);
+                const std::size_t slash =
+                    key == "model" || key == "forecast" ? values.size() : values.find('/', begin);
                 const std::size_t end = std::min(slash, values.size());
                 next.push_back(before);
                 next.back().parameters[key] = values.substr(begin, end - begin);
@@ -185,6 +198,19 @@ ReadTimes(const std::string& path)
     return times;
 }
 
+std::vector<double>
+ReadRates(const std::string& text)
+{
+    std::vector<double> rates;
+    std::istringstream parts(text);
+    for (std::string part; std::getline(parts, part, '/');)
+    {
+        rates.push_back(
+            ReadNumberValue("equal-rates", part, 0, 1e6, "wrong suspicions an hour, as 3/30"));
+    }
+    return rates;
+}
+
 /** @return whether both name one file, which need not be there */
 bool
 IsSameFile(const std::string& a, const std::string& b)
@@ -203,11 +229,13 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
         throw std::invalid_argument("option --trace: expected a recording of heartbeats");
     }
     options.setup.detectors = ReadSweeps(raw.detectors);
-    if (options.setup.detectors.empty())
+    if (options.setup.detectors.empty() && options.deadlines.empty() &&
+        (options.inputs.empty() || !raw.equalRates.empty()))
     {
         throw std::invalid_argument("option --detector: expected one detector at least, as "
                                     "fixed-timeout:timeout=500ms");
     }
+    options.equalRates = ReadRates(raw.equalRates);
     if (raw.crashPhase != "uniform" && raw.crashPhase != "after-send")
     {
         RefuseValue("crash-phase", raw.crashPhase, "uniform or after-send");
@@ -225,9 +253,10 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
     {
         options.setup.at = ReadTimes(raw.at);
     }
-    std::vector<std::string> taken = {options.trace, raw.at};
+    std::vector<std::string> taken = {options.trace, raw.at, options.deadlines};
     for (const auto& [name, path] : {std::pair("qos", options.qos),
                                      std::pair("levels", options.levels),
+                                     std::pair("inputs", options.inputs),
                                      std::pair("suspicions", options.suspicions)})
     {
         for (const std::string& other : taken)

@@ -12,14 +12,17 @@ namespace ns3
 /** Options of replay-detectors. */
 struct ReplayOptions
 {
-    bool help{false};       //!< only print `helpText`
-    std::string helpText;   //!< every option
-    std::string trace;      //!< recording to replay
-    ReplaySetup setup;      //!< what to replay, and how
-    std::string qos;        //!< file to write, empty for none
-    std::string levels;     //!< file to write, empty for none
-    std::string suspicions; //!< file to write, empty for none
-    bool quiet{false};      //!< neither progress nor table
+    bool help{false};               //!< only print `helpText`
+    std::string helpText;           //!< every option
+    std::string trace;              //!< recording to replay
+    ReplaySetup setup;              //!< what to replay, and how
+    std::string qos;                //!< file to write, empty for none
+    std::string levels;             //!< file to write, empty for none
+    std::string suspicions;         //!< file to write, empty for none
+    bool quiet{false};              //!< neither progress nor table
+    std::string inputs;             //!< file to write, empty for none
+    std::string deadlines;          //!< file to read, empty for none
+    std::vector<double> equalRates; //!< at which detectors are compared, an hour of a pair
 };
 
 /**

@@ -1,13 +1,21 @@
 #include "replay-report.h"
 
+#include "deadlines-file.h"
+#include "equal-rates.h"
+#include "forecast-inputs.h"
+#include "model/neural/decider.h"
+#include "replay-tables.h"
 #include "study/files/atomic-file.h"
 #include "study/files/qos-file.h"
 #include "study/files/row-writer.h"
 #include "study/options/pass-progress.h"
 
 #include <algorithm>
-#include <cstdio>
+#include <iostream>
 #include <memory>
+#include <optional>
+#include <set>
+#include <utility>
 
 namespace ns3
 {
@@ -68,108 +76,50 @@ AddRows(QosFile& file,
     }
 }
 
-/** A number of four digits, or a dash. */
-std::string
-Short(std::optional<double> number)
+/** @return how each detector did over all pairs */
+std::vector<QosStatistics>
+Pool(const RecordingReplay& replay, std::size_t detectors)
 {
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.4g", number.value_or(0));
-    return number ? text : "-";
-}
-
-std::string
-Fixed(std::optional<double> number, int decimals)
-{
-    char text[64];
-    std::snprintf(text, sizeof(text), "%.*f", decimals, number.value_or(0));
-    return number ? text : "-";
-}
-
-std::vector<std::string>
-TableRow(const detection::DetectorSpec& spec, const QosStatistics& qos)
-{
-    const auto bound = qos.MistakesPerHourBound();
-    return {spec.name,
-            ToText(spec.parameters),
-            Short(qos.Hours()),
-            std::to_string(qos.mistakes.Count()),
-            bound ? "<" + Short(bound) : Short(qos.MistakesPerHour()),
-            Short(qos.recurrences.MeanSeconds()),
-            Short(qos.mistakes.MeanSeconds()),
-            Fixed(qos.QueryAccuracy(), 7),
-            Fixed(qos.detections.MeanSeconds(), 4),
-            Fixed(qos.detections.QuantileSeconds(0.5), 4),
-            Fixed(qos.detections.QuantileSeconds(0.99), 4),
-            Fixed(qos.detections.MaxSeconds(), 4)};
-}
-
-void
-PrintTable(const std::vector<std::vector<std::string>>& rows, std::ostream& out)
-{
-    std::vector<std::size_t> widths(rows.front().size(), 0);
-    for (const auto& row : rows)
+    std::vector<QosStatistics> pooled(detectors);
+    for (const auto& pair : replay.Pairs())
     {
-        for (std::size_t i = 0; i < row.size(); ++i)
+        for (std::size_t i = 0; i < detectors; ++i)
         {
-            widths[i] = std::max(widths[i], row[i].size());
+            pooled[i].Merge(replay.Qos(pair, i));
         }
     }
-    for (const auto& row : rows)
+    return pooled;
+}
+
+/** Whoever names a model of their own would take the results for those of its classifier. */
+void
+WarnOfBorrowedForecasts(const std::vector<detection::DetectorSpec>& detectors)
+{
+    std::set<std::string> seen{""};
+    for (const auto& spec : detectors)
     {
-        std::string line;
-        for (std::size_t i = 0; i < row.size(); ++i)
+        const std::string file = ForecastFileOf(spec);
+        if (seen.insert(file).second && neural::BorrowsForecast(file))
         {
-            // Names on the left, numbers on the right.
-            const std::string blank(widths[i] - row[i].size(), ' ');
-            line += (i == 0 ? "" : "  ") + (i < 2 ? row[i] + blank : blank + row[i]);
+            std::cerr << "replay-detectors: a replay judges only the forecast of " << file
+                      << ", which is the shipped one; train-forecast trains another" << std::endl;
         }
-        out << line << '\n';
     }
 }
 
-void
-PrintQos(const RecordingReplay& replay,
-         const HeartbeatSurvey& survey,
-         const std::vector<detection::DetectorSpec>& detectors,
-         std::ostream& out)
+/** Replays the recording and writes the files that were asked for. @return as Pool() */
+std::vector<QosStatistics>
+ReplayIntoFiles(const ReplayOptions& options, const HeartbeatSurvey& survey, ReplaySetup setup)
 {
-    out << survey.heartbeats << (survey.heartbeats == 1 ? " heartbeat" : " heartbeats") << " of "
-        << replay.Pairs().size() << (replay.Pairs().size() == 1 ? " pair" : " pairs")
-        << "; times in s, mistakes per hour of a pair (< is 3/H where none was seen)\n\n";
-    std::vector<std::vector<std::string>> rows{{"detector",
-                                                "parameters",
-                                                "hours",
-                                                "mistakes",
-                                                "per hour",
-                                                "T_MR",
-                                                "T_M",
-                                                "P_A",
-                                                "T_D mean",
-                                                "p50",
-                                                "p99",
-                                                "max"}};
-    for (std::size_t i = 0; i < detectors.size(); ++i)
+    const std::vector<detection::DetectorSpec> detectors = setup.detectors;
+    std::unique_ptr<ForecastInputsFile> inputsFile;
+    if (!options.inputs.empty())
     {
-        QosStatistics pooled;
-        for (const auto& pair : replay.Pairs())
-        {
-            pooled.Merge(replay.Qos(pair, i));
-        }
-        rows.push_back(TableRow(detectors[i], pooled));
+        inputsFile = std::make_unique<ForecastInputsFile>(options.inputs, survey.hasPairs);
+        setup.listener = [&](const HeartbeatSurvey::Pair& pair) {
+            return inputsFile->Listen(pair);
+        };
     }
-    PrintTable(rows, out);
-    out << "\nT_MR: time between mistakes; T_M: length of one; P_A: share of the time without one\n"
-           "T_D: time to notice a crash, with its median, 99th percentile and maximum\n";
-}
-
-} // namespace
-
-void
-ReplayDetectors(const ReplayOptions& options, std::ostream& out)
-{
-    const auto& detectors = options.setup.detectors;
-    const HeartbeatSurvey survey =
-        SurveyHeartbeats(options.trace, WatchPass(options.quiet, "read"));
     std::unique_ptr<QosFile> qosFile;
     std::unique_ptr<OpinionsFile> levelsFile;
     std::unique_ptr<OpinionsFile> suspicionsFile;
@@ -177,7 +127,7 @@ ReplayDetectors(const ReplayOptions& options, std::ostream& out)
     {
         qosFile = std::make_unique<QosFile>(options.qos);
     }
-    RecordingReplay replay(options.trace, survey, options.setup);
+    RecordingReplay replay(options.trace, survey, std::move(setup));
     if (!options.levels.empty())
     {
         levelsFile = std::make_unique<OpinionsFile>(options.levels, detectors);
@@ -211,9 +161,96 @@ ReplayDetectors(const ReplayOptions& options, std::ostream& out)
             file->Commit();
         }
     }
-    if (!options.quiet)
+    if (inputsFile)
     {
-        PrintQos(replay, survey, detectors, out);
+        inputsFile->Commit();
+    }
+    return Pool(replay, detectors.size());
+}
+
+std::vector<AtRate>
+Compare(const ReplayOptions& options, const HeartbeatSurvey& survey, const ReplaySetup& setup)
+{
+    detection::Nanos period =
+        survey.pairs.empty() ? detection::DEFAULT_HEARTBEAT_PERIOD : detection::Nanos::max();
+    for (const HeartbeatSurvey::Pair& pair : survey.pairs)
+    {
+        period = std::min(period, pair.period);
+    }
+    int round = 0;
+    return CompareAtEqualRates(
+        setup.detectors,
+        options.equalRates,
+        period,
+        [&](const auto& settings) {
+            ReplaySetup trial = setup;
+            trial.detectors = settings;
+            trial.at.clear();
+            RecordingReplay replay(options.trace, survey, std::move(trial));
+            replay.Run(WatchPass(options.quiet, "tuned in round " + std::to_string(++round)));
+            return Pool(replay, settings.size());
+        });
+}
+
+/** @return the settings that were found, each once */
+std::vector<detection::DetectorSpec>
+SettingsOf(const std::vector<AtRate>& found)
+{
+    std::vector<detection::DetectorSpec> settings;
+    std::set<std::pair<std::string, detection::DetectorParameters>> known;
+    for (const AtRate& each : found)
+    {
+        if (each.best && known.emplace(each.best->spec.name, each.best->spec.parameters).second)
+        {
+            settings.push_back(each.best->spec);
+        }
+    }
+    return settings;
+}
+
+} // namespace
+
+void
+ReplayDetectors(const ReplayOptions& options, std::ostream& out)
+{
+    WarnOfBorrowedForecasts(options.setup.detectors);
+    const HeartbeatSurvey survey =
+        SurveyHeartbeats(options.trace, WatchPass(options.quiet, "read"));
+    ReplaySetup setup = options.setup;
+    std::optional<DeadlinesFile> deadlines;
+    if (!options.deadlines.empty())
+    {
+        const auto columns = deadlines.emplace(options.deadlines, survey.hasPairs).Detectors();
+        setup.detectors.insert(setup.detectors.end(), columns.begin(), columns.end());
+        setup.ofPair = [&](const detection::DetectorSpec& spec, const HeartbeatSurvey::Pair& pair) {
+            return spec.name == DeadlinesFile::DETECTOR ? deadlines->Make(spec, pair) : nullptr;
+        };
+    }
+    std::vector<AtRate> atRates;
+    if (!options.equalRates.empty())
+    {
+        atRates = Compare(options, survey, setup);
+        const bool hasFiles = !(options.qos + options.levels + options.suspicions).empty();
+        setup.detectors = SettingsOf(hasFiles ? atRates : std::vector<AtRate>());
+    }
+    const std::vector<QosStatistics> pooled = ReplayIntoFiles(options, survey, setup);
+    if (options.quiet)
+    {
+        return;
+    }
+    if (!atRates.empty())
+    {
+        PrintEqualRates(survey, atRates, out);
+    }
+    else if (!pooled.empty())
+    {
+        std::vector<TriedSetting> settings;
+        settings.reserve(pooled.size());
+        for (std::size_t i = 0; i < pooled.size(); ++i)
+        {
+            settings.push_back({setup.detectors[i], pooled[i]});
+        }
+        PrintQos(survey, settings, out);
     }
 }
 

@@ -230,11 +230,12 @@ RunSummary::WriteJson(std::ostream& out,
     Json& models = summary["models"] = Json::object();
     for (const DetectorRequest& detector : options.detectors)
     {
-        const auto model = detector.spec.parameters.find("model");
-        if (detector.kind == DetectorKind::NEURAL && model != detector.spec.parameters.end())
+        for (const auto& [key, file] : detector.spec.parameters)
         {
-            models[neural::NameOfShippedFile(model->second)] = {
-                {"sha256", Sha256Of(model->second)}};
+            if (detector.kind == DetectorKind::NEURAL && (key == "model" || key == "forecast"))
+            {
+                models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
+            }
         }
     }
     summary["network"] = DescribeNetwork(network);
@@ -317,6 +318,10 @@ RunSummary::WriteJson(std::ostream& out,
             {"bytes_per_s",
              m_record.bytesPerServer.at(name) /
                  (m_qos.GetSpan().end - m_qos.GetSpan().begin).GetSeconds()}};
+        if (const auto decider = m_deciders.find(name); decider != m_deciders.end())
+        {
+            detectorList[name]["decided_by"] = decider->second;
+        }
     }
     summary["files"] = files;
     out << summary.dump(2) << '\n';
@@ -462,6 +467,10 @@ RunSummary::PrintMistakes(std::ostream& out) const
             << outcome.mistakes << " in " << Rounded(outcome.pairHours) << " pair-hours";
     }
     out << '\n';
+    for (const auto& [name, decider] : m_deciders)
+    {
+        out << "Suspicions of " << name << " are decided by " << decider << '\n';
+    }
 }
 
 } // namespace ns3

@@ -119,6 +119,12 @@ RunSummary::RunSummary(const RunRecord& record,
     }
 }
 
+void
+RunSummary::SetDeciders(std::map<std::string, std::string> deciders)
+{
+    m_deciders = std::move(deciders);
+}
+
 const std::vector<FaultOutcome>&
 RunSummary::GetFaults() const
 {

@@ -66,6 +66,9 @@ class RunSummary
                std::vector<std::string> classifiers,
                uint32_t voters = 0);
 
+    /** @param deciders by the label of each neural detector, what decides on its suspicions */
+    void SetDeciders(std::map<std::string, std::string> deciders);
+
     const std::vector<FaultOutcome>& GetFaults() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
 
@@ -119,6 +122,7 @@ class RunSummary
     const faults::FaultLog& m_log;
     const RunQos& m_qos;
     std::vector<std::string> m_classifiers;
+    std::map<std::string, std::string> m_deciders;
     uint32_t m_voters;
     std::vector<FaultOutcome> m_faults;
     std::map<std::string, DetectorOutcome> m_detectors;

@@ -1,8 +1,10 @@
 #include "scenario-observation.h"
 
+#include "model/neural/decider.h"
 #include "scenario-streams.h"
 #include "study/files/run-files.h"
 
+#include "ns3/double.h"
 #include "ns3/failure-detector-bank-helper.h"
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/host-vitals.h"
@@ -26,10 +28,29 @@ namespace
 const std::map<std::string, std::string> NEURAL_ATTRIBUTES = {
     {"classes", "Classes"},
     {"false-alarms", "FalseAlarms"},
+    {"forecast", "Forecast"},
     {"mistakes", "Mistakes"},
     {"threshold", "SuspicionThreshold"},
     {"timeout", "HardTimeout"},
 };
+
+/** @return what decides on the suspicions of an installed detector with this model */
+std::string
+DeciderOf(const NeuralFailureDetector& detector, const std::string& model)
+{
+    StringValue forecast;
+    DoubleValue threshold;
+    DoubleValue mistakes;
+    detector.GetAttribute("Forecast", forecast);
+    detector.GetAttribute("SuspicionThreshold", threshold);
+    detector.GetAttribute("Mistakes", mistakes);
+    if (!forecast.Get().empty() && threshold.Get() == 0)
+    {
+        return neural::NameForecast(forecast.Get());
+    }
+    return mistakes.Get() > 0 ? "a record of silences, and no network"
+                              : neural::NameClassifier(model);
+}
 
 /** @return whether a server may lie, which heartbeats prove */
 bool
@@ -158,6 +179,7 @@ ScenarioObservation::InstallDetectors(const ScenarioOptions& options,
             }
         }
         const auto judges = own.Install(servers, keys.at("model"), options.device);
+        m_deciders[detector.label] = DeciderOf(*judges.front(), keys.at("model"));
         for (std::size_t i = 0; i < judges.size(); ++i)
         {
             judges[i]->SetLabel(detector.label);
@@ -246,6 +268,12 @@ const std::vector<std::string>&
 ScenarioObservation::Labels() const
 {
     return m_labels;
+}
+
+const std::map<std::string, std::string>&
+ScenarioObservation::Deciders() const
+{
+    return m_deciders;
 }
 
 Time

@@ -51,6 +51,9 @@ class ScenarioObservation
      * swim, neural */
     const std::vector<std::string>& Labels() const;
 
+    /** @return by the name of each neural detector, which network decides on its suspicions */
+    const std::map<std::string, std::string>& Deciders() const;
+
     /** @return mean time between two heartbeats of a server to a peer */
     Time Period() const;
 
@@ -81,6 +84,7 @@ class ScenarioObservation
     std::vector<Detector> m_detectors;                      //!< all that were asked for
     std::vector<ObserverPair> m_pairs;                      //!< sorted
     std::vector<std::string> m_labels;                      //!< of the detectors
+    std::map<std::string, std::string> m_deciders;          //!< by label
     std::map<std::string, std::set<uint32_t>> m_unfamiliar; //!< observers, by detector
 };
 

@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <boost/program_options.hpp>
 #include <filesystem>
+#include <iostream>
 #include <map>
 #include <memory>
 #include <sstream>
@@ -152,6 +153,16 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
             throw std::invalid_argument("option --detector: " + detector.spec.name +
                                         " counts votes in blocks: expected --protocol=tendermint");
         }
+    }
+    const auto usesModel = [&](const DetectorRequest& detector) {
+        return detector.kind == DetectorKind::NEURAL &&
+               detector.spec.parameters.at("model") == model;
+    };
+    if (!options.model.empty() &&
+        std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))
+    {
+        std::cerr << "consensus-scenario: no detector uses --model=" << options.model
+                  << ": add --detector=neural" << std::endl;
     }
     if (raw.watch != "all")
     {

@@ -340,11 +340,12 @@ Scenario::Finish()
             classifiers.push_back(detector.label);
         }
     }
-    const RunSummary summary(record,
-                             log,
-                             qos,
-                             std::move(classifiers),
-                             m_options.voters.value_or(m_options.topology.servers));
+    RunSummary summary(record,
+                       log,
+                       qos,
+                       std::move(classifiers),
+                       m_options.voters.value_or(m_options.topology.servers));
+    summary.SetDeciders(m_observation->Deciders());
     if (!m_options.out.empty())
     {
         WriteFiles(qos, summary);

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+#include "decider.h"
+
+#include "forecast-factory.h"
+#include "model-file.h"
+#include "peer-scorer.h"
+#include "shipped-file.h"
+
+#include <algorithm>
+
+namespace ns3::neural
+{
+
+namespace
+{
+
+bool
+HasShippedForecast(const std::string& path)
+{
+    const auto forecast = IsScript(path) ? std::nullopt : ReadModelFile(path).forecast;
+    return forecast && IsShipped(*forecast);
+}
+
+} // namespace
+
+std::string
+NameForecast(const std::string& path)
+{
+    return HasShippedForecast(path) ? "the shipped forecast"
+                                    : "the forecast of " + NameOfShippedFile(path);
+}
+
+std::string
+NameClassifier(const std::string& path)
+{
+    const std::string type =
+        IsScript(path)
+            ? "TorchScript"
+            : ModelTypeNames().at(static_cast<std::size_t>(ReadModelFile(path).config.type));
+    return "the classifier of " + NameOfShippedFile(path) + " (" + type + ")";
+}
+
+bool
+BorrowsForecast(const std::string& path)
+{
+    const auto isModel = [name = NameOfShippedFile(path)](const std::string& profile) {
+        return name == "models/" + profile + ".ncm";
+    };
+    return std::none_of(ProfileNames().begin(), ProfileNames().end(), isModel) &&
+           HasShippedForecast(path);
+}
+
+} // namespace ns3::neural

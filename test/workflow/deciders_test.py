@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: MIT
+"""A result belongs to the network that decides, and says which one that is."""
+
+import os
+import tempfile
+import unittest
+from pathlib import Path
+
+from replaying import PROGRAMS, ROOT, run
+
+from workflow.end_to_end.plan import with_own_decisions
+from workflow.shared import deciders
+from workflow.shared.keys import Refusal
+
+PROMISE = {"key": "mistakes", "values": [3]}
+THRESHOLD = {"key": "threshold", "values": [0.5]}
+
+
+class Deciders(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        os.chdir(ROOT)
+        deciders.PROGRAMS = str(PROGRAMS)
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.place = Path(folder.name)
+        cls.lstm, cls.forecast = cls.place / "lstm.ncm", cls.place / "forecast.ncm"
+        for seed in (1, 2):
+            run("consensus-scenario", "--duration=10s", "--observations", "--heartbeat-trace",
+                "--fault=host-crash@6s", f"--RngRun={seed}", f"--out={cls.place}/runs/{seed}")
+        cls.trained = run("train-detector", f"--data={cls.place}/runs", "--epochs=1", "--hidden=4",
+                          f"--out={cls.lstm}")
+        run("train-forecast", "--zero", "--model=models/core.ncm", f"--out={cls.forecast}")
+
+    def test_each_detector_says_what_decides(self):
+        for keys, decider in {
+            "mistakes=3": "the shipped forecast",
+            "threshold=0.5": "the classifier of models/vitals.ncm (streaming)",
+            f"model={self.lstm}": "the shipped forecast",
+            f"model={self.lstm},threshold=0.5": f"the classifier of {self.lstm} (lstm-autoencoder)",
+            f"model={self.lstm},threshold=0.5,mistakes=3": "a record of silences, and no network",
+            f"model={self.forecast}": f"the forecast of {self.forecast}",
+            f"model={self.lstm},forecast={self.forecast}": f"the forecast of {self.forecast}",
+            "model=models/witness.ncm": "the shipped forecast",
+            "model=test/compatibility/files-2026-12-26/model.ncm": "the shipped forecast",
+        }.items():
+            self.assertEqual(deciders.decider_of(f"neural:{keys}"), decider)
+
+    def test_the_programs_say_it_too(self):
+        self.assertIn(f"--detector=neural:model={self.lstm},threshold=0.5", self.trained.stdout)
+        simulated = run("consensus-scenario", "--duration=1s", "--detector=neural", f"--model={self.lstm}")
+        self.assertIn("Suspicions of neural are decided by the shipped forecast", simulated.stdout)
+        replayed = run("replay-detectors", "--quiet", f"--trace={self.place}/runs/1/heartbeats.csv",
+                       f"--detector=neural:model={self.lstm},mistakes=3/30,neural")
+        self.assertEqual((replayed.returncode, replayed.stderr.count("which is the shipped one")), (0, 1))
+
+    def test_a_model_that_no_detector_uses_gets_a_warning(self):
+        for options, warnings in {"--detector=phi-gaussian": 1, "--detector=neural:model=models/core.ncm": 1,
+                                  "--detector=neural": 0, "--act-on=neural": 0}.items():
+            done = run("consensus-scenario", "--quiet", "--duration=1s", f"--model={self.lstm}", options)
+            self.assertEqual((done.returncode, done.stderr.count("no detector uses --model")), (0, warnings))
+
+    def test_a_study_judges_a_model_by_its_own_decisions_unless_asked_otherwise(self):
+        asked = PROMISE | {"decides": "forecast"}
+        for model, given, judged in (
+            ("models/core.ncm", PROMISE, PROMISE),
+            (self.lstm, PROMISE, THRESHOLD),
+            (self.lstm, asked, asked),
+            (self.forecast, PROMISE, PROMISE),
+        ):
+            self.assertEqual(deciders.by_own_decisions(given, f"model={model}"), judged, model)
+        with self.assertRaisesRegex(Refusal, "nowhere.ncm"):
+            deciders.by_own_decisions(PROMISE, "model=nowhere.ncm")
+
+    def test_so_do_elections(self):
+        settings = with_own_decisions({
+            "candidates": {"neural mine": PROMISE | {"more": f"model={self.lstm}"}},
+            "policies": {"mine": {"act_on": f"neural:model={self.lstm},avoid="}, "etcd": {}},
+        })
+        self.assertEqual(settings["candidates"]["neural mine"]["key"], "threshold")
+        self.assertEqual(settings["policies"],
+                         {"mine": {"act_on": f"neural:model={self.lstm},avoid=,threshold=0.5"}, "etcd": {}})
+
+    def test_one_sentence_names_all(self):
+        note = deciders.note_of({"a": "neural", "b": "neural:model=models/witness.ncm", "c": "fixed-timeout",
+                                 "d": f"neural:model={self.forecast}"})
+        self.assertEqual(note, "The suspicions of a and b are decided by the shipped forecast, and those "
+                               f"of d by the forecast of {self.forecast}.")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: MIT
+"""The four pictures of the plan."""
+
+from typing import Any
+
+import numpy as np
+
+from workflow.plan.measured import DETECTORS, NAMES, Measured, f1_of, sizes_of
+from workflow.plan.settings import MODELS
+from workflow.plan.tables import interval, ways_of
+from workflow.shared.intervals import rate_interval
+from workflow.shared.plot_style import CLASSES, plt, save
+
+COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00", "core": "#009e73",
+           "fixed-timeout": "#0072b2", "phi-gaussian": "#56b4e9"}
+TRAINING, VALIDATION = "#0072b2", "#d55e00"
+
+
+def bars(axes: Any, found: list[Any], colours: list[str], form: str) -> None:
+    """From top to bottom a bar for each value, with its interval and its figure."""
+    values, lows, highs = np.array(found, dtype=float).T
+    places = np.arange(len(found))
+    axes.barh(places, values, color=colours, height=0.65)
+    axes.hlines(places, lows, highs, color="#222222", linewidth=1)
+    for place, value, end in zip(places, values, np.fmax(values, highs)):
+        axes.annotate("never" if np.isnan(value) else f"{value:{form}}", (np.nan_to_num(end), place),
+                      xytext=(4, 0), textcoords="offset points", va="center")
+    axes.set_ylim(len(found) - 0.5, -0.5)
+    axes.tick_params(axis="y", length=0)
+
+
+def draw_history(measured: Measured, path: str) -> None:
+    figure, grid = plt.subplots(len(MODELS), 3, figsize=(11, 5.8))
+    for (model, history), (classes, errors, scores) in zip(measured.histories.items(), grid):
+        for axes, part in ((classes, "classification"), (errors, "reconstruction")):
+            axes.plot(history.epoch, history[f"train_{part}"], color=TRAINING, label="training")
+            axes.plot(history.epoch, history[f"validation_{part}"], color=VALIDATION, label="validation")
+            axes.set_ylim(bottom=0)
+            axes.set_title(f"{NAMES[model]}: {part} loss")
+        scores.plot(history.epoch, history.validation_accuracy, color="#009e73", label="accuracy")
+        scores.plot(history.epoch, history.validation_macro_f1, color="#cc79a7",
+                    label="mean F1 of six classes")
+        scores.set_ylim(0, 1)
+        scores.set_title(f"{NAMES[model]}: validation")
+        for axes in (classes, errors, scores):
+            axes.axvline(history.epoch[history.best == 1].iloc[0], color="#888888", linestyle=":",
+                         label="kept")
+            axes.set_xlabel("epoch")
+            axes.xaxis.get_major_locator().set_params(integer=True)
+            axes.legend(fontsize=8)
+        errors.set_visible(model == "lstm")  # the other one has no decoder
+    figure.suptitle(f"Training in {measured.settings['networks']['training']}: {sizes_of(measured.settings)}")
+    figure.tight_layout()
+    save(figure, path)
+
+
+def draw_confusion(measured: Measured, path: str) -> None:
+    figure, panels = plt.subplots(1, len(measured.scores), figsize=(13, 4.7), sharey=True)
+    for axes, (model, scores) in zip(panels, measured.scores.items()):
+        counts = np.array(scores["home"]["identifiable"]["window"]["confusion"])
+        shares = counts / np.maximum(counts.sum(axis=1, keepdims=True), 1)
+        axes.imshow(shares, cmap="Blues", vmin=0, vmax=1)
+        for (row, column), share in np.ndenumerate(shares):
+            colour = "#ffffff" if share > 0.6 else "#bbbbbb" if share < 0.005 else "#222222"
+            axes.text(column, row, f"{100 * share:.0f}", ha="center", va="center", color=colour)
+        axes.set_xticks(range(len(CLASSES)), CLASSES, rotation=30, ha="right")
+        axes.set_yticks(range(len(CLASSES)), CLASSES)
+        axes.tick_params(length=0)
+        axes.spines[:].set_visible(False)
+        axes.set_xlabel("reported by its classifier")
+        axes.set_title(f"{NAMES[model]}\nF1 of five classes {interval(*f1_of(scores['home']))}")
+    panels[0].set_ylabel("true class")
+    figure.suptitle(f"Unseen runs of {measured.settings['networks']['training']}, identifiable moments: "
+                    "% of each true class", y=1.05)
+    figure.tight_layout()
+    save(figure, path, f"Trained with {sizes_of(measured.settings)}.")
+
+
+def draw_latency(measured: Measured, path: str) -> None:
+    networks = measured.settings["networks"]
+    figure, grid = plt.subplots(2, 2, figsize=(10.5, 5.2), sharex="col", sharey=True)
+    colours = [COLOURS[detector] for detector in DETECTORS]
+    for (role, network), (times, mistakes) in zip(networks.items(), grid):
+        crashes = measured.times[(measured.times.family == network) & (measured.times.kind == "crash")]
+        means = crashes.reindex(columns=["t_d_s_mean", "t_d_s_mean_low", "t_d_s_mean_high"])
+        bars(times, list(means.itertuples(index=False)), colours, ".2f")
+        wrong = measured.mistakes[measured.mistakes.family == network]
+        rates = [(row.mistakes / row.pair_hours, *rate_interval(row.mistakes, row.pair_hours))
+                 for row in wrong.itertuples()]
+        bars(mistakes, rates, colours, ".1f")
+        times.set_yticks(range(len(DETECTORS)), [NAMES[detector] for detector in DETECTORS])
+        where = "the network of the training" if role == "training" else "to which no model was adapted"
+        times.set_title(f"{network}, {where}", loc="left", fontweight="bold")
+    grid[-1, 0].set_xlabel("mean time to notice a crash, s")
+    grid[-1, 1].set_xlabel("wrong suspicions an hour of a pair")
+    if grid[-1, 1].get_xlim()[1] > 100:
+        grid[-1, 1].set_xscale("symlog", linthresh=10)
+    grid[-1, 1].xaxis.set_major_formatter("{x:g}")
+    grid[-1, 0].set_xlim(0, 1.12 * grid[-1, 0].get_xlim()[1])
+    grid[-1, 1].set_xlim(0, 1.12 * grid[-1, 1].get_xlim()[1])
+    figure.tight_layout()
+    save(figure, path, f"Lines are 95 % intervals. {measured.deciders}")
+
+
+def draw_transfer(measured: Measured, path: str) -> None:
+    networks, ways = measured.settings["networks"], ways_of(measured)
+    names = [f"in {networks['training']}, where it was trained",
+             *(f"in {networks['other']}: {name}" for name in ways.values())]
+    figure, panels = plt.subplots(1, len(MODELS), figsize=(11, 3.4), sharey=True)
+    for axes, model in zip(panels, MODELS):
+        found = [f1_of(measured.scores[model][way]) for way in ("home", *ways)]
+        colours = ["#555555", *(COLOURS[model] if way != "scratch" else "#bbbbbb" for way in ways)]
+        bars(axes, found, colours, ".2f")
+        axes.set_xlim(0, 1.05)
+        axes.set_xlabel("mean F1 of five classes, identifiable moments")
+        axes.set_title(NAMES[model], fontweight="bold")
+    panels[0].set_yticks(range(len(names)), names)
+    figure.tight_layout()
+    save(figure, path, f"Lines are 95 % intervals. Trained with {sizes_of(measured.settings)}.")

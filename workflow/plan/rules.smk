@@ -1,0 +1,168 @@
+# The research plan from data to pictures: scripts/workflow.sh plan (doc/plan.md). It trains, adapts and scores by
+# the rules of `models` and `transfer`. Its live experiments are small sizes of `detection_speed`,
+# `false_positives` and `end_to_end`, whose rules.smk ask plan_settings for them.
+
+PLAN_NETWORKS = SPEEDS["detection_speed"]["catalogue"]
+PLAN_PICTURES = ["training_history.png", "confusion_matrix.png", "detection_latency.png", "transfer_performance.png"]
+
+
+wildcard_constraints:
+    plan="|".join(PLANS),
+    plan_set="|".join(plan_settings.SETS),
+    plan_model="|".join(plan_settings.MODELS),
+    plan_adapted="|".join(plan_settings.ADAPTED),
+    plan_step=r"\d+",
+
+
+def plan_runs(runs):
+    return lambda wildcards: [
+        f"results/{wildcards.plan}/runs/{runs}/{step}" for step, _ in enumerate(plan_settings.steps_of(PLANS[wildcards.plan], runs))
+    ]
+
+
+def plan_data(wildcards, input):
+    return data_of(input.runs)
+
+
+def results_of_plan(plan):
+    return [f"results/{plan}/{name}" for name in (*PLAN_PICTURES, "tables.md")]
+
+
+rule plan:
+    input:
+        results_of_plan("plan"),
+
+
+rule plan_smoke:
+    input:
+        results_of_plan("plan_smoke"),
+
+
+rule plan_simulate:
+    output:
+        folder=directory("results/{plan}/runs/{plan_set}/{plan_step}"),
+    params:
+        build=BUILD,
+        options=lambda wildcards: plan_settings.options_of(PLANS[wildcards.plan], wildcards.plan_set, PLAN_NETWORKS),
+        seeds=lambda wildcards: plan_settings.steps_of(PLANS[wildcards.plan], wildcards.plan_set)[int(wildcards.plan_step)],
+    shell:
+        "for seed in {params.seeds}; do"
+        " {SIMULATE} {params.options} --observations --RngRun=$seed --out={output.folder}/$seed; done"
+
+
+# All else can run while the LSTM trains, which takes longest.
+use rule train_model as plan_train with:
+    input:
+        runs=plan_runs("train"),
+    output:
+        model="results/{plan}/models/{plan_model}.ncm",
+        history="results/{plan}/models/{plan_model}.csv",
+    params:
+        training=lambda wildcards: plan_settings.training_of(PLANS[wildcards.plan], wildcards.plan_model, from_few=False),
+        data=plan_data,
+    priority: 2
+
+
+use rule train_model as plan_train_from_few with:
+    input:
+        runs=plan_runs("few"),
+    output:
+        model="results/{plan}/models/{plan_model}-scratch.ncm",
+        history="results/{plan}/models/{plan_model}-scratch.csv",
+    params:
+        training=lambda wildcards: plan_settings.training_of(PLANS[wildcards.plan], wildcards.plan_model, from_few=True),
+        data=plan_data,
+
+
+use rule adapt_to_family as plan_adapt with:
+    input:
+        model="results/{plan}/models/{plan_model}.ncm",
+        runs=lambda wildcards: plan_runs("healthy" if wildcards.plan_adapted == "healthy" else "few")(wildcards),
+    output:
+        "results/{plan}/models/{plan_model}-{plan_adapted}.ncm",
+    params:
+        known=lambda wildcards: plan_settings.adaptation_of(PLANS[wildcards.plan], wildcards.plan_model, wildcards.plan_adapted),
+        data=plan_data,
+    priority: 1
+
+
+use rule evaluate_model as plan_evaluate with:
+    input:
+        model=lambda wildcards: (
+            plan_settings.SHIPPED if wildcards.scored == "core" else f"results/{wildcards.plan}/models/{wildcards.scored}.ncm"
+        ),
+        runs=lambda wildcards: plan_runs(wildcards.plan_set)(wildcards),
+    output:
+        "results/{plan}/scores/{plan_set}/{scored}/evaluation.json",
+    params:
+        split="test",
+        data=plan_data,
+        folder=folder_of_output,
+
+
+def plan_scores(wildcards):
+    """By model, and by what it has seen of the other network or `home`, the file with its scores."""
+    path = f"results/{wildcards.plan}/scores/{{}}/{{}}/evaluation.json".format
+    ways = {model: plan_settings.WAYS for model in plan_settings.MODELS} | {"core": ["unchanged"]}
+    return {
+        model: {"home": path("test", model)}
+        | {way: path("other-test", model if way == "unchanged" else f"{model}-{way}") for way in own}
+        for model, own in ways.items()
+    }
+
+
+def plan_crashes(wildcards):
+    return end_files("crash")(snakemake.io.Wildcards(fromdict={"end": f"{wildcards.plan}/end_to_end"}))
+
+
+rule plan_report:
+    input:
+        lambda wildcards: [path for paths in plan_scores(wildcards).values() for path in paths.values()],
+        lambda wildcards: [path for paths in plan_crashes(wildcards).values() for path in paths.values()],
+        histories=expand("results/{{plan}}/models/{model}.csv", model=plan_settings.MODELS),
+        times="results/{plan}/detection_speed/detection_latency.csv",
+        mistakes="results/{plan}/detection_speed/mistakes.csv",
+        false_positives="results/{plan}/false_positives/false_positives.csv",
+        named="results/{plan}/false_positives/named.csv",
+        blackout="results/{plan}/false_positives/blackout.csv",
+    output:
+        **{name.partition(".")[0]: f"results/{{plan}}/{name}" for name in (*PLAN_PICTURES, "tables.md")},
+    params:
+        settings=lambda wildcards: PLANS[wildcards.plan],
+        scores=plan_scores,
+        crashes=plan_crashes,
+    script:
+        "report.py"
+
+
+# The plan under the names of the small training that it has replaced, with the files that this wrote.
+PLAN_OF_DEMO = {"demo": "plan", "smoke": "plan_smoke"}
+FILES_OF_DEMO = {
+    "detector.ncm": "models/lstm.ncm",
+    "training_history.csv": "models/lstm.csv",
+    "training_history.png": "training_history.png",
+    "confusion_matrix.png": "confusion_matrix.png",
+    "evaluation": "scores/test/lstm",
+}
+
+
+rule demo_training:
+    input:
+        expand("results/demo/{name}", name=FILES_OF_DEMO),
+
+
+rule smoke_training:
+    input:
+        expand("results/smoke/{name}", name=FILES_OF_DEMO),
+
+
+rule plan_as_demo:
+    input:
+        lambda wildcards: results_of_plan(PLAN_OF_DEMO[wildcards.size]),
+    output:
+        [(directory if "." not in name else str)(f"results/{{size}}/{name}") for name in FILES_OF_DEMO],
+    params:
+        files=lambda wildcards: [f"results/{PLAN_OF_DEMO[wildcards.size]}/{name}" for name in FILES_OF_DEMO.values()],
+    run:
+        for source, copy in zip(params.files, output):
+            shell("cp -r {source} {copy}")

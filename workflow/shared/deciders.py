@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: MIT
+"""Which network decides on the suspicions of a neural detector. train-detector copies the shipped forecast
+into each model, so a study would otherwise give that forecast's results under the name of a user's
+classifier."""
+
+import functools
+import json
+import subprocess
+import tempfile
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from workflow.shared.keys import Refusal
+from workflow.shared.programs import PROGRAMS
+
+SHIPPED_MODELS = {f"models/{profile}.ncm" for profile in ("core", "witness", "vitals")}
+SHIPPED_FORECAST = "the shipped forecast"
+THRESHOLD = 0.5  # at which a classifier decides, unless a study is told otherwise
+
+
+def keys_of(text: str) -> dict[str, str]:
+    """The keys of NAME[:key=value,...]."""
+    parts = text.partition(":")[2].split(",")
+    return {key: value for key, _, value in (part.partition("=") for part in parts if part)}
+
+
+@functools.cache
+def decider_of(text: str) -> str:
+    """As consensus-scenario says it of a neural detector."""
+    with tempfile.TemporaryDirectory() as folder:
+        asked = subprocess.run(
+            [f"{PROGRAMS}/consensus-scenario", "--quiet", "--duration=1s", "--profile=vitals",
+             f"--detector={text}",
+             f"--out={folder}"], capture_output=True, text=True)
+        if asked.returncode != 0:
+            raise Refusal(asked.stderr.strip().removeprefix("consensus-scenario: "))
+        summary = json.loads((Path(folder) / "summary.json").read_text())
+    return str(summary["detectors"]["neural"]["decided_by"])
+
+
+def needs_threshold(text: str) -> bool:
+    """Whether a user's model would not decide by itself. The keys threshold and forecast say who is to."""
+    keys = keys_of(text)
+    model = keys.get("model", "models/core.ncm")
+    if text.partition(":")[0] != "neural" or model in SHIPPED_MODELS or {"threshold", "forecast"} & set(keys):
+        return False
+    return not decider_of(f"neural:model={model}").startswith("the forecast of")
+
+
+def by_own_decisions(setting: Mapping[str, Any], keys: str) -> dict[str, Any]:
+    """A study's setting of a neural detector with these further keys. Its `key` and `values` let the
+    classifier decide where the model has no forecast of its own, unless the setting has `decides:
+    forecast`."""
+    if setting.get("decides", "forecast") != "forecast":
+        raise Refusal(f"decides is {setting['decides']}: expected forecast, or no such key")
+    if "decides" in setting or setting["key"] == "threshold" or not needs_threshold(f"neural:{keys}"):
+        return dict(setting)
+    return {**setting, "key": "threshold", "values": [THRESHOLD]}
+
+
+def sentence_of(deciders: Mapping[str, str]) -> str:
+    """For a table or a picture, from the decider of each detector; empty without any."""
+    names: dict[str, list[str]] = {}
+    for name, decider in deciders.items():
+        names.setdefault(decider, []).append(name)
+    listed = {decider: " and ".join(", ".join(own).rsplit(", ", 1)) for decider, own in names.items()}
+    parts = [f"those of {own} by {decider}" if place else f"The suspicions of {own} are decided by {decider}"
+             for place, (decider, own) in enumerate(listed.items())]
+    return ", ".join([*parts[:-2], ", and ".join(parts[-2:])]) + "." if parts else ""
+
+
+def note_of(texts: Mapping[str, str]) -> str:
+    """The same from the text of each detector, neural or not."""
+    neural = {name: text for name, text in texts.items() if text.partition(":")[0] == "neural"}
+    return sentence_of({name: decider_of(text) for name, text in neural.items()})
+
+
+def note_of_models(models: Iterable[str]) -> str:
+    """The same for studies of the forecast, which no classifier takes part in."""
+    return note_of({model: f"neural:model={model}" for model in models})
+
+
+def note_of_runs(summaries: Iterable[Mapping[str, Any]]) -> str:
+    """The same from the summary.json of runs. One name may stand for several detectors."""
+    found: dict[str, dict[str, None]] = {}
+    for summary in summaries:
+        for name, figures in (summary.get("detectors") or {}).items():
+            if "decided_by" in figures:
+                found.setdefault(name, {})[figures["decided_by"]] = None
+    return sentence_of({name: " or ".join(deciders) for name, deciders in found.items()})

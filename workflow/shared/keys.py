@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: MIT
+"""Refuses settings that no study reads, such as a misspelt key of --config."""
+
+import difflib
+import os
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any, NoReturn
+
+from workflow.shared.settings import overlaid
+
+# Tables whose keys are names that the user chooses.
+OPEN = {
+    "acts", "alone", "candidates", "catalogue", "conditions", "detectors", "draws", "evaluations", "faults",
+    "few", "files", "kinds", "known", "levels", "logs", "networks", "neural", "patience_s", "policies",
+    "presets", "protocols", "public", "readings", "recordings", "sizes", "sources", "sweeps", "systems",
+    "targets", "witnesses",
+}
+# Keys that studies read, and that not every such table has.
+OPTIONAL = {"decides", "options"}
+# Tables of names, whose entries are tables of names.
+FREE = {("timeouts", "runs"), ("timeouts_smoke", "runs")}
+
+Path = tuple[str, ...]  # of keys
+
+
+class Refusal(ValueError):
+    """Settings that cannot be; one line says why."""
+
+
+def check_keys(given: Any, known: Any, path: Path = (), beside: Sequence[dict] = ()) -> None:
+    """Refuses a key of `given` that neither `known` nor the tables beside it have. A new name in an open
+    table needs the keys that all others there have."""
+    if not isinstance(known, dict) or given is None:
+        return
+    require_table(given, known, path)
+    tables = [value for value in known.values() if isinstance(value, dict)] if path else []
+    alike = {key: value for table in (*beside, known) for key, value in table.items()}
+    is_open = bool(path) and path[-1] in OPEN
+    for key, value in given.items():
+        if (*path, key) in FREE:
+            continue
+        if key in alike:
+            check_keys(value, alike[key], (*path, key), tables)
+        elif is_open and tables and isinstance(value, dict):
+            check_keys(value, tables[0], (*path, key), tables)
+            needed = [name for name in tables[0] if all(name in table for table in tables)]
+            if missing := [name for name in needed if name not in value]:
+                raise Refusal(f"{named(path, key, known)} is new: expected its keys {', '.join(missing)}")
+        elif not is_open and not (path and key in OPTIONAL):
+            refuse(path, key, known)
+
+
+def check_same_keys(given: Any, known: Any, path: Path = ()) -> None:
+    """Refuses any other key, and any that is missing."""
+    if not isinstance(known, dict):
+        return
+    require_table(given, known, path)
+    for key in given:
+        if key not in known:
+            refuse(path, key, known)
+    for key in known:
+        if key not in given:
+            raise Refusal(f"{'.'.join((*path, key))} is missing: expected all keys that the file came with")
+        check_same_keys(given[key], known[key], (*path, key))
+
+
+def require_table(given: Any, known: dict, path: Path) -> None:
+    if not isinstance(given, dict):
+        raise Refusal(f"{'.'.join(path)} is {given}: expected keys, such as {', '.join(list(known)[:3])}")
+
+
+def refuse(path: Path, key: str, known: dict) -> NoReturn:
+    raise Refusal(f"{named(path, key, known)} is no setting: expected one of {', '.join(known)}")
+
+
+def named(path: Path, key: str, known: dict) -> str:
+    """With the key that was probably meant."""
+    meant = "".join(f" ({name}?)" for name in difflib.get_close_matches(str(key), list(known), 1))
+    return ".".join((*path, str(key))) + meant
+
+
+def known_keys(defaults: dict) -> dict:
+    """What may be given: a size or variant of a study, as STUDY_smoke, takes all keys of that study."""
+    known = dict(defaults)
+    for name in defaults:
+        study = name.rpartition("_")[0]
+        if study in defaults and name != "plan_smoke":
+            known[name] = overlaid(defaults[study], without_nulls(defaults[name]))
+    known["plan_smoke"] = {name: defaults[name] for name in ("plan", "neural_detector")}
+    known["thesis"] = {**known["thesis"], "sizes": {
+        size: overlaid(known["thesis"], own) for size, own in known["thesis"]["sizes"].items()}}
+    return known
+
+
+def without_nulls(settings: dict) -> dict:
+    return {key: without_nulls(value) if isinstance(value, dict) else value
+            for key, value in settings.items() if value is not None}
+
+
+@contextmanager
+def refusing() -> Iterator[None]:
+    """Ends the workflow with one line and the status 2. Snakemake would make a traceback of any exception."""
+    try:
+        yield
+    except Refusal as refusal:
+        print(f"workflow.sh: {refusal}", file=sys.stderr, flush=True)
+        os._exit(2)
