@@ -22,7 +22,7 @@ set(NC_SANITIZE "" CACHE STRING "Sanitizers to compile with, e.g. address,undefi
 
 set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE) # for a project that takes this one as a part
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
-find_package(ns3 REQUIRED
+find_package(ns3 3.37 REQUIRED
   COMPONENTS core network stats internet bridge point-to-point csma traffic-control flow-monitor
              mobility propagation spectrum antenna wifi applications)
 find_package(Boost REQUIRED COMPONENTS program_options)
@@ -77,7 +77,9 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 add_subdirectory(scratch)
 add_subdirectory(examples)
-add_subdirectory(systems)
+if(NC_REAL_SERVERS)
+  add_subdirectory(slow-disk)
+endif()
 add_subdirectory(hosts)
 include(install)
 if(NC_TESTS)

@@ -21,8 +21,11 @@ endif()
 if(TARGET neural-consensus-hdf5)
   install(TARGETS neural-consensus-hdf5 EXPORT neural-consensus-targets)
 endif()
-install(DIRECTORY models configs systems report wireshark DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus
-        PATTERN "*.cc" EXCLUDE PATTERN CMakeLists.txt EXCLUDE PATTERN __pycache__ EXCLUDE)
+install(DIRECTORY models configs python/neural_consensus/systems report wireshark
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus PATTERN __pycache__ EXCLUDE)
+# Debian's Python looks there below /usr; elsewhere the command finds the package by itself.
+install(DIRECTORY python/neural_consensus DESTINATION lib/python3/dist-packages PATTERN __pycache__ EXCLUDE)
+install(PROGRAMS scripts/neural-consensus TYPE BIN)
 # Where Wireshark looks for plugins by itself; on Debian that is below a folder for the architecture.
 install(FILES wireshark/neural-consensus.lua
         DESTINATION lib/${CMAKE_LIBRARY_ARCHITECTURE}/wireshark/plugins)
@@ -41,9 +44,28 @@ if(NC_D3)
   string(APPEND copyright "\nFiles: d3/*\nCopyright: Mike Bostock\nLicense: D3\n ${licence}\n")
 endif()
 file(WRITE "${PROJECT_BINARY_DIR}/copyright" "${copyright}")
-install(FILES README.md CHANGES.md CITATION.cff LICENSE LICENSES/Apache-2.0.txt
+install(FILES README.md CHANGES.md CITATION.cff CONTRIBUTING.md LICENSE LICENSES/Apache-2.0.txt
               "${PROJECT_BINARY_DIR}/copyright"
         DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(DIRECTORY doc examples DESTINATION ${CMAKE_INSTALL_DOCDIR} USE_SOURCE_PERMISSIONS
+        PATTERN html EXCLUDE PATTERN __pycache__ EXCLUDE)
+# All else that the manual links to, at the same place as in the repository.
+file(GLOB pages CONFIGURE_DEPENDS doc/*.md)
+foreach(page IN LISTS pages)
+  file(READ "${page}" text)
+  string(REGEX MATCHALL "\\(\\.\\./[A-Za-z0-9_./-]+" links "${text}")
+  list(TRANSFORM links REPLACE "^\\(\\.\\./" "")
+  list(APPEND linked ${links})
+endforeach()
+list(REMOVE_DUPLICATES linked)
+foreach(path IN LISTS linked)
+  get_filename_component(folder "${CMAKE_INSTALL_DOCDIR}/${path}" DIRECTORY)
+  if(IS_DIRECTORY "${PROJECT_SOURCE_DIR}/${path}")
+    install(DIRECTORY "${path}" DESTINATION "${folder}")
+  elseif(NOT path MATCHES "^examples/")
+    install(FILES "${path}" DESTINATION "${folder}")
+  endif()
+endforeach()
 install(FILES "${PROJECT_BINARY_DIR}/copyright" DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/watch-hosts
         COMPONENT watch-hosts)
 
@@ -119,8 +141,9 @@ set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_GENERATE_SHLIBS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}")
-# LibTorch is slow with the reference BLAS; adapters of real servers are in Python.
-set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_RECOMMENDS "libopenblas0-serial, python3")
+set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_DEPENDS "python3, python3-lxml, python3-matplotlib, python3-networkx, python3-pandas, python3-scipy, python3-yaml")
+# LibTorch is slow with the reference BLAS.
+set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_RECOMMENDS "libopenblas0-serial")
 # For programs that use the module, and for real servers.
-set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_SUGGESTS "cmake, g++, libns3-dev, libboost-program-options-dev, etcd-server, openvswitch-common, nats-server, zookeeper")
+set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_SUGGESTS "snakemake, cmake, g++, libns3-dev, libboost-program-options-dev, etcd-server, openvswitch-common, nats-server, zookeeper")
 include(CPack)

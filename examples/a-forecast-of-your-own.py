@@ -40,7 +40,7 @@ class Forecast(torch.nn.Module):
 def heartbeats_of(recording: str) -> pd.DataFrame:
     """A row for each heartbeat: what the observer knew, and how late the next one was."""
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run([REPLAY, f"--trace={recording}", f"--inputs={folder}/inputs.csv"], check=True)
+        subprocess.run([REPLAY, f"--recording={recording}", f"--inputs={folder}/inputs.csv"], check=True)
         return pd.read_csv(f"{folder}/inputs.csv").dropna()
 
 
@@ -64,10 +64,10 @@ def train(rows: pd.DataFrame) -> torch.jit.ScriptModule:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 4:
+    if len(sys.argv) < 4 or not sys.argv[-1].endswith(".pt"):
         print(f"{Path(__file__).name}: expected TRAINING.csv... TEST.csv FORECAST.pt", file=sys.stderr)
         sys.exit(2)
     *recordings, test, out = sys.argv[1:]
     train(pd.concat(map(heartbeats_of, recordings))).save(out)
     detectors = f"--detector=neural:forecast={out},neural,fixed-timeout"
-    sys.exit(subprocess.run([REPLAY, f"--trace={test}", detectors, "--equal-rates=10/100"]).returncode)
+    sys.exit(subprocess.run([REPLAY, f"--recording={test}", detectors, "--equal-rates=10/100"]).returncode)

@@ -2,7 +2,7 @@
 """Prints an hour of three offices as a trace for consensus-scenario --topology=FILE.
 
 What ways look like when they are measured every second: queues that come and go, a route that changes
-in the middle, and now and then a gap. scripts/measure-network.py makes a trace of a real network.
+in the middle, and now and then a gap. neural-consensus measure-network makes a trace of a real network.
 """
 import random
 

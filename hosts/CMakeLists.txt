@@ -35,6 +35,7 @@ target_link_libraries(nc-hosts PUBLIC heartbeat-detector Boost::headers
   PRIVATE nc-codec nc-options OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)
 add_executable(watch-hosts watch-hosts.cc)
 target_link_libraries(watch-hosts PRIVATE nc-hosts nc-codec Boost::program_options nc-options)
+target_compile_definitions(watch-hosts PRIVATE NC_VERSION="${PROJECT_VERSION}")
 add_dependencies(programs watch-hosts)
 list(APPEND nc_programs watch-hosts)
 set(nc_programs ${nc_programs} PARENT_SCOPE)

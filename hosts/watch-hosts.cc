@@ -38,7 +38,7 @@ Describe(Options& options)
         "Usage: watch-hosts --key=FILE [option]... HOST[:PORT]...\n"
         "Exchanges heartbeats with hosts on which it runs, too, and says which of them it suspects",
         100);
-    all.add_options()("help", "show this and leave")(
+    all.add_options()("help", "show this and leave")("version", "show the version and leave")(
         "key",
         po::value(&options.key)->value_name("FILE"),
         "a secret that all hosts share, of at least 16 bytes; for example from\n"
@@ -179,6 +179,11 @@ Run(int argc, char* argv[])
             .run(),
         values);
     po::notify(values);
+    if (values.count("version"))
+    {
+        std::cout << "watch-hosts " << NC_VERSION << std::endl;
+        return 0;
+    }
     if (values.count("help"))
     {
         std::cout << described;

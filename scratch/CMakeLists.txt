@@ -11,11 +11,14 @@ foreach(source IN LISTS sources)
   target_link_libraries(${name} PRIVATE neural-consensus-study nc-options)
   add_dependencies(programs ${name})
   list(APPEND nc_programs ${name})
-  if(TARGET neural-consensus-torch AND name STREQUAL "consensus-scenario")
-    add_dependencies(${name} neural-consensus-torch) # which it loads for the neural detector
-  endif()
   if(name MATCHES "-detector$")
     nc_use_hdf5(${name})
+    if(TARGET neural-consensus-torch)
+      add_dependencies(${name} neural-consensus-torch) # which it loads
+    endif()
   endif()
 endforeach()
+file(MAKE_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+file(CREATE_LINK "${PROJECT_SOURCE_DIR}/scripts/neural-consensus"
+     "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/neural-consensus" SYMBOLIC)
 set(nc_programs ${nc_programs} PARENT_SCOPE)

@@ -56,12 +56,12 @@ po::options_description
 Describe(Options& options)
 {
     po::options_description all(
-        "Usage: adapt-detector --model=FILE --heartbeats=FILE|--data=DIR... --out=FILE "
+        "Usage: adapt-detector --model=FILE --recording=FILE|--data=DIR... --out=FILE "
         "[option]...\n"
         "Adapts a trained detector to another deployment, from recordings of it",
         100);
     auto add = all.add_options();
-    add("help", "show this and leave");
+    add("help", "show this and leave; --version shows the version");
     add("config",
         po::value<std::string>()->value_name("FILE"),
         "INI file with any of these options; the command line wins");
@@ -70,10 +70,10 @@ Describe(Options& options)
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
         "shards; any number");
-    add("heartbeats",
+    add("recording,heartbeats",
         po::value(&options.heartbeats)->value_name("FILE"),
         "a recording of heartbeats of healthy servers (doc/files.md), any number: adapts when "
-        "silent peers are suspected; an hour serves better than ten minutes");
+        "silent peers are suspected; an hour serves better than ten minutes; also --heartbeats");
     add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
         "of the data. healthy: nothing went wrong in it, ten minutes are enough; sets how often "

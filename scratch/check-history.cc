@@ -44,7 +44,7 @@ Describe()
         "where no operation of a file has an answer, so that nothing was checked\n\n"
         "Options",
         100);
-    all.add_options()("help,h", "show this and leave");
+    all.add_options()("help,h", "show this and leave; --version shows the version");
     return all;
 }
 

@@ -56,7 +56,7 @@ Describe(Options& options)
         "Writes evaluation.json, confusion_matrix.csv and metrics.csv, and prints a table",
         100);
     auto add = all.add_options();
-    add("help", "show this and leave");
+    add("help", "show this and leave; --version shows the version");
     add("config",
         po::value<std::string>()->value_name("FILE"),
         "INI file with any of these options; the command line wins");

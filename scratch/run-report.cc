@@ -39,7 +39,8 @@ main(int argc, char* argv[])
             "left what the page needs to show heartbeats and the ways of operations.\n\n"
             "Options",
             100);
-        options.add_options()("help,h", "show this and leave")(
+        options.add_options()("help,h", "show this and leave")("version",
+                                                               "show the version and leave")(
             "out",
             po::value(&out)->value_name("FILE"),
             "file to write (default: report.html in the first DIR, for two comparison.html)");
@@ -51,6 +52,10 @@ main(int argc, char* argv[])
         po::store(po::command_line_parser(argc, argv).options(all).positional(positions).run(),
                   values);
         po::notify(values);
+        if (values.count("version") > 0)
+        {
+            throw ns3::VersionAsked();
+        }
         if (values.count("help") > 0)
         {
             std::cout << options;

@@ -111,7 +111,7 @@ Describe(Options& options)
                                 100);
     po::options_description files("Files", 100);
     auto addFiles = files.add_options();
-    addFiles("help", "show this and leave");
+    addFiles("help", "show this and leave; --version shows the version");
     addFiles("config",
              po::value<std::string>()->value_name("FILE"),
              "INI file with any of these options; the command line wins");

@@ -51,7 +51,7 @@ Describe(Options& options)
         "Usage: train-forecast --model=FILE --out=FILE [option]...\n"
         "Trains the part of the neural detector that decides when a silent peer is suspected",
         100);
-    all.add_options()("help", "show this and leave")(
+    all.add_options()("help", "show this and leave; --version shows the version")(
         "config",
         po::value<std::string>()->value_name("FILE"),
         "INI file with any of these options; the command line wins")(

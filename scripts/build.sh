@@ -4,14 +4,31 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts/install-deps.sh
+parts=()
+for target in "$@"; do
+  case "$target" in
+    programs) parts+=(simulator tools training extras) ;;
+    *-detector) parts+=(simulator training) ;;
+    *) parts+=(simulator) ;;
+  esac
+done
+scripts/install-deps.sh "${parts[@]}"
+for program in cmake ninja; do
+  command -v $program >/dev/null || { echo "build.sh: needs the program $program (doc/install.md)" >&2; exit 2; }
+done
 preset=release
 if [ "${CI:-}" = true ]; then
   preset=ci
 fi
-cmake --preset "$preset" >build-configure.log 2>&1 || {
-  cat build-configure.log >&2
+mkdir -p build
+# Reports need one file of the package node-d3, and none of the 37 packages that it depends on.
+if [ ! -e /usr/share/nodejs/d3 ] && [ ! -e build/d3/usr ]; then
+  (mkdir -p build/d3 && cd build/d3 && apt-get download -qq node-d3 && dpkg-deb -x ./*.deb .) >/dev/null 2>&1 ||
+    [ -e node_modules/d3 ] || echo "build.sh: no D3, so --report does not work until you run: npm install d3@5" >&2
+fi
+cmake --preset "$preset" >build/configure.log 2>&1 || {
+  cause=$(sed -n '/^CMake Error/,/^Call Stack\|^-- /{/^  /p}' build/configure.log | tr -s ' \n' ' ')
+  echo "build.sh:${cause:0:300}- all of it is in build/configure.log" >&2
   exit 2
 }
-rm -f build-configure.log
 cmake --build --preset "$preset" --parallel "$(nproc)" ${1:+--target "$@"}

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks that includes point only downwards through the folders of the module, as
 # doc/architecture.md draws them, that exported headers include no private ones, and that LibTorch is
-# included only where it may be.
+# included only where it may be. In Python, tools import no study.
 set -euo pipefail
 cd "$(dirname "$0")/../contrib/neural-consensus"
 
@@ -91,4 +91,12 @@ while read -r file; do
     *) echo "$file includes LibTorch"; failed=1 ;;
   esac
 done < <(grep -rlE '^ *# *include *[<"](torch|ATen|c10)/' model topology helper study)
+
+# Studies use the tools. No tool or script uses a study, and the package no script.
+cd ../..
+if grep -rnE --include='*.py' --include='*.sh' --include=Snakefile --exclude=workflow.sh \
+  '(from|import|-m) +(workflow|scripts)\b|"(workflow|scripts)\.|\bworkflow/[a-z]' python scripts; then
+  echo "python/ and scripts/ may use nothing of workflow/, and import nothing of scripts/"
+  failed=1
+fi
 exit $failed

@@ -5,7 +5,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 newer() {
-  git ls-files --cached --others --exclude-standard -- "$@" | grep -vxF -f .ci/older-python-files
+  git ls-files --cached --others --exclude-standard -- "$@" | grep -vxF -f .ci/older-python-files |
+    while read -r file; do [ -L "$file" ] || echo "$file"; done
 }
 mapfile -t files < <(newer '*.py')
 mapfile -t typed < <(newer '*.py' ':!test')
@@ -18,7 +19,7 @@ if [ ${#files[@]} -gt 0 ]; then
   "$python" -m flake8 --max-line-length=110 --builtins=snakemake "${files[@]}" || status=1
 fi
 if [ ${#typed[@]} -gt 0 ]; then
-  "$python" -m mypy --disallow-untyped-defs --ignore-missing-imports --follow-imports=silent \
+  MYPYPATH=python "$python" -m mypy --disallow-untyped-defs --ignore-missing-imports --follow-imports=silent \
     --namespace-packages --explicit-package-bases --disable-error-code=name-defined \
     --cache-dir=/dev/null --no-error-summary "${typed[@]}" || status=1
 fi

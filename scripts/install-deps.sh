@@ -1,33 +1,38 @@
 #!/usr/bin/env bash
-# Installs the Debian packages that the project needs and that are not there yet.
-# With --dev also what only checks need (formatting, linters, Doxygen, a browser, tshark), with --real also
-# the consensus systems that run on simulated networks (doc/real-servers.md). Debian starts a service
-# for some of them, which the project neither needs nor touches.
+# Installs the packages of some parts of the project, as far as the system has them and they are not there yet:
+# scripts/install-deps.sh [PART...]. Without any, that is all but the last two. Of a package that cannot be
+# had, one line says what does without it.
 set -euo pipefail
 
-packages=(
-  g++ cmake ninja-build ccache mold git ca-certificates
-  libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev libssl-dev
-  libgoogle-perftools-dev
-  libtorch-dev libopenblas0-serial
-  libgtest-dev zlib1g-dev
-  libhdf5-dev
-  help2man
-  node-d3
-  libfuse3-dev fuse3 pkg-config
-  snakemake python3-matplotlib python3-pandas python3-h5py python3-sklearn python3-xgboost
-  python3-torch python3-networkx python3-lxml
+declare -A parts=(
+  [simulator]="g++ cmake ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev
+               libssl-dev zlib1g-dev ccache mold libgoogle-perftools-dev git"
+  [pictures]="python3-matplotlib python3-pandas"
+  [tools]="python3-matplotlib python3-pandas python3-scipy python3-yaml python3-networkx python3-lxml"
+  [training]="libtorch-dev libopenblas0-serial libhdf5-dev"
+  [extras]="node-d3 help2man libfuse3-dev fuse3 pkg-config"
+  [studies]="snakemake python3-h5py python3-sklearn python3-xgboost ca-certificates"
+  [tests]="libgtest-dev python3-torch"
+  [--dev]="clang clang-format clang-tidy libclang-rt-14-dev doxygen libbenchmark-dev flake8 mypy time chromium
+           chromium-driver python3-selenium tshark"
+  # Debian starts a service for some of these (doc/real-servers.md), which the project neither needs nor touches.
+  [--real]="etcd-server openvswitch-common nats-server zookeeper default-jre-headless"
 )
-developer_packages=(clang clang-format clang-tidy libclang-rt-14-dev doxygen libbenchmark-dev flake8 mypy time
-  chromium chromium-driver python3-selenium tshark)
-real_packages=(etcd-server openvswitch-common nats-server zookeeper default-jre-headless)
-
-case "${1:-}" in
-  "") ;;
-  --dev) packages+=("${developer_packages[@]}") ;;
-  --real) packages+=("${real_packages[@]}") ;;
-  *) echo "install-deps.sh: unknown argument '$1', expected nothing, --dev or --real" >&2; exit 2 ;;
-esac
+declare -A without=(
+  [libns3-dev]="nothing builds unless CMAKE_PREFIX_PATH names ns-3 3.37 or later"
+  [libtorch-dev]="the shipped models run, but no classifier is trained; pip and conda-forge have LibTorch"
+  [python3-torch]="the tests of models from PyTorch are left out"
+)
+usual=(simulator pictures tools training extras studies tests)
+[ $# -gt 0 ] && [[ $1 != --* ]] || set -- "${usual[@]}" "$@"
+packages=()
+for part in "$@"; do
+  [ -n "${parts[$part]:-}" ] || { echo "install-deps.sh: no part '$part', expected ${usual[*]} --dev --real" >&2; exit 2; }
+  # shellcheck disable=SC2206 # a list of words
+  packages+=(${parts[$part]})
+done
+say() { echo "install-deps.sh: $* (doc/install.md)" >&2; }
+command -v apt-get >/dev/null || { say "no apt-get here, so install what stands for: ${packages[*]}"; exit 0; }
 
 # Reads apt's status lines, KIND:PACKAGE[:ARCHITECTURE]:PERCENT:TEXT.
 show_progress() {
@@ -43,26 +48,39 @@ show_progress() {
 }
 
 missing=()
-for package in "${packages[@]}"; do
+for package in $(printf '%s\n' "${packages[@]}" | sort -u); do
   status=$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null || true)
   [ "$status" = installed ] || missing+=("$package")
 done
-if [ ${#missing[@]} -eq 0 ]; then
-  exit 0
-fi
+[ ${#missing[@]} -gt 0 ] || exit 0
 
 as_root=()
 if [ "$(id -u)" -ne 0 ]; then
-  command -v sudo >/dev/null || {
-    echo "install-deps.sh: not root and no sudo; install these Debian packages: ${missing[*]}" >&2
-    exit 2
-  }
+  command -v sudo >/dev/null || { say "not root and no sudo, so these are not installed: ${missing[*]}"; exit 0; }
   as_root=(sudo)
 fi
-echo "Installing: ${missing[*]}"
-echo "With all that they depend on, this can take some minutes."
-"${as_root[@]}" apt-get update -qq
+version_of() { LC_ALL=C apt-cache policy "$1" | sed -n 's/^ *Candidate: \([0-9].*\)/\1/p'; }
+is_offered() {
+  local version least=0
+  version=$(version_of "$1")
+  [ "$1" != libns3-dev ] || least=3.37
+  [ -n "$version" ] && dpkg --compare-versions "$version" ge "$least~"
+}
+# The lists are fetched anew unless they are there, and have none of what is missing.
+is_stale=$([ -n "$(version_of hello)" ] || echo yes)
+for package in "${missing[@]}"; do [ -n "$is_stale" ] || ! is_offered "$package" || is_stale=yes; done
+[ -z "$is_stale" ] || "${as_root[@]}" apt-get update -qq
+offered=()
+for package in "${missing[@]}"; do
+  if is_offered "$package"; then
+    offered+=("$package")
+  else
+    say "this system has no suitable $package${without[$package]:+: ${without[$package]}}"
+  fi
+done
+[ ${#offered[@]} -gt 0 ] || exit 0
+echo "Installing: ${offered[*]}"
 # Of all that apt says, a line for each tenth of the downloads and of the installation.
 "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
-  apt-get install -y -qq --no-install-recommends -o APT::Status-Fd=1 "${missing[@]}" |
+  apt-get install -y -qq --no-install-recommends -o APT::Status-Fd=1 "${offered[@]}" |
   show_progress

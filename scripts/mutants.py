@@ -5,7 +5,8 @@ import subprocess
 import sys
 import tempfile
 
-from importers.output import output
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "python"))
+from neural_consensus.importers.output import output  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 MODULE = ROOT / "contrib/neural-consensus"

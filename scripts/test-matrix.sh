@@ -10,8 +10,10 @@ usage() {
   cat <<END
 Usage: scripts/test-matrix.sh NAME...
 
-  fresh         on a Debian 12 without any further package, made anew at each call, the commands
-                that README.md begins with do what it says: all tests pass, the demo runs
+  demo          on a Debian 12 without any further package, made anew at each call, how long the
+                demo takes with an empty compiler cache, and how many packages it installs
+  fresh         the same, and then all tests pass there
+  no-torch      the same where LibTorch and PyTorch cannot be installed, as on Ubuntu 24.04
   syntax        what includes no ns-3 compiles as C++20 and 23, not only as C++17; needs no root
   trixie        on Debian 13 one scenario writes the same bytes as on this system
   trixie-tests  all tests pass there
@@ -128,12 +130,18 @@ trixie() {
   compare trixie
 }
 
-fresh() {
+demo() {
   rm -f "$cache/fresh.made" # a package that an earlier call installed would hide that it is missing
   install_system fresh bookworm
+  local packages began=$SECONDS
+  packages=$(inside fresh dpkg-query -W | wc -l)
+  step fresh "scripts/demo.sh" inside fresh env CCACHE_DIR=/root/ccache scripts/demo.sh
+  tail -n 15 "$cache/fresh.log"
+  say "demo: $((SECONDS - began)) s, $(($(inside fresh dpkg-query -W | wc -l) - packages)) packages"
+}
+
+fresh_tests() {
   step fresh "scripts/test.sh" inside fresh scripts/test.sh
-  tail -n 5 "$cache/fresh.log"
-  step fresh "scripts/demo.sh" inside fresh scripts/demo.sh
   tail -n 15 "$cache/fresh.log"
 }
 
@@ -172,7 +180,7 @@ for name in "$@"; do
   case "$name" in
     -h | --help) usage; exit ;;
     syntax) ;;
-    fresh | trixie | trixie-tests | tree | tree-minimal)
+    demo | fresh | no-torch | trixie | trixie-tests | tree | tree-minimal)
       [ "$(id -u)" = 0 ] || fail "$name needs root"
       command -v debootstrap >/dev/null || fail "$name needs Debian's package debootstrap"
       mkdir -p "$cache"
@@ -183,7 +191,14 @@ done
 for name in "$@"; do
   case "$name" in
     syntax) syntax ;;
-    fresh) fresh ;;
+    demo) demo ;;
+    fresh) demo && fresh_tests ;;
+    no-torch)
+      demo
+      printf 'Package: libtorch* python3-torch\nPin: version *\nPin-Priority: -1\n' \
+        >"$cache/fresh/etc/apt/preferences.d/no-torch"
+      fresh_tests
+      ;;
     trixie) trixie ;;
     trixie-tests) trixie_tests ;;
     tree)

@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs all tests. Arguments go to ctest (e.g. -R raft).
+# Installs what is missing, builds, and runs all tests of what was built. Arguments go to ctest (e.g. -R raft).
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts/build.sh
 ctest --test-dir build --parallel "$(nproc)" --output-on-failure --no-tests=error "$@"
+sed -n 's/^-- \(Tests left out\)/\1/p' build/configure.log
+sed -n 's/^\(Tests left out\)/\1/p' build/Testing/Temporary/LastTest.log | sort -u

@@ -28,16 +28,19 @@ All further options go to Snakemake: see snakemake --help.
 END
     exit 0
     ;;
-  demo | smoke) ;;
-  *) [ -x build/bin/train-detector ] || scripts/progress.py Building scripts/build.sh programs ;;
 esac
+if [ ! -x build/bin/train-detector ] || [ ! -x /usr/bin/snakemake ]; then
+  scripts/install-deps.sh simulator tools training extras studies
+  scripts/progress.py Building scripts/build.sh programs
+fi
+[ -x /usr/bin/snakemake ] || { echo "workflow.sh: needs the package snakemake" >&2; exit 2; }
 cores=$(nproc) # before the settings below, which it would heed
 # Debian's own, whatever Python comes first on the PATH: it has the plotting libraries.
 snakemake=(/usr/bin/snakemake)
 # On a cluster Snakemake counts the cores of all jobs, and --jobs says how many there may be.
 if [[ " $* " == *" --slurm "* ]]; then
   cores=100000
-  snakemake=(/usr/bin/python3 -m workflow.shared.slurm)
+  snakemake=(env "PYTHONPATH=$PWD/python" /usr/bin/python3 -m neural_consensus.slurm)
 fi
 # Parallelism comes from processes: a second pool of threads in each would only get in the way.
 export OPENBLAS_NUM_THREADS=1 OMP_NUM_THREADS=1

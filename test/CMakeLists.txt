@@ -14,6 +14,13 @@ endif()
 # What runs a network. A build without LibTorch has none, and these are left out of it.
 set(needs_torch "/(adaptation|neural-network|neural-reference|neural-streaming|training-program|training-bad-input)-test\\.cc$")
 
+if(NOT TARGET neural-consensus-torch)
+  message(STATUS "Tests left out, for want of LibTorch: training and adapting of classifiers")
+endif()
+if(NOT TARGET neural-consensus-hdf5)
+  message(STATUS "Tests left out, for want of HDF5: the corpus")
+endif()
+
 # What tests of one call of CTest make for each other (scenario/shared-run.h).
 set(shared_runs "${CMAKE_BINARY_DIR}/shared-runs")
 add_test(NAME scenario.shared-runs COMMAND ${CMAKE_COMMAND} -E rm -rf "${shared_runs}")
@@ -191,22 +198,37 @@ endif()
 # What the workflow computes by itself, with the interpreter that runs it.
 find_program(NC_PYTHON python3 HINTS /usr/bin)
 if(NC_PYTHON)
-  execute_process(COMMAND ${NC_PYTHON} -c "import h5py, lxml, networkx, pandas, sklearn"
-                  RESULT_VARIABLE libraries_missing OUTPUT_QUIET ERROR_QUIET)
-  if(libraries_missing)
-    message(STATUS "Python without h5py, lxml, networkx, pandas or sklearn: the workflow is not tested")
-  else()
-    file(GLOB python_tests CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/workflow/*_test.py")
-    if(NOT TARGET neural-consensus-torch)
-      list(FILTER python_tests EXCLUDE REGEX "/(commands|deciders|own_forecast|own_model|verdicts)_test")
+  file(GLOB python_tests CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/workflow/*_test.py")
+  # nc_leave_out(<pattern> <what is missing>)
+  macro(nc_leave_out pattern missing)
+    set(names ${python_tests})
+    list(FILTER names INCLUDE REGEX "/(${pattern})_test")
+    list(FILTER python_tests EXCLUDE REGEX "/(${pattern})_test")
+    list(TRANSFORM names REPLACE ".*/(.*)_test.py" "\\1")
+    list(JOIN names ", " names)
+    message(STATUS "Tests left out, for want of ${missing}: ${names}")
+  endmacro()
+  foreach(need IN ITEMS "lxml,matplotlib,networkx,pandas,scipy,yaml,h5py,sklearn,xgboost,snakemake:[a-z_]+"
+                        "torch:own_forecast|own_model")
+    string(REGEX MATCH "(.*):(.*)" need "${need}")
+    execute_process(COMMAND ${NC_PYTHON} -c
+      "import importlib.util as u; print(*(m for m in '${CMAKE_MATCH_1}'.split(',') if not u.find_spec(m)), end='')"
+      OUTPUT_VARIABLE missing)
+    if(missing AND python_tests)
+      nc_leave_out("${CMAKE_MATCH_2}" "Python's ${missing}")
     endif()
-    foreach(python_test IN LISTS python_tests)
-      get_filename_component(name "${python_test}" NAME_WE)
-      add_test(NAME workflow.${name} COMMAND ${NC_PYTHON} "${python_test}")
-      set_tests_properties(workflow.${name} PROPERTIES
-        ENVIRONMENT
-        "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/..;NC_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-    endforeach()
+  endforeach()
+  if(NOT TARGET neural-consensus-torch AND python_tests)
+    nc_leave_out("deciders|own_forecast|own_model" LibTorch)
+  endif()
+  foreach(python_test IN LISTS python_tests)
+    get_filename_component(name "${python_test}" NAME_WE)
+    add_test(NAME workflow.${name} COMMAND ${NC_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/workflow/run_tests.py" ${name})
+    set(root "${CMAKE_CURRENT_SOURCE_DIR}/..")
+    set_tests_properties(workflow.${name} PROPERTIES
+      ENVIRONMENT "PYTHONPATH=${root}:${root}/python;NC_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  endforeach()
+  if(python_tests)
     set_tests_properties(workflow.timeouts_test workflow.figures_test PROPERTIES COST 60) # the longest begin
     set_tests_properties(workflow.real_servers_test workflow.watch_hosts_test PROPERTIES RUN_SERIAL TRUE) # in real time
   endif()

@@ -15,6 +15,13 @@ if(TARGET neural-consensus-torch)
   set_tests_properties(install.neural-detector PROPERTIES FIXTURES_REQUIRED installed)
 endif()
 
+if(python_tests)
+  add_test(NAME install.tools
+           COMMAND ${NC_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/workflow/run_tests.py" installed_tools)
+  set_tests_properties(install.tools PROPERTIES
+    FIXTURES_REQUIRED installed ENVIRONMENT "NC_INSTALLED=${installed}")
+endif()
+
 # Other projects use the module, installed or as a part of them. The second takes the objects of this
 # build, unless they need a sanitizer's library.
 function(nc_test_consumer name build options)

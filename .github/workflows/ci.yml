@@ -7,7 +7,9 @@ permissions:
 jobs:
   checks:
     runs-on: ubuntu-latest
-    container: debian:12
+    container:
+      image: debian:12
+      options: --privileged # for tests in namespaces; the log names those that are left out
     timeout-minutes: 150
     env:
       CCACHE_DIR: /tmp/ccache

@@ -15,6 +15,11 @@ list(FILTER nc_sources EXCLUDE REGEX "/neural-(torch|hdf5)-")
 nc_glob(nc_torch_sources model/*/neural-torch-*.cc)
 nc_glob(nc_hdf5_sources model/learning/neural-hdf5-*.cc)
 nc_glob(nc_study_sources study/*/*.cc)
+string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux nc_is_linux)
+option(NC_REAL_SERVERS "Build what runs real servers, in namespaces of Linux" ${nc_is_linux})
+if(NOT NC_REAL_SERVERS)
+  list(FILTER nc_study_sources EXCLUDE REGEX "^study/(real/|scenario/real-cluster)")
+endif()
 
 # Through the link, to the checkout that the folder stands in.
 get_filename_component(nc_folder "${CMAKE_CURRENT_SOURCE_DIR}" REALPATH)

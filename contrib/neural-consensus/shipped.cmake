@@ -14,6 +14,7 @@ endfunction()
 function(nc_link_d3 folder)
   find_file(NC_D3 d3.min.js NO_DEFAULT_PATH
             PATHS /usr/share/nodejs/d3/dist "${nc_repository}/node_modules/d3/dist"
+                  "${nc_repository}/build/d3/usr/share/nodejs/d3/dist"
                   /usr/local/lib/node_modules/d3/dist /usr/lib/node_modules/d3/dist)
   if(NOT NC_D3)
     message(STATUS "D3 not found: --report needs Debian's package node-d3, or npm's d3")
@@ -21,7 +22,7 @@ function(nc_link_d3 folder)
   endif()
   get_filename_component(dist "${NC_D3}" DIRECTORY)
   find_file(NC_D3_LICENCE NAMES copyright LICENSE NO_DEFAULT_PATH
-            PATHS /usr/share/doc/node-d3 "${dist}/..")
+            PATHS "${dist}/../../../doc/node-d3" "${dist}/..")
   file(MAKE_DIRECTORY "${folder}")
   file(CREATE_LINK "${NC_D3}" "${folder}/d3.min.js" SYMBOLIC)
   file(CREATE_LINK "${NC_D3_LICENCE}" "${folder}/copyright" SYMBOLIC)

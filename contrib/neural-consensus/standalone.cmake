@@ -49,6 +49,7 @@ target_link_libraries(nc-evidence PUBLIC nc-raft nc-tendermint)
 
 add_library(neural-consensus SHARED ${nc_sources} ${nc_pure_objects})
 nc_unite(neural-consensus ${nc_sources})
+nc_read_headers_once(neural-consensus)
 target_include_directories(neural-consensus
   PUBLIC "$<BUILD_INTERFACE:${nc_include_dir}>" "$<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>"
   PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")

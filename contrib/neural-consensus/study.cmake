@@ -9,10 +9,12 @@ find_package(OpenSSL REQUIRED)
 function(nc_add_study_library module)
   add_library(neural-consensus-study STATIC EXCLUDE_FROM_ALL ${nc_study_sources})
   nc_unite(neural-consensus-study ${nc_study_sources})
+  nc_read_headers_once(neural-consensus-study)
   # Private headers are spelled by their path from here.
   target_include_directories(neural-consensus-study
     PUBLIC "$<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>")
-  target_compile_definitions(neural-consensus-study PRIVATE ${nc_definitions})
+  target_compile_definitions(neural-consensus-study PRIVATE ${nc_definitions}
+    $<$<BOOL:${NC_REAL_SERVERS}>:NC_REAL_SERVERS>)
   target_link_libraries(neural-consensus-study
     PUBLIC ${module} Boost::program_options
     PRIVATE OpenSSL::Crypto # for the SHA-256 of models

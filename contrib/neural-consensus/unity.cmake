@@ -26,6 +26,16 @@ set(nc_apart
   study/replay/replay-report.cc
   topology/from-file.cc)
 
+# nc_read_headers_once(<target>): precompiles what most files of a library include.
+function(nc_read_headers_once target)
+  if(NC_UNITY AND NOT COMMAND build_lib)
+    target_precompile_headers(${target} PRIVATE
+      <algorithm> <chrono> <filesystem> <fstream> <functional> <map> <optional> <set> <sstream>
+      <ns3/application.h> <ns3/log.h> <ns3/node-container.h> <ns3/packet.h>
+      <ns3/random-variable-stream.h> <ns3/simulator.h> <ns3/socket.h>)
+  endif()
+endfunction()
+
 # nc_unite(<target> <sources...>)
 function(nc_unite target)
   if(NOT NC_UNITY OR COMMAND build_lib) # in a tree of ns-3 as its own modules

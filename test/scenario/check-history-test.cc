@@ -137,7 +137,7 @@ TEST_F(CheckHistory, RefusesALineThatIsNoOperationNamingFileLineAndWhatWasExpect
 {
     const std::string object = "this is no operation: expected a JSON object with client, op, key, "
                                "value, call and ret, or a table with these columns; "
-                               "scripts/import-history.py reads histories of Jepsen";
+                               "neural-consensus import-history reads histories of Jepsen";
     const std::string client = ": expected a whole number from 0 to 4294967295";
     const std::string call = ": expected seconds from 0 to 9000000000, or a date with a time";
     const std::string ret = ": expected a time from call on, or -1 where it is unknown";

@@ -358,7 +358,7 @@ TEST_F(ReplayDetectors, NamesWhatIsWrongAndWritesNothing)
     ExpectRefused("--trace=" + (m_folder / "none") + fixed + qos, "expected a heartbeats.csv");
     ExpectRefused("--trace=" + Write("empty", "") + fixed + qos,
                   "empty:1: the file is empty: expected the header");
-    ExpectRefused(fixed, "option --trace: expected");
+    ExpectRefused(fixed, "option --recording: expected");
     ExpectRefused("--trace=" + good + qos, "option --detector: expected one detector at least");
     ExpectRefused("--trace=" + good + " --detector=nural" + qos,
                   "unknown detector \"nural\", expected one of fixed-timeout");

@@ -74,7 +74,7 @@ TEST(LifeFile, TakesLateTimersOfWatchHostsForPauses)
 TEST(LifeFile, SaysWhatIsWrong)
 {
     const std::pair<const char*, const char*> cases[] = {
-        {"[0.1s][info][gc] Using G1\n", "scripts/import-pauses.py reads logs of Java"},
+        {"[0.1s][info][gc] Using G1\n", "neural-consensus import-pauses reads logs of Java"},
         {"start_s,pause_s\n1,1\n", "line 2: one row, expected two or more"},
         {"start_s,pause_s\n1,1\n2,-1\n",
          "line 3: pause_s is '-1', expected a time from 0 to 3600 s"},

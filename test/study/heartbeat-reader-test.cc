@@ -92,16 +92,6 @@ TEST(ParseFileTime, ReadsSecondsToTheNanosecond)
     }
 }
 
-TEST_F(HeartbeatFile, IsRefusedWhereANumberStandsForWhatWasLost)
-{
-    for (const char* mark : {"0", "-1"})
-    {
-        const std::string error = ErrorOf(HEADER + "1,2,1,0.1,0.2\n1,2,2,0.2," + mark + "\n");
-        EXPECT_NE(error.find("expected nothing where a heartbeat is lost"), std::string::npos)
-            << error;
-    }
-}
-
 TEST_F(HeartbeatFile, IsReadWhereBgzipPutAnEmptyPartAtItsEnd)
 {
     const std::string path = Write(HEADER + "1,2,1,0.1,0.2\n1,2,2,0.2,\n");
@@ -221,8 +211,7 @@ TEST_F(HeartbeatFile, IsRefusedByLineWhereARowIsNoGood)
         {"1,2,6,1.1,#N/A", "arrived_s is \"#N/A\": expected a time in seconds"},
         {"1,2,6,1.1,N/A", "arrived_s is \"N/A\": expected a time in seconds"},
         {"1,2,6,0.9,1.2",
-         "sent_s is 0.900000000 after 1.000000000 in an earlier row of the same "
-         "pair: expected rows in the order of their sending"},
+         "sent_s is \"0.9\": expected rows of a pair in the order of their sending"},
         {"1,2,5,1.0,1.2",
          "seq is 5 after 5 of the same pair: expected a higher number, or a later sent_s where the "
          "sender restarted"},
@@ -238,7 +227,7 @@ TEST_F(HeartbeatFile, IsRefusedByLineWhereARowIsNoGood)
     }
     EXPECT_EQ(ErrorOf("a\x01\xff,b\n"),
               ":1: \"a???,b\": expected the header observer,target,seq,sent_s,arrived_s or "
-              "seq,sent_s,arrived_s; scripts/import-recording.py reads other columns");
+              "seq,sent_s,arrived_s; neural-consensus import-recording reads other columns");
     EXPECT_EQ(ErrorOf("").find(":1: the file is empty: expected the header"), 0U);
     EXPECT_EQ(ErrorOf("seq,sent_s,arrived_s\n1,2,3,4,5\n").find(":2: "), 0U);
     EXPECT_EQ(ErrorOf(HEADER + std::string(2000000, '1')),

@@ -43,7 +43,7 @@ PrintTo(const BadFile& bad, std::ostream* os)
 
 const std::string HEADERS =
     "expected a header, from,to,delay,rate,loss, us|ms|s,one-way|rtt,NAME,NAME,... or "
-    "time,from,to,delay|rtt,loss; scripts/import-network.py reads other forms";
+    "time,from,to,delay|rtt,loss; neural-consensus import-network reads other forms";
 const std::string DELAY = "expected a time with its unit such as 5ms, 0 to 60s";
 const std::string LATENCY = "expected a number of ms from 0 to 60 s, or nothing";
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from replaying import PROGRAMS, ROOT, run
 
+from workflow.detection_speed.plan import neural_names
 from workflow.end_to_end.plan import with_own_decisions
 from workflow.shared import deciders
 from workflow.shared.keys import Refusal
@@ -75,11 +76,17 @@ class Deciders(unittest.TestCase):
     def test_so_do_elections(self):
         settings = with_own_decisions({
             "candidates": {"neural mine": PROMISE | {"more": f"model={self.lstm}"}},
-            "policies": {"mine": {"act_on": f"neural:model={self.lstm},avoid="}, "etcd": {}},
+            "policies": {"mine": {"act_on": "neural:mistakes=3", "keys": f"model={self.lstm},avoid="},
+                         "etcd": {}},
         })
         self.assertEqual(settings["candidates"]["neural mine"]["key"], "threshold")
         self.assertEqual(settings["policies"],
                          {"mine": {"act_on": f"neural:model={self.lstm},avoid=,threshold=0.5"}, "etcd": {}})
+
+    def test_a_model_never_gets_the_name_of_a_shipped_one(self):
+        models = {"core": "results/core.ncm", "witness": "models/witness.ncm", "mine": "results/vitals.ncm"}
+        names = neural_names({"neural": {name: {"model": model} for name, model in models.items()}})
+        self.assertEqual(list(names.values()), ["neural results/core.ncm", "neural witness", "neural mine"])
 
     def test_one_sentence_names_all(self):
         note = deciders.note_of({"a": "neural", "b": "neural:model=models/witness.ncm", "c": "fixed-timeout",

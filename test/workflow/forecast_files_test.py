@@ -108,7 +108,8 @@ class EqualRates(Replaying):
     def test_values_that_are_given_compete_as_they_are(self):
         write_hour(self.trace)
         table = table_in(self.replay("--detector=fixed-timeout:timeout=0.3/0.7/0.8", "--equal-rates=1/10"))
-        self.assertEqual(list(table["quickest setting"]), ["(none is so seldom wrong)", "timeout=0.7"])
+        self.assertEqual(list(table["quickest setting"]),
+                         ["(all that were tried are wrong more often)", "timeout=0.7"])
 
 
 if __name__ == "__main__":

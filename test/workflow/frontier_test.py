@@ -8,12 +8,12 @@ import unittest
 import numpy as np
 import pandas as pd
 
+from neural_consensus.intervals import upper_rate
+from workflow.frontier.theory import EmpiricalDelay, LogNormalDelay, detection_time, mean_of, nfd_s
+from workflow.frontier.verdicts import against_closed_form, reached, settings_in
 from workflow.shared import comparison
 from workflow.shared.choice import choose, frontier, quickest, specifications, stretches_of
 from workflow.shared.quality import per_run, pooled
-from workflow.frontier.theory import EmpiricalDelay, LogNormalDelay, detection_time, mean_of, nfd_s
-from workflow.frontier.verdicts import against_closed_form, reached, settings_in
-from workflow.shared.intervals import upper_rate
 
 PERIOD = 0.1
 SETTINGS = {

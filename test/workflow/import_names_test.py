@@ -3,7 +3,7 @@
 import unittest
 
 from importing import Importing, run
-from importers.cells import as_text, without_mark
+from neural_consensus.importers.cells import as_text, without_mark
 
 
 class Names(Importing):

@@ -330,6 +330,9 @@ class Gzip(unittest.TestCase):
                 self.assertEqual(done.status, 0, done.said)
                 for damaged in (packed[:-9], packed[:-8] + bytes(8), packed[:12] + b"\xff" * 9 + packed[21:]):
                     done = run(program, damaged)
+                    if program == "import-recording" and damaged == packed[:-9]:
+                        self.assertIn("as in a file that is still being written", done.said)
+                        continue
                     self.assertEqual((done.status, done.said.count("\n")), (2, 1), done.said)
                     self.assertIn("FILE: the gzip data is damaged or cut off", done.said)
 

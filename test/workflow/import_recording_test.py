@@ -64,7 +64,7 @@ class Recordings(Importing):
     def test_an_arrival_at_0_after_others_is_a_lost_heartbeat(self):
         for lost in ("0", "-1", "0.000"):
             text = f"sent_s,arrived_s\n5,5.1\n6,{lost}\n7,7.1\n"
-            self.refuses(text, "", f":3: arrived at {lost} after 5.1, expected --lost={lost} if")
+            self.check(text, "", [PLAIN, "0,5,5.1", "1,6,", "2,7,7.1"], ["arrivals at 0 or -1 count as lost"])
             self.check(text, f"--lost={lost}", [PLAIN, "0,5,5.1", "1,6,", "2,7,7.1"])
         self.check("sent_s,arrived_s\n5,-0.5\n6,0.5\n", "", [PLAIN, "0,5,-0.5", "1,6,0.5"])
 
@@ -75,7 +75,6 @@ class Recordings(Importing):
                 (f"{head}1,2,3\n2,lost,3\n", "", ":3: sent 'lost', expected a time"),
                 (f"{head}1,2,about 3\n", "", ":2: arrived 'about 3', expected a time"),
                 (f"{head}x,2,3\n", "", ":2: seq 'x', expected a whole number"),
-                (f"{head}1,1700000000,0\n", "", ":2: arrived at 0, .*expected --lost=0"),
                 (f"{head}1,5000000000,\n", "", ":2: sent '5000000000' in s, .*--unit"),
                 (f"{head}1,2\n", "", ":2: 2 cells, expected 3"),
                 (head, "", ": no heartbeats"),

@@ -1,19 +1,14 @@
 """Runs a program that imports files, on a text instead of a file."""
 
 import contextlib
-import importlib.util
+import importlib
 import io
-import sys
 import tempfile
 import unittest
-from pathlib import Path
 from typing import NamedTuple
 from unittest import mock
 
-SCRIPTS = Path(__file__).parents[2] / "scripts"
-sys.path.insert(0, str(SCRIPTS))  # as when the program is started
-
-from importers import program  # noqa: E402
+from neural_consensus.importers import program
 
 
 class Run(NamedTuple):
@@ -23,10 +18,8 @@ class Run(NamedTuple):
 
 
 def run(name, text, *options):
-    """Runs scripts/NAME.py on a text, or on bytes in any encoding."""
-    spec = importlib.util.spec_from_file_location(name, SCRIPTS / f"{name}.py")
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
+    """Runs a tool on a text, or on bytes in any encoding."""
+    module = importlib.import_module("neural_consensus." + name.replace("-", "_"))
     program.forget_notes()
     out, said, status = io.StringIO(), io.StringIO(), 0
     with tempfile.NamedTemporaryFile() as file:

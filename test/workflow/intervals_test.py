@@ -3,7 +3,7 @@
 import math
 import unittest
 
-from workflow.shared.intervals import draws_of, ratio_interval, upper_rate, wilson
+from neural_consensus.intervals import draws_of, ratio_interval, upper_rate, wilson
 
 
 class Intervals(unittest.TestCase):

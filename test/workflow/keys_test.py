@@ -30,6 +30,9 @@ class Keys(unittest.TestCase):
             "detection_speed: {neural: {mine: {model: m, key: mistakes, values: [3], decides: forecast}}}",
             "end_to_end: {crash: {families: [lan]}, policies: {mine: {name: mine, act_on: swim}}}",
             "corpus: {catalogue: {lan: {share: 2, draws: {jitter: [1, 5, ms]}}}}",
+            "frontier: {detectors: {adr: {knob: {name: timeout, low: 0.11, high: 2}, settings: [{}]}}}",
+            "corpus: {parts: {fault-free: {runs: {train: 2}}}}",
+            "real_servers: {elections: {from_s: 20}, systems: {etcd: {from_s: 20}}}",
             "timeouts: {runs: {wan: {consul: 300}}}",
             "thesis: {sizes: {thesis: {variable: 0.2}}}",
             "plan_smoke: {neural_detector: {window_size: 5}}",
@@ -40,6 +43,8 @@ class Keys(unittest.TestCase):
         for text, refusal in {
             "frontir: {run_s: 60}": r"frontir \(frontier\?\) is no setting",
             "frontier: {runs: {validaton: 8}}": r"frontier.runs.validaton \(validation\?\) is no setting",
+            "detection_speed: {decides: forecast}": "decides .*is no setting",
+            "detection_speed: {runs: {rounds: 2}}": "rounds .*is no setting",
             "frontier: {runs: 8}": "frontier.runs is 8: expected keys",
             "frontier: {test: 8}": "frontier.test .*is no setting",
             "detection_speed: {neural: {core: {modle: m.ncm}}}": r"core.modle \(model\?\) is no setting",
@@ -70,6 +75,10 @@ class Plan(unittest.TestCase):
         changed = self.plan_with("neural_detector: {encoder: {hidden_size: '48'}}")
         for model in plan.MODELS:
             self.assertIn("--hidden=48", plan.training_of(changed, model, from_few=False))
+
+    def test_rates_of_a_server_count_its_peers(self):
+        self.assertEqual([plan.peers_in(each) for each in ("", "--nodes=7", "--nodes=9 --watch=3")],
+                         [4, 6, 3])
 
     def test_no_two_sets_share_a_seed(self):
         larger = self.plan_with("plan: {runs: {train: 1005, test: 200}}")

@@ -54,7 +54,7 @@ class OlderRun(unittest.TestCase):
         given = Files(**{name: str(FILES / "run" / file) for name, file in names.items()})
         picture = self.folder / "timeline.png"
         snakemake = SimpleNamespace(input=given, output=SimpleNamespace(picture=str(picture)))
-        script = ROOT / "workflow/shared/plot_timeline.py"
+        script = ROOT / "python/neural_consensus/plot_timeline.py"
         drawn = runpy.run_path(str(script), init_globals={"snakemake": snakemake})
         self.assertEqual(picture.read_bytes()[:4], b"\x89PNG")
         servers = json.loads((FILES / "run/summary.json").read_text())["options"]["nodes"]

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from workflow.shared.texts import seconds
+from neural_consensus.texts import seconds
 from workflow.silences.judge import DEFAULT_PROMISE
 
 ROOT = Path(__file__).parents[2]

@@ -1,7 +1,6 @@
 """What scripts/compare-silences.py says of a recording in which everything is known."""
 
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -9,13 +8,11 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.silences.measures import silences_of_pair, table_of
 from workflow.shared.page import rows_of
 from workflow.silences import likeness
 
 ROOT = Path(__file__).parents[2]
-sys.path.insert(0, str(ROOT / "scripts"))  # as when the program is started
-
-from silences.measures import silences_of_pair, table_of  # noqa: E402
 
 PERIOD = 0.2
 DELAY = 0.05

@@ -16,11 +16,11 @@ import yaml
 from matplotlib.cbook import is_math_text
 from matplotlib.text import Text
 
-from scripts.importers.cells import without_mark
-from workflow.sweep import main, plan
-from workflow.sweep.figures import tidy
-from workflow.sweep.means import means_of, page_of, save
-from workflow.sweep.plot import draw, places_of
+from neural_consensus.importers.cells import without_mark
+from neural_consensus.sweep import main, plan
+from neural_consensus.sweep.figures import tidy
+from neural_consensus.sweep.means import means_of, page_of, save
+from neural_consensus.sweep.plot import draw, places_of
 
 ROOT = Path(__file__).parents[2]
 FILE = """\
@@ -171,13 +171,12 @@ class Slurm(unittest.TestCase):
             programs = Path(folder) / "programs"
             for place in (checkout / "study", programs):
                 place.mkdir(parents=True)
-            (checkout / "workflow").symlink_to(ROOT / "workflow")
             (checkout / "study/jobs.json").write_text('[[["true"]]]')
             for name, text in (("sbatch", SBATCH), ("sacct", SACCT), ("sinfo", "#!/bin/sh\necho 'all*'\n")):
                 (programs / name).write_text(text)
                 (programs / name).chmod(0o755)
             command = main.command_for(Path("study"), argparse.Namespace(slurm=True, jobs=1, resource=[]))
-            environment = {"PATH": f"{programs}:{os.environ['PATH']}", "PYTHONPATH": str(ROOT), "USER": "me"}
+            environment = {"PATH": f"{programs}:{os.environ['PATH']}", "USER": "me"}
             run = subprocess.run(
                 command, cwd=checkout, env={**os.environ, **environment}, capture_output=True, text=True
             )
@@ -208,15 +207,17 @@ class Checkout(unittest.TestCase):
         for preparation, (status, said) in cases.items():
             with self.subTest(preparation), tempfile.TemporaryDirectory() as folder:
                 checkout = Path(folder) / "it's a checkout"
-                for name in ("scripts", "workflow"):
+                for name in ("scripts", "python"):
                     shutil.copytree(ROOT / name, checkout / name)
+                shutil.copy(ROOT / "pyproject.toml", checkout)
                 for name in ("build/bin", "results"):
                     (checkout / name).mkdir(parents=True)
                 (checkout / "a.yaml").write_text("options: {nodes: 3}")
-                (checkout / main.PROGRAM).write_text(PROGRAM)
-                (checkout / main.PROGRAM).chmod(0o755)
+                (checkout / "build/bin/consensus-scenario").write_text(PROGRAM)
+                (checkout / "build/bin/consensus-scenario").chmod(0o755)
                 command = [*PRIVATE, "sh", "-c", f'{preparation} && exec "$PWD/scripts/sweep.sh" a.yaml']
-                run = subprocess.run(command, cwd=checkout, capture_output=True, text=True)
+                environment = os.environ | {"NC_PROGRAMS": str(checkout / "build/bin")}
+                run = subprocess.run(command, cwd=checkout, env=environment, capture_output=True, text=True)
                 self.assertEqual(run.returncode, status)
                 self.assertEqual(run.stderr, f"sweep.sh: {said}\n" if said else "")
 
@@ -290,7 +291,7 @@ class Names(unittest.TestCase):
 
     def test_stay_text_in_the_picture(self):
         for x in ("fault", "loss"):
-            with self.subTest(x), mock.patch("workflow.sweep.plot.save") as save:
+            with self.subTest(x), mock.patch("neural_consensus.sweep.plot.save") as save:
                 draw(self.table, means_of(self.table), plan.Plot(x, [], ""), "title", Path())
                 figure = save.call_args.args[0]
                 shown = [text.get_text() for text in figure.findobj(Text)]

@@ -4,8 +4,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from neural_consensus.texts import aligned, markdown, seconds, servers_in
 from workflow.shared.page import put_into, tables_in, write_linked
-from workflow.shared.texts import aligned, markdown, seconds, servers_in
 
 
 class Texts(unittest.TestCase):

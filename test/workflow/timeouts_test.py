@@ -10,11 +10,12 @@ from pathlib import Path
 
 import numpy as np
 
-from workflow.timeouts.disks import read_metrics
-from workflow.timeouts.recording import Heartbeats, halved
-from workflow.timeouts.silences import Rule, election_rates, fitted, shared_silences
-from workflow.timeouts.systems import SYSTEMS
-from workflow.timeouts.tcp import over_tcp
+from neural_consensus.recording import halved
+from neural_consensus.timeouts.disks import read_metrics
+from neural_consensus.timeouts.paths import Heartbeats
+from neural_consensus.timeouts.silences import Rule, election_rates, fitted, shared_silences
+from neural_consensus.timeouts.systems import SYSTEMS
+from neural_consensus.timeouts.tcp import over_tcp
 
 ROOT = Path(__file__).parents[2]
 COMMAND = ROOT / "scripts/recommend-timeouts.sh"
@@ -151,11 +152,10 @@ class Answers(unittest.TestCase):
                 self.assertEqual(self.answer(*files), clean)
 
     def test_pings_count_half_of_their_round_trip(self):
-        paths = {(1, 2): heartbeats(60, [(10, 12)], delay=0.08)}
-        half = halved(paths[1, 2])
-        self.assertAlmostEqual(np.nanmedian(half.arrived - half.sent), 0.04)
+        path = heartbeats(60, [(10, 12)], delay=0.08)
+        self.assertAlmostEqual(np.nanmedian(halved(*path) - path.sent), 0.04)
         late = Heartbeats(np.arange(5.0), np.arange(5.0) + [0.08, 0.08, 0.08, 0.08, 1.08])
-        self.assertAlmostEqual((halved(late).arrived - late.sent)[-1], 1.04)
+        self.assertAlmostEqual((halved(*late) - late.sent)[-1], 1.04)
 
     def test_a_mistake_is_one_line(self):
         (self.folder / "no-network.csv").write_text("a,b\n1,2\n")

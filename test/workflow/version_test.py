@@ -17,6 +17,7 @@ class Version(unittest.TestCase):
     def test_is_the_same_everywhere(self):
         version = version_in("contrib/neural-consensus/version.cmake", r"^set\(nc_version (\S+)\)$")
         self.assertEqual(version_in("CITATION.cff", r"^version: (\S+)$"), version)
+        self.assertEqual(version_in("python/neural_consensus/__init__.py", r'^__version__ = "(.*)"'), version)
         self.assertEqual(version_in("CHANGES.md", r"^## (\d\S*)"), version)
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import numpy as np
 
-from workflow.shared.plot_style import plt, save
+from neural_consensus.plot_style import plt, save
 
 report = json.loads(Path(snakemake.input.report).read_text())  # noqa: F821
 SHOWN = ("AUC", "balanced accuracy", "share", "share taken for slow peers")

@@ -8,11 +8,11 @@ import numpy as np
 import pandas as pd
 from joblib import parallel_backend
 
+from neural_consensus.texts import aligned
 from workflow.audit import checks, spread
 from workflow.audit.crashes import compared
 from workflow.audit.measure import side_by_side
 from workflow.audit.windows import hashes_of_tests, random_of, taken_from, underlying
-from workflow.shared.texts import aligned
 from workflow.shared.windows import FIRST_VITAL, PROFILES, columns_of, seen_by
 
 PRECURSORS = (

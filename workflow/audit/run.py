@@ -4,8 +4,8 @@ import json
 
 import numpy as np
 
+from neural_consensus.texts import seconds, servers_in
 from workflow.shared.shard import CLASSES, NEVER, Shard
-from workflow.shared.texts import seconds, servers_in
 from workflow.shared.windows import NS, WINDOW, follows, rows_since
 
 WARM_UP_NS = 5 * NS  # no fault starts before

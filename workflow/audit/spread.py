@@ -4,8 +4,8 @@ a family only coarse deviations show."""
 import numpy as np
 from scipy import stats
 
+from neural_consensus.intervals import wilson
 from workflow.audit.measure import LEVEL, row
-from workflow.shared.intervals import wilson
 
 FAULTS = 100  # of a family: with fewer nothing can be said about their spread
 HEARTBEAT_NS = 100_000_000  # in most runs; faults start at any time, so that no period is special

@@ -7,8 +7,8 @@ from typing import Any
 
 import pandas as pd
 
+from neural_consensus.plot_style import COLOURS, plt, save
 from workflow.chains.plan import WAYS
-from workflow.shared.plot_style import COLOURS, plt, save
 
 DETECTORS = {
     "cosmos-sdk": "Cosmos SDK's rule", "tenderduty": "Tenderduty", "fixed-timeout": "timeout of 1.2 s",

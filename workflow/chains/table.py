@@ -8,9 +8,9 @@ from typing import Any
 
 import pandas as pd
 
+from neural_consensus.intervals import rate_interval
+from neural_consensus.texts import markdown
 from workflow.chains.plan import VOTES, WAYS
-from workflow.shared.intervals import rate_interval
-from workflow.shared.texts import markdown
 
 NAMES = {
     "neural": "neural detector", "tenderduty": "Tenderduty", "cosmos-sdk": "Cosmos SDK's rule",

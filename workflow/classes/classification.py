@@ -16,14 +16,14 @@ import numpy as np
 import pandas as pd
 from joblib import Parallel, delayed, parallel_backend
 
+from neural_consensus.texts import markdown
 from workflow.classes import opponents, pictures
 from workflow.classes.anomaly import strange
 from workflow.classes.scored import Scored, by_episode, episodes_of, scores_in
-from workflow.shared.shard import CLASSES
 from workflow.observation.judge import FLAGS, Judge
 from workflow.observation.scores import FIVE, ahead, scores
 from workflow.observation.windows import KEY, Windows
-from workflow.shared.texts import markdown
+from workflow.shared.shard import CLASSES
 
 STANDS_S = 0.5  # for so long a class has to be named to count
 SIMPLE = ("logistic regression", "decision table")

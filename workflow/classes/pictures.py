@@ -2,9 +2,9 @@
 
 import numpy as np
 
-from workflow.shared.shard import CLASSES
+from neural_consensus.plot_style import plt, save
 from workflow.observation.scores import FIVE, confusions, mean_f1
-from workflow.shared.plot_style import plt, save
+from workflow.shared.shard import CLASSES
 
 COLOURS = {"core": "#999999", "witness": "#56b4e9", "vitals": "#0072b2", "oracle": "#e69f00"}
 

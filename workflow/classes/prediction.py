@@ -15,12 +15,12 @@ import numpy as np
 import pandas as pd
 from sklearn.metrics import precision_recall_curve
 
+from neural_consensus.intervals import draws_of, ratio_interval, upper_rate, wilson
+from neural_consensus.texts import markdown
 from workflow.classes import pictures
 from workflow.classes.scored import HEALTHY, TICK_S, Scored, scores_in
-from workflow.shared.shard import CLASSES
 from workflow.observation.scores import foreseen
-from workflow.shared.intervals import draws_of, ratio_interval, upper_rate, wilson
-from workflow.shared.texts import markdown
+from workflow.shared.shard import CLASSES
 
 SOON = CLASSES.index("pre-failure")
 ALIVE = [CLASSES.index(name) for name in ("healthy", "slow", "pre-failure")]

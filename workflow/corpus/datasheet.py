@@ -6,9 +6,9 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.texts import cell as in_table
 from workflow.corpus.plan import PARTS, SPLITS
 from workflow.shared.shard import CLASSES, Shard, sha256_of
-from workflow.shared.texts import cell as in_table
 
 EPISODE_GAP_NS = 5_000_000_000  # a stretch of a class ends where it is not seen for so long
 HEALTHY_EPISODE_NS = 60_000_000_000

@@ -17,9 +17,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+from neural_consensus.programs import IN_BULK
 from workflow.corpus import pack
 from workflow.shared import shard
-from workflow.shared.programs import IN_BULK
 from workflow.shared.shard import sha256_of
 
 PROGRAM = "build/bin/consensus-scenario"

@@ -6,8 +6,8 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.texts import servers_in
 from workflow.shared.shard import CLASS_TYPE, CLASSES, NEVER, NO_LABEL, ROLES, ShardWriter, enum_of, rounded
-from workflow.shared.texts import servers_in
 
 TICK_NS = 100_000_000
 WINDOW = 20  # rows of a window

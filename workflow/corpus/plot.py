@@ -6,9 +6,9 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.plot_style import CLASS_COLOURS, CLASSES, plt, save
 from workflow.corpus.plan import SPLITS
 from workflow.shared.shard import NEVER, Shard
-from workflow.shared.plot_style import CLASS_COLOURS, CLASSES, plt, save
 
 sheet = json.loads(Path(snakemake.input.sheet).read_text())  # noqa: F821
 counts = pd.DataFrame(sheet["windows"])

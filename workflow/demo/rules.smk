@@ -52,8 +52,8 @@ rule detection_table:
     output:
         table="results/{size}/detection.csv",
         text="results/{size}/detection.txt",
-    script:
-        "detection_table.py"
+    shell:
+        "{sys.executable} -m neural_consensus.detection_table results/{wildcards.size}"
 
 
 rule plot_timeline:
@@ -66,4 +66,4 @@ rule plot_timeline:
     output:
         picture="results/{size}/timeline.png",
     script:
-        "../shared/plot_timeline.py"
+        "../../python/neural_consensus/plot_timeline.py"

@@ -5,8 +5,9 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.detection_speed.plan import live_in, name_of, neural_texts
+from workflow.detection_speed.plan import live_in, name_of, neural_names, neural_texts
 from workflow.shared.choice import keeps_to, specifications
+from workflow.shared.deciders import keys_of
 from workflow.shared.live import accuracies, labels_of
 from workflow.shared.quality import pooled, read_runs
 
@@ -23,7 +24,9 @@ def tried_in(family, replayed, live, settings):
     neural = pd.DataFrame([{"text": text, **wrong[label]} for label, text in labels_of(list(texts)).items()])
     neural["slowness"] = neural.text.map(texts)
     table = pd.concat([classical, neural], ignore_index=True)
-    table["family"], table["detector"] = family, table.text.map(name_of)
+    names = neural_names(settings)
+    table["family"] = family
+    table["detector"] = [names.get(keys_of(text).get("model"), name_of(text)) for text in table.text]
     table["keeps"] = keeps_to(table, settings["mistakes_per_hour"]) & (table.p_a >= settings["p_a"])
     return table[KEPT]
 

@@ -3,8 +3,8 @@
 import hashlib
 from pathlib import Path
 
+from workflow.shared.deciders import SHIPPED_MODELS, keys_of
 from workflow.shared import comparison
-from workflow.shared.deciders import keys_of
 
 
 def with_networks(settings, networks):
@@ -46,6 +46,15 @@ def name_of(text):
     if name == "neural":
         return f"neural {Path(keys['model']).stem}"
     return f"{name} gossip" if "gossip" in keys else name
+
+
+def neural_names(settings: dict) -> dict[str, str]:
+    """By the file of each model what tables call it. A user's model never gets the name of a shipped one."""
+    names = {}
+    for name, own in settings["neural"].items():
+        is_borrowed = f"models/{name}.ncm" in SHIPPED_MODELS - {own["model"]}
+        names[own["model"]] = f"neural {own['model'] if is_borrowed else name}"
+    return names
 
 
 def league_of(name):

@@ -3,10 +3,10 @@ Rivals that break the limits or miss crashes are left out; a neural detector abo
 
 import pandas as pd
 
-from workflow.detection_speed.table import rivals_in, sound_in
 from workflow.shared.deciders import note_of
+from neural_consensus.plot_style import plt, save
+from workflow.detection_speed.table import rivals_in, sound_in
 from workflow.shared.look import look_of
-from workflow.shared.plot_style import plt, save
 
 TITLES = {"alone": "Alone: one observer's heartbeats", "witnesses": "With witnesses: what others hear, too"}
 RIVALS = {

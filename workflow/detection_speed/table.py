@@ -7,12 +7,12 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from workflow.detection_speed.plan import league_of, live_in
 from workflow.shared.deciders import note_of
+from neural_consensus.intervals import draws_of, ratio_interval
+from neural_consensus.texts import markdown
+from workflow.detection_speed.plan import league_of, live_in
 from workflow.shared.live import accuracies, labels_of
 from workflow.shared.times import tabulate
-from workflow.shared.intervals import draws_of, ratio_interval
-from workflow.shared.texts import markdown
 
 CRASHES = ("host-crash", "process-crash")
 LEAGUES = {"alone": "one observer's heartbeats", "witnesses": "what others say, too"}

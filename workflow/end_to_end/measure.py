@@ -6,7 +6,7 @@ import csv
 import json
 from pathlib import Path
 
-from workflow.shared.texts import seconds
+from neural_consensus.texts import seconds
 
 QUORUM = 3  # of five servers
 AROUND_S = 2.5  # a crash: answers that are kept of the first, for a picture

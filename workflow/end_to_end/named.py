@@ -6,10 +6,10 @@ import re
 import tempfile
 from pathlib import Path
 
+from neural_consensus.texts import seconds
 from workflow.end_to_end.measure import elections_in, longest_pause, rows_of
 from workflow.end_to_end.plan import policy_options
 from workflow.end_to_end.simulate import chosen_in, run
-from workflow.shared.texts import seconds
 
 
 def story_options(story, policy, settings, chosen):

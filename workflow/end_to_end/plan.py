@@ -1,7 +1,7 @@
 """Who drives elections, in which networks and runs: follows from the settings, and from the choice
 of detectors where a policy waits for it."""
 
-from workflow.shared.deciders import THRESHOLD, by_own_decisions, needs_threshold, note_of
+from workflow.shared.deciders import THRESHOLD, by_own_decisions, keys_of, note_of
 from workflow.shared.programs import SUSPICIONS_ALONE
 
 KINDS = ["choice", "crash", "quiet", "watch", "timeouts", "slow", "incidents"]
@@ -66,12 +66,27 @@ def with_own_decisions(settings: dict) -> dict:
         name: by_own_decisions(tried, tried.get("more", "")) if name.startswith("neural") else tried
         for name, tried in settings["candidates"].items()
     }
-    policies = {
-        name: policy | {"act_on": f"{policy['act_on']},threshold={THRESHOLD}"}
-        if "decides" not in policy and needs_threshold(detector_in(policy.get("act_on", ""))) else policy
-        for name, policy in settings["policies"].items()
-    }
+    policies = {name: own_policy(policy) for name, policy in settings["policies"].items()}
     return settings | {"candidates": candidates, "policies": policies}
+
+
+def own_policy(policy: dict) -> dict:
+    """With all keys of a detector in `act_on`. A threshold takes the place of a promise."""
+    if "act_on" not in policy:
+        return policy
+    name, _, given = policy["act_on"].partition(":")
+    keys = [key for key in f"{given},{policy.get('keys', '')}".split(",") if key]
+    own = detector_in(f"{name}:{','.join(keys)}").partition(":")[2]
+    if name == "neural" and by_own_decisions(policy | {"key": "mistakes"}, own)["key"] == "threshold":
+        keys = [*(key for key in keys if not key.startswith("mistakes=")), f"threshold={THRESHOLD}"]
+    return {key: value for key, value in policy.items() if key != "keys"} | {"act_on": f"{name}:{','.join(keys)}".rstrip(":")}
+
+
+def models_of(settings: dict) -> list[str]:
+    """The files that candidates and policies name."""
+    texts = [f"neural:{tried.get('more', '')}" for tried in settings["candidates"].values()]
+    texts += [policy.get("act_on", "") for policy in settings["policies"].values()]
+    return sorted({file for text in texts for key, file in keys_of(text).items() if key in ("model", "forecast")})
 
 
 def detector_in(act_on: str) -> str:

@@ -10,9 +10,9 @@ import numpy as np
 import pandas as pd
 from matplotlib.colors import LogNorm
 
+from neural_consensus.plot_style import plt, save
 from workflow.end_to_end.plan import deciders_in
 from workflow.end_to_end.slow import BIN_S
-from workflow.shared.plot_style import plt, save
 
 PARTS = {
     "suspected_s": ("until the silence is noticed", "#0072b2"),

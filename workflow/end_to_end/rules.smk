@@ -92,6 +92,8 @@ rule end_to_end_smoke:
 
 # All settings that are tried watch the same servers.
 rule end_try:
+    input:
+        lambda wildcards: [file for file in end_plan.models_of(end_settings(wildcards)) if file not in SHIPPED_MODELS],
     output:
         "results/{end}/choice/{place}.json",
     params:

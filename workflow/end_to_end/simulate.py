@@ -5,9 +5,9 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from neural_consensus.programs import IN_BULK
 from workflow.end_to_end.measure import agreements, crashes_in, measure, rows_of
 from workflow.end_to_end.plan import detectors_in, live_in, policy_options
-from workflow.shared.programs import IN_BULK
 
 
 def run(program, options, seed, folder):

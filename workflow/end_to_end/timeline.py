@@ -8,11 +8,11 @@ import numpy as np
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
+from neural_consensus.plot_style import CLASS_COLOURS, plt, save
+from neural_consensus.texts import seconds
 from workflow.end_to_end.measure import elections_in, rows_of
 from workflow.end_to_end.named import story_options
 from workflow.end_to_end.simulate import run
-from workflow.shared.plot_style import CLASS_COLOURS, plt, save
-from workflow.shared.texts import seconds
 
 BIN_S = 0.5
 TICK_S = 0.1

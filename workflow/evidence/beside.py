@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.intervals import wilson
+from neural_consensus.texts import markdown
 from workflow.evidence.table import summarise
-from workflow.shared.intervals import wilson
-from workflow.shared.texts import markdown
 
 
 def column_of(runs: pd.DataFrame) -> dict[str, str]:

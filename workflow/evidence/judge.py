@@ -6,10 +6,10 @@ import csv
 import json
 import os
 
+from neural_consensus.texts import servers_in
 from workflow.evidence.court import WITHIN
 from workflow.evidence.raft import RaftCourt
 from workflow.evidence.tendermint import TendermintCourt
-from workflow.shared.texts import servers_in
 
 CUTS = ("partition", "flapping")
 COURTS = {"raft-trace.ndjson": RaftCourt, "tendermint-trace.ndjson": TendermintCourt}

@@ -9,9 +9,9 @@ import tempfile
 
 import pandas as pd
 
+from neural_consensus.programs import IN_BULK
 from workflow.evidence.judge import judge
 from workflow.evidence.scenarios import DURATION, SCENARIOS
-from workflow.shared.programs import IN_BULK
 
 
 def run(program, protocol, number):

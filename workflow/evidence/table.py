@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.shared.intervals import wilson
+from neural_consensus.intervals import wilson
 
 LEAST = 0.99  # recall below which the workflow fails
 OFFENCES = ["vote", "proposal", "certificate", "entries", "acknowledgement"]  # of either protocol

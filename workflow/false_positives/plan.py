@@ -31,7 +31,9 @@ def texts_of(chosen, settings):
     neural detector one for each promised rate, the first of which stands for its suspicions."""
     one = chosen[chosen.tuning == "one"].drop_duplicates("detector").set_index("detector").text
     texts = {}
-    for name in settings["detectors"]:
+    shipped = [f"neural {profile}" for profile in ("core", "witness", "vitals")]
+    own = [name for name in one.index if name.startswith("neural") and name not in shipped]  # of the user
+    for name in dict.fromkeys([*(name for name in settings["detectors"] if name in one or name not in shipped), *own]):
         neural = name.startswith("neural")
         texts[name] = [f"{one[name]},false-alarms={rate}" for rate in settings["false_alarms"]] if neural else [one[name]]
     return texts

@@ -7,9 +7,9 @@ import pandas as pd
 from matplotlib.colors import LogNorm
 
 from workflow.shared.deciders import note_of
+from neural_consensus.intervals import rate_interval
+from neural_consensus.plot_style import plt, save
 from workflow.shared.look import look_of, name_of
-from workflow.shared.intervals import rate_interval
-from workflow.shared.plot_style import plt, save
 
 mistakes, named, blackout = (pd.read_csv(snakemake.input[name]) for name in ("mistakes", "named", "blackout"))  # noqa: F821
 detectors = list(dict.fromkeys(mistakes.detector))

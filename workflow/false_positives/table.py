@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.false_positives.plan import FAULTS, texts_of
 from workflow.shared.deciders import note_of
+from neural_consensus.intervals import rate_interval, upper_rate
+from neural_consensus.texts import markdown
+from workflow.false_positives.plan import FAULTS, texts_of
 from workflow.shared.live import accuracies, labels_of
 from workflow.shared.times import tabulate
-from workflow.shared.intervals import rate_interval, upper_rate
-from workflow.shared.texts import markdown
 
 
 def rate_of(count, hours):

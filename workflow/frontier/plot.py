@@ -9,8 +9,8 @@ python3 -m workflow.frontier.plot doc/results-classical.md doc/images/detection_
 import sys
 from pathlib import Path
 
+from neural_consensus.plot_style import COLOURS, plt, save
 from workflow.shared.page import rows_of, tables_in
-from workflow.shared.plot_style import COLOURS, plt, save
 
 BASELINE = "fixed-timeout"
 MARKERS = "osD^vPX*"

@@ -4,9 +4,9 @@ form (nfd_s_check.csv); and the table of the page (tables.md)."""
 
 import pandas as pd
 
-from workflow.shared.quality import pooled, read_runs
+from neural_consensus.texts import markdown
 from workflow.frontier.verdicts import against_closed_form, reached
-from workflow.shared.texts import markdown
+from workflow.shared.quality import pooled, read_runs
 
 settings = snakemake.params.settings  # noqa: F821
 families = snakemake.params.families  # noqa: F821

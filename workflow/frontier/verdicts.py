@@ -1,8 +1,8 @@
 """What the test runs say: which detector keeps to which rate of mistakes, how soon it notices then,
 and whether the simulated NFD-S is the one on paper."""
 
+from neural_consensus.texts import seconds
 from workflow.frontier.theory import LogNormalDelay, nfd_s
-from workflow.shared.texts import seconds
 
 
 def reached(table, settings):

@@ -5,10 +5,10 @@ import numpy as np
 import pandas as pd
 from joblib import parallel_backend
 
+from neural_consensus.plot_style import plt, save
 from workflow.observation.judge import Judge
 from workflow.observation.scores import foreseen, scores
 from workflow.observation.windows import Windows
-from workflow.shared.plot_style import plt, save
 
 
 def told(shards, settings):

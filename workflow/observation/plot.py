@@ -5,7 +5,7 @@ from pathlib import Path
 
 import numpy as np
 
-from workflow.shared.plot_style import CLASSES, plt, save
+from neural_consensus.plot_style import CLASSES, plt, save
 
 report = json.loads(Path(snakemake.input.report).read_text())  # noqa: F821
 figure, (classes, groups, ahead) = plt.subplots(1, 3, figsize=(13, 3.8), gridspec_kw={"width_ratios": [2, 1.4, 0.8]})

@@ -2,8 +2,8 @@
 
 import numpy as np
 
+from neural_consensus.intervals import draws_of
 from workflow.shared.shard import CLASSES
-from workflow.shared.intervals import draws_of
 
 REPLICATES = 500
 FIVE = [name for name in CLASSES if name != "pre-failure"]

@@ -8,9 +8,9 @@ from typing import Any
 
 import pandas as pd
 
+from workflow.shared.deciders import note_of
 from workflow.end_to_end.table import pauses_in, read
 from workflow.plan.settings import MODELS, RIVALS, Settings
-from workflow.shared.deciders import note_of
 
 REPLICATES = 2000
 # Models, detectors of the live experiments and what drives elections, as tables and pictures call them.

@@ -5,11 +5,11 @@ from typing import Any
 
 import numpy as np
 
+from neural_consensus.intervals import rate_interval
+from neural_consensus.plot_style import CLASSES, plt, save
 from workflow.plan.measured import DETECTORS, NAMES, Measured, f1_of, sizes_of
 from workflow.plan.settings import MODELS
 from workflow.plan.tables import interval, ways_of
-from workflow.shared.intervals import rate_interval
-from workflow.shared.plot_style import CLASSES, plt, save
 
 COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00", "core": "#009e73",
            "fixed-timeout": "#0072b2", "phi-gaussian": "#56b4e9"}

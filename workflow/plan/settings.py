@@ -150,6 +150,12 @@ def detection_speed_of(name: str, plan: Settings, study: Settings) -> Settings:
     }
 
 
+def peers_in(options: str) -> int:
+    """How many each server watches."""
+    given = {name: value for name, _, value in (option.partition("=") for option in options.split())}
+    return int(given["--watch"]) if given.get("--watch", "all") != "all" else int(given.get("--nodes", 5)) - 1
+
+
 def false_positives_of(plan: Settings, study: Settings, catalogue: Settings) -> Settings:
     own = plan["false_positives"]
     networks = {name: network_of(plan, role, catalogue) for role, name in plan["networks"].items()}
@@ -167,6 +173,7 @@ def false_positives_of(plan: Settings, study: Settings, catalogue: Settings) -> 
         },
         "detectors": [*RIVALS, *(f"neural {model}" for model in (*MODELS, "core"))],
         "false_alarms": [1],
+        "peers": peers_in(plan["options"]),
         "times": study["times"]
         | {"runs": own["runs"], "rounds": own["blackouts"], "first_s": own["warmup_s"]},
     }

@@ -3,12 +3,12 @@
 
 import pandas as pd
 
+from neural_consensus.intervals import rate_interval
+from neural_consensus.plot_style import CLASSES
+from neural_consensus.texts import markdown
 from workflow.false_positives.table import rate_text
 from workflow.plan.measured import DETECTORS, NAMES, Measured, f1_of, sizes_of
 from workflow.plan.settings import MODELS
-from workflow.shared.intervals import rate_interval
-from workflow.shared.plot_style import CLASSES
-from workflow.shared.texts import markdown
 
 Rows = list[list[str]]
 
@@ -16,7 +16,7 @@ Rows = list[list[str]]
 def ways_of(measured: Measured) -> dict[str, str]:
     """By way of adapting, what tables and pictures call it."""
     plan = measured.settings
-    few, healthy = (f"{plan['runs'][name] * plan['run_s'] / 60:.2g}" for name in ("few", "healthy"))
+    few, healthy = (f"{round(plan['runs'][name] * plan['run_s'] / 60, 1):g}" for name in ("few", "healthy"))
     return {
         "unchanged": "no adaptation",
         "healthy": f"{healthy} healthy minutes, no labels",

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from workflow.shared.texts import markdown
+from neural_consensus.texts import markdown
 
 CLASSES = ["healthy", "crashed", "partitioned", "slow", "pre-failure", "byzantine"]
 SERVERS = 5

@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from workflow.shared.plot_style import plt, save
+from neural_consensus.plot_style import plt, save
 
 REAL = "#d55e00"
 COLOURS = {

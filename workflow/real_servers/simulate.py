@@ -8,8 +8,8 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+from neural_consensus.texts import seconds
 from workflow.end_to_end.measure import elections_in, longest_pause, rows_of
-from workflow.shared.texts import seconds
 
 
 def faults_in(folder: Path) -> list[dict[str, Any]]:

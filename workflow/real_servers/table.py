@@ -8,8 +8,8 @@ from typing import Any
 import pandas as pd
 from scipy.stats import mannwhitneyu, norm
 
-from workflow.shared.intervals import rate_interval
-from workflow.shared.texts import markdown
+from neural_consensus.intervals import rate_interval
+from neural_consensus.texts import markdown
 
 DETECTORS = {
     "neural": "neural `core`", "phi-gaussian": "`phi-gaussian`", "fixed-timeout": "fixed timeout of 1.2 s",

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.plot_style import plt, save
 from workflow.safety.scenarios import KINDS, TOPOLOGIES, describe
-from workflow.shared.plot_style import plt, save
 
 rows = []
 for summary_path, verdict_path in zip(snakemake.input.summaries, snakemake.input.verdicts):  # noqa: F821

@@ -7,8 +7,8 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from workflow.shared.plot_style import CLASS_COLOURS, plt, save
-from workflow.shared.texts import seconds
+from neural_consensus.plot_style import CLASS_COLOURS, plt, save
+from neural_consensus.texts import seconds
 
 TITLES = {
     "leader-stalled-disk": "The leader goes on sending heartbeats",

@@ -41,7 +41,7 @@ rule plot_named_scenario:
     output:
         picture="results/scenarios/{story}.png",
     script:
-        "../shared/plot_timeline.py"
+        "../../python/neural_consensus/plot_timeline.py"
 
 
 rule plot_hanging_disk:

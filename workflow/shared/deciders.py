@@ -11,11 +11,11 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from workflow.shared.keys import Refusal
 from workflow.shared.programs import PROGRAMS
+from neural_consensus.deciders import sentence_of
+from workflow.shared.keys import Refusal
 
 SHIPPED_MODELS = {f"models/{profile}.ncm" for profile in ("core", "witness", "vitals")}
-SHIPPED_FORECAST = "the shipped forecast"
 THRESHOLD = 0.5  # at which a classifier decides, unless a study is told otherwise
 
 
@@ -59,17 +59,6 @@ def by_own_decisions(setting: Mapping[str, Any], keys: str) -> dict[str, Any]:
     return {**setting, "key": "threshold", "values": [THRESHOLD]}
 
 
-def sentence_of(deciders: Mapping[str, str]) -> str:
-    """For a table or a picture, from the decider of each detector; empty without any."""
-    names: dict[str, list[str]] = {}
-    for name, decider in deciders.items():
-        names.setdefault(decider, []).append(name)
-    listed = {decider: " and ".join(", ".join(own).rsplit(", ", 1)) for decider, own in names.items()}
-    parts = [f"those of {own} by {decider}" if place else f"The suspicions of {own} are decided by {decider}"
-             for place, (decider, own) in enumerate(listed.items())]
-    return ", ".join([*parts[:-2], ", and ".join(parts[-2:])]) + "." if parts else ""
-
-
 def note_of(texts: Mapping[str, str]) -> str:
     """The same from the text of each detector, neural or not."""
     neural = {name: text for name, text in texts.items() if text.partition(":")[0] == "neural"}
@@ -79,13 +68,3 @@ def note_of(texts: Mapping[str, str]) -> str:
 def note_of_models(models: Iterable[str]) -> str:
     """The same for studies of the forecast, which no classifier takes part in."""
     return note_of({model: f"neural:model={model}" for model in models})
-
-
-def note_of_runs(summaries: Iterable[Mapping[str, Any]]) -> str:
-    """The same from the summary.json of runs. One name may stand for several detectors."""
-    found: dict[str, dict[str, None]] = {}
-    for summary in summaries:
-        for name, figures in (summary.get("detectors") or {}).items():
-            if "decided_by" in figures:
-                found.setdefault(name, {})[figures["decided_by"]] = None
-    return sentence_of({name: " or ".join(deciders) for name, deciders in found.items()})

@@ -2,9 +2,10 @@
 """Refuses settings that no study reads, such as a misspelt key of --config."""
 
 import difflib
+import functools
 import os
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any, NoReturn
 
@@ -17,8 +18,11 @@ OPEN = {
     "presets", "protocols", "public", "readings", "recordings", "sizes", "sources", "sweeps", "systems",
     "targets", "witnesses",
 }
-# Keys that studies read, and that not every such table has.
-OPTIONAL = {"decides", "options"}
+# Further tables whose entries are of one kind, so that each may have the keys of all.
+ALIKE = {"end_to_end", "parts", "real_servers"}
+# Keys that entries of such tables may have, though none does.
+OPTIONAL = {"candidates": "decides", "neural": "decides", "policies": "decides",
+            "real_servers": "from_s", "systems": "from_s"}
 # Tables of names, whose entries are tables of names.
 FREE = {("timeouts", "runs"), ("timeouts_smoke", "runs")}
 
@@ -29,27 +33,24 @@ class Refusal(ValueError):
     """Settings that cannot be; one line says why."""
 
 
-def check_keys(given: Any, known: Any, path: Path = (), beside: Sequence[dict] = ()) -> None:
-    """Refuses a key of `given` that neither `known` nor the tables beside it have. A new name in an open
-    table needs the keys that all others there have."""
-    if not isinstance(known, dict) or given is None:
+def check_keys(given: Any, known: Any, path: Path = ()) -> None:
+    """Refuses a key of `given` that `known` lacks. A new name in an open table needs the keys that all others
+    there have."""
+    if not isinstance(known, dict) or given is None or path in FREE:
         return
     require_table(given, known, path)
-    tables = [value for value in known.values() if isinstance(value, dict)] if path else []
-    alike = {key: value for table in (*beside, known) for key, value in table.items()}
-    is_open = bool(path) and path[-1] in OPEN
+    name = path[-1].removesuffix("_smoke") if path else ""
+    entries = [value for value in known.values() if isinstance(value, dict)] if name in OPEN | ALIKE else []
+    any_entry = functools.reduce(overlaid, entries, dict.fromkeys(OPTIONAL.get(name, "").split()))
     for key, value in given.items():
-        if (*path, key) in FREE:
-            continue
-        if key in alike:
-            check_keys(value, alike[key], (*path, key), tables)
-        elif is_open and tables and isinstance(value, dict):
-            check_keys(value, tables[0], (*path, key), tables)
-            needed = [name for name in tables[0] if all(name in table for table in tables)]
-            if missing := [name for name in needed if name not in value]:
-                raise Refusal(f"{named(path, key, known)} is new: expected its keys {', '.join(missing)}")
-        elif not is_open and not (path and key in OPTIONAL):
+        if key not in known and name not in OPEN:
             refuse(path, key, known)
+        is_entry = entries and isinstance(known.get(key, value), dict)
+        check_keys(value, any_entry if is_entry else known.get(key), (*path, key))
+        if is_entry and key not in known:
+            needed = [each for each in entries[0] if all(each in entry for entry in entries)]
+            if missing := [each for each in needed if each not in value]:
+                raise Refusal(f"{named(path, key, known)} is new: expected its keys {', '.join(missing)}")
 
 
 def check_same_keys(given: Any, known: Any, path: Path = ()) -> None:

@@ -8,9 +8,9 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.intervals import draws_of, ratio_interval
 from workflow.shared.quality import accuracy
 from workflow.shared.times import tabulate
-from workflow.shared.intervals import draws_of, ratio_interval
 
 
 def labels_of(specifications):

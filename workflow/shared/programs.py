@@ -4,8 +4,6 @@ import hashlib
 from pathlib import Path
 
 PROGRAMS = "build/bin"
-# For consensus-scenario and election-trials in bulk: without the IP stack wherever that applies.
-IN_BULK = ("--quiet", "--stack=auto")
 # For runs whose classes nobody reads. Unlike the key classes=0, it leaves the names of detectors alone.
 SUSPICIONS_ALONE = "--ns3::NeuralFailureDetector::Classes=false"
 # By their names, so that a program of a user's own changes nothing.

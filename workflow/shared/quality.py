@@ -6,7 +6,7 @@ Input are the tables of replay-detectors, one a run: a row for each pair and con
 import numpy as np
 import pandas as pd
 
-from workflow.shared.intervals import draws_of, ratio_interval, upper_rate
+from neural_consensus.intervals import draws_of, ratio_interval, upper_rate
 
 SUMS = ["hours", "mistakes", "wrong_hours", "detected", "detection_s", "p50_s", "p99_s"]
 KEY = ["detector", "parameters"]

@@ -5,7 +5,7 @@ that noticed."""
 import numpy as np
 import pandas as pd
 
-from workflow.shared.intervals import draws_of
+from neural_consensus.intervals import draws_of
 
 SHARES = {"p50": 0.50, "p99": 0.99}
 

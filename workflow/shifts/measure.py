@@ -5,8 +5,8 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from neural_consensus.programs import IN_BULK
 from workflow.models.card import scores_of
-from workflow.shared.programs import IN_BULK
 from workflow.shared.windows import PROFILES
 
 

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.texts import markdown
 from workflow.shared.shard import CLASSES
-from workflow.shared.texts import markdown
 from workflow.shared.windows import PROFILES
 
 

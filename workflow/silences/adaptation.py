@@ -6,8 +6,8 @@ import numpy as np
 import pandas as pd
 from matplotlib import pyplot as plt
 
-from workflow.shared.plot_style import COLOURS, plain, save
-from workflow.shared.texts import markdown
+from neural_consensus.plot_style import COLOURS, plain, save
+from neural_consensus.texts import markdown
 from workflow.silences.judge import CONSTANT, LEARNED, settings, time_at
 from workflow.silences.tables import number
 

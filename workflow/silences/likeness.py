@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.shared.texts import markdown
+from neural_consensus.texts import markdown
 
 # The rows of the table, each with the measures of compare-silences.py that it lists and their unit.
 ROWS = {

@@ -25,7 +25,7 @@ rule compare_with_drives:
         build=BUILD,
         out=folder_of_output,
     shell:
-        "scripts/compare-silences.py {input} --topology={wildcards.simulated} --out={params.out} >/dev/null"
+        "scripts/neural-consensus compare-silences {input} --topology={wildcards.simulated} --out={params.out} >/dev/null"
 
 
 rule table_of_likeness:

@@ -6,7 +6,7 @@ from matplotlib import pyplot as plt
 from matplotlib import ticker
 
 from workflow.shared.deciders import note_of_models
-from workflow.shared.plot_style import COLOURS, plain, save
+from neural_consensus.plot_style import COLOURS, plain, save
 from workflow.silences.judge import CONSTANT, LEARNED, LEAST_RATE, RULES, time_at
 
 LINES = {

@@ -95,7 +95,8 @@ def main() -> None:
     else:
         text, inputs = "\n".join(CONVERTERS[form](files)) + "\n", ["/dev/stdin"]
     with open(recording, "w") as out:
-        importer = [sys.executable, "scripts/import-recording.py", "--observer=1", "--target=2", *inputs]
+        importer = [sys.executable, "-m", "neural_consensus.import_recording", "--observer=1", "--target=2",
+                    *inputs]
         sys.exit(subprocess.run(importer, input=text, text=True, stdout=out).returncode)
 
 

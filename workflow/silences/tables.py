@@ -11,7 +11,7 @@ from pathlib import Path
 import pandas as pd
 
 from workflow.shared.deciders import note_of_models
-from workflow.shared.texts import markdown
+from neural_consensus.texts import markdown
 from workflow.silences.goals import goals
 from workflow.silences.judge import CONSTANT, DEFAULT_PROMISE, LEARNED, LEAST_RATE, RULES, TOGETHER, time_at
 

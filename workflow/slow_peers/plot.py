@@ -4,8 +4,8 @@ no detector can beat on average."""
 import numpy as np
 import pandas as pd
 
+from neural_consensus.plot_style import plt, save
 from workflow.shared.look import NEURAL
-from workflow.shared.plot_style import plt, save
 
 LOOK = {
     "neural witness": NEURAL["neural witness"],

@@ -7,8 +7,8 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from workflow.shared.intervals import upper_rate
-from workflow.shared.texts import markdown
+from neural_consensus.intervals import upper_rate
+from neural_consensus.texts import markdown
 from workflow.slow_peers.plan import starts_of
 from workflow.slow_peers.rules import delays_of, evidence_of, noticed, threshold_for
 

@@ -6,7 +6,7 @@ import json
 import numpy as np
 import pandas as pd
 
-from workflow.shared.texts import seconds
+from neural_consensus.texts import seconds
 from workflow.stalls.plan import simulated
 
 

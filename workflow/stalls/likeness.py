@@ -5,7 +5,7 @@ import numpy as np
 import pandas as pd
 from matplotlib import pyplot as plt
 
-from workflow.shared.plot_style import COLOURS, save
+from neural_consensus.plot_style import COLOURS, save
 from workflow.stalls.plan import simulated
 
 LENGTHS = np.geomspace(0.01, 30, 120)

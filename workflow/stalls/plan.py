@@ -11,7 +11,8 @@ from typing import Any
 
 import pandas as pd
 
-from workflow.shared.programs import IN_BULK, PROGRAMS
+from neural_consensus.programs import IN_BULK
+from workflow.shared.programs import PROGRAMS
 
 RECORDED = "ZooKeeper-"  # begins the names of hosts whose heap was really read
 ALONE, WITH_HEAP, ETCD = "neural-core", "neural-vitals", "etcd"

@@ -7,7 +7,7 @@ from matplotlib import pyplot as plt
 from matplotlib import ticker
 
 from workflow.shared.deciders import note_of_models
-from workflow.shared.plot_style import COLOURS, plain, save
+from neural_consensus.plot_style import COLOURS, plain, save
 from workflow.stalls.plan import ALONE, RECORDED, WITH_HEAP
 from workflow.stalls.tables import TOLD
 

@@ -64,7 +64,7 @@ rule import_gc_log:
     params:
         log=lambda wildcards: STALLS["stalls"]["logs"][wildcards.stalling],
     shell:
-        "scripts/import-pauses.py {input.clone}/{params.log:q} --out={output.pauses}"
+        "scripts/neural-consensus import-pauses {input.clone}/{params.log:q} --out={output.pauses}"
 
 
 rule record_zookeeper:
@@ -85,7 +85,7 @@ rule import_zookeeper:
     output:
         pauses="results/recordings/pauses/ZooKeeper-{collector}.pauses",
     shell:
-        "scripts/import-pauses.py {input.log} --readings={input.readings} --out={output.pauses}"
+        "scripts/neural-consensus import-pauses {input.log} --readings={input.readings} --out={output.pauses}"
 
 
 rule first_hours_of_pauses:

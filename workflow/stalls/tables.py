@@ -8,8 +8,8 @@ import numpy as np
 import pandas as pd
 
 from workflow.shared.deciders import note_of_models
-from workflow.shared.intervals import SEED
-from workflow.shared.texts import markdown
+from neural_consensus.intervals import SEED
+from neural_consensus.texts import markdown
 from workflow.stalls.plan import ALONE, ETCD, RECORDED, WITH_HEAP
 
 PROMISE = 3  # wrong suspicions an hour, by default

@@ -9,7 +9,7 @@ from matplotlib import pyplot as plt
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
-from workflow.shared.plot_style import COLOURS, save
+from neural_consensus.plot_style import COLOURS, save
 from workflow.stalls.plan import WITH_HEAP, options_of, simulated
 
 PAUSED, LEADS, HEAP, LONG = COLOURS[5], COLOURS[4], "#d5dde2", 0.05

@@ -7,7 +7,7 @@ import pathlib
 
 import pandas as pd
 
-from workflow.shared.plot_style import COLOURS, plt, save
+from neural_consensus.plot_style import COLOURS, plt, save
 from workflow.tendermint.trace import Trace, decision_times, quorum
 
 DELAY = 0.050  # from each to each other on the star

@@ -3,8 +3,8 @@
 import numpy as np
 import pandas as pd
 
-from workflow.shared.intervals import wilson
-from workflow.shared.plot_style import plt, save
+from neural_consensus.intervals import wilson
+from neural_consensus.plot_style import plt, save
 from workflow.thesis.split_votes import split_share
 from workflow.thesis.trials import COLOURS, write_table
 

@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 
-from workflow.shared.plot_style import plt, save
+from neural_consensus.plot_style import plt, save
 from workflow.thesis.trials import read_downtimes, write_table
 
 STATISTICS = {"median": np.median, "mean": np.mean, "max": np.max}

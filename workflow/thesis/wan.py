@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 
-from workflow.shared.plot_style import plt, save
+from neural_consensus.plot_style import plt, save
 from workflow.thesis.trials import write_table
 
 # Section 9.4: "about" so many ms on average, and below so many in 99.9 % of elections.

@@ -8,13 +8,13 @@ from typing import NamedTuple
 
 import numpy as np
 
-from workflow.shared.intervals import rate_interval
-from workflow.shared.texts import markdown
-from workflow.timeouts.needless import MONTH, Leaders, rule_of
-from workflow.timeouts.recording import Heartbeats, Pair, read_recording, unpacked
-from workflow.timeouts.silences import shared_silences
-from workflow.timeouts.systems import SYSTEMS, Behaviour
-from workflow.timeouts.tcp import over_tcp
+from neural_consensus.intervals import rate_interval
+from neural_consensus.texts import markdown
+from neural_consensus.timeouts.needless import MONTH, Leaders, rule_of
+from neural_consensus.timeouts.paths import Heartbeats, Pair, read_paths
+from neural_consensus.timeouts.silences import shared_silences
+from neural_consensus.timeouts.systems import SYSTEMS, Behaviour
+from neural_consensus.timeouts.tcp import over_tcp
 
 KNOWN = 1 / 3  # of a run or recording, from which the rest is predicted
 
@@ -65,7 +65,7 @@ def behaviour_of(system: str, timeout: float) -> Behaviour:
 def judge_run(file: Path) -> Judged:
     """Elections of simulated servers."""
     network, system, timeout = file.parent.name.split("_")
-    paths = read_recording(unpacked(file))
+    paths = read_paths(file)
     end = max(path.sent[-1] for path in paths.values())
     with (file.parent / "roles.csv").open(newline="") as rows:
         won = [float(row["time_s"]) for row in csv.DictReader(rows) if row["role"] == "leader"]
@@ -79,7 +79,7 @@ def judge_recording(name: str, file: Path, timeout: float) -> list[Judged]:
     found = []
     behaviour = behaviour_of("etcd-3.4", timeout)
     rule = rule_of(behaviour, 3)
-    for pair, path in read_recording(unpacked(file)).items():
+    for pair, path in read_paths(file).items():
         begin, end = path.sent[0], path.sent[-1]
         middle = begin + KNOWN * (end - begin)
         rest = shared_silences([over_tcp(part(path, middle, np.inf), behaviour.heartbeat)], 1)

@@ -1,4 +1,4 @@
-# How right the answers of scripts/recommend-timeouts.sh are: scripts/workflow.sh timeouts. timeouts_smoke is the
+# How right the answers of scripts/neural-consensus recommend-timeouts are: scripts/workflow.sh timeouts. timeouts_smoke is the
 # same with little of everything. Real servers need scripts/install-deps.sh --real and a quiet machine.
 
 
@@ -71,7 +71,7 @@ rule timeouts_checked:
         network=lambda wildcards: TIMEOUTS[wildcards.timeouts]["checked"][int(wildcards.timeout_place)],
         folder=folder_of_output,
     shell:
-        "scripts/recommend-timeouts.sh {params.network:q} --check --out={params.folder}/{wildcards.timeout_place}"
+        "scripts/neural-consensus recommend-timeouts {params.network:q} --check --out={params.folder}/{wildcards.timeout_place}"
         " > {output}"
 
 

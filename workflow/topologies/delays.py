@@ -4,7 +4,7 @@ quantiles of round trips beside published ones (topologies.csv)."""
 import numpy as np
 import pandas as pd
 
-from workflow.shared.plot_style import COLOURS, plt, save
+from neural_consensus.plot_style import COLOURS, plt, save
 
 # Round trips in ms as published (doc/topologies.md has the sources); a range where one is given.
 PUBLISHED = {

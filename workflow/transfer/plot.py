@@ -2,7 +2,7 @@
 
 import pandas as pd
 
-from workflow.shared.plot_style import plt, save
+from neural_consensus.plot_style import plt, save
 
 # Each has its own height in the row of a family, so that no mark hides another.
 LOOKS = {

@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.texts import markdown
 from workflow.classes.classification import calibration_of, number
 from workflow.classes.scored import Scored
-from workflow.shared.shard import CLASSES
 from workflow.observation.judge import FLAGS
 from workflow.observation.scores import ahead, scores
-from workflow.shared.texts import markdown
+from workflow.shared.shard import CLASSES
 
 HOME = "all-families"  # the model that everything is compared with
 

@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from workflow.shared.intervals import rate_interval
+from neural_consensus.intervals import rate_interval
 from workflow.shared.programs import PROGRAMS
-from workflow.shared.texts import markdown, seconds
+from neural_consensus.texts import markdown, seconds
 
 SAME_S = 0.002  # logs have milliseconds
 

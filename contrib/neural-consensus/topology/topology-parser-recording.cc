@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Recordings of heartbeats as networks.
 
+#include "model/codec/recording-table.h"
 #include "topology-parser.h"
 
 #include <algorithm>
@@ -30,38 +31,26 @@ TopologyParser::HalveRoundTrips(std::vector<Sample>& samples)
 /** Each pair of the recording becomes a series of samples of its own, from its first heartbeat on.
  */
 void
-TopologyParser::ParseRecording(const codec::TableColumns& columns)
+TopologyParser::ParseRecording(const Row& header)
 {
-    enum Column
-    {
-        OBSERVER,
-        TARGET,
-        SEQUENCE, // which nobody needs
-        SENT,
-        ARRIVED
-    };
-
     m_file.form = TopologyFile::Form::RECORDING;
-    std::map<std::pair<std::string, std::string>, std::vector<Sample>> pairs;
-    Row row;
-    while (Next(row))
+    codec::RecordingTable table(m_lines, m_table, header);
+    std::vector<std::vector<Sample>> rows; // by pair of the table
+    for (codec::RecordingTable::Heartbeat beat; table.Next(beat);)
     {
-        const std::string arrived = columns.Quantity(row, ARRIVED);
+        CheckSize();
         Sample sample{};
-        sample.at = Moment(columns.Quantity(row, SENT));
-        sample.loss = arrived.empty() ? 1.0 : 0.0;
-        sample.delay = arrived.empty() ? 0 : Moment(arrived) - sample.at;
-        if (!arrived.empty() && sample.at + sample.delay == 0 && sample.at > 0)
-        {
-            Reject("arrived at 0 s, expected nothing where a heartbeat is lost");
-        }
-        std::vector<Sample>& samples = pairs[{std::string(columns.Cell(row, OBSERVER)),
-                                              std::string(columns.Cell(row, TARGET))}];
-        if (!samples.empty() && sample.at < samples.back().at)
-        {
-            Reject("sent before the heartbeat above, expected the order of sending");
-        }
-        samples.push_back(sample);
+        sample.at = StepsIn(beat.sent);
+        sample.loss = beat.arrived ? 0.0 : 1.0;
+        sample.delay = beat.arrived ? StepsIn(*beat.arrived - beat.sent) : 0;
+        rows.resize(table.Pairs().size());
+        rows[beat.pair].push_back(sample);
+    }
+    m_notes = table.Notes();
+    std::map<std::pair<std::string, std::string>, std::vector<Sample>> pairs;
+    for (std::size_t i = 0; i < rows.size(); ++i)
+    {
+        pairs[{table.Pairs()[i].observer, table.Pairs()[i].target}] = std::move(rows[i]);
     }
     for (auto& [pair, samples] : pairs)
     {

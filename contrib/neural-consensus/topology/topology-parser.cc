@@ -1,6 +1,7 @@
 // What the three forms of topology files have in common.
 #include "topology-parser.h"
 
+#include "model/codec/recording-table.h"
 #include "model/codec/text-letters.h"
 #include "model/codec/text-values.h"
 
@@ -74,18 +75,30 @@ TopologyParser::RejectHeader(const Row& header) const
             std::string(header[1]) + ",...");
     }
     Reject("expected a header, from,to,delay,rate,loss, us|ms|s,one-way|rtt,NAME,NAME,... or "
-           "time,from,to,delay|rtt,loss; scripts/import-network.py reads other forms");
+           "time,from,to,delay|rtt,loss; neural-consensus import-network reads other forms");
 }
 
-/** Reads the next row, which has as many cells as the header. */
-bool
-TopologyParser::Next(Row& row)
+void
+TopologyParser::CheckSize() const
 {
     if (std::max(m_lines.Position(), m_size) > m_mostBytes)
     {
         Reject("the file is too long, expected at most " + std::to_string(m_mostBytes >> 20) +
                " MiB");
     }
+}
+
+const std::vector<std::string>&
+TopologyParser::Notes() const
+{
+    return m_notes;
+}
+
+/** Reads the next row, which has as many cells as the header. */
+bool
+TopologyParser::Next(Row& row)
+{
+    CheckSize();
     const bool any = m_table.Next(row);
     if (any && row.size() > m_width)
     {
@@ -218,11 +231,7 @@ TopologyParser::Parse()
     const auto traceOf = [](const Row& header, const char* delay) {
         return TableColumns(header, {"time", "from", "to", delay, "loss"}, {"loss"});
     };
-    const auto recordingOf = [](const Row& header) {
-        return TableColumns(header,
-                            {"observer", "target", "seq", "sent_s", "arrived_s"},
-                            {"observer", "target", "seq"});
-    };
+    const auto recordingOf = codec::RecordingTable::ColumnsOf;
     const auto isHeader = [&](const Row& header) {
         return IsMatrix(header) || recordingOf(header).AreThere() || edgesOf(header).AreThere() ||
                traceOf(header, "rtt").AreThere() || traceOf(header, "delay").AreThere();
@@ -247,7 +256,8 @@ TopologyParser::Parse()
     else if (recordingOf(header).AreThere())
     {
         m_mostBytes = TopologyFile::MAX_TRACE_BYTES;
-        ParseRecording(checked(recordingOf(header)));
+        checked(recordingOf(header));
+        ParseRecording(header);
     }
     else if (traceOf(header, "rtt").AreThere() || traceOf(header, "delay").AreThere())
     {

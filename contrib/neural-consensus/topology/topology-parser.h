@@ -38,6 +38,9 @@ class TopologyParser
     /** Has the times of a recording taken for those of round trips. */
     void ExpectRoundTrips();
 
+    /** @return what the user should know of how a recording was read */
+    const std::vector<std::string>& Notes() const;
+
     TopologyFile Parse();
 
   private:
@@ -74,7 +77,8 @@ class TopologyParser
     std::optional<Time> Latency(const MatrixRow& row, std::size_t column, const std::string& unit);
     uint32_t RowPlace(const MatrixRow& row) const;
 
-    void ParseRecording(const codec::TableColumns& columns);
+    void ParseRecording(const Row& header);
+    void CheckSize() const;
     void ParseTrace(const codec::TableColumns& columns, int64_t ways);
     int64_t Moment(const std::string& text);
     static void Order(std::vector<Sample>& samples);
@@ -88,6 +92,7 @@ class TopologyParser
     uint64_t m_size;
     uint64_t m_mostBytes{TopologyFile::MAX_BYTES};
     bool m_hasRoundTrips{false};
+    std::vector<std::string> m_notes;
     TopologyFile m_file;
     bool m_hasExactNames{false};              //!< whether letter case tells places apart
     std::size_t m_width{0};                   //!< cells in the header

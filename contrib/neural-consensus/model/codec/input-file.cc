@@ -65,6 +65,9 @@ class InputFile::Buffer : public std::streambuf
         return m_file != nullptr;
     }
 
+    bool mayBeCut{false};
+    bool isCut{false};
+
   private:
     int_type underflow() override
     {
@@ -94,13 +97,14 @@ class InputFile::Buffer : public std::streambuf
         {
             throw std::runtime_error("cannot read " + m_path + " to its end");
         }
-        if (error != Z_OK)
+        isCut = isCut || error == Z_BUF_ERROR;
+        if (error != Z_OK && !(error == Z_BUF_ERROR && mayBeCut))
         {
             throw std::runtime_error(m_path + ": this gzip file is " +
                                      (error == Z_BUF_ERROR ? "cut off" : "damaged") +
                                      ": expected a whole one");
         }
-        return read;
+        return std::max(read, 0);
     }
 
     std::string m_path;
@@ -123,6 +127,18 @@ InputFile::InputFile(const std::string& path)
 }
 
 InputFile::~InputFile() = default;
+
+void
+InputFile::AllowCut()
+{
+    m_buffer->mayBeCut = true;
+}
+
+bool
+InputFile::IsCut() const
+{
+    return m_buffer->isCut;
+}
 
 uint64_t
 InputFile::Size() const

@@ -28,6 +28,16 @@ class InputFile : public std::istream
      */
     uint64_t Size() const;
 
+    /** Lets the text end where gzip data is cut off, as in a file that is still being written. */
+    void AllowCut();
+
+    /** @return whether it has ended there */
+    bool IsCut() const;
+
+    /** What a user is told of such a file. */
+    static constexpr const char* CUT_NOTE = "the gzip data is cut off, as in a file that is still "
+                                            "being written: it is read up to there";
+
   private:
     class Buffer;
 

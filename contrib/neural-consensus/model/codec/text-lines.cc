@@ -104,6 +104,7 @@ TextLines::Next(std::string_view& line)
         line = InUtf8(line);
     }
     m_last = line;
+    m_hasEnd = found != nullptr;
     return true;
 }
 
@@ -240,6 +241,12 @@ bool
 TextLines::IsPlain() const
 {
     return m_isPlain;
+}
+
+std::string_view
+TextLines::Unfinished() const
+{
+    return m_hasEnd ? std::string_view() : m_last;
 }
 
 bool

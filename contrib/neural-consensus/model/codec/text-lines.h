@@ -57,6 +57,9 @@ class TextLines
     /** @return whether the line read last has neither quotes nor a #, as far as is known already */
     bool IsPlain() const;
 
+    /** @return the line read last if it has no end, as one that is still being written */
+    std::string_view Unfinished() const;
+
     /** @return whether the encoding is a guess: no UTF-8, and so read as Windows-1252 */
     bool IsWindows1252() const;
 
@@ -82,6 +85,7 @@ class TextLines
     std::unique_ptr<TextConverter> m_windows;
     std::string m_line;      //!< the last one, where it is converted by itself
     std::string_view m_last; //!< the last one
+    bool m_hasEnd{true};     //!< whether that has one
     bool m_again{false};     //!< whether that is the next one, too
 };
 

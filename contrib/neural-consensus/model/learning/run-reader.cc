@@ -149,13 +149,36 @@ class LabelReader
     std::string_view m_label;
 };
 
+/** Opens observations.csv with the features of a profile, or says how to record them. */
+CsvTable
+OpenObservations(const std::string& path, Profile profile)
+{
+    const auto open = [&path](Profile wanted) {
+        return CsvTable(path,
+                        WithKey(FeatureNames(wanted)),
+                        FeatureNames(Profile::VITALS),
+                        LaterFeatures());
+    };
+    try
+    {
+        return open(profile);
+    }
+    catch (const std::runtime_error&)
+    {
+        open(Profile::CORE); // throws where the file has another fault
+        throw std::runtime_error(path +
+                                 ": too few features for this model: record with --profile=" +
+                                 ProfileNames()[static_cast<std::size_t>(profile)]);
+    }
+}
+
 /** Reads observations.csv together with its labels. */
 void
 ReadRows(const std::string& folder, std::size_t maxRows, bool labelled, CorpusRun& run)
 {
     const std::vector<std::string>& names = FeatureNames(run.profile);
     const std::string path = (fs::path(folder) / "observations.csv").string();
-    CsvTable table(path, WithKey(names), FeatureNames(Profile::VITALS), LaterFeatures());
+    CsvTable table = OpenObservations(path, run.profile);
     for (std::size_t i = 0; i < names.size(); ++i)
     {
         if (!table.Has(KEY_COLUMNS.size() + i))

@@ -69,10 +69,11 @@ OpenLibrary()
     if (library == nullptr)
     {
         const char* reason = dlerror();
-        throw std::runtime_error("the neural part cannot be loaded (" +
-                                 std::string(reason ? reason : "no reason given") + "): expected " +
-                                 LIBRARY_NAME + " beside " + (self.empty() ? "the program" : self) +
-                                 ", which is built where LibTorch is found");
+        throw std::runtime_error(
+            "the neural part cannot be loaded (" +
+            std::string(reason ? reason : "no reason given") + "): expected " + LIBRARY_NAME +
+            " beside " + (self.empty() ? "the program" : self) +
+            ", which scripts/build.sh programs builds where LibTorch is found");
     }
     return library;
 }

@@ -78,7 +78,7 @@ class LifeTable
         {
             throw std::runtime_error(
                 Where() + columns.WhatIsWrong() +
-                (columns.AreThere() ? "" : "; scripts/import-pauses.py reads logs of Java"));
+                (columns.AreThere() ? "" : "; neural-consensus import-pauses reads logs of Java"));
         }
         return columns;
     }

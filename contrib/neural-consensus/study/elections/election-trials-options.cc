@@ -33,7 +33,9 @@ po::options_description
 Describe(RawOptions& raw, ElectionTrialsOptions& options)
 {
     po::options_description general("General");
-    general.add_options()("help,h", po::bool_switch(&options.help), "print this and exit");
+    general.add_options()("help,h",
+                          po::bool_switch(&options.help),
+                          "show this and leave; --version shows the version");
     general.add_options()(
         "config",
         Text(raw.config, "FILE"),

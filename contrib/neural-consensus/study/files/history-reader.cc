@@ -122,7 +122,7 @@ ParseLine(std::string_view text)
     {
         throw std::invalid_argument("this is no operation: expected a JSON object with client, op, "
                                     "key, value, call and ret, or a table with these columns; "
-                                    "scripts/import-history.py reads histories of Jepsen");
+                                    "neural-consensus import-history reads histories of Jepsen");
     }
     return line;
 }

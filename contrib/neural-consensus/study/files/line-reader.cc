@@ -34,6 +34,12 @@ LineReader::Lines()
     return m_lines;
 }
 
+codec::InputFile&
+LineReader::File()
+{
+    return m_file;
+}
+
 uint64_t
 LineReader::Number() const
 {

@@ -38,6 +38,9 @@ class LineReader
     /** @return the lines, for what reads them as a table */
     codec::TextLines& Lines();
 
+    /** @return the file below the lines */
+    codec::InputFile& File();
+
     /** @return number of the line that was read last, from 1 */
     uint64_t Number() const;
 

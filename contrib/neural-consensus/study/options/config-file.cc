@@ -69,7 +69,7 @@ KnownName(std::string_view name, const po::options_description& known)
     const std::string lower = codec::LowerCase(name);
     for (const auto& option : known.options())
     {
-        if (codec::LowerCase(option->long_name()) == lower)
+        if (option->match(lower, false, true, false) == po::option_description::full_match)
         {
             return option->long_name();
         }

@@ -140,7 +140,9 @@ CheckPrint(const std::string& name, const std::string& value)
     }
     else if (name == "PrintGroup" ? value.empty() : !plain.count(name))
     {
-        throw std::invalid_argument("unknown option '--" + name + "': see --help");
+        throw std::invalid_argument(
+            "unknown option '--" + name +
+            "': " + (name == "seed" ? "expected --RngRun=N, as in ns-3" : "see --help"));
     }
 }
 

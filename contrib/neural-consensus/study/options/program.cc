@@ -110,6 +110,11 @@ RunProgram(const char* name, const std::function<int()>& body)
         }
         return status;
     }
+    catch (const VersionAsked&)
+    {
+        std::cout << name << ' ' << NC_VERSION << std::endl;
+        return 0;
+    }
     catch (const std::exception& e)
     {
         std::cout.flush();
@@ -130,6 +135,10 @@ ParseAndStore(int argc,
     namespace style = po::command_line_style;
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
     std::replace(arguments.begin(), arguments.end(), "--PrintHelp"s, "--help"s); // as ns-3 has it
+    if (std::find(arguments.begin(), arguments.end(), "--version") != arguments.end())
+    {
+        throw VersionAsked();
+    }
     po::command_line_parser parser(arguments);
     parser.options(options);
     parser.style(style::unix_style & ~style::allow_guessing);

@@ -24,6 +24,11 @@ namespace ns3
 /** Exit status for what the user can put right: a bad option, a missing file, a full disk. */
 constexpr int EXIT_USER_ERROR = 2;
 
+/** Ends a program that was asked for its version. RunProgram() prints it. */
+struct VersionAsked
+{
+};
+
 /**
  * Runs the body of a program. An exception, or a standard output that can't be written, ends it
  * with one line on stderr, `name: message`, and EXIT_USER_ERROR. Either way ns-3's simulator and

@@ -7,6 +7,7 @@
 #include "study/scenario/scenario.h"
 
 #include <iostream>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -23,7 +24,11 @@ ConsensusScenarioMain(int argc, char* argv[])
         }
         if (options.areReal)
         {
+#ifdef NC_REAL_SERVERS
             EnterPrivateNamespaces(argv);
+#else
+            throw std::invalid_argument("option --servers: expected raft or tendermint, since real servers are built on Linux only");
+#endif
         }
         RunScenario(options);
         return 0;

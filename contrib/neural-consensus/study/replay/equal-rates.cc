@@ -67,7 +67,7 @@ DetectorSpec
 WithoutKnob(DetectorSpec spec)
 {
     const Knob* knob = KnobOf(spec.name);
-    if (knob == nullptr || spec.name == DeadlinesFile::DETECTOR)
+    if (knob == nullptr)
     {
         spec.parameters.clear();
     }

@@ -1,43 +1,26 @@
 #ifndef HEARTBEAT_READER_H
 #define HEARTBEAT_READER_H
 
-#include "model/codec/table-columns.h"
+#include "model/codec/recording-table.h"
+#include "model/codec/table-cells.h"
 #include "study/files/line-reader.h"
 
 #include "ns3/peer-arrival.h"
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
-#include <string_view>
+#include <utility>
+#include <vector>
 
 namespace ns3
 {
 
-/**
- * @param text seconds in decimals, as -12.345678901; more than 9 are rounded
- * @return the time in ns, or nothing where the text is none or lies beyond 3e9 s
- */
-std::optional<detection::Nanos> ParseFileTime(std::string_view text);
-
-/**
- * Reads a time as tables have it.
- * @param table that the cell is from
- * @param cell with a number of seconds, a number with a unit, or a moment
- * @param unit of a bare number, nothing for seconds
- * @return the time in ns, or nothing where the cell has none
- */
-std::optional<detection::Nanos> ParseTimeCell(codec::TextTable& table,
-                                              std::string_view cell,
-                                              const std::string& unit);
-
-/**
- * @param cell with a whole number, as 7 or 7.0
- * @param number set to it
- * @return whether the cell has one
- */
-bool ParseWholeCell(std::string_view cell, uint64_t& number);
+using codec::ParseFileTime;
+using codec::ParseTimeCell;
+using codec::ParseWholeCell;
 
 /** A heartbeat of a recording. */
 struct RecordedHeartbeat
@@ -51,9 +34,9 @@ struct RecordedHeartbeat
 };
 
 /**
- * Reads a recording of heartbeats (`heartbeats.csv`, doc/files.md) row by row: a codec::TextTable
- * with the columns `observer,target,seq,sent_s,arrived_s`, of which the first two may be left out
- * together. The columns `young,old` may follow.
+ * Reads a recording of heartbeats (`heartbeats.csv`, doc/files.md) row by row: a
+ * codec::RecordingTable with `seq`, and with both servers or neither. Servers with names get
+ * numbers in the order in which they appear.
  */
 class HeartbeatReader
 {
@@ -63,6 +46,9 @@ class HeartbeatReader
      * @throws std::runtime_error in one line
      */
     explicit HeartbeatReader(const std::string& path);
+
+    /** Reads all rows into memory, so that Next() gives them in the order of their sending. */
+    void Sort();
 
     /**
      * @param heartbeat set to the next row
@@ -77,36 +63,26 @@ class HeartbeatReader
     /** @return the lines below */
     const LineReader& Lines() const;
 
+    /** @return whether Next() has given the rows of each pair in the order of their sending */
+    bool IsInOrder() const;
+
+    /** @return what the user should know of how the rows so far were read, a sentence each */
+    std::vector<std::string> Notes();
+
   private:
-    enum Column
-    {
-        OBSERVER,
-        TARGET,
-        SEQUENCE,
-        SENT,
-        ARRIVED,
-        YOUNG,
-        OLD
-    };
-
-    codec::TableColumns FindColumns(const std::string& path);
-
-    std::string_view Cell(Column column) const
-    {
-        return m_columns.Cell(m_row, column);
-    }
-
-    uint32_t Server(Column column);
-    std::optional<detection::Nanos> Time(Column column);
-    float Share(Column column);
+    codec::TextTable::Row ReadHeader(const std::string& path);
+    bool Read(RecordedHeartbeat& heartbeat);
+    uint32_t Server(const char* role, const std::string& cell);
 
     LineReader m_lines;
     codec::TextTable m_table;
-    codec::TextTable::Row m_row;
-    bool m_hasArrivals{false}; //!< whether a heartbeat arrived after 0 s
-    bool m_hasHeap{false};     //!< whether the file has these columns
-    codec::TableColumns m_columns;
-    std::size_t m_width{0}; //!< cells in the header
+    bool m_hasPairs{false};
+    codec::RecordingTable m_rows;
+    std::vector<std::pair<uint32_t, uint32_t>> m_servers;   //!< by pair of m_rows
+    bool m_hasNumbers{false};                               //!< whether a server had one
+    std::map<std::string, uint32_t> m_numbers;              //!< of names, by codec::SpellingKey()
+    std::string m_names;                                    //!< with their numbers, for a note
+    std::optional<std::vector<RecordedHeartbeat>> m_sorted; //!< what is left, the next one last
 };
 
 } // namespace ns3

@@ -6,6 +6,7 @@
 #include "ns3/failure-detector.h"
 
 #include <algorithm>
+#include <iostream>
 
 namespace ns3
 {
@@ -51,7 +52,14 @@ class Surveyor
 
     HeartbeatSurvey Survey()
     {
-        ReadOnce(true);
+        if (!ReadOnce(true))
+        {
+            m_states.clear();
+            m_arrivedAny = false;
+            m_survey = {};
+            m_survey.needsSorting = true;
+            ReadOnce(true);
+        }
         while (EndPass())
         {
             ReadOnce(false);
@@ -66,13 +74,23 @@ class Surveyor
     }
 
   private:
-    void ReadOnce(bool first)
+    /** @return false at a row that is out of order */
+    bool ReadOnce(bool first)
     {
         HeartbeatReader reader(m_path);
+        if (m_survey.needsSorting)
+        {
+            reader.Sort();
+        }
         HeartbeatPairs indices;
         RecordedHeartbeat beat;
-        for (uint64_t row = 0; reader.Next(beat); ++row)
+        // What is appended after the first pass is left out.
+        for (uint64_t row = 0; (first || row < m_survey.heartbeats) && reader.Next(beat); ++row)
         {
+            if (!reader.IsInOrder())
+            {
+                return false;
+            }
             const std::size_t index = indices.IndexOf(beat);
             if (index == m_states.size())
             {
@@ -98,6 +116,11 @@ class Surveyor
             }
         }
         m_survey.hasPairs = reader.HasPairs();
+        for (const std::string& note : first ? reader.Notes() : std::vector<std::string>())
+        {
+            std::cerr << m_path << ": " << note << std::endl;
+        }
+        return true;
     }
 
     /** @return whether some median needs another pass */
@@ -125,12 +148,6 @@ class Surveyor
         if (!state.any)
         {
             return;
-        }
-        if (beat.sent < state.sent)
-        {
-            lines.Refuse("sent_s is " + TimeInWords(beat.sent) + " after " +
-                             TimeInWords(state.sent) + " in an earlier row of the same pair",
-                         "rows in the order of their sending");
         }
         // A lower number that is sent later is a restart's, which may have withheld its first ones.
         if (beat.sequence <= state.sequence && beat.sent == state.sent)

@@ -47,6 +47,7 @@ struct HeartbeatSurvey
     uint64_t heartbeats{0};      //!< rows
     detection::Nanos least{};    //!< shortest delay of all
     detection::Nanos disorder{}; //!< how far a sending lies before the latest one above it
+    bool needsSorting{false};    //!< whether the rest holds after HeartbeatReader::Sort()
 };
 
 /** Hears how far a pass is: bytes read, and bytes in all. */
@@ -54,8 +55,8 @@ using ReadingProgress = std::function<void(uint64_t read, uint64_t all)>;
 
 /**
  * Reads a recording and checks every row. Its numbers rise within a pair, or begin anew with 0 or 1
- * where the sender restarted; its sendings do not go back within a pair. Of each pair's sendings
- * the exact median takes one pass over the file while it has up to 4096, and up to three
+ * where the sender restarted; what is odd in it is told on the standard error. Of each pair's
+ * sendings the exact median takes one pass over the file while it has up to 4096, and up to three
  * afterwards.
  *
  * @param path of the file

@@ -38,11 +38,16 @@ std::vector<forecast::Observed>
 ReadPaths(const std::string& path)
 {
     std::vector<forecast::Observed> paths;
-    for (const HeartbeatSurvey::Pair& pair : SurveyHeartbeats(path, nullptr).pairs)
+    const HeartbeatSurvey survey = SurveyHeartbeats(path, nullptr);
+    for (const HeartbeatSurvey::Pair& pair : survey.pairs)
     {
         paths.push_back({pair.period, {}});
     }
     HeartbeatReader reader(path);
+    if (survey.needsSorting)
+    {
+        reader.Sort();
+    }
     HeartbeatPairs indices;
     for (RecordedHeartbeat beat; reader.Next(beat);)
     {

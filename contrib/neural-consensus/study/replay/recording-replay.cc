@@ -21,6 +21,8 @@ constexpr uint64_t REPORT_ROWS = 1U << 14;
 RecordingReplay::RecordingReplay(std::string path, const HeartbeatSurvey& survey, ReplaySetup setup)
     : m_path(std::move(path)),
       m_setup(std::move(setup)),
+      m_rows(survey.heartbeats),
+      m_needsSorting(survey.needsSorting),
       m_slack(survey.least - survey.disorder)
 {
     std::vector<std::size_t> order(survey.pairs.size());
@@ -209,10 +211,14 @@ void
 RecordingReplay::Run(const ReadingProgress& progress)
 {
     HeartbeatReader reader(m_path);
+    if (m_needsSorting)
+    {
+        reader.Sort();
+    }
     HeartbeatPairs indices;
     RecordedHeartbeat beat;
     Nanos latest = Nanos::min();
-    for (uint64_t row = 0; reader.Next(beat); ++row)
+    for (uint64_t row = 0; row < m_rows && reader.Next(beat); ++row)
     {
         const std::size_t index = indices.IndexOf(beat);
         if (index >= m_places.size())

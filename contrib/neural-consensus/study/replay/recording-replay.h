@@ -134,6 +134,8 @@ class RecordingReplay
 
     std::string m_path;
     ReplaySetup m_setup;
+    uint64_t m_rows;     //!< that the survey saw
+    bool m_needsSorting; //!< as it found
     detection::Nanos
         m_slack; //!< what arrives further down is later than the latest sending by that
     std::vector<Pair> m_pairs;         //!< by observer and target

@@ -43,11 +43,15 @@ Describe(RawOptions& raw, ReplayOptions& options)
 {
     po::options_description all("Options", 100);
     auto add = all.add_options();
-    add("help,h", po::bool_switch(&options.help), "print this and exit");
+    add("help,h",
+        po::bool_switch(&options.help),
+        "show this and leave; --version shows the version");
     add("config",
         Text(raw.config, "FILE"),
         "INI file with these options, one NAME=VALUE a line; the command line wins");
-    add("trace", Text(options.trace, "FILE"), "recording of heartbeats to replay");
+    add("recording,trace",
+        Text(options.trace, "FILE"),
+        "recording of heartbeats to replay; also --trace");
     add("detector",
         po::value<std::vector<std::string>>(&raw.detectors)->value_name("NAMES"),
         "NAME[:key=value,...][,NAME...], any number of times, all on the same arrivals; "
@@ -92,7 +96,7 @@ HelpText(const po::options_description& described)
 {
     std::ostringstream help;
     help
-        << "Usage: replay-detectors --trace=FILE --detector=NAME[:key=value,...] [OPTION...]\n"
+        << "Usage: replay-detectors --recording=FILE --detector=NAME[:key=value,...] [OPTION...]\n"
            "Lets failure detectors judge a recording of heartbeats, as they would have done while\n"
            "it was made, and prints for each detector and its parameters how fast it finds "
            "crashes\n"
@@ -226,7 +230,7 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
 {
     if (options.trace.empty())
     {
-        throw std::invalid_argument("option --trace: expected a recording of heartbeats");
+        throw std::invalid_argument("option --recording: expected a recording of heartbeats");
     }
     options.setup.detectors = ReadSweeps(raw.detectors);
     if (options.setup.detectors.empty() && options.deadlines.empty() &&

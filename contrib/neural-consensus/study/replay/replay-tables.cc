@@ -148,13 +148,14 @@ PrintEqualRates(const HeartbeatSurvey& survey, const std::vector<AtRate>& found,
     {
         if (!best)
         {
-            rows.push_back({detector.name,
-                            ToText(detector.parameters) + " (none is so seldom wrong)",
-                            Short(rate),
-                            "-",
-                            "-",
-                            "-",
-                            "-"});
+            rows.push_back(
+                {detector.name,
+                 ToText(detector.parameters) + " (all that were tried are wrong more often)",
+                 Short(rate),
+                 "-",
+                 "-",
+                 "-",
+                 "-"});
             continue;
         }
         const QosStatistics& qos = best->qos;

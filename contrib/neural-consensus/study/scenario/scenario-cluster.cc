@@ -1,7 +1,6 @@
 #include "scenario-cluster.h"
 
 #include "raft-cluster.h"
-#include "real-cluster.h"
 #include "scenario-streams.h"
 #include "tendermint-cluster.h"
 
@@ -11,16 +10,22 @@
 #include "ns3/tcp-socket-factory.h"
 #include "ns3/udp-socket-factory.h"
 
+#ifdef NC_REAL_SERVERS
+#include "real-cluster.h"
+#endif
+
 namespace ns3
 {
 
 std::unique_ptr<ScenarioCluster>
 ScenarioCluster::Install(const ScenarioOptions& options, const ConsensusTopology& topology)
 {
+#ifdef NC_REAL_SERVERS
     if (options.areReal)
     {
         return std::make_unique<RealCluster>(options, topology);
     }
+#endif
     if (options.protocol == "tendermint")
     {
         return std::make_unique<TendermintCluster>(options, topology);

@@ -5,7 +5,6 @@
 #include "study/options/option-kinds.h"
 #include "study/options/stack-value.h"
 #include "study/options/topology-value.h"
-#include "study/real/real-system.h"
 
 #include "ns3/election-policy.h"
 #include "ns3/failure-detector.h"
@@ -14,6 +13,10 @@
 #include <set>
 #include <string>
 #include <vector>
+
+#ifdef NC_REAL_SERVERS
+#include "study/real/real-system.h"
+#endif
 
 namespace ns3
 {
@@ -90,16 +93,18 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     std::string servers =
         "what runs on the servers: raft (default) or tendermint, both simulated; or real "
         "programs: ";
+#ifdef NC_REAL_SERVERS
     for (const std::string& name : RealSystem::Names())
     {
         servers += name + ", ";
     }
+#endif
     servers += "or the file of an adapter (doc/real-servers.md)";
 
     po::options_description all;
     AddGroup(all,
              "General",
-             {{"help,h", Switch(options.help), "print this and exit"},
+             {{"help,h", Switch(options.help), "show this and leave; --version shows the version"},
               {"config",
                Text(raw.config, "FILE"),
                "INI file with these options, one NAME=VALUE a line; the command line wins"},

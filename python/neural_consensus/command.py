@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: MIT
+"""The command neural-consensus, which lists and runs all tools."""
+
+import difflib
+import os
+import runpy
+import sys
+from pathlib import Path
+
+from neural_consensus import __version__, programs
+from neural_consensus.importers.program import stop
+
+# By name the module of a tool, or nothing for a C++ program, and what it does.
+TOOLS = {
+    "consensus-scenario": ("", "simulate Raft or Tendermint under faults, and watch it"),
+    "sweep": ("sweep.main", "simulate all combinations of options in a file, and draw them"),
+    "election-trials": ("", "measure how long Raft is without a leader"),
+    "timeline": ("timeline", "draw a run, server by server"),
+    "run-report": ("", "show runs or a sweep in a browser"),
+    "check-history": ("", "check whether what clients saw is linearizable"),
+    "watch-hosts": ("", "exchange heartbeats with hosts, record them, and say which are silent"),
+    "measure-network": ("measure_network", "ping hosts, and print a network or a recording"),
+    "recommend-timeouts": ("timeouts.main", "say which timeouts suit a cluster, from measurements"),
+    "replay-detectors": ("", "let failure detectors judge a recording of heartbeats"),
+    "compare-silences": ("compare_silences", "compare how a recorded and a simulated network fall silent"),
+    "import-network": ("import_network", "convert a topology, latencies or pings into a network"),
+    "import-recording": ("import_recording", "convert probes or pings into a recording"),
+    "import-pauses": ("import_pauses", "convert the log of a JVM into a table of pauses"),
+    "import-history": ("import_history", "convert a history of Jepsen"),
+    "train-detector": ("", "train the classifier of a neural failure detector"),
+    "train-forecast": ("", "train when a neural failure detector suspects"),
+    "adapt-detector": ("", "adapt a neural failure detector to another network"),
+    "evaluate-detector": ("", "score the classifier of a neural failure detector"),
+}
+# A checkout has scripts/TOOL.py or scripts/TOOL.sh, which say by this variable or a link what they are
+# called.
+CALLED = "NEURAL_CONSENSUS_CALLED"
+
+
+def listing() -> str:
+    lines = [f"  {name:20}{about}" for name, (_, about) in TOOLS.items()]
+    return "\n".join(["Usage: neural-consensus TOOL [OPTION...]", "", "Tools:", *lines, "",
+                      "Each tool has --help and --version, and so has this command."])
+
+
+def run_module(module: str) -> None:
+    """In a checkout, a library that is missing is installed first."""
+    # Parallelism comes from processes: a second pool of threads in each would only get in the way.
+    os.environ.update(OPENBLAS_NUM_THREADS="1", OMP_NUM_THREADS="1")
+    for is_last in (False, True):
+        try:
+            runpy.run_module(f"neural_consensus.{module}", run_name="__main__")
+            return
+        except ModuleNotFoundError as missing:
+            if is_last or not programs.fetch("install-deps.sh", "tools"):
+                library = (missing.name or "").partition(".")[0]
+                stop(f"needs the Python library {library}: install Debian's python3-{library}, or this "
+                     "package with pip")
+
+
+def main() -> None:
+    called = os.environ.pop(CALLED, Path(sys.argv[0]).name)
+    arguments = sys.argv[1:]
+    tool = Path(called).stem
+    if tool not in TOOLS:
+        tool, *arguments = arguments or ["--help"]
+        called = f"neural-consensus {tool}" if tool in TOOLS else "neural-consensus"
+    sys.argv = [called, *arguments]
+    if tool in ("-h", "--help", "help"):
+        print(listing())
+    elif tool == "--version" or (tool in TOOLS and "--version" in arguments):
+        print(f"{called} {__version__}")
+    elif tool not in TOOLS:
+        meant = "".join(f" ({name}?)" for name in difflib.get_close_matches(tool, TOOLS, 1))
+        stop(f"no tool {tool!r}{meant}: --help lists them")
+    elif TOOLS[tool][0]:
+        run_module(TOOLS[tool][0])
+    else:
+        os.execv(programs.program(tool), [tool, *arguments])
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,59 @@
+"""When each detector noticed each fault of the live scenario: detection.csv and detection.txt.
+
+python3 -m neural_consensus.detection_table FOLDER, which has the run in FOLDER/live"""
+
+import json
+import sys
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.deciders import note_of_runs
+from neural_consensus.texts import aligned
+
+folder = Path(sys.argv[1])
+summary = json.loads((folder / "live/summary.json").read_text())
+detectors = list(summary["detectors"])
+
+rows = []
+for fault in summary["faults"]:
+    row = {"kind": fault["kind"], "target": fault["target"], "start_s": fault["start_s"], "end_s": fault["end_s"]}
+    for detector in detectors:
+        notice = fault["suspected"][detector]
+        row[f"{detector}_first_s"] = notice["first_s"]
+        row[f"{detector}_median_s"] = notice["median_s"]
+        row[f"{detector}_noticed"] = f"{notice['noticed']}/{notice['observers']}"
+    if "named" in fault:
+        row["class"] = fault["named"]["class"]
+        row["class_first_s"] = fault["named"]["first_s"]
+        row["class_noticed"] = f"{fault['named']['noticed']}/{fault['named']['observers']}"
+    rows.append(row)
+table = pd.DataFrame(rows)
+table.to_csv(folder / "detection.csv", index=False)
+
+
+def cell(seconds, noticed):
+    return "-" if seconds is None else f"{seconds:.2f} ({noticed})"
+
+
+lines = [
+    "Seconds from each fault to the first suspicion (observers that noticed); for the neural detector",
+    "also to the first verdict that names the class. A suspicion of a slow or lying peer is a mistake",
+    "by definition: it answers and can be reached.",
+    "",
+]
+header = ["fault", "target", "start"] + detectors + ["class named by neural"]
+body = []
+for fault in summary["faults"]:
+    named = fault.get("named")
+    body.append(
+        [fault["kind"], fault["target"], f"{fault['start_s']:.1f}"]
+        + [cell(fault["suspected"][d]["first_s"], f"{fault['suspected'][d]['noticed']}/{fault['suspected'][d]['observers']}") for d in detectors]
+        + [cell(named["first_s"], f"{named['noticed']}/{named['observers']}") + " " + named["class"] if named else ""]
+    )
+lines += aligned([header] + body) + [""]
+for detector in detectors:
+    figures = summary["detectors"][detector]
+    lines.append(f"{detector}: {figures['mistakes']} mistakes in {figures['pair_hours']:.2f} pair-hours of exposure")
+lines.append(note_of_runs([summary]))
+(folder / "detection.txt").write_text("\n".join(lines) + "\n")

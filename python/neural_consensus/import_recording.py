@@ -1,0 +1,97 @@
+"""Makes a heartbeats.csv for replay-detectors --recording=FILE of a recording in another form, or of ping."""
+
+from argparse import Namespace
+from collections.abc import Iterator
+from typing import TextIO
+
+from neural_consensus.importers.clock import SHIFTS
+from neural_consensus.importers.heartbeats import heartbeats
+from neural_consensus.importers.options import Parser
+from neural_consensus.importers.output import output
+from neural_consensus.importers.ping import is_ping
+from neural_consensus.importers.ping_heartbeats import PingRecording
+from neural_consensus.importers.program import Refusal, prepare_output, refusing
+from neural_consensus.importers.text import read_log_or_lines, read_text
+
+DESCRIPTION = """\
+Reads a recording of heartbeats or probes, a table with a row for each, and prints it as a
+heartbeats.csv for replay-detectors --recording=FILE (doc/files.md). Times keep all their digits,
+and memory use does not grow with the file.
+
+It also reads logs of ping, of any system, and of fping. Each ping becomes a heartbeat that
+arrives when its answer does, and each host that was pinged a target. Several runs of ping, in
+one log or in several, follow one another without the time between them."""
+
+EXAMPLES = """\
+examples, each after neural-consensus:
+  columns with usual names, such as tx and rx   import-recording probes.csv > heartbeats.csv
+  other names                                   import-recording --sent=t0 --arrived=t1 --unit=us \\
+                                                  probes.csv > heartbeats.csv
+  probes of several hosts from server 1         import-recording --target=host --observer=1 \\
+                                                  probes.csv > heartbeats.csv
+  logs of ping                                  import-recording monday.log tuesday.log > heartbeats.csv
+  several addresses of one host, as server 3    import-recording --target=3 *.log > heartbeats.csv
+
+A heartbeat was lost where its arrival is empty, or a text such as -, X, NA, nan or lost, or 0 or -1. Times
+are numbers, or dates such as 2020-09-13T12:26:40.000100Z. Without a column for the number of a heartbeat,
+heartbeats are counted from 0. Names of servers become numbers, which a note on stderr lists.
+
+Exit status: 0, or 2 where something has to be put right; standard output then ends before that row
+"""
+
+
+def parsed_options() -> Namespace:
+    parser = Parser(DESCRIPTION, EXAMPLES, takes_several=True)
+    add = parser.add_argument
+    add("--sent", metavar="COLUMN", help="time at which the heartbeat was sent")
+    add("--arrived", metavar="COLUMN", help="time at which it arrived")
+    add("--seq", metavar="COLUMN", help="number of the heartbeat")
+    add("--observer", metavar="COLUMN", help="server that received it; or the number of one for all rows")
+    add("--target", metavar="COLUMN", help="server that sent it; or the number of one for all rows")
+    add("--unit", choices=SHIFTS, help="unit of times, where neither the columns nor the times tell it")
+    add("--lost", metavar="TEXT", help="what stands for the arrival of a lost heartbeat, such as 0")
+    add("--interval", metavar="SECONDS", type=float,
+        help="time between pings, where a log does not tell it (default: 1)")
+    options = parser.parse_args()
+    if options.interval is not None and not 0 < options.interval < 3600:
+        parser.error(f"--interval={options.interval:g}, expected seconds such as 0.2")
+    return options
+
+
+def main() -> None:
+    options = parsed_options()
+    files = options.file
+    with output(options.out, *files) as out:
+        with refusing(files[0]):
+            content = read_log_or_lines(files[0], is_ping)
+            if not isinstance(content, str):
+                print_table(content, options, out)
+                return
+            recording = PingRecording(options)
+            recording.add(content)
+        for file in files[1:]:
+            with refusing(file):
+                recording.add(read_log(file))
+        with refusing(files[0] if len(files) == 1 else f"{files[0]} and {len(files) - 1} more"):
+            recording.write(out)
+
+
+def print_table(lines: Iterator[str], options: Namespace, out: TextIO) -> None:
+    if len(options.file) > 1:
+        raise Refusal("a table and other files, expected one table, or only logs of ping")
+    if options.interval:
+        raise Refusal("a table, expected --interval only for logs of ping")
+    for line in heartbeats(lines, options):
+        print(line, file=out)
+
+
+def read_log(file: str) -> str:
+    text = read_text(file)
+    if not is_ping(text):
+        raise Refusal("no pings, expected a log of ping like the first file")
+    return text
+
+
+if __name__ == "__main__":
+    prepare_output()
+    main()

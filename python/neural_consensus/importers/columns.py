@@ -1,0 +1,58 @@
+"""Which column of a table is which: by its name, or as the user says."""
+
+from argparse import Namespace
+
+from .program import Refusal
+from .table import Row
+from .values import UNITS, is_missing, kind_in, unit_in, words_of
+
+FROM = ["from", "source", "src", "sending", "sender", "origin"]
+TO = ["to", "destination", "dest", "dst", "target", "receiving", "receiver"]
+# The mean or the median stands for a path; the least and the greatest latency do not.
+LATENCY = ["median", "mean", "average", "avg", "rtt", "latency", "delay", "ping", *UNITS]
+TIME = ["time", "timestamp", "date", "datetime"]
+LOSS = ["loss", "lost", "plr", "drop"]
+RATE = ["rate", "datarate", "bandwidth", "bw", "capacity", "speed", "throughput"]
+# The other end, where the user names the host that sent everything.
+# InfluxDB has the pinging one as host, and the other one as url.
+HOST = [*TO, "url", "host", "hostname", "server", "peer", "address", "ip"]
+
+
+def listed(names: list[str]) -> str:
+    return ", ".join(filter(None, names))
+
+
+def column_of(header: list[str], words: list[str], chosen: str | None, option: str) -> int | None:
+    """Returns the column that the user chose, or the one whose name has the first of these words."""
+    if chosen:
+        found = [column for column, name in enumerate(header) if name.lower() == chosen.lower()]
+        if not found:
+            raise Refusal(f"no column {chosen!r}, expected {option} to name one of {listed(header)}")
+        return found[0]
+    ranks = {column: min(words.index(word) for word in words_of(name) if word in words)
+             for column, name in enumerate(header) if set(words) & set(words_of(name))}
+    best = [column for column, rank in ranks.items() if rank == min(ranks.values())]
+    if len(best) > 1:
+        names = " and ".join(header[column] for column in best)
+        raise Refusal(f"{names} may both be meant, expected {option}=COLUMN")
+    return best[0] if best else None
+
+
+def first_latency(rows: list[Row], columns: slice) -> tuple[str, int]:
+    """Returns the first cell of these columns that has a value, and its line."""
+    cells = ((cell, line) for line, row in rows for cell in row[columns])
+    return next((found for found in cells if not is_missing(found[0])), ("", 0))
+
+
+def unit_and_kind(name: str, example: str, line: int, options: Namespace) -> tuple[str | None, str]:
+    """Returns the unit and the kind of latencies, as the options or the column's name say."""
+    unit, kind = options.unit or unit_in(name), options.kind or kind_in(name)
+    unknown = {}
+    if not unit and example[-1:].isdigit():  # otherwise the cells have units
+        unknown["--unit=ms"] = f"the unit of latency {example!r}"
+    if not kind:
+        unknown["--kind=rtt"] = "whether latencies are round trips or one-way"
+    if unknown:
+        raise Refusal(f"the file does not say {' nor '.join(unknown.values())}, "
+                      f"expected options such as {' '.join(unknown)}", line)
+    return unit, kind or ""

@@ -1,0 +1,145 @@
+"""Recordings of heartbeats or probes: a table with a row for each."""
+
+from argparse import Namespace
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+
+from .clock import Clock
+from .columns import column_of, listed
+from .program import Refusal, at_line, note
+from .servers import Servers
+from .table import read_rows
+from .values import is_missing, unit_in
+
+WORDS = {
+    "seq": ["seq", "sequence", "seqno", "seqnr", "seqnum"],
+    "sent": ["sent", "send", "tx"],
+    "arrived": ["arrived", "arrival", "received", "receive", "recv", "rx"],
+    "observer": ["observer"],
+    "target": ["target"],
+}
+# Columns that tell whose heartbeats are whose, if the user says so.
+HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "address", "ip", "from", "to",
+         "source", "src", "sender", "destination", "dest", "dst", "receiver"}
+
+Pair = tuple[int, ...]  # observer and target, or nothing
+
+
+@dataclass
+class _Past:
+    """What the rows of one pair have told so far."""
+
+    count: int = 0
+    number: int = 0  # of the last row
+    sent: Decimal | None = None  # likewise
+    arrived: Decimal | None = None  # of the last row that has an arrival
+    digits: int = 0  # of that arrival
+    least: Decimal = Decimal("Infinity")  # of the delays
+
+
+class _Lines:
+    """Tells whether the line that was read last has no end, and so may be cut off."""
+
+    def __init__(self, lines: Iterable[str]) -> None:
+        self._lines, self.open = lines, 0  # its number
+
+    def __iter__(self) -> Iterator[str]:
+        for number, line in enumerate(self._lines, 1):
+            self.open = self.open if line.endswith("\n") else number
+            yield line
+
+
+def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None = None) -> Iterator[str]:
+    """Yields the lines of a heartbeats.csv, one for each row that it reads."""
+    text = _Lines(lines)
+    separator, rows = read_rows(text)
+    line, header = next(rows)
+    with at_line(line):
+        columns, given = _columns(header, options)
+    units = {name: options.unit or unit_in(header[columns[name]]) for name in ("sent", "arrived")}
+    clock = Clock(units, separator)
+    known = servers or Servers(next(iter(given.values()), None))
+    has_pairs = "target" in columns or "target" in given
+    yield "observer,target,seq,sent_s,arrived_s" if has_pairs else "seq,sent_s,arrived_s"
+
+    pasts: defaultdict[Pair, _Past] = defaultdict(_Past)
+    hosts = {column: "" for column, name in enumerate(header)
+             if not has_pairs and name.lower() in HOSTS and column not in columns.values()}
+
+    def read(cells: list[str], may_be_cut: bool) -> str:
+        if len(cells) <= max(columns.values()) or any(cells[len(header):]):
+            raise Refusal(f"{len(cells)} cells, expected {len(header)} as in the header")
+        _check_hosts(header, cells, hosts)
+        named = {name: cells[column] for name, column in columns.items()}
+        pair = tuple(given.get(name) or known.number(name, named[name])
+                     for name in ("observer", "target") if has_pairs)
+        past = pasts[pair]
+        sent = clock.read("sent", named["sent"])
+        number = _whole(named["seq"]) if "seq" in named else past.count
+        if past.sent is not None and sent < past.sent and number >= past.number:
+            raise Refusal(f"sent at {sent} after {past.sent}, expected rows in the order of sending, or seq "
+                          "in that order")
+        is_lost = is_missing(named["arrived"]) or named["arrived"] == options.lost
+        arrived = None if is_lost else clock.read("arrived", named["arrived"])
+        is_short = may_be_cut and len(named["arrived"]) < past.digits
+        if is_short and arrived is not None and arrived - sent < past.least:
+            raise Refusal("an arrival that lacks digits")
+        if arrived is not None and arrived in (0, -1) and arrived < sent and (past.arrived or 0) >= 0:
+            note("arrivals at 0 or -1 count as lost")
+            arrived = None
+        past.count, past.number, past.sent = past.count + 1, number, sent
+        if arrived is not None:
+            past.arrived, past.digits = arrived, len(named["arrived"])
+            past.least = min(past.least, arrived - sent)
+        times = [f"{sent:f}", "" if arrived is None else f"{arrived:f}"]
+        return ",".join([*map(str, pair), str(number), *times])
+
+    for line, cells in rows:
+        may_be_cut = line == text.open and any(past.count for past in pasts.values())
+        try:
+            with at_line(line):
+                yield read(cells, may_be_cut)
+        except Refusal:
+            if not may_be_cut:
+                raise
+            note("the last row is cut off, and left out")
+    if not pasts:
+        raise Refusal("no heartbeats, expected a row for each below the header")
+    if known.names:
+        names = ", ".join(f"{number} is {name}" for name, number in known.names.items())
+        note(f"servers have numbers: {names}")
+
+
+def _columns(header: list[str], options: Namespace) -> tuple[dict[str, int], dict[str, int]]:
+    """Returns the columns that there are, and the servers whose number the user gave for all rows."""
+    chosen = {name: getattr(options, name) for name in WORDS}
+    given = {name: int(chosen.pop(name)) for name in ("observer", "target")
+             if chosen[name] and chosen[name].isdecimal() and chosen[name] not in header}
+    found = {name: column_of(header, WORDS[name], choice, f"--{name}") for name, choice in chosen.items()}
+    columns = {name: column for name, column in found.items() if column is not None}
+    needed = ["sent", "arrived"]
+    if given or "target" in columns or "observer" in columns:
+        needed += [name for name in ("observer", "target") if name not in given]
+    for name in needed:
+        if name not in columns:
+            raise Refusal(f"no column for {name} among {listed(header)}, expected --{name}=COLUMN")
+    return columns, given
+
+
+def _check_hosts(header: list[str], cells: list[str], hosts: dict[int, str]) -> None:
+    """Refuses heartbeats of several hosts, which would become those of one."""
+    for column, first in hosts.items():
+        name, host = header[column], cells[column] if column < len(cells) else ""
+        if first and host and host != first:
+            raise Refusal(f"{name} {host!r} after {first!r}, expected --target={name} --observer=1 if these "
+                          "are several servers, or --target=2 --observer=1 if they are one")
+        hosts[column] = first or host
+
+
+def _whole(text: str) -> int:
+    whole, _, rest = text.partition(".")
+    if not whole.isdecimal() or rest.strip("0"):
+        raise Refusal(f"seq {text!r}, expected a whole number")
+    return int(whole)

@@ -1,0 +1,35 @@
+"""The options that all tools have, and those of all importers."""
+
+import argparse
+import sys
+from typing import IO, NoReturn
+
+from .. import __version__
+from .output import output
+from .program import stop
+
+
+class Options(argparse.ArgumentParser):
+    """Takes the text of --help as it is written, and refuses options in one line."""
+
+    def __init__(self, description: str, after: str = "") -> None:
+        super().__init__(sys.argv[0], description=description, epilog=after, allow_abbrev=False,
+                         formatter_class=argparse.RawDescriptionHelpFormatter)
+        self.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
+
+    def error(self, message: str) -> NoReturn:
+        stop(f"{message}; --help lists the options")
+
+    def print_help(self, file: IO[str] | None = None) -> None:
+        with output() as out:
+            super().print_help(file or out)
+
+
+class Parser(Options):
+    """Of an importer."""
+
+    def __init__(self, description: str, examples: str, takes_several: bool = False) -> None:
+        super().__init__(description, examples)
+        self.add_argument("file", metavar="FILE", help="file to read").nargs = "+" if takes_several else None
+        self.add_argument("--out", metavar="FILE",
+                          help="file to write when all is converted, instead of standard output")

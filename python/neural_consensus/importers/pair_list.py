@@ -1,0 +1,123 @@
+"""Lists with a row for each measurement of a pair of places, or for each link."""
+
+from argparse import Namespace
+from decimal import Decimal
+from statistics import median
+
+from .columns import LATENCY, LOSS, RATE, TIME, column_of, first_latency, listed, unit_and_kind
+from .graph import Graph, Place
+from .latencies import Latencies, Pair, link_between
+from .names import Spellings
+from .program import Refusal, at_line, note
+from .table import Row
+from .trace import Sample, Trace
+from .values import Numbers, is_missing, latency, loss, moment_of, plain, rate, rate_unit_in, unit_in
+
+OWN_HEADERS = (["from", "to", "delay", "rate", "loss"], ["time", "from", "to", "rtt", "loss"],
+               ["time", "from", "to", "delay", "loss"])
+YEAR_2000, YEAR_2100 = 36526, 73051  # days since 1900
+PING_SUMMARY = {"min", "avg", "max", "mdev"}
+
+
+class PairList:
+    def __init__(self, rows: list[Row], numbers: Numbers, options: Namespace, start: int, end: int) -> None:
+        (line, self._header), *self._rows = rows
+        self._numbers = numbers
+        self._start, self._end = start, end
+        names = self._without(self._header, start, end)
+        self._time = column_of(names, TIME, options.time, "--time")
+        self._loss = column_of(names, LOSS, options.loss, "--loss")
+        self._rate = column_of(self._without(names, self._loss), RATE, options.rate, "--rate")
+        self._rate_unit = options.rate_unit or rate_unit_in(self._header[self._rate or 0])
+        names = self._without(names, self._time, self._loss, self._rate)
+        found = column_of(names, LATENCY, options.latency, "--latency")
+        if found is None:
+            raise Refusal(f"no latencies in columns {listed(self._header)}, expected --latency=COLUMN", line)
+        self._latency = found
+        if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
+            note("min, avg, max and mdev are those of ping: round trips in ms")
+            options = Namespace(unit="ms", kind=options.kind or "rtt")
+        example = first_latency(self._rows, slice(found, found + 1))
+        self._unit, self._kind = unit_and_kind(names[found], *example, options)
+        self._is_own = [name.lower() for name in self._header] in OWN_HEADERS
+        self._time_unit = "s" if self._is_own else unit_in(self._header[self._time or 0])
+
+    @staticmethod
+    def _without(names: list[str], *columns: int | None) -> list[str]:
+        return ["" if column in columns else name for column, name in enumerate(names)]
+
+    def read(self) -> Graph | Latencies | Trace:
+        """Returns a trace if pairs were measured several times, and links if they have rates."""
+        spellings = Spellings()
+        samples: dict[Pair, list[Sample]] = {}
+        rates: dict[Pair, int | None] = {}
+        for line, cells in self._rows:
+            pair = spellings.first(cells[self._start]), spellings.first(cells[self._end])
+            if self._is_own and cells == self._header:
+                continue  # files of several hosts, one behind the other
+            if not all(pair):
+                raise Refusal("a row without two places, expected one for each pair", line)
+            with at_line(line):
+                samples.setdefault(pair, []).append(self._sample(cells))
+                speed = self._cell(cells, self._rate)
+                rates[pair] = rate(speed, self._rate_unit) if speed else None
+        if self._time is not None and any(len(measured) > 1 for measured in samples.values()):
+            if not self._is_own:
+                _lose_zeros(samples)
+            _refuse_days([sample.time for measured in samples.values() for sample in measured])
+            return Trace(self._kind, samples, self._is_own)
+        latencies, losses = _typical(samples)
+        places = list({place: None for pair in samples for place in pair})
+        if self._rate is None:
+            return Latencies(self._kind, places, latencies, losses, self._is_own)
+        links = [link_between(pair, self._kind, latencies.get(pair), losses.get(pair, Decimal(0)), speed)
+                 for pair, speed in rates.items()]
+        return Graph({place: Place(place) for place in places}, links, self._is_own)
+
+    def _cell(self, cells: list[str], column: int | None) -> str:
+        return "" if column is None or is_missing(cells[column]) else cells[column]
+
+    def _sample(self, cells: list[str]) -> Sample:
+        text, lost, at = (self._cell(cells, column) for column in (self._latency, self._loss, self._time))
+        found = latency(text, self._unit, self._numbers) if text else None
+        share = loss(lost, self._header[self._loss or 0]) if lost else Decimal(0)
+        if at and found is None:
+            share = Decimal(1)  # what was sent and has no latency did not arrive
+        return Sample(moment_of(at, self._time_unit, self._numbers) if at else Decimal(0), found, share)
+
+
+def _lose_zeros(samples: dict[Pair, list[Sample]]) -> None:
+    """Monitoring systems write a lost ping as 0. It is a rounded latency only beside others that are hardly
+    more."""
+    for pair, measured in samples.items():
+        others = [sample.latency for sample in measured if sample.latency]
+        digits = [len(plain(latency).partition(".")[2]) for latency in others]
+        if pair[0] != pair[1] and (not others or min(others).scaleb(max(digits)) > 2):
+            for sample in measured:
+                if sample.latency == 0:
+                    note("latencies of 0 count as lost, such as those from {} to {}", *pair)
+                    sample.latency, sample.loss = None, Decimal(1)
+
+
+def _refuse_days(times: list[Decimal]) -> None:
+    """Spreadsheets may save a date as the days since 1900, which would be seconds here."""
+    first, last = min(times), max(times)
+    if YEAR_2000 < first < last < first + 1 and last < YEAR_2100:
+        raise Refusal(f"times from {first} to {last}, which look like the days of a spreadsheet, expected "
+                      "seconds or dates")
+
+
+def _typical(samples: dict[Pair, list[Sample]]) -> tuple[dict[Pair, Decimal], dict[Pair, Decimal]]:
+    """Returns the median latency of each pair, and the mean losses that are not 0."""
+    latencies: dict[Pair, Decimal] = {}
+    losses: dict[Pair, Decimal] = {}
+    for pair, measured in samples.items():
+        if len(measured) > 1:
+            note("of several rows for a pair, the median counts; --time=COLUMN makes a trace of them")
+        known = [sample.latency for sample in measured if sample.latency is not None]
+        lost = sum((sample.loss for sample in measured), Decimal(0)) / len(measured)
+        if known:
+            latencies[pair] = median(known)
+        if lost:
+            losses[pair] = round(lost, 6)
+    return latencies, losses

@@ -1,0 +1,140 @@
+"""Files as text: packed by gzip or not, in UTF-8, UTF-16 or Windows-1252, with any line ends."""
+
+import codecs
+import contextlib
+import gzip
+import io
+import re
+import unicodedata
+import zlib
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+from .program import Refusal, note
+
+MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
+PACKED = {
+    b"PK\x03\x04": "a spreadsheet or zip archive, expected text: save the sheet as CSV",
+    b"BZh": "compressed by bzip2, expected text or gzip: unpack it with bunzip2",
+    b"\xfd7zXZ": "compressed by xz, expected text or gzip: unpack it with unxz",
+    b"(\xb5/\xfd": "compressed by zstd, expected text or gzip: unpack it with unzstd",
+    b"%PDF": "a PDF file, expected text",
+    b"\x89HDF": "an HDF5 file, expected text",
+}
+START = 4096  # bytes that tell an encoding
+
+
+def encoding_of(start: bytes) -> str:
+    """Tells the encoding by the first bytes of a file, and refuses what is no text."""
+    if not start.strip():
+        raise Refusal("the file is empty, expected a file with data")
+    for magic, what in PACKED.items():
+        if start.startswith(magic):
+            raise Refusal(what)
+    for mark, encoding in MARKS.items():
+        if start.startswith(mark):
+            return encoding
+    # UTF-16 without a mark: every other byte of Latin text is 0.
+    if start[1::2].count(0) > len(start) / 4:
+        return "utf-16-le"
+    return "utf-16-be" if start[::2].count(0) > len(start) / 4 else "utf-8"
+
+
+@contextlib.contextmanager
+def _reading() -> Iterator[None]:
+    try:
+        yield
+    except (EOFError, gzip.BadGzipFile, zlib.error):
+        raise Refusal("the gzip data is damaged or cut off, expected a whole file") from None
+    except OSError as error:
+        raise Refusal(f"{error.strerror}, expected a file to read") from None
+
+
+@contextlib.contextmanager
+def _open(path: str) -> Iterator[io.BufferedReader | gzip.GzipFile]:
+    with open(path, "rb") as file:
+        yield gzip.GzipFile(fileobj=file) if file.peek(2).startswith(b"\x1f\x8b") else file
+
+
+def unpacked(path: Path | str) -> bytes:
+    """The bytes of a file that may still be written."""
+    with _reading(), _open(str(path)) as file:
+        return _Growing(file).readall()
+
+
+def start_of(path: Path | str) -> bytes:
+    """The first megabyte of the same."""
+    with _reading(), _open(str(path)) as file:
+        return io.BufferedReader(_Growing(file)).read(1 << 20)
+
+
+class _Growing(io.RawIOBase):
+    """Ends where gzip data is cut off, as in a file that is still being written."""
+
+    def __init__(self, file: io.BufferedReader | gzip.GzipFile) -> None:
+        self._file = file
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, to: Any) -> int:
+        try:
+            return self._file.readinto1(to)
+        except EOFError:
+            note("the gzip data is cut off, as in a file that is still being written: it is read up to there")
+            return 0
+
+
+def _decoded(data: bytes) -> str:
+    encoding = encoding_of(data[:START])
+    try:
+        return data.decode(encoding)
+    except UnicodeDecodeError as error:
+        # Windows writes what ping prints in one of many code pages. Only ASCII letters of it matter.
+        if re.search(rb"\d ?[^\d\s]+ TTL=\d", data):
+            return data.decode("ascii", errors="replace")
+        line = data.count(b"\n", 0, error.start) + 1
+        text = data.decode("cp1252", errors="replace")
+        # Where other letters are valid UTF-8, a single byte is damaged.
+        if encoding != "utf-8" or "\ufffd" in text or not data.decode(errors="ignore").isascii():
+            raise Refusal("bytes that are no text, expected UTF-8, UTF-16 or Windows-1252", line) from None
+        word = re.search(r"\w*[^\x00-\x7f]\w*", text)
+        note(f"read as Windows-1252, since the file is not UTF-8: {word[0] if word else ''!r} in line {line}")
+        return text
+
+
+def read_text(path: str) -> str:
+    """Returns a whole file with one kind of line end and of blank, and accents as parts of their letters."""
+    with _reading(), _open(path) as file:
+        return _cleaned(_decoded(file.read()))
+
+
+def _cleaned(text: str) -> str:
+    text = text.replace("\r\n", "\n").replace("\r", "\n").replace("\xa0", " ")
+    return unicodedata.normalize("NFC", text)
+
+
+def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> str | Iterator[str]:
+    """Returns a whole log, or the lines of another file, which may be long. Its start tells which of them
+    it is, as a pipe can be read only once."""
+    with _reading(), contextlib.ExitStack() as stack:
+        file = stack.enter_context(_open(path))
+        start = file.peek(START)
+        if is_log(_cleaned(start.decode(encoding_of(start), errors="replace"))):
+            return _cleaned(_decoded(file.read()))
+        closing = stack.pop_all()
+    return _lines(file, closing)
+
+
+def _lines(file: io.BufferedReader | gzip.GzipFile, closing: contextlib.ExitStack) -> Iterator[str]:
+    """Yields the lines of a file. Its start tells the encoding."""
+    with _reading(), closing:
+        start = file.peek(START)
+        encoding = encoding_of(start)
+        try:
+            codecs.getincrementaldecoder(encoding)().decode(start)
+        except UnicodeDecodeError:
+            encoding = "cp1252"
+        with io.TextIOWrapper(io.BufferedReader(_Growing(file)), encoding, errors="surrogateescape") as lines:
+            yield from lines

@@ -1,0 +1,269 @@
+"""The file of a sweep: which runs it asks for, and what the picture shows."""
+
+import hashlib
+import itertools
+import json
+import re
+import subprocess
+import tempfile
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+
+import yaml  # type: ignore
+
+from neural_consensus.sweep.figures import FIGURES
+from neural_consensus.texts import seconds
+
+KEYS = ("options", "seeds", "plot")
+PLOT_KEYS = ("x", "y", "panels")
+MOST_SEEDS = 10000
+OWN = {"RngRun": "seeds", "out": None, "quiet": None, "help": None, "write-config": None}  # set by the sweep
+
+
+class Mistake(Exception):
+    """What is wrong with the file, after its name and line."""
+
+
+@dataclass(frozen=True)
+class Value:
+    """One value of an option: how tables call it, and what the program is given, any number of times."""
+
+    label: str
+    given: tuple[str, ...]
+    line: int
+    is_group: bool = False  # whether it sets several options, each as NAME=VALUE
+
+
+@dataclass(frozen=True)
+class Plot:
+    x: str
+    y: list[str]  # empty for those that were measured of the usual ones
+    panels: str
+
+
+@dataclass(frozen=True)
+class Run:
+    labels: dict[str, str]  # of the options that vary
+    seed: int
+    options: list[str]
+
+
+@dataclass(frozen=True)
+class Sweep:
+    options: dict[str, list[Value]]
+    seeds: list[int]
+    plot: Plot
+
+    @property
+    def varying(self) -> list[str]:
+        return [name for name, values in self.options.items() if len(values) > 1]
+
+    def runs(self) -> Iterator[Run]:
+        for values in itertools.product(*self.options.values()):
+            chosen = dict(zip(self.options, values))
+            labels = {name: chosen[name].label for name in self.varying}
+            for seed in self.seeds:
+                yield Run(labels, seed, [*arguments(chosen), f"--RngRun={seed}"])
+
+
+def arguments(chosen: dict[str, Value]) -> list[str]:
+    """As consensus-scenario takes them: a switch without its value, unlike an attribute of ns-3."""
+    found = []
+    for name, value in chosen.items():
+        if value.is_group:
+            grouped = {part: Value("", (text,), value.line)
+                       for part, text in (each.split("=", 1) for each in value.given)}
+            found += arguments(grouped)
+            continue
+        for text in value.given:
+            if text not in ("true", "false") or "::" in name:
+                found.append(f"--{name}={text}")
+            elif text == "true":
+                found.append(f"--{name}")
+    return found
+
+
+def mistake(node: yaml.Node, text: str) -> Mistake:
+    return Mistake(f"{node.start_mark.line + 1}: {text}")
+
+
+def text_of(node: yaml.Node, what: str) -> str:
+    if not isinstance(node, yaml.ScalarNode) or not node.value:
+        raise mistake(node, f"{what}: expected a single value")
+    return node.value
+
+
+def texts_of(node: yaml.Node, what: str) -> list[str]:
+    """Of a list, or of a single value."""
+    return [text_of(item, what) for item in (node.value if isinstance(node, yaml.SequenceNode) else [node])]
+
+
+def given_of(node: yaml.Node, what: str) -> tuple[str, ...]:
+    """The same as options have it: YAML knows switches as yes, True or off, too."""
+    items = node.value if isinstance(node, yaml.SequenceNode) else [node]
+    switches = yaml.SafeLoader.bool_values
+    return tuple(str(switches[text.lower()]).lower() if item.tag == "tag:yaml.org,2002:bool" else text
+                 for text, item in zip(texts_of(node, what), items))
+
+
+def entries(node: yaml.Node, what: str, known: tuple[str, ...] | None = None) -> dict[str, yaml.Node]:
+    if not isinstance(node, yaml.MappingNode):
+        raise mistake(node, f"{what}: expected lines NAME: VALUE")
+    found: dict[str, yaml.Node] = {}
+    for key, value in node.value:
+        name = text_of(key, what)
+        if known and name not in known:
+            raise mistake(key, f"{what}: unknown key '{name}', expected {', '.join(known)}")
+        if name in found:
+            raise mistake(key, f"{what}: '{name}' is there twice")
+        found[name] = value
+    return found
+
+
+def value_of(name: str, label: str, node: yaml.Node) -> Value:
+    """What one run gets: texts for an option, or several options that change together."""
+    line = node.start_mark.line + 1
+    if not isinstance(node, yaml.MappingNode):
+        return Value(label, given_of(node, name), line)
+    group = [f"{option}={text}" for option, item in entries(node, name).items()
+             for text in given_of(item, option)]
+    return Value(label, tuple(group), line, is_group=True)
+
+
+def values_of(name: str, node: yaml.Node) -> list[Value]:
+    """A value, a list of values, or values with names. A list in place of a value gives the option several
+    times."""
+    if isinstance(node, yaml.MappingNode):
+        named = list(entries(node, name).items())
+    else:
+        items = node.value if isinstance(node, yaml.SequenceNode) else [node]
+        named = [(" ".join(texts_of(item, name)) or "none", item) for item in items]
+    if not named:
+        raise mistake(node, f"{name}: expected at least one value")
+    values = [value_of(name, label, item) for label, item in named]
+    for place, value in enumerate(values):
+        if value.label in [other.label for other in values[:place]]:
+            raise Mistake(f"{value.line}: {name}: '{value.label}' is there twice")
+    return values
+
+
+def seeds_of(node: yaml.Node) -> list[int]:
+    """The numbers from 1 on for a single number, or those of a list."""
+    numbers = []
+    for text in texts_of(node, "seeds"):
+        if not re.fullmatch(r"[0-9]{1,18}", text):
+            raise mistake(node, f"seeds: '{text}' is not a whole number")
+        numbers.append(int(text))
+    if isinstance(node, yaml.ScalarNode):
+        if numbers[0] > MOST_SEEDS:
+            raise mistake(node, f"seeds: expected at most {MOST_SEEDS}")
+        numbers = list(range(1, numbers[0] + 1))
+    if not numbers or len(set(numbers)) < len(numbers):
+        raise mistake(node, "seeds: expected how many there are, or a list of different ones")
+    return numbers
+
+
+def plot_of(node: yaml.Node | None, options: dict[str, list[Value]]) -> Plot:
+    """If the file leaves it open, x is the first option that varies, and the third one has panels."""
+    given = entries(node, "plot", PLOT_KEYS) if node else {}
+    vary = [name for name, values in options.items() if len(values) > 1]
+    watched = [name for name in ("detector",) if name not in vary and {"detector", "act-on"} & set(options)]
+    places = {}
+    for place in ("x", "panels"):
+        if place in given:
+            places[place] = text_of(given[place], place)
+            if places[place] not in vary + watched:
+                expected = ", ".join(vary + watched) or "no such key, since nothing varies"
+                raise mistake(given[place], f"plot: '{places[place]}' does not vary, expected {expected}")
+    if "x" in places and places["x"] == places.get("panels"):
+        raise mistake(given["panels"], "plot: expected different options for x and panels")
+    free = [name for name in vary if name not in places.values()]
+    if "x" not in places:
+        places["x"] = free.pop(0) if free else ""
+    if "panels" not in places:
+        places["panels"] = free[1] if len(free) > 1 else ""
+    figures = texts_of(given["y"], "y") if "y" in given else []
+    for figure in figures:
+        if figure not in FIGURES:
+            raise mistake(given["y"], f"plot: unknown figure '{figure}', expected {', '.join(FIGURES)}")
+    return Plot(places["x"], figures, places["panels"])
+
+
+def read(text: str) -> Sweep:
+    """Raises a Mistake with the line."""
+    try:
+        root = yaml.compose(text, Loader=yaml.SafeLoader)
+    except yaml.MarkedYAMLError as error:
+        mark = error.problem_mark or error.context_mark
+        raise Mistake(f"{mark.line + 1 if mark else 1}: {error.problem}") from None
+    except yaml.YAMLError as error:
+        raise Mistake(f"1: {str(error).splitlines()[0]}") from None
+    if root is None:
+        raise Mistake(f"1: the file is empty, expected {', '.join(KEYS)}")
+    given = entries(root, "sweep", KEYS)
+    if "options" not in given:
+        raise mistake(root, "expected 'options' with those of consensus-scenario")
+    options = {}
+    for name, node in entries(given["options"], "options").items():
+        if name in OWN:
+            instead = f": give '{OWN[name]}' beside 'options'" if OWN[name] else ""
+            raise mistake(node, f"options: the sweep sets --{name} itself{instead}")
+        options[name] = values_of(name, node)
+    seeds = seeds_of(given["seeds"]) if "seeds" in given else [1]
+    return Sweep(options, seeds, plot_of(given.get("plot"), options))
+
+
+def check(sweep: Sweep, complaint: Callable[[list[str]], str]) -> None:
+    """Lets the program look at each value, next to the first values of all other options."""
+    first = {name: values[0] for name, values in sweep.options.items()}
+    for value in sweep.options.get("duration", []):
+        try:
+            seconds(value.given[0])
+        except (AttributeError, IndexError, ValueError):
+            text = f"duration: '{value.label}' is not a time such as 20s or 150ms"
+            raise Mistake(f"{value.line}: {text}") from None
+    short = {name: value for name, value in first.items() if name != "duration"}
+    said = complaint(arguments(short))
+    if said:
+        to_blame = [own for name, own in short.items() if f"--{name}'" in said or f"--{name}:" in said]
+        to_blame += [value for value in short.values() if any(f'"{text}"' in said for text in value.given)]
+        raise Mistake(f"{to_blame[0].line if to_blame else 1}: {said}")
+    for name in short:
+        for value in sweep.options[name][1:]:
+            said = complaint(arguments({**short, name: value}))
+            if said:
+                raise Mistake(f"{value.line}: {said}")
+
+
+def with_stack(options: list[str]) -> list[str]:
+    """Runs do without the IP stack wherever that applies, unless the sweep names a stack."""
+    is_named = any(option.startswith("--stack=") for option in options)
+    return options if is_named else ["--stack=auto", *options]
+
+
+def complaint_of(program: str) -> Callable[[list[str]], str]:
+    """What the program says of options that it cannot use, from a run that ends at once."""
+
+    def complaint(options: list[str]) -> str:
+        with tempfile.TemporaryDirectory() as folder:
+            command = [program, "--quiet", "--duration=1ms", f"--out={folder}", *options]
+            done = subprocess.run(command, capture_output=True, text=True)
+        lines = done.stderr.strip().splitlines() or [f"{program} ended with status {done.returncode}"]
+        return lines[-1].removeprefix("consensus-scenario: ") if done.returncode else ""
+
+    return complaint
+
+
+@lru_cache(maxsize=None)
+def digest_of(path: str) -> str:
+    """Of a file that an option may name; nothing if there is none."""
+    return hashlib.sha256(Path(path).read_bytes()).hexdigest() if Path(path).is_file() else ""
+
+
+def folder_of(run: Run, build: str) -> str:
+    """The name of a run's folder: another one for other options, programs, or contents of files that the
+    options name."""
+    files = [digest_of(part) for option in run.options for part in re.split("[=,:]", option) if part]
+    return hashlib.sha256(json.dumps([build, run.options, files]).encode()).hexdigest()[:16]
