@@ -4,6 +4,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts/build.sh
-ctest --test-dir build --parallel "$(nproc)" --output-on-failure --no-tests=error "$@"
+status=0
+ctest --test-dir build --parallel "$(nproc)" --output-on-failure --no-tests=error "$@" || status=$?
 sed -n 's/^-- \(Tests left out\)/\1/p' build/configure.log
 sed -n 's/^\(Tests left out\)/\1/p' build/Testing/Temporary/LastTest.log | sort -u
+exit $status
