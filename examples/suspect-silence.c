@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* Says when a stream of lines stops too long to be normal. Each line is a heartbeat:
+/* Says when a stream of lines stops too long to be normal. Each line is a heartbeat, except
+ * for what ping says when no answer came:
  *
  *   ping -i 0.2 server-2 | build/bin/suspect-silence 0.2
  *
@@ -8,6 +9,7 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -16,6 +18,31 @@ static int64_t now(void)
     struct timespec time;
     clock_gettime(CLOCK_MONOTONIC, &time);
     return time.tv_sec * 1000000000LL + time.tv_nsec;
+}
+
+/* Reads a byte, and tells whether it ends a heartbeat: 1, 0, or -1 at the end of the input. */
+static int read_heartbeat(void)
+{
+    static char line[256];
+    static size_t size;
+    const char* failures[] = {"From ", "PING ", "ping: ", "no answer", "Request timeout", "Unreachable"};
+    char byte;
+    if (read(STDIN_FILENO, &byte, 1) != 1) {
+        return -1;
+    }
+    if (byte != '\n') {
+        line[size] = byte;
+        size += size + 1 < sizeof line;
+        return 0;
+    }
+    line[size] = '\0';
+    size = 0;
+    for (size_t i = 0; i < sizeof failures / sizeof *failures; ++i) {
+        if (strstr(line, failures[i])) {
+            return 0;
+        }
+    }
+    return 1;
 }
 
 int main(int argc, char** argv)
@@ -30,6 +57,7 @@ int main(int argc, char** argv)
     hd_peer* peer = hd_watch(observer, 1, now());
     struct pollfd input = {.fd = STDIN_FILENO, .events = POLLIN};
     int suspected = 0;
+    int heard = 0;
     for (uint64_t number = 1;;) {
         /* Until a line comes, or its time is over. */
         int64_t left = (hd_deadline(peer) - now()) / 1000000 + 1;
@@ -39,9 +67,9 @@ int main(int argc, char** argv)
                 hd_why(peer, now(), text, sizeof text);
                 printf("suspected: %s\n", text);
             }
-        } else if (read(STDIN_FILENO, text, sizeof text) <= 0) {
+        } else if ((heard = read_heartbeat()) < 0) {
             break;
-        } else {
+        } else if (heard) {
             int64_t arrived = now();
             hd_heard(peer, number++, arrived, arrived);
             if (suspected) {

@@ -29,7 +29,8 @@ endif()
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 add_library(nc-hosts STATIC
-  message.cc metrics-server.cc packed-table.cc pulse.cc session.cc watcher.cc watcher-words.cc)
+  addresses.cc message.cc metrics-server.cc outlet.cc packed-table.cc pulse.cc recorder.cc recording-files.cc
+  session.cc watcher.cc watcher-routes.cc watcher-words.cc worker.cc)
 target_include_directories(nc-hosts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(nc-hosts PUBLIC heartbeat-detector Boost::headers
   PRIVATE nc-codec nc-options OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)

@@ -55,6 +55,10 @@ hd_open(const char* detector, int64_t period, char* error, size_t size)
         {
             throw std::invalid_argument("period: expected a time above 0");
         }
+        if (!detector)
+        {
+            throw std::invalid_argument("detector: expected a name, such as neural");
+        }
         auto observer = std::make_unique<hd_observer>();
         observer->spec = ParseDetectorSpec(detector);
         observer->period = Nanos(period);
@@ -85,6 +89,10 @@ hd_close(hd_observer* observer)
 hd_peer*
 hd_watch(hd_observer* observer, uint32_t id, int64_t now)
 {
+    if (!observer)
+    {
+        return nullptr;
+    }
     auto peer = std::make_unique<hd_peer>();
     peer->observer = observer;
     peer->id = id;
@@ -98,6 +106,10 @@ hd_watch(hd_observer* observer, uint32_t id, int64_t now)
 void
 hd_forget(hd_peer* peer)
 {
+    if (!peer)
+    {
+        return;
+    }
     auto& peers = peer->observer->peers;
     peers.erase(std::find_if(peers.begin(), peers.end(), [peer](const auto& each) {
         return each.get() == peer;
@@ -107,6 +119,10 @@ hd_forget(hd_peer* peer)
 void
 hd_heard(hd_peer* peer, uint64_t number, int64_t sent, int64_t now)
 {
+    if (!peer)
+    {
+        return;
+    }
     PeerArrival heartbeat;
     heartbeat.peer = peer->id;
     heartbeat.sequence = number;
@@ -120,6 +136,10 @@ hd_heard(hd_peer* peer, uint64_t number, int64_t sent, int64_t now)
 int
 hd_heap(hd_peer* peer, double young, double old)
 {
+    if (!peer)
+    {
+        return -1;
+    }
     peer->heap.reset();
     if (!(young >= 0 && young <= 1 && old >= 0 && old <= 1))
     {
@@ -132,18 +152,23 @@ hd_heap(hd_peer* peer, double young, double old)
 int
 hd_suspected(const hd_peer* peer, int64_t now)
 {
-    return peer->detector->Suspects(Nanos(now)) ? 1 : 0;
+    return peer && peer->detector->Suspects(Nanos(now)) ? 1 : 0;
 }
 
 int64_t
 hd_deadline(const hd_peer* peer)
 {
-    return peer->detector->Deadline().value_or(Nanos::max()).count();
+    return peer ? peer->detector->Deadline().value_or(Nanos::max()).count() : INT64_MAX;
 }
 
 int
 hd_why(const hd_peer* peer, int64_t now, char* text, size_t size)
 {
+    size = text ? size : 0;
+    if (!peer)
+    {
+        return std::snprintf(text, size, "not watched");
+    }
     const auto seconds = [](Nanos span) { return std::chrono::duration<double>(span).count(); };
     const double silence = seconds(Nanos(now) - peer->heard);
     const auto deadline = peer->detector->Deadline();

@@ -6,6 +6,8 @@
  * suspected, now or by when. The library starts no threads and reads no clock: all times are
  * nanoseconds since any moment, on one clock that is never set back. Calls for one observer must
  * not overlap.
+ *
+ * Each pointer may be null. No observer gives no peer, and no peer is never suspected.
  */
 #ifndef HEARTBEAT_DETECTOR_H
 #define HEARTBEAT_DETECTOR_H

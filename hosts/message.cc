@@ -48,6 +48,11 @@ Seal::Write(const Message& message) const
     boost::endian::store_big_u64(&bytes[16], message.number);
     boost::endian::store_big_s64(&bytes[24], message.clock);
     boost::endian::store_big_u64(&bytes[32], message.asker);
+    if (message.type != Message::Type::ANSWER)
+    {
+        boost::endian::store_big_u32(&bytes[32], message.sender);
+        boost::endian::store_big_u32(&bytes[36], static_cast<uint32_t>(message.period.count()));
+    }
     boost::endian::store_big_u64(&bytes[40], message.receiver);
     const auto signature = Sign(bytes.data(), SIGNED);
     std::copy_n(signature.begin(), Message::SIZE - SIGNED, bytes.begin() + SIGNED);
@@ -69,7 +74,15 @@ Seal::Read(const uint8_t* bytes, std::size_t size) const
     message.session = boost::endian::load_big_u64(bytes + 8);
     message.number = boost::endian::load_big_u64(bytes + 16);
     message.clock = boost::endian::load_big_s64(bytes + 24);
-    message.asker = boost::endian::load_big_u64(bytes + 32);
+    if (message.type == Message::Type::ANSWER)
+    {
+        message.asker = boost::endian::load_big_u64(bytes + 32);
+    }
+    else
+    {
+        message.sender = boost::endian::load_big_u32(bytes + 32);
+        message.period = std::chrono::microseconds(boost::endian::load_big_u32(bytes + 36));
+    }
     message.receiver = boost::endian::load_big_u64(bytes + 40);
     return message;
 }

@@ -3,6 +3,7 @@
 #define HOSTS_MESSAGE_H
 
 #include <array>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -22,7 +23,7 @@ namespace hosts
  * | 8 | 8 | the sender's session with the receiver: a random number of this process |
  * | 16 | 8 | number of the heartbeat, from 1; an answer has that of the question |
  * | 24 | 8 | the sender's clock, ns, signed |
- * | 32 | 8 | in an answer the session of who asked, otherwise 0 |
+ * | 32 | 8 | in an answer the session of the asker; otherwise `sender` and `period` |
  * | 40 | 8 | whom the sender means: Seal::Tag() of the name in its list |
  * | 48 | 16 | first half of the HMAC-SHA256 of all before it |
  */
@@ -44,6 +45,9 @@ struct Message
     int64_t clock{0};
     uint64_t asker{0};
     uint64_t receiver{0};
+    // Of 4 bytes each. Earlier versions send 0, and ignore them.
+    uint32_t sender{0};                 //!< the lower half of Seal::Tag() of its own name
+    std::chrono::microseconds period{}; //!< of its heartbeats
 };
 
 /** Signs messages with the key that all hosts share, and refuses those of others. */

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "packed-table.h"
 
-#include <array>
-#include <chrono>
-#include <cstdio>
+#include "model/codec/gzip-parts.h"
+#include "outlet.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <fcntl.h>
 #include <filesystem>
 #include <fstream>
-#include <optional>
 #include <sstream>
 #include <stdexcept>
-#include <string_view>
+#include <system_error>
+#include <unistd.h>
 #include <utility>
-#include <vector>
 #include <zlib.h>
 
 namespace hosts
@@ -20,14 +22,19 @@ namespace hosts
 namespace
 {
 
-constexpr int GZIP_WINDOW = 15 + 16;                //!< that of zlib, and a head as gzip's
-constexpr std::string_view GZIP("\x1f\x8b\x08", 3); //!< how each part begins
+using ns3::codec::GzipParts;
+
+constexpr std::size_t MOST_WAITING = 4U << 20U; //!< bytes: three hours of four peers
+constexpr uint64_t TAIL = 2U << 20U;            //!< bytes in which the last whole part is sought
 
 std::string
-Pack(const std::string& text)
+Pack(const std::string& text, std::string comment)
 {
     z_stream stream{};
-    deflateInit2(&stream, Z_BEST_COMPRESSION, Z_DEFLATED, GZIP_WINDOW, 9, Z_DEFAULT_STRATEGY);
+    deflateInit2(&stream, Z_BEST_COMPRESSION, Z_DEFLATED, MAX_WBITS + 16, 9, Z_DEFAULT_STRATEGY);
+    gz_header head{};
+    head.comment = comment.empty() ? nullptr : reinterpret_cast<Bytef*>(comment.data());
+    deflateSetHeader(&stream, &head);
     std::string packed(deflateBound(&stream, text.size()), '\0');
     stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
     stream.avail_in = static_cast<uInt>(text.size());
@@ -39,169 +46,105 @@ Pack(const std::string& text)
     return packed;
 }
 
-constexpr std::size_t MOST_BYTES = 64U << 20U; //!< of rows that wait for the disk
-
-/** A part, and how many bytes it takes. */
-struct Part
-{
-    std::string text;
-    std::size_t size{0};
-};
-
-/** @return the part with which the bytes begin, if it is whole */
-std::optional<Part>
-Unpack(std::string_view bytes)
-{
-    z_stream stream{};
-    inflateInit2(&stream, GZIP_WINDOW);
-    stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
-    stream.avail_in = static_cast<uInt>(bytes.size());
-    std::string text;
-    int state = Z_OK;
-    while (state == Z_OK)
-    {
-        std::array<char, 65536> piece;
-        stream.next_out = reinterpret_cast<Bytef*>(piece.data());
-        stream.avail_out = piece.size();
-        state = inflate(&stream, Z_NO_FLUSH);
-        text.append(piece.data(), piece.size() - stream.avail_out);
-    }
-    inflateEnd(&stream);
-    return state == Z_STREAM_END ? std::optional(Part{text, bytes.size() - stream.avail_in})
-                                 : std::nullopt;
-}
-
-/** The last parts of a file, the first one first. */
+/** The whole parts in the last bytes of a file. */
 struct Tail
 {
-    Tail(const std::string& path, std::size_t most)
+    Tail(const std::string& path, uint64_t size, uint64_t bytes)
+        : from(size - std::min(size, bytes)),
+          file(path, std::ios::binary),
+          parts(file.seekg(static_cast<std::streamoff>(from)), {}, true)
     {
-        constexpr std::uintmax_t LONGEST = 64U << 20U; // so much of a file is looked at
-        std::error_code none;
-        const std::uintmax_t size = std::filesystem::file_size(path, none);
-        if (none || size == 0)
-        {
-            return;
-        }
-        const std::uintmax_t from = size - std::min(size, LONGEST);
-        std::ifstream file(path, std::ios::binary);
-        file.seekg(static_cast<std::streamoff>(from));
-        std::string bytes((std::istreambuf_iterator<char>(file)), {});
-        end = from;
-        std::size_t until = bytes.size();
-        for (std::size_t at = bytes.rfind(GZIP); at != std::string::npos && parts.size() < most;
-             at = at > 0 ? bytes.rfind(GZIP, at - 1) : std::string::npos)
-        {
-            // The three bytes may also stand inside of a part. Only behind the last one may be
-            // more.
-            auto part = Unpack(std::string_view(bytes).substr(at, until - at));
-            if (part && (parts.empty() || at + part->size == until))
-            {
-                end = parts.empty() ? from + at + part->size : end;
-                parts.insert(parts.begin(), std::move(part->text));
-                until = at;
-            }
-        }
     }
 
-    std::vector<std::string> parts;
-    std::uintmax_t end{0}; //!< of the last whole part
+    uint64_t from;
+    std::ifstream file;
+    GzipParts parts;
 };
 
 } // namespace
 
 PackedTable::PackedTable(std::string path, const std::string& header)
-    : m_path(std::move(path))
+    : m_path(std::move(path)),
+      m_header(header + '\n')
+{
+    CheckHeader();
+    Tail tail(m_path, Size(), TAIL);
+    for (std::string text; tail.parts.Next(text);)
+    {
+    }
+    const uint64_t whole = tail.from + tail.parts.WholeBytes();
+    if (whole > tail.from && whole < Size())
+    {
+        std::filesystem::resize_file(m_path, whole);
+    }
+}
+
+void
+PackedTable::CheckHeader() const
 {
     std::error_code none;
-    const std::uintmax_t size = std::filesystem::file_size(m_path, none);
-    if (none || size == 0)
+    const bool isOther =
+        std::filesystem::exists(m_path, none) && !std::filesystem::is_regular_file(m_path, none);
+    std::string text = isOther ? "" : m_header;
+    if (Size() > 0)
     {
-        Add(header);
-        Write();
-        Finish();
-        return;
+        std::ifstream file(m_path, std::ios::binary);
+        GzipParts(file).Next(text);
     }
-    const Tail tail(m_path, 1);
-    if (tail.parts.empty())
+    if (text.rfind(m_header, 0) != 0)
     {
-        throw std::runtime_error(m_path + ": expected a table of watch-hosts, or no file");
-    }
-    if (tail.end < size)
-    {
-        std::filesystem::resize_file(m_path, tail.end);
-    }
-}
-
-PackedTable::~PackedTable()
-{
-    try
-    {
-        Finish();
-        Write();
-        Finish();
-    }
-    catch (const std::exception& error)
-    {
-        std::fprintf(stderr, "watch-hosts: %s\n", error.what());
+        throw std::runtime_error(m_path + ": expected a recording of watch-hosts, or no file");
     }
 }
 
 void
-PackedTable::Finish()
+PackedTable::Add(const std::string& rows, const std::string& comment)
 {
-    if (m_writing.valid())
+    if (!rows.empty() && m_waiting.size() < MOST_WAITING)
     {
-        m_writing.get();
+        m_waiting += Pack(rows, comment);
     }
-}
-
-void
-PackedTable::Add(const std::string& row)
-{
-    if (m_rows.size() > MOST_BYTES)
-    {
-        m_rows.clear(); // the disk has hung for hours
-    }
-    m_rows += row;
-    m_rows += '\n';
 }
 
 void
 PackedTable::Write()
 {
-    if (m_writing.valid() &&
-        m_writing.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
+    CheckHeader();
+    const int file = open(m_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+    const off_t size = file < 0 ? 0 : lseek(file, 0, SEEK_END);
+    const bool isWritten =
+        file >= 0 && (size > 0 || WriteAll(file, Pack(m_header, {}))) && WriteAll(file, m_waiting);
+    const int cause = errno;
+    [[maybe_unused]] const bool isWhole = isWritten || ftruncate(file, size) == 0;
+    close(file);
+    if (!isWritten)
     {
-        return; // a slow disk gets all the next time
+        throw std::system_error(cause, std::generic_category(), m_path);
     }
-    Finish();
-    if (m_rows.empty())
-    {
-        return;
-    }
-    m_writing = std::async(std::launch::async, [this, rows = std::exchange(m_rows, {})] {
-        std::ofstream file(m_path, std::ios::binary | std::ios::app);
-        file << Pack(rows) << std::flush;
-        if (!file)
-        {
-            throw std::runtime_error(m_path + ": cannot be written");
-        }
-    });
+    m_waiting = std::string();
 }
 
-void
-PackedTable::Replay(std::size_t parts,
-                    const std::function<void(const std::string&)>& listener) const
+std::string
+PackedTable::Replay(uint64_t bytes, const std::function<void(const std::string&)>& listener) const
 {
-    for (const std::string& part : Tail(m_path, parts).parts)
+    Tail tail(m_path, Size(), bytes);
+    for (std::string text; tail.parts.Next(text);)
     {
-        std::istringstream rows(part);
+        std::istringstream rows(text);
         for (std::string row; std::getline(rows, row);)
         {
             listener(row);
         }
     }
+    return tail.parts.Comment();
+}
+
+uint64_t
+PackedTable::Size() const
+{
+    std::error_code none;
+    const uint64_t size = std::filesystem::file_size(m_path, none);
+    return none ? 0 : size;
 }
 
 } // namespace hosts

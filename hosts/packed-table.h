@@ -2,9 +2,8 @@
 #ifndef HOSTS_PACKED_TABLE_H
 #define HOSTS_PACKED_TABLE_H
 
-#include <cstddef>
+#include <cstdint>
 #include <functional>
-#include <future>
 #include <string>
 
 namespace hosts
@@ -12,42 +11,43 @@ namespace hosts
 
 /**
  * A table that grows, compressed by gzip. What is written becomes a part of its own that is
- * appended at once, so that a crash costs no more than the rows since then.
+ * appended whole or not at all, so that a crash costs no more than the rows since then. Others may
+ * rename or empty the file at any time: the table then begins anew with its header.
  */
 class PackedTable
 {
   public:
     /**
-     * Opens a file, or begins one. What a crash left unfinished at its end goes.
-     * @param path of the file
-     * @param header first row of a new one
-     * @throws std::runtime_error where it is another file, or cannot be written
+     * What a crash left unfinished at the end of the file goes.
+     * @throws std::runtime_error where it is another file
      */
     PackedTable(std::string path, const std::string& header);
 
-    /** Writes what is left. */
-    ~PackedTable();
-
-    PackedTable(const PackedTable&) = delete;
-    PackedTable& operator=(const PackedTable&) = delete;
-
-    void Add(const std::string& row);
-
     /**
-     * Has the rows until now written, by a thread of its own: a slow disk holds nobody up.
-     * @throws std::runtime_error where the file could not be written the last time
+     * @param rows each with its end; they are dropped if those of hours could not be written
+     * @param comment for the head of their part, which readers of the text do not see
      */
+    void Add(const std::string& rows, const std::string& comment = {});
+
+    /** @throws std::runtime_error where the rows cannot be written; they wait for the next time */
     void Write();
 
-    /** Has somebody hear the rows of the last parts, the oldest first. */
-    void Replay(std::size_t parts, const std::function<void(const std::string&)>& listener) const;
+    /**
+     * Has a listener hear the rows in about so many bytes at the end of the file.
+     * @return the comment of the last part
+     */
+    std::string Replay(uint64_t bytes,
+                       const std::function<void(const std::string&)>& listener) const;
+
+    /** @return of the file, 0 if there is none */
+    uint64_t Size() const;
 
   private:
-    void Finish();
+    void CheckHeader() const;
 
     std::string m_path;
-    std::string m_rows;          //!< that are not written
-    std::future<void> m_writing; //!< of those before
+    std::string m_header;  //!< with its end
+    std::string m_waiting; //!< parts that are not written
 };
 
 } // namespace hosts

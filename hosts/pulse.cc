@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "pulse.h"
 
-#include <algorithm>
+#include <atomic>
 #include <cerrno>
-#include <cstring>
 #include <fcntl.h>
 #include <stdexcept>
+#include <sys/file.h>
+#include <system_error>
 #include <unistd.h>
-#include <utility>
 
 namespace hosts
 {
@@ -23,51 +23,69 @@ Now()
 
 } // namespace
 
-DiskPulse::DiskPulse(std::string path)
-    : m_path(std::move(path)),
-      m_file(open(m_path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644))
+struct DiskPulse::File
 {
-    if (m_file < 0)
+    explicit File(const std::string& name)
+        : path(name),
+          file(open(name.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644))
     {
-        throw std::runtime_error(m_path + ": " + std::strerror(errno));
+        if (file < 0 && errno != ENOSPC && errno != EDQUOT) // a full disk stops no heartbeat
+        {
+            throw std::system_error(errno, std::generic_category(), path);
+        }
+        if (flock(file, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+        {
+            close(file);
+            throw std::runtime_error(path + ": another watch-hosts writes this recording");
+        }
     }
-    m_thread = std::thread(&DiskPulse::Run, this);
+
+    ~File()
+    {
+        unlink(path.c_str());
+        close(file);
+    }
+
+    File(const File&) = delete;
+    File& operator=(const File&) = delete;
+
+    void Write()
+    {
+        const int64_t now = Now();
+        begun = now;
+        if (pwrite(file, &now, sizeof now, 0) == sizeof now)
+        {
+            fdatasync(file);
+        }
+        took = Now() - now;
+        begun = 0;
+    }
+
+    std::string path;
+    int file;
+    std::atomic<int64_t> begun{0}; //!< the write that is under way, 0 if none
+    std::atomic<int64_t> took{0};  //!< the latest one
+};
+
+DiskPulse::DiskPulse(const std::string& path)
+    : m_file(std::make_shared<File>(path))
+{
 }
 
-DiskPulse::~DiskPulse()
+void
+DiskPulse::Beat()
 {
-    m_ends = true;
-    m_thread.join();
-    close(m_file);
-    unlink(m_path.c_str());
+    if (m_worker.Backlog() == 0)
+    {
+        m_worker.Post([file = m_file] { file->Write(); });
+    }
 }
 
 DiskPulse::Nanos
 DiskPulse::Latest() const
 {
-    const int64_t begun = m_begun;
-    return Nanos(std::max<int64_t>(m_took, begun > 0 ? Now() - begun : 0));
-}
-
-void
-DiskPulse::Run()
-{
-    constexpr int STEPS = 10; // so that the end does not have to wait for long
-    for (int step = 0; !m_ends; step = (step + 1) % STEPS)
-    {
-        if (step == 0)
-        {
-            const int64_t begun = Now();
-            m_begun = begun;
-            if (pwrite(m_file, &begun, sizeof begun, 0) == sizeof begun)
-            {
-                fdatasync(m_file);
-            }
-            m_took = Now() - begun;
-            m_begun = 0;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(1000) / STEPS);
-    }
+    const int64_t begun = m_file->begun;
+    return Nanos(begun > 0 ? Now() - begun : m_file->took.load());
 }
 
 } // namespace hosts

@@ -2,39 +2,35 @@
 #ifndef HOSTS_PULSE_H
 #define HOSTS_PULSE_H
 
-#include <atomic>
+#include "worker.h"
+
 #include <chrono>
+#include <memory>
 #include <string>
-#include <thread>
 
 namespace hosts
 {
 
-/** Measures in a thread of its own how long the disk takes for a synced write, once a second. */
+/** Measures how long the disk takes for a synced write. Only one process can have its file. */
 class DiskPulse
 {
   public:
     using Nanos = std::chrono::nanoseconds;
 
-    /** @param path of a file of its own; @throws std::runtime_error where it cannot be written */
-    explicit DiskPulse(std::string path);
-    ~DiskPulse();
+    /** @throws std::runtime_error where the file cannot be made, or another process has it */
+    explicit DiskPulse(const std::string& path);
 
-    DiskPulse(const DiskPulse&) = delete;
-    DiskPulse& operator=(const DiskPulse&) = delete;
+    /** Begins a write, unless one is under way. */
+    void Beat();
 
     /** @return how long the latest write took, or has taken so far */
     Nanos Latest() const;
 
   private:
-    void Run();
+    struct File;
 
-    std::string m_path;
-    int m_file;
-    std::atomic<bool> m_ends{false};
-    std::atomic<int64_t> m_begun{0}; //!< the write that is under way, 0 if none
-    std::atomic<int64_t> m_took{0};  //!< the latest one
-    std::thread m_thread;
+    std::shared_ptr<File> m_file;
+    Worker m_worker{std::chrono::seconds(1)};
 };
 
 } // namespace hosts

@@ -5,28 +5,31 @@
 #include "watcher.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/asio/ip/host_name.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/program_options.hpp>
+#include <cerrno>
+#include <csignal>
+#include <fcntl.h>
 #include <fstream>
 #include <iostream>
-#include <iterator>
+#include <map>
 #include <set>
 #include <stdexcept>
+#include <system_error>
+#include <unistd.h>
 
 namespace
 {
 
 using namespace hosts;
 using boost::asio::ip::tcp;
-using boost::asio::ip::udp;
 namespace po = boost::program_options;
-
-constexpr const char* PORT = "9700";
 
 struct Options
 {
-    std::string key, listen, record, metrics, detector, period, name;
+    std::string key, listen, record, metrics, detector, period, name, size, keep;
     std::vector<std::string> peers;
     bool json{false};
 };
@@ -44,89 +47,103 @@ Describe(Options& options)
         "a secret that all hosts share, of at least 16 bytes; for example from\n"
         "head -c 32 /dev/urandom > FILE")(
         "listen",
-        po::value(&options.listen)->value_name("ADDRESS:PORT")->default_value("0.0.0.0:9700"),
-        "where heartbeats arrive and leave")("record",
-                                             po::value(&options.record)->value_name("FILE"),
-                                             "a recording to write or to continue, for "
-                                             "replay-detectors and --topology; FILE.host has the "
-                                             "stalls of this host and its disk")(
+        po::value(&options.listen)->value_name("ADDRESS:PORT")->default_value("[::]:9700"),
+        "where heartbeats arrive and leave; [::] is each address of IPv4 and IPv6")(
+        "record",
+        po::value(&options.record)->value_name("FILE"),
+        "a recording to write or to continue, for "
+        "replay-detectors and --topology; FILE.host has the "
+        "stalls of this host and its disk")(
+        "max-size",
+        po::value(&options.size)->value_name("SIZE")->default_value("100MB"),
+        "at which NAME.rec becomes NAME.DATE.rec, and a new file begins")(
+        "keep",
+        po::value(&options.keep)->value_name("N"),
+        "delete all but the newest N of those earlier files (default: keep all)")(
         "detector",
         po::value(&options.detector)->value_name("NAME")->default_value("neural"),
         "who decides, as NAME[:key=value,...]; neural:mistakes=0.1 is wrong once in ten hours")(
         "period",
         po::value(&options.period)->value_name("TIME")->default_value("100ms"),
-        "time between two heartbeats, the same on all hosts")(
+        "time between two heartbeats, best the same on all hosts")(
         "name",
         po::value(&options.name)->value_name("NAME")->default_value(boost::asio::ip::host_name()),
-        "what the others call this host: the recordings of all number hosts alike")(
-        "json",
-        po::bool_switch(&options.json),
-        "print a JSON object for each change")(
+        "what the others call this host")("json",
+                                          po::bool_switch(&options.json),
+                                          "print a JSON object for each change")(
         "metrics",
         po::value(&options.metrics)->value_name("ADDRESS:PORT"),
         "answer requests of Prometheus there");
     return all;
 }
 
-/** @return host and port of HOST[:PORT] or [ADDRESS]:PORT */
-std::pair<std::string, std::string>
-SplitAddress(const std::string& text)
+tcp::endpoint
+MetricsAt(const std::string& text)
 {
-    const std::size_t colon = text.rfind(':');
-    const bool isBare = colon == std::string::npos || text.find(':') != colon;
-    if (text.front() == '[' && text.find(']') != std::string::npos)
+    const Address::Found found = Address(text).Resolve();
+    if (found.endpoints.empty())
     {
-        const std::size_t end = text.find(']');
-        return {text.substr(1, end - 1), end + 1 < text.size() ? text.substr(end + 2) : PORT};
+        throw std::invalid_argument(text + ": expected HOST:PORT that can be found (" +
+                                    found.error + ")");
     }
-    return isBare ? std::make_pair(text, std::string(PORT))
-                  : std::make_pair(text.substr(0, colon), text.substr(colon + 1));
-}
-
-template <typename Protocol>
-typename Protocol::endpoint
-Resolve(boost::asio::io_context& context,
-        const std::string& text,
-        std::optional<Protocol> only = {})
-{
-    typename Protocol::resolver resolver(context);
-    boost::system::error_code error;
-    const auto [host, port] = text.empty() ? std::make_pair(text, text) : SplitAddress(text);
-    const auto found =
-        only ? resolver.resolve(*only, host, port, error) : resolver.resolve(host, port, error);
-    if (error || text.empty())
-    {
-        throw std::invalid_argument(text + ": expected HOST:PORT that can be found" +
-                                    (error ? " (" + error.message() + ")" : ""));
-    }
-    return found.begin()->endpoint();
+    return {found.endpoints.front().address(), found.endpoints.front().port()};
 }
 
 std::string
 ReadKey(const std::string& path)
 {
     constexpr std::size_t SHORTEST = 16;
+    constexpr std::size_t LONGEST = 1U << 20U;
     if (path.empty())
     {
         throw std::invalid_argument("option --key: expected a file with a secret of all hosts");
     }
     std::ifstream file(path, std::ios::binary);
-    std::string key((std::istreambuf_iterator<char>(file)), {});
-    if (key.size() < SHORTEST)
+    std::string key(LONGEST, '\0');
+    if (!file.is_open() || file.read(key.data(), LONGEST).bad())
     {
-        throw std::invalid_argument("key file " + path + ": expected at least 16 bytes");
+        throw std::system_error(errno, std::generic_category(), "cannot read the key file " + path);
     }
-    return key;
+    const auto size = static_cast<std::size_t>(file.gcount());
+    if (size < SHORTEST || size == LONGEST)
+    {
+        throw std::invalid_argument("key file " + path + ": expected 16 bytes to 1 MB");
+    }
+    return key.substr(0, size);
+}
+
+RecordingSettings
+ReadRecording(const Options& options)
+{
+    RecordingSettings settings;
+    settings.path = options.record;
+    const std::size_t end = std::min(options.size.find_first_of("kKmMgG"), options.size.size());
+    const std::string unit = boost::algorithm::to_lower_copy(options.size.substr(end));
+    const std::map<std::string, double> units{{"kb", 1e3}, {"mb", 1e6}, {"gb", 1e9}};
+    const auto number = ns3::codec::ParseAs<double>(options.size.substr(0, end));
+    if (units.count(unit) == 0 || !number || !(*number >= 1 && *number <= 1e6))
+    {
+        throw std::invalid_argument("option --max-size=" + options.size +
+                                    ": expected kB, MB or GB, such as 100MB");
+    }
+    settings.mostBytes = static_cast<uint64_t>(*number * units.at(unit));
+    settings.keep = ns3::codec::ParseAs<std::size_t>(options.keep);
+    if (!options.keep.empty() && settings.keep.value_or(0) == 0)
+    {
+        throw std::invalid_argument("option --keep=" + options.keep + ": expected 1 or more");
+    }
+    return settings;
 }
 
 WatcherSettings
-Read(const Options& options, boost::asio::io_context& context)
+Read(const Options& options)
 {
     WatcherSettings settings;
     settings.key = ReadKey(options.key);
-    settings.listen = Resolve<udp>(context, options.listen);
+    settings.listen = Address(options.listen);
     settings.detector = options.detector;
-    settings.record = options.record;
+    settings.recording = ReadRecording(options);
+    settings.name = options.name;
     settings.json = options.json;
     const auto period = ns3::codec::ParseTime(options.period);
     if (!period || *period < std::chrono::milliseconds(1) || *period > std::chrono::minutes(1))
@@ -142,23 +159,43 @@ Read(const Options& options, boost::asio::io_context& context)
     std::set<std::string> names{options.name};
     for (const std::string& peer : options.peers)
     {
-        if (!names.insert(SplitAddress(peer).first).second)
+        if (!names.insert(settings.peers.emplace_back(peer).host).second)
         {
             throw std::invalid_argument(peer + ": expected each other host once, and not this one");
         }
     }
-    const auto numberOf = [&names](const std::string& name) {
-        return static_cast<uint32_t>(std::distance(names.begin(), names.find(name))) + 1;
-    };
-    settings.name = options.name;
-    settings.id = numberOf(options.name);
-    for (const std::string& peer : options.peers)
-    {
-        const std::string name = SplitAddress(peer).first;
-        settings.peers.push_back(
-            {name, Resolve<udp>(context, peer, settings.listen.protocol()), numberOf(name)});
-    }
     return settings;
+}
+
+/** Neither a reader that goes away nor a limit of the size of files may end the process. */
+void
+GuardOutputs()
+{
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGXFSZ, SIG_IGN);
+    std::signal(SIGHUP, SIG_IGN);
+    // Where a standard file is closed, a socket or the recording would get its number.
+    int file = 0;
+    while (file >= 0 && file <= STDERR_FILENO)
+    {
+        file = open("/dev/null", O_RDWR);
+    }
+    close(file);
+}
+
+/** SIGHUP, as logrotate or a terminal sends it, has the recording written. The others end. */
+void
+AwaitSignal(boost::asio::signal_set& signals, boost::asio::io_context& context, Watcher& watcher)
+{
+    signals.async_wait([&](boost::system::error_code error, int signal) {
+        if (error || signal != SIGHUP)
+        {
+            context.stop();
+            return;
+        }
+        watcher.Flush();
+        AwaitSignal(signals, context, watcher);
+    });
 }
 
 int
@@ -189,17 +226,23 @@ Run(int argc, char* argv[])
         std::cout << described;
         return 0;
     }
+    GuardOutputs();
+    const Outlet errors = OpenOutlet(STDERR_FILENO, [](const std::string&) {});
+    const Outlet warn = [errors](const std::string& line) { errors("watch-hosts: " + line); };
+    const Outlet out = OpenOutlet(STDOUT_FILENO, [warn](const std::string& why) {
+        warn("cannot write to standard output, and goes on watching: " + why);
+    });
     boost::asio::io_context context(1);
-    Watcher watcher(context, Read(options, context), std::cout, std::cerr);
+    Watcher watcher(context, Read(options), out, warn);
     std::optional<MetricsServer> metrics;
     if (!options.metrics.empty())
     {
-        metrics.emplace(context, Resolve<tcp>(context, options.metrics), [&watcher] {
+        metrics.emplace(context, MetricsAt(options.metrics), [&watcher] {
             return watcher.Metrics();
         });
     }
-    boost::asio::signal_set ends(context, SIGINT, SIGTERM);
-    ends.async_wait([&context](auto, int) { context.stop(); });
+    boost::asio::signal_set signals(context, SIGINT, SIGTERM, SIGHUP);
+    AwaitSignal(signals, context, watcher);
     context.run();
     return 0;
 }

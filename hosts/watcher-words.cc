@@ -5,7 +5,6 @@
 
 #include <cmath>
 #include <nlohmann/json.hpp>
-#include <ostream>
 #include <sstream>
 
 namespace hosts
@@ -27,31 +26,34 @@ Watcher::Say(const Peer& peer, const std::string& event, const std::string& kind
 {
     char why[160];
     hd_why(peer.detector, at.count(), why, sizeof why);
+    const std::string means = kind == "stopped"    ? "its host runs, and watch-hosts there does not"
+                              : kind == "cut off"  ? "all are silent, so this host may be cut off"
+                              : kind == "silent"   ? "its host is down, or cannot be reached"
+                              : kind == "no route" ? peer.trouble
+                                                   : peer.details;
     if (m_settings.json)
     {
-        nlohmann::ordered_json line{{"time", ns3::codec::FormatUtcTime(at)},
-                                    {"peer", peer.host.name},
+        nlohmann::ordered_json line{{"time", ns3::codec::FormatUtcTime(at + m_shift)},
+                                    {"peer", peer.address.host},
                                     {"event", event}};
         if (event == "suspected")
         {
             line["class"] = kind;
+            line["cause"] = means;
             line["silence_s"] = Seconds(at - peer.heard);
         }
         else if (event == "trusted")
         {
             line["suspected_s"] = Seconds(at - peer.since);
         }
-        m_out << line.dump() << std::endl;
+        m_out(line.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
         return;
     }
     std::ostringstream words;
     words.precision(3);
-    words << ns3::codec::FormatUtcTime(at) << ' ' << peer.host.name << ' ';
+    words << ns3::codec::FormatUtcTime(at + m_shift) << ' ' << peer.address.host << ' ';
     if (event == "suspected")
     {
-        const char* means = kind == "stopped"   ? "its host runs, and watch-hosts there does not"
-                            : kind == "cut off" ? "all are silent, so this host may be cut off"
-                                                : "its host is down, or cannot be reached";
         words << "SUSPECTED: " << (peer.known ? why : "not heard yet") << " (" << means << ')';
     }
     else if (event == "trusted")
@@ -62,16 +64,7 @@ Watcher::Say(const Peer& peer, const std::string& event, const std::string& kind
     {
         words << "found, round trip " << 1e3 * Seconds(peer.roundTrip) << " ms";
     }
-    m_out << words.str() << std::endl;
-}
-
-void
-Watcher::WarnOfName(const Peer& peer)
-{
-    m_warnings << "watch-hosts: " << peer.host.name << " does not list this host as "
-               << m_settings.name
-               << ", so it may seem to be down or get another number in recordings;"
-               << " give --name as it is listed there" << std::endl;
+    m_out(words.str());
 }
 
 std::string
@@ -86,7 +79,7 @@ Watcher::Metrics() const
         add(name, type, help);
         for (const auto& peer : m_peers)
         {
-            text << "watch_hosts_" << name << "{peer=\"" << peer->host.name << "\"} "
+            text << "watch_hosts_" << name << "{peer=\"" << peer->address.host << "\"} "
                  << value(*peer) << '\n';
         }
     };
@@ -94,6 +87,13 @@ Watcher::Metrics() const
     forPeers("suspected", "gauge", "1 while the peer is suspected.", [](const Peer& peer) {
         return peer.suspected ? 1 : 0;
     });
+    forPeers("misconfigured",
+             "gauge",
+             "1 while its key or address is wrong.",
+             [](const Peer& peer) {
+                 return peer.suspected && (peer.kind == peer.misfit || peer.kind == "no route") ? 1
+                                                                                                : 0;
+             });
     forPeers("silence_seconds", "gauge", "Time since its last heartbeat.", [now](const Peer& peer) {
         return peer.known ? Seconds(now - peer.heard) : HUGE_VAL;
     });
@@ -110,10 +110,12 @@ Watcher::Metrics() const
     text << "watch_hosts_refused_total " << m_refused << '\n';
     add("timer_late_seconds", "gauge", "How late this host woke up in the last second, at worst.");
     text << "watch_hosts_timer_late_seconds " << Seconds(m_late) << '\n';
-    if (m_disk)
+    if (m_recorder)
     {
+        add("recording_fails", "gauge", "1 while the recording cannot be written.");
+        text << "watch_hosts_recording_fails " << m_recorder->Fails() << '\n';
         add("disk_write_seconds", "gauge", "Latest synced write on this host.");
-        text << "watch_hosts_disk_write_seconds " << Seconds(m_disk->Latest()) << '\n';
+        text << "watch_hosts_disk_write_seconds " << Seconds(m_recorder->DiskWrite()) << '\n';
     }
     return text.str();
 }

@@ -5,15 +5,10 @@
 #include "watched-peer.h"
 
 #include <algorithm>
-#include <boost/asio/buffer.hpp>
 #include <boost/asio/post.hpp>
-#include <linux/filter.h>
 #include <linux/sockios.h>
-#include <map>
-#include <ostream>
 #include <stdexcept>
 #include <sys/ioctl.h>
-#include <sys/socket.h>
 #include <utility>
 
 namespace hosts
@@ -22,90 +17,88 @@ namespace hosts
 namespace
 {
 
-using boost::asio::ip::udp;
-using ReusePort = boost::asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
-
-constexpr Nanos READING = std::chrono::seconds(1); //!< of this host's own stalls
-constexpr Nanos PART = std::chrono::minutes(1);    //!< of a recording
-constexpr std::size_t PARTS_TO_LEARN = 120;        //!< minutes of the recording, after a start
+constexpr Nanos READING = std::chrono::seconds(1);     //!< of this host's own stalls
+constexpr Nanos STEP = std::chrono::milliseconds(100); //!< of the clock, from which it is followed
+constexpr Nanos MISFIT = std::chrono::minutes(1);      //!< for which it explains a silence
+constexpr uint64_t MOST_LOST_ROWS = 36000;             //!< of one silence
 constexpr int64_t MICRO = 1000;
 
-udp::socket
-Open(boost::asio::io_context& context, const udp::endpoint& at)
+std::string
+InMilliseconds(Nanos span)
 {
-    udp::socket socket(context, at.protocol());
-    socket.set_option(ReusePort(true)); // one socket for each peer
-    socket.bind(at);
-    return socket;
-}
-
-/** Has the kernel look at what arrives, UDP's header of 8 bytes included. */
-void
-Filter(udp::socket& socket, std::vector<sock_filter> steps)
-{
-    const sock_fprog program{static_cast<uint16_t>(steps.size()), steps.data()};
-    setsockopt(socket.native_handle(), SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
+    return std::to_string(std::chrono::round<std::chrono::milliseconds>(span).count()) + "ms";
 }
 
 } // namespace
 
 Watcher::Watcher(boost::asio::io_context& context,
                  WatcherSettings settings,
-                 std::ostream& out,
-                 std::ostream& warnings)
+                 Outlet out,
+                 Outlet warn)
     : m_context(context),
       m_settings(std::move(settings)),
-      m_out(out),
-      m_warnings(warnings),
+      m_out(std::move(out)),
+      m_warn(std::move(warn)),
       m_seal(m_settings.key),
       m_tag(m_seal.Tag(m_settings.name)),
       m_epoch(std::chrono::system_clock::now().time_since_epoch() -
               std::chrono::steady_clock::now().time_since_epoch()),
-      m_observer(nullptr, &hd_close),
-      m_strangers(Open(context, m_settings.listen)),
+      m_ports(context, m_settings.listen),
       m_beat(context)
 {
-    char error[256];
-    m_observer.reset(
-        hd_open(m_settings.detector.c_str(), m_settings.period.count(), error, sizeof error));
-    if (!m_observer)
+    hd_observer* observer = ObserverOf(m_settings.period);
+    std::vector<std::string> names{m_settings.name};
+    for (const Address& address : m_settings.peers)
     {
-        throw std::runtime_error(error);
+        names.push_back(address.host);
     }
-    Filter(m_strangers, {BPF_STMT(BPF_RET | BPF_K, 0)});
-    if (!m_settings.record.empty())
+    if (!m_settings.recording.path.empty())
     {
-        m_heartbeats = std::make_unique<PackedTable>(m_settings.record, HeartbeatRow::HEADER);
-        m_host = std::make_unique<PackedTable>(m_settings.record + ".host",
-                                               "time_s,timer_late_s,disk_write_s");
-        m_disk = std::make_unique<DiskPulse>(m_settings.record + ".disk");
+        m_id = m_recorder.emplace(m_settings.recording, names, m_warn, Now()).Numbers().front();
         Learn();
     }
-    for (const WatcherSettings::Peer& host : m_settings.peers)
+    for (const Address& address : m_settings.peers)
     {
-        udp::socket socket = Open(context, m_settings.listen);
-        socket.connect(host.address);
-        // What does not begin like a message costs no more than this.
-        Filter(socket,
-               {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 8),
-                BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, Message::MAGIC, 1, 0),
-                BPF_STMT(BPF_RET | BPF_K, 0),
-                BPF_STMT(BPF_RET | BPF_K, 0xffff)});
-        m_peers.push_back(std::make_unique<Peer>(context, host, std::move(socket)));
-        Peer& peer = *m_peers.back();
-        peer.tag = m_seal.Tag(host.name);
+        Peer& peer = *m_peers.emplace_back(std::make_unique<Peer>(context, address));
+        const std::size_t place = m_peers.size();
+        peer.id = m_recorder ? m_recorder->Numbers()[place] : static_cast<uint32_t>(place);
+        peer.tag = m_seal.Tag(address.host);
+        peer.period = m_settings.period;
         peer.heard = Now();
-        peer.detector = hd_watch(m_observer.get(), host.id, peer.heard.count());
-        timespec none{};
-        ioctl(peer.socket.native_handle(), SIOCGSTAMPNS, &none); // from now on it keeps time
-        Receive(peer);
+        peer.detector = hd_watch(observer, peer.id, peer.heard.count());
+        LookUp(peer, peer.heard);
     }
-    m_read = m_written = Now();
+    m_read = Now();
     m_beat.expires_after(m_settings.period / 2);
     Beat();
 }
 
 Watcher::~Watcher() = default;
+
+void
+Watcher::Flush()
+{
+    if (m_recorder)
+    {
+        m_recorder->Write();
+    }
+}
+
+hd_observer*
+Watcher::ObserverOf(Nanos period)
+{
+    Observer& observer = m_observers.try_emplace(period, nullptr, &hd_close).first->second;
+    if (!observer)
+    {
+        char error[256];
+        observer.reset(hd_open(m_settings.detector.c_str(), period.count(), error, sizeof error));
+        if (!observer)
+        {
+            throw std::runtime_error(error);
+        }
+    }
+    return observer.get();
+}
 
 /** @return since 1970, on a clock that nobody sets */
 Nanos
@@ -119,42 +112,18 @@ void
 Watcher::Learn()
 {
     std::map<uint32_t, hd_peer*> peers;
-    m_heartbeats->Replay(PARTS_TO_LEARN, [&](const std::string& row) {
-        if (const auto heartbeat = HeartbeatRow::Read(row))
+    m_recorder->Replay([&, now = Now().count()](const HeartbeatRow& row) {
+        const int64_t arrived = row.arrived.value_or(0) * MICRO;
+        if (arrived <= now) // unless the clock was set back
         {
-            const int64_t arrived = *heartbeat->arrived * MICRO;
-            hd_peer*& peer = peers[heartbeat->target];
-            peer = peer ? peer : hd_watch(m_observer.get(), heartbeat->target, arrived);
-            hd_heard(peer, heartbeat->number, heartbeat->sent * MICRO, arrived);
+            hd_peer*& peer = peers[row.target];
+            peer = peer ? peer : hd_watch(ObserverOf(m_settings.period), row.target, arrived);
+            hd_heard(peer, row.number, row.sent * MICRO, arrived);
         }
     });
     for (const auto& [id, peer] : peers)
     {
         hd_forget(peer);
-    }
-}
-
-/** What cannot be sent is lost. The error may be that of an earlier message. */
-void
-Watcher::Transmit(Peer& peer, Message message)
-{
-    message.receiver = peer.tag;
-    boost::system::error_code error;
-    peer.socket.send(boost::asio::buffer(m_seal.Write(message)), 0, error);
-    if (error == boost::asio::error::connection_refused)
-    {
-        TakeRefusal(peer);
-    }
-}
-
-/** The peer's host says that nobody listens there, maybe after the peer was suspected. */
-void
-Watcher::TakeRefusal(Peer& peer)
-{
-    peer.refused = Now();
-    if (peer.suspected && peer.kind != "stopped")
-    {
-        Correct(peer, "stopped");
     }
 }
 
@@ -167,33 +136,18 @@ Watcher::Correct(Peer& peer, const std::string& kind)
 }
 
 void
-Watcher::Receive(Peer& peer)
+Watcher::Take(Peer& peer, Route& route, std::size_t size)
 {
-    peer.socket.async_receive(boost::asio::buffer(peer.bytes),
-                              [this, &peer](auto error, auto size) {
-                                  if (error == boost::asio::error::operation_aborted)
-                                  {
-                                      return;
-                                  }
-                                  if (error == boost::asio::error::connection_refused)
-                                  {
-                                      TakeRefusal(peer);
-                                  }
-                                  else if (!error)
-                                  {
-                                      Take(peer, size);
-                                  }
-                                  Receive(peer);
-                              });
-}
-
-void
-Watcher::Take(Peer& peer, std::size_t size)
-{
-    const auto message = m_seal.Read(peer.bytes.data(), size);
+    const auto message = m_seal.Read(route.bytes.data(), size);
+    if (!message && size == Message::SIZE)
+    {
+        TakeOtherKey(peer, route);
+    }
     if (message && message->receiver != m_tag && !std::exchange(peer.misnames, true))
     {
-        WarnOfName(peer);
+        m_warn(peer.address.host + " does not list this host as " + m_settings.name +
+               ", so it may seem to be down or get another number in recordings; give --name as "
+               "it is listed there");
     }
     // What was meant for another host was passed on by one that cannot sign.
     const auto isMeant = [&message](const auto& each) { return each->tag == message->receiver; };
@@ -206,13 +160,25 @@ Watcher::Take(Peer& peer, std::size_t size)
     const Session::News news = peer.session.Take(*message, now);
     if (news.answer)
     {
-        Transmit(peer, *news.answer);
+        Transmit(peer, route, *news.answer);
+    }
+    const Nanos period =
+        news.isAlive && message->period.count() > 0 ? message->period : peer.period;
+    const bool hasOtherPeriod = std::chrono::abs(period - peer.period) > peer.period / 100;
+    if (hasOtherPeriod && std::chrono::abs(period - m_settings.period) > period / 100)
+    {
+        m_warn(peer.address.host + " has --period=" + InMilliseconds(period) + " and this host " +
+               InMilliseconds(m_settings.period) + "; it is judged by its own");
+    }
+    if (news.isNew || hasOtherPeriod)
+    {
+        peer.period = hasOtherPeriod ? period : peer.period;
+        hd_forget(peer.detector); // what was learned of its path stays
+        peer.detector = hd_watch(ObserverOf(peer.period), peer.id, now.count());
     }
     if (news.isNew)
     {
         peer.clock.Reset();
-        hd_forget(peer.detector); // what was learned of its path stays
-        peer.detector = hd_watch(m_observer.get(), peer.host.id, now.count());
     }
     if (news.roundTrip)
     {
@@ -221,7 +187,11 @@ Watcher::Take(Peer& peer, std::size_t size)
     }
     if (news.isAlive)
     {
-        TakeHeartbeat(peer, *message, news.missed, ArrivalOf(peer, now));
+        const auto isIt = [&route](const auto& each) { return each.get() == &route; };
+        std::iter_swap(peer.routes.begin(),
+                       std::find_if(peer.routes.begin(), peer.routes.end(), isIt));
+        peer.misfit.clear();
+        TakeHeartbeat(peer, *message, news.missed, ArrivalOf(peer, route, now));
     }
 }
 
@@ -230,11 +200,11 @@ Watcher::Take(Peer& peer, std::size_t size)
  * may have stood still since.
  */
 Nanos
-Watcher::ArrivalOf(Peer& peer, Nanos now) const
+Watcher::ArrivalOf(const Peer& peer, Route& route, Nanos now) const
 {
     timespec stamp{};
     if (now.count() < hd_deadline(peer.detector) ||
-        ioctl(peer.socket.native_handle(), SIOCGSTAMPNS, &stamp) != 0)
+        ioctl(route.socket.native_handle(), SIOCGSTAMPNS, &stamp) != 0)
     {
         return now;
     }
@@ -247,21 +217,20 @@ void
 Watcher::TakeHeartbeat(Peer& peer, const Message& heartbeat, uint64_t missed, Nanos now)
 {
     // To the microsecond, as it is recorded: a replay decides alike.
-    HeartbeatRow row{m_settings.id,
-                     peer.host.id,
+    HeartbeatRow row{m_id,
+                     peer.id,
                      heartbeat.number,
                      peer.clock.OwnTime(heartbeat.clock).count() / MICRO,
                      now.count() / MICRO};
-    if (m_heartbeats)
+    if (m_recorder)
     {
         const int64_t step = (row.sent - peer.sent) / static_cast<int64_t>(missed + 1);
-        for (uint64_t i = missed; i > 0; --i)
+        for (uint64_t i = missed; i > missed - std::min(missed, MOST_LOST_ROWS); --i)
         {
             const int64_t sent = row.sent - step * static_cast<int64_t>(i);
-            m_heartbeats->Add(
-                HeartbeatRow{row.observer, row.target, row.number - i, sent, {}}.Write());
+            m_recorder->Add({row.observer, row.target, row.number - i, sent, {}});
         }
-        m_heartbeats->Add(row.Write());
+        m_recorder->Add(row);
     }
     if (!peer.suspected && hd_deadline(peer.detector) <= *row.arrived * MICRO)
     {
@@ -311,7 +280,10 @@ void
 Watcher::Judge(Peer& peer, bool areRead)
 {
     boost::asio::post(m_context, [this, &peer, areRead] {
-        const bool none = peer.socket.available() == 0;
+        const bool none = std::all_of(peer.routes.begin(), peer.routes.end(), [](const auto& each) {
+            boost::system::error_code ignored;
+            return each->socket.available(ignored) == 0;
+        });
         if (!none || !areRead)
         {
             Judge(peer, none);
@@ -350,13 +322,21 @@ Watcher::KindOf(const Peer& peer, Nanos now) const
     const auto refuses = [&](const Peer& each) {
         return now - each.refused <= 10 * m_settings.period;
     };
+    if (!peer.misfit.empty() && now - peer.misfitAt < MISFIT)
+    {
+        return peer.misfit;
+    }
+    if (!peer.trouble.empty())
+    {
+        return "no route";
+    }
     if (refuses(peer))
     {
         return "stopped"; // its host answers, and nobody listens there
     }
     const bool isAlone =
         m_peers.size() > 1 && std::all_of(m_peers.begin(), m_peers.end(), [&](const auto& each) {
-            const bool isSilent = each->suspected || now - each->heard > 2 * m_settings.period;
+            const bool isSilent = each->suspected || now - each->heard > 2 * each->period;
             return isSilent && !refuses(*each);
         });
     return isAlone ? "cut off" : "silent";
@@ -377,37 +357,67 @@ Watcher::Beat()
         m_turn = 1 - m_turn;
         for (std::size_t i = 0; i < m_peers.size(); ++i)
         {
+            Peer& peer = *m_peers[i];
+            LookUp(peer, Now());
             if (i % 2 == m_turn)
             {
-                Transmit(*m_peers[i], m_peers[i]->session.Next(Now()));
+                // Numbers go on without a route, too: by them recordings of several hosts are
+                // aligned.
+                const Message heartbeat = peer.session.Next(Now());
+                const bool isHeard = peer.known && !peer.suspected;
+                for (std::size_t j = 0; j < peer.routes.size() && (j == 0 || !isHeard); ++j)
+                {
+                    Transmit(peer, *peer.routes[j], heartbeat);
+                }
             }
-            Await(*m_peers[i]);
+            Await(peer);
         }
-        Record(Now());
+        for (Socket& socket : m_ports.Strangers())
+        {
+            HearStranger(socket);
+        }
+        if (Now() - m_read >= READING)
+        {
+            Tick(Now());
+        }
         Beat();
     });
 }
 
+/** Once a second. */
 void
-Watcher::Record(Nanos now)
+Watcher::Tick(Nanos now)
 {
-    if (now - m_read >= READING)
+    m_read = now;
+    m_late = std::exchange(m_latest, Nanos(0));
+    FollowClock();
+    if (m_recorder)
     {
-        m_read = now;
-        m_late = std::exchange(m_latest, Nanos(0));
-        if (m_host)
+        m_recorder->Tick(now, m_late);
+    }
+    for (const auto& peer : m_peers)
+    {
+        if (peer->suspected && peer->kind == peer->misfit && now - peer->misfitAt >= MISFIT)
         {
-            const auto seconds = [](Nanos span) {
-                return HeartbeatRow::InSeconds(span.count() / MICRO);
-            };
-            m_host->Add(seconds(now) + ',' + seconds(m_late) + ',' + seconds(m_disk->Latest()));
+            Correct(*peer, KindOf(*peer, now));
         }
     }
-    if (now - m_written >= PART && m_heartbeats)
+}
+
+/** Detectors keep their steady clock. Lines and recordings follow the time of day. */
+void
+Watcher::FollowClock()
+{
+    const Nanos before = Now();
+    const Nanos shift = std::chrono::system_clock::now().time_since_epoch() - before;
+    if (std::chrono::abs(shift - m_shift) > STEP && Now() - before < STEP / 10)
     {
-        m_written = now;
-        m_heartbeats->Write();
-        m_host->Write();
+        m_warn("the clock was set by " + InMilliseconds(shift - m_shift));
+        m_shift = shift;
+        if (m_recorder)
+        {
+            m_recorder->FollowClock(shift);
+        }
     }
 }
 

@@ -3,7 +3,9 @@
 model/codec/recording-table.h has the same ones for C++."""
 
 import io
+import itertools
 from argparse import Namespace
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 import numpy as np
@@ -14,21 +16,33 @@ from neural_consensus.importers.ping import is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal
 from neural_consensus.importers.servers import Servers
-from neural_consensus.importers.text import read_log_or_lines, unpacked
+from neural_consensus.importers.text import read_log_or_lines, unpacking
 
 KINDS = {"observer": "int32", "target": "int32", "seq": "int64", "sent_s": "float64", "arrived_s": "float64"}
+HEADER = ",".join(KINDS).encode() + b"\n"
 PAIR = ["observer", "target"]
 NO_OPTIONS = Namespace(**dict.fromkeys("sent arrived seq observer target unit lost interval".split()))
+ROWS = 200_000  # of a piece
+BYTES = 50 * ROWS
 
 
 def read_recording(path: Path | str, servers: Servers | None = None) -> pd.DataFrame:
     """The rows of a table or a log of ping, each pair's in the order of sending. Observer and target are 0
     where the file has none. `servers` gives names the same numbers in several files."""
-    table = _plain(unpacked(path))
-    if table is None:
-        table = _parsed(io.StringIO(_converted(str(path), servers)))
-        table = table.sort_values("sent_s", kind="stable", ignore_index=True)
-    return table
+    return _ordered(pd.concat(pieces_of(path, servers), ignore_index=True))
+
+
+def pieces_of(path: Path | str, servers: Servers | None = None) -> Iterator[pd.DataFrame]:
+    """The same piece by piece, for recordings that do not fit into the memory."""
+    known = servers or Servers(None)
+    if Path(path).is_file():
+        with unpacking(path) as file:
+            if file.peek(len(HEADER)).startswith(HEADER) and _is_plain(text := _whole_rows(file)):
+                yield from _mostly_plain(itertools.chain([text], iter(lambda: _whole_rows(file), b"")), known)
+                return
+    content = read_log_or_lines(str(path), is_ping)
+    yield from _batches(_of_pings(content, known) if isinstance(content, str) else
+                        heartbeats(content, NO_OPTIONS, known))
 
 
 def pairs_of(table: pd.DataFrame) -> dict[tuple[int, int], pd.DataFrame]:
@@ -46,33 +60,70 @@ def halved(sent: np.ndarray, arrived: np.ndarray) -> np.ndarray:
     return sent + least / 2 + np.where(more > least, more, more / 2)
 
 
+def _whole_rows(file: io.BufferedReader) -> bytes:
+    text = file.read(BYTES) + file.readline(BYTES)
+    return text + file.read(100) + file.readline(BYTES)  # so that a last row that is cut off is not alone
+
+
+def _is_plain(text: bytes) -> bool:
+    """Whether it has only numbers below its header, as the programs write them."""
+    return not text.replace(HEADER, b"").translate(None, b"0123456789.,-\n")
+
+
+def _mostly_plain(texts: Iterable[bytes], servers: Servers) -> Iterator[pd.DataFrame]:
+    """Rows to which no rule applies are read a hundred times as fast."""
+    lines = 0
+    for text in texts:
+        rows = text.replace(HEADER, b"")
+        table = _plain(rows)
+        try:
+            if table is None:
+                converted = io.StringIO((HEADER + rows).decode(errors="replace"), newline=None)
+                yield from _batches(heartbeats(converted, NO_OPTIONS, servers))
+            else:
+                servers.number("observer", "1")  # from now on it expects numbers
+                yield table
+        except Refusal as refusal:
+            refusal.line = refusal.line and refusal.line + max(lines - 1, 0)
+            raise
+        lines += text.count(b"\n")
+
+
+def _plain(rows: bytes) -> pd.DataFrame | None:
+    if not rows.endswith(b"\n") or rows.count(b",") != 4 * rows.count(b"\n"):
+        return None
+    try:
+        table = _parsed(io.BytesIO(HEADER + rows))
+    except (ValueError, OverflowError):
+        return None
+    is_odd = table.arrived_s.isin([0, -1]) | (table[PAIR].to_numpy() < 1).any(axis=1)
+    return None if (is_odd | ~(table.sent_s.abs() < 3e9)).any() or _goes_back(table) else table
+
+
 def _parsed(text: io.IOBase) -> pd.DataFrame:
     table = pd.read_csv(text, dtype=KINDS, index_col=False, keep_default_na=False,
                         na_values={"arrived_s": ""})
     return table.reindex(columns=list(KINDS), fill_value=0)
 
 
-def _plain(text: bytes) -> pd.DataFrame | None:
-    """The table of a file as the programs write it, to which no rule applies. This is a hundred times as
-    fast."""
-    header = ",".join(KINDS).encode() + b"\n"
-    if not text.startswith(header) or not text.endswith(b"\n") or text.count(b",") != 4 * text.count(b"\n"):
-        return None
-    try:
-        table = _parsed(io.BytesIO(text))
-    except (ValueError, OverflowError):
-        return None
-    is_odd = table.arrived_s.isin([0, -1]) | (table[PAIR] < 1).any(axis=1) | ~(table.sent_s.abs() < 3e9)
-    return None if table.empty or is_odd.any() or (table.groupby(PAIR).sent_s.diff() < 0).any() else table
+def _batches(lines: Iterator[str]) -> Iterator[pd.DataFrame]:
+    header = next(lines)
+    while rows := list(itertools.islice(lines, ROWS)):
+        yield _ordered(_parsed(io.StringIO("\n".join([header, *rows]))))
 
 
-def _converted(path: str, servers: Servers | None) -> str:
-    content = read_log_or_lines(path, is_ping)
-    if not isinstance(content, str):
-        return "\n".join(heartbeats(content, NO_OPTIONS, servers))
-    if servers and servers.names:
+def _goes_back(table: pd.DataFrame) -> bool:
+    return bool((table.groupby(PAIR).sent_s.diff() < 0).any())
+
+
+def _ordered(table: pd.DataFrame) -> pd.DataFrame:
+    return table.sort_values("sent_s", kind="stable", ignore_index=True) if _goes_back(table) else table
+
+
+def _of_pings(log: str, servers: Servers) -> Iterator[str]:
+    if servers.names:
         raise Refusal("a log of ping beside recordings with names, expected recordings of one form")
     pings, text = PingRecording(NO_OPTIONS), io.StringIO()
-    pings.add(content)
+    pings.add(log)
     pings.write(text)
-    return text.getvalue()
+    return iter(text.getvalue().splitlines())

@@ -105,3 +105,16 @@ TEST(HeartbeatDetector, IsPatientOnlyWhileAPeersHeapIsNearlyFull)
     EXPECT_EQ(hd_heap(peer, 90, 0.5), -1) << "no share";
     hd_close(observer);
 }
+
+TEST(HeartbeatDetector, TakesNullForEachPointer)
+{
+    EXPECT_EQ(hd_open(nullptr, 100 * MS, nullptr, 10), nullptr);
+    EXPECT_EQ(hd_watch(nullptr, 1, 0), nullptr);
+    hd_heard(nullptr, 1, 0, 0);
+    EXPECT_EQ(hd_heap(nullptr, 0.5, 0.5), -1);
+    EXPECT_EQ(hd_suspected(nullptr, 0), 0);
+    EXPECT_EQ(hd_deadline(nullptr), INT64_MAX);
+    EXPECT_GT(hd_why(nullptr, 0, nullptr, 10), 0);
+    hd_forget(nullptr);
+    hd_close(nullptr);
+}

@@ -29,6 +29,7 @@ def file_of(lines, head=HEAD):
 
 
 CLEAN = file_of(rows())
+FIRST, SECOND = gzip.compress(file_of(rows()[:600])), gzip.compress(file_of(rows()[600:], ""))
 FORMS = {
     "comments": file_of([*rows()[:50], "# a remark\n", "\n", *rows()[50:]], "# from db-1\n" + HEAD),
     "names of hosts": file_of(rows(hosts=["db-1", "db-2", "db-3"])),
@@ -38,11 +39,15 @@ FORMS = {
     "a last row cut off in its arrival": CLEAN + b"1,2,600,160.0000,16",
     "rows out of order": file_of([*rows()[:100], *reversed(rows()[100:110]), *rows()[110:]]),
     "gzip that is still being written": gzip.compress(CLEAN) + gzip.compress(b"1,2,600,160,160.002\n")[:12],
+    "a damaged part of gzip": FIRST + gzip.compress(file_of(rows()[:99], ""))[:300] + SECOND,
+    "a part of gzip with a wrong checksum": FIRST + SECOND[:-8] + bytes(8) + SECOND,
+    "two files one behind the other": file_of(rows()[:600]) + file_of(rows()[600:]),
     "semicolons and Windows": CLEAN.decode().replace(",", ";").replace("\n", "\r\n").encode("utf-16"),
 }
 WRONG = {
     "a clock that was set back": CLEAN + b"1,2,600,130.0,130.002\n",
     "a row cut off in the middle": file_of([*rows()[:50], "1,2,2\n", *rows()[50:]]),
+    "a damaged first part of gzip": FIRST[:300] + SECOND,
     "a word for a time": file_of([*rows()[:50], "1,2,25,soon,102.6\n", *rows()[51:]]),
 }
 

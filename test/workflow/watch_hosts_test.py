@@ -3,10 +3,12 @@
 import contextlib
 import ctypes
 import fcntl
+import gzip
 import hashlib
 import hmac
 import json
 import os
+import resource
 import signal
 import socket
 import struct
@@ -28,7 +30,7 @@ HEARTBEAT, QUESTION, ANSWER = 1, 2, 3
 def enter_network_of_ones_own():
     """So that nothing outside is reached, and no port is taken."""
     users = os.getuid(), os.getgid()
-    if ctypes.CDLL(None).unshare(0x10000000 | 0x40000000) != 0:  # CLONE_NEWUSER, CLONE_NEWNET
+    if ctypes.CDLL(None).unshare(0x10000000 | 0x40000000 | 0x20000) != 0:  # of users, network and mounts
         raise unittest.SkipTest("this machine lets nobody make namespaces")
     Path("/proc/self/setgroups").write_text("deny")
     for name, user in zip(("uid_map", "gid_map"), users):
@@ -83,6 +85,12 @@ class WatchHosts(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         enter_network_of_ones_own()
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.names = Path(folder.name) / "hosts"
+        for name, text in (("hosts", ""), ("nsswitch.conf", "hosts: files\n")):
+            (Path(folder.name) / name).write_text(text)
+            subprocess.run(["mount", "--bind", Path(folder.name) / name, f"/etc/{name}"], check=True)
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -90,10 +98,10 @@ class WatchHosts(unittest.TestCase):
         self.folder = Path(folder.name)
         (self.folder / "key").write_bytes(KEY)
 
-    def start(self, host, *options, peers=None, name=None, stderr=None):
+    def start(self, host, *options, peers=None, name=None, stderr=None, key="key"):
         others = peers or [each for each in HOSTS if each != host]
         process = subprocess.Popen(
-            [PROGRAMS / "watch-hosts", f"--key={self.folder / 'key'}", f"--listen={host}:9700",
+            [PROGRAMS / "watch-hosts", f"--key={self.folder / key}", f"--listen={host}:9700",
              f"--name={name or host}", "--json", *options, *others],
             stdout=subprocess.PIPE, stderr=stderr, text=True)
         self.addCleanup(process.stdout.close)
@@ -110,7 +118,7 @@ class WatchHosts(unittest.TestCase):
             line = json.loads(text)
             if (line["event"], line["peer"]) == (event, peer) and seconds_of(line) > after:
                 if kind in (None, line.get("class")):
-                    return
+                    return line
         self.fail(f"no {event} of {peer}")
 
     def test_count_the_silence_of_a_host_never_heard_from_the_start(self):
@@ -216,12 +224,103 @@ class WatchHosts(unittest.TestCase):
         later = [each["event"] for each in events if seconds_of(each) > stopped]
         self.assertEqual(later, ["suspected"])
 
+    def test_go_on_while_nothing_can_be_written_and_lose_no_row(self):
+        recording = self.folder / "first.rec"
+        first = self.start(HOSTS[0], f"--record={recording}", peers=[HOSTS[1]], stderr=subprocess.PIPE)
+        self.addCleanup(first.stderr.close)
+        first.stdout.close()
+        second = self.start(HOSTS[1], "--detector=fixed-timeout:timeout=2s", peers=[HOSTS[0]])
+        self.until(second, "found", HOSTS[0])
+        self.assertIn("cannot write to standard output", first.stderr.readline())
+        whole = recording.stat().st_size
+        for limit, said in ((whole + 20, "cannot record, and goes on"), (-1, "is written again")):
+            resource.prlimit(first.pid, resource.RLIMIT_FSIZE, (limit, -1))
+            time.sleep(1)
+            first.send_signal(signal.SIGHUP)
+            self.assertIn(said, first.stderr.readline())
+            self.assertEqual(recording.stat().st_size == whole, limit > 0)
+        second.terminate()
+        self.assertEqual(second.stdout.read(), "")
+        first.terminate()
+        self.assertEqual(first.wait(), 0)
+        numbers = [int(row.split(b",")[2]) for row in gzip.decompress(recording.read_bytes()).split()[1:]]
+        self.assertEqual(numbers, list(range(numbers[0], numbers[-1] + 1)))
+        self.assertLess(numbers[0], 10)
+
+    def test_refuse_a_second_process_on_the_port_or_the_recording(self):
+        record = f"--record={self.folder / 'first.rec'}"
+        self.until(self.start(HOSTS[0], record), "suspected", HOSTS[1])
+        for host, options in ((HOSTS[0], []), ("[::]", []), ("127.0.0.9", [record])):
+            second = self.start(host, *options, peers=[HOSTS[1]], stderr=subprocess.PIPE)
+            self.assertIn("another watch-hosts", second.communicate()[1])
+            self.assertEqual(second.returncode, 2)
+
+    def test_find_a_peer_whose_name_resolves_later_and_then_to_another_address(self):
+        self.names.write_text("")
+        first = self.start(HOSTS[0], peers=["db-2"])
+        self.assertIn("does not resolve", self.until(first, "suspected", "db-2", kind="no route")["cause"])
+        for host in HOSTS[1:]:
+            began = time.time()
+            second = self.start(host, peers=[HOSTS[0]], name="db-2")
+            self.assertIn(host, self.until(first, "suspected", "db-2", began, "address")["cause"])
+            self.names.write_text(f"{host} db-2\n")
+            self.until(first, "trusted", "db-2", began)
+            second.kill()
+
+    def test_watch_peers_of_ipv6_beside_those_of_ipv4(self):
+        try:
+            socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+        except OSError:
+            self.skipTest("this machine has no IPv6")
+        self.names.write_text("127.0.0.1 both\n::1 both\n")
+        both = self.start("[::]", peers=["[::1]:9701", "127.0.0.2:9702"], name="both")
+        for host, port in (("::1", 9701), ("127.0.0.2", 9702)):
+            peer = subprocess.Popen([PROGRAMS / "watch-hosts", f"--key={self.folder / 'key'}", "both",
+                                     f"--name={host}", f"--listen=[{host}]:{port}"],
+                                    stdout=subprocess.DEVNULL)
+            self.addCleanup(peer.wait)
+            self.addCleanup(peer.kill)
+            said = (json.loads(text) for text in both.stdout)
+            next(line for line in said if line["peer"] == host and line["event"] in ("found", "trusted"))
+
+    def test_name_another_key_as_such(self):
+        first = self.start(HOSTS[0])
+        for host, key, cause in zip(HOSTS[1:], (KEY + b"\n", KEY[::-1]), ("by a line end", "another key")):
+            (self.folder / host).write_bytes(key)
+            self.start(host, key=host)
+            self.assertIn(cause, self.until(first, "suspected", host, kind="key")["cause"])
+
+    def test_judge_a_peer_with_another_period_by_that_and_say_so(self):
+        self.start(HOSTS[1], "--period=1s", peers=[HOSTS[0]], stderr=subprocess.DEVNULL)
+        first = self.start(HOSTS[0], peers=[HOSTS[1]], stderr=subprocess.PIPE)
+        self.assertIn("127.0.0.2 has --period=1000ms and this host 100ms", first.stderr.readline())
+        named = time.time()
+        time.sleep(3)
+        first.terminate()
+        later = [line for line in map(json.loads, first.communicate()[0].splitlines())
+                 if line["event"] == "suspected" and seconds_of(line) > named]
+        self.assertEqual(later, [])
+
+    def test_the_example_takes_no_complaint_of_ping_for_a_heartbeat(self):
+        example = subprocess.Popen([PROGRAMS / "suspect-silence", "0.1"], stdin=subprocess.PIPE,
+                                   stdout=subprocess.PIPE, text=True)
+        example.stdin.write("64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=0.05 ms\n")
+        example.stdin.flush()
+        self.assertIn("suspected", example.stdout.readline())
+        said = example.communicate("From 10.0.0.1 icmp_seq=2 Destination Host Unreachable\n")[0]
+        self.assertEqual(said, "")
+
     def test_name_what_is_wrong_in_a_line(self):
         for arguments, named in [
             ([], "--key"),
             ([f"--key={self.folder / 'key'}"], "hosts to watch"),
-            ([f"--key={self.folder / 'none'}", "127.0.0.2"], "16 bytes"),
-            ([f"--key={self.folder / 'key'}", "no.such.host.invalid"], "no.such.host.invalid"),
+            ([f"--key={self.folder / 'none'}", "127.0.0.2"], "cannot read the key"),
+            ([f"--key={self.folder}", "127.0.0.2"], "cannot read the key"),
+            (["--key=/dev/null", "127.0.0.2"], "16 bytes"),
+            ([f"--key={self.folder / 'key'}", "--listen=no.such.host", "127.0.0.2"], "no.such.host"),
+            ([f"--key={self.folder / 'key'}", "127.0.0.2,127.0.0.3"], "HOST:PORT"),
+            ([f"--key={self.folder / 'key'}", "--max-size=big", "127.0.0.2"], "--max-size"),
+            ([f"--key={self.folder / 'key'}", f"--record={self.folder / 'key'}", "127.0.0.2"], "a recording"),
             ([f"--key={self.folder / 'key'}", "--detector=oracle", "127.0.0.2"], "oracle"),
             ([f"--key={self.folder / 'key'}", "--period=0s", "127.0.0.2"], "--period"),
             ([f"--key={self.folder / 'key'}", "127.0.0.2", "127.0.0.2"], "once"),

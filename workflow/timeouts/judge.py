@@ -9,12 +9,14 @@ from typing import NamedTuple
 import numpy as np
 
 from neural_consensus.intervals import rate_interval
+from neural_consensus.recording import pairs_of, read_recording
 from neural_consensus.texts import markdown
-from neural_consensus.timeouts.needless import MONTH, Leaders, rule_of
-from neural_consensus.timeouts.paths import Heartbeats, Pair, read_paths
+from neural_consensus.timeouts.behaviour import Behaviour
+from neural_consensus.timeouts.measurement import Cluster, Measurement
+from neural_consensus.timeouts.needless import MONTH, rates_of, rule_of
+from neural_consensus.timeouts.paths import Heartbeats, Pair, path_of
 from neural_consensus.timeouts.silences import shared_silences
-from neural_consensus.timeouts.systems import SYSTEMS, Behaviour
-from neural_consensus.timeouts.tcp import over_tcp
+from neural_consensus.timeouts.systems import SYSTEMS
 
 KNOWN = 1 / 3  # of a run or recording, from which the rest is predicted
 
@@ -44,22 +46,28 @@ class Judged(NamedTuple):
         return self.low <= most and least <= self.high
 
 
+def read_paths(file: Path) -> dict[Pair, Heartbeats]:
+    """The heartbeats of each path."""
+    return {(target, observer): Heartbeats(rows.sent_s.to_numpy(), rows.arrived_s.to_numpy())
+            for (observer, target), rows in pairs_of(read_recording(file)).items()}
+
+
 def part(path: Heartbeats, begin: float, end: float) -> Heartbeats:
     """Of a path, between two times."""
     within = (path.sent >= begin) & (path.sent < end)
     return Heartbeats(path.sent[within], path.arrived[within])
 
 
-def predicted(paths: dict[Pair, Heartbeats], behaviour: Behaviour, until: float, servers: int) -> np.ndarray:
+def predicted(paths: dict[Pair, Heartbeats], behaviour: Behaviour, until: float) -> np.ndarray:
     """Elections a second, and their interval, by what is known until then."""
-    known = {pair: part(path, -np.inf, until) for pair, path in paths.items()}
-    return np.array(Leaders(known, {}, servers).rates([behaviour]))[:, 0] / MONTH
+    known = Cluster({pair: path_of(*part(path, -np.inf, until)) for pair, path in paths.items()})
+    return np.array(rates_of(Measurement(known, [known]), behaviour)[:3]) / MONTH
 
 
 def behaviour_of(system: str, timeout: float) -> Behaviour:
-    """That of etcd's servers; simulated ones have disks that never hang."""
+    """That of etcd's servers; simulated ones have disks that never hang, and leaders that stay."""
     values = {"heartbeat-interval": min(100, 200 * timeout), "election-timeout": 1000 * timeout}
-    return SYSTEMS[system].behaviour(values)._replace(waits_for_disk=False)
+    return SYSTEMS[system].behaviour(values)._replace(waits_for_disk=False, steps_down=False)
 
 
 def judge_run(file: Path) -> Judged:
@@ -70,7 +78,7 @@ def judge_run(file: Path) -> Judged:
     with (file.parent / "roles.csv").open(newline="") as rows:
         won = [float(row["time_s"]) for row in csv.DictReader(rows) if row["role"] == "leader"]
     counted = sum(time > KNOWN * end for time in won)
-    rates = predicted(paths, behaviour_of(system, int(timeout) / 1e3), KNOWN * end, 3) * (1 - KNOWN) * end
+    rates = predicted(paths, behaviour_of(system, int(timeout) / 1e3), KNOWN * end) * (1 - KNOWN) * end
     return Judged(network, system, int(timeout) / 1e3, counted, *rates)
 
 
@@ -82,9 +90,9 @@ def judge_recording(name: str, file: Path, timeout: float) -> list[Judged]:
     for pair, path in read_paths(file).items():
         begin, end = path.sent[0], path.sent[-1]
         middle = begin + KNOWN * (end - begin)
-        rest = shared_silences([over_tcp(part(path, middle, np.inf), behaviour.heartbeat)], 1)
+        rest = shared_silences([path_of(*part(path, middle, np.inf))], 1, behaviour.heartbeat)
         counted = float(np.clip((rest.lengths - rule.shortest) / (rule.longest - rule.shortest), 0, 1).sum())
-        rates = predicted({pair: path}, behaviour, middle, 3) * (end - middle)
+        rates = predicted({pair: path}, behaviour, middle) * (end - middle)
         found.append(Judged(f"{name}, {pair[0]}", "etcd-3.4", timeout, counted, *rates))
     return found
 

@@ -74,7 +74,7 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
                                          : hasRoundTrips ? ROUND_TRIPS.size()
                                                          : 0);
     codec::InputFile in(path);
-    in.AllowCut();
+    in.AllowGaps();
     if (!in || in.peek() == std::istream::traits_type::eof())
     {
         throw std::runtime_error("option --topology: '" + path +
@@ -98,13 +98,14 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
         throw std::invalid_argument(path + ": no trace, expected the header "
                                            "time,from,to,delay|rtt,loss");
     }
-    if (in.IsCut() && file.form != TopologyFile::Form::RECORDING)
+    if (!in.Gaps().empty() && file.form != TopologyFile::Form::RECORDING)
     {
-        throw std::invalid_argument(path + ": this gzip file is cut off: expected a whole one");
+        throw std::invalid_argument(path +
+                                    ": this gzip file is cut off or damaged: expected a whole one");
     }
-    if (in.IsCut())
+    if (!in.Gaps().empty())
     {
-        std::cerr << path << ": " << codec::InputFile::CUT_NOTE << std::endl;
+        std::cerr << path << ": " << in.Gaps() << std::endl;
     }
     for (const std::string& note : parser.Notes())
     {

@@ -97,6 +97,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         return ",".join([*map(str, pair), str(number), *times])
 
     for line, cells in rows:
+        if cells == header:
+            continue  # of a further file behind the first
         may_be_cut = line == text.open and any(past.count for past in pasts.values())
         try:
             with at_line(line):

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+from .packed import HELD, MAGIC, check_growth, texts_of
 from .program import Refusal, note
 
 MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
@@ -52,38 +53,40 @@ def _reading() -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def _open(path: str) -> Iterator[io.BufferedReader | gzip.GzipFile]:
-    with open(path, "rb") as file:
-        yield gzip.GzipFile(fileobj=file) if file.peek(2).startswith(b"\x1f\x8b") else file
+def unpacking(path: Path | str) -> Iterator[io.BufferedReader]:
+    """A file that may still be written, or have a damaged part."""
+    with _reading(), open(path, "rb") as file:
+        if not file.peek(2).startswith(MAGIC[:2]):
+            yield file
+        else:
+            yield io.BufferedReader(_Pieces(texts_of(file if file.seekable() else io.BytesIO(file.read()))))
 
 
-def unpacked(path: Path | str) -> bytes:
-    """The bytes of a file that may still be written."""
-    with _reading(), _open(str(path)) as file:
-        return _Growing(file).readall()
-
-
-def start_of(path: Path | str) -> bytes:
-    """The first megabyte of the same."""
-    with _reading(), _open(str(path)) as file:
-        return io.BufferedReader(_Growing(file)).read(1 << 20)
-
-
-class _Growing(io.RawIOBase):
-    """Ends where gzip data is cut off, as in a file that is still being written."""
-
-    def __init__(self, file: io.BufferedReader | gzip.GzipFile) -> None:
-        self._file = file
+class _Pieces(io.RawIOBase):
+    def __init__(self, pieces: Iterator[bytes]) -> None:
+        self._pieces, self._rest = filter(None, pieces), memoryview(b"")
 
     def readable(self) -> bool:
         return True
 
     def readinto(self, to: Any) -> int:
-        try:
-            return self._file.readinto1(to)
-        except EOFError:
-            note("the gzip data is cut off, as in a file that is still being written: it is read up to there")
-            return 0
+        self._rest = self._rest or memoryview(next(self._pieces, b""))
+        size = min(len(to), len(self._rest))
+        to[:size], self._rest = self._rest[:size], self._rest[size:]
+        return size
+
+
+def _whole(path: str) -> bytes:
+    """The content of a file that has to be whole."""
+    with _reading(), open(path, "rb") as file:
+        data = file.read()
+        if not data.startswith(MAGIC[:2]):
+            return data
+        packed, text = gzip.GzipFile(fileobj=io.BytesIO(data)), bytearray()
+        while piece := packed.read(HELD):
+            text += piece
+            check_growth(len(data), len(text))
+        return bytes(text)
 
 
 def _decoded(data: bytes) -> str:
@@ -106,8 +109,7 @@ def _decoded(data: bytes) -> str:
 
 def read_text(path: str) -> str:
     """Returns a whole file with one kind of line end and of blank, and accents as parts of their letters."""
-    with _reading(), _open(path) as file:
-        return _cleaned(_decoded(file.read()))
+    return _cleaned(_decoded(_whole(path)))
 
 
 def _cleaned(text: str) -> str:
@@ -119,7 +121,7 @@ def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> str | Iterato
     """Returns a whole log, or the lines of another file, which may be long. Its start tells which of them
     it is, as a pipe can be read only once."""
     with _reading(), contextlib.ExitStack() as stack:
-        file = stack.enter_context(_open(path))
+        file = stack.enter_context(unpacking(path))
         start = file.peek(START)
         if is_log(_cleaned(start.decode(encoding_of(start), errors="replace"))):
             return _cleaned(_decoded(file.read()))
@@ -127,7 +129,7 @@ def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> str | Iterato
     return _lines(file, closing)
 
 
-def _lines(file: io.BufferedReader | gzip.GzipFile, closing: contextlib.ExitStack) -> Iterator[str]:
+def _lines(file: io.BufferedReader, closing: contextlib.ExitStack) -> Iterator[str]:
     """Yields the lines of a file. Its start tells the encoding."""
     with _reading(), closing:
         start = file.peek(START)
@@ -136,5 +138,5 @@ def _lines(file: io.BufferedReader | gzip.GzipFile, closing: contextlib.ExitStac
             codecs.getincrementaldecoder(encoding)().decode(start)
         except UnicodeDecodeError:
             encoding = "cp1252"
-        with io.TextIOWrapper(io.BufferedReader(_Growing(file)), encoding, errors="surrogateescape") as lines:
+        with io.TextIOWrapper(file, encoding, errors="surrogateescape") as lines:
             yield from lines

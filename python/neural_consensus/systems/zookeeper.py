@@ -104,7 +104,8 @@ class ZooKeeper(System):
 
     programs = {"java": "default-jre-headless"}
     files = {"/usr/share/java/zookeeper.jar": "zookeeper"}
-    settings = {"tick": 2000}  # ms; followers wait 5 ticks for a leader
+    # Followers wait `sync` ticks for a leader, and `init` ticks to synchronise. The others are in ms.
+    settings = {"tick": 2000, "sync": 5, "init": 10, "min-session": -1, "max-session": SESSION_MS}
 
     def __init__(self, *arguments: Any) -> None:
         super().__init__(*arguments)
@@ -115,9 +116,11 @@ class ZooKeeper(System):
         for host in self.hosts:
             (self.disk(host) / "myid").write_text(f"{host}\n")
             (self.folder / f"s{host}.cfg").write_text(
-                f"tickTime={self.chosen['tick']}\ninitLimit=10\nsyncLimit=5\ndataDir={self.disk(host)}\n"
+                f"tickTime={self.chosen['tick']}\ninitLimit={self.chosen['init']}\n"
+                f"syncLimit={self.chosen['sync']}\ndataDir={self.disk(host)}\n"
                 f"clientPort=2181\nclientPortAddress={self.address(host)}\n"
-                f"maxSessionTimeout={max(SESSION_MS, 20 * self.chosen['tick'])}\n"  # else 20 ticks
+                f"minSessionTimeout={self.chosen['min-session']}\n"
+                f"maxSessionTimeout={self.chosen['max-session']}\n"
                 f"admin.enableServer=false\n{members}")
 
     def commands(self, host: int) -> list[list[str]]:

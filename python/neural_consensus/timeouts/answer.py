@@ -3,11 +3,11 @@
 
 from __future__ import annotations
 
-from math import isnan
+from math import isinf, isnan
 from typing import NamedTuple
 
-import numpy as np
-
+from neural_consensus.timeouts.measurement import Measurement
+from neural_consensus.timeouts.needless import Rates, rates_of
 from neural_consensus.timeouts.systems import System, Values
 
 
@@ -15,28 +15,46 @@ class Tried(NamedTuple):
     """What a setting would mean for the cluster."""
 
     values: Values
-    pause: float  # s without writes after a leader's crash, the median
-    longest: float  # in 95 % of the crashes
-    needless: float  # elections a month
-    low: float
-    high: float
+    timeout: float  # s, the shortest of a follower
+    needless: Rates
+    pause: float = 0  # s without writes after a leader's crash, the median
+    longest: float = 0  # in 95 % of the crashes
 
 
-def recommended(tried: list[Tried], now: Tried, most: float, knows_rare: bool) -> tuple[Tried | None, bool]:
-    """The shortest pause whose needless elections surely stay below `most` a month, and whether it is that
-    sure. A short measurement cannot know: then it is the shortest from today's setting on where they probably
-    stay below, since nothing speaks for less."""
-    sure = [each for each in tried if each.high <= most]
-    likely = [each for each in tried
-              if not knows_rare and each.needless <= most and each.pause >= now.pause]
-    best = min(sure + likely, key=lambda each: (each.pause, each.needless), default=None)
-    return best, best in sure
+def settings_tried(system: System, today: Values, measured: Measurement) -> list[Tried]:
+    """The system's choices and today's setting, by their timeout; without pauses yet."""
+    now = {name: today[name] for name in system.choices[0]}
+    found = []
+    for values in [now, *(each for each in system.choices if each != now)]:
+        behaviour = system.behaviour(today | values)
+        found.append(Tried(values, behaviour.shortest, rates_of(measured, behaviour)))
+    return sorted(found, key=lambda each: each.timeout)
 
 
-def rule_of_thumb(system: System, tried: list[Tried], round_trip: float) -> Tried:
+def floor_of(system: System, today: Values, measured: Measurement) -> tuple[float, str]:
+    """The timeout below which nothing is advised, whatever was measured, and why."""
+    default = system.behaviour(system.today).shortest
+    floors = [(0.0, "")]
+    if not measured.is_enough:
+        floors.append((system.behaviour(today).shortest,
+                       "this measurement cannot show that a shorter one than today's is safe"))
+    if system.has_jvm and not measured.logs:
+        floors.append((default, "the pauses of the JVM are not known, so it is not below the default"))
+    if not system.is_checked:
+        floors.append((default, "the model was not checked, so it is not below the default"))
+    return max(floors, key=lambda floor: floor[0])
+
+
+def recommended(tried: list[Tried], floor: float, most: float) -> Tried | None:
+    """The shortest timeout whose needless elections stay below `most` a month. Otherwise the longest one, if
+    that is enough for the silences that were measured."""
+    longest = tried[-1] if tried[-1].needless.expected <= most else None
+    return next((each for each in tried if each.timeout >= floor and each.needless.bound <= most), longest)
+
+
+def rule_of_thumb(tried: list[Tried], round_trip: float) -> Tried:
     """Ten round trips, as guides have it: the nearest setting that is not shorter."""
-    longer = [each for each in tried if system.behaviour(each.values).shortest >= 10 * round_trip]
-    return min(longer, key=lambda each: system.behaviour(each.values).shortest, default=tried[-1])
+    return next((each for each in tried if each.timeout >= 10 * round_trip), tried[-1])
 
 
 def count(number: float) -> str:
@@ -52,21 +70,8 @@ def table(rows: dict[str, Tried]) -> list[str]:
     lines = [["", *names, "no writes after a crash", "needless elections a month"]]
     for label, row in rows.items():
         values = ["-" if isnan(row.values[name]) else f"{row.values[name]:g}" for name in names]
-        lines.append([label, *values, f"{row.pause:.1f} s (95 %: {row.longest:.1f} s)",
-                      f"{count(row.needless)} ({count(row.low)} to {count(row.high)})"])
+        pause = "until it is back" if isinf(row.pause) else f"{row.pause:.1f} s (95 %: {row.longest:.1f} s)"
+        lines.append([label, *values, pause, "{} ({} to {})".format(*map(count, row.needless))])
     widths = [max(map(len, column)) for column in zip(*lines)]
     return ["  ".join(cell.rjust(width) if 0 < place <= len(names) else cell.ljust(width)
                       for place, (cell, width) in enumerate(zip(line, widths))).rstrip() for line in lines]
-
-
-def span_text(seconds: float) -> str:
-    """A length of time in words."""
-    for unit, length in (("days", 86400), ("hours", 3600), ("minutes", 60)):
-        if seconds >= 2 * length:
-            return f"{seconds / length:.0f} {unit}"
-    return f"{seconds:.0f} seconds"
-
-
-def is_enough(seconds: float) -> bool:
-    """Ten minutes miss what happens once an hour."""
-    return bool(np.isfinite(seconds)) and seconds >= 6 * 3600

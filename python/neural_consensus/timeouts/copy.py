@@ -8,31 +8,19 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.timeouts.paths import Heartbeats, Pair
-
-PIECES = 24  # spread over the measurement, so that all times of a day are in it
-LENGTH = 1200.0  # s, of all pieces together
+from neural_consensus.timeouts.measurement import Cluster
 
 
-def hosts_of(paths: dict[Pair, Heartbeats]) -> list[int]:
-    """Their numbers."""
-    return sorted({host for pair in paths for host in pair})
-
-
-def write_copy(paths: dict[Pair, Heartbeats], file: Path) -> None:
-    """Writes pieces of the measurement one behind the other, with hosts 1 to n."""
-    numbers = {host: number for number, host in enumerate(hosts_of(paths), 1)}
-    begin = min(path.sent[0] for path in paths.values())
-    span = max(path.sent[-1] for path in paths.values()) - begin
-    length = min(LENGTH, span) / PIECES
+def write_copy(cluster: Cluster, file: Path) -> None:
+    """Writes the pieces of each path one behind the other, with hosts 1 to n."""
+    numbers = {host: number for number, host in enumerate(cluster.hosts, 1)}
     rows = []
-    for (sender, hearer), path in paths.items():
-        piece = np.minimum((path.sent - begin) // (span / PIECES + 1e-9), PIECES - 1)
-        place = path.sent - begin - piece * span / PIECES
-        taken = place < length
-        delay = np.maximum(path.arrived - path.sent, 0)[taken]
+    for (sender, hearer), path in cluster.paths.items():
+        steps = np.concatenate([np.diff(piece.sent, prepend=piece.sent[0] - path.period)
+                                for piece in path.pieces])
+        delay = np.maximum(np.concatenate([piece.arrived - piece.sent for piece in path.pieces]), 0)
         rows.append(pd.DataFrame({
-            "time": np.round((piece * length + place)[taken], 4),
+            "time": np.round(np.cumsum(np.maximum(steps, 1e-3)) - path.period, 4).clip(0),
             "from": numbers[sender],
             "to": numbers[hearer],
             "delay": np.where(np.isnan(delay), "", np.char.add(np.round(1000 * delay, 4).astype(str), "ms")),
@@ -42,13 +30,12 @@ def write_copy(paths: dict[Pair, Heartbeats], file: Path) -> None:
     table.to_csv(file, index=False)
 
 
-def round_trips(paths: dict[Pair, Heartbeats]) -> np.ndarray:
-    """Usual times between all hosts, s. Where nobody measured, as the slower way from another host."""
-    hosts = hosts_of(paths)
+def round_trips(cluster: Cluster) -> np.ndarray:
+    """Usual times between all hosts, s. Where none was measured, as the slower path from another host."""
+    hosts = cluster.hosts
     one_way = np.full((len(hosts), len(hosts)), np.nan)
-    for (sender, hearer), path in paths.items():
-        if not np.isnan(path.arrived).all():
-            one_way[hosts.index(sender), hosts.index(hearer)] = max(np.nanmedian(path.arrived - path.sent), 0)
+    for (sender, hearer), path in cluster.paths.items():
+        one_way[hosts.index(sender), hosts.index(hearer)] = path.delay
     known = np.where(np.isnan(one_way), one_way.T, one_way)
     both = known + known.T
     for first, second in np.argwhere(np.isnan(both)):

@@ -15,7 +15,7 @@ from neural_consensus.importers.program import Refusal
 from neural_consensus.intervals import rate_interval
 from neural_consensus.programs import IN_BULK, program
 from neural_consensus.timeouts.answer import Tried
-from neural_consensus.timeouts.needless import MONTH
+from neural_consensus.timeouts.needless import MONTH, Rates
 from neural_consensus.timeouts.systems import Values
 
 CRASHES = 20
@@ -29,11 +29,11 @@ def with_detector(network: Path, servers: int, values: Values) -> Tried:
     crashes = [f"--fault=host-crash@{LEARNS_S + place * GAP_S}s+5s:node=leader" for place in range(CRASHES)]
     broken = summary(network, servers, LEARNS_S + CRASHES * GAP_S, ["--request-rate=100", *crashes])
     quiet = summary(network, servers, QUIET_S, ["--clients=0"])
-    pauses = [fault["no_writes_s"] for fault in broken["faults"]]
+    pauses = [fault["no_writes_s"] or GAP_S for fault in broken["faults"]]
     needless = quiet["raft"]["elections_won"] - 1
     low, high = rate_interval(needless, QUIET_S / MONTH)
-    return Tried(dict.fromkeys(values, float("nan")), float(np.median(pauses)),
-                 float(np.percentile(pauses, 95)), needless * MONTH / QUIET_S, low, high)
+    return Tried(dict.fromkeys(values, np.nan), np.nan, Rates(needless * MONTH / QUIET_S, low, high, high),
+                 float(np.median(pauses)), float(np.percentile(pauses, 95)))
 
 
 def summary(network: Path, servers: int, seconds: float, options: list[str]) -> dict[str, Any]:

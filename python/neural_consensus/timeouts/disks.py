@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""How long disks stand still: from what watch-hosts noted each second, and from etcd's own metrics."""
+"""How long disks and hosts stand still: from what watch-hosts noted each second, and from etcd's metrics."""
 
 from __future__ import annotations
 
@@ -11,13 +11,17 @@ from typing import NamedTuple
 import numpy as np
 import pandas as pd
 
-from neural_consensus.importers.program import Refusal
-from neural_consensus.importers.text import unpacked
+from neural_consensus.importers.program import Refusal, note
+from neural_consensus.importers.text import read_log_or_lines, read_text
+from neural_consensus.timeouts.columns import columns_of
+from neural_consensus.timeouts.periods import overlaps, span_text
 from neural_consensus.timeouts.silences import Silences
 
-SLOW = 0.05  # s, from which on a write counts as a stall
-BUCKET = re.compile(r'^etcd_disk_wal_fsync_duration_seconds_bucket\{le="([^"]+)"\} (\S+)', re.MULTILINE)
-STARTED = re.compile(r"^process_start_time_seconds (\S+)", re.MULTILINE)
+SLOW = 0.05  # s, from which on a write or a timer counts as a stall
+COLUMNS = ["time_s", "timer_late_s", "disk_write_s"]
+HISTOGRAM = "etcd_disk_wal_fsync_duration_seconds_bucket"
+SAMPLE = r"^\s*{}(?:\{{(.*)\}})?\s+(\S+)"  # of a metric: its labels and its value
+POINTS = 50  # that stand for the writes of a bucket, at most
 
 
 class Disk(NamedTuple):
@@ -27,44 +31,74 @@ class Disk(NamedTuple):
     stalls: Silences
 
 
-def read_host_file(path: Path) -> Disk:
-    """The file FILE.host beside a recording of watch-hosts: a synced write each second."""
-    table = pd.read_csv(io.BytesIO(unpacked(path)))
-    if list(table.columns) != ["time_s", "timer_late_s", "disk_write_s"] or len(table) < 2:
-        raise Refusal("expected the columns time_s, timer_late_s and disk_write_s, with some rows")
-    writes, times = table.disk_write_s.to_numpy(), table.time_s.to_numpy()
+def read_host_file(path: Path) -> np.ndarray:
+    """The rows of a file FILE.host beside a recording of watch-hosts, one for each second."""
+    header = ",".join(COLUMNS) + "\n"
+    lines = list(read_log_or_lines(str(path), lambda _: False))
+    if len(lines) > 2 and not lines[-1].endswith("\n") and lines[0] == header:
+        lines.pop()  # still being written
+    try:
+        rows = pd.read_csv(io.StringIO("".join(lines).replace(header, "")), header=None, dtype=float).values
+    except ValueError:
+        rows = np.empty((0, 0))
+    is_plain = lines[0] == header and rows.shape[1] == len(COLUMNS) and np.isfinite(rows).all()
+    return rows if is_plain else columns_of(lines, COLUMNS)
+
+
+def stalls_of(rows: np.ndarray, left_out: np.ndarray) -> tuple[Silences, Disk]:
+    """Those of the host and of its disk."""
+    rows = rows[~overlaps(left_out, rows[:, 0] - rows[:, 1:].max(axis=1), rows[:, 0])]
+    times, lates, writes = rows[np.argsort(rows[:, 0], kind="stable")].T
+    span = max(len(times), 1)
     # A write that hangs is seen again each second, and longer each time.
-    ended = np.append(writes[1:] < writes[:-1] + 0.5, True)
-    stalled = ended & (writes >= SLOW)
+    stalled = np.append(writes[1:] < writes[:-1] + 0.5, True)[:len(writes)] & (writes >= SLOW)
     # Stalls below a second are met by one write in as many as fit into it.
-    met = np.maximum(np.round(1 / writes[stalled]), 1).astype(int)
-    return Disk(float(np.median(writes)),
-                Silences(np.repeat(writes[stalled], met), np.repeat(times[stalled] - times[0], met),
-                         float(times[-1] - times[0])))
+    disk = Silences(writes[stalled], (times - writes)[stalled], span, np.maximum(1 / writes[stalled], 1))
+    host = Silences(lates[lates >= SLOW], (times - lates)[lates >= SLOW], span)
+    return host, Disk(float(np.median(writes)) if len(writes) else 0, disk)
 
 
-def is_metrics(text: bytes) -> bool:
-    """Whether it is a page of etcd's metrics."""
-    return b"etcd_disk_wal_fsync_duration_seconds_bucket" in text
+def read_metrics(path: Path) -> list[Disk]:
+    """A page of etcd's metrics that was saved when the file was written last. It may be of several servers,
+    which further labels tell apart."""
+    text = read_text(str(path))
+    histograms: dict[str, dict[float, float]] = {}
+    try:
+        started = min(float(value) for _, value in _samples("process_start_time_seconds", text))
+        for labels, count in _samples(HISTOGRAM, text):
+            before, most, after = re.split(r'(?<![^,\s])le="([^"]*)"', labels)
+            buckets = histograms.setdefault(before + after, {})
+            buckets[float(most)] = max(buckets.get(float(most), 0), int(float(count)))
+    except (ValueError, OverflowError):
+        raise Refusal("expected a whole page of metrics, with process_start_time_seconds") from None
+    span = path.stat().st_mtime - started
+    if span <= 0 or not histograms or any(np.inf not in buckets for buckets in histograms.values()):
+        raise Refusal("expected a whole page of metrics, saved after the process began")
+    changes = max((value for _, value in _samples("etcd_server_leader_changes_seen_total", text)), default="")
+    note(f"{path}: by the date of the file it covers {span_text(span)}"
+         + (f", in which etcd saw {changes} changes of the leader" if changes else ""))
+    return [_disk_of(sorted(buckets.items()), span) for buckets in histograms.values()]
 
 
-def read_metrics(path: Path) -> Disk:
-    """A page of etcd's metrics that was saved when the file was written last."""
-    text = path.read_text(errors="replace")
-    started = STARTED.search(text)
-    span = path.stat().st_mtime - float(started[1]) if started else 0
-    if span <= 0:
-        raise Refusal("no process_start_time_seconds before the file was written, expected a whole page")
+def _samples(name: str, text: str) -> list[tuple[str, str]]:
+    return re.findall(SAMPLE.format(name), text, re.MULTILINE)
+
+
+def _disk_of(buckets: list[tuple[float, float]], span: float) -> Disk:
+    """Writes are spread evenly over the logarithm of their bucket, and the longest is at its end."""
     lengths: list[float] = []
+    counts: list[float] = []
     before, below, usual = 0.0, 0.0, 0.0
-    buckets = [(float(most), float(count)) for most, count in BUCKET.findall(text)]
     for most, count in buckets:
-        within = int(count - before)
+        within, longest = count - before, most if np.isfinite(most) else 2 * below
         if before < buckets[-1][1] / 2 <= count:
-            usual = most
-        if below >= SLOW and within > 0:  # evenly in their logarithm
-            longest = most if np.isfinite(most) else 2 * below
-            lengths += list(below * (longest / below) ** ((np.arange(within) + 0.5) / within))
+            usual = longest
+        if longest > SLOW and within > 0:
+            if not np.isfinite(most):
+                note(f"{within:.0f} writes took over {below:g} s, and are taken for up to {longest:g} s: the "
+                     "advice may be too short for them")
+            points, least = int(min(within, POINTS)), max(below, SLOW)
+            lengths += list(least * (longest / least) ** (np.arange(1, points + 1) / points))
+            counts += [within / points] * points
         before, below = count, most
-    starts = np.random.default_rng(1).uniform(0, span, len(lengths))  # nobody knows when
-    return Disk(usual, Silences(np.array(lengths), starts, span))
+    return Disk(usual, Silences(np.array(lengths), np.full(len(lengths), np.nan), span, np.array(counts)))

@@ -1,138 +1,79 @@
 # SPDX-License-Identifier: MIT
-"""Whatever was measured of a network and its hosts, as heartbeats of each path."""
+"""Whatever was measured of a network and its hosts. files.py reads it."""
 
 from __future__ import annotations
 
-import re
-import subprocess
-import sys
-import tempfile
-from pathlib import Path
-from typing import NamedTuple
+from dataclasses import dataclass, field
 
 import numpy as np
 
-from neural_consensus.importers.program import Refusal, refusing
-from neural_consensus.importers.servers import Servers
-from neural_consensus.importers.text import start_of
-from neural_consensus.programs import IN_BULK, program, with_package
-from neural_consensus.recording import halved
-from neural_consensus.timeouts.disks import Disk, is_metrics, read_host_file, read_metrics
-from neural_consensus.timeouts.paths import Heartbeats, Pair, joined, read_paths
+from neural_consensus.timeouts.disks import Disk
+from neural_consensus.timeouts.paths import Pair, Path
+from neural_consensus.timeouts.periods import covered, total
+from neural_consensus.timeouts.silences import ENOUGH, Silences
 
-SIMULATED_S = 3600
-ROUND_TRIPS = "round-trips:"  # before a recording of pings, as --topology takes it
-REPEATS = re.compile(r"what was measured of the network lasts (\S+) s")
+FINE = 0.25  # s between two probes, at most, for them to show silences that matter
 
 
-class Measurement(NamedTuple):
-    """What is known of a cluster's hosts."""
+@dataclass
+class Cluster:
+    """Hosts whose paths were measured together."""
 
-    paths: dict[Pair, Heartbeats]
-    disks: dict[int, Disk]  # by host; 0 and below for those that any host may have
-    names: dict[int, str]
-    is_simulated: bool  # whether the heartbeats are those of a simulation on the given network
+    paths: dict[Pair, Path]
+    names: dict[int, str] = field(default_factory=dict)
+    stalls: dict[int, Silences] = field(default_factory=dict)  # of each host as a whole
+    disks: dict[int, Disk] = field(default_factory=dict)
+
+    @property
+    def hosts(self) -> list[int]:
+        """Their numbers."""
+        return sorted({host for pair in self.paths for host in pair})
+
+    @property
+    def common(self) -> np.ndarray:
+        """The periods in which all paths were measured."""
+        return covered([path.watched for path in self.paths.values()], len(self.paths))
+
+    def name_of(self, host: int) -> str:
+        """For people."""
+        return self.names.get(host, f"host {host}")
+
+
+@dataclass
+class Measurement:
+    """What is known of one cluster of servers."""
+
+    network: Cluster  # of which simulations get a copy
+    clusters: list[Cluster]  # each is judged by itself, so that none fills the gaps of another
+    pages: dict[str, Disk] = field(default_factory=dict)  # disks of any host, by their file
+    logs: dict[str, Silences] = field(default_factory=dict)  # pauses of a server's process, likewise
+    hearers: int = 0  # hosts that measured
+    step: float = 0  # s between two probes, in the coarsest file
+    is_simulated: bool = False  # whether the heartbeats are those of a simulation on the given network
+    remarks: list[str] = field(default_factory=list)  # on what was left out or corrected
+
+    @property
+    def servers(self) -> int:
+        """How many there are."""
+        return len(self.network.hosts)
 
     @property
     def seconds(self) -> float:
         """How long the network was measured."""
-        return float(max(path.sent[-1] for path in self.paths.values()) -
-                     min(path.sent[0] for path in self.paths.values()))
+        return min(total(cluster.common) for cluster in self.clusters)
 
     @property
-    def hearers(self) -> set[int]:
-        """Hosts that measured."""
-        return {hearer for _, hearer in self.paths}
+    def is_enough(self) -> bool:
+        """Whether it can show that a shorter timeout is safe."""
+        spans = [self.seconds, *(log.span for log in self.logs.values())]
+        return min(spans) >= 0.99 * ENOUGH and self.step <= FINE
 
+    @property
+    def disks(self) -> list[Disk]:
+        """All that were measured."""
+        return [*self.pages.values(), *(disk for each in self.clusters for disk in each.disks.values())]
 
-def read(files: list[str]) -> Measurement:
-    """Recordings, networks and pages of metrics; ends the program where one is no good."""
-    recordings: list[dict[Pair, Heartbeats]] = []
-    networks: list[str] = []
-    disks: dict[int, Disk] = {}
-    names: dict[int, str] = {}
-    servers = Servers(None)
-    for name in files:
-        path = Path(name.removeprefix(ROUND_TRIPS))
-        if path.suffix == ".host" and path.with_suffix("").is_file():
-            continue  # read with the recording of its host
-        with refusing(name):
-            if not path.is_file():
-                if "/" in name or "." in name:
-                    raise Refusal("no such file, expected a recording, a network or the name of a topology")
-                networks.append(name)
-                continue
-            text = start_of(path)
-            if is_metrics(text):
-                disks[-len(disks)] = read_metrics(path)
-            elif has_arrivals(text):
-                found = read_paths(path, servers)
-                if name.startswith(ROUND_TRIPS):
-                    found = {pair: Heartbeats(own.sent, halved(*own)) for pair, own in found.items()}
-                recordings.append(found)
-                beside = Path(f"{path}.host")
-                hearers = {hearer for _, hearer in recordings[-1]}
-                if len(hearers) == 1:
-                    names.update(dict.fromkeys(hearers, path.name.split(".")[0]))
-                    if beside.is_file():
-                        disks[next(iter(hearers))] = read_host_file(beside)
-            else:
-                networks.append(name)
-    with refusing(networks[0] if networks else files[0]):
-        if recordings and networks:
-            raise Refusal("a network beside recordings, expected one or the other")
-        if len(networks) > 1:
-            raise Refusal("several networks, expected one; `cat` joins traces of several hosts")
-        if not networks and not recordings:
-            raise Refusal("nothing of the network, expected a recording or a trace too")
-        paths = joined(recordings) if recordings else simulated(networks[0])
-        if len({host for pair in paths for host in pair}) < 3:
-            raise Refusal("two hosts, expected at least three that elect a leader")
-        names |= {number: name for name, number in servers.names.items()}
-        heard = {sender for (sender, _), path in paths.items() if not np.isnan(path.arrived).all()}
-        for host in sorted({sender for sender, _ in paths} - heard):
-            raise Refusal(f"{names.get(host, f'host {host}')} was never heard, expected heartbeats of each "
-                          "host")
-    return Measurement(paths, disks, names, bool(networks))
-
-
-def has_arrivals(text: bytes) -> bool:
-    """Whether a table in any other form is a recording: its head names when heartbeats arrived."""
-    head = text[:4096].replace(b"\0", b"").decode("latin-1").lower()
-    return bool(re.search(r"arriv|receiv|\brx\b", head.split("time,from")[0]))
-
-
-def places_in(name: str) -> int:
-    """How many servers a network has room for."""
-    if not Path(name).is_file():
-        return name.count(",") + 1 if name.startswith("wan:") else 5
-    run = subprocess.run([sys.executable, "-m", "neural_consensus.import_network", name], capture_output=True,
-                         text=True, env=with_package())
-    rows = [line.split(",") for line in run.stdout.splitlines()]
-    if not rows or "from" not in rows[0]:
-        return max(len(rows) - 1, 3)
-    ends = rows[0].index("from"), rows[0].index("to")
-    return len({row[end] for row in rows[1:] for end in ends})
-
-
-def simulated(name: str) -> dict[Pair, Heartbeats]:
-    """Heartbeats as servers on this network would have them, for as long as it was measured."""
-    with tempfile.TemporaryDirectory() as folder:
-        run = subprocess.run(
-            [program("consensus-scenario"), *IN_BULK, f"--topology={name}", f"--nodes={places_in(name)}",
-             "--clients=0", "--heartbeat-trace", f"--duration={SIMULATED_S}s", f"--out={folder}"],
-            capture_output=True, text=True)
-        if run.returncode != 0:
-            raise Refusal(run.stderr.strip().splitlines()[-1].removeprefix("consensus-scenario: "))
-        paths = read_paths(Path(folder) / "heartbeats.csv")
-    repeats = REPEATS.search(run.stderr)
-    if not repeats:
-        return paths
-    until = float(repeats[1])
-    return {pair: Heartbeats(path.sent[path.sent < until], path.arrived[path.sent < until])
-            for pair, path in paths.items()}
-
-
-def usual_write(disks: dict[int, Disk]) -> float:
-    """A synced write on a usual host, s; as ns3::NodeDisk has it where nobody measured."""
-    return float(np.median([disk.usual for disk in disks.values()])) if disks else 0.0002
+    @property
+    def usual_write(self) -> float:
+        """A synced write on a usual host, s; as ns3::NodeDisk has it where none was measured."""
+        return max(float(np.median([disk.usual for disk in self.disks])), 1e-6) if self.disks else 0.0002

@@ -1,50 +1,130 @@
 # SPDX-License-Identifier: MIT
-"""Recordings of heartbeats, as arrays for each path."""
+"""What a measurement tells of one path. Of calm times few heartbeats are kept, so that weeks fit into the
+memory."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from pathlib import Path
 from typing import NamedTuple
 
 import numpy as np
 
-from neural_consensus.importers.servers import Servers
-from neural_consensus.recording import pairs_of, read_recording
+from neural_consensus.importers.program import Refusal
+from neural_consensus.timeouts.periods import NONE, moment_text, overlaps
 
-Pair = tuple[int, int]  # who sends, and who hears
+Pair = tuple[int, int]  # the host that sends, and the one that hears
+
+LATE = 1.5  # periods without an arrival, from which on it is a silence
+AROUND = 4  # heartbeats that are kept before and after trouble
+SAMPLED = 200  # each heartbeat whose number is a multiple of this is kept, to compare clocks
+PIECE = 50.0  # s, of a piece in which all heartbeats are kept
+PIECES = 24  # spread over the measurement, so that all times of a day are in them
+# What lies between a kept heartbeat and the one before it: nothing, calm ones, or time that is not known.
+NEXT, CALM, UNKNOWN = 0, 1, 2
+ROW = np.dtype([("seq", "i8"), ("sent", "f8"), ("arrived", "f8"), ("after", "i1")])
 
 
 class Heartbeats(NamedTuple):
-    """Of one path, in the order of sending; times are seconds by the clock of who hears."""
+    """In the order of sending; times are seconds by the clock of the host that hears."""
 
     sent: np.ndarray
     arrived: np.ndarray  # nan where a heartbeat was lost
 
+
+class Path(NamedTuple):
+    """Times are seconds."""
+
+    rows: np.ndarray  # of the type ROW, in the order of sending
+    pieces: list[Heartbeats]
+    period: float  # between two heartbeats
+    delay: float  # the usual one; nan if no heartbeat arrived
+    spread: float  # mean distance of delays from that
+
     @property
-    def period(self) -> float:
-        """Time between two heartbeats."""
-        return float(np.median(np.diff(self.sent))) if len(self.sent) > 1 else 0.1
+    def watched(self) -> np.ndarray:
+        """The periods of which it is known what arrived."""
+        is_first = self.rows["after"] == UNKNOWN
+        return np.column_stack([self.rows["sent"][is_first], self.rows["sent"][np.roll(is_first, -1)]])
+
+    @property
+    def restarts(self) -> np.ndarray:
+        """The periods after which the sender began to count anew."""
+        later = 1 + np.flatnonzero(np.diff(self.rows["seq"]) < 0)
+        return np.column_stack([self.rows["sent"][later - 1], self.rows["sent"][later]])
 
 
-def read_paths(file: Path, servers: Servers | None = None) -> dict[Pair, Heartbeats]:
-    """The heartbeats of each path."""
-    return {(target, observer): Heartbeats(rows.sent_s.to_numpy(), rows.arrived_s.to_numpy())
-            for (observer, target), rows in pairs_of(read_recording(file, servers)).items()}
+class Collector:
+    """Takes the heartbeats of a path piece by piece, from one file or several."""
+
+    def __init__(self, left_out: np.ndarray = NONE) -> None:
+        self._left_out = left_out
+        self._parts: list[tuple[np.ndarray, object]] = []
+        self._pieces: list[Heartbeats] = []
+        self._periods: list[float] = []
+
+    def add(self, seq: np.ndarray, sent: np.ndarray, arrived: np.ndarray, file: object = None) -> None:
+        """Takes heartbeats in the order of sending."""
+        counts = ~overlaps(self._left_out, sent, sent)
+        if not counts.any():
+            return
+        seq, sent, arrived = seq[counts], sent[counts], arrived[counts]
+        period = float(np.median(np.diff(sent))) if len(sent) > 1 else 0
+        self._periods += [period] * (len(sent) // 1000 + 1) if period else []
+        is_odd = np.isnan(arrived)
+        is_odd[1:] |= (np.diff(seq) != 1) | (np.diff(np.fmax.accumulate(arrived)) > LATE * period)
+        is_odd[[0, -1]] = True
+        is_near = np.convolve(is_odd, np.ones(2 * AROUND + 1, bool))[AROUND:-AROUND]
+        kept = np.flatnonzero(is_near | (seq % SAMPLED == 0))
+        rows = np.empty(len(kept), ROW)
+        rows["seq"], rows["sent"], rows["arrived"] = seq[kept], sent[kept], arrived[kept]
+        rows["after"] = np.where(np.diff(kept, prepend=-1) > 1, CALM, NEXT)
+        self._parts.append((rows, file))
+        count = max(min(PIECES // len(self._parts), int((sent[-1] - sent[0]) // PIECE)), 1)
+        for first in np.searchsorted(sent, np.linspace(sent[0], sent[-1], count, endpoint=False)):
+            piece = slice(first, np.searchsorted(sent, sent[first] + PIECE))
+            self._pieces.append(Heartbeats(sent[piece].copy(), arrived[piece].copy()))
+
+    def path(self, complete: frozenset[object] = frozenset(), away: np.ndarray = NONE) -> Path | None:
+        """Heartbeats without a row were lost. They are unknown instead between two files, in `complete`
+        files, which have a row for each lost one, and while the host that hears was `away`."""
+        if not self._parts:
+            return None
+        period = float(np.median(self._periods or [0.1]))
+        parts = sorted(self._parts, key=lambda part: part[0]["sent"][0])
+        rows = np.concatenate([part for part, _ in parts])
+        files = np.concatenate([np.full(len(part), id(file)) for part, file in parts])
+        before, after = rows["sent"][:-1], rows["sent"][1:]
+        steps, is_next = np.diff(rows["seq"]), rows["after"][1:] == NEXT
+        other_file = np.diff(files) != 0
+        goes_back = after < before - np.where(other_file & (steps != 1), -1e-9, 1)
+        if goes_back.any():
+            raise Refusal(f"two rows of one pair of hosts for {moment_text(after[goes_back][0])}, expected "
+                          "each pair once; pings of several hosts need round-trips: before each file")
+        skips = is_next & (steps > 1) & (after - before > LATE * period)
+        is_complete = np.isin(files[1:], [id(file) for file in complete])
+        unknown = (steps < 0) | (skips & (other_file | is_complete | overlaps(away, before, after)))
+        unknown |= overlaps(self._left_out, before, after) | (other_file & (after - before > 600))
+        rows["after"][np.append(True, unknown)] = UNKNOWN
+        lost = 1 + np.flatnonzero(skips & ~unknown)
+        added = rows[lost - 1]
+        added["sent"], added["arrived"], added["after"] = added["sent"] + period, np.nan, NEXT
+        pieces = self._spread_pieces()
+        delays = np.concatenate([piece.arrived - piece.sent for piece in pieces])
+        delays = rows["arrived"] - rows["sent"] if np.isnan(delays).all() else delays
+        delays = delays[~np.isnan(delays)]
+        delay = float(np.median(delays)) if len(delays) else np.nan
+        spread = float(np.mean(np.abs(delays - delay))) if len(delays) else 0
+        return Path(np.insert(rows, lost, added), pieces, period, max(delay, 0), spread)
+
+    def _spread_pieces(self) -> list[Heartbeats]:
+        begins = np.array([piece.sent[0] for piece in self._pieces])
+        nearest = np.abs(begins - np.linspace(begins.min(), begins.max(), PIECES)[:, None]).argmin(axis=1)
+        return [self._pieces[place] for place in dict.fromkeys(nearest)]
 
 
-def ordered(sent: np.ndarray, arrived: np.ndarray) -> Heartbeats:
-    """By the time of sending."""
-    order = np.argsort(sent, kind="stable")
-    return Heartbeats(sent[order], arrived[order])
-
-
-def joined(recordings: Iterable[dict[Pair, Heartbeats]]) -> dict[Pair, Heartbeats]:
-    """Several recordings as one, such as those of all hosts."""
-    parts: dict[Pair, list[Heartbeats]] = {}
-    for recording in recordings:
-        for pair, heartbeats in recording.items():
-            parts.setdefault(pair, []).append(heartbeats)
-    return {pair: ordered(np.concatenate([each.sent for each in found]),
-                          np.concatenate([each.arrived for each in found]))
-            for pair, found in sorted(parts.items())}
+def path_of(sent: np.ndarray, arrived: np.ndarray) -> Path:
+    """Of heartbeats that are all at hand."""
+    collector = Collector()
+    collector.add(np.arange(len(sent)), sent, arrived)
+    path = collector.path()
+    assert path
+    return path

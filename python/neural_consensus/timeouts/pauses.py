@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""How long nobody can write after a leader's crash, for a setting on a copy of the network."""
+"""How long clients cannot write after a leader's crash, for a setting on a copy of the network."""
 
 from __future__ import annotations
 
@@ -12,25 +12,42 @@ import pandas as pd
 
 from neural_consensus.importers.program import Refusal
 from neural_consensus.programs import IN_BULK, program
-from neural_consensus.timeouts.systems import Behaviour
+from neural_consensus.timeouts.behaviour import Behaviour
 
 CRASHES = 200
+DRAWS = 4000  # crashes where they are computed
 RAFT = "--ns3::RaftApplication::"
 
 
 def pauses(behaviour: Behaviour, network: Path, trips: np.ndarray, disk: float) -> np.ndarray:
     """Seconds of each crash, by round trips between servers and the time of a synced write."""
     random = np.random.default_rng(1)
-    majority = len(trips) // 2 + 1
+    servers = len(trips)
+    majority = servers // 2 + 1
     to_majority = np.sort(trips, axis=1)[:, majority - 1]
-    if behaviour.votes in ("order", "turn"):
-        waits = random.uniform(behaviour.shortest, behaviour.longest, CRASHES)
-        waits -= random.uniform(0, behaviour.heartbeat, CRASHES) if behaviour.votes == "order" else 0
-        return waits + behaviour.settling + 2 * random.choice(to_majority, CRASHES) + disk
-    trials = simulated(behaviour, network, len(trips), disk)
-    held = random.uniform(*behaviour.held, len(trials))
-    committed = to_majority[trials.new_leader.astype(int) - 1] + disk
-    return np.maximum(trials.elected_s.to_numpy(), held) + committed
+    if behaviour.votes in ("pre-vote", "one"):
+        trials = simulated(behaviour, network, servers, disk)
+        held = random.uniform(*behaviour.held, len(trials))
+        committed = to_majority[trials.new_leader.astype(int) - 1] + disk
+        return np.maximum(trials.elected_s.to_numpy(), held) + committed
+    if behaviour.votes == "turn" and servers < 4:
+        return np.array([np.inf])  # more than two thirds have to vote
+    if behaviour.votes == "timer":
+        waits = np.sort(noticed(behaviour, servers - 1, random), axis=1)[:, majority - 1]
+    else:
+        waits = random.uniform(behaviour.shortest, behaviour.longest, DRAWS)
+        waits -= random.uniform(0, behaviour.heartbeat, DRAWS) if behaviour.votes == "order" else 0
+    trips_needed = 3 if behaviour.votes == "timer" else 2  # with a pre-vote
+    settling = random.uniform(*behaviour.settling, DRAWS)
+    return waits + settling + trips_needed * random.choice(to_majority, DRAWS) + disk
+
+
+def noticed(behaviour: Behaviour, followers: int, random: np.random.Generator) -> np.ndarray:
+    """When each follower gives up after each crash, if its timer runs freely: at the first expiry that comes
+    at least the shortest timeout after the last message. The timers have run for long before the crash."""
+    expiries = random.uniform(behaviour.shortest, behaviour.longest, (DRAWS, followers, 50)).cumsum(axis=2)
+    expiries -= random.uniform(30, 45, (DRAWS, 1, 1)) * behaviour.shortest
+    return np.where(expiries >= behaviour.shortest, expiries, np.inf).min(axis=2)
 
 
 def simulated(behaviour: Behaviour, network: Path, servers: int, disk: float) -> pd.DataFrame:

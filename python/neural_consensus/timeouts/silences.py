@@ -1,21 +1,24 @@
 # SPDX-License-Identifier: MIT
-"""How often a leader would be given up although it is healthy: measured silences, and their rare ones."""
+"""How often a leader would be given up although it is healthy, from the silences that were measured.
+
+No figure here falls when a silence is added. That is why no distribution is fitted: a further silence can
+make a fitted tail lighter, and so the advice shorter."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
 import numpy as np
-from scipy import stats
 
-from neural_consensus.timeouts.paths import Heartbeats
+from neural_consensus.timeouts.paths import Path
+from neural_consensus.timeouts.periods import covered, overlaps, total
+from neural_consensus.timeouts.tcp import silences_over_tcp
 
-LEAST = 8  # silences that make a tail
-TAIL = 60  # longest silences that a tail is fitted to, at most
-REPLICATES = 200  # of the bootstrap
-BLOCKS = 24  # into which a measurement is cut for it: silences come in clusters
-SHORTEST = 0.1  # s: silences below count as none
-POWER = 3  # a guess for silences that nobody saw: lengths fall off faster than on the road, where it is 1.7
+SHORTEST = 0.1  # s: a measurement without silences may have missed some of this length
+NEAR = 0.1  # share of its length that a silence stands for
+POWER = 3  # by which silences beyond the longest become rarer; on the road it is 1.7
+UNSEEN = 3.7  # times something may happen in a measurement on average, and yet not in one of 40
+ENOUGH = 6 * 3600.0  # s; ten minutes miss what happens once an hour
 STEPS = 60  # of the integral over the random part of a timeout
 
 
@@ -28,75 +31,40 @@ class Rule(NamedTuple):
 
 
 class Silences(NamedTuple):
-    """Silences of one leader, as `count` followers shared them."""
+    """Times in which a leader would have sent nothing, or nothing would have arrived."""
 
     lengths: np.ndarray  # s
-    starts: np.ndarray  # s since the measurement began
+    starts: np.ndarray  # s; nan where they are not known
     span: float  # s that were measured
+    counts: np.ndarray | None = None  # how many silences each stands for, if not for one
 
 
-def shared_silences(paths: list[Heartbeats], count: int) -> Silences:
-    """Times in which at least `count` of the followers heard nothing, each as long as it got."""
-    arrivals = [np.sort(path.arrived[~np.isnan(path.arrived)]) for path in paths]
-    arrivals = [each for each in arrivals if len(each) > 1]
-    if len(arrivals) < count:
-        return Silences(np.empty(0), np.empty(0), 0.0)
-    begin = max(each[0] for each in arrivals)
-    end = min(each[-1] for each in arrivals)
-    # Only silences that are longer than usual count, and end where somebody hears again.
-    ends = np.concatenate([each[1:][np.diff(each) > 1.5 * path.period]
-                           for each, path in zip(arrivals, paths)])
-    ends = np.unique(ends[(ends > begin) & (ends <= end)])
-    last = np.stack([each[np.clip(np.searchsorted(each, ends, "left") - 1, 0, None)] for each in arrivals])
-    lengths = np.sort(ends - last, axis=0)[-count]
-    return Silences(*longest_of_each(ends, lengths), span=max(end - begin, 0.0))
+def shared_silences(paths: list[Path], count: int, heartbeat: float) -> Silences:
+    """Times in which at least `count` of the paths were silent, each as long as it got. A path that was not
+    watched then is taken to have been silent, too."""
+    silences = [silences_over_tcp(path, heartbeat) for path in paths]
+    begins, ends = np.concatenate(silences).T
+    lengths = []
+    for path, own in zip(paths, silences):
+        since = np.append(own[:, 0], np.inf)[np.searchsorted(own[:, 1], ends)]
+        is_watched = overlaps(path.watched, begins + path.period, begins + path.period) & overlaps(
+            path.watched, ends - 2 * path.period, ends)
+        lengths.append(np.maximum(ends - np.where(is_watched, since, np.minimum(since, begins)), 0))
+    shared = np.sort(lengths, axis=0)[-count]
+    order = np.flatnonzero(shared)[np.argsort((ends - shared)[shared > 0])]
+    longest, starts = _longest_of_each(ends[order], shared[order])
+    # A system that sends at another rate than was measured is last heard sooner or later.
+    longest = np.maximum(longest + (heartbeat - min(path.period for path in paths)) / 2, 0)
+    return Silences(longest, starts, max(total(covered([path.watched for path in paths], 1)), SHORTEST))
 
 
-def longest_of_each(ends: np.ndarray, lengths: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+def _longest_of_each(ends: np.ndarray, lengths: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
     """Silences that overlap are one, as long as the longest: (lengths, starts)."""
     if not len(ends):
         return lengths, ends
     begins = ends - lengths
-    new = np.concatenate([[True], begins[1:] >= np.maximum.accumulate(ends)[:-1]])
-    groups = np.cumsum(new) - 1
-    longest = np.zeros(groups[-1] + 1)
-    np.maximum.at(longest, groups, lengths)
-    return longest, begins[new]
-
-
-class Tail(NamedTuple):
-    """How many silences exceed a length: those that were counted, and above a length at least as many as a
-    generalised Pareto distribution has."""
-
-    counted: np.ndarray  # sorted lengths
-    above: float
-    shape: float
-    scale: float
-    span: float
-
-    def rate(self, length: np.ndarray) -> np.ndarray:
-        """Silences a second that are longer than these lengths."""
-        count = len(self.counted) - np.searchsorted(self.counted, length, "right")
-        beyond = len(self.counted) - np.searchsorted(self.counted, self.above, "right")
-        rare = beyond * stats.genpareto.sf(length - self.above, self.shape, scale=self.scale)
-        return np.maximum(count, np.where(length < self.above, 0, rare)) / self.span  # what happened, happens
-
-
-def fitted(lengths: np.ndarray, span: float) -> Tail:
-    """A tail to the longest silences, by probability-weighted moments (Hosking and Wallis, 1987)."""
-    lengths = np.sort(lengths)
-    tail = min(TAIL, len(lengths) // 2)
-    if tail < LEAST:
-        above = float(lengths[-1]) if len(lengths) else 0.0
-        return Tail(lengths, above, 0.0, max(above, 0.01), span)
-    above = float(lengths[-tail - 1])
-    excess = lengths[-tail:] - above
-    rank = (np.arange(1, tail + 1) - 0.35) / tail
-    mean, weighted = excess.mean(), ((1 - rank) * excess).mean()
-    rest = mean - 2 * weighted
-    if rest <= 1e-9:  # they hardly differ
-        return Tail(lengths, above, 0.0, max(mean, 1e-3), span)
-    return Tail(lengths, above, 2 - mean / rest, 2 * mean * weighted / rest, span)
+    firsts = np.flatnonzero(np.append(True, begins[1:] >= np.maximum.accumulate(ends)[:-1] - 1e-6))
+    return np.maximum.reduceat(lengths, firsts), begins[firsts]
 
 
 def timeouts_of(rules: list[Rule]) -> np.ndarray:
@@ -106,20 +74,32 @@ def timeouts_of(rules: list[Rule]) -> np.ndarray:
                      for rule in rules])
 
 
-def election_rates(tail: Tail, rules: list[Rule]) -> np.ndarray:
-    """Needless elections a second for each rule. A silence is one if it outlasts the first timeout."""
-    return tail.rate(timeouts_of(rules)).mean(axis=1)
+def scatter(lengths: np.ndarray) -> float:
+    """Seconds of all lengths that are near a measured one. Silences that differ may well go on beyond the
+    longest, whereas those of a job that runs each hour hardly do."""
+    different = np.unique(lengths)
+    return total(covered([np.column_stack([(1 - NEAR) * different, different])], 1))
 
 
-def unseen(silences: Silences, rules: list[Rule]) -> np.ndarray:
-    """The same of what never happened: one silence longer than all in the measured time, and longer ones as
-    rarely as a power law has them."""
-    longest = max(silences.lengths.max(initial=0), SHORTEST)
-    return np.minimum((timeouts_of(rules) / longest) ** -POWER, 1).mean(axis=1) / silences.span
+def election_rates(silences: Silences, rules: list[Rule]) -> np.ndarray:
+    """Needless elections a second for each rule, in four rows: as measured, the two ends of its 95 %
+    interval, and the bound that advice has to keep. That is the upper end, but a short measurement is not
+    blamed for what it could not see."""
+    timeouts = timeouts_of(rules)
+    order = np.argsort(silences.lengths)
+    lengths = silences.lengths[order]
+    counts = np.ones(len(order)) if silences.counts is None else silences.counts[order]
+    longer = np.append(np.cumsum(counts[::-1])[::-1], 0)
+    seen = longer[np.searchsorted(lengths, timeouts, "right")].mean(axis=1)
+    beyond = np.maximum(timeouts - lengths.max(initial=SHORTEST), 0) / (SHORTEST + scatter(lengths))
+    unseen = UNSEEN * ((1 + beyond) ** -POWER).mean(axis=1)
+    low, high = np.maximum(seen - 2 * np.sqrt(seen), 0), seen + 2 * np.sqrt(seen)
+    rows = [seen, low, high + unseen, high + unseen * min(silences.span / ENOUGH, 1)]
+    return np.array(rows) / silences.span
 
 
-def resampled(silences: Silences, random: np.random.Generator) -> np.ndarray:
-    """Lengths as another measurement might have had them: whole blocks of time are drawn."""
-    blocks = (silences.starts - silences.starts.min(initial=0)) // (silences.span / BLOCKS + 1e-9)
-    drawn = np.bincount(random.integers(0, BLOCKS, BLOCKS), minlength=BLOCKS)
-    return np.repeat(silences.lengths, drawn[np.clip(blocks.astype(int), 0, BLOCKS - 1)])
+def is_open(silences: Silences) -> bool:
+    """Whether much longer silences may well come: there are few, or the longest ones do not clearly become
+    rarer by the power that is assumed (Hill, 1975)."""
+    top = np.sort(silences.lengths[silences.lengths > 0])[-21:]
+    return len(top) < 4 or float(np.log(top[1:] / top[0]).mean()) > 1 / (2 * POWER)

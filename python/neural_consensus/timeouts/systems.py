@@ -1,36 +1,25 @@
 # SPDX-License-Identifier: MIT
 """What each system lets its operators set, and how its servers then replace a leader.
 
-Names, defaults and limits are those of the systems' own sources: etcd server/embed/config.go, Consul
-agent/config, hashicorp/raft config.go, TiKV components/raftstore/src/store/config.rs, CockroachDB
-pkg/base/config.go, Kafka QuorumConfig.java and KIP-1236, ZooKeeper zoo_sample.cfg, CometBFT config/config.go.
+Names, defaults and limits are those of the systems' own sources: etcd server/embed/config.go and
+raft/node.go, k3s pkg/etcd/etcd.go, hashicorp/raft 1.7 config.go and raft.go, Consul agent/config, Vault
+physical/raft/raft.go, Nomad command/agent/agent.go, TiKV 8.5 src/config/mod.rs and raftstore's config.rs,
+CockroachDB pkg/base/config.go, Kafka QuorumConfig.java and KIP-1236, ZooKeeper zoo_sample.cfg, CometBFT 0.38
+config/config.go, consensus/state.go and types/vote_set.go.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable
 from typing import NamedTuple
 
-Values = dict[str, float]  # settings, in the units that the system takes
+from neural_consensus.timeouts.behaviour import Behaviour
+
+Values = dict[str, float]  # settings: milliseconds, or counts
 
 TIMES_S = [0.25, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 1, 1.25, 1.5, 1.75, 2, 2.5, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25,
            30, 40, 50]
-
-
-class Behaviour(NamedTuple):
-    """How servers replace a leader; times are seconds."""
-
-    heartbeat: float
-    shortest: float  # of a follower's timeout, which it draws anew each time
-    longest: float
-    # Who gives up on a leader: a majority ("pre-vote"), any follower ("one"), or a majority without votes
-    # ("order"). In "turn", each validator leads at its own.
-    votes: str = "pre-vote"
-    tick: float = 0  # in which the server looks at its clock
-    lease: float = 0  # after which a leader gives up that a majority does not answer; 0 for `shortest`
-    held: tuple[float, float] = (0, 0)  # how long a crashed leader's lease keeps others from writing
-    settling: float = 0  # beyond round trips, until a new leader takes writes
-    waits_for_disk: bool = False  # whether a write that hangs holds back heartbeats
 
 
 class System(NamedTuple):
@@ -38,124 +27,176 @@ class System(NamedTuple):
 
     title: str
     today: Values  # defaults
-    choices: Callable[[], list[Values]]
+    choices: list[Values]  # of the settings that are tried; the others stay as they are today
     behaviour: Callable[[Values], Behaviour]
-    lines: Callable[[Values], list[str]]  # for its configuration
-    adapter: Callable[[Values], str] | None = None  # for --servers, where real ones can be tried
-    note: str = ""
+    lines: Callable[[Values, Values], list[str]]  # for its configuration, from a choice and today's settings
+    adapter: Callable[[Values, Values], str] | None = None  # for --servers, where real ones can be tried
+    notes: tuple[str, ...] = ()
+    is_checked: bool = True  # whether the model was compared with the system, or with its library for Raft
+    has_jvm: bool = False
     takes_detectors: bool = False  # whether a program can begin elections when a detector tells it
 
 
-def shown(name: str, value: float) -> str:
-    return f"{name}={value:g}"
-
-
-def etcd_choices() -> list[Values]:
-    return [{"heartbeat-interval": min(100, 200 * time), "election-timeout": 1000 * time} for time in TIMES_S]
+def assigned(values: Values, form: str = "{}={:.0f}") -> list[str]:
+    return [form.format(name, value) for name, value in values.items()]
 
 
 def etcd(version: str, votes: str) -> System:
     return System(
         f"etcd {version}",
         {"heartbeat-interval": 100, "election-timeout": 1000},
-        etcd_choices,
+        [{"heartbeat-interval": min(100, 200 * time), "election-timeout": 1000 * time} for time in TIMES_S],
         lambda v: Behaviour(v["heartbeat-interval"] / 1e3, v["election-timeout"] / 1e3,
                             v["election-timeout"] / 500, votes, v["heartbeat-interval"] / 1e3,
                             waits_for_disk=True),
-        lambda v: ["etcd " + " ".join(f"--{shown(name, value)}" for name, value in v.items())],
-        lambda v: (f"etcd:heartbeat={v['heartbeat-interval']:g},election={v['election-timeout']:g}"
-                   f",pre-vote={int(votes == 'pre-vote')}"),
+        lambda v, _: [" ".join(["etcd", *assigned(v, "--{}={:.0f}")])],
+        lambda v, _: (f"etcd:heartbeat={v['heartbeat-interval']:g},election={v['election-timeout']:g}"
+                      f",pre-vote={int(votes == 'pre-vote')}"),
     )
 
 
-def hashicorp(time: float) -> Behaviour:
-    return Behaviour(0.15 * time, time, 2 * time, lease=time / 2)
-
-
-CONSUL = System(
-    "Consul 1.20 or later",
-    {"raft_multiplier": 5},
-    lambda: [{"raft_multiplier": factor} for factor in range(1, 11)],
-    lambda v: hashicorp(v["raft_multiplier"]),
-    lambda v: [f"performance {{ raft_multiplier = {v['raft_multiplier']:g} }}"],
-    note="One number scales the heartbeat and election timeouts and the leader's lease.",
+K3S = etcd("", "pre-vote")._replace(
+    title="k3s with its embedded etcd",
+    today={"heartbeat-interval": 500, "election-timeout": 5000},
+    lines=lambda v, _: ["etcd-arg:", *assigned(v, '  - "{}={:.0f}"')],
+    notes=("These lines belong into /etc/rancher/k3s/config.yaml.",),
 )
+
+OLDER = "With a library before 1.7, which has no pre-vote, a crash costs up to 1.5 times as long."
+
+
+def hashicorp(time: float) -> Behaviour:
+    return Behaviour(0.15 * time, time, 2 * time, "timer", lease=time / 2)
+
+
+def multiplied(title: str, block: str, name: str, default: int) -> System:
+    """A product on hashicorp/raft."""
+    return System(
+        f"{title}, with hashicorp/raft 1.7 or later",
+        {name: default},
+        [{name: factor} for factor in range(1, 11)],
+        lambda v: hashicorp(v[name]),
+        lambda v, _: [f"{block} {{ {name} = {v[name]:g} }}"],
+        notes=(f"Add it to your block {block}. It scales both timeouts and the leader's lease.", OLDER),
+    )
+
 
 HASHICORP_RAFT = System(
     "hashicorp/raft 1.7 or later",
     {"HeartbeatTimeout": 1000, "ElectionTimeout": 1000, "LeaderLeaseTimeout": 500},
-    lambda: [{"HeartbeatTimeout": 1000 * time, "ElectionTimeout": 1000 * time,
-              "LeaderLeaseTimeout": 500 * time} for time in TIMES_S],
+    [{"HeartbeatTimeout": 1000 * time, "ElectionTimeout": 1000 * time, "LeaderLeaseTimeout": 500 * time}
+     for time in TIMES_S],
     lambda v: hashicorp(v["HeartbeatTimeout"] / 1e3)._replace(lease=v["LeaderLeaseTimeout"] / 1e3),
-    lambda v: [f"config.{name} = {value:g} * time.Millisecond" for name, value in v.items()],
+    lambda v, _: assigned(v, "config.{} = {:.0f} * time.Millisecond"),
+    notes=(OLDER,),
 )
+
+
+def tikv_lines(values: Values, _: Values) -> list[str]:
+    tick = values["raft-base-tick-interval"]
+    # TiKV refuses to start unless connections are kept alive for two heartbeats.
+    server = ["[server]", f'grpc-keepalive-time = "{4 * tick:.0f}ms"'] if 4 * tick > 10000 else []
+    return [*server, "[raftstore]", f'raft-base-tick-interval = "{tick:g}ms"', "raft-heartbeat-ticks = 2",
+            "raft-election-timeout-ticks = 10", f'raft-store-max-leader-lease = "{9 * tick:.0f}ms"']
+
 
 TIKV = System(
-    "TiKV",
+    "TiKV 8",
     {"raft-base-tick-interval": 1000},
-    lambda: [{"raft-base-tick-interval": 100 * time} for time in TIMES_S],
+    [{"raft-base-tick-interval": 100 * time} for time in TIMES_S],
     lambda v: Behaviour(v["raft-base-tick-interval"] / 500, v["raft-base-tick-interval"] / 100,
                         v["raft-base-tick-interval"] / 50, tick=v["raft-base-tick-interval"] / 1e3),
-    lambda v: ["[raftstore]", f'raft-base-tick-interval = "{v["raft-base-tick-interval"]:g}ms"',
-               "raft-heartbeat-ticks = 2", "raft-election-timeout-ticks = 10",
-               f'raft-store-max-leader-lease = "{9 * v["raft-base-tick-interval"]:g}ms"'],
-    note="More ticks a second cost processor time with many regions.",
+    tikv_lines,
+    notes=("In a rolling restart no lease may outlast the timeout of another server, or reads can be stale:",
+           "lengthen the tick everywhere before the lease, and shorten the lease before the tick.",
+           "Regions that hibernate notice a crash only once a request or a broken connection wakes them."),
+    is_checked=False,
 )
+
+BEAT, SUPPORT = (f"COCKROACH_STORE_LIVENESS_{name}" for name in ("HEARTBEAT_INTERVAL", "SUPPORT_DURATION"))
+TICK, LEASE = "COCKROACH_RAFT_TICK_INTERVAL", "COCKROACH_RANGE_LEASE_DURATION"
 
 COCKROACHDB = System(
-    "CockroachDB",
-    {"COCKROACH_RAFT_TICK_INTERVAL": 500, "COCKROACH_RANGE_LEASE_DURATION": 6000},
-    lambda: [{"COCKROACH_RAFT_TICK_INTERVAL": 250 * time, "COCKROACH_RANGE_LEASE_DURATION": 3000 * time}
-             for time in TIMES_S],
-    lambda v: Behaviour(v["COCKROACH_RAFT_TICK_INTERVAL"] / 500, v["COCKROACH_RAFT_TICK_INTERVAL"] / 250,
-                        v["COCKROACH_RAFT_TICK_INTERVAL"] / 125, tick=v["COCKROACH_RAFT_TICK_INTERVAL"] / 1e3,
-                        held=(v["COCKROACH_RANGE_LEASE_DURATION"] / 2e3,
-                              v["COCKROACH_RANGE_LEASE_DURATION"] / 1e3)),
-    lambda v: [f"export {name}={value:g}ms" for name, value in v.items()],
-    note="Most of the time without writes is the old leaseholder's lease.",
+    "CockroachDB 25.2 or later, with leader leases",
+    {BEAT: 1000, SUPPORT: 3000},
+    [{BEAT: round(1000 * time / 3), SUPPORT: 1000 * time} for time in TIMES_S if time >= 1],
+    # Once the support has expired, the first follower campaigns within four ticks.
+    lambda v: Behaviour(v[BEAT] / 1e3, v[SUPPORT] / 1e3, v[SUPPORT] / 1e3, "order", settling=(0, 2),
+                        waits_for_disk=True),
+    lambda v, _: assigned(v, "export {}={:.0f}ms"),
+    notes=("Until 25.1 other settings decide: see --system=cockroachdb-25.1.",),
+    is_checked=False,
 )
 
+COCKROACHDB_EPOCHS = COCKROACHDB._replace(
+    title="CockroachDB until 25.1, without leader leases",
+    today={TICK: 500, LEASE: 6000},
+    choices=[{TICK: 250 * time, LEASE: 3000 * time} for time in TIMES_S if time >= 1],
+    behaviour=lambda v: Behaviour(v[TICK] / 500, v[TICK] / 250, v[TICK] / 125, tick=v[TICK] / 1e3,
+                                  held=(v[LEASE] / 2e3, v[LEASE] / 1e3)),
+    notes=("Most of the time without writes is the old leaseholder's lease.",),
+)
+
+FETCH = "controller.quorum.fetch.timeout.ms"
 KAFKA = System(
     "Kafka 4.0 or later, KRaft",
-    {"controller.quorum.fetch.timeout.ms": 2000},
-    lambda: [{"controller.quorum.fetch.timeout.ms": 1000 * time} for time in TIMES_S if time >= 1],
+    {FETCH: 2000},
+    [{FETCH: 1000 * time} for time in TIMES_S if time >= 1],
     # All followers wait equally long, from their last fetch on, which the leader answers within 0.5 s.
-    lambda v: Behaviour(0.25, v["controller.quorum.fetch.timeout.ms"] / 1e3 - 0.25,
-                        v["controller.quorum.fetch.timeout.ms"] / 1e3 + 0.25),
-    lambda v: [shown(*item) for item in v.items()],
-    note="Writes are those of the controllers; partitions have leaders of their own.",
+    lambda v: Behaviour(0.25, v[FETCH] / 1e3 - 0.25, v[FETCH] / 1e3 + 0.25),
+    lambda v, _: assigned(v),
+    notes=("Writes are those of the controllers; partitions have leaders of their own.",),
+    is_checked=False,
+    has_jvm=True,
 )
+
+
+def zookeeper_settings(values: Values, today: Values) -> Values:
+    """Other times count in ticks, too, and have to stay as they are. 0 stands for ZooKeeper's own limit."""
+    tick = today["tickTime"]
+    return {"tickTime": values["tickTime"], "syncLimit": values["syncLimit"],
+            "initLimit": max(math.ceil(today["initLimit"] * tick / values["tickTime"]), values["syncLimit"]),
+            "minSessionTimeout": today["minSessionTimeout"] or 2 * tick,
+            "maxSessionTimeout": today["maxSessionTimeout"] or 20 * tick}
+
 
 ZOOKEEPER = System(
     "ZooKeeper",
-    {"tickTime": 2000, "syncLimit": 5},
-    lambda: [{"tickTime": 200 * time, "syncLimit": 5} for time in TIMES_S],
+    {"tickTime": 2000, "syncLimit": 5, "initLimit": 10, "minSessionTimeout": 0, "maxSessionTimeout": 0},
+    [{"tickTime": 200 * time, "syncLimit": 5} for time in TIMES_S],
     # As measured with ZooKeeper 3.8, whose servers elect the one with the newest log in no random time.
     lambda v: Behaviour(v["tickTime"] / 2e3, v["tickTime"] * v["syncLimit"] / 1e3,
-                        v["tickTime"] * v["syncLimit"] / 1e3, "order", settling=0.55),
-    lambda v: [shown(*item) for item in v.items()] + ["initLimit=10"],
-    lambda v: f"zookeeper:tick={v['tickTime']:g}",
-    note="Clients' sessions last 2 to 20 ticks: check that theirs still fit.",
+                        v["tickTime"] * v["syncLimit"] / 1e3, "order", settling=(0.55, 0.55)),
+    lambda v, today: assigned(zookeeper_settings(v, today)),
+    lambda v, today: "zookeeper:" + ",".join(assigned(dict(zip(
+        ("tick", "sync", "init", "min-session", "max-session"), zookeeper_settings(v, today).values())))),
+    notes=("The last three lines keep the time to synchronise and the limits of sessions as they are.",),
+    has_jvm=True,
 )
 
 COMETBFT = System(
-    "CometBFT",
-    {"timeout_propose": 3000},
-    lambda: [{"timeout_propose": 1000 * time} for time in TIMES_S],
-    lambda v: Behaviour(0.1, v["timeout_propose"] / 1e3, v["timeout_propose"] / 1e3, "turn"),
-    lambda v: ["[consensus]", f'timeout_propose = "{v["timeout_propose"]:g}ms"',
-               f'timeout_propose_delta = "{v["timeout_propose"] / 6:.0f}ms"'],
-    note="A crashed validator costs this time whenever it is its turn; elections are rounds without a block.",
+    "CometBFT 0.38 or 1.0",
+    {"timeout_propose": 3000, "timeout_precommit": 1000},
+    [{"timeout_propose": 1000 * time} for time in TIMES_S],
+    # A round without a proposal also waits for timeout_precommit, though all have voted.
+    lambda v: Behaviour(0.1, v["timeout_propose"] / 1e3, v["timeout_propose"] / 1e3, "turn",
+                        settling=(v["timeout_precommit"] / 1e3,) * 2, steps_down=False),
+    lambda v, today: ["[consensus]", *assigned({**v, "timeout_propose_delta": v["timeout_propose"] / 6,
+                                                "timeout_precommit": today["timeout_precommit"]},
+                                               '{} = "{:.0f}ms"')],
+    notes=("A crashed validator costs this time at each of its turns; elections are rounds without a block.",
+           "The size of your blocks is not known: add the time to make and send one, 0.2 s for each MB."),
+    is_checked=False,
 )
 
 ETCD_RAFT = System(
     "etcd's raft library, with ticks of 100 ms",
     {"HeartbeatTick": 1, "ElectionTick": 10},
-    lambda: [{"HeartbeatTick": 1, "ElectionTick": round(10 * time)} for time in TIMES_S],
+    [{"HeartbeatTick": 1, "ElectionTick": ticks} for ticks in sorted({round(10 * t) for t in TIMES_S[1:]})],
     lambda v: Behaviour(v["HeartbeatTick"] / 10, v["ElectionTick"] / 10, v["ElectionTick"] / 5, tick=0.1),
-    lambda v: [*(f"Config.{name} = {value:g}" for name, value in v.items()), "Config.PreVote = true",
-               "Config.CheckQuorum = true"],
-    note="Programs on this library can call Campaign() when a majority's detectors suspect the leader.",
+    lambda v, _: [*assigned(v, "Config.{} = {:.0f}"), "Config.PreVote = true", "Config.CheckQuorum = true"],
+    notes=("To elect by a detector, each follower that suspects the leader calls ForgetLeader(), and one",
+           "calls Campaign(). This needs version 3.6, and does not work with ReadOnlyLeaseBased."),
     takes_detectors=True,
 )
 
@@ -163,10 +204,14 @@ SYSTEMS = {
     "etcd": etcd("3.5 or later", "pre-vote"),
     "etcd-3.4": etcd("3.4", "one"),
     "etcd-raft": ETCD_RAFT,
-    "consul": CONSUL,
+    "k3s": K3S,
+    "consul": multiplied("Consul 1.20 or later", "performance", "raft_multiplier", 5),
+    "vault": multiplied("Vault", 'storage "raft"', "performance_multiplier", 5),
+    "nomad": multiplied("Nomad", "server", "raft_multiplier", 1),
     "hashicorp-raft": HASHICORP_RAFT,
     "tikv": TIKV,
     "cockroachdb": COCKROACHDB,
+    "cockroachdb-25.1": COCKROACHDB_EPOCHS,
     "kafka": KAFKA,
     "zookeeper": ZOOKEEPER,
     "cometbft": COMETBFT,

@@ -1,38 +1,38 @@
 # SPDX-License-Identifier: MIT
-"""Heartbeats as TCP would deliver them: what follows a lost one waits until it was sent again."""
+"""Silences as TCP would have them: what follows a lost heartbeat waits until it was sent again."""
 
 from __future__ import annotations
 
 import numpy as np
 
-from neural_consensus.timeouts.paths import Heartbeats
+from neural_consensus.timeouts.paths import LATE, NEXT, UNKNOWN, Path
 
 LEAST_WAIT = 0.2  # s beyond a round trip, until Linux sends again what was not acknowledged (RFC 6298)
 DUPLICATES = 3  # later packets that arrive make the sender repeat a lost one at once
 REPEATS = 2.0 ** np.arange(1, 12) - 1  # when it is sent again, in multiples of the first wait
 
 
-def over_tcp(path: Heartbeats, heartbeat: float) -> Heartbeats:
-    """The same heartbeats in order; the times of lost ones are those of their repetition. That depends on how
-    soon the system sends its next heartbeats."""
-    lost = np.isnan(path.arrived)
-    if not lost.any() or lost.all():
-        return path
-    delays = path.arrived - path.sent
-    delay = max(float(np.nanmedian(delays)), 0.0)
-    # A round trip varies as two delays do.
-    wait = 2 * delay + max(LEAST_WAIT, 4 * 2**0.5 * float(np.nanmean(np.abs(delays - delay))))
-    edges = np.diff(np.concatenate([[0], lost.astype(int), [0]]))
+def silences_over_tcp(path: Path, heartbeat: float) -> np.ndarray:
+    """The periods in which nothing would have been delivered. They depend on how soon the system sends its
+    next heartbeats."""
+    sent, arrived, before = (path.rows[name] for name in ("sent", "arrived", "after"))
+    delay = 0 if np.isnan(path.delay) else path.delay
+    # An outage at the edge of the measurement lasted at least until there.
+    is_edge = (before == UNKNOWN) | np.roll(before == UNKNOWN, -1)
+    arrived = np.where(is_edge & np.isnan(arrived), sent + delay, arrived)
+    lost = np.isnan(arrived)
+    wait = 2 * delay + max(LEAST_WAIT, 4 * 2**0.5 * path.spread)  # a round trip varies as two delays do
+    edges = np.diff(lost.astype(int), prepend=0)
     first, after = np.flatnonzero(edges == 1), np.flatnonzero(edges == -1)  # of each run of losses
-    first, after = first[after < len(lost)], after[after < len(lost)]
     # The path works again when the next heartbeat is sent that arrives.
     sooner = max(path.period - heartbeat, 0) / 2  # is something lost that is sent more often
-    again = path.sent[first][:, None] - sooner + wait * REPEATS
-    repeated = np.where(again >= path.sent[after][:, None], again, np.inf).min(axis=1)
+    again = sent[first][:, None] - sooner + wait * REPEATS
+    repeated = np.where(again >= sent[after][:, None], again, np.inf).min(axis=1)
+    repeated = np.where(np.isinf(repeated), sent[after], repeated)
     third = np.minimum(after + DUPLICATES - 1, len(lost) - 1)
-    noticed = np.where(lost[third], np.inf, path.arrived[after] + (DUPLICATES - 1) * heartbeat + delay)
-    noticed[noticed > path.sent[first] + wait] = np.inf  # then it waits for its turns
-    arrived = path.arrived.copy()
+    noticed = np.where(lost[third], np.inf, arrived[after] + (DUPLICATES - 1) * heartbeat + delay)
+    noticed[noticed > sent[first] + wait] = np.inf  # then it waits for its turns
     arrived[first] = np.minimum(repeated, noticed) + delay
-    known = np.where(np.isnan(arrived), -np.inf, arrived)
-    return Heartbeats(path.sent, np.where(np.isnan(arrived), np.nan, np.maximum.accumulate(known)))
+    delivered = np.fmax.accumulate(arrived)
+    ends = 1 + np.flatnonzero((np.diff(delivered) > LATE * path.period) & (before[1:] == NEXT))
+    return np.column_stack([delivered[ends - 1], delivered[ends]])

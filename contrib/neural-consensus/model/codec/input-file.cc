@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "input-file.h"
 
-#include <algorithm>
+#include "gzip-parts.h"
+
 #include <array>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <stdexcept>
 #include <utility>
-#include <vector>
-#include <zlib.h>
 
 namespace ns3::codec
 {
@@ -41,75 +41,65 @@ SizeOf(const std::string& path)
 
 } // namespace
 
-/** What zlib reads; it leaves a file as it is that gzip did not write. */
+/** The text of a file, whether gzip wrote it or not. */
 class InputFile::Buffer : public std::streambuf
 {
   public:
+    using Flaw = GzipParts::Flaw;
+
     explicit Buffer(std::string path)
         : m_path(std::move(path)),
-          m_file(gzopen(m_path.c_str(), "rb")),
-          m_bytes(1U << 12)
+          m_file(m_path, std::ios::binary)
     {
-    }
-
-    ~Buffer() override
-    {
-        if (m_file)
-        {
-            gzclose(m_file);
-        }
     }
 
     bool IsOpen() const
     {
-        return m_file != nullptr;
+        return m_file.is_open();
     }
 
-    bool mayBeCut{false};
-    bool isCut{false};
+    Flaw WorstFlaw() const
+    {
+        return m_parts ? m_parts->WorstFlaw() : Flaw::NONE;
+    }
+
+    Flaw allowed{Flaw::NONE};
 
   private:
     int_type underflow() override
     {
-        const std::streamsize read =
-            Read(m_bytes.data(), static_cast<std::streamsize>(m_bytes.size()));
-        setg(m_bytes.data(), m_bytes.data(), m_bytes.data() + read);
-        return read > 0 ? traits_type::to_int_type(m_bytes[0]) : traits_type::eof();
-    }
-
-    /** Reads much at once to where it is wanted. */
-    std::streamsize xsgetn(char* to, std::streamsize most) override
-    {
-        const std::streamsize held = std::min<std::streamsize>(most, egptr() - gptr());
-        std::copy_n(gptr(), held, to);
-        gbump(static_cast<int>(held));
-        return held < most ? held + Read(to + held, most - held) : held;
-    }
-
-    /** @return bytes read, fewer than asked for only at the end */
-    std::streamsize Read(char* to, std::streamsize most)
-    {
-        constexpr std::streamsize AT_ONCE = 1 << 30; // for gzread()
-        const int read = gzread(m_file, to, static_cast<unsigned>(std::min(most, AT_ONCE)));
-        int error = Z_OK;
-        gzerror(m_file, &error);
-        if (error == Z_ERRNO)
+        constexpr std::streamsize BLOCK = 1 << 16;
+        if (!m_parts)
+        {
+            m_text.resize(BLOCK);
+            m_text.resize(static_cast<std::size_t>(m_file.read(m_text.data(), BLOCK).gcount()));
+            if (!eback() && m_text.rfind("\x1f\x8b", 0) == 0)
+            {
+                m_parts.emplace(m_file, m_text);
+            }
+        }
+        if (m_parts)
+        {
+            m_parts->Next(m_text);
+        }
+        if (m_file.bad())
         {
             throw std::runtime_error("cannot read " + m_path + " to its end");
         }
-        isCut = isCut || error == Z_BUF_ERROR;
-        if (error != Z_OK && !(error == Z_BUF_ERROR && mayBeCut))
+        if (WorstFlaw() > allowed)
         {
             throw std::runtime_error(m_path + ": this gzip file is " +
-                                     (error == Z_BUF_ERROR ? "cut off" : "damaged") +
+                                     (WorstFlaw() == Flaw::CUT ? "cut off" : "damaged") +
                                      ": expected a whole one");
         }
-        return std::max(read, 0);
+        setg(m_text.data(), m_text.data(), m_text.data() + m_text.size());
+        return m_text.empty() ? traits_type::eof() : traits_type::to_int_type(m_text[0]);
     }
 
     std::string m_path;
-    gzFile m_file;
-    std::vector<char> m_bytes;
+    std::ifstream m_file;
+    std::optional<GzipParts> m_parts;
+    std::string m_text;
 };
 
 InputFile::InputFile(const std::string& path)
@@ -129,15 +119,24 @@ InputFile::InputFile(const std::string& path)
 InputFile::~InputFile() = default;
 
 void
-InputFile::AllowCut()
+InputFile::AllowGaps()
 {
-    m_buffer->mayBeCut = true;
+    m_buffer->allowed = Buffer::Flaw::SKIPPED;
 }
 
-bool
-InputFile::IsCut() const
+std::string
+InputFile::Gaps() const
 {
-    return m_buffer->isCut;
+    switch (m_buffer->WorstFlaw())
+    {
+    case Buffer::Flaw::NONE:
+        return {};
+    case Buffer::Flaw::CUT:
+        return "the gzip data is cut off, as in a file that is still being written: it is read up "
+               "to there";
+    default:
+        return "a damaged part of the gzip data is left out";
+    }
 }
 
 uint64_t

@@ -28,15 +28,11 @@ class InputFile : public std::istream
      */
     uint64_t Size() const;
 
-    /** Lets the text end where gzip data is cut off, as in a file that is still being written. */
-    void AllowCut();
+    /** Lets gzip data be cut off or have a damaged part, as a recording may. */
+    void AllowGaps();
 
-    /** @return whether it has ended there */
-    bool IsCut() const;
-
-    /** What a user is told of such a file. */
-    static constexpr const char* CUT_NOTE = "the gzip data is cut off, as in a file that is still "
-                                            "being written: it is read up to there";
+    /** @return what a user should know of such a place in the text so far; empty without one */
+    std::string Gaps() const;
 
   private:
     class Buffer;

@@ -38,6 +38,7 @@ RecordingTable::RecordingTable(TextLines& lines, TextTable& table, const TextTab
       m_table(table),
       m_columns(ColumnsOf(header)),
       m_width(header.size()),
+      m_sentName(m_columns.Cell(header, SENT)),
       m_hasHeap(TellsHeap(header))
 {
 }
@@ -45,10 +46,13 @@ RecordingTable::RecordingTable(TextLines& lines, TextTable& table, const TextTab
 bool
 RecordingTable::Next(Heartbeat& heartbeat)
 {
-    if (!m_table.Next(m_row))
+    do
     {
-        return false;
-    }
+        if (!m_table.Next(m_row))
+        {
+            return false;
+        }
+    } while (m_row.size() == m_width && m_columns.Cell(m_row, SENT) == m_sentName);
     const bool mayBeCut = !m_lines.Unfinished().empty() && !m_pairs.empty();
     const std::size_t pairs = m_pairs.size();
     try

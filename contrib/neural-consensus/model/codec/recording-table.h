@@ -25,6 +25,7 @@ namespace ns3::codec
  * - A heartbeat is lost where its arrival is empty, or 0 or -1 and before its sending. The latter
  *   is a time only after an arrival before 0.
  * - The sendings of a pair may go back if its numbers do, too. Otherwise a clock was set back.
+ * - The header may come again, as where files were put one behind the other.
  * - A last line without an end is left out if it is no good, or its arrival lacks digits: that is
  *   shorter than the one before, and quicker than all.
  */
@@ -104,7 +105,8 @@ class RecordingTable
     TextLines& m_lines;
     TextTable& m_table;
     TableColumns m_columns;
-    std::size_t m_width; //!< cells in the header
+    std::size_t m_width;    //!< cells in the header
+    std::string m_sentName; //!< one of them
     bool m_hasHeap;
     TextTable::Row m_row;
     std::vector<Pair> m_pairs;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <iostream>
 #include <stdexcept>
 #include <utility>
 
@@ -45,8 +46,17 @@ class LifeTable
     {
         std::vector<Pause> rows;
         const std::size_t width = m_row.size();
+        const std::string first(m_row.front());
+        if (IsOfWatchHosts())
+        {
+            m_file.AllowGaps();
+        }
         while (m_table.Next(m_row))
         {
+            if (IsOfWatchHosts() && m_row.front() == first)
+            {
+                continue; // the header of a further file
+            }
             if (m_row.size() != width)
             {
                 Refuse(std::to_string(m_row.size()) + " cells", std::to_string(width));
@@ -54,6 +64,10 @@ class LifeTable
             Pause row{Time(START, 4e9), Time(LENGTH, 3600), Share(YOUNG), Share(OLD)};
             row.start -= IsOfWatchHosts() ? row.length : Nanos(0); // it writes when it is back
             rows.push_back(row);
+        }
+        if (!m_file.Gaps().empty())
+        {
+            std::cerr << m_path << ": " << m_file.Gaps() << std::endl;
         }
         if (rows.size() < 2)
         {

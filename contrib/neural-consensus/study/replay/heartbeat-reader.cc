@@ -30,7 +30,7 @@ HeartbeatReader::ReadHeader(const std::string& path)
     }
     const std::string expected = "the header observer,target,seq,sent_s,arrived_s or "
                                  "seq,sent_s,arrived_s";
-    m_lines.File().AllowCut();
+    m_lines.File().AllowGaps();
     if (m_lines.File().peek() == std::istream::traits_type::eof())
     {
         throw std::runtime_error(path + ":1: the file is empty: expected " + expected);
@@ -148,9 +148,9 @@ std::vector<std::string>
 HeartbeatReader::Notes()
 {
     std::vector<std::string> notes = m_rows.Notes();
-    if (m_lines.File().IsCut())
+    if (!m_lines.File().Gaps().empty())
     {
-        notes.emplace_back(codec::InputFile::CUT_NOTE);
+        notes.push_back(m_lines.File().Gaps());
     }
     if (!m_names.empty())
     {

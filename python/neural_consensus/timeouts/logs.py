@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: MIT
+"""Pauses of a server's own process: from the log of its garbage collector, or a table of import-pauses."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import numpy as np
+
+from neural_consensus.import_pauses import in_order
+from neural_consensus.importers.gc_log import pauses_of
+from neural_consensus.importers.text import read_text
+from neural_consensus.timeouts.columns import columns_of
+from neural_consensus.timeouts.periods import covered
+from neural_consensus.timeouts.silences import SHORTEST, Silences
+
+BETWEEN = 0.02  # s between two pauses, in which a server hardly sends a heartbeat
+LOG = re.compile(r"GC\(\d+\) |\[(Full )?GC[ \[]|\[gc[ ,\]]")
+TABLE = re.compile(r"\bpause_s\b", re.IGNORECASE)
+
+
+def is_log(start: str) -> bool:
+    """By the start of a file."""
+    return bool(LOG.search(start) or TABLE.search(start))
+
+
+def read_log(path: Path) -> Silences:
+    """Pauses that follow each other at once are one."""
+    text = read_text(str(path))
+    rows = (np.array([pause[:2] for pause in in_order(pauses_of(text))]) if LOG.search(text) else
+            columns_of(text.splitlines(keepends=True), ["start_s", "pause_s"]))
+    begins, ends = covered([np.column_stack([rows[:, 0], rows.sum(axis=1) + BETWEEN])], 1).T
+    return Silences(ends - begins - BETWEEN, np.full(len(ends), np.nan), max(ends[-1] - begins[0], SHORTEST))

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: MIT
+"""Heartbeats on networks that are given as --topology takes them: traces, and all others by simulation."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import tempfile
+from argparse import Namespace
+from collections.abc import Iterator
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+
+from neural_consensus.import_network import read_table
+from neural_consensus.importers.program import Refusal
+from neural_consensus.importers.text import read_text
+from neural_consensus.importers.trace import Sample, Trace
+from neural_consensus.programs import IN_BULK, program, with_package
+from neural_consensus.recording import ROWS, read_recording
+
+SIMULATED_S = 3600
+PERIOD = 0.1  # s between the heartbeats that are sent through a trace
+NO_OPTIONS = Namespace(**dict.fromkeys("unit kind rate_unit source start end latency time loss rate".split()))
+
+
+def read_trace(path: Path) -> Trace | None:
+    """Nothing if no path was measured twice."""
+    network = read_table(read_text(str(path)), NO_OPTIONS)
+    return network if isinstance(network, Trace) else None
+
+
+def step_of(samples: list[Sample]) -> float:
+    """Usual seconds between two rows of a path."""
+    return float(np.median(np.diff(sorted(float(each.time) for each in samples)))) if samples[1:] else np.inf
+
+
+def heartbeats_on(samples: list[Sample], end: float) -> Iterator[tuple[np.ndarray, np.ndarray, np.ndarray]]:
+    """Their numbers, sendings and arrivals, piece by piece. A row of the trace applies until the next one,
+    and an only one until the `end` of the trace."""
+    rows = np.array([(each.time, np.nan if each.latency is None else each.latency, each.loss)
+                     for each in samples], float)
+    times, latencies, losses = rows[np.argsort(rows[:, 0], kind="stable")].T
+    count = round(((times[-1] + step_of(samples) if samples[1:] else end) - times[0]) / PERIOD) + 1
+    random = np.random.default_rng(1)
+    for first in range(0, count, ROWS):
+        numbers = np.arange(first, min(first + ROWS, count))
+        sent = times[0] + PERIOD * numbers
+        row = np.searchsorted(times, sent + 1e-6, "right") - 1
+        is_lost = random.random(len(sent)) < losses[row]
+        yield numbers, sent, np.where(is_lost, np.nan, sent + latencies[row] / 1000)
+
+
+def places_in(name: str) -> int:
+    """How many servers a network has room for."""
+    if not Path(name).is_file():
+        return name.count(",") + 1 if name.startswith("wan:") else 5
+    run = subprocess.run([sys.executable, "-m", "neural_consensus.import_network", name], capture_output=True,
+                         text=True, env=with_package())
+    rows = [line.split(",") for line in run.stdout.splitlines()]
+    if not rows or "from" not in rows[0]:
+        return max(len(rows) - 1, 3)
+    ends = rows[0].index("from"), rows[0].index("to")
+    return len({row[end] for row in rows[1:] for end in ends})
+
+
+def simulated(name: str) -> pd.DataFrame:
+    """The recording that servers on this network would make in an hour."""
+    with tempfile.TemporaryDirectory() as folder:
+        run = subprocess.run(
+            [program("consensus-scenario"), *IN_BULK, f"--topology={name}", f"--nodes={places_in(name)}",
+             "--clients=0", "--heartbeat-trace", f"--duration={SIMULATED_S}s", f"--out={folder}"],
+            capture_output=True, text=True)
+        if run.returncode != 0:
+            raise Refusal(run.stderr.strip().splitlines()[-1].removeprefix("consensus-scenario: "))
+        return read_recording(Path(folder) / "heartbeats.csv")
