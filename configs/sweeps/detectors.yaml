@@ -1,7 +1,7 @@
 # How soon three detectors suspect a crashed leader, and how often a healthy server, the more packets are
 # lost. 15 short runs, less than a minute on two cores:
 #
-#   scripts/sweep.sh configs/sweeps/detectors.yaml
+#   scripts/neural-consensus sweep configs/sweeps/detectors.yaml
 #
 # The results are in results/detectors/. doc/sweeps.md explains the file.
 options:

@@ -1,7 +1,7 @@
 # For how long clients cannot write after the leader has crashed, by Raft's election timeout. 15 short runs,
 # less than a minute on two cores:
 #
-#   scripts/sweep.sh configs/sweeps/election-timeouts.yaml
+#   scripts/neural-consensus sweep configs/sweeps/election-timeouts.yaml
 #
 # The results are in results/election-timeouts/. doc/sweeps.md explains the file.
 options:

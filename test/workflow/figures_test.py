@@ -116,7 +116,7 @@ class Excerpts(unittest.TestCase):
         self.assert_excerpt("topologies.md", "| simulated p50", "topologies.csv", slice(1, 2))
 
     def test_of_unlike_clusters(self):
-        self.assert_excerpt("results-classes.md", "| condition |", "shifts.csv", slice(1, None))
+        self.assert_excerpt("results-transfer.md", "| condition |", "shifts.csv", slice(1, None))
 
     def test_of_random_scenarios(self):
         with open(ROOT / "doc/tables/safety-scenarios.csv") as file:

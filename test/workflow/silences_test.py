@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.silences.goals import goals
+from workflow.silences.summary import summary
 from workflow.silences.judge import CONSTANT, CONTROL, LEARNED, RULES, ratios, time_at
 from workflow.silences.restarts import detection_time
 from workflow.silences.sources import echoes, logcat, ros
@@ -30,14 +30,14 @@ def converted(convert, *texts):
 
 
 class Judgement(unittest.TestCase):
-    def goals_of(self, learned, control):
+    def summary_of(self, learned, control):
         curves = pd.concat([
             curve(CONSTANT, 1), curve(RULES[0], 0.8), curve(RULES[1], 1.5), curve(LEARNED, learned),
             curve(CONTROL, control), curve(LEARNED, 0.01, promised=100),
         ])
         found = pd.DataFrame(ratios(curves, [1, 3, 10, 30])).assign(network="road", kind="phones")
         restarts = pd.DataFrame({"old_s": [1, 2], "restarted_s": [1.1, 3]})
-        return goals(curves, found, restarts).set_index("measure")
+        return summary(curves, found, restarts).set_index("measure")
 
     def test_the_time_between_two_settings_is_that_of_taking_turns(self):
         self.assertAlmostEqual(time_at(50.5, curve(CONSTANT, 1)), 5.5)
@@ -48,19 +48,19 @@ class Judgement(unittest.TestCase):
         steep = pd.DataFrame({"mistakes_per_hour": [200, 0], "detection_s": [0.1, 0.5]})
         self.assertAlmostEqual(time_at(10, steep), 0.48)
 
-    def test_a_model_without_weights_misses_the_goals_that_a_learned_one_meets(self):
-        table = self.goals_of(learned=0.6, control=2)
+    def test_a_model_without_weights_stands_beside_the_learned_one(self):
+        table = self.summary_of(learned=0.6, control=2)
         self.assertEqual(list(table.loc["time over the best constant timeout's: phones, mean"]),
-                         ["0.75", "0.60", "2.00 (missed)"])
+                         ["0.60", "2.00"])
         self.assertEqual(list(table.loc["time over the best rule's: all networks, mean"]),
-                         ["0.95", "0.75", "2.50 (missed)"])
+                         ["0.75", "2.50"])
 
-    def test_a_promise_that_was_not_measured_counts_as_missed(self):
-        kept = list(self.goals_of(0.6, 2)["neural detector"])[-2:]
-        self.assertEqual(kept, ["- (missed)", "1.00"], "the default, and any promise")
+    def test_a_promise_that_was_not_measured_has_no_figure(self):
+        kept = list(self.summary_of(0.6, 2)["neural detector"])[-2:]
+        self.assertEqual(kept, ["-", "1.00"], "the default, and any promise")
 
     def test_the_worst_network_decides_on_restarts(self):
-        self.assertIn("1.50 (missed)", list(self.goals_of(0.6, 2)["neural detector"]))
+        self.assertIn("1.50", list(self.summary_of(0.6, 2)["neural detector"]))
 
     def test_a_crash_is_noticed_by_the_suspicion_that_stays(self):
         faults = pd.DataFrame({"start_s": [10, 26, 30], "end_s": [20, 28, 40], "target": [2, 1, 2]})

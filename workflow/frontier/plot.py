@@ -3,7 +3,7 @@
 
 It is drawn from the table `frontier-targets`, of the study or of the manual:
 
-python3 -m workflow.frontier.plot doc/results-classical.md doc/images/detection_frontier.png
+python3 -m workflow.frontier.plot results/frontier/tables.md doc/images/detection_frontier.png
 """
 
 import sys

@@ -1,7 +1,7 @@
 """The table of doc/silences.md, which has recorded silences beside simulated ones.
 
 python3 -m workflow.silences.likeness join RECORDING RECORDING...   the first gets the others, a pair each
-python3 -m workflow.silences.likeness table TABLES COMPARISON...    of scripts/compare-silences.py
+python3 -m workflow.silences.likeness table TABLES COMPARISON...    of the tool compare-silences
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Writes the tables of doc/results.md: the neural detector beside its rivals, its promise, and its goals.
+"""Writes the tables of doc/results-transfer.md: the neural detector beside its rivals, and its promise.
 
 python3 -m workflow.silences.tables CURVES RATIOS RESTARTS TABLES
 """
@@ -12,8 +12,8 @@ import pandas as pd
 
 from workflow.shared.deciders import note_of_models
 from neural_consensus.texts import markdown
-from workflow.silences.goals import goals
 from workflow.silences.judge import CONSTANT, DEFAULT_PROMISE, LEARNED, LEAST_RATE, RULES, TOGETHER, time_at
+from workflow.silences.summary import summary
 
 RAREST = 0.05  # wrong suspicions an hour that a rival is tuned to, where the neural detector made fewer
 
@@ -86,7 +86,7 @@ def main() -> None:
     *paths, model, tables = sys.argv[1:]
     curves, ratios, restarts = map(pd.read_csv, paths)
     parts = {
-        "unseen-goals": goals(curves, ratios, restarts),
+        "unseen-summary": summary(curves, ratios, restarts),
         "unseen-ratios": comparison(ratios),
         "unseen-promises": promises(curves),
         "unseen-promise": promise(curves),

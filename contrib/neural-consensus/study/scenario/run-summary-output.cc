@@ -330,7 +330,8 @@ RunSummary::WriteJson(std::ostream& out,
 void
 RunSummary::Print(std::ostream& out,
                   const std::string& protocol,
-                  const std::vector<RaftOperationOutcome>& operations) const
+                  const std::vector<RaftOperationOutcome>& operations,
+                  bool hasStalls) const
 {
     if (protocol != "tendermint")
     {
@@ -367,6 +368,11 @@ RunSummary::Print(std::ostream& out,
                 << milliseconds("p99") << " ms, longest " << milliseconds("max") << " ms";
         }
         out << '\n';
+        if (hasStalls)
+        {
+            out << "Clients lose " << std::lround(clients["lost_s_per_hour"].get<double>())
+                << " s an hour\n";
+        }
     }
     if (!m_record.lateness.empty())
     {

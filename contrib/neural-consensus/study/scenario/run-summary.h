@@ -98,10 +98,12 @@ class RunSummary
      * @param out where to
      * @param protocol of the servers
      * @param operations as above
+     * @param hasStalls whether hosts pause, so that the time that clients lose is of interest
      */
     void Print(std::ostream& out,
                const std::string& protocol,
-               const std::vector<RaftOperationOutcome>& operations) const;
+               const std::vector<RaftOperationOutcome>& operations,
+               bool hasStalls) const;
 
   private:
     void PrintSuspicions(std::ostream& out) const;

@@ -351,7 +351,7 @@ Scenario::Finish()
         WriteFiles(qos, summary);
     }
     std::ostringstream table;
-    summary.Print(table, m_options.protocol, m_cluster->GetOperations());
+    summary.Print(table, m_options.protocol, m_cluster->GetOperations(), !m_options.stalls.empty());
     return table.str();
 }
 
