@@ -103,7 +103,7 @@ class RunSummary
     void Print(std::ostream& out,
                const std::string& protocol,
                const std::vector<RaftOperationOutcome>& operations,
-               bool hasStalls) const;
+               bool hasStalls = false) const;
 
   private:
     void PrintSuspicions(std::ostream& out) const;
