@@ -41,6 +41,7 @@ struct hd_observer
     DetectorSpec spec;
     Nanos period{};
     ObserverMemory memory;
+    std::unique_ptr<FailureDetector> first; //!< keeps its model, so that no file is read again
     std::vector<std::unique_ptr<hd_peer>> peers;
 };
 
@@ -66,8 +67,8 @@ hd_open(const char* detector, int64_t period, char* error, size_t size)
         {
             throw std::invalid_argument("gossip: expected a detector that decides alone");
         }
-        observer->Make();      // throws now rather than later
-        observer->memory = {}; // of the one that was made
+        observer->first = observer->Make(); // throws now rather than later
+        observer->memory = {};              // of the one that was made
         return observer.release();
     }
     catch (const std::exception& wrong)

@@ -100,6 +100,7 @@ PackedTable::CheckHeader() const
 void
 PackedTable::Add(const std::string& rows, const std::string& comment)
 {
+    m_comment = comment;
     if (!rows.empty() && m_waiting.size() < MOST_WAITING)
     {
         m_waiting += Pack(rows, comment);
@@ -112,8 +113,8 @@ PackedTable::Write()
     CheckHeader();
     const int file = open(m_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
     const off_t size = file < 0 ? 0 : lseek(file, 0, SEEK_END);
-    const bool isWritten =
-        file >= 0 && (size > 0 || WriteAll(file, Pack(m_header, {}))) && WriteAll(file, m_waiting);
+    const bool isWritten = file >= 0 && (size > 0 || WriteAll(file, Pack(m_header, m_comment))) &&
+                           WriteAll(file, m_waiting);
     const int cause = errno;
     [[maybe_unused]] const bool isWhole = isWritten || ftruncate(file, size) == 0;
     close(file);
@@ -121,6 +122,12 @@ PackedTable::Write()
     {
         throw std::system_error(cause, std::generic_category(), m_path);
     }
+    Drop();
+}
+
+void
+PackedTable::Drop()
+{
     m_waiting = std::string();
 }
 

@@ -32,6 +32,9 @@ class PackedTable
     /** @throws std::runtime_error where the rows cannot be written; they wait for the next time */
     void Write();
 
+    /** Forgets the rows that wait. */
+    void Drop();
+
     /**
      * Has a listener hear the rows in about so many bytes at the end of the file.
      * @return the comment of the last part
@@ -47,6 +50,7 @@ class PackedTable
 
     std::string m_path;
     std::string m_header;  //!< with its end
+    std::string m_comment; //!< the latest one, which a header gets, too
     std::string m_waiting; //!< parts that are not written
 };
 

@@ -33,6 +33,11 @@ struct DiskPulse::File
         {
             throw std::system_error(errno, std::generic_category(), path);
         }
+        if (lseek(file, 0, SEEK_END) > static_cast<off_t>(sizeof(int64_t)))
+        {
+            close(file);
+            throw std::runtime_error(path + ": expected a file of watch-hosts, or none");
+        }
         if (flock(file, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
         {
             close(file);

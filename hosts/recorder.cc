@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
 #include <sstream>
 #include <utility>
 
@@ -58,14 +59,14 @@ Recorder::Recorder(const RecordingSettings& settings,
                    const std::vector<std::string>& names,
                    const Outlet& warn,
                    Nanos now)
-    : m_pulse(settings.path + ".disk"),
+    : m_pulse(std::filesystem::weakly_canonical(settings.path).string() + ".disk"),
       m_files(std::make_shared<RecordingFiles>(settings, warn)),
       m_warn(warn),
       m_now(now),
       m_written(now)
 {
     Number(names);
-    m_files->Write({}, {}, {}, now, false);
+    m_files->Write({}, m_comment, {}, now, false);
     m_pulse.Beat();
 }
 
@@ -92,6 +93,11 @@ Recorder::Number(const std::vector<std::string>& names)
     // Files of earlier versions have no names, so only their count shows another list of hosts.
     const bool hasOthers = numbers.empty() && observer > 0 &&
                            std::max(observer, m_latest.rbegin()->first) != names.size();
+    if (numbers.empty() && observer > 0 && !hasOthers)
+    {
+        m_warn(
+            "the recording has no names yet, and is taken to be of the hosts that are given now");
+    }
     AddNames(numbers, names);
     if (hasOthers || (observer > 0 && observer != numbers[Word(names.front())]))
     {

@@ -45,20 +45,33 @@ RecordingFiles::Write(const std::string& heartbeats,
                       Nanos now,
                       bool ends)
 {
-    try
-    {
-        m_heartbeats.Add(heartbeats, comment);
-        m_seconds.Add(seconds);
+    m_heartbeats.Add(heartbeats, comment);
+    m_seconds.Add(seconds);
+    const auto write = [this] {
         m_heartbeats.Write();
         m_seconds.Write();
-        if (ends || m_heartbeats.Size() >= m_settings.mostBytes)
-        {
-            PutAside(now);
-        }
-        if (m_fails.exchange(false))
-        {
-            m_warn(m_settings.path + " is written again");
-        }
+    };
+    bool isDone = Try(write);
+    if (ends || (isDone && !heartbeats.empty() && m_heartbeats.Size() >= m_settings.mostBytes))
+    {
+        m_heartbeats.Drop(); // what a full disk did not take has no place in the next file
+        m_seconds.Drop();
+        isDone = Try([&] { PutAside(now); }) && Try(write);
+    }
+    if (isDone && m_fails.exchange(false))
+    {
+        m_warn(m_settings.path + " is written again");
+    }
+}
+
+/** @return whether the step was done */
+bool
+RecordingFiles::Try(const std::function<void()>& step)
+{
+    try
+    {
+        step();
+        return true;
     }
     catch (const std::exception& error)
     {
@@ -66,6 +79,7 @@ RecordingFiles::Write(const std::string& heartbeats,
         {
             m_warn(std::string("cannot record, and goes on watching: ") + error.what());
         }
+        return false;
     }
 }
 
@@ -89,7 +103,8 @@ RecordingFiles::PutAside(Nanos now) const
             earlier.insert(entry.path());
         }
     }
-    for (; m_settings.keep && earlier.size() > *m_settings.keep; earlier.erase(earlier.begin()))
+    earlier.erase(path.parent_path() / name); // the newest, even if the clock was set back
+    for (; m_settings.keep && earlier.size() >= *m_settings.keep; earlier.erase(earlier.begin()))
     {
         fs::remove(*earlier.begin());
         fs::remove(earlier.begin()->string() + ".host");

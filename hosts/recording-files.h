@@ -19,7 +19,7 @@ struct RecordingSettings
 {
     std::string path;                //!< of the heartbeats; empty for no recording
     uint64_t mostBytes{100000000};   //!< from which on a new file begins
-    std::optional<std::size_t> keep; //!< earlier files; all without a number
+    std::optional<std::size_t> keep; //!< earlier files, 1 or more; all without a number
 };
 
 /** The two files of a recording, and the earlier ones beside them. All calls may hang. */
@@ -51,6 +51,7 @@ class RecordingFiles
     bool Fails() const;
 
   private:
+    bool Try(const std::function<void()>& step);
     void PutAside(Nanos now) const;
 
     RecordingSettings m_settings;

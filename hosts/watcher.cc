@@ -92,12 +92,12 @@ Watcher::ObserverOf(Nanos period)
     {
         char error[256];
         observer.reset(hd_open(m_settings.detector.c_str(), period.count(), error, sizeof error));
-        if (!observer)
+        if (!observer && period == m_settings.period)
         {
             throw std::runtime_error(error);
         }
     }
-    return observer.get();
+    return observer ? observer.get() : m_observers.at(m_settings.period).get();
 }
 
 /** @return since 1970, on a clock that nobody sets */

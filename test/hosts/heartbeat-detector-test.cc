@@ -1,7 +1,9 @@
 #include "heartbeat-detector.h"
 
+#include <filesystem>
 #include <gtest/gtest.h>
 #include <string>
+#include <unistd.h>
 
 namespace
 {
@@ -103,6 +105,16 @@ TEST(HeartbeatDetector, IsPatientOnlyWhileAPeersHeapIsNearlyFull)
     EXPECT_LT(whenEmpty, 500 * MS);
     EXPECT_GT(whenFull, 1100 * MS);
     EXPECT_EQ(hd_heap(peer, 90, 0.5), -1) << "no share";
+    hd_close(observer);
+}
+
+TEST(HeartbeatDetector, NeedsTheFileOfItsModelOnlyAtItsStart)
+{
+    const std::string copy = testing::TempDir() + "model-" + std::to_string(getpid()) + ".ncm";
+    std::filesystem::copy_file(NC_MODEL, copy);
+    hd_observer* observer = hd_open(("neural:model=" + copy).c_str(), 100 * MS, nullptr, 0);
+    std::filesystem::remove(copy);
+    EXPECT_NE(hd_watch(observer, 1, 0), nullptr);
     hd_close(observer);
 }
 

@@ -173,7 +173,7 @@ TEST_F(RecorderTest, ContinuesAFileWithoutNamesOnlyForAsManyHosts)
     EXPECT_EQ(Files(), Rows{"1@1001 "});
     Start({"a", "b", "c"}).Add(Heartbeat(2));
     EXPECT_EQ(Files(), (Rows{"1@1001 ", "2@1002 "}));
-    EXPECT_EQ(m_warnings, 1);
+    EXPECT_EQ(m_warnings, 2);
 }
 
 TEST_F(RecorderTest, BeginsANewFileAtASizeAndDeletesOldOnesOnlyWhenAsked)
@@ -182,9 +182,12 @@ TEST_F(RecorderTest, BeginsANewFileAtASizeAndDeletesOldOnesOnlyWhenAsked)
     {
         Start({"a", "b"}, 1000s * number, {"", 80, {}}).Add(Heartbeat(number));
     }
-    EXPECT_EQ(Files(), (Rows{"1@1001 ", "2@1002 ", "3@1003 "}));
+    EXPECT_EQ(Files(), (Rows{"1@1001 ", "2@1002 ", "3@1003 ", ""}));
     Start({"a", "b"}, 4000s, {"", 80, 2}).Add(Heartbeat(4));
-    EXPECT_EQ(Files(), (Rows{"3@1003 ", "4@1004 "}));
+    EXPECT_EQ(Files(), (Rows{"3@1003 ", "4@1004 ", ""}));
+    Start({"a", "b"}, 500s, {"", 80, 1}).Add(Heartbeat(5));
+    EXPECT_EQ(Files(), (Rows{"5@1005 ", ""})) << "the newest, though the clock was set back";
+    EXPECT_EQ(Start({"a", "0", "b"}).Numbers(), (std::vector<uint32_t>{1, 3, 2}));
 }
 
 TEST_F(RecorderTest, FollowsTheClockWithAGapAndNeverGoesBackInAFile)

@@ -2,6 +2,7 @@
 """The advice on timeouts in situations whose truth is known."""
 
 import gzip
+import os
 import unittest
 from pathlib import Path
 
@@ -53,6 +54,29 @@ class Situations(Measuring):
                 for second in range(7200) for host in "bc"]
         trace = self.write("a.csv", "\n".join(["time,from,to,rtt,loss", *rows]))
         self.assert_advice(self.advice([trace]), 6, 12, "(at 7000 s)")
+
+    def test_rows_that_a_regular_trace_lacks_were_lost_or_not_measured(self):
+        for gap, least, most, said in [(5, 6, 12, "count as lost"), (3000, 1, 1, "Left out: 50 minutes")]:
+            rows = [f"{second},a,{host},2ms," for second in [*range(600), *range(600 + gap, 1200 + gap)]
+                    for host in "bc"]
+            trace = self.write("a.csv", "\n".join(["# packets received", "time,from,to,rtt,loss", *rows]))
+            self.assert_advice(self.advice([trace]), least, most, said, "only 20 minutes")
+
+    def test_other_stops_of_a_jvm_count_too(self):
+        files = self.recordings()
+        for line in ('[9.0s][info][safepoint] Safepoint "Dump", At safepoint: 5 ns, Total: 8000000000 ns',
+                     "[9.0s][info][gc] Allocation Stall (main) 8000.000ms",
+                     "9.0: Total time for which application threads were stopped: 8.0000000 seconds"):
+            log = self.write("gc.log", LOG.replace("{}", "5.0") + line)
+            self.assert_advice(self.advice([*files, log], "zookeeper", floor=0), 9, 15, "paused for 8 s")
+
+    def test_an_old_calm_server_does_not_dilute_the_page_of_a_slow_one(self):
+        files, slow = self.recordings(), self.metrics("metrics", {4.096: 3}, 'instance="a"')
+        alone = self.advice([*files, slow])[0]
+        calm = Path(self.metrics("calm", {}, 'instance="b"')).read_text().replace("1.8e+09", "1.7e+09")
+        self.write("metrics", Path(slow).read_text() + calm)
+        os.utime(slow, (BEGIN + 86400,) * 2)
+        self.assert_advice(self.advice([*files, slow]), alone, alone, "2 of 3 disks were measured")
 
     def test_pings_of_several_hosts_do_not_fill_each_others_gaps(self):
         calm, silent = self.recording(1, "a.csv"), self.recording(1, "b.csv", lost={2: PAUSES, 3: PAUSES})
@@ -108,6 +132,7 @@ class Situations(Measuring):
             data = Path(file).read_bytes()
             Path(file).write_bytes(data[:3] + b"\x10" + data[4:10] + f"hosts {names}\0".encode() + data[10:])
         self.assert_advice(self.advice(files), expected, expected, "nobody heard b")
+        self.assertIn("has no names", self.refusal([files[2], self.recording(2)]))
 
     def test_a_silence_of_one_path_matters_only_without_pre_vote(self):
         files = [self.recording(1, lost={2: PAUSES}), self.recording(2), self.recording(3)]

@@ -21,6 +21,7 @@ SLOW = 0.05  # s, from which on a write or a timer counts as a stall
 COLUMNS = ["time_s", "timer_late_s", "disk_write_s"]
 HISTOGRAM = "etcd_disk_wal_fsync_duration_seconds_bucket"
 SAMPLE = r"^\s*{}(?:\{{(.*)\}})?\s+(\S+)"  # of a metric: its labels and its value
+LABEL = re.compile(r'(\w+)="([^"]*)"')
 POINTS = 50  # that stand for the writes of a bucket, at most
 
 
@@ -62,22 +63,24 @@ def read_metrics(path: Path) -> list[Disk]:
     """A page of etcd's metrics that was saved when the file was written last. It may be of several servers,
     which further labels tell apart."""
     text = read_text(str(path))
-    histograms: dict[str, dict[float, float]] = {}
+    histograms: dict[frozenset[tuple[str, str]], dict[float, float]] = {}
     try:
-        started = min(float(value) for _, value in _samples("process_start_time_seconds", text))
-        for labels, count in _samples(HISTOGRAM, text):
-            before, most, after = re.split(r'(?<![^,\s])le="([^"]*)"', labels)
-            buckets = histograms.setdefault(before + after, {})
-            buckets[float(most)] = max(buckets.get(float(most), 0), int(float(count)))
+        starts = {frozenset(LABEL.findall(labels)): float(value)
+                  for labels, value in _samples("process_start_time_seconds", text)}
+        for text_of_labels, count in _samples(HISTOGRAM, text):
+            labels = dict(LABEL.findall(text_of_labels))
+            most = float(labels.pop("le", ""))
+            buckets = histograms.setdefault(frozenset(labels.items()), {})
+            buckets[most] = max(buckets.get(most, 0), int(float(count)))
+        spans = [path.stat().st_mtime - starts.get(server, max(starts.values())) for server in histograms]
     except (ValueError, OverflowError):
         raise Refusal("expected a whole page of metrics, with process_start_time_seconds") from None
-    span = path.stat().st_mtime - started
-    if span <= 0 or not histograms or any(np.inf not in buckets for buckets in histograms.values()):
-        raise Refusal("expected a whole page of metrics, saved after the process began")
-    changes = max((value for _, value in _samples("etcd_server_leader_changes_seen_total", text)), default="")
-    note(f"{path}: by the date of the file it covers {span_text(span)}"
-         + (f", in which etcd saw {changes} changes of the leader" if changes else ""))
-    return [_disk_of(sorted(buckets.items()), span) for buckets in histograms.values()]
+    if min(spans, default=0) <= 0 or any(np.inf not in buckets for buckets in histograms.values()):
+        raise Refusal("expected a whole page of etcd's metrics, saved after the process began")
+    changes = [float(value) for _, value in _samples("etcd_server_leader_changes_seen_total", text)]
+    note(f"{path}: by the date of the file it covers {span_text(max(spans))}"
+         + (f", in which etcd saw {max(changes):.0f} changes of the leader" if changes else ""))
+    return [_disk_of(sorted(buckets.items()), span) for buckets, span in zip(histograms.values(), spans)]
 
 
 def _samples(name: str, text: str) -> list[tuple[str, str]]:

@@ -44,7 +44,8 @@ class _Reader:
 
     def add(self, name: str) -> None:
         path = Path(name.removeprefix(ROUND_TRIPS).removeprefix(TRACE))
-        if path.suffix in (".host", ".disk") and path.with_suffix("").resolve() in self._given:
+        owner = Path(re.sub(r"\.(host(\.gz)?|disk)$", "", str(path)))
+        if owner != path and owner.resolve() in self._given:
             return  # belongs to a recording
         if not path.is_file():
             if "/" in name or "." in name:
@@ -53,8 +54,8 @@ class _Reader:
         with unpacking(path) as file:
             data = file.read(1 << 20)
         start = data.decode(encoding_of(data), errors="replace")
-        head = start[:4096].lower()
-        if disks.HISTOGRAM in start:
+        head = re.sub(r"(?m)^#.*", "", start[:4096].lower())
+        if disks.HISTOGRAM in start or re.search(r"^# TYPE \w+ ", start, re.MULTILINE):
             for place, disk in enumerate(disks.read_metrics(path)):
                 self._found.pages[f"{name} ({place + 1})" if place else name] = disk
         elif "timer_late_s" in head:
@@ -65,7 +66,7 @@ class _Reader:
             self._add_recording(self._group(name, True), path)
         elif re.search(r"arriv|receiv|\brx\b", head.split("time,from")[0]):
             self._add_recording(self._group("recordings"), path)
-        elif re.search(r"\btime\b", head) and (trace := networks.read_trace(path)):
+        elif re.search(r"\b(time|date)", head) and (trace := networks.read_trace(path)):
             self._group(f"traces of {trace.kind}", trace.kind == "rtt").add_trace(trace)
             steps = [networks.step_of(samples) for samples in trace.paths.values()]
             self._found.step = max(self._found.step, *filter(np.isfinite, steps))
@@ -77,6 +78,7 @@ class _Reader:
 
     def _add_recording(self, group: Gathering, path: Path) -> None:
         beside, seconds = Path(f"{path}.host"), None
+        beside = beside if beside.is_file() else Path(f"{beside}.gz")
         if beside.is_file():
             with refusing(str(beside)):
                 seconds = disks.read_host_file(beside)
@@ -105,11 +107,13 @@ class _Reader:
                      for host in hearers] if group.are_round_trips else [whole]
             found.remarks += [line for part in parts for line in remarks_on(part, self._left_out)]
             found.clusters += parts
+            if len(hearers) > 1 and not any(sender in hearers for sender, _ in whole.paths):
+                found.remarks.append("No host that measured was measured: do all files use the same names?")
             if not group.are_round_trips:
                 self._align(whole)
         found.network = max(wholes, key=lambda whole: (len(whole.hosts), np.nanmax(round_trips(whole))))
         if found.servers < 3:
-            raise Refusal("two hosts, expected at least three that elect a leader")
+            raise Refusal("two hosts, expected at least three that elect a leader; `cat` joins logs of ping")
         found.hearers = min(found.hearers, found.servers)
         return found
 

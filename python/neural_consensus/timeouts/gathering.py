@@ -34,13 +34,14 @@ class Gathering:
         self._complete: set[object] = set()
         self._seconds: defaultdict[int, list[np.ndarray]] = defaultdict(list)
         self._numbers: dict[str, int] = {}
+        self._nameless: dict[str, int] = {}  # files without names, and their highest number
 
     def add_recording(self, file: str, pieces: Iterable[pd.DataFrame], names: dict[int, str],
                       seconds: np.ndarray | None = None) -> set[int]:
         """Takes the rows of a file, the names that it gives its numbers, and the rows of its .host. Returns
         the hosts that heard."""
         numbers = {own: self._number_of(name, own) for own, name in names.items()}
-        hearers = set()
+        hearers, highest = set(), 0
         token = object()
         if names or seconds is not None:  # watch-hosts has a row for each lost heartbeat
             self._complete.add(token)
@@ -49,6 +50,9 @@ class Gathering:
                 pair = numbers.get(target, target), numbers.get(observer, observer)
                 self._add(pair, rows.seq.to_numpy(), rows.sent_s.to_numpy(), rows.arrived_s.to_numpy(), token)
                 hearers.add(pair[1])
+                highest = max(highest, *pair)
+        if not names:
+            self._nameless[file] = highest
         if len(hearers) == 1:
             self.names.setdefault(min(hearers), file)
             self._seconds[min(hearers)] += [] if seconds is None else [seconds]
@@ -58,6 +62,7 @@ class Gathering:
         """A round trip tells what the host that sent it would have heard."""
         end = float(max(sample.time for samples in trace.paths.values() for sample in samples))
         token = object()
+        self._complete.add(token)
         for places, samples in trace.paths.items():
             start, other = (self._number_of(place, 1) for place in places)
             for heartbeats in heartbeats_on(samples, end) if start != other else []:
@@ -65,6 +70,11 @@ class Gathering:
 
     def cluster(self) -> Cluster:
         """All that was added."""
+        alphabetical = {name: number for number, name in enumerate(sorted(self._numbers), 1)}
+        for file, highest in self._nameless.items() if self._numbers else []:
+            if self._numbers != alphabetical or highest != len(alphabetical):
+                raise Refusal(f"{file} has no names and may number its hosts otherwise, expected files of "
+                              "one list of hosts")
         restarts = {pair: path.restarts for pair, each in self._paths.items() if (path := each.path())}
         paths = {}
         for pair, collector in sorted(self._paths.items()):
@@ -84,7 +94,9 @@ class Gathering:
         return cluster
 
     def _add(self, pair: Pair, seq: np.ndarray, sent: np.ndarray, arrived: np.ndarray, file: object) -> None:
-        self._paths[pair].add(seq, sent, halved(sent, arrived) if self.are_round_trips else arrived, file)
+        if len(sent):
+            arrived = halved(sent, arrived) if self.are_round_trips else arrived
+            self._paths[pair].add(seq, sent, arrived, file)
 
     def _number_of(self, name: str, wanted: int) -> int:
         taken = self._numbers.values()
@@ -100,8 +112,10 @@ def remarks_on(cluster: Cluster, left_out: np.ndarray) -> list[str]:
                     for pair, word, at in ((late, "from", begins[late]), (early, "until", ends[early])))
     common = cluster.common
     if not total(common):
-        raise Refusal(f"the recordings share no time, expected those of the same days: {until}, and {since}")
-    found = []
+        raise Refusal(f"the recordings share no time, expected the same days and hosts in all: {until}, "
+                      f"and {since}")
+    found = [f"--leave-out from {moment_text(begin)} is outside the measurement." for begin, end in left_out
+             if end < min(begins.values()) - SLACK or begin > max(ends.values()) + SLACK]
     if common[0, 0] - min(begins.values()) > SLACK or max(ends.values()) - common[-1, 1] > SLACK:
         found.append(f"Only {span_text(total(common))} count as measured: {since}, and {until}. Silences "
                      "of other times count, too.")

@@ -83,10 +83,12 @@ def _doubts(measured: Measurement, behaviour: Behaviour, causes: list[Cause]) ->
         found.append("the longest silences are few or differ widely, so the advice may be too short.")
     if measured.hearers < measured.servers:
         found.append(f"{measured.hearers} of {measured.servers} servers measured: other paths are guessed.")
-    if not measured.disks and behaviour.waits_for_disk:
-        found.append("stalls of disks are unknown: watch-hosts --record measures them, or add a page of "
-                     "etcd's metrics.")
+    disks = sum(disk.stalls.span > measured.seconds / 2 for disk in measured.disks)
+    if disks < measured.servers and behaviour.waits_for_disk:
+        found.append(f"{disks} of {measured.servers} disks were measured all along: add the files .host of "
+                     "watch-hosts, or pages of etcd's metrics.")
     if not measured.logs:
         found.append("pauses of the server's own process are unknown: add the log of a JVM's collector.")
-    return found + [f"{name} covers only {span_text(log.span)}." for name, log in measured.logs.items()
-                    if log.span < 0.99 * ENOUGH]
+    elif measured.logged < 0.99 * ENOUGH:
+        found.append(f"the logs cover only {span_text(measured.logged)}.")
+    return found

@@ -65,8 +65,12 @@ class Measurement:
     @property
     def is_enough(self) -> bool:
         """Whether it can show that a shorter timeout is safe."""
-        spans = [self.seconds, *(log.span for log in self.logs.values())]
-        return min(spans) >= 0.99 * ENOUGH and self.step <= FINE
+        return min(self.seconds, self.logged or np.inf) >= 0.99 * ENOUGH and self.step <= FINE
+
+    @property
+    def logged(self) -> float:
+        """Seconds that all logs cover together."""
+        return sum(log.span for log in self.logs.values())
 
     @property
     def disks(self) -> list[Disk]:

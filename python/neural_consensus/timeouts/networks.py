@@ -14,7 +14,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.import_network import read_table
-from neural_consensus.importers.program import Refusal
+from neural_consensus.importers.program import Refusal, note
 from neural_consensus.importers.text import read_text
 from neural_consensus.importers.trace import Sample, Trace
 from neural_consensus.programs import IN_BULK, program, with_package
@@ -22,6 +22,7 @@ from neural_consensus.recording import ROWS, read_recording
 
 SIMULATED_S = 3600
 PERIOD = 0.1  # s between the heartbeats that are sent through a trace
+LONGEST_LOSS = 60  # s without rows that are taken for an outage
 NO_OPTIONS = Namespace(**dict.fromkeys("unit kind rate_unit source start end latency time loss rate".split()))
 
 
@@ -38,18 +39,27 @@ def step_of(samples: list[Sample]) -> float:
 
 def heartbeats_on(samples: list[Sample], end: float) -> Iterator[tuple[np.ndarray, np.ndarray, np.ndarray]]:
     """Their numbers, sendings and arrivals, piece by piece. A row of the trace applies until the next one,
-    and an only one until the `end` of the trace."""
+    and an only one until the `end` of the trace. But where rows are regular, missing ones were lost, or not
+    measured if they are missing for long."""
     rows = np.array([(each.time, np.nan if each.latency is None else each.latency, each.loss)
                      for each in samples], float)
     times, latencies, losses = rows[np.argsort(rows[:, 0], kind="stable")].T
-    count = round(((times[-1] + step_of(samples) if samples[1:] else end) - times[0]) / PERIOD) + 1
+    step = step_of(samples)
+    ends = np.append(times[1:], times[-1] + step if samples[1:] else end + PERIOD)
+    is_regular = len(times) > 10 and np.mean(ends - times < 1.5 * step) > 0.8
+    missing = np.where(is_regular & (ends - times > 2.5 * step), ends - times - step, 0)
+    if np.any((missing > 0) & (missing <= LONGEST_LOSS)):
+        note(f"rows of a trace that are missing for up to {LONGEST_LOSS} s count as lost")
     random = np.random.default_rng(1)
-    for first in range(0, count, ROWS):
-        numbers = np.arange(first, min(first + ROWS, count))
-        sent = times[0] + PERIOD * numbers
-        row = np.searchsorted(times, sent + 1e-6, "right") - 1
-        is_lost = random.random(len(sent)) < losses[row]
-        yield numbers, sent, np.where(is_lost, np.nan, sent + latencies[row] / 1000)
+    begin, last = round(times[0] / PERIOD), max(round(ends[-1] / PERIOD), round(times[0] / PERIOD) + 1)
+    for first in range(begin, last, ROWS):
+        numbers = np.arange(first, min(first + ROWS, last))
+        sent = PERIOD * numbers
+        row = np.maximum(np.searchsorted(times, sent + 1e-4, "right") - 1, 0)
+        has_no_row = (missing[row] > 0) & (sent > times[row] + step - 1e-4)
+        is_lost = has_no_row | (random.random(len(sent)) < losses[row])
+        known = ~has_no_row | (missing[row] <= LONGEST_LOSS)
+        yield numbers[known], sent[known], np.where(is_lost, np.nan, sent + latencies[row] / 1000)[known]
 
 
 def places_in(name: str) -> int:

@@ -98,7 +98,8 @@ class Collector:
         goes_back = after < before - np.where(other_file & (steps != 1), -1e-9, 1)
         if goes_back.any():
             raise Refusal(f"two rows of one pair of hosts for {moment_text(after[goes_back][0])}, expected "
-                          "each pair once; pings of several hosts need round-trips: before each file")
+                          "each pair once: use round-trips:FILE for pings of several hosts, or --leave-out "
+                          "where a clock was set back")
         skips = is_next & (steps > 1) & (after - before > LATE * period)
         is_complete = np.isin(files[1:], [id(file) for file in complete])
         unknown = (steps < 0) | (skips & (other_file | is_complete | overlaps(away, before, after)))
