@@ -75,6 +75,13 @@ add_subdirectory(contrib/neural-consensus)
 if(NOT PROJECT_IS_TOP_LEVEL)
   return() # another project takes the module alone
 endif()
+# conda-forge's LibTorch needs the newer C++ library beside it, so programs have to load that one.
+get_filename_component(torch_folder "${TORCH_LIBRARY}" DIRECTORY)
+if(TORCH_LIBRARY AND EXISTS "${torch_folder}/libstdc++.so.6"
+   AND NOT torch_folder IN_LIST CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES)
+  list(APPEND CMAKE_BUILD_RPATH "${torch_folder}")
+  list(APPEND CMAKE_INSTALL_RPATH "${torch_folder}")
+endif()
 add_subdirectory(scratch)
 add_subdirectory(examples)
 if(NC_REAL_SERVERS)

@@ -18,7 +18,9 @@ function(nc_add_torch_library module)
   endif()
   message(STATUS "LibTorch ${Torch_VERSION}: the neural part is built")
   add_library(neural-consensus-torch SHARED ${nc_torch_sources})
-  target_include_directories(neural-consensus-torch SYSTEM PRIVATE ${TORCH_INCLUDE_DIRS})
+  # conda-forge's package leaves the last folder to its own compiler.
+  target_include_directories(neural-consensus-torch SYSTEM
+    PRIVATE ${TORCH_INCLUDE_DIRS} "${TORCH_INSTALL_PREFIX}/include")
   target_link_libraries(neural-consensus-torch PRIVATE ${module} ${ARGN} ${TORCH_LIBRARIES})
   nc_unite(neural-consensus-torch ${nc_torch_sources})
   # Debug information of torch headers costs more time than it is worth.
