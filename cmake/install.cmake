@@ -147,3 +147,7 @@ set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_RECOMMENDS "libopenblas0-serial")
 # For programs that use the module, and for real servers.
 set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_SUGGESTS "snakemake, cmake, g++, libns3-dev, libboost-program-options-dev, etcd-server, openvswitch-common, nats-server, zookeeper")
 include(CPack)
+# That package alone, without building the simulator.
+add_custom_target(watch-hosts-package
+  COMMAND ${CMAKE_CPACK_COMMAND} -D CPACK_COMPONENTS_ALL=watch-hosts
+  DEPENDS watch-hosts ${hosts_pages} WORKING_DIRECTORY "${PROJECT_BINARY_DIR}" VERBATIM)

@@ -8,6 +8,7 @@ parts=()
 for target in "$@"; do
   case "$target" in
     programs) parts+=(simulator tools training extras) ;;
+    watch-hosts-package) parts+=(simulator extras) ;;
     *-detector) parts+=(simulator training) ;;
     *) parts+=(simulator) ;;
   esac
