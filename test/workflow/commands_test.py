@@ -36,7 +36,7 @@ class Commands(unittest.TestCase):
             with self.subTest(page=page), tempfile.TemporaryDirectory() as folder:
                 (Path(folder) / "build").mkdir()
                 (Path(folder) / "build/bin").symlink_to(PROGRAMS)
-                for name in ("configs", "models", "scripts", "workflow"):
+                for name in ("configs", "examples", "models", "scripts", "workflow"):
                     (Path(folder) / name).symlink_to(ROOT / name)
                 commands = commands_in(page)
                 self.assertTrue(commands)
