@@ -6,10 +6,10 @@ from __future__ import annotations
 import numpy as np
 
 from neural_consensus.timeouts.behaviour import Behaviour
-from neural_consensus.timeouts.measurement import FINE, Measurement
+from neural_consensus.timeouts.measurement import FINE, LONG, Measurement
 from neural_consensus.timeouts.needless import Cause, causes_anywhere, causes_in, rule_of
 from neural_consensus.timeouts.periods import moment_text, span_text
-from neural_consensus.timeouts.silences import ENOUGH, SHORTEST, Silences, is_open, shared_silences
+from neural_consensus.timeouts.silences import SHORTEST, Silences, is_open, shared_silences
 
 WORDS = {
     "unheard": "nobody heard {} for {}",
@@ -74,7 +74,7 @@ def _doubts(measured: Measurement, behaviour: Behaviour, causes: list[Cause]) ->
     found = [f"{span_text(measured.seconds)} were measured; what is rarer is extrapolated."]
     if measured.is_simulated:
         found = ["the network is simulated: recordings of watch-hosts have what really happens there."]
-    elif measured.seconds < 0.99 * ENOUGH:
+    elif measured.seconds < LONG:
         found = [f"only {span_text(measured.seconds)} were measured: a day shows what is rare."]
     if measured.step > FINE:
         found.append(f"probes were {span_text(measured.step)} apart, and so missed shorter silences.")
@@ -89,6 +89,6 @@ def _doubts(measured: Measurement, behaviour: Behaviour, causes: list[Cause]) ->
                      "watch-hosts, or pages of etcd's metrics.")
     if not measured.logs:
         found.append("pauses of the server's own process are unknown: add the log of a JVM's collector.")
-    elif measured.logged < 0.99 * ENOUGH:
+    elif measured.logged < LONG:
         found.append(f"the logs cover only {span_text(measured.logged)}.")
     return found

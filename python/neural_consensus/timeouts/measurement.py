@@ -12,6 +12,7 @@ from neural_consensus.timeouts.paths import Pair, Path
 from neural_consensus.timeouts.periods import covered, total
 from neural_consensus.timeouts.silences import ENOUGH, Silences
 
+LONG = 0.99 * ENOUGH  # s in common: recordings of that length never begin at the same moment
 FINE = 0.25  # s between two probes, at most, for them to show silences that matter
 
 
@@ -65,7 +66,7 @@ class Measurement:
     @property
     def is_enough(self) -> bool:
         """Whether it can show that a shorter timeout is safe."""
-        return min(self.seconds, self.logged or np.inf) >= 0.99 * ENOUGH and self.step <= FINE
+        return min(self.seconds, self.logged or np.inf) >= LONG and self.step <= FINE
 
     @property
     def logged(self) -> float:
