@@ -2,7 +2,7 @@
 if(COMMAND build_lib)
   # ns-3 searches this very text for the modules that this one needs: ${libcore} ${libnetwork}
   # ${libinternet} ${libbridge} ${libpoint-to-point} ${libcsma} ${libtraffic-control}
-  # ${libflow-monitor} ${libmobility} ${libapplications}
+  # ${libflow-monitor} ${libmobility} ${libpropagation} ${libapplications}
   add_subdirectory(contrib/neural-consensus)
   return()
 endif()
@@ -24,7 +24,20 @@ set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE) # for a project that takes this one 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 find_package(ns3 3.37 REQUIRED
   COMPONENTS core network stats internet bridge point-to-point csma traffic-control flow-monitor
-             mobility propagation spectrum antenna wifi applications)
+             mobility propagation spectrum antenna wifi applications
+  OPTIONAL_COMPONENTS aodv energy lr-wpan lte mesh olsr sixlowpan virtual-net-device) # for examples and tests alone
+
+# nc_find_ns3_modules(<variable> <modules...>): their targets, or NOTFOUND if one is missing.
+function(nc_find_ns3_modules variable)
+  list(TRANSFORM ARGN PREPEND ns3:: OUTPUT_VARIABLE targets)
+  set(${variable} "${targets}" PARENT_SCOPE)
+  foreach(target IN LISTS targets)
+    if(NOT TARGET ${target})
+      set(${variable} NOTFOUND PARENT_SCOPE)
+    endif()
+  endforeach()
+endfunction()
+
 find_package(Boost REQUIRED COMPONENTS program_options)
 find_package(ZLIB REQUIRED)
 

@@ -62,8 +62,16 @@ function felt(run, fault) {
 }
 
 function tellFaults(place, run, course) {
-  if (run.faults.length === 0) {
-    d3.select(place).append("p").text("Nothing was broken in this run.");
+  // The summary scores injected faults only, in their order.
+  const injected = run.faults.filter(({ detail }) => detail !== "cause=no-path");
+  const partitions = run.faults.length - injected.length;
+  if (partitions > 0) {
+    d3.select(place).append("p").text(
+      `The network itself left servers without a path ${partitions === 1 ? "once" : `${partitions} times`}, ` +
+      "as when they are out of range or a relay is down. The drawing below shows these partitions.");
+  }
+  if (injected.length === 0) {
+    d3.select(place).append("p").text(partitions > 0 ? "No fault was injected." : "Nothing was broken in this run.");
     return;
   }
   const MOST = 100; // rows that somebody reads
@@ -77,7 +85,7 @@ function tellFaults(place, run, course) {
     ...(run.protocol === "raft" ? ["Leader"] : []),
     "Clients waited, usually and at most",
   ];
-  const rows = run.faults.slice(0, MOST).map((fault, i) => {
+  const rows = injected.slice(0, MOST).map((fault, i) => {
     const { suspected = {}, named, named_by: by } = run.summary.faults[i] ?? {};
     return [
       { text: fault.title, choose: () => course.choose(run, fault, fault.start, true) },
@@ -90,8 +98,8 @@ function tellFaults(place, run, course) {
     ];
   });
   tableOf(place, head, rows);
-  if (run.faults.length > MOST) {
-    d3.select(place).append("p").text(`${run.faults.length - MOST} more faults are in the drawing below.`);
+  if (injected.length > MOST) {
+    d3.select(place).append("p").text(`${injected.length - MOST} more faults are in the drawing below.`);
   }
 }
 

@@ -41,7 +41,7 @@ declare -A may=(
   [study/report]="model/codec model/neural study/files study/options"
   [study/scenario]="ns3 model/codec model/detection model/neural model/raft model/tendermint model/host model/net
                     model/stalls model/server model/watch model/faults topology helper study/files study/options study/real study/report study/truth"
-  [study/programs]="study/options study/real study/replay study/report study/scenario"
+  [study/programs]="ns3 study/options study/real study/replay study/report study/scenario"
 )
 
 declare -A owner exported

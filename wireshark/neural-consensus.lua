@@ -488,7 +488,7 @@ declare {
     {"command.session", "u64", "Session"},
     {"command.request", "u64", "Request"},
     {"command.acknowledged", "u64", "Lowest request without an answer"},
-    {"command.operation", "u8", "Operation", names = {[0] = "put", "get", "open a session"}},
+    {"command.operation", "u8", "Operation", names = {[0] = "put", "get", "open a session", "apply"}},
     {"command.key_length", "u16", "Length of the key"},
     {"command.value_length", "u32", "Length of the value", most = MAX_FRAME},
     {"command.key", "text", "Key", length = "command.key_length"},

@@ -52,6 +52,7 @@ build_lib(
     ${libtraffic-control}
     ${libflow-monitor}
     ${libmobility}
+    ${libpropagation}
     ${libapplications}
     ${nc_optional_libraries}
     ${ZLIB_LIBRARIES}

@@ -120,7 +120,10 @@ set(nc_headers
   model/tendermint/tendermint-types.h
   model/tendermint/validator-set.h
   model/tendermint/vote-set.h
+  model/store/key-value-map.h
   model/store/key-value-store.h
+  model/store/state-machine.h
   model/store/store-command.h
   study/programs/consensus-programs.h
+  study/scenario/consensus-results-helper.h
 )

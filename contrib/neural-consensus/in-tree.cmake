@@ -46,6 +46,9 @@ macro(nc_finish_in_tree)
 
   nc_offer_old_headers(${libneural-consensus} "${CMAKE_CURRENT_BINARY_DIR}/old-headers")
   nc_add_study_library(${libneural-consensus})
+  # Programs in ns-3's scratch/ link modules alone, and so get ConsensusResultsHelper and the like.
+  set_property(TARGET ${libneural-consensus} APPEND PROPERTY
+               INTERFACE_LINK_LIBRARIES "$<BUILD_INTERFACE:neural-consensus-study>")
   include(torch.cmake)
   nc_add_torch_library(${libneural-consensus})
 

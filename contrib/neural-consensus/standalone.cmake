@@ -14,7 +14,7 @@ file(CONFIGURE OUTPUT "${nc_include_dir}/ns3/neural-consensus-module.h" CONTENT 
 
 set(nc_ns3_targets)
 foreach(module IN ITEMS core network internet bridge point-to-point csma traffic-control
-                        flow-monitor mobility applications wifi)
+                        flow-monitor mobility propagation applications wifi)
   list(APPEND nc_ns3_targets ns3::${module})
 endforeach()
 set(nc_definitions NC_VERSION="${PROJECT_VERSION}" NC_NS3_VERSION="${ns3_VERSION}" NC_HAVE_WIFI)

@@ -5,7 +5,6 @@
 #include "model/net/host-id.h"
 #include "model/watch/suspicion-section.h"
 
-#include "ns3/abort.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
@@ -51,13 +50,13 @@ FailureDetectorBankHelper::Add(const std::string& specification)
 std::vector<Ptr<FailureDetectorBank>>
 FailureDetectorBankHelper::Install(const NodeContainer& nodes) const
 {
+    HeartbeatMonitorHelper::InstallIfMissing(nodes);
     CheckGossip(nodes);
     std::vector<Ptr<FailureDetectorBank>> banks;
     for (auto it = nodes.Begin(); it != nodes.End(); ++it)
     {
         Ptr<Node> node = *it;
         Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
-        NS_ABORT_MSG_IF(!monitor, "failure detectors need a HeartbeatMonitor on their node");
         Ptr<FailureDetectorBank> bank = CreateObject<FailureDetectorBank>();
         bank->Setup(HostIdOf(node),
                     NodeClock::Of(node),

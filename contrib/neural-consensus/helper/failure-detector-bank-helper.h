@@ -11,7 +11,7 @@
 namespace ns3
 {
 
-/** Attaches classical failure detectors to nodes that have a HeartbeatMonitor. */
+/** Attaches classical failure detectors to nodes, and heartbeats if they have none. */
 class FailureDetectorBankHelper
 {
   public:
@@ -26,7 +26,7 @@ class FailureDetectorBankHelper
 
     /**
      * Aggregates a bank to each node.
-     * @param nodes with a HeartbeatMonitor whose watched peers are set, before the start
+     * @param nodes servers, before the start
      * @throws std::invalid_argument if a detector that gossips wants more suspicions of a peer than
      *         it has watchers
      */

@@ -1,15 +1,74 @@
 #include "fault-injector-helper.h"
 
 #include "model/byzantine/byzantine-registry.h"
+#include "model/faults/fault-kind.h"
 
 #include "ns3/fault-plan.h"
 #include "ns3/tendermint-application.h"
 
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
+#include <vector>
 
 namespace ns3
 {
+
+namespace
+{
+
+/** Keeps injectors alive, on the first server of each. Disposing of one leaves the node alone. */
+class InjectorsOfNode : public Object
+{
+  public:
+    static TypeId GetTypeId()
+    {
+        static TypeId tid =
+            TypeId("ns3::InjectorsOfNode").SetParent<Object>().SetGroupName("NeuralConsensus");
+        return tid;
+    }
+
+    std::vector<std::pair<NodeContainer, Ptr<FaultInjector>>> injectors;
+
+  private:
+    void DoDispose() override
+    {
+        injectors.clear();
+        Object::DoDispose();
+    }
+};
+
+bool
+RoutesByDsr(Ptr<Node> node)
+{
+    TypeId dsr;
+    return TypeId::LookupByNameFailSafe("ns3::dsr::DsrRouting", &dsr) &&
+           node->GetObject<Object>(dsr);
+}
+
+/** @return what was expected in place of such a fault, empty if the servers can have it */
+std::string
+ExpectedInsteadOf(faults::FaultKind kind, const NodeContainer& servers)
+{
+    using faults::FaultKind;
+    if (faults::IsByzantine(kind) && !faults::FitsTendermint(kind) && servers.GetN() > 0 &&
+        FindApplication<TendermintApplication>(servers.Get(0)))
+    {
+        return "a byzantine kind that Tendermint has: byzantine-lying, -selective, -equivocating, "
+               "-twin or -vote-withholding";
+    }
+    const bool isOfPaths = kind == FaultKind::PARTITION || kind == FaultKind::FLAPPING ||
+                           kind == FaultKind::SLOW_LINK || kind == FaultKind::OMISSION ||
+                           kind == FaultKind::DEGRADE;
+    if (isOfPaths && std::any_of(servers.Begin(), servers.End(), &RoutesByDsr))
+    {
+        return "a crash, a blackout, or routing by AODV or OLSR, since DSR hides from IP where a "
+               "packet goes";
+    }
+    return "";
+}
+
+} // namespace
 
 FaultInjectorHelper::FaultInjectorHelper()
 {
@@ -25,8 +84,7 @@ FaultInjectorHelper::SetAttribute(const std::string& name, const AttributeValue&
 bool
 FaultInjectorHelper::Fits(faults::FaultKind kind, const NodeContainer& servers)
 {
-    return !faults::IsByzantine(kind) || faults::FitsTendermint(kind) || servers.GetN() == 0 ||
-           !FindApplication<TendermintApplication>(servers.Get(0));
+    return ExpectedInsteadOf(kind, servers).empty();
 }
 
 Ptr<FaultInjector>
@@ -36,20 +94,56 @@ FaultInjectorHelper::Install(const NodeContainer& servers,
 {
     for (const faults::FaultSpec& fault : plan)
     {
-        if (!Fits(fault.kind, servers))
+        if (const std::string expected = ExpectedInsteadOf(fault.kind, servers); !expected.empty())
         {
-            throw std::invalid_argument(
-                "fault \"" + faults::FormatFault(fault) +
-                "\": expected a byzantine kind that Tendermint has: byzantine-lying, "
-                "-selective, -equivocating, -twin or -vote-withholding");
+            throw std::invalid_argument("fault \"" + faults::FormatFault(fault) + "\": expected " +
+                                        expected);
         }
+    }
+    if (const Ptr<FaultInjector> present = InjectorOf(servers))
+    {
+        present->AddPlan(plan, stream < 0 ? stream : stream + 2);
+        return present;
+    }
+    if (servers.GetN() == 0)
+    {
+        throw std::invalid_argument("faults for no servers: expected at least one");
     }
     Ptr<FaultInjector> injector = m_factory.Create<FaultInjector>();
     injector->SetServers(servers);
     injector->SetPlan(std::move(plan));
-    injector->AssignStreams(stream);
+    if (stream >= 0)
+    {
+        injector->AssignStreams(stream);
+    }
     injector->Start();
+    if (!servers.Get(0)->GetObject<InjectorsOfNode>())
+    {
+        servers.Get(0)->AggregateObject(CreateObject<InjectorsOfNode>());
+    }
+    servers.Get(0)->GetObject<InjectorsOfNode>()->injectors.emplace_back(servers, injector);
     return injector;
+}
+
+Ptr<FaultInjector>
+FaultInjectorHelper::InstallFault(const NodeContainer& servers, const std::string& fault) const
+{
+    return Install(servers, {faults::ParseFault(fault, servers.GetN())});
+}
+
+Ptr<FaultInjector>
+FaultInjectorHelper::InjectorOf(const NodeContainer& servers)
+{
+    const auto kept = servers.GetN() > 0 ? servers.Get(0)->GetObject<InjectorsOfNode>() : nullptr;
+    for (std::size_t i = 0; kept && i < kept->injectors.size(); ++i)
+    {
+        const auto& [nodes, injector] = kept->injectors[i];
+        if (std::equal(nodes.Begin(), nodes.End(), servers.Begin(), servers.End()))
+        {
+            return injector;
+        }
+    }
+    return nullptr;
 }
 
 } // namespace ns3

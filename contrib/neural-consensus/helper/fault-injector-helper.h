@@ -24,22 +24,29 @@ class FaultInjectorHelper
     /**
      * @param kind of a fault
      * @param servers with what runs on them
-     * @return whether their protocol knows such a fault: not every lie has a meaning in each
+     * @return whether they can have such a fault: not every lie has a meaning in each protocol, and
+     *         not every network lets paths be cut
      */
     static bool Fits(faults::FaultKind kind, const NodeContainer& servers);
 
     /**
      * Schedules all faults of a plan. Call it before the run, once all that runs on the servers is
-     * installed.
-     * @param servers hosts 1..n, in order, each with a HostNetwork
+     * installed. A further call for the same servers adds its faults to the injector of the first.
+     * @param servers nodes with IP addresses, which the plan numbers from 1
      * @param plan what to break
-     * @param stream first random stream to use: 2 and one per fault
-     * @return the injector; keep it until the run is over, and ask it then what was broken
-     * @throws std::invalid_argument naming a fault that does not fit the servers
+     * @param stream first random stream to use: 2 and one per fault; -1 leaves the choice to ns-3
+     * @return the injector, which tells what was broken; it lives until the simulation is destroyed
+     * @throws std::invalid_argument naming a fault that does not fit the servers or their network
      */
     Ptr<FaultInjector> Install(const NodeContainer& servers,
-                               faults::FaultPlan plan,
-                               int64_t stream) const;
+                               faults::FaultPlan plan = {},
+                               int64_t stream = -1) const;
+
+    /** The same for one fault in the words of a plan, such as `host-crash@20s+5s:node=leader`. */
+    Ptr<FaultInjector> InstallFault(const NodeContainer& servers, const std::string& fault) const;
+
+    /** @return the injector that was installed for just these servers, null if there is none */
+    static Ptr<FaultInjector> InjectorOf(const NodeContainer& servers);
 
   private:
     ObjectFactory m_factory;

@@ -2,6 +2,7 @@
 
 #include "evidence-section.h"
 #include "model/codec/text-values.h"
+#include "model/net/host-adoption.h"
 #include "model/net/host-id.h"
 
 #include "ns3/heartbeat-monitor.h"
@@ -88,6 +89,7 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
         throw std::invalid_argument("each of " + std::to_string(n) + " servers cannot watch " +
                                     std::to_string(m_watchCount) + " others");
     }
+    AdoptHosts(servers);
     const uint32_t count = m_watchCount > 0 ? m_watchCount : (n > 0 ? n - 1 : 0);
     const std::vector<uint32_t> ring = Shuffle(n, m_ringStream);
 
@@ -119,10 +121,28 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
         {
             monitor->AddSection(section);
         }
+        StopWithServer(servers.Get(i), monitor);
         servers.Get(i)->AddApplication(monitor);
         applications.Add(monitor);
     }
     return applications;
+}
+
+void
+HeartbeatMonitorHelper::InstallIfMissing(const NodeContainer& servers)
+{
+    const auto hasNone = [](Ptr<Node> node) { return !MonitorOf(node); };
+    const auto missing = std::find_if(servers.Begin(), servers.End(), hasNone);
+    if (missing == servers.End())
+    {
+        return;
+    }
+    if (!std::all_of(servers.Begin(), servers.End(), hasNone))
+    {
+        throw std::invalid_argument("node " + std::to_string((*missing)->GetId()) +
+                                    " has no HeartbeatMonitor: expected one on all nodes or none");
+    }
+    HeartbeatMonitorHelper().Install(servers);
 }
 
 Ptr<HeartbeatMonitor>

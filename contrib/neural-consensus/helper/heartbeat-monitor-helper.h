@@ -41,10 +41,16 @@ class HeartbeatMonitorHelper
     /**
      * Installs a monitor on each server. Heartbeats carry the status of the RaftApplication that is
      * installed on the node already.
-     * @param servers nodes with a HostNetwork
+     * @param servers nodes with IP addresses
      * @throws std::invalid_argument if more peers are to be watched than there are
      */
     ApplicationContainer Install(const NodeContainer& servers) const;
+
+    /**
+     * Installs monitors with their defaults, unless the servers have some.
+     * @throws std::invalid_argument if only some of them have one
+     */
+    static void InstallIfMissing(const NodeContainer& servers);
 
     /** @return the monitor installed on a node, null if there is none */
     static Ptr<HeartbeatMonitor> MonitorOf(Ptr<Node> node);

@@ -6,11 +6,11 @@
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-config.h"
 #include "model/neural/peer-scorer.h"
+#include "model/neural/shipped-file.h"
 #include "model/watch/heap-section.h"
 #include "model/watch/observer-sections.h"
 #include "model/watch/suspicion-section.h"
 
-#include "ns3/abort.h"
 #include "ns3/consensus-server.h"
 #include "ns3/evidence-statement.h"
 #include "ns3/heartbeat-monitor.h"
@@ -94,7 +94,6 @@ NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node,
         return present;
     }
     Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
-    NS_ABORT_MSG_IF(!monitor, "a neural observer needs a HeartbeatMonitor on its node");
     ObjectFactory withInterval = m_observerFactory;
     withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
     Ptr<NeuralObserver> observer = withInterval.Create<NeuralObserver>();
@@ -154,6 +153,7 @@ NeuralFailureDetectorHelper::SetServiceAttribute(const std::string& name,
 std::vector<Ptr<NeuralObserver>>
 NeuralFailureDetectorHelper::InstallObservers(const NodeContainer& nodes, bool features) const
 {
+    HeartbeatMonitorHelper::InstallIfMissing(nodes);
     std::vector<Ptr<NeuralObserver>> observers;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
@@ -168,9 +168,17 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      const std::string& modelPath,
                                      const std::string& device) const
 {
-    auto scorer = neural::LoadScorer(modelPath, device);
-    const bool hasForecast = !neural::IsScript(modelPath) && neural::HasForecast(modelPath);
-    return Install(nodes, std::move(scorer), hasForecast ? modelPath : "");
+    const std::string shipped =
+        "models/" + NameOf(m_profile.value_or(neural::Profile::CORE)) + ".ncm";
+    const std::string model = modelPath.empty() ? neural::ShippedFile(shipped) : modelPath;
+    auto scorer = neural::LoadScorer(model, device);
+    const bool hasForecast = !neural::IsScript(model) && neural::HasForecast(model);
+    auto detectors = Install(nodes, std::move(scorer), hasForecast ? model : "");
+    for (const auto& detector : detectors)
+    {
+        detector->SetModelFile(model);
+    }
+    return detectors;
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
@@ -198,6 +206,7 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                         ": expected at least as much of them");
         }
     }
+    HeartbeatMonitorHelper::InstallIfMissing(nodes);
     Ptr<NeuralInferenceService> service = m_serviceFactory.Create<NeuralInferenceService>();
     service->SetScorer(std::move(scorer));
     std::vector<Ptr<NeuralFailureDetector>> detectors;
@@ -209,8 +218,30 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
         detector->SetForecast(chosen.Get().empty() ? forecast : chosen.Get());
         Ptr<NeuralObserver> observer = AttachObserver(*node, profile, detector->NeedsFeatures());
         detector->Setup(observer, NodeCpu::Of(*node), service);
-        observer->Adopt(detector);
+        if ((*node)->GetObject<NeuralFailureDetector>())
+        {
+            observer->Adopt(detector); // ns-3 aggregates one object of a type
+        }
+        else
+        {
+            (*node)->AggregateObject(detector);
+        }
         detectors.push_back(detector);
+    }
+    return detectors;
+}
+
+std::vector<Ptr<NeuralFailureDetector>>
+NeuralFailureDetectorHelper::DetectorsOf(Ptr<Node> node)
+{
+    std::vector<Ptr<NeuralFailureDetector>> detectors;
+    if (const auto first = node->GetObject<NeuralFailureDetector>())
+    {
+        detectors.push_back(first);
+        for (const Ptr<Object>& further : first->GetObserver()->GetAdopted())
+        {
+            detectors.push_back(DynamicCast<NeuralFailureDetector>(further));
+        }
     }
     return detectors;
 }

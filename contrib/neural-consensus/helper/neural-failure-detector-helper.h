@@ -19,8 +19,10 @@ namespace ns3
 class AttributeValue;
 
 /**
- * Attaches the neural detector to nodes that have a HeartbeatMonitor. Observer and detector are
- * aggregated to the node; the inference service is shared by all nodes of one Install().
+ * Attaches the neural detector to nodes, and heartbeats if they have none. The observer and the
+ * first detector of a node are aggregated to it, so that a path such as
+ * `/NodeList/0/$ns3::NeuralFailureDetector/Suspicion` finds them. The inference service is shared
+ * by all nodes of one Install().
  */
 class NeuralFailureDetectorHelper
 {
@@ -43,7 +45,7 @@ class NeuralFailureDetectorHelper
 
     /**
      * Attaches observers alone: observations without a model. A node that has one keeps it.
-     * @param nodes with a HeartbeatMonitor whose watched peers are set, before the start
+     * @param nodes servers, before the start
      * @param features false where observers are only there to send the heartbeats of their profile
      */
     std::vector<Ptr<NeuralObserver>> InstallObservers(const NodeContainer& nodes,
@@ -52,19 +54,22 @@ class NeuralFailureDetectorHelper
     /**
      * Attaches observers and detectors.
      * @param nodes as above
-     * @param modelPath a model file
+     * @param modelPath a model file; empty for the shipped model of the profile
      * @param device "cpu" or "cuda"
      * @throws std::runtime_error in one line where the model cannot be loaded
      * @throws std::invalid_argument where it sees more than the observers
      */
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
-                                                    const std::string& modelPath,
+                                                    const std::string& modelPath = "",
                                                     const std::string& device = "cpu") const;
 
     /** As above, with a model that is there already. */
     std::vector<Ptr<NeuralFailureDetector>> Install(
         const NodeContainer& nodes,
         std::unique_ptr<neural::PeerScorer> scorer) const;
+
+    /** @return the detectors of a node, in the order of their installation */
+    static std::vector<Ptr<NeuralFailureDetector>> DetectorsOf(Ptr<Node> node);
 
   private:
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,

@@ -1,5 +1,6 @@
 #include "raft-helper.h"
 
+#include "model/net/host-adoption.h"
 #include "model/net/host-id.h"
 
 #include "ns3/node-cpu.h"
@@ -21,6 +22,7 @@ namespace
 std::vector<uint32_t>
 HostIds(const NodeContainer& hosts)
 {
+    AdoptHosts(hosts);
     std::vector<uint32_t> ids;
     for (auto node = hosts.Begin(); node != hosts.End(); ++node)
     {
@@ -107,6 +109,7 @@ RaftHelper::InstallServers(const NodeContainer& hosts, uint32_t voters) const
         Ptr<RaftApplication> server = m_server.Create<RaftApplication>();
         server->SetAttribute("ServerId", UintegerValue(ids[i]));
         server->SetServers(first);
+        server->SetCluster(ids);
         server->SetPolicy(m_policy);
         if (m_evidence)
         {
@@ -127,6 +130,7 @@ RaftHelper::InstallClients(const NodeContainer& hosts, const NodeContainer& serv
     {
         Ptr<RaftClientApplication> client = m_client.Create<RaftClientApplication>();
         client->SetServers(ids);
+        client->SetNetwork(AdoptClient(*node, servers));
         (*node)->AddApplication(client);
         applications.Add(client);
     }

@@ -19,7 +19,8 @@ namespace ns3
 class RaftApplication;
 
 /**
- * Installs Raft servers and clients on hosts of a ConsensusTopology.
+ * Installs Raft servers and clients on any nodes that have IP addresses. Nodes that no topology has
+ * built are adopted: the servers become hosts 1 to n, in their order (doc/your-network.md).
  */
 class RaftHelper
 {
@@ -75,7 +76,7 @@ class RaftHelper
     ApplicationContainer InstallServers(const NodeContainer& hosts, uint32_t voters = 0) const;
 
     /**
-     * @param hosts the clients' hosts
+     * @param hosts the clients' hosts; also those of servers or of other clients
      * @param servers hosts of the cluster that they use
      * @return the clients, in the order of the hosts
      */

@@ -1,6 +1,9 @@
 #include "swim-helper.h"
 
+#include "model/net/host-adoption.h"
 #include "model/net/host-id.h"
+
+#include "ns3/consensus-server.h"
 
 #include <vector>
 
@@ -21,6 +24,7 @@ SwimHelper::SetAttribute(const std::string& name, const AttributeValue& value)
 ApplicationContainer
 SwimHelper::Install(const NodeContainer& servers) const
 {
+    AdoptHosts(servers);
     ApplicationContainer members;
     for (auto node = servers.Begin(); node != servers.End(); ++node)
     {
@@ -34,6 +38,7 @@ SwimHelper::Install(const NodeContainer& servers) const
         }
         Ptr<SwimApplication> member = m_factory.Create<SwimApplication>();
         member->SetMembers(HostIdOf(*node), std::move(others));
+        StopWithServer(*node, member);
         (*node)->AddApplication(member);
         members.Add(member);
     }

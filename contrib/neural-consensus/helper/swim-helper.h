@@ -24,7 +24,7 @@ class SwimHelper
     void SetAttribute(const std::string& name, const AttributeValue& value);
 
     /**
-     * @param servers nodes with a HostNetwork
+     * @param servers nodes with IP addresses
      * @throws std::invalid_argument in one line that names the attribute where one is out of range
      */
     ApplicationContainer Install(const NodeContainer& servers) const;

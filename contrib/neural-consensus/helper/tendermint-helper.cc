@@ -1,5 +1,6 @@
 #include "tendermint-helper.h"
 
+#include "model/net/host-adoption.h"
 #include "model/net/host-id.h"
 
 #include "ns3/abort.h"
@@ -36,12 +37,15 @@ TendermintHelper::Install(const NodeContainer& hosts) const
 {
     NS_ABORT_MSG_IF(!m_powers.empty() && m_powers.size() != hosts.GetN(),
                     m_powers.size() << " powers for " << hosts.GetN() << " validators");
+    AdoptHosts(hosts);
     std::vector<tendermint::Validator> validators;
+    std::vector<uint32_t> ids;
     uint32_t last = 0;
     for (uint32_t i = 0; i < hosts.GetN(); ++i)
     {
         validators.push_back({HostIdOf(hosts.Get(i)), m_powers.empty() ? 1 : m_powers[i]});
-        last = std::max(last, validators.back().id);
+        ids.push_back(validators.back().id);
+        last = std::max(last, ids.back());
     }
     const evidence::Keys keys = evidence::Keys::Make(last);
     ApplicationContainer applications;
@@ -51,6 +55,7 @@ TendermintHelper::Install(const NodeContainer& hosts) const
         Ptr<TendermintApplication> validator = m_factory.Create<TendermintApplication>();
         validator->SetAttribute("ServerId", UintegerValue(id));
         validator->SetValidators(validators);
+        validator->SetCluster(ids);
         validator->SetIdentity(keys.signers[id - 1], keys.ring);
         hosts.Get(i)->AddApplication(validator);
         applications.Add(validator);

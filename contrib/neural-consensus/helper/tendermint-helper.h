@@ -14,7 +14,7 @@ namespace ns3
 {
 
 /**
- * Installs Tendermint validators on hosts of a ConsensusTopology. Their clients are those of
+ * Installs Tendermint validators on any nodes that have IP addresses. Their clients are those of
  * RaftHelper::InstallClients().
  */
 class TendermintHelper

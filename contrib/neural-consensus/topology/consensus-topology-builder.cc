@@ -96,6 +96,7 @@ ConsensusTopologyBuilder::ConsensusTopologyBuilder(const TopologyOptions& option
     m_topology.m_name = options.name;
     m_topology.m_servers.Create(options.servers);
     m_topology.m_clients.Create(options.clients);
+    m_topology.m_hosts = NodeContainer(m_topology.m_servers, m_topology.m_clients);
     m_topology.m_devices.resize(HostCount());
     for (uint32_t id = 1; id <= HostCount(); ++id)
     {
@@ -109,6 +110,7 @@ ConsensusTopologyBuilder::ConsensusTopologyBuilder(const TopologyOptions& option
         }
         Ptr<HostNetwork> network = CreateObject<HostNetwork>();
         network->SetHostId(id);
+        network->SetBuilt();
         Host(id)->AggregateObject(network);
         m_topology.m_labels.push_back(m_topology.HostName(id));
     }

@@ -1,6 +1,7 @@
 #include "consensus-topology.h"
 
 #include "consensus-topology-builder.h"
+#include "registered-topologies.h"
 #include "topology-file.h"
 
 #include "ns3/abort.h"
@@ -152,6 +153,12 @@ Check(const TopologyOptions& options, const Family& family)
 ConsensusTopology
 BuildTopology(const TopologyOptions& options)
 {
+    if (IsRegisteredTopology(options.name))
+    {
+        ConsensusTopology topology = BuildRegisteredTopology(options);
+        topology.m_name = options.name;
+        return topology;
+    }
     const Family& family = FindFamily(options.name);
     Check(options, family);
     ConsensusTopologyBuilder builder(options);
@@ -163,7 +170,7 @@ BuildTopology(const TopologyOptions& options)
 bool
 HasDirectStack(const std::string& name)
 {
-    return !FindFamily(name).needsIp;
+    return !IsRegisteredTopology(name) && !FindFamily(name).needsIp;
 }
 
 const std::vector<std::string>&
@@ -201,15 +208,14 @@ ConsensusTopology::Infrastructure() const
 uint32_t
 ConsensusTopology::HostCount() const
 {
-    return m_servers.GetN() + m_clients.GetN();
+    return m_hosts.GetN();
 }
 
 Ptr<Node>
 ConsensusTopology::Host(uint32_t id) const
 {
     NS_ABORT_MSG_IF(id == 0 || id > HostCount(), "There is no host " << id);
-    return id <= m_servers.GetN() ? m_servers.Get(id - 1)
-                                  : m_clients.Get(id - 1 - m_servers.GetN());
+    return m_hosts.Get(id - 1);
 }
 
 NetDeviceContainer
@@ -290,11 +296,14 @@ ConsensusTopology::AssignStreams(int64_t stream)
         devices.Add(hostDevices);
     }
     // Those of the hosts come last, for their number depends on the rules that a run makes.
-    next += InternetStackHelper().AssignStreams(nodes, next);
+    if (!m_isAdopted)
+    {
+        next += InternetStackHelper().AssignStreams(nodes, next);
 #ifdef NC_HAVE_WIFI
-    next += WifiHelper().AssignStreams(devices, next);
+        next += WifiHelper().AssignStreams(devices, next);
 #endif
-    next += CsmaHelper().AssignStreams(devices, next);
+        next += CsmaHelper().AssignStreams(devices, next);
+    }
     for (const auto& assign : m_random)
     {
         next += assign(next);

@@ -58,16 +58,40 @@ struct TopologyOptions
 };
 
 /**
- * A network that was built: hosts 1..n are the servers, n+1..n+c the clients, each with an IPv4
- * stack, a NetemQueueDisc on every device and a HostNetwork. Copies share the network.
+ * A cluster's network, built by BuildTopology() or adopted from the user's program. Hosts 1..n are
+ * the servers, and the clients' further nodes follow. Copies share the network.
  */
 class ConsensusTopology
 {
   public:
+    /**
+     * Takes nodes that the program has built, as they are (doc/your-network.md).
+     * @param servers nodes with IPv4 or IPv6 addresses
+     * @param clients likewise; they may be among the servers
+     * @throws std::invalid_argument with the remedy, if a node has no address, or if a helper has
+     *         numbered the servers in another order
+     */
+    static ConsensusTopology Adopt(const NodeContainer& servers, const NodeContainer& clients = {});
+
+    /** @return whether the user's program has built the network */
+    bool IsAdopted() const;
+
+    /** Says when an adopted network is ready for traffic; by default at once. */
+    void SetWarmUp(Time warmUp);
+
+    /**
+     * Says what PathLatency() and Jitter() of an adopted network are. Without it they are 10 ms and
+     * 1 ms, and the files of a run take what its heartbeats have measured.
+     */
+    void SetDelay(Time pathLatency, Time jitter);
+
+    /** @return whether PathLatency() and Jitter() are more than defaults */
+    bool HasKnownDelay() const;
+
     /** @return the servers, host 1 first. */
     const NodeContainer& Servers() const;
 
-    /** @return the clients, host n+1 first. */
+    /** @return the clients' nodes; in a built topology, host n+1 first. */
     const NodeContainer& Clients() const;
 
     /** @return the routers, switches or access points between the hosts. */
@@ -128,7 +152,7 @@ class ConsensusTopology
     const std::vector<std::string>& Gaps() const;
 
     /**
-     * Fixes every random variable of the network.
+     * Fixes every random variable of the network; of an adopted one, only those of the module.
      * @param stream the first stream
      * @return the number of streams in use
      */
@@ -136,7 +160,11 @@ class ConsensusTopology
 
   private:
     friend class ConsensusTopologyBuilder;
+    friend ConsensusTopology BuildTopology(const TopologyOptions& options);
 
+    bool m_isAdopted{false};
+    bool m_hasKnownDelay{true};
+    NodeContainer m_hosts; //!< by host id - 1
     std::string m_name;
     NodeContainer m_servers;
     NodeContainer m_clients;
@@ -166,10 +194,25 @@ class ConsensusTopology
  */
 ConsensusTopology BuildTopology(const TopologyOptions& options);
 
+/** Makes a network of the user's for `options.servers` and `options.clients`. */
+using TopologyFactory = std::function<ConsensusTopology(const TopologyOptions& options)>;
+
+/**
+ * Makes a network known to BuildTopology(), and so to the option --topology of
+ * ConsensusScenarioMain(), whose default the first such network is. Where `build` adopts its nodes,
+ * the options' impairment is added at the IP layer; the other options are for `build` to use.
+ * @param name of letters, digits, '-' and '_'
+ * @throws std::invalid_argument if the name has other characters, or is taken
+ */
+void RegisterTopology(const std::string& name, TopologyFactory build);
+
+/** @return the names of RegisterTopology(), in its order */
+std::vector<std::string> RegisteredTopologyNames();
+
 /** @return whether a topology can be built with TopologyOptions::Stack::DIRECT */
 bool HasDirectStack(const std::string& name);
 
-/** @return the names that BuildTopology() knows, in the order of its documentation. */
+/** @return the names of the built-in families, in the order of their documentation. */
 const std::vector<std::string>& TopologyNames();
 
 } // namespace ns3

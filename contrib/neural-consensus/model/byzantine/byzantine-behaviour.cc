@@ -3,6 +3,7 @@
 #include "ns3/heartbeat-header.h"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 #include <vector>
 
@@ -17,12 +18,17 @@ ByzantineBehaviour::ByzantineBehaviour(const FaultParameters& parameters,
       m_aim(aim),
       m_targets(parameters.to.begin(), parameters.to.end())
 {
+    if (m_context.members.empty())
+    {
+        m_context.members.resize(m_context.servers);
+        std::iota(m_context.members.begin(), m_context.members.end(), 1);
+    }
     if (!m_targets.empty())
     {
         return;
     }
     std::vector<uint32_t> others;
-    for (uint32_t id = 1; id <= m_context.servers; ++id)
+    for (const uint32_t id : m_context.members)
     {
         if (id != m_context.self)
         {
@@ -93,7 +99,8 @@ bool
 ByzantineBehaviour::IsDue(uint32_t to) const
 {
     const Nanos now = Elapsed();
-    if (to < 1 || to > m_context.servers || now < m_parameters.from ||
+    const std::vector<uint32_t>& members = m_context.members;
+    if (std::find(members.begin(), members.end(), to) == members.end() || now < m_parameters.from ||
         (m_parameters.until && now >= *m_parameters.until))
     {
         return false;

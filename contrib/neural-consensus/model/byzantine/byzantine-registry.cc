@@ -2,6 +2,7 @@
 
 #include "model/faults/active-fault.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <random>
@@ -36,19 +37,28 @@ class ByzantineFault : public ActiveFault
     void Begin() override
     {
         ByzantineContext context;
-        context.self = m_scene.node;
+        // Messages name servers by their ids, plans and the log by their places.
+        context.members = m_scene.site.HostIds();
+        context.self = context.members[m_scene.node - 1];
+        FaultSpec spec = m_scene.spec;
+        for (uint32_t& to : spec.parameters.to)
+        {
+            to = context.members[to - 1];
+        }
         context.servers = m_scene.site.Size();
         context.elapsed = [start = FaultSite::Now()] { return FaultSite::Now() - start; };
         context.report = [&site = m_scene.site,
                           node = m_scene.node,
                           kind =
                               m_scene.spec.kind](uint32_t to, bool withheld, uint64_t magnitude) {
+            const std::vector<uint32_t>& ids = site.HostIds();
+            const uint32_t place = std::find(ids.begin(), ids.end(), to) - ids.begin() + 1;
             site.Log().deviations.push_back(
-                {FaultSite::Now(), node, to, kind, withheld, magnitude});
+                {FaultSite::Now(), node, place, kind, withheld, magnitude});
         };
         context.server = Host().GetServer();
         context.uniform = [random = m_scene.random] { return random->GetValue(0, 1); };
-        Host().Intercept(m_scene.key, MakeByzantine(m_scene.spec, std::move(context)));
+        Host().Intercept(m_scene.key, MakeByzantine(spec, std::move(context)));
     }
 
     void End() override

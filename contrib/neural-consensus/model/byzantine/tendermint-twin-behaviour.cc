@@ -135,7 +135,7 @@ TendermintTwinBehaviour::Say(Message message)
 void
 TendermintTwinBehaviour::Send(const TendermintMessage& message)
 {
-    for (uint32_t to = 1; to <= GetContext().servers; ++to)
+    for (const uint32_t to : GetContext().members)
     {
         if (m_core && IsTarget(to))
         {

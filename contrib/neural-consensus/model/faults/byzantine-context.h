@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <vector>
 
 namespace ns3::faults
 {
@@ -24,12 +25,13 @@ struct ByzantineContext
      */
     using Report = std::function<void(uint32_t to, bool withheld, uint64_t magnitude)>;
 
-    uint32_t self{0};               //!< the deviating server
-    uint32_t servers{0};            //!< ids 1..servers
-    UniformSource uniform;          //!< source of all randomness
-    std::function<Nanos()> elapsed; //!< since the fault started; empty: always 0
-    Report report;                  //!< empty: nobody is told
-    Ptr<ConsensusServer> server;    //!< what runs on the host; null where nothing does
+    uint32_t self{0};                //!< the deviating server
+    uint32_t servers{0};             //!< ids 1..servers
+    UniformSource uniform;           //!< source of all randomness
+    std::function<Nanos()> elapsed;  //!< since the fault started; empty: always 0
+    Report report;                   //!< empty: nobody is told
+    Ptr<ConsensusServer> server;     //!< what runs on the host; null where nothing does
+    std::vector<uint32_t> members{}; //!< ids of the servers; empty for 1..servers
 };
 
 /**

@@ -44,9 +44,16 @@ Combine(const NetemParameters& a, const NetemParameters& b)
 
 } // namespace
 
-FaultHost::FaultHost(Ptr<Node> node)
-    : m_node(node)
+FaultHost::FaultHost(Ptr<Node> node, std::vector<uint32_t> hostIds)
+    : m_node(node),
+      m_hostIds(std::move(hostIds))
 {
+}
+
+uint32_t
+FaultHost::HostIdAt(uint32_t place) const
+{
+    return m_hostIds.empty() ? place : m_hostIds.at(place - 1);
 }
 
 Ptr<ConsensusServer>
@@ -58,7 +65,8 @@ FaultHost::GetServer() const
 bool
 FaultHost::IsUp() const
 {
-    return m_crashes.empty();
+    const Ptr<ConsensusServer> server = GetServer();
+    return m_crashes.empty() && !(server && server->IsStopped());
 }
 
 bool
@@ -72,7 +80,7 @@ FaultHost::IsHostDown() const
 void
 FaultHost::Crash(Key key, bool host)
 {
-    const bool wasUp = IsUp();
+    const bool wasUp = m_crashes.empty();
     m_crashes[key] = host;
     ApplySilence();
     if (wasUp)
@@ -88,7 +96,7 @@ FaultHost::Restart(Key key)
 {
     m_crashes.erase(key);
     ApplySilence();
-    if (IsUp())
+    if (m_crashes.empty())
     {
         NodeCpu::Of(m_node)->Resume();
         if (m_diskStalledUntil > Simulator::Now())
@@ -316,13 +324,13 @@ FaultHost::ApplyImpairments(const std::vector<uint32_t>& touched)
     }
     for (const auto& [to, sum] : sums)
     {
-        network->SetImpairment(to, Combine(all, sum));
+        network->SetImpairment(HostIdAt(to), Combine(all, sum));
     }
     for (const uint32_t to : touched)
     {
         if (sums.count(to) == 0)
         {
-            network->ClearImpairment(to);
+            network->ClearImpairment(HostIdAt(to));
         }
     }
 }
@@ -334,7 +342,7 @@ FaultHost::Cut(uint32_t to)
     {
         return false;
     }
-    HostNetworkOf(m_node)->SetCut(to, true);
+    HostNetworkOf(m_node)->SetCut(HostIdAt(to), true);
     return true;
 }
 
@@ -346,7 +354,7 @@ FaultHost::Mend(uint32_t to)
     {
         return false;
     }
-    HostNetworkOf(m_node)->SetCut(to, false);
+    HostNetworkOf(m_node)->SetCut(HostIdAt(to), false);
     return true;
 }
 

@@ -32,13 +32,16 @@ class FaultHost
     /** Identifies a fault. */
     using Key = std::size_t;
 
-    /** @param node a server's host, with a HostNetwork */
-    explicit FaultHost(Ptr<Node> node);
+    /**
+     * @param node a server's host, with a HostNetwork
+     * @param hostIds of all servers; faults name a server by its place here, from 1
+     */
+    explicit FaultHost(Ptr<Node> node, std::vector<uint32_t> hostIds = {});
 
     /** @return the consensus server on this host, null if there is none */
     Ptr<ConsensusServer> GetServer() const;
 
-    /** @return whether no crash holds the host's processes down */
+    /** @return whether no crash holds the host's processes down, and its server was not stopped */
     bool IsUp() const;
 
     /** @return whether the machine is silent */
@@ -125,6 +128,7 @@ class FaultHost
         Time latency;
     };
 
+    uint32_t HostIdAt(uint32_t place) const;
     void ApplySilence();
     void ApplySlow();
     void ApplySlowDisk();
@@ -134,7 +138,8 @@ class FaultHost
     void ApplySpoiltFrames();
 
     Ptr<Node> m_node;
-    std::map<Key, bool> m_crashes; //!< whether each is of the host
+    std::vector<uint32_t> m_hostIds; //!< empty where places are ids
+    std::map<Key, bool> m_crashes;   //!< whether each is of the host
     std::set<Key> m_isolations;
     std::map<Key, Slowness> m_slow;
     std::map<Key, Consumption> m_consumption;

@@ -12,6 +12,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 
 namespace ns3
@@ -43,6 +44,7 @@ struct FaultInjector::Planned
     EventId next;                        //!< its start, then its end
     std::unique_ptr<ActiveFault> active; //!< from its start on
     std::size_t record{0};               //!< row in the log's faults, unless it is composite
+    std::string cause;                   //!< of a failure that the program has reported
 };
 
 TypeId
@@ -98,9 +100,9 @@ void
 FaultInjector::DoDispose()
 {
     NS_LOG_FUNCTION(this);
-    for (Planned& fault : m_planned)
+    for (const auto& fault : m_planned)
     {
-        fault.next.Cancel();
+        fault->next.Cancel();
     }
     m_running.clear();
     m_planned.clear();
@@ -120,20 +122,71 @@ FaultInjector::SetPlan(FaultPlan plan)
     NS_ABORT_MSG_IF(m_started, "a fault plan is changed after its start");
     m_plan = std::move(plan);
     m_planned.clear();
-    const auto exists = [this](uint32_t id) { return id <= m_site->Size(); };
     for (const FaultSpec& spec : m_plan)
     {
-        const FaultParameters& p = spec.parameters;
-        const bool good = exists(p.node.id) && std::all_of(p.to.begin(), p.to.end(), exists) &&
-                          std::all_of(p.cuts.begin(), p.cuts.end(), [&](const Cut& cut) {
-                              return exists(cut.from) && exists(cut.to);
-                          });
-        NS_ABORT_MSG_IF(!good, FormatFault(spec) << " names a server that doesn't exist");
-        Planned fault;
-        fault.spec = spec;
-        fault.random = CreateObject<UniformRandomVariable>();
-        m_planned.push_back(std::move(fault));
+        Plan(spec);
     }
+}
+
+void
+FaultInjector::Plan(const FaultSpec& spec)
+{
+    const auto exists = [this](uint32_t id) { return id <= m_site->Size(); };
+    const FaultParameters& p = spec.parameters;
+    const bool good = exists(p.node.id) && std::all_of(p.to.begin(), p.to.end(), exists) &&
+                      std::all_of(p.cuts.begin(), p.cuts.end(), [&](const Cut& cut) {
+                          return exists(cut.from) && exists(cut.to);
+                      });
+    NS_ABORT_MSG_IF(!good, FormatFault(spec) << " names a server that doesn't exist");
+    m_planned.push_back(std::make_unique<Planned>());
+    m_planned.back()->spec = spec;
+    m_planned.back()->random = CreateObject<UniformRandomVariable>();
+}
+
+void
+FaultInjector::AddPlan(const FaultPlan& plan, int64_t stream)
+{
+    for (const FaultSpec& spec : plan)
+    {
+        m_plan.push_back(spec);
+        Plan(spec);
+        if (stream >= 0)
+        {
+            m_planned.back()->random->SetStream(stream++);
+        }
+        Schedule(m_planned.size() - 1);
+    }
+}
+
+std::size_t
+FaultInjector::ReportFailure(FaultKind kind, uint32_t server, const std::string& cause)
+{
+    // These are the same whether they are done once or twice.
+    if (!Describe(kind).isUnreachable || Describe(kind).isComposite)
+    {
+        throw std::invalid_argument("reported failure " + FaultKindName(kind) +
+                                    ": expected host-crash, process-crash, blackout or partition");
+    }
+    if (server == 0 || server > m_site->Size())
+    {
+        throw std::invalid_argument("reported failure of server " + std::to_string(server) +
+                                    ": expected 1 to " + std::to_string(m_site->Size()));
+    }
+    FaultSpec spec{kind, FaultSite::Now(), std::nullopt, DefaultParameters(kind)};
+    spec.parameters.node = {FaultTarget::Role::ID, server};
+    Plan(spec);
+    const std::size_t index = m_planned.size() - 1;
+    m_planned[index]->cause = "cause=" + cause;
+    // Not at once: the caller may be a trace source of the very device that is to fall silent.
+    m_planned[index]->next = Simulator::ScheduleNow(&FaultInjector::Begin, this, index);
+    return index;
+}
+
+void
+FaultInjector::ReportRecovery(std::size_t failure)
+{
+    NS_ABORT_MSG_IF(failure >= m_planned.size(), "failure " << failure << " was not reported");
+    Simulator::ScheduleNow(&FaultInjector::End, this, failure);
 }
 
 const FaultPlan&
@@ -148,9 +201,9 @@ FaultInjector::AssignStreams(int64_t stream)
     const int64_t first = stream;
     m_jitter->SetStream(stream++);
     m_choice->SetStream(stream++);
-    for (Planned& fault : m_planned)
+    for (const auto& fault : m_planned)
     {
-        fault.random->SetStream(stream++);
+        fault->random->SetStream(stream++);
     }
     return stream - first;
 }
@@ -163,19 +216,25 @@ FaultInjector::Start()
     m_started = true;
     for (std::size_t i = 0; i < m_planned.size(); ++i)
     {
-        Planned& fault = m_planned[i];
-        // Drawn for exact ones too, so that the others' jitter doesn't depend on them.
-        const double jitter = m_jitter->GetValue(0, m_startJitter.GetDouble());
-        Time start = ToTime(fault.spec.start);
-        if (!fault.spec.parameters.exact)
-        {
-            start += Time(static_cast<int64_t>(jitter));
-        }
-        fault.next = Simulator::Schedule(std::max(start - Simulator::Now(), Time(0)),
-                                         &FaultInjector::Begin,
-                                         this,
-                                         i);
+        Schedule(i);
     }
+}
+
+void
+FaultInjector::Schedule(std::size_t index)
+{
+    Planned& fault = *m_planned[index];
+    // Drawn for exact ones too, so that the others' jitter doesn't depend on them.
+    const double jitter = m_jitter->GetValue(0, m_startJitter.GetDouble());
+    Time start = ToTime(fault.spec.start);
+    if (!fault.spec.parameters.exact)
+    {
+        start += Time(static_cast<int64_t>(jitter));
+    }
+    fault.next = Simulator::Schedule(std::max(start - Simulator::Now(), Time(0)),
+                                     &FaultInjector::Begin,
+                                     this,
+                                     index);
 }
 
 const FaultLog&
@@ -223,7 +282,7 @@ void
 FaultInjector::Begin(std::size_t index)
 {
     NS_LOG_FUNCTION(this << index);
-    Planned& fault = m_planned[index];
+    Planned& fault = *m_planned[index];
     const FaultSpec& spec = fault.spec;
     const KindDescription& kind = Describe(spec.kind);
     FaultScene scene{*m_site, spec, index, 0, 0, fault.random, m_timeCompression, {}};
@@ -234,15 +293,15 @@ FaultInjector::Begin(std::size_t index)
         const FaultParameters& p = spec.parameters;
         const bool isLink = !p.cuts.empty();
         scene.node = isLink ? 0 : Resolve(p.node);
-        fault.record = m_site->OpenRecord({{},
-                                           spec.kind,
-                                           isLink ? FormatCuts(p.cuts) : std::to_string(scene.node),
-                                           FormatParameters(spec),
-                                           scene.node,
-                                           isLink ? p.cuts
-                                           : kind.cutsLinks
-                                               ? CutsAround(scene.node, p.direction, m_site->Size())
-                                               : std::vector<Cut>()});
+        fault.record = m_site->OpenRecord(
+            {{},
+             spec.kind,
+             isLink ? FormatCuts(p.cuts) : std::to_string(scene.node),
+             fault.cause.empty() ? FormatParameters(spec) : fault.cause,
+             scene.node,
+             isLink           ? p.cuts
+             : kind.cutsLinks ? CutsAround(scene.node, p.direction, m_site->Size())
+                              : std::vector<Cut>()});
         scene.record = fault.record;
     }
     fault.active = kind.make(scene);
@@ -257,7 +316,7 @@ void
 FaultInjector::End(std::size_t index)
 {
     NS_LOG_FUNCTION(this << index);
-    Planned& fault = m_planned[index];
+    Planned& fault = *m_planned[index];
     if (m_running.erase(index) == 0)
     {
         return;
@@ -276,7 +335,7 @@ FaultInjector::OnCrash(std::size_t key, uint32_t node)
     {
         if (i != key && m_running.count(i) > 0)
         {
-            m_planned[i].active->OnCrash(node);
+            m_planned[i]->active->OnCrash(node);
         }
     }
 }

@@ -27,9 +27,10 @@ class FaultSite;
  * Breaks hosts and links as a fault plan says, and keeps a log of what it did. When each fault
  * begins and ends, and at which server, is decided here; what it does is a matter of its kind.
  *
- * Usage: by FaultInjectorHelper, and after the run GetLog(). Servers need a HostNetwork; each
- * HostProcess on them is taken down, restarted and intercepted. Targets by role are resolved when a
- * fault starts.
+ * Usage: by FaultInjectorHelper, and after the run GetLog(). Plans and the log number the
+ * servers from 1, in the order of their container. Each HostProcess on them is taken down,
+ * restarted and intercepted. Targets by role are resolved when a fault starts. A server that is
+ * stopped is logged as a crashed process.
  *
  * Faults may overlap, on one host too: each takes back only its own part. A crash of another cause
  * ends a degradation, for the restarted process begins with a fresh heap and the host with a fresh
@@ -49,7 +50,7 @@ class FaultInjector : public Object
     FaultInjector();
     ~FaultInjector() override;
 
-    /** @param servers hosts 1..n, in order; before SetPlan() */
+    /** @param servers nodes with IP addresses; before SetPlan() */
     void SetServers(const NodeContainer& servers);
 
     /**
@@ -70,6 +71,27 @@ class FaultInjector : public Object
     /** Schedules all faults; once, before the run. */
     void Start();
 
+    /**
+     * Schedules further faults, after Start().
+     * @param plan as for SetPlan()
+     * @param stream first of one stream per fault, -1 to leave the choice to ns-3
+     */
+    void AddPlan(const faults::FaultPlan& plan, int64_t stream);
+
+    /**
+     * Logs a failure that the program has caused just now, such as an empty battery. The injector
+     * also carries it out, so that labels are true: a host without power runs no server.
+     * @param kind HOST_CRASH, PROCESS_CRASH, BLACKOUT, or PARTITION from all other servers
+     * @param server from 1
+     * @param cause a word for faults.csv
+     * @return the failure, for ReportRecovery()
+     * @throws std::invalid_argument for another kind, or a server that doesn't exist
+     */
+    std::size_t ReportFailure(faults::FaultKind kind, uint32_t server, const std::string& cause);
+
+    /** Ends a failure of ReportFailure() now. */
+    void ReportRecovery(std::size_t failure);
+
     /** @return what was broken so far; spans that are still open have no end */
     const faults::FaultLog& GetLog() const;
 
@@ -82,6 +104,8 @@ class FaultInjector : public Object
   private:
     struct Planned;
 
+    void Plan(const faults::FaultSpec& spec);
+    void Schedule(std::size_t index);
     void Begin(std::size_t index);
     void End(std::size_t index);
     void OnCrash(std::size_t key, uint32_t node);
@@ -90,11 +114,11 @@ class FaultInjector : public Object
     Time m_startJitter;       //!< attribute StartJitter
     double m_timeCompression; //!< attribute TimeCompression
     faults::FaultPlan m_plan;
-    std::unique_ptr<faults::FaultSite> m_site; //!< what is broken, and the log
-    std::vector<Planned> m_planned;            //!< by index in the plan
-    std::set<std::size_t> m_running;           //!< of them, those between Begin() and End()
-    Ptr<UniformRandomVariable> m_jitter;       //!< start jitter
-    Ptr<UniformRandomVariable> m_choice;       //!< targets by role
+    std::unique_ptr<faults::FaultSite> m_site;       //!< what is broken, and the log
+    std::vector<std::unique_ptr<Planned>> m_planned; //!< by index in the plan
+    std::set<std::size_t> m_running;                 //!< of them, those between Begin() and End()
+    Ptr<UniformRandomVariable> m_jitter;             //!< start jitter
+    Ptr<UniformRandomVariable> m_choice;             //!< targets by role
     bool m_started{false};
     TracedCallback<const faults::FaultRecord&> m_startTrace;
     TracedCallback<const faults::FaultRecord&> m_endTrace;

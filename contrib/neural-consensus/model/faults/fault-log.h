@@ -39,6 +39,7 @@ struct FaultRecord
     std::string detail;     //!< the parameters in force, and how a degradation ended
     uint32_t node{0};       //!< the server; 0 where the plan names links
     std::vector<Cut> links; //!< what it cuts or weakens; empty where it is the host's own
+    bool ofNetwork{false};  //!< a partition that the network has made by itself (PartitionWatch)
 };
 
 /** A server that is down. */

@@ -1,11 +1,15 @@
 #include "fault-site.h"
 
 #include "model/host/nanos.h"
+#include "model/net/host-adoption.h"
+#include "model/net/host-id.h"
 
+#include "ns3/consensus-server.h"
 #include "ns3/node-disk.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace ns3::faults
@@ -19,10 +23,19 @@ FaultSite::FaultSite(Listener listener)
 void
 FaultSite::SetServers(const NodeContainer& servers)
 {
+    AdoptHosts(servers);
     m_hosts.clear();
+    m_hostIds.resize(servers.GetN());
+    std::transform(servers.Begin(), servers.End(), m_hostIds.begin(), &HostIdOf);
     for (uint32_t i = 0; i < servers.GetN(); ++i)
     {
-        m_hosts.push_back(std::make_unique<FaultHost>(servers.Get(i)));
+        m_hosts.push_back(std::make_unique<FaultHost>(servers.Get(i), m_hostIds));
+        if (const Ptr<ConsensusServer> server = m_hosts.back()->GetServer())
+        {
+            server->TraceConnectWithoutContext("Stopped", Callback<void>([this, node = i + 1] {
+                                                   LogStop(node);
+                                               }));
+        }
         NodeDisk::Of(servers.Get(i))
             ->TraceConnectWithoutContext(
                 "Written",
@@ -46,6 +59,12 @@ FaultHost&
 FaultSite::Host(uint32_t id) const
 {
     return *m_hosts.at(id - 1);
+}
+
+const std::vector<uint32_t>&
+FaultSite::HostIds() const
+{
+    return m_hostIds;
 }
 
 std::vector<uint32_t>
@@ -146,6 +165,18 @@ FaultSite::LogLiveness(uint32_t node, std::optional<std::size_t> cause)
         m_openDown[node] = m_log.downs.size();
         m_log.downs.push_back({{Now(), std::nullopt}, node, host.IsHostDown(), cause});
     }
+}
+
+void
+FaultSite::LogStop(uint32_t node)
+{
+    if (node > Size())
+    {
+        return; // after Dispose()
+    }
+    OpenRecord({{}, FaultKind::PROCESS_CRASH, std::to_string(node), "cause=stopped", node, {}});
+    LogLiveness(node, std::nullopt);
+    m_listener.crashed(std::numeric_limits<std::size_t>::max(), node); // the key of no fault
 }
 
 void

@@ -35,7 +35,7 @@ class FaultSite
 
     explicit FaultSite(Listener listener);
 
-    /** @param servers hosts 1..n, in order; in place of earlier ones */
+    /** @param servers faults and the log number them from 1; in place of earlier ones */
     void SetServers(const NodeContainer& servers);
 
     /** Lets go of the servers; the log stays. */
@@ -45,6 +45,8 @@ class FaultSite
     uint32_t Size() const;
     /** @param id of 1..Size() */
     FaultHost& Host(uint32_t id) const;
+    /** @return the id that each server has in messages, which is its number in most clusters */
+    const std::vector<uint32_t>& HostIds() const;
     /** @return the servers that no crash holds down, in order */
     std::vector<uint32_t> Live() const;
 
@@ -79,9 +81,11 @@ class FaultSite
 
   private:
     void LogLiveness(uint32_t node, std::optional<std::size_t> cause);
+    void LogStop(uint32_t node);
     void LogWrite(uint32_t node, Time took);
 
     Listener m_listener;
+    std::vector<uint32_t> m_hostIds;
     std::vector<std::unique_ptr<FaultHost>> m_hosts; //!< by server id - 1
     std::map<uint32_t, std::size_t> m_openDown;      //!< by server, index in the log's downs
     std::size_t m_endedPauses{0};                    //!< at the front of the log's

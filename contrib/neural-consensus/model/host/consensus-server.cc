@@ -42,4 +42,14 @@ ConsensusServer::Of(Ptr<Node> node)
     return FindApplication<ConsensusServer>(node);
 }
 
+void
+StopWithServer(Ptr<Node> node, Ptr<HostProcess> process)
+{
+    if (const Ptr<ConsensusServer> server = ConsensusServer::Of(node))
+    {
+        server->TraceConnectWithoutContext("Stopped",
+                                           MakeCallback(&HostProcess::Stop, PeekPointer(process)));
+    }
+}
+
 } // namespace ns3

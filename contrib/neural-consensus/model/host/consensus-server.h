@@ -88,6 +88,12 @@ class ConsensusServer : public HostProcess
     TracedCallback<uint32_t, const char*> m_malformedTrace;             //!< Malformed
 };
 
+/**
+ * Makes a process a part of the server on a node, if there is one, so that it ends when that is
+ * stopped. Heartbeats of a server that is gone would look like lies.
+ */
+void StopWithServer(Ptr<Node> node, Ptr<HostProcess> process);
+
 } // namespace ns3
 
 #endif /* CONSENSUS_SERVER_H */

@@ -9,8 +9,37 @@ TypeId
 HostProcess::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::HostProcess").SetParent<Application>().SetGroupName("NeuralConsensus");
+        TypeId("ns3::HostProcess")
+            .SetParent<Application>()
+            .SetGroupName("NeuralConsensus")
+            .AddTraceSource("Stopped",
+                            "The application has ended for good, as at its stop time.",
+                            MakeTraceSourceAccessor(&HostProcess::m_stoppedTrace),
+                            "ns3::HostProcess::StoppedCallback");
     return tid;
+}
+
+void
+HostProcess::Stop()
+{
+    if (!m_stopped)
+    {
+        m_stopped = true;
+        Crash();
+        m_stoppedTrace();
+    }
+}
+
+bool
+HostProcess::IsStopped() const
+{
+    return m_stopped;
+}
+
+void
+HostProcess::StopApplication()
+{
+    Stop();
 }
 
 void

@@ -5,6 +5,7 @@
 
 #include "ns3/application.h"
 #include "ns3/node.h"
+#include "ns3/traced-callback.h"
 
 #include <memory>
 #include <vector>
@@ -14,6 +15,8 @@ namespace ns3
 
 /**
  * A program on a host that can die and be started again: all that a fault needs to know of it.
+ *
+ * Traces: Stopped.
  */
 class HostProcess : public Application
 {
@@ -23,8 +26,17 @@ class HostProcess : public Application
     /** Dies at once: what is not on stable storage is lost, its sockets close. */
     virtual void Crash() = 0;
 
-    /** Starts it again; nothing if it runs, never started, or has its processor halted. */
+    /** Starts it again; nothing if it runs, never started, was stopped, or its processor halts. */
     virtual void Restart() = 0;
+
+    /** Ends it for good, as its stop time does: it dies, and no fault's end starts it again. */
+    void Stop();
+
+    /** @return whether it has ended for good */
+    bool IsStopped() const;
+
+    /** TracedCallback signature of Stopped. */
+    typedef void (*StoppedCallback)();
 
     /** @return whether it runs */
     virtual bool IsUp() const = 0;
@@ -38,6 +50,13 @@ class HostProcess : public Application
 
     /** @param interceptor the only one from now on, null for none; for older programs */
     void SetInterceptor(const std::shared_ptr<MessageInterceptor>& interceptor);
+
+  protected:
+    void StopApplication() override;
+
+  private:
+    bool m_stopped{false};
+    TracedCallback<> m_stoppedTrace;
 };
 
 /** @return the first application of a type on a node, null if there is none */

@@ -1,19 +1,21 @@
 #include "datagram-transport.h"
 
+#include "host-id.h"
+#include "transport-addresses.h"
+
 #include "ns3/abort.h"
-#include "ns3/inet-socket-address.h"
 
 namespace ns3
 {
 
 DatagramTransport::DatagramTransport(Setup setup, Ptr<Socket> socket)
     : m_setup(std::move(setup)),
-      m_network(m_setup.node->GetObject<HostNetwork>()),
       m_socket(socket)
 {
-    NS_ABORT_MSG_UNLESS(m_network, "node " << m_setup.node->GetId() << " has no HostNetwork");
-    NS_ABORT_MSG_IF(m_socket->Bind(InetSocketAddress(Ipv4Address::GetAny(), m_setup.port)) != 0,
-                    "port " << m_setup.port << " is in use on node " << m_setup.node->GetId());
+    m_setup.network = m_setup.network ? m_setup.network : HostNetworkOf(m_setup.node);
+    const uint16_t port = ListeningPort(m_setup);
+    NS_ABORT_MSG_IF(m_socket->Bind(m_setup.network->AnyAddress(port)) != 0,
+                    "port " << port << " is in use on node " << m_setup.node->GetId());
     m_socket->SetRecvCallback(MakeCallback(&DatagramTransport::HandleRead, this));
 }
 
@@ -26,7 +28,7 @@ DatagramTransport::~DatagramTransport()
 void
 DatagramTransport::Send(uint32_t host, Ptr<Packet> message)
 {
-    m_socket->SendTo(message, 0, InetSocketAddress(m_network->AddressOf(host), m_setup.port));
+    m_socket->SendTo(message, 0, SocketAddressOf(m_setup, host));
 }
 
 uint32_t
@@ -41,7 +43,7 @@ DatagramTransport::HandleRead(Ptr<Socket> socket)
     Address source;
     while (Ptr<Packet> packet = socket->RecvFrom(source))
     {
-        const uint32_t from = m_network->HostOf(InetSocketAddress::ConvertFrom(source).GetIpv4());
+        const uint32_t from = SenderAt(m_setup, source);
         if (from == 0)
         {
             m_setup.malformed("datagram from an address that belongs to no host");

@@ -1,7 +1,6 @@
 #ifndef DATAGRAM_TRANSPORT_H
 #define DATAGRAM_TRANSPORT_H
 
-#include "host-network.h"
 #include "message-transport.h"
 
 #include "ns3/socket.h"
@@ -27,7 +26,6 @@ class DatagramTransport : public MessageTransport
     void HandleRead(Ptr<Socket> socket);
 
     Setup m_setup;
-    Ptr<HostNetwork> m_network;
     Ptr<Socket> m_socket;
 };
 

@@ -1,11 +1,15 @@
 #include "host-network.h"
 
+#include "host-directory.h"
 #include "host-port.h"
+#include "ip-gate.h"
 
 #include "ns3/abort.h"
-#include "ns3/ipv4-queue-disc-item.h"
+#include "ns3/inet-socket-address.h"
 #include "ns3/log.h"
 #include "ns3/trace-source-accessor.h"
+
+#include <algorithm>
 
 namespace ns3
 {
@@ -48,6 +52,12 @@ HostNetwork::DoDispose()
     m_ports.clear();
     m_discs.clear();
     m_routes.clear();
+    m_localReceivers.clear();
+    m_directory.reset();
+    if (m_gate)
+    {
+        std::exchange(m_gate, nullptr)->Dispose();
+    }
     Object::DoDispose();
 }
 
@@ -63,6 +73,34 @@ uint32_t
 HostNetwork::GetHostId() const
 {
     return m_id;
+}
+
+void
+HostNetwork::SetBuilt()
+{
+    m_built = true;
+}
+
+bool
+HostNetwork::IsBuilt() const
+{
+    return m_built;
+}
+
+void
+HostNetwork::SetDirectory(std::shared_ptr<HostDirectory> directory)
+{
+    m_directory = std::move(directory);
+    if (!m_gate && GetObject<Node>())
+    {
+        m_gate = CreateObject<IpGate>(*this);
+    }
+}
+
+const std::shared_ptr<HostDirectory>&
+HostNetwork::GetDirectory() const
+{
+    return m_directory;
 }
 
 void
@@ -89,20 +127,87 @@ HostNetwork::AddHost(uint32_t id, Ipv4Address address, Ptr<NetemQueueDisc> disc)
 Ipv4Address
 HostNetwork::AddressOf(uint32_t host) const
 {
-    return host == m_id ? Ipv4Address::GetLoopback() : RouteTo(host).address;
+    const Address ip = IpAddressOf(host);
+    NS_ABORT_MSG_UNLESS(Ipv4Address::IsMatchingType(ip), "Host " << m_id << " uses IPv6");
+    return Ipv4Address::ConvertFrom(ip);
 }
 
 bool
 HostNetwork::Knows(uint32_t host) const
 {
-    return host == m_id || m_routes.count(host) > 0;
+    return host == m_id || m_routes.count(host) > 0 ||
+           (m_directory && m_directory->Hosts().count(host) > 0);
 }
 
 uint32_t
 HostNetwork::HostOf(Ipv4Address address) const
 {
     const auto position = m_hostByAddress.find(address.Get());
-    return position == m_hostByAddress.end() ? 0 : position->second;
+    if (position != m_hostByAddress.end())
+    {
+        return position->second;
+    }
+    return m_directory ? m_directory->HostOf(address) : 0;
+}
+
+bool
+HostNetwork::UsesIpv6() const
+{
+    return m_directory && m_directory->UsesIpv6();
+}
+
+Address
+HostNetwork::IpAddressOf(uint32_t host) const
+{
+    if (host == m_id)
+    {
+        return UsesIpv6() ? Address(Ipv6Address::GetLoopback()) : Ipv4Address::GetLoopback();
+    }
+    if (m_directory && m_routes.count(host) == 0)
+    {
+        return m_directory->AddressOf(m_id, host);
+    }
+    return RouteTo(host).address;
+}
+
+uint32_t
+HostNetwork::HostWithIp(const Address& ip) const
+{
+    if (Ipv4Address::IsMatchingType(ip))
+    {
+        return HostOf(Ipv4Address::ConvertFrom(ip));
+    }
+    return m_directory ? m_directory->HostOf(ip) : 0;
+}
+
+Address
+HostNetwork::SocketAddressOf(uint32_t host, uint16_t port) const
+{
+    if (m_built && host != m_id) // without the conversions: bulk runs do this for each message
+    {
+        return InetSocketAddress(RouteTo(host).address, port);
+    }
+    return WithPort(IpAddressOf(host), port);
+}
+
+uint32_t
+HostNetwork::HostAt(const Address& socket) const
+{
+    return InetSocketAddress::IsMatchingType(socket)
+               ? HostOf(InetSocketAddress::ConvertFrom(socket).GetIpv4())
+               : HostWithIp(IpOf(socket));
+}
+
+Address
+HostNetwork::AnyAddress(uint16_t port) const
+{
+    return WithPort(UsesIpv6() ? Address(Ipv6Address::GetAny()) : Ipv4Address::GetAny(), port);
+}
+
+HostNetwork::LocalReceiver&
+HostNetwork::LocalReceiverOf(uint16_t port, uint32_t id)
+{
+    return m_localReceivers[{port, id}];
 }
 
 void
@@ -114,11 +219,32 @@ HostNetwork::SetDown(bool down)
         return;
     }
     m_down = down;
+    if (m_gate)
+    {
+        InsertGate().SetDown(down);
+        AddMissingPorts();
+    }
     for (const auto& port : m_ports)
     {
         port->SetDown(down);
     }
     m_downTrace(down);
+}
+
+void
+HostNetwork::AddMissingPorts()
+{
+    const Ptr<Node> node = GetObject<Node>();
+    for (uint32_t i = 0; m_down && i < node->GetNDevices(); ++i)
+    {
+        const Ptr<NetDevice> device = node->GetDevice(i);
+        if (std::none_of(m_ports.begin(), m_ports.end(), [&](const auto& port) {
+                return port->GetDevice() == device;
+            }))
+        {
+            m_ports.push_back(std::make_unique<HostPort>(device, nullptr));
+        }
+    }
 }
 
 bool
@@ -130,7 +256,7 @@ HostNetwork::IsDown() const
 void
 HostNetwork::SetCut(uint32_t toHost, bool cut)
 {
-    const Route& route = RouteTo(toHost);
+    const Route route = FaultsTo(toHost);
     route.disc->SetCut(route.address, cut);
 }
 
@@ -139,11 +265,11 @@ HostNetwork::SetImpairment(uint32_t toHost, const NetemParameters& parameters)
 {
     if (toHost != 0)
     {
-        const Route& route = RouteTo(toHost);
+        const Route route = FaultsTo(toHost);
         route.disc->SetRule(NetemQueueDisc::FAULT, route.address, parameters);
         return;
     }
-    for (const auto& disc : m_discs)
+    for (const auto& disc : m_gate ? std::vector{InsertGate().GetRules()} : m_discs)
     {
         disc->SetDefault(NetemQueueDisc::FAULT, parameters);
     }
@@ -154,11 +280,18 @@ HostNetwork::ClearImpairment(uint32_t toHost)
 {
     if (toHost != 0)
     {
-        const Route& route = RouteTo(toHost);
+        const Route route = FaultsTo(toHost);
         route.disc->ClearRule(NetemQueueDisc::FAULT, route.address);
         return;
     }
     SetImpairment(0, NetemParameters());
+}
+
+void
+HostNetwork::SetNetworkImpairment(const NetemParameters& parameters)
+{
+    NS_ABORT_MSG_UNLESS(m_gate, "Host " << m_id << " is not adopted");
+    InsertGate().GetRules()->SetDefault(NetemQueueDisc::TOPOLOGY, parameters);
 }
 
 const std::vector<Ptr<NetemQueueDisc>>&
@@ -175,7 +308,28 @@ HostNetwork::AssignStreams(int64_t stream)
     {
         next += disc->AssignStreams(next);
     }
+    if (m_gate)
+    {
+        for (const auto& [id, node] : m_directory->Hosts())
+        {
+            m_gate->GetRules()->AddDestination(IpGate::KeyOf(id));
+        }
+        next += m_gate->GetRules()->AssignStreams(next);
+    }
     return next - stream;
+}
+
+HostNetwork::Route
+HostNetwork::FaultsTo(uint32_t host)
+{
+    return m_gate ? Route{IpGate::KeyOf(host), InsertGate().GetRules()} : RouteTo(host);
+}
+
+IpGate&
+HostNetwork::InsertGate()
+{
+    m_gate->Insert();
+    return *m_gate;
 }
 
 const HostNetwork::Route&
@@ -189,8 +343,8 @@ HostNetwork::RouteTo(uint32_t host) const
 void
 HostNetwork::ReportLoss(Ptr<const QueueDiscItem> item, const char* reason)
 {
-    const auto* ipv4 = dynamic_cast<const Ipv4QueueDiscItem*>(PeekPointer(item));
-    m_lost(m_id, ipv4 ? HostOf(ipv4->GetHeader().GetDestination()) : 0, item, reason);
+    const std::optional<IpEnvelope> envelope = EnvelopeOf(*item);
+    m_lost(m_id, envelope ? HostWithIp(envelope->destination) : 0, item, reason);
 }
 
 } // namespace ns3

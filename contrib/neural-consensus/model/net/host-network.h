@@ -10,19 +10,27 @@
 #include "ns3/traced-callback.h"
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <memory>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace ns3
 {
 
+class HostDirectory;
 class HostPort;
+class IpGate;
 
 /**
  * A host's view of the network, aggregated to its Node: the addresses of the other hosts, and the
- * switches by which faults work on what the host sends and hears. Hosts have ids from 1; the
- * topologies of ConsensusTopology create one HostNetwork per host.
+ * switches by which faults work on what the host sends and hears. Hosts have ids from 1.
+ *
+ * BuildTopology() gives each host one, whose faults act in the queue discs of its devices. The
+ * helpers give one to any other node with an IP address. Such an *adopted* host keeps its devices,
+ * queue discs and routing, and its faults act at the IP layer (doc/your-network.md).
  *
  * Trace sources: Lost, a packet that this host sent was lost by a rule, a cut or by being down; and
  * Down.
@@ -57,6 +65,18 @@ class HostNetwork : public Object
     /** @return this host's id */
     uint32_t GetHostId() const;
 
+    /** Says that a ConsensusTopologyBuilder has made this host, so that no helper adopts it. */
+    void SetBuilt();
+
+    /** @return whether a ConsensusTopologyBuilder has made this host */
+    bool IsBuilt() const;
+
+    /** Makes this an adopted host, which finds the others in a directory. For the helpers. */
+    void SetDirectory(std::shared_ptr<HostDirectory> directory);
+
+    /** @return the directory of an adopted host, null for others */
+    const std::shared_ptr<HostDirectory>& GetDirectory() const;
+
     /** Takes charge of a device of this host and of its root queue disc. */
     void AddDevice(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc);
 
@@ -70,7 +90,7 @@ class HostNetwork : public Object
 
     /**
      * @param host a host that is linked to this one, or this host itself (the loopback address)
-     * @return the address under which this host reaches it; aborts if there is none
+     * @return the IPv4 address under which this host reaches it; aborts if there is none
      */
     Ipv4Address AddressOf(uint32_t host) const;
 
@@ -79,6 +99,30 @@ class HostNetwork : public Object
 
     /** @return the host with this address, 0 if unknown */
     uint32_t HostOf(Ipv4Address address) const;
+
+    /** @return whether the hosts talk to each other over IPv6 */
+    bool UsesIpv6() const;
+
+    /** @return as AddressOf(), an Ipv4Address or an Ipv6Address */
+    Address IpAddressOf(uint32_t host) const;
+
+    /** @return the host with this Ipv4Address or Ipv6Address, 0 if unknown */
+    uint32_t HostWithIp(const Address& ip) const;
+
+    /** @return what a socket sends to, to reach a port of a host */
+    Address SocketAddressOf(uint32_t host, uint16_t port) const;
+
+    /** @return the host that a socket has received from, 0 if unknown */
+    uint32_t HostAt(const Address& socket) const;
+
+    /** @return what a socket binds to, to listen on a port of all interfaces */
+    Address AnyAddress(uint16_t port) const;
+
+    /** Takes a message from a server or client on this host, whose id is given. */
+    using LocalReceiver = std::function<void(uint32_t from, Ptr<Packet> message)>;
+
+    /** @return the receiver of a server or client on this host, empty while it does not listen */
+    LocalReceiver& LocalReceiverOf(uint16_t port, uint32_t id);
 
     /**
      * Silences the machine, or lets it speak again. While it is down it sends nothing, what waited
@@ -110,7 +154,10 @@ class HostNetwork : public Object
     /** Takes back what SetImpairment() set for the same host (0: for all). */
     void ClearImpairment(uint32_t toHost);
 
-    /** @return this host's queue discs, one per device. */
+    /** Impairs all that an adopted host sends as a part of its network, beside any fault. */
+    void SetNetworkImpairment(const NetemParameters& parameters);
+
+    /** @return this host's queue discs, one per device; none on an adopted host. */
     const std::vector<Ptr<NetemQueueDisc>>& GetDiscs() const;
 
     /**
@@ -133,9 +180,18 @@ class HostNetwork : public Object
     };
 
     const Route& RouteTo(uint32_t host) const;
+    /** @return the queue disc that has the faults of the path to a host, and their key there */
+    Route FaultsTo(uint32_t host);
+    /** @return the gate of an adopted host, which is in the path of its packets from now on */
+    IpGate& InsertGate();
+    void AddMissingPorts();
 
     uint32_t m_id;
     bool m_down;
+    bool m_built{false};
+    std::shared_ptr<HostDirectory> m_directory; //!< of an adopted host
+    Ptr<IpGate> m_gate;                         //!< likewise
+    std::map<std::pair<uint16_t, uint32_t>, LocalReceiver> m_localReceivers;
     std::vector<std::unique_ptr<HostPort>> m_ports;
     std::vector<Ptr<NetemQueueDisc>> m_discs;
     std::unordered_map<uint32_t, Route> m_routes;           //!< by host

@@ -4,12 +4,13 @@
 #include "host-down-error-model.h"
 #include "path-delay-tag.h"
 
-#include "ns3/abort.h"
 #include "ns3/boolean.h"
 #include "ns3/channel.h"
 #include "ns3/double.h"
+#include "ns3/node.h"
 #include "ns3/pointer.h"
 #include "ns3/simulator.h"
+#include "ns3/traffic-control-layer.h"
 
 namespace ns3
 {
@@ -19,8 +20,6 @@ namespace
 
 /// A radio's power has a lower and an upper end.
 constexpr const char* POWER_ATTRIBUTES[] = {"TxPowerStart", "TxPowerEnd"};
-/// Below the sensitivity of every receiver.
-constexpr double NO_POWER_DBM = -300.0;
 
 } // namespace
 
@@ -37,37 +36,70 @@ HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
         m_receiver = value.Get<Object>();
         m_attribute = "PostReceptionErrorModel";
         m_gate->SetAttribute("HearBeacons", BooleanValue(true));
+        DoubleValue power;
+        if (!m_receiver->GetAttributeFailSafe(POWER_ATTRIBUTES[0], power))
+        {
+            m_muting = MutingLossModel::AppendFor(device);
+        }
     }
-    NS_ABORT_MSG_IF(!m_receiver->GetAttributeFailSafe(m_attribute, value),
-                    "HostNetwork cannot silence a " << device->GetInstanceTypeId().GetName());
+    if (!m_receiver->GetAttributeFailSafe(m_attribute, value))
+    {
+        m_receiver = nullptr;
+    }
     if (device->GetAttributeFailSafe("TxQueue", value))
     {
         m_ring = value.Get<Queue<Packet>>();
     }
 }
 
+Ptr<NetDevice>
+HostPort::GetDevice() const
+{
+    return m_device;
+}
+
 void
 HostPort::SetDown(bool down)
 {
-    if (!down)
+    if (down && m_ring)
     {
-        m_disc->SetDown(false);
-        OpenGate();
-        UnmuteRadio();
-        return;
-    }
-    CloseGate();
-    if (m_ring)
-    {
+        EmptyUsersDisc();
         // The ring first: its packets are ahead of those in the disc.
         Departures departures(Simulator::Now(), GetRate());
         EmptyRing(departures);
-        m_disc->SetDown(departures);
+        if (m_disc)
+        {
+            m_disc->SetDown(departures);
+        }
     }
-    else
+    else if (m_disc)
     {
-        m_disc->SetDown(true);
-        MuteRadio();
+        m_disc->SetDown(down);
+    }
+    if (m_muting)
+    {
+        m_muting->SetMuted(down);
+    }
+    if (!m_receiver)
+    {
+        return;
+    }
+    down ? CloseGate() : OpenGate();
+    if (!m_ring)
+    {
+        down ? MuteRadio() : UnmuteRadio();
+    }
+}
+
+void
+HostPort::EmptyUsersDisc()
+{
+    const Ptr<Node> node = m_device->GetNode();
+    const auto control = node ? node->GetObject<TrafficControlLayer>() : nullptr;
+    const auto disc = control ? control->GetRootQueueDiscOnDevice(m_device) : nullptr;
+    // Only its children take packets out of a disc for several queues.
+    while (disc && disc != m_disc && disc->GetWakeMode() == QueueDisc::WAKE_ROOT && disc->Dequeue())
+    {
     }
 }
 
@@ -146,7 +178,7 @@ HostPort::MuteRadio()
 void
 HostPort::UnmuteRadio()
 {
-    for (int end = 0; end < 2 && !m_ring; ++end)
+    for (int end = 0; end < 2; ++end)
     {
         m_receiver->SetAttributeFailSafe(POWER_ATTRIBUTES[end], DoubleValue(m_powerDbm[end]));
     }

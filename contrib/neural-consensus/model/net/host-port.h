@@ -1,6 +1,7 @@
 #ifndef HOST_PORT_H
 #define HOST_PORT_H
 
+#include "muting-loss-model.h"
 #include "netem-queue-disc.h"
 
 #include "ns3/data-rate.h"
@@ -21,16 +22,18 @@ class Departures;
 /**
  * A device of a host with its queue disc, and how both fall silent. ns-3 has no switch common to
  * all devices, but each of those with a wire has an error model on reception, and Wi-Fi has one in
- * its PHY.
+ * its PHY. Other devices go on as they are, and only an IpGate silences their host.
  */
 class HostPort
 {
   public:
     /**
-     * @param device of any type that can be silenced; aborts for others
-     * @param disc its root queue disc
+     * @param device of any type
+     * @param disc its root queue disc; null where the device has the user's, or none
      */
     HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc);
+
+    Ptr<NetDevice> GetDevice() const;
 
     /** See HostNetwork::SetDown(). @param down other than before */
     void SetDown(bool down);
@@ -38,6 +41,7 @@ class HostPort
   private:
     void CloseGate();
     void OpenGate();
+    void EmptyUsersDisc();
     void EmptyRing(Departures& departures);
     DataRate GetRate() const;
     void MuteRadio();
@@ -45,12 +49,13 @@ class HostPort
 
     Ptr<NetDevice> m_device;
     Ptr<NetemQueueDisc> m_disc;
-    Ptr<Object> m_receiver;    //!< where reception can be stopped
-    std::string m_attribute;   //!< of the receiver: an ErrorModel
-    Ptr<ErrorModel> m_gate;    //!< loses what arrives while the host is down
-    Ptr<ErrorModel> m_usual;   //!< what the gate has taken the place of, if anything
-    Ptr<Queue<Packet>> m_ring; //!< frames handed to the device; null for a radio
-    double m_powerDbm[2]{};    //!< of a radio while the host is up
+    Ptr<Object> m_receiver;        //!< where reception can be stopped; null if nowhere
+    std::string m_attribute;       //!< of the receiver: an ErrorModel
+    Ptr<ErrorModel> m_gate;        //!< loses what arrives while the host is down
+    Ptr<ErrorModel> m_usual;       //!< what the gate has taken the place of, if anything
+    Ptr<Queue<Packet>> m_ring;     //!< frames handed to the device; null for a radio
+    Ptr<MutingLossModel> m_muting; //!< of a radio whose power is no attribute
+    double m_powerDbm[2]{};        //!< of a radio while the host is up
 };
 
 } // namespace ns3

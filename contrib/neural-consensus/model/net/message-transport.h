@@ -1,6 +1,8 @@
 #ifndef MESSAGE_TRANSPORT_H
 #define MESSAGE_TRANSPORT_H
 
+#include "host-network.h"
+
 #include "ns3/node.h"
 #include "ns3/packet.h"
 #include "ns3/ptr.h"
@@ -16,6 +18,9 @@ namespace ns3
  * Carries whole messages between hosts, over datagrams or over connections. Hosts are named by the
  * ids of HostNetwork, which the node must have. Delivery is not promised: a message may be lost,
  * and is dropped where the connection is congested or down.
+ *
+ * A client that shares its node has an id of its own (Setup::slot). Messages within a node arrive
+ * at once and pass no socket, since not all routing protocols of ns-3 have a route for them.
  */
 class MessageTransport
 {
@@ -38,6 +43,8 @@ class MessageTransport
          * opened from here, and what sockets have by default on the others.
          */
         uint32_t sendBuffer{0};
+        uint32_t slot{0};           //!< from 1 on for a client that shares its node
+        Ptr<HostNetwork> network{}; //!< null for that of the node
     };
 
     virtual ~MessageTransport() = default;

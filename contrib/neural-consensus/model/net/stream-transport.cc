@@ -1,9 +1,10 @@
 #include "stream-transport.h"
 
+#include "host-id.h"
 #include "tcp-settings.h"
+#include "transport-addresses.h"
 
 #include "ns3/abort.h"
-#include "ns3/inet-socket-address.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -38,14 +39,15 @@ Silence(Ptr<Socket> socket)
 
 StreamTransport::StreamTransport(Setup setup, Ptr<Socket> listener)
     : m_setup(std::move(setup)),
-      m_network(m_setup.node->GetObject<HostNetwork>()),
       m_listener(listener)
 {
-    NS_ABORT_MSG_UNLESS(m_network, "node " << m_setup.node->GetId() << " has no HostNetwork");
+    m_setup.network = m_setup.network ? m_setup.network : HostNetworkOf(m_setup.node);
+    m_isIpv6 = m_setup.network->UsesIpv6();
     // Accepted sockets are made after it.
-    ConfigureTcp(m_listener, {true, m_setup.sendBuffer, SEND_BUFFER, m_setup.sendBuffer});
-    NS_ABORT_MSG_IF(m_listener->Bind(InetSocketAddress(Ipv4Address::GetAny(), m_setup.port)) != 0,
-                    "port " << m_setup.port << " is in use on node " << m_setup.node->GetId());
+    ConfigureTcp(m_listener, {true, m_setup.sendBuffer, SEND_BUFFER, m_setup.sendBuffer, m_isIpv6});
+    const uint16_t port = ListeningPort(m_setup);
+    NS_ABORT_MSG_IF(m_listener->Bind(m_setup.network->AnyAddress(port)) != 0,
+                    "port " << port << " is in use on node " << m_setup.node->GetId());
     m_listener->Listen();
     m_listener->SetAcceptCallback(
         MakeNullCallback<bool, Ptr<Socket>, const Address&>(),
@@ -192,17 +194,39 @@ StreamTransport::Connect(uint32_t host)
 {
     Ptr<Socket> socket = Socket::CreateSocket(m_setup.node, m_setup.socketFactory);
     const uint32_t sendBuffer = m_setup.sendBuffer > 0 ? m_setup.sendBuffer : SEND_BUFFER;
-    ConfigureTcp(socket, {false, sendBuffer, SEND_BUFFER, m_setup.sendBuffer});
-    socket->Bind();
+    ConfigureTcp(socket, {false, sendBuffer, SEND_BUFFER, m_setup.sendBuffer, m_isIpv6});
+    if (!BindCaller(socket))
+    {
+        return nullptr;
+    }
     Adopt(socket, host, false);
     m_outgoing[host] = m_lastNumber;
     socket->SetConnectCallback(MakeCallback(&StreamTransport::HandleConnected, this),
                                MakeCallback(&StreamTransport::HandleEnd, this));
-    if (socket->Connect(InetSocketAddress(m_network->AddressOf(host), m_setup.port)) != 0)
+    if (socket->Connect(SocketAddressOf(m_setup, host)) != 0)
     {
         Drop(socket);
     }
     return FindConnection(socket);
+}
+
+bool
+StreamTransport::BindCaller(Ptr<Socket> socket)
+{
+    if (m_setup.slot == 0)
+    {
+        return (m_isIpv6 ? socket->Bind6() : socket->Bind()) == 0;
+    }
+    // In turn, since the peer may still know the connection that a port had last.
+    for (uint16_t attempt = 1; attempt < colocated::PORTS_OF_SLOT; ++attempt)
+    {
+        m_lastPort = m_lastPort % (colocated::PORTS_OF_SLOT - 1) + 1;
+        if (socket->Bind(m_setup.network->AnyAddress(ListeningPort(m_setup) + m_lastPort)) == 0)
+        {
+            return true;
+        }
+    }
+    return false;
 }
 
 void
@@ -258,9 +282,13 @@ void
 StreamTransport::Leave(const Connection& connection) const
 {
     Silence(connection.socket);
+    if (m_isIpv6 && !m_setup.node->GetObject<Ipv6>()->GetRoutingProtocol())
+    {
+        return; // ns-3 has disposed of the stack, and a last segment would crash it
+    }
     // A connection that was never answered holds nothing for anybody, and a machine that is down
     // will remember none.
-    if (connection.established && !m_network->IsDown())
+    if (connection.established && !m_setup.network->IsDown())
     {
         connection.socket->Close();
     }
@@ -273,7 +301,7 @@ StreamTransport::Leave(const Connection& connection) const
 void
 StreamTransport::HandleAccept(Ptr<Socket> socket, const Address& from)
 {
-    const uint32_t host = m_network->HostOf(InetSocketAddress::ConvertFrom(from).GetIpv4());
+    const uint32_t host = SenderAt(m_setup, from);
     if (host == 0)
     {
         m_setup.malformed("connection from an address that belongs to no host");

@@ -1,7 +1,6 @@
 #ifndef STREAM_TRANSPORT_H
 #define STREAM_TRANSPORT_H
 
-#include "host-network.h"
 #include "message-frames.h"
 #include "message-transport.h"
 
@@ -72,6 +71,8 @@ class StreamTransport : public MessageTransport
     /** Dials, in place of the connection that there is. */
     Connection* Reconnect(uint32_t host);
     Connection* Connect(uint32_t host);
+    /** Gives a new connection a port that tells the peer this transport's slot, if one is free. */
+    bool BindCaller(Ptr<Socket> socket);
     /** Gives up attempts to reach a host that were not answered yet, but for the first `kept`. */
     void DropAttempts(uint32_t host, std::size_t kept);
     void Adopt(Ptr<Socket> socket, uint32_t host, bool incoming);
@@ -88,15 +89,16 @@ class StreamTransport : public MessageTransport
     bool PassMessages(Ptr<Socket> socket);
 
     Setup m_setup;
+    bool m_isIpv6{false};
     /** Gone with this object, whom connections that were half open outlive. */
     const std::shared_ptr<const bool> m_life{std::make_shared<const bool>(true)};
-    Ptr<HostNetwork> m_network;
     Ptr<Socket> m_listener;
     std::map<uint64_t, Connection> m_connections; //!< by number, in the order of their opening
     std::map<uint32_t, uint64_t> m_outgoing;      //!< by host, number of the one opened from here
     /** Number of each socket's connection. Never iterated: addresses have no lasting order. */
     std::unordered_map<const Socket*, uint64_t> m_numbers;
     uint64_t m_lastNumber{0};
+    uint16_t m_lastPort{0};                //!< within the slot
     std::map<uint32_t, Time> m_roundTrips; //!< by host, as TCP has measured them last
 };
 

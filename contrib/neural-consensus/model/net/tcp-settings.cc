@@ -1,5 +1,7 @@
 #include "tcp-settings.h"
 
+#include "node-addresses.h"
+
 #include "ns3/boolean.h"
 #include "ns3/net-device.h"
 #include "ns3/node.h"
@@ -21,6 +23,8 @@ namespace
 
 /// Of IPv4 and TCP, without options.
 constexpr uint32_t HEADERS_SIZE = 40;
+/// What the header of IPv6 has more.
+constexpr uint32_t IPV6_EXTRA_SIZE = 20;
 /// That of time stamps, with padding.
 constexpr uint32_t TIMESTAMP_SIZE = 12;
 
@@ -50,9 +54,9 @@ uint32_t
 SmallestMtu(Ptr<Node> node)
 {
     uint32_t smallest = 65535;
-    for (uint32_t i = 0; i < node->GetNDevices(); ++i)
+    for (const NodeAddress& own : AddressesOf(node))
     {
-        smallest = std::min<uint32_t>(smallest, node->GetDevice(i)->GetMtu());
+        smallest = std::min<uint32_t>(smallest, own.device->GetMtu());
     }
     return smallest;
 }
@@ -78,7 +82,8 @@ ConfigureTcp(Ptr<Socket> socket, const TcpUse& use)
     SetUnlessByUser(socket, "Timestamp", BooleanValue(false));
     BooleanValue timestamp;
     socket->GetAttributeFailSafe("Timestamp", timestamp);
-    const uint32_t headers = HEADERS_SIZE + (timestamp.Get() ? TIMESTAMP_SIZE : 0);
+    const uint32_t headers =
+        HEADERS_SIZE + (use.isIpv6 ? IPV6_EXTRA_SIZE : 0) + (timestamp.Get() ? TIMESTAMP_SIZE : 0);
     SetUnlessByUser(socket, "SegmentSize", UintegerValue(SmallestMtu(socket->GetNode()) - headers));
 
     // Linux retransmits after the round trip and at least 200 ms more (TCP_RTO_MIN), which is what

@@ -16,6 +16,7 @@ struct TcpUse
     uint32_t sendBuffer;  //!< bytes that may wait to be sent; 0 for what sockets have by default
     uint32_t peersBuffer; //!< bytes that may wait at a peer, at most
     uint32_t leastBuffer; //!< bytes that have to find room, whatever the user says
+    bool isIpv6{false};
 };
 
 /**
@@ -23,7 +24,7 @@ struct TcpUse
  * devices of the host take, and Linux's timers. An attribute whose default the user has set, as by
  * Config::SetDefault(), keeps the user's value.
  *
- * - SegmentSize: the smallest MTU of the host's devices, less 40 bytes.
+ * - SegmentSize: the smallest MTU of the host's IP interfaces, less 40 bytes (IPv6: 60).
  * - MinRto, ClockGranularity, DataRetries: data are sent again after the round trip and at least
  *   200 ms, a wait that doubles with each of up to 15 attempts.
  * - ReTxThreshold: a segment is lost once one later segment has arrived (RACK, RFC 8985).

@@ -34,7 +34,8 @@ RaftApplication::HandleRequest(uint32_t client, Ptr<Packet> packet)
         Feed({Read{context}});
         return;
     }
-    Feed({Propose{std::make_shared<const std::string>(std::move(*bytes))}, std::move(command)});
+    Feed({raft::Propose{std::make_shared<const std::string>(std::move(*bytes))},
+          std::move(command)});
 }
 
 void
@@ -48,7 +49,7 @@ RaftApplication::AnswerProposal(const ProposalResult& result, const Work& work)
     if (result.accepted)
     {
         m_waiting[result.index] = {result.term, work.command->client, work.command->request};
-        m_uncommitted.Add(result.index, *std::get<Propose>(work.what).command);
+        m_uncommitted.Add(result.index, *std::get<raft::Propose>(work.what).command);
         return;
     }
     if (m_handingOver)
@@ -67,7 +68,7 @@ RaftApplication::AnswerProposal(const ProposalResult& result, const Work& work)
 bool
 RaftApplication::TakeCopy(const Work& work)
 {
-    const auto* propose = std::get_if<Propose>(&work.what);
+    const auto* propose = std::get_if<raft::Propose>(&work.what);
     if (!propose || !work.command || m_core->GetRole() != Role::LEADER)
     {
         return false;
@@ -167,19 +168,17 @@ void
 RaftApplication::RestoreStore(const Snapshot& snapshot)
 {
     m_pendingSnapshot = Compact{};
-    m_store = store::KeyValueStore();
     // Requests that the snapshot decided: their clients ask again.
     m_waiting.erase(m_waiting.begin(), m_waiting.upper_bound(snapshot.lastIndex));
-    if (!snapshot.data)
+    if (snapshot.data && RestoreStoreFrom(*snapshot.data))
     {
         return;
     }
-    if (auto store = store::KeyValueStore::Restore(*snapshot.data))
+    ResetStore();
+    if (snapshot.data)
     {
-        m_store = std::move(*store);
-        return;
+        Complain("snapshot that is no key-value store"); // of a lying leader: Raft trusts leaders
     }
-    Complain("snapshot that is no key-value store"); // of a lying leader: Raft trusts leaders
 }
 
 ProposalResult

@@ -36,6 +36,12 @@ RaftApplication::SetServers(std::vector<uint32_t> servers)
     m_servers = std::move(servers);
 }
 
+const std::vector<uint32_t>&
+RaftApplication::GetServers() const
+{
+    return m_servers;
+}
+
 bool
 RaftApplication::IsUp() const
 {
@@ -146,7 +152,7 @@ void
 RaftApplication::Restart()
 {
     NS_LOG_FUNCTION(this << m_serverId);
-    if (m_core || !m_storage || m_cpu->IsHalted())
+    if (m_core || !m_storage || IsStopped() || m_cpu->IsHalted())
     {
         return;
     }

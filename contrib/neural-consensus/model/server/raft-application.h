@@ -41,6 +41,7 @@ class RaftApplication : public ReplicaApplication
     /** @param servers ids of the cluster's first voters; without this server it waits to be added
      */
     void SetServers(std::vector<uint32_t> servers);
+    const std::vector<uint32_t>& GetServers() const;
 
     void Crash() override;
     void Restart() override;

@@ -21,11 +21,12 @@ RaftClientApplication::GetTypeId()
             .SetParent<Application>()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<RaftClientApplication>()
-            .AddAttribute("Port",
-                          "Port on which servers and clients listen.",
-                          UintegerValue(9000),
-                          MakeUintegerAccessor(&RaftClientApplication::m_port),
-                          MakeUintegerChecker<uint16_t>(1))
+            .AddAttribute(
+                "Port",
+                "Port on which servers listen, and clients that have a node of their own.",
+                UintegerValue(9000),
+                MakeUintegerAccessor(&RaftClientApplication::m_port),
+                MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("SocketFactory",
                           "Kind of sockets, as on the servers.",
                           TypeIdValue(UdpSocketFactory::GetTypeId()),

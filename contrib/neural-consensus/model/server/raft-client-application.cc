@@ -1,15 +1,20 @@
 #include "raft-client-application.h"
 
 #include "model/codec/bytes.h"
+#include "model/net/colocated-ids.h"
 #include "model/net/host-id.h"
 #include "raft-client-header.h"
 
 #include "ns3/abort.h"
+#include "ns3/consensus-server.h"
 #include "ns3/log.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <cmath>
+#include <stdexcept>
+#include <utility>
 
 namespace ns3
 {
@@ -31,6 +36,47 @@ RaftClientApplication::SetServers(std::vector<uint32_t> servers)
     m_servers = std::move(servers);
 }
 
+void
+RaftClientApplication::SetNetwork(Ptr<HostNetwork> network)
+{
+    m_network = network;
+}
+
+bool
+RaftClientApplication::IsClientOf(Ptr<Node> server) const
+{
+    const Ptr<HostNetwork> own = m_network ? m_network : HostNetworkOf(GetNode());
+    return own->GetDirectory() == HostNetworkOf(server)->GetDirectory() &&
+           std::count(m_servers.begin(), m_servers.end(), HostIdOf(server)) > 0;
+}
+
+void
+RaftClientApplication::Propose(std::string command, ResultCallback done)
+{
+    if (command.size() > MAX_COMMAND_BYTES)
+    {
+        throw std::invalid_argument("command of " + std::to_string(command.size()) +
+                                    " bytes: expected at most " +
+                                    std::to_string(MAX_COMMAND_BYTES));
+    }
+    Pending pending;
+    pending.operation.value = std::move(command);
+    pending.isProposal = true;
+    pending.done = std::move(done);
+    if (m_running)
+    {
+        Begin(std::move(pending));
+    }
+    else if (m_clientId == 0)
+    {
+        m_early.push_back(std::move(pending));
+    }
+    else if (pending.done) // the client has ended
+    {
+        Simulator::ScheduleNow([done = std::move(pending.done)] { done(std::nullopt); });
+    }
+}
+
 int64_t
 RaftClientApplication::AssignStreams(int64_t stream)
 {
@@ -48,8 +94,40 @@ RaftClientApplication::DoDispose()
     m_nextShift.Cancel();
     m_registration.Cancel();
     m_transport.reset();
-    m_pending.clear();
+    m_network = nullptr;
+    m_early.clear();
+    // Operations stay, for a Finish() at the very end. The proposers may be gone by then.
+    for (auto& [request, pending] : m_pending)
+    {
+        pending.done = nullptr;
+    }
     Application::DoDispose();
+}
+
+/** @return 0 where no other application of the node would listen on the same port */
+uint32_t
+RaftClientApplication::FindSlot() const
+{
+    bool isTaken = false;
+    bool isEarlier = true;
+    uint32_t slot = 0; // after those of the servers and the earlier clients
+    for (uint32_t i = 0; i < GetNode()->GetNApplications(); ++i)
+    {
+        const Ptr<Application> other = GetNode()->GetApplication(i);
+        isEarlier = isEarlier && PeekPointer(other) != this;
+        if (DynamicCast<ConsensusServer>(other) ||
+            (isEarlier && DynamicCast<RaftClientApplication>(other)))
+        {
+            ++slot;
+            UintegerValue port;
+            isTaken =
+                isTaken || (other->GetAttributeFailSafe("Port", port) && port.Get() == m_port);
+        }
+    }
+    NS_ABORT_MSG_IF(slot > colocated::SLOTS,
+                    "node " << GetNode()->GetId() << " has over " << colocated::SLOTS
+                            << " clients");
+    return isTaken ? slot : 0;
 }
 
 void
@@ -57,16 +135,25 @@ RaftClientApplication::StartApplication()
 {
     NS_LOG_FUNCTION(this);
     NS_ABORT_MSG_IF(m_servers.empty(), "client without servers: call SetServers()");
-    m_clientId = HostIdOf(GetNode());
+    m_network = m_network ? m_network : HostNetworkOf(GetNode());
+    const uint32_t slot = FindSlot();
+    m_clientId = colocated::IdOf(m_network->GetHostId(), slot);
     m_leader = m_servers.front();
     m_transport = MessageTransport::Open(
         {GetNode(),
          m_socketFactory,
          m_port,
          [this](uint32_t from, Ptr<Packet> packet) { HandleReply(from, packet); },
-         [this](const char* reason) { Complain(reason); }});
+         [this](const char* reason) { Complain(reason); },
+         0,
+         slot,
+         m_network});
     m_running = true;
     Register();
+    for (Pending& pending : std::exchange(m_early, {}))
+    {
+        Begin(std::move(pending));
+    }
     if (!m_closedLoop)
     {
         ScheduleArrival();
@@ -138,18 +225,25 @@ RaftClientApplication::StartOperation()
     }
     Pending pending;
     ClientOperation& operation = pending.operation;
-    operation.client = m_clientId;
-    operation.request = ++m_lastRequest;
     operation.put = m_choice->GetValue() < m_writeRatio;
     operation.key = "k" + std::to_string(m_choice->GetInteger(0, m_keys - 1));
     if (operation.put)
     {
-        operation.value = "c" + std::to_string(m_clientId) + "-" + std::to_string(m_lastRequest);
+        operation.value =
+            "c" + std::to_string(m_clientId) + "-" + std::to_string(m_lastRequest + 1);
         operation.value.resize(std::max<std::size_t>(operation.value.size(), m_valueSize), '.');
     }
-    operation.call = Simulator::Now();
+    Begin(std::move(pending));
+}
+
+void
+RaftClientApplication::Begin(Pending pending)
+{
+    const uint64_t request = ++m_lastRequest;
+    pending.operation.client = m_clientId;
+    pending.operation.request = request;
+    pending.operation.call = Simulator::Now();
     pending.server = m_leader;
-    const uint64_t request = m_lastRequest;
     pending.timeout =
         Simulator::Schedule(m_timeout, &RaftClientApplication::HandleTimeout, this, request);
     m_pending.emplace(request, std::move(pending));
@@ -243,9 +337,11 @@ RaftClientApplication::Ask(uint64_t request)
     command.session = pending.session;
     command.request = request;
     command.acknowledged = m_pending.begin()->first; // all before have ended
-    command.op = pending.operation.put ? store::CommandOp::PUT : store::CommandOp::GET;
+    command.op = pending.isProposal      ? store::CommandOp::APPLY
+                 : pending.operation.put ? store::CommandOp::PUT
+                                         : store::CommandOp::GET;
     command.key = pending.operation.key;
-    command.value = pending.operation.put ? pending.operation.value : "";
+    command.value = pending.operation.value; // empty for a read
     Transmit(pending.server, command);
     if (m_retryTimeout.IsStrictlyPositive())
     {
@@ -396,7 +492,17 @@ RaftClientApplication::End(uint64_t request)
     at->second.timeout.Cancel();
     at->second.retry.Cancel();
     const ClientOperation operation = std::move(at->second.operation);
+    const bool isProposal = at->second.isProposal;
+    const ResultCallback done = std::move(at->second.done);
     m_pending.erase(at);
+    if (isProposal)
+    {
+        if (done)
+        {
+            done(operation.known ? std::optional(operation.value) : std::nullopt);
+        }
+        return;
+    }
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " client " << m_clientId
                            << (operation.put ? " put " : " get ") << operation.key
                            << (operation.known ? ": answered after " : ": given up after ")

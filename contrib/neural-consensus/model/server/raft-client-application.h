@@ -9,8 +9,10 @@
 #include "ns3/store-command.h"
 #include "ns3/traced-callback.h"
 
+#include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,7 +22,7 @@ namespace ns3
 struct ClientReply;
 
 /**
- * A client of the replicated key-value store, on a host of its own. Open loop: operations start as
+ * A client of the replicated key-value store, on any host. Open loop: operations start as
  * a Poisson process, whatever became of earlier ones. Closed loop: a fixed number of operations is
  * under way at any time, each followed by the next after a think time. The load of an open loop may
  * shift: from time to time its rate changes to a random multiple of the configured one.
@@ -29,6 +31,9 @@ struct ClientReply;
  * that it repeats is applied once. A request goes to the server that was last known to lead; it is
  * sent again where a server refuses it or is silent for RetryTimeout (and twice as long as the last
  * answer took), follows redirects, and ends with an unknown outcome after Timeout.
+ *
+ * A client that shares its node with a server or an earlier client has the id of its host plus
+ * 100000, a further one plus 200000, and so on.
  *
  * Tendermint has the same clients. The name stays, since options and Config::SetDefault() know
  * attributes by it, and ns-3 3.37 has no second name for a type.
@@ -46,6 +51,31 @@ class RaftClientApplication : public Application
 
     /** @param servers ids of the servers to talk to */
     void SetServers(std::vector<uint32_t> servers);
+
+    /** @param network its view of the servers' cluster, if that is not the HostNetwork of its node
+     */
+    void SetNetwork(Ptr<HostNetwork> network);
+
+    /** @return whether it talks to the server on a node */
+    bool IsClientOf(Ptr<Node> server) const;
+
+    /**
+     * Takes what StateMachine::Apply() returned for a command. There is no result if no answer came
+     * within Timeout: then the command was applied once or not at all, or will be.
+     */
+    using ResultCallback = std::function<void(const std::optional<std::string>& result)>;
+
+    /** Longest command that Propose() takes, in bytes: a datagram has to carry it. */
+    static constexpr std::size_t MAX_COMMAND_BYTES = 60000;
+
+    /**
+     * Has the cluster apply a command to the user's state machine, at most once. It is no operation
+     * of the key-value store, and so not in the trace source Operation.
+     * @param command any bytes; before the start it waits for the start
+     * @param done called once, unless the simulation ends first; may be empty
+     * @throws std::invalid_argument if the command is too long
+     */
+    void Propose(std::string command, ResultCallback done = {});
 
     /** Ends all operations under way with an unknown outcome and stops the load. */
     void Finish();
@@ -69,7 +99,9 @@ class RaftClientApplication : public Application
     /** An operation under way. */
     struct Pending
     {
-        ClientOperation operation;
+        ClientOperation operation; //!< of a proposal, `value` is its command and then its result
+        bool isProposal{false};
+        ResultCallback done; //!< of a proposal
         uint64_t session{0}; //!< in which it was asked, 0 while it was not
         uint32_t first{0};   //!< server that was asked first
         Time begunAt;        //!< when that was
@@ -86,6 +118,8 @@ class RaftClientApplication : public Application
     void ScheduleArrival();
     void ScheduleShift();
     void StartOperation();
+    void Begin(Pending pending);
+    uint32_t FindSlot() const;
     void Register();
     void HandleRegistration(uint32_t from, const ClientReply& reply);
     void Ask(uint64_t request);
@@ -119,7 +153,9 @@ class RaftClientApplication : public Application
     uint32_t m_valueSize{16};
 
     std::vector<uint32_t> m_servers;
+    Ptr<HostNetwork> m_network;
     std::unique_ptr<MessageTransport> m_transport;
+    std::vector<Pending> m_early; //!< proposals from before the start
     Ptr<ExponentialRandomVariable> m_gap;
     Ptr<UniformRandomVariable> m_choice;
     Ptr<UniformRandomVariable> m_shift;

@@ -62,7 +62,7 @@ ClientReply::Of(uint64_t request, store::CommandResult result)
     {
         codec::WriteNumber(reply.value, result.session);
     }
-    else if (result.op == store::CommandOp::GET)
+    else if (result.op != store::CommandOp::PUT)
     {
         reply.value = std::move(result.value);
     }

@@ -45,7 +45,8 @@ struct ClientReply
     uint64_t request{0};                    //!< the client's number of the operation
     Status status{Status::OK};              //!< outcome
     raft::ServerId leader{raft::NO_SERVER}; //!< for NOT_LEADER: whom to ask, if known
-    /** What a read found; of a registration the session, 8 bytes; empty otherwise. */
+    /** What a read found or a state machine returned; of a registration the session, 8 bytes; empty
+     * otherwise. */
     std::string value;
 
     /**

@@ -3,9 +3,14 @@
 
 #include "raft-client-header.h"
 
+#include "ns3/boolean.h"
+#include "ns3/double.h"
 #include "ns3/log.h"
+#include "ns3/object-factory.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
+#include <stdexcept>
 #include <utility>
 
 namespace ns3
@@ -32,6 +37,84 @@ ReplicaApplication::SetIdentity(evidence::Signer signer,
 {
     m_signer = signer;
     m_keys = std::move(keys);
+}
+
+bool
+ReplicaApplication::HasIdentity() const
+{
+    return m_signer.has_value();
+}
+
+void
+ReplicaApplication::SetStateMachine(std::shared_ptr<store::StateMachine> machine)
+{
+    if (m_life > 0)
+    {
+        throw std::invalid_argument("server " + std::to_string(m_serverId) +
+                                    " has started: expected SetStateMachine() before the start");
+    }
+    m_firstState = machine->Snapshot();
+    m_machine = std::move(machine);
+}
+
+void
+ReplicaApplication::SetCluster(std::vector<uint32_t> cluster)
+{
+    m_cluster = std::move(cluster);
+}
+
+void
+ReplicaApplication::Propose(std::string command, RaftClientApplication::ResultCallback done)
+{
+    if (!m_machine)
+    {
+        throw std::invalid_argument("server " + std::to_string(m_serverId) +
+                                    " has no state machine: expected SetStateMachine() first");
+    }
+    if (m_life > 0 && !IsUp())
+    {
+        if (done)
+        {
+            Simulator::ScheduleNow([done] { done(std::nullopt); });
+        }
+        return;
+    }
+    if (!m_proposer)
+    {
+        m_proposer = CreateObjectWithAttributes<RaftClientApplication>("Port",
+                                                                       UintegerValue(m_port),
+                                                                       "SocketFactory",
+                                                                       TypeIdValue(m_socketFactory),
+                                                                       "Rate",
+                                                                       DoubleValue(0),
+                                                                       "ClosedLoop",
+                                                                       BooleanValue(false));
+        m_proposer->SetServers(m_cluster);
+        GetNode()->AddApplication(m_proposer);
+    }
+    m_proposer->Propose(std::move(command), std::move(done));
+}
+
+void
+ReplicaApplication::ResetStore()
+{
+    m_store = store::KeyValueStore();
+    m_store.SetStateMachine(m_machine);
+    if (m_machine)
+    {
+        m_machine->Restore(m_firstState);
+    }
+}
+
+bool
+ReplicaApplication::RestoreStoreFrom(const std::string& snapshot)
+{
+    auto store = store::KeyValueStore::Restore(snapshot, m_machine);
+    if (store)
+    {
+        m_store = std::move(*store);
+    }
+    return store.has_value();
 }
 
 const store::KeyValueStore&
@@ -61,15 +144,10 @@ ReplicaApplication::StartApplication()
 }
 
 void
-ReplicaApplication::StopApplication()
-{
-    Crash();
-}
-
-void
 ReplicaApplication::DoDispose()
 {
     m_transport.reset();
+    m_proposer = nullptr;
     m_clock = nullptr;
     m_cpu = nullptr;
     ConsensusServer::DoDispose();

@@ -3,6 +3,7 @@
 #define REPLICA_APPLICATION_H
 
 #include "evidence-exchange.h"
+#include "raft-client-application.h"
 
 #include "ns3/consensus-server.h"
 #include "ns3/evidence-seal.h"
@@ -16,6 +17,8 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -44,6 +47,28 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
      */
     void SetIdentity(evidence::Signer signer, std::shared_ptr<const evidence::KeyRing> keys);
 
+    /** @return whether SetIdentity() was called */
+    bool HasIdentity() const;
+
+    /**
+     * Has the server replicate the user's state, beside the key-value store. Call it before the
+     * start, on all servers of the cluster.
+     * @param machine of this server alone; each start of the process restores its present state,
+     *        and then catches up with the cluster
+     */
+    void SetStateMachine(std::shared_ptr<store::StateMachine> machine);
+
+    /**
+     * Has the cluster apply a command to its state machines, at most once, whichever server leads.
+     * A client on this node does so: see RaftClientApplication::Propose(). While this server is
+     * down, nothing is proposed, and `done` gets no result.
+     * @throws std::invalid_argument without a state machine, or if the command is too long
+     */
+    void Propose(std::string command, RaftClientApplication::ResultCallback done = {});
+
+    /** @param cluster ids of all servers that may lead, for Propose(); the helpers set them */
+    void SetCluster(std::vector<uint32_t> cluster);
+
     /** @return the key-value store, which a restart rebuilds from stable storage */
     const store::KeyValueStore& GetStore() const;
 
@@ -60,7 +85,6 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
   protected:
     /** Finds the node's clock and processor; a subclass then restarts. */
     void StartApplication() override;
-    void StopApplication() override;
     void DoDispose() override;
 
     /** A message arrived while the process runs. */
@@ -68,6 +92,12 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
 
     /** Begins to listen, in a new life. @param sendBuffer as MessageTransport::Setup has it */
     void Listen(uint32_t sendBuffer = 0);
+
+    /** Takes the store and the user's state machine back to where they began. */
+    void ResetStore();
+
+    /** @return whether the bytes were a snapshot of the store, which it now has the state of */
+    bool RestoreStoreFrom(const std::string& snapshot);
 
     /** Drops a message, and says why. */
     void Complain(const char* reason);
@@ -119,6 +149,10 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
     TracedCallback<uint32_t, const evidence::Proof&> m_proofTrace;
 
   private:
+    std::shared_ptr<store::StateMachine> m_machine; //!< the user's, or null
+    std::string m_firstState;                       //!< of it
+    std::vector<uint32_t> m_cluster;
+    Ptr<RaftClientApplication> m_proposer; //!< from the first proposal on
     uint32_t m_calls{0};
     uint64_t m_malformed{0};
 };

@@ -40,6 +40,12 @@ TendermintApplication::SetValidators(std::vector<Validator> validators)
     m_validators = std::move(validators);
 }
 
+const std::vector<Validator>&
+TendermintApplication::GetValidators() const
+{
+    return m_validators;
+}
+
 bool
 TendermintApplication::IsUp() const
 {
@@ -151,7 +157,7 @@ void
 TendermintApplication::Restart()
 {
     NS_LOG_FUNCTION(this << m_serverId);
-    if (m_core || !m_storage || m_cpu->IsHalted())
+    if (m_core || !m_storage || IsStopped() || m_cpu->IsHalted())
     {
         return;
     }
@@ -162,7 +168,7 @@ TendermintApplication::Restart()
         m_proofFinder.emplace(m_serverId, m_keys);
     }
     m_tally = PrecommitTally(m_core->GetDecidedHeight());
-    m_store = store::KeyValueStore();
+    ResetStore();
     m_applied = 0;
     for (const TendermintBlockPtr& block : durable.chain)
     {

@@ -50,6 +50,7 @@ class TendermintApplication : public ReplicaApplication
 
     /** @param validators all of the network, this one among them */
     void SetValidators(std::vector<tendermint::Validator> validators);
+    const std::vector<tendermint::Validator>& GetValidators() const;
 
     void Crash() override;
     void Restart() override;

@@ -2,6 +2,7 @@
 
 #include "model/codec/bytes.h"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -12,12 +13,19 @@ namespace
 {
 
 constexpr uint8_t VERSION = 1;
+constexpr uint8_t VERSION_WITH_MACHINE = 2;
 
 } // namespace
 
 KeyValueStore::KeyValueStore(std::size_t maxSessions)
     : m_maxSessions(maxSessions)
 {
+}
+
+void
+KeyValueStore::SetStateMachine(std::shared_ptr<StateMachine> machine)
+{
+    m_machine = std::move(machine);
 }
 
 CommandResult
@@ -118,14 +126,13 @@ KeyValueStore::Execute(Command& command)
 {
     CommandResult result;
     result.op = command.op;
-    if (command.op == CommandOp::PUT)
+    if (command.op != CommandOp::APPLY)
     {
-        m_values.insert_or_assign(std::move(command.key), command.value);
-        result.value = std::move(command.value);
+        result.value = m_values.Execute(std::move(command));
     }
-    else
+    else if (m_machine)
     {
-        result.value = Get(command.key);
+        result.value = m_machine->Apply(command.value);
     }
     return result;
 }
@@ -133,15 +140,13 @@ KeyValueStore::Execute(Command& command)
 const std::string&
 KeyValueStore::Get(const std::string& key) const
 {
-    static const std::string missing;
-    const auto found = m_values.find(key);
-    return found == m_values.end() ? missing : found->second;
+    return m_values.Get(key);
 }
 
 std::size_t
 KeyValueStore::GetSize() const
 {
-    return m_values.size();
+    return m_values.GetSize();
 }
 
 std::size_t
@@ -153,16 +158,16 @@ KeyValueStore::GetSessionCount() const
 std::string
 KeyValueStore::Serialize() const
 {
-    const std::map<std::string, std::string> sorted(m_values.begin(), m_values.end());
+    return m_machine ? SerializeOwn() + m_machine->Snapshot() : SerializeOwn();
+}
+
+std::string
+KeyValueStore::SerializeOwn() const
+{
     std::string out;
-    codec::WriteNumber(out, VERSION);
+    codec::WriteNumber(out, m_machine ? VERSION_WITH_MACHINE : VERSION);
     codec::WriteNumber(out, uint64_t{m_maxSessions});
-    codec::WriteNumber(out, uint64_t{sorted.size()});
-    for (const auto& [key, value] : sorted)
-    {
-        codec::WriteText(out, key);
-        codec::WriteText(out, value);
-    }
+    out += m_values.Snapshot();
     codec::WriteNumber(out, uint64_t{m_sessions.size()});
     for (const auto& [id, session] : m_sessions)
     {
@@ -182,17 +187,14 @@ KeyValueStore::Serialize() const
 }
 
 std::optional<KeyValueStore>
-KeyValueStore::Restore(std::string_view bytes)
+KeyValueStore::Restore(std::string_view bytes, std::shared_ptr<StateMachine> machine)
 {
     codec::ByteReader in(bytes);
-    const auto version = in.Number<uint8_t>();
+    in.Number<uint8_t>(); // the version, which the comparison below checks
     KeyValueStore store(in.Number<uint64_t>());
-    const auto keys = in.Number<uint64_t>();
-    for (uint64_t i = 0; i < keys && in.Ok(); ++i)
-    {
-        std::string key = in.Text();
-        store.m_values[std::move(key)] = in.Text();
-    }
+    store.m_machine = std::move(machine);
+    store.m_values.Restore(bytes.substr(std::min(bytes.size(), 1 + sizeof(uint64_t))));
+    in.Bytes(store.m_values.Snapshot().size());
     const auto sessions = in.Number<uint64_t>();
     for (uint64_t i = 0; i < sessions && in.Ok(); ++i)
     {
@@ -208,7 +210,8 @@ KeyValueStore::Restore(std::string_view bytes)
             const auto request = in.Number<uint64_t>();
             const auto op = in.Number<uint8_t>();
             std::string value = in.Text();
-            if (op > static_cast<uint8_t>(CommandOp::GET))
+            if (op > static_cast<uint8_t>(CommandOp::GET) &&
+                op != static_cast<uint8_t>(CommandOp::APPLY))
             {
                 return std::nullopt;
             }
@@ -216,10 +219,15 @@ KeyValueStore::Restore(std::string_view bytes)
         }
     }
     // What stands twice, or anything else that no store writes, does not come out the same.
-    if (!in.AtEnd() || version != VERSION || store.m_maxSessions == 0 ||
-        store.m_sessions.size() > store.m_maxSessions || store.Serialize() != bytes)
+    const std::string own = store.SerializeOwn();
+    if (store.m_maxSessions == 0 || store.m_sessions.size() > store.m_maxSessions ||
+        own != (store.m_machine ? bytes.substr(0, own.size()) : bytes))
     {
         return std::nullopt;
+    }
+    if (store.m_machine)
+    {
+        store.m_machine->Restore(bytes.substr(own.size()));
     }
     return store;
 }

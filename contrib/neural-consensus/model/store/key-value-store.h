@@ -1,14 +1,15 @@
 #ifndef KEY_VALUE_STORE_H
 #define KEY_VALUE_STORE_H
 
+#include "key-value-map.h"
 #include "store-command.h"
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 
 namespace ns3::store
 {
@@ -28,14 +29,16 @@ struct CommandResult
 
     Status status{Status::APPLIED};
     CommandOp op{CommandOp::GET}; //!< what was asked
-    std::string value; //!< PUT: what is stored now; GET: what was read, "" if missing; REGISTER: ""
+    /** PUT: what is stored now; GET: what was read, "" if missing; APPLY: the machine's result. */
+    std::string value;
     uint64_t session{0}; //!< REGISTER: id of the new session
 };
 
 /**
- * The replicated state machine: a map from key to value, and the sessions of clients, in which a
- * repeated request is applied once (dissertation 6.3). The same commands in the same order give the
- * same state and the same results on every server, malformed commands included.
+ * All that servers replicate: a KeyValueMap, the user's StateMachine if there is one, and the
+ * sessions of clients, in which a repeated request is applied once (dissertation 6.3). The same
+ * commands in the same order give the same state and the same results on every server, malformed
+ * commands included.
  *
  * A session keeps the results of requests that its client may still ask for. Beyond the most
  * sessions that there may be, the one that was used least recently ends.
@@ -48,6 +51,9 @@ class KeyValueStore
 
     /** @param maxSessions most sessions at a time, above 0, the same on all servers */
     explicit KeyValueStore(std::size_t maxSessions = DEFAULT_MAX_SESSIONS);
+
+    /** @param machine gets the APPLY commands, and is part of snapshots; copies share it */
+    void SetStateMachine(std::shared_ptr<StateMachine> machine);
 
     /**
      * Applies one committed command.
@@ -81,18 +87,20 @@ class KeyValueStore
 
     /**
      * @return all of the state, for a snapshot: the same bytes for the same state. In network byte
-     *         order: version (1), most sessions (8), number of keys (8), each key and value behind
-     *         its length (4), number of sessions (8), each as id (8), client (4), last use (8),
-     * acknowledged (8), number of results (8), each as request (8), op (1) and value behind its
-     * length
+     *         order: version (1), most sessions (8), KeyValueMap::Snapshot(), number of sessions
+     *         (8), each as id (8), client (4), last use (8), acknowledged (8), number of results
+     *         (8), each as request (8), op (1) and value behind its length (4). With a user's state
+     *         machine the version is 2, not 1, and its snapshot follows.
      */
     std::string Serialize() const;
 
     /**
      * @param bytes what should be a serialised store
+     * @param machine the user's, which is restored, too; null where the cluster has none
      * @return it, or nothing if the bytes are none
      */
-    static std::optional<KeyValueStore> Restore(std::string_view bytes);
+    static std::optional<KeyValueStore> Restore(std::string_view bytes,
+                                                std::shared_ptr<StateMachine> machine = nullptr);
 
     bool operator==(const KeyValueStore& o) const;
 
@@ -125,9 +133,12 @@ class KeyValueStore
     CommandResult Register(uint64_t index, uint32_t client);
     CommandResult ApplyInSession(uint64_t index, Command& command);
     CommandResult Execute(Command& command);
+    /** @return Serialize() up to the snapshot of the user's machine */
+    std::string SerializeOwn() const;
 
     std::size_t m_maxSessions;
-    std::unordered_map<std::string, std::string> m_values; //!< order is not fixed
+    KeyValueMap m_values;
+    std::shared_ptr<StateMachine> m_machine; //!< the user's, or null
     std::map<uint64_t, Session> m_sessions;
     std::map<uint64_t, uint64_t> m_byLastUse; //!< session by last use, each exactly once
 };

@@ -19,6 +19,8 @@ FitsItsOp(const Command& command)
         return true;
     case CommandOp::GET:
         return command.value.empty();
+    case CommandOp::APPLY:
+        return command.key.empty();
     case CommandOp::REGISTER:
         return command.session == 0 && command.key.empty() && command.value.empty();
     }
@@ -36,7 +38,8 @@ Command::Encode() const
     }
     if (!FitsItsOp(*this))
     {
-        throw std::invalid_argument("command: a GET has no value, and a REGISTER nothing at all");
+        throw std::invalid_argument(
+            "command: a GET has no value, an APPLY no key, and a REGISTER nothing at all");
     }
     std::string out;
     out.reserve(HEADER_BYTES + key.size() + value.size());
@@ -66,8 +69,7 @@ Command::Decode(std::string_view bytes)
     const std::size_t valueBytes = in.Number<uint32_t>();
     command.key = in.Bytes(keyBytes);
     command.value = in.Bytes(valueBytes);
-    if (!in.AtEnd() || op > static_cast<uint8_t>(CommandOp::REGISTER) ||
-        valueBytes > MAX_VALUE_BYTES)
+    if (!in.AtEnd() || op > static_cast<uint8_t>(CommandOp::APPLY) || valueBytes > MAX_VALUE_BYTES)
     {
         return std::nullopt;
     }

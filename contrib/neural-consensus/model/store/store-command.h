@@ -12,9 +12,10 @@ namespace ns3::store
 /** What a client asks of the key-value store. */
 enum class CommandOp : uint8_t
 {
-    PUT = 0,     //!< write `value` under `key`
-    GET = 1,     //!< read `key`
-    REGISTER = 2 //!< open a session; without session, key and value (dissertation 6.3)
+    PUT = 0,      //!< write `value` under `key`
+    GET = 1,      //!< read `key`
+    REGISTER = 2, //!< open a session; without session, key and value (dissertation 6.3)
+    APPLY = 3     //!< give `value` to the user's StateMachine; without key
 };
 
 /**
@@ -33,7 +34,7 @@ struct Command
     uint64_t acknowledged{0};     //!< the client waits for no request of the session below this
     CommandOp op{CommandOp::GET}; //!< what to do
     std::string key;              //!< at most 65535 bytes
-    std::string value;            //!< at most MAX_VALUE_BYTES, empty unless for PUT
+    std::string value;            //!< at most MAX_VALUE_BYTES, empty unless for PUT or APPLY
 
     static constexpr std::size_t HEADER_BYTES = 35;         //!< bytes before the key
     static constexpr std::size_t MAX_KEY_BYTES = 65535;     //!< longest key

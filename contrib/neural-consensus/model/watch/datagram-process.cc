@@ -65,12 +65,12 @@ void
 DatagramProcess::Restart()
 {
     NS_LOG_FUNCTION(this << GetHostId());
-    if (!m_started || m_socket || m_cpu->IsHalted())
+    if (!m_cpu || IsStopped() || m_socket || m_cpu->IsHalted())
     {
         return;
     }
     m_socket = Socket::CreateSocket(GetNode(), UdpSocketFactory::GetTypeId());
-    NS_ABORT_MSG_IF(m_socket->Bind(InetSocketAddress(Ipv4Address::GetAny(), m_port)) != 0,
+    NS_ABORT_MSG_IF(m_socket->Bind(m_network->AnyAddress(m_port)) != 0,
                     "host " << GetHostId() << " cannot bind UDP port " << m_port);
     m_socket->SetRecvCallback(MakeCallback(&DatagramProcess::OnReadable, this));
     Begin();
@@ -123,16 +123,7 @@ DatagramProcess::StartApplication()
     m_network = HostNetworkOf(GetNode());
     m_clock = NodeClock::Of(GetNode());
     m_cpu = NodeCpu::Of(GetNode());
-    m_started = true;
     Restart();
-}
-
-void
-DatagramProcess::StopApplication()
-{
-    NS_LOG_FUNCTION(this);
-    Crash();
-    m_started = false;
 }
 
 void
@@ -155,15 +146,10 @@ DatagramProcess::OnReadable(Ptr<Socket> socket)
     Address from;
     while (Ptr<Packet> packet = socket->RecvFrom(from))
     {
-        if (!InetSocketAddress::IsMatchingType(from))
-        {
-            continue;
-        }
-        Execute(
-            [this, packet, source = InetSocketAddress::ConvertFrom(from), came = Simulator::Now()] {
-                m_waited = Simulator::Now() - came;
-                Receive(packet, source);
-            });
+        Execute([this, packet, from, came = Simulator::Now()] {
+            m_waited = Simulator::Now() - came;
+            ReceiveFrom(packet, from);
+        });
         if (socket != m_socket)
         {
             return; // the process died of what it read
@@ -171,19 +157,34 @@ DatagramProcess::OnReadable(Ptr<Socket> socket)
     }
 }
 
-uint32_t
-DatagramProcess::SendTo(Ptr<Packet> packet, const InetSocketAddress& destination)
+void
+DatagramProcess::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
 {
-    const uint32_t bytes = packet->GetSize() + UDP_IPV4_OVERHEAD;
+    if (InetSocketAddress::IsMatchingType(source))
+    {
+        Receive(packet, InetSocketAddress::ConvertFrom(source));
+    }
+}
+
+void
+DatagramProcess::Receive(Ptr<const Packet> /* packet */, const InetSocketAddress& /* source */)
+{
+}
+
+uint32_t
+DatagramProcess::SendTo(Ptr<Packet> packet, const Address& destination)
+{
+    const uint32_t bytes =
+        packet->GetSize() + (m_network->UsesIpv6() ? UDP_IPV6_OVERHEAD : UDP_IPV4_OVERHEAD);
     m_sentBytes += bytes;
     m_socket->SendTo(packet, 0, destination);
     return bytes;
 }
 
 bool
-DatagramProcess::IsFrom(uint32_t sender, const InetSocketAddress& source)
+DatagramProcess::IsFrom(uint32_t sender, const Address& source)
 {
-    const uint32_t host = m_network->HostOf(source.GetIpv4());
+    const uint32_t host = m_network->HostAt(source);
     if (host != 0 && host == sender)
     {
         return true;

@@ -48,7 +48,7 @@ class DatagramProcess : public HostProcess
     /** @return messages dropped so far because they were no good */
     uint64_t GetMalformed() const;
 
-    /** @return bytes sent so far, with the headers of UDP and IPv4 */
+    /** @return bytes sent so far, with the headers of UDP and IP */
     uint64_t GetSentBytes() const;
 
     /** @return streams used, 1 */
@@ -78,7 +78,10 @@ class DatagramProcess : public HostProcess
     virtual void End() = 0;
 
     /** Takes a datagram, once the processor gets to it. */
-    virtual void Receive(Ptr<const Packet> packet, const InetSocketAddress& source) = 0;
+    virtual void ReceiveFrom(Ptr<const Packet> packet, const Address& source);
+
+    /** The same for IPv4 alone, in older programs: ReceiveFrom() calls it by default. */
+    virtual void Receive(Ptr<const Packet> packet, const InetSocketAddress& source);
 
     /** Has the processor do something, unless this life is over by then. */
     template <typename Work>
@@ -92,11 +95,17 @@ class DatagramProcess : public HostProcess
         });
     }
 
-    /** Sends a datagram and counts its bytes. @return how many, with the headers of UDP and IPv4 */
-    uint32_t SendTo(Ptr<Packet> packet, const InetSocketAddress& destination);
+    /** Sends a datagram and counts its bytes. @return how many, with the headers of UDP and IP */
+    uint32_t SendTo(Ptr<Packet> packet, const Address& destination);
+
+    /** The same for IPv4 alone, in older programs. */
+    uint32_t SendTo(Ptr<Packet> packet, const InetSocketAddress& destination)
+    {
+        return SendTo(packet, Address(destination));
+    }
 
     /** @return whether a message is from whom it says; otherwise it is dropped */
-    bool IsFrom(uint32_t sender, const InetSocketAddress& source);
+    bool IsFrom(uint32_t sender, const Address& source);
 
     /** Counts a message that is no good. */
     void Drop(const std::string& reason);
@@ -106,19 +115,17 @@ class DatagramProcess : public HostProcess
     Ptr<HostNetwork> m_network;          //!< addresses; null before the start
     Ptr<NodeClock> m_clock;              //!< own clock
     Ptr<NodeCpu> m_cpu;                  //!< own processor
-    Time m_waited; //!< for the processor, by the packet in Receive(), as a kernel's stamp tells
+    Time m_waited; //!< for the processor, by the packet being received, as a kernel's stamp tells
 
   private:
     void StartApplication() override;
-    void StopApplication() override;
     void Close();
     void OnReadable(Ptr<Socket> socket);
 
     Ptr<Socket> m_socket;    //!< null while the process is down
     uint64_t m_life{0};      //!< work of earlier lives is void
-    bool m_started{false};   //!< between start and stop
     uint64_t m_malformed{0}; //!< messages dropped
-    uint64_t m_sentBytes{0}; //!< with the headers of UDP and IPv4
+    uint64_t m_sentBytes{0}; //!< with the headers of UDP and IP
     TracedCallback<uint64_t, const std::string&> m_malformedTrace; //!< Malformed
     TracedCallback<uint32_t, bool> m_livenessTrace;                //!< Liveness
 };

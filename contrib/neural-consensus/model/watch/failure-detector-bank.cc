@@ -234,6 +234,12 @@ FailureDetectorBank::HearSuspicions(const detection::PeerArrival& heartbeat,
     }
 }
 
+const detection::DetectorSpec&
+FailureDetectorBank::GetSpec(std::size_t index) const
+{
+    return m_kinds.at(index)->spec;
+}
+
 std::vector<detection::SuspicionSource*>
 FailureDetectorBank::GetSources() const
 {

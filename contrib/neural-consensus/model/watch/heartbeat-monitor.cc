@@ -147,7 +147,6 @@ HeartbeatMonitor::Begin()
         NS_ABORT_MSG_IF(host == m_network->GetHostId(), "host " << host << " cannot watch itself");
         Peer peer;
         peer.host = host;
-        peer.address = m_network->AddressOf(host);
         peer.watched = std::find(m_watched.begin(), m_watched.end(), host) != m_watched.end();
         m_peers.push_back(peer);
     }
@@ -218,7 +217,7 @@ HeartbeatMonitor::SendHeartbeat(std::size_t index)
         (*section)->WriteWithin(header.GetRoom(id), peer.host, header.GetSection(id));
     }
     const Sent sent{header.GetSequence(), m_clock->Monotonic(), header.GetSentAt()};
-    if (Transmit(header, peer.host, {peer.address, m_port}))
+    if (Transmit(header, peer.host, m_network->SocketAddressOf(peer.host, m_port)))
     {
         // What the peer will echo is what an interceptor made of it.
         Sent& slot = peer.outstanding[header.GetSequence() % OUTSTANDING];
@@ -258,7 +257,7 @@ HeartbeatMonitor::SendNews()
         // Past the interceptors: liars do not lie about suspicions.
         Ptr<Packet> packet = Create<Packet>();
         packet->AddHeader(header);
-        SendTo(packet, {peer.address, m_port});
+        SendTo(packet, m_network->SocketAddressOf(peer.host, m_port));
     }
     m_news.clear();
 }
@@ -285,7 +284,7 @@ HeartbeatMonitor::ReadSections(const HeartbeatHeader& header, detection::PeerArr
 }
 
 void
-HeartbeatMonitor::Receive(Ptr<const Packet> packet, const InetSocketAddress& source)
+HeartbeatMonitor::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
 {
     const std::optional<HeartbeatHeader> header = HeartbeatHeader::Parse(packet);
     if (!header)
@@ -345,7 +344,7 @@ HeartbeatMonitor::Receive(Ptr<const Packet> packet, const InetSocketAddress& sou
 }
 
 void
-HeartbeatMonitor::Answer(const HeartbeatHeader& heartbeat, const InetSocketAddress& source)
+HeartbeatMonitor::Answer(const HeartbeatHeader& heartbeat, const Address& source)
 {
     HeartbeatHeader reply;
     reply.SetType(HeartbeatHeader::REPLY);
@@ -358,9 +357,7 @@ HeartbeatMonitor::Answer(const HeartbeatHeader& heartbeat, const InetSocketAddre
 }
 
 bool
-HeartbeatMonitor::Transmit(HeartbeatHeader& header,
-                           uint32_t host,
-                           const InetSocketAddress& destination)
+HeartbeatMonitor::Transmit(HeartbeatHeader& header, uint32_t host, const Address& destination)
 {
     if (!m_interceptors.Pass([&](auto& each) { return each.OnHeartbeat(header, host); }))
     {

@@ -7,7 +7,6 @@
 #include "heartbeat-section.h"
 
 #include "ns3/event-id.h"
-#include "ns3/ipv4-address.h"
 #include "ns3/nstime.h"
 #include "ns3/peer-arrival.h"
 #include "ns3/ptr.h"
@@ -104,7 +103,6 @@ class HeartbeatMonitor : public DatagramProcess
     struct Peer
     {
         uint32_t host{0};                          //!< its id
-        Ipv4Address address;                       //!< where it is
         bool watched{false};                       //!< whether its messages are reported
         uint64_t nextSequence{1};                  //!< of the next heartbeat
         Time due;                                  //!< when it is due, without jitter
@@ -114,14 +112,14 @@ class HeartbeatMonitor : public DatagramProcess
 
     void Begin() override;
     void End() override;
-    void Receive(Ptr<const Packet> packet, const InetSocketAddress& source) override;
+    void ReceiveFrom(Ptr<const Packet> packet, const Address& source) override;
     void ScheduleHeartbeat(std::size_t peer);
     void OnTimer(std::size_t peer);
     void SendHeartbeat(std::size_t peer);
     void SendNews();
     void ReadSections(const HeartbeatHeader& header, detection::PeerArrival& arrival);
-    void Answer(const HeartbeatHeader& heartbeat, const InetSocketAddress& source);
-    bool Transmit(HeartbeatHeader& header, uint32_t host, const InetSocketAddress& destination);
+    void Answer(const HeartbeatHeader& heartbeat, const Address& source);
+    bool Transmit(HeartbeatHeader& header, uint32_t host, const Address& destination);
     Peer* FindPeer(uint32_t host);
 
     Time m_interval;                                           //!< attribute Interval

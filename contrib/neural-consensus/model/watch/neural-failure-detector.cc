@@ -109,6 +109,18 @@ NeuralFailureDetector::Advise(const Transfer& transfer)
 }
 
 void
+NeuralFailureDetector::SetModelFile(const std::string& model)
+{
+    m_modelFile = model;
+}
+
+const std::string&
+NeuralFailureDetector::GetModelFile() const
+{
+    return m_modelFile;
+}
+
+void
 NeuralFailureDetector::DoDispose()
 {
     NS_LOG_FUNCTION(this);

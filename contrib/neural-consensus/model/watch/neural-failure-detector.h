@@ -101,6 +101,11 @@ class NeuralFailureDetector : public Object,
      */
     void SetForecast(const std::string& model);
 
+    /** @param model the file that its scorer came from, for the record of a run */
+    void SetModelFile(const std::string& model);
+    /** @return that file; empty for a scorer that the program made */
+    const std::string& GetModelFile() const;
+
     /** @return whether it scores rows of features: for Classes, or for rules of older models */
     bool NeedsFeatures() const;
 
@@ -207,10 +212,11 @@ class NeuralFailureDetector : public Object,
     std::vector<Target> m_targets;                     //!< by id
     std::vector<neural::ClassDecision> m_decisions;    //!< what each is said to be, in this life
     std::unique_ptr<neural::WeakPeers> m_weak;         //!< in this life
-    std::string m_forecast;                            //!< model file with one, or empty
-    std::unique_ptr<Rule> m_rule;                      //!< decides on suspicions; made at the start
-    Transfer m_transfer;                               //!< empty unless a server elects by it
-    std::unique_ptr<ElectionAdviser> m_adviser;        //!< then made at the start
+    std::string m_modelFile;
+    std::string m_forecast;                     //!< model file with one, or empty
+    std::unique_ptr<Rule> m_rule;               //!< decides on suspicions; made at the start
+    Transfer m_transfer;                        //!< empty unless a server elects by it
+    std::unique_ptr<ElectionAdviser> m_adviser; //!< then made at the start
     std::size_t m_proof{0};  //!< column of proofs, beyond any row if there is none
     uint32_t m_firstPeer{0}; //!< number of the first one, for m_service
     uint64_t m_life{0};      //!< work of earlier lives is void

@@ -266,6 +266,12 @@ NeuralObserver::Adopt(Ptr<Object> detector)
     m_adopted.push_back(detector);
 }
 
+const std::vector<Ptr<Object>>&
+NeuralObserver::GetAdopted() const
+{
+    return m_adopted;
+}
+
 Time
 NeuralObserver::GetTickInterval() const
 {

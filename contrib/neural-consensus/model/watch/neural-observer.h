@@ -132,6 +132,8 @@ class NeuralObserver : public Object
     Ptr<FailureDetectorBank> GetVotes() const;
     /** Keeps a detector alive that judges by these rows, and disposes of it at the end. */
     void Adopt(Ptr<Object> detector);
+    /** @return those detectors */
+    const std::vector<Ptr<Object>>& GetAdopted() const;
     /** @return time between two rows of a peer */
     Time GetTickInterval() const;
     /** @return agreed heartbeat period */

@@ -173,7 +173,7 @@ SwimApplication::End()
 }
 
 void
-SwimApplication::Receive(Ptr<const Packet> packet, const InetSocketAddress& source)
+SwimApplication::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
 {
     const std::optional<SwimMessage> message = SwimHeader::Parse(packet);
     if (!message)
@@ -228,7 +228,7 @@ SwimApplication::Transmit(const SwimUpdate::Send& send)
 {
     Ptr<Packet> packet = Create<Packet>();
     packet->AddHeader(SwimHeader(send.message));
-    const uint32_t bytes = SendTo(packet, InetSocketAddress(m_network->AddressOf(send.to), m_port));
+    const uint32_t bytes = SendTo(packet, m_network->SocketAddressOf(send.to, m_port));
     m_txTrace(m_self, send.to, bytes);
 }
 

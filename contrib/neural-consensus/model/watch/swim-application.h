@@ -75,7 +75,7 @@ class SwimApplication : public DatagramProcess, public detection::SuspicionSourc
 
     void Begin() override;
     void End() override;
-    void Receive(Ptr<const Packet> packet, const InetSocketAddress& source) override;
+    void ReceiveFrom(Ptr<const Packet> packet, const Address& source) override;
 
     detection::SwimConfig MakeConfig() const;
     void OnTimer();

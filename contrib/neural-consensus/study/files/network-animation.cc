@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "network-animation.h"
 
+#include "model/net/host-id.h"
 #include "row-writer.h"
 
 #include "ns3/ipv4-l3-protocol.h"
 #include "ns3/simulator.h"
 
 #include <cmath>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -69,6 +71,11 @@ NetworkAnimation::NetworkAnimation(const std::string& path,
     : m_file(path),
       m_servers(topology.Servers().GetN())
 {
+    if (HostNetworkOf(topology.Host(1))->UsesIpv6())
+    {
+        throw std::invalid_argument("option --netanim: expected hosts with IPv4, or ns-3's own "
+                                    "AnimationInterface in its place");
+    }
     const uint32_t servers = topology.Servers().GetN();
     const uint32_t hosts = topology.HostCount();
     m_file.Stream() << "<anim ver=\"netanim-3.108\" filetype=\"animation\" >\n";

@@ -6,6 +6,9 @@
 #include "ns3/csma-net-device.h"
 #include "ns3/ethernet-header.h"
 #include "ns3/ethernet-link-channel.h"
+#include "ns3/host-network.h"
+#include "ns3/ipv4.h"
+#include "ns3/ipv6.h"
 #include "ns3/point-to-point-helper.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/simulator.h"
@@ -68,6 +71,40 @@ ForEachDevice(const ConsensusTopology& topology, Capture capture)
     }
 }
 
+/** Calls `write(packet, isSent)` for the packets of one version of IP on a device. */
+template <typename Ip, typename Write>
+void
+WatchIp(Ptr<NetDevice> device, Write write)
+{
+    const auto ip = device->GetNode()->GetObject<Ip>();
+    const int32_t own = ip ? ip->GetInterfaceForDevice(device) : -1;
+    const HostNetwork* host = PeekPointer(device->GetNode()->GetObject<HostNetwork>());
+    for (const bool isSent : {true, false})
+    {
+        const auto watch = [=](Ptr<const Packet> packet, Ptr<Ip>, uint32_t interface) {
+            if (static_cast<int32_t>(interface) == own && !host->IsDown())
+            {
+                write(packet, isSent);
+            }
+        };
+        if (own >= 0)
+        {
+            ip->TraceConnectWithoutContext(
+                isSent ? "Tx" : "Rx",
+                Callback<void, Ptr<const Packet>, Ptr<Ip>, uint32_t>(watch));
+        }
+    }
+}
+
+/** For devices that ns-3 has no captures of. Its helper for IP completes files only at exit. */
+template <typename Write>
+void
+WatchIpPackets(Ptr<NetDevice> device, Write write)
+{
+    WatchIp<Ipv4>(device, write);
+    WatchIp<Ipv6>(device, write);
+}
+
 void
 CapturePcap(Ptr<NetDevice> device, const std::string& file)
 {
@@ -93,6 +130,13 @@ CapturePcap(Ptr<NetDevice> device, const std::string& file)
         YansWifiPhyHelper().EnablePcap(file, device, false, true);
     }
 #endif
+    else
+    {
+        const auto pcap = PcapHelper().CreateFile(file, std::ios::out, PcapHelper::DLT_RAW);
+        WatchIpPackets(device, [pcap](Ptr<const Packet> packet, bool) {
+            pcap->Write(Simulator::Now(), packet);
+        });
+    }
 }
 
 void
@@ -120,6 +164,15 @@ PrintAscii(Ptr<NetDevice> device, const std::string& file)
         YansWifiPhyHelper().EnableAscii(file, device, true);
     }
 #endif
+    else
+    {
+        Packet::EnablePrinting();
+        const auto stream = AsciiTraceHelper().CreateFileStream(file);
+        WatchIpPackets(device, [stream](Ptr<const Packet> packet, bool isSent) {
+            *stream->GetStream() << (isSent ? "t " : "r ") << Simulator::Now().GetSeconds() << ' '
+                                 << *packet << std::endl;
+        });
+    }
 }
 
 } // namespace
@@ -165,8 +218,10 @@ void
 NetworkCaptures::EnableFlowMonitor(const ConsensusTopology& topology)
 {
     m_flowMonitorHelper = std::make_unique<FlowMonitorHelper>();
-    m_flowMonitor =
-        m_flowMonitorHelper->Install(NodeContainer(topology.Servers(), topology.Clients()));
+    for (uint32_t id = 1; id <= topology.HostCount(); ++id)
+    {
+        m_flowMonitor = m_flowMonitorHelper->Install(topology.Host(id));
+    }
 }
 
 void

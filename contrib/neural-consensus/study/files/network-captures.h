@@ -35,6 +35,7 @@ class NetworkCaptures
 
     /**
      * Captures every device of every host: pcap/server-1-0.pcap for server 1 and its first device.
+     * Of other devices than point-to-point, CSMA and Wi-Fi, it captures the IP packets.
      * @throws std::runtime_error if the folder can't be made
      */
     void EnablePcap(const ConsensusTopology& topology);

@@ -31,7 +31,8 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
         topology.servers = servers > 0 ? servers : count;
         return;
     }
-    const auto& known = TopologyNames();
+    std::vector<std::string> known = RegisteredTopologyNames();
+    known.insert(known.end(), TopologyNames().begin(), TopologyNames().end());
     if (std::find(known.begin(), known.end(), text) == known.end())
     {
         RefuseValue("topology", text, "one of " + codec::Join(known) + ", or a file");

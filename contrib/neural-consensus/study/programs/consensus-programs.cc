@@ -15,8 +15,17 @@ namespace ns3
 int
 ConsensusScenarioMain(int argc, char* argv[])
 {
+    return ConsensusScenarioMain(argc, argv, {});
+}
+
+int
+ConsensusScenarioMain(int argc,
+                      char* argv[],
+                      const std::function<void(const ApplicationContainer& servers)>& setUp)
+{
     return RunProgram("consensus-scenario", [&] {
-        const ScenarioOptions options = ParseScenarioOptions(argc, argv);
+        ScenarioOptions options = ParseScenarioOptions(argc, argv);
+        options.setUp = setUp;
         if (options.help)
         {
             std::cout << options.helpText;

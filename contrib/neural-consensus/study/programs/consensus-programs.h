@@ -2,10 +2,15 @@
 #ifndef CONSENSUS_PROGRAMS_H
 #define CONSENSUS_PROGRAMS_H
 
+#include "ns3/application-container.h"
+
+#include <functional>
+
 /**
  * @file
  * Programs of the project as functions, for a main() that first makes something of its own known,
- * as by detection::RegisterFailureDetector(). They are in the library neural-consensus-study.
+ * as by RegisterTopology() or detection::RegisterFailureDetector(). They are in the library
+ * neural-consensus-study.
  */
 namespace ns3
 {
@@ -17,6 +22,14 @@ namespace ns3
  * @return what main() returns
  */
 int ConsensusScenarioMain(int argc, char* argv[]);
+
+/**
+ * The same with an application of the user's on top.
+ * @param setUp is given the servers before the run, once detectors and faults are installed, too
+ */
+int ConsensusScenarioMain(int argc,
+                          char* argv[],
+                          const std::function<void(const ApplicationContainer& servers)>& setUp);
 
 /**
  * All that `replay-detectors` does.

@@ -13,7 +13,6 @@ RaftCluster::RaftCluster(const ScenarioOptions& options, const ConsensusTopology
 {
     RaftHelper raft;
     raft.SetServerAttribute("SocketFactory", SocketFactoryOf(options));
-    raft.SetServerAttribute("TagMessages", BooleanValue(options.Writes("raft-trace.ndjson")));
     if (options.evidence)
     {
         raft.EnableEvidence();
@@ -27,6 +26,11 @@ RaftCluster::RaftCluster(const ScenarioOptions& options, const ConsensusTopology
     InstallClients(options, topology);
     m_operator = std::make_unique<RaftOperator>(m_servers, options.operations);
     m_servers.Start(topology.WarmUp());
+}
+
+RaftCluster::RaftCluster(const ScenarioOptions& options)
+    : m_options(options)
+{
 }
 
 void
@@ -45,6 +49,7 @@ RaftCluster::Watch()
         auto server = DynamicCast<RaftApplication>(*at);
         if (m_trace)
         {
+            server->SetAttribute("TagMessages", BooleanValue(true));
             m_trace->Watch(server);
         }
         if (m_invariants)
@@ -66,7 +71,7 @@ RaftCluster::Commit()
 ScenarioCluster::Operations
 RaftCluster::GetOperations() const
 {
-    return m_operator->GetOperations();
+    return m_operator ? m_operator->GetOperations() : Operations();
 }
 
 } // namespace ns3

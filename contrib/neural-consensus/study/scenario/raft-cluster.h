@@ -15,6 +15,8 @@ class RaftCluster : public ScenarioCluster
 {
   public:
     RaftCluster(const ScenarioOptions& options, const ConsensusTopology& topology);
+    /** Installs nothing, for Take(). */
+    explicit RaftCluster(const ScenarioOptions& options);
 
     void Watch() override;
     void Commit() override;

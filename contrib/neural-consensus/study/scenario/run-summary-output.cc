@@ -239,6 +239,10 @@ RunSummary::WriteJson(std::ostream& out,
         }
     }
     summary["network"] = DescribeNetwork(network);
+    if (network.IsAdopted())
+    {
+        summary["network"]["partitions"] = m_log.faults.size() - m_faults.size();
+    }
     if (options.areReal)
     {
         summary["system"] = options.protocol;
@@ -373,6 +377,11 @@ RunSummary::Print(std::ostream& out,
             out << "Clients lose " << std::lround(clients["lost_s_per_hour"].get<double>())
                 << " s an hour\n";
         }
+    }
+    if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
+    {
+        out << "Network: " << partitions << (partitions == 1 ? " partition" : " partitions")
+            << " that no fault injected, in which servers had no path to each other\n";
     }
     if (!m_record.lateness.empty())
     {

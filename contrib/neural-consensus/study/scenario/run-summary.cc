@@ -111,7 +111,10 @@ RunSummary::RunSummary(const RunRecord& record,
 {
     for (const auto& fault : m_log.faults)
     {
-        JudgeFault(fault);
+        if (!fault.ofNetwork)
+        {
+            JudgeFault(fault);
+        }
     }
     for (const auto& detector : m_qos.GetDetectors())
     {

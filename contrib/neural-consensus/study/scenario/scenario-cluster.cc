@@ -21,6 +21,11 @@ std::unique_ptr<ScenarioCluster>
 ScenarioCluster::Install(const ScenarioOptions& options, const ConsensusTopology& topology)
 {
 #ifdef NC_REAL_SERVERS
+    if (options.areReal && topology.IsAdopted())
+    {
+        throw std::invalid_argument("option --servers: expected raft or tendermint on topology " +
+                                    topology.Name() + ", since real servers need a built-in one");
+    }
     if (options.areReal)
     {
         return std::make_unique<RealCluster>(options, topology);
@@ -31,6 +36,25 @@ ScenarioCluster::Install(const ScenarioOptions& options, const ConsensusTopology
         return std::make_unique<TendermintCluster>(options, topology);
     }
     return std::make_unique<RaftCluster>(options, topology);
+}
+
+std::unique_ptr<ScenarioCluster>
+ScenarioCluster::Take(const ScenarioOptions& options,
+                      const ApplicationContainer& servers,
+                      const ApplicationContainer& clients)
+{
+    std::unique_ptr<ScenarioCluster> cluster;
+    if (options.protocol == "tendermint")
+    {
+        cluster = std::make_unique<TendermintCluster>(options);
+    }
+    else
+    {
+        cluster = std::make_unique<RaftCluster>(options);
+    }
+    cluster->m_servers = servers;
+    cluster->m_clients = clients;
+    return cluster;
 }
 
 const ApplicationContainer&

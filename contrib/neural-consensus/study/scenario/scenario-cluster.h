@@ -30,6 +30,11 @@ class ScenarioCluster
     static std::unique_ptr<ScenarioCluster> Install(const ScenarioOptions& options,
                                                     const ConsensusTopology& topology);
 
+    /** Takes the servers and clients that the user's program has installed. */
+    static std::unique_ptr<ScenarioCluster> Take(const ScenarioOptions& options,
+                                                 const ApplicationContainer& servers,
+                                                 const ApplicationContainer& clients);
+
     virtual ~ScenarioCluster() = default;
 
     ScenarioCluster(const ScenarioCluster&) = delete;

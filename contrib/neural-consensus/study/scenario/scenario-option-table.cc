@@ -101,6 +101,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
 #endif
     servers += "or the file of an adapter (doc/real-servers.md)";
 
+    const std::vector<std::string> own = RegisteredTopologyNames();
+    const std::string topologies = (own.empty() ? "" : codec::Join(own) + ", ") + TOPOLOGY_HELP;
+
     po::options_description all;
     AddGroup(all,
              "General",
@@ -121,7 +124,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     AddGroup(
         all,
         "Network",
-        {{"topology", Text(raw.topology, "NAME|FILE", "lan"), TOPOLOGY_HELP},
+        {{"topology",
+          Text(raw.topology, "NAME|FILE", own.empty() ? "lan" : own[0].c_str()),
+          topologies.c_str()},
          {"random-network",
           Switch(options.topology.random),
           "draw what the options leave open (delays, jitter, loss, rates, places) from the "

@@ -13,6 +13,7 @@
 #include "study/options/program.h"
 #include "study/options/stack-value.h"
 #include "study/options/topology-value.h"
+#include "topology/registered-topologies.h"
 #include "topology/topology-file.h"
 
 #include "ns3/fault-plan.h"
@@ -324,7 +325,45 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
 }
 
-/** Adds the files that a run writes without being asked, or for others. */
+/** @return the option that needs ns-3's own stack, empty if none does */
+std::string
+WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
+{
+    for (const RunFile& file : RunFiles())
+    {
+        if (file.showsPackets && options.Writes(file.name))
+        {
+            return std::string("--") + file.option;
+        }
+    }
+    return options.areReal              ? "--servers=" + raw.servers
+           : options.transport != "udp" ? "--transport=" + options.transport
+                                        : "";
+}
+
+/** What the program sets by itself, and what to use instead. */
+const std::map<std::string, std::string>&
+OwnAttributes()
+{
+    static const std::map<std::string, std::string> own = {
+        {"--ns3::RaftApplication::ServerId", "servers are 1 to --nodes"},
+        {"--ns3::RaftApplication::SocketFactory", "use --transport"},
+        {"--ns3::RaftApplication::TagMessages", "use --raft-trace"},
+        {"--ns3::TendermintApplication::ServerId", "validators are 1 to --nodes"},
+        {"--ns3::TendermintApplication::SocketFactory", "use --transport"},
+        {"--ns3::TendermintApplication::BlockSize", "use --block-size"},
+        {"--ns3::TendermintApplication::CommitDelay", "use --commit-delay"},
+        {"--ns3::TendermintApplication::Evidence", "use --evidence"},
+        {"--ns3::RaftClientApplication::SocketFactory", "use --transport"},
+        {"--ns3::RaftClientApplication::Rate", "use --request-rate"},
+        {"--ns3::RaftClientApplication::ShiftInterval", "use --load-shift"},
+        {"--ns3::FaultInjector::TimeCompression", "use --time-compression"},
+        {"--ns3::FaultInjector::StartJitter", "it is ns3::HeartbeatMonitor::Interval"}};
+    return own;
+}
+
+} // namespace
+
 void
 ChooseFiles(ScenarioOptions& options)
 {
@@ -369,45 +408,6 @@ ChooseFiles(ScenarioOptions& options)
         options.files.erase("raft-trace.ndjson");
     }
 }
-
-/** @return the option that needs ns-3's own stack, empty if none does */
-std::string
-WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
-{
-    for (const RunFile& file : RunFiles())
-    {
-        if (file.showsPackets && options.Writes(file.name))
-        {
-            return std::string("--") + file.option;
-        }
-    }
-    return options.areReal              ? "--servers=" + raw.servers
-           : options.transport != "udp" ? "--transport=" + options.transport
-                                        : "";
-}
-
-/** What the program sets by itself, and what to use instead. */
-const std::map<std::string, std::string>&
-OwnAttributes()
-{
-    static const std::map<std::string, std::string> own = {
-        {"--ns3::RaftApplication::ServerId", "servers are 1 to --nodes"},
-        {"--ns3::RaftApplication::SocketFactory", "use --transport"},
-        {"--ns3::RaftApplication::TagMessages", "use --raft-trace"},
-        {"--ns3::TendermintApplication::ServerId", "validators are 1 to --nodes"},
-        {"--ns3::TendermintApplication::SocketFactory", "use --transport"},
-        {"--ns3::TendermintApplication::BlockSize", "use --block-size"},
-        {"--ns3::TendermintApplication::CommitDelay", "use --commit-delay"},
-        {"--ns3::TendermintApplication::Evidence", "use --evidence"},
-        {"--ns3::RaftClientApplication::SocketFactory", "use --transport"},
-        {"--ns3::RaftClientApplication::Rate", "use --request-rate"},
-        {"--ns3::RaftClientApplication::ShiftInterval", "use --load-shift"},
-        {"--ns3::FaultInjector::TimeCompression", "use --time-compression"},
-        {"--ns3::FaultInjector::StartJitter", "it is ns3::HeartbeatMonitor::Interval"}};
-    return own;
-}
-
-} // namespace
 
 ScenarioOptions
 ParseScenarioOptions(int argc, char* argv[])
@@ -480,6 +480,10 @@ ParseScenarioOptions(int argc, char* argv[])
     }
     ChooseFiles(options);
     ReadStackValue(raw.stack, WhatNeedsIp(raw, options), unknown, options.topology);
+    if (IsRegisteredTopology(raw.topology)) // which consensus-scenario does not have
+    {
+        options.command = std::filesystem::path(argv[0]).filename();
+    }
     RecordOptions(description, values, unknown, options);
     return options;
 }

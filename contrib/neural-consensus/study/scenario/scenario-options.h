@@ -7,10 +7,12 @@
 #include "scenario-stalls.h"
 #include "study/options/detector-options.h"
 
+#include "ns3/application-container.h"
 #include "ns3/consensus-topology.h"
 #include "ns3/neural-types.h"
 #include "ns3/nstime.h"
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -61,6 +63,8 @@ struct ScenarioOptions
     bool quiet{false};               //!< no progress and no table
     bool help{false};                //!< only print `helpText`
     std::string helpText;            //!< all options, as help or as an INI file
+    /** Adds what is the user's to the servers, once they are installed; may be empty. */
+    std::function<void(const ApplicationContainer& servers)> setUp;
 
     /** @return whether the run writes a file */
     bool Writes(const std::string& file) const
@@ -83,6 +87,9 @@ struct ScenarioOptions
  * @throws std::exception with one line that names the option and what was expected
  */
 ScenarioOptions ParseScenarioOptions(int argc, char* argv[]);
+
+/** Adds the files that a run writes without being asked, or for the sake of others. */
+void ChooseFiles(ScenarioOptions& options);
 
 } // namespace ns3
 

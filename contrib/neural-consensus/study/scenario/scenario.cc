@@ -1,25 +1,17 @@
 #include "scenario.h"
 
+#include "cluster-observation.h"
 #include "live-oracle.h"
 #include "model/faults/random-plan.h"
 #include "model/host/nanos.h"
-#include "model/neural/shipped-file.h"
 #include "node-spread.h"
 #include "run-progress.h"
-#include "run-qos.h"
-#include "run-summary.h"
+#include "run-results.h"
 #include "scenario-cluster.h"
 #include "scenario-observation.h"
 #include "scenario-streams.h"
 #include "soon-first-scheduler.h"
-#include "study/files/network-animation.h"
-#include "study/files/network-captures.h"
-#include "study/files/replication-trace.h"
-#include "study/files/run-folder.h"
-#include "study/files/run-recorder.h"
-#include "study/report/report-page.h"
 
-#include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/fault-injector-helper.h"
 #include "ns3/global-value.h"
@@ -31,11 +23,9 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
-#include <cmath>
 #include <iostream>
 #include <map>
 #include <memory>
-#include <sstream>
 #include <string>
 
 namespace ns3
@@ -60,53 +50,43 @@ ChooseScheduler()
 class Scenario
 {
   public:
-    /** @param folder that takes the run's files; null without any */
-    Scenario(const ScenarioOptions& options, const RunFolder* folder);
+    /** @param results that have the options, and record the run */
+    explicit Scenario(RunResults& results);
 
-    /** @return the closing table */
-    std::string Run();
+    void Run();
 
   private:
     void RefuseSharedPort() const;
     faults::RandomPlanOptions RandomPlanSettings() const;
     void BuildFaults();
-    faults::LabelOptions LabelSettings() const;
     void DriveElections();
-    Time PairNoise() const;
-    void Record();
-    void CapturePackets();
-    std::string Finish();
-    void WriteFiles(const RunQos& qos, const RunSummary& summary);
 
     const ScenarioOptions& m_options;
-    const RunFolder* m_folder;
     ConsensusTopology m_topology;
-    NetworkCaptures m_captures;
-    std::unique_ptr<ScenarioCluster> m_cluster;
-    std::unique_ptr<ScenarioObservation> m_observation;
+    std::unique_ptr<ScenarioCluster> m_cluster; //!< until the results take it
+    std::unique_ptr<ClusterObservation> m_observation;
     Ptr<FaultInjector> m_injector;
     std::unique_ptr<LiveOracle> m_oracle; //!< where it drives elections
-    std::unique_ptr<RunRecorder> m_recorder;
-    std::unique_ptr<NetworkAnimation> m_animation;   //!< where it was asked for
-    std::unique_ptr<ReplicationTrace> m_replication; //!< where it was asked for
 };
 
-Scenario::Scenario(const ScenarioOptions& options, const RunFolder* folder)
-    : m_options(options),
-      m_folder(folder),
-      m_topology(BuildTopology(options.topology)),
-      m_captures(options.out)
+Scenario::Scenario(RunResults& results)
+    : m_options(results.Options()),
+      m_topology(BuildTopology(m_options.topology))
 {
-    m_topology.AssignStreams(NETWORK_STREAMS);
-    SpreadNodes(m_topology.Servers(), options.nodeSpread, NODE_STREAM);
-    m_cluster = ScenarioCluster::Install(options, m_topology);
-    InstallStalls(options.stalls, m_topology.Servers(), options.duration);
-    m_observation = std::make_unique<ScenarioObservation>(options, m_topology);
+    m_topology.AssignStreams(m_topology.IsAdopted() ? ADOPTED_STREAMS : NETWORK_STREAMS);
+    SpreadNodes(m_topology.Servers(), m_options.nodeSpread, NODE_STREAM);
+    m_cluster = ScenarioCluster::Install(m_options, m_topology);
+    InstallStalls(m_options.stalls, m_topology.Servers(), m_options.duration);
+    InstallObservation(m_options, m_topology);
+    m_observation = std::make_unique<ClusterObservation>(m_topology.Servers());
     RefuseSharedPort();
     BuildFaults();
     DriveElections();
-    Record();
-    CapturePackets();
+    if (m_options.setUp)
+    {
+        m_options.setUp(m_cluster->Servers());
+    }
+    results.Watch(m_topology, std::move(m_cluster));
 }
 
 void
@@ -128,15 +108,6 @@ Scenario::RefuseSharedPort() const
                                         std::to_string(port) + ": expected different ports");
         }
     }
-}
-
-/** @return standard deviation of the gaps between arrivals of a healthy pair */
-Time
-Scenario::PairNoise() const
-{
-    // A gap lies between two heartbeats, each sent and delayed by itself: uniform and log-normal.
-    return Seconds(std::hypot(m_observation->SendingJitter().GetSeconds() * std::sqrt(2.0 / 3),
-                              m_topology.Jitter().GetSeconds() * std::sqrt(2.0)));
 }
 
 faults::RandomPlanOptions
@@ -163,7 +134,7 @@ Scenario::RandomPlanSettings() const
         }
     }
     settings.heartbeatPeriod = ToNanos(m_observation->Period());
-    settings.noise = ToNanos(PairNoise());
+    settings.noise = ToNanos(m_observation->PairNoise(m_topology.Jitter()));
     settings.loss = m_topology.Loss();
     settings.timeCompression = m_options.timeCompression;
     return settings;
@@ -187,17 +158,6 @@ Scenario::BuildFaults()
     m_injector = faults.Install(m_topology.Servers(), std::move(plan), FAULT_STREAMS);
 }
 
-faults::LabelOptions
-Scenario::LabelSettings() const
-{
-    faults::LabelOptions settings;
-    settings.servers = m_options.topology.servers;
-    settings.heartbeatPeriod = ToNanos(m_observation->Period());
-    settings.pathLatency = ToNanos(m_topology.PathLatency());
-    settings.delayNoise = ToNanos(PairNoise());
-    return settings;
-}
-
 void
 Scenario::DriveElections()
 {
@@ -207,88 +167,20 @@ Scenario::DriveElections()
     }
     if (m_options.actOn->detector == "oracle")
     {
-        m_oracle = std::make_unique<LiveOracle>(m_injector, LabelSettings());
+        m_oracle =
+            std::make_unique<LiveOracle>(m_injector, LabelSettings(m_topology, *m_observation));
     }
+    const auto asked =
+        std::find_if(m_options.detectors.begin(),
+                     m_options.detectors.end(),
+                     [this](const auto& each) { return each.text == m_options.actOn->detector; });
     for (uint32_t id = 1; id <= m_cluster->Servers().GetN(); ++id)
     {
-        m_cluster->ActOn(id,
-                         m_oracle ? m_oracle->At(id)
-                                  : m_observation->Source(id, m_options.actOn->detector));
+        m_cluster->ActOn(id, m_oracle ? m_oracle->At(id) : m_observation->Source(id, asked->label));
     }
 }
 
 void
-Scenario::Record()
-{
-    RunRecorder::Files files;
-    files.folder = m_options.out;
-    files.names.insert(m_options.files.begin(), m_options.files.end());
-    files.profile = m_options.profile;
-    files.keepsOperations = m_options.Writes("history.ndjson");
-    files.watch = [quiet = m_options.quiet](const char* name) {
-        return WatchPass(quiet, std::string("writing ") + name);
-    };
-    m_recorder = std::make_unique<RunRecorder>(files, m_topology.WarmUp());
-    if (m_options.Writes("replication.csv"))
-    {
-        m_replication = std::make_unique<ReplicationTrace>(m_options.out + "/replication.csv");
-    }
-    if (m_options.protocol == "tendermint")
-    {
-        m_recorder->WatchVotes(m_options.powers);
-    }
-    for (auto at = m_cluster->Servers().Begin(); at != m_cluster->Servers().End(); ++at)
-    {
-        m_recorder->WatchServer(DynamicCast<ConsensusServer>(*at));
-        if (m_replication)
-        {
-            m_replication->WatchServer(*at);
-        }
-    }
-    for (auto at = m_cluster->Clients().Begin(); at != m_cluster->Clients().End(); ++at)
-    {
-        m_recorder->WatchClient(*at);
-        if (m_replication)
-        {
-            m_replication->WatchClient(*at);
-        }
-    }
-    if (m_options.areReal)
-    {
-        m_recorder->WatchLateness(m_topology.Servers());
-    }
-    m_cluster->Watch();
-    m_observation->Watch(*m_recorder);
-}
-
-void
-Scenario::CapturePackets()
-{
-    if (m_options.Writes("pcap/"))
-    {
-        m_captures.EnablePcap(m_topology);
-    }
-    if (m_options.Writes("ascii/"))
-    {
-        m_captures.EnableAscii(m_topology);
-    }
-    if (m_options.Writes("flowmon.xml"))
-    {
-        m_captures.EnableFlowMonitor(m_topology);
-    }
-    if (m_options.Writes("netanim.xml"))
-    {
-        m_animation = std::make_unique<NetworkAnimation>(m_options.out + "/netanim.xml",
-                                                         m_topology,
-                                                         m_injector);
-        for (auto at = m_cluster->Servers().Begin(); at != m_cluster->Servers().End(); ++at)
-        {
-            m_animation->WatchServer(DynamicCast<ConsensusServer>(*at));
-        }
-    }
-}
-
-std::string
 Scenario::Run()
 {
     for (const faults::FaultSpec& fault : m_options.faults)
@@ -314,137 +206,29 @@ Scenario::Run()
     }
     Simulator::Stop(m_options.duration);
     Simulator::Run();
-    progress.reset();
-    return Finish();
-}
-
-std::string
-Scenario::Finish()
-{
-    m_cluster->FinishClients();
-    m_observation->WarnOfUnfamiliarCluster(std::cerr);
-    const faults::FaultLog& log = m_injector->GetLog();
-    const Time latency = m_topology.PathLatency();
-    const Time period = m_observation->Period();
-    const RunRecord& record = m_recorder->GetRecord();
-    const RunQos qos(record,
-                     log,
-                     m_observation->Pairs(),
-                     m_observation->Labels(),
-                     {m_topology.WarmUp(), m_options.duration, latency + period});
-    std::vector<std::string> classifiers;
-    for (const DetectorRequest& detector : m_options.detectors)
-    {
-        if (ReportsClasses(detector))
-        {
-            classifiers.push_back(detector.label);
-        }
-    }
-    RunSummary summary(record,
-                       log,
-                       qos,
-                       std::move(classifiers),
-                       m_options.voters.value_or(m_options.topology.servers));
-    summary.SetDeciders(m_observation->Deciders());
-    if (!m_options.out.empty())
-    {
-        WriteFiles(qos, summary);
-    }
-    std::ostringstream table;
-    summary.Print(table, m_options.protocol, m_cluster->GetOperations(), !m_options.stalls.empty());
-    return table.str();
-}
-
-void
-Scenario::WriteFiles(const RunQos& qos, const RunSummary& summary)
-{
-    const faults::FaultLog& log = m_injector->GetLog();
-    const faults::FaultLabeller labels(log, LabelSettings());
-    TimeValue tick;
-    CreateObject<NeuralObserver>()->GetAttribute("TickInterval", tick);
-    m_recorder->Commit(log, labels, tick.Get(), m_observation->Pairs(), m_options.duration);
-    if (!m_options.detectors.empty())
-    {
-        qos.Write(m_options.out + "/qos.csv", m_options.detectors);
-        qos.WriteMistakes(m_options.out + "/mistakes.csv");
-    }
-    if (m_options.Writes("pauses.csv"))
-    {
-        WritePauses(m_options.out + "/pauses.csv", m_topology.Servers(), m_options.duration);
-    }
-    m_cluster->Commit();
-    if (m_replication)
-    {
-        m_replication->Commit();
-    }
-    m_captures.WriteFlowMonitor();
-    if (m_animation)
-    {
-        m_animation->Commit();
-    }
-    const std::vector<std::string> files = m_folder->List();
-    AtomicFile file(m_options.out + "/summary.json");
-    summary.WriteJson(file.Stream(), m_options, m_topology, m_cluster->GetOperations(), files);
-    file.Commit();
 }
 
 } // namespace
 
 void
-RunScenario(const ScenarioOptions& given)
+RunScenario(const ScenarioOptions& options)
 {
-    ScenarioOptions options = given;
-    const bool hasReport = options.Writes("report.html");
-    const bool hasCaptures = options.Writes("pcap/");
-    if (hasReport)
-    {
-        CheckReportParts();
-    }
-    std::unique_ptr<RunFolder> folder;
-    if (!given.out.empty())
-    {
-        folder = std::make_unique<RunFolder>(given.out, given.files, given.inputs);
-        options.out = folder->Unfinished();
-    }
+    RunResults results(options);
     if (options.areReal)
     {
         GlobalValue::Bind("SimulatorImplementationType", StringValue("ns3::RealtimeSimulatorImpl"));
     }
-    if (hasCaptures)
-    {
-        GlobalValue::Bind("ChecksumEnabled",
-                          BooleanValue(true)); // or Wireshark calls packets wrong
-    }
     ChooseScheduler();
-    const std::string table = Scenario(options, folder.get()).Run();
-    if (folder)
+    {
+        Scenario scenario(results);
+        scenario.Run();
+        results.Finish();
+    }
+    if (!options.out.empty())
     {
         Simulator::Destroy(); // whereupon ns-3 completes captures
-        if (hasCaptures || options.Writes("ascii/"))
-        {
-            RequireSpace(options.out);
-        }
-        if (hasReport)
-        {
-            WriteReportOf(options.out, given.out, options.out + "/report.html", options.quiet);
-        }
-        folder->Commit();
     }
-    if (options.quiet)
-    {
-        return;
-    }
-    std::cout << table;
-    if (hasCaptures)
-    {
-        std::cout << "\nCaptures with their messages: wireshark -X lua_script:"
-                  << neural::ShippedFile("wireshark/neural-consensus.lua") << ' ' << given.out
-                  << "/pcap/server-1-0.pcap" << std::endl;
-    }
-    if (hasReport)
-    {
-        std::cout << "\nReport for the browser: " << given.out << "/report.html" << std::endl;
-    }
+    results.Publish();
 }
 
 } // namespace ns3

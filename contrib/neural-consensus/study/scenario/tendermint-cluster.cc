@@ -31,6 +31,11 @@ TendermintCluster::TendermintCluster(const ScenarioOptions& options,
     m_servers.Start(topology.WarmUp());
 }
 
+TendermintCluster::TendermintCluster(const ScenarioOptions& options)
+    : m_options(options)
+{
+}
+
 void
 TendermintCluster::Watch()
 {

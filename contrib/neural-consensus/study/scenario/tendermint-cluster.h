@@ -15,6 +15,8 @@ class TendermintCluster : public ScenarioCluster
 {
   public:
     TendermintCluster(const ScenarioOptions& options, const ConsensusTopology& topology);
+    /** Installs nothing, for Take(). */
+    explicit TendermintCluster(const ScenarioOptions& options);
 
     void Watch() override;
     void Commit() override;

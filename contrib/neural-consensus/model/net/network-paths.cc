@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: MIT
+#include "network-paths.h"
+
+#include "ns3/boolean.h"
+#include "ns3/channel.h"
+#include "ns3/ipv4-interface.h"
+#include "ns3/ipv4-l3-protocol.h"
+#include "ns3/ipv4-list-routing.h"
+#include "ns3/ipv4-route.h"
+#include "ns3/ipv6-list-routing.h"
+#include "ns3/ipv6-route.h"
+#include "ns3/node-list.h"
+
+#include <algorithm>
+#include <string>
+
+namespace ns3
+{
+
+namespace
+{
+
+/// ns-3's default time to live.
+constexpr uint32_t MOST_HOPS = 64;
+
+/** @return whether a routing protocol answers from a table, without any effect on the simulation */
+template <typename List, typename Protocol>
+bool
+IsTable(Ptr<Protocol> protocol)
+{
+    if (const auto list = DynamicCast<List>(protocol))
+    {
+        int16_t priority = 0;
+        for (uint32_t i = 0; i < list->GetNRoutingProtocols(); ++i)
+        {
+            if (!IsTable<List>(list->GetRoutingProtocol(i, priority)))
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+    static const std::set<std::string> tables{"ns3::HostRouting",
+                                              "ns3::Ipv4GlobalRouting",
+                                              "ns3::Ipv4StaticRouting",
+                                              "ns3::Ipv6StaticRouting",
+                                              "ns3::olsr::RoutingProtocol",
+                                              "ns3::Rip",
+                                              "ns3::RipNg"};
+    BooleanValue draws(false);
+    return protocol && tables.count(protocol->GetInstanceTypeId().GetName()) > 0 &&
+           !(protocol->GetAttributeFailSafe("RandomEcmpRouting", draws) && draws.Get());
+}
+
+template <typename Header, typename Ip, typename Protocol>
+std::pair<Ptr<NetDevice>, Address>
+AskTable(Protocol& table, Ptr<Packet> probe, const Address& destination)
+{
+    Header header;
+    header.SetDestination(Ip::ConvertFrom(destination));
+    Socket::SocketErrno error = Socket::ERROR_NOTERROR;
+    const auto route = table.RouteOutput(probe, header, nullptr, error);
+    if (!route)
+    {
+        return {};
+    }
+    return {route->GetOutputDevice(),
+            route->GetGateway().IsAny() ? destination : Address(route->GetGateway())};
+}
+
+} // namespace
+
+NetworkPaths::NetworkPaths()
+    : m_probe(Create<Packet>())
+{
+    Survey();
+}
+
+void
+NetworkPaths::Survey()
+{
+    m_ports.clear();
+    m_routers.clear();
+    m_portAt.clear();
+    m_subnets.clear();
+    std::for_each(NodeList::Begin(), NodeList::End(), [this](Ptr<Node> node) { AddRouter(node); });
+    for (Port& port : m_ports)
+    {
+        const Ptr<Channel> wire = port.device->GetChannel();
+        if (!port.device->IsPointToPoint() || !wire || wire->GetNDevices() != 2)
+        {
+            continue;
+        }
+        const Ptr<NetDevice> far = wire->GetDevice(wire->GetDevice(0) == port.device ? 1 : 0);
+        for (const Port* other : m_routers[far->GetNode()->GetId()].ports)
+        {
+            port.peer = other->device == far && !other->ipv4 == !port.ipv4 ? other : port.peer;
+        }
+    }
+}
+
+void
+NetworkPaths::AddRouter(Ptr<Node> node)
+{
+    Router& router = m_routers[node->GetId()];
+    router.host = node->GetObject<HostNetwork>();
+    for (const NodeAddress& address : AddressesOf(node))
+    {
+        Port& port = m_ports.emplace_back(Port{address, &router, nullptr, nullptr});
+        if (const auto ipv4 = DynamicCast<Ipv4L3Protocol>(port.ipv4))
+        {
+            port.neighbours = ipv4->GetInterface(port.interface)->GetArpCache();
+        }
+        if (port.ipv4 && IsTable<Ipv4ListRouting>(port.ipv4->GetRoutingProtocol()))
+        {
+            router.table4 = port.ipv4->GetRoutingProtocol();
+        }
+        if (port.ipv6 && IsTable<Ipv6ListRouting>(port.ipv6->GetRoutingProtocol()))
+        {
+            router.table6 = port.ipv6->GetRoutingProtocol();
+        }
+        router.ports.push_back(&port);
+        m_portAt[port.address] = &port;
+        if (!port.isLinkLocal)
+        {
+            m_subnets[port.subnet].push_back(&port);
+        }
+    }
+}
+
+void
+NetworkPaths::Refresh()
+{
+    m_radios.Refresh();
+    for (auto& [id, router] : m_routers)
+    {
+        router.reached.clear();
+    }
+}
+
+bool
+NetworkPaths::HasPath(HostNetwork& from, uint32_t to)
+{
+    const Address destination = from.IpAddressOf(to);
+    if (m_portAt.count(destination) == 0)
+    {
+        Survey(); // addresses have changed
+    }
+    const auto target = m_portAt.find(destination);
+    Router* at = &m_routers[from.GetObject<Node>()->GetId()];
+    for (uint32_t hops = 0; target != m_portAt.end() && hops < MOST_HOPS; ++hops)
+    {
+        if (from.UsesIpv6() ? !at->table6 : !at->table4)
+        {
+            return Search(*at).count(target->second->router) > 0;
+        }
+        const Hop hop = LookUp(*at, destination);
+        const auto out = std::find_if(at->ports.begin(), at->ports.end(), [&](const Port* port) {
+            return port->device == hop.device && !port->ipv4 == from.UsesIpv6();
+        });
+        const auto next = m_portAt.find(hop.next);
+        if (out == at->ports.end() || (!(*out)->peer && next == m_portAt.end()))
+        {
+            return false;
+        }
+        const Port& in = (*out)->peer ? *(*out)->peer : *next->second;
+        const bool isThere = in.router == target->second->router;
+        if (!Works(**out, in) || (!isThere && !in.IsForwarding()))
+        {
+            return false;
+        }
+        if (isThere)
+        {
+            return true;
+        }
+        at = in.router;
+    }
+    return false;
+}
+
+NetworkPaths::Hop
+NetworkPaths::LookUp(const Router& router, const Address& destination) const
+{
+    const auto [device, next] =
+        Ipv4Address::IsMatchingType(destination)
+            ? AskTable<Ipv4Header, Ipv4Address>(*PeekPointer(router.table4), m_probe, destination)
+            : AskTable<Ipv6Header, Ipv6Address>(*PeekPointer(router.table6), m_probe, destination);
+    return {device, next};
+}
+
+bool
+NetworkPaths::Works(const Port& from, const Port& to) const
+{
+    if (!from.IsUp() || !to.IsUp() || (to.router->host && to.router->host->IsDown()))
+    {
+        return false;
+    }
+    // ARP gives a neighbour up that has not answered, by default for 100 s.
+    ArpCache::Entry* known = from.neighbours && to.ipv4
+                                 ? from.neighbours->Lookup(Ipv4Address::ConvertFrom(to.address))
+                                 : nullptr;
+    return !(known && known->IsDead() && !known->IsExpired()) &&
+           m_radios.Reaches(PeekPointer(from.device), PeekPointer(to.device));
+}
+
+const std::set<const NetworkPaths::Router*>&
+NetworkPaths::Search(Router& start) const
+{
+    std::vector<const Router*> open;
+    if (start.reached.insert(&start).second)
+    {
+        open.push_back(&start);
+    }
+    while (!open.empty())
+    {
+        const Router* router = open.back();
+        open.pop_back();
+        for (const Port* out : router->ports)
+        {
+            if (out->isLinkLocal)
+            {
+                continue;
+            }
+            for (const Port* in : m_subnets.at(out->subnet))
+            {
+                if (start.reached.count(in->router) == 0 && Works(*out, *in))
+                {
+                    start.reached.insert(in->router);
+                    if (in->IsForwarding())
+                    {
+                        open.push_back(in->router);
+                    }
+                }
+            }
+        }
+    }
+    return start.reached;
+}
+
+} // namespace ns3

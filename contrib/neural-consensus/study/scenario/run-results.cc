@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: MIT
+#include "run-results.h"
+
+#include "cluster-observation.h"
+#include "delay-meter.h"
+#include "model/faults/partition-watch.h"
+#include "model/host/nanos.h"
+#include "model/neural/shipped-file.h"
+#include "run-progress.h"
+#include "run-qos.h"
+#include "run-summary.h"
+#include "study/files/network-animation.h"
+#include "study/files/network-captures.h"
+#include "study/files/replication-trace.h"
+#include "study/files/run-recorder.h"
+#include "study/report/report-page.h"
+
+#include "ns3/boolean.h"
+#include "ns3/fault-injector-helper.h"
+#include "ns3/global-value.h"
+
+#include <iostream>
+#include <optional>
+#include <sstream>
+#include <utility>
+
+namespace ns3
+{
+
+faults::LabelOptions
+LabelSettings(const ConsensusTopology& topology, const ClusterObservation& observation)
+{
+    faults::LabelOptions settings;
+    settings.servers = topology.Servers().GetN();
+    settings.heartbeatPeriod = ToNanos(observation.Period());
+    settings.pathLatency = ToNanos(topology.PathLatency());
+    settings.delayNoise = ToNanos(observation.PairNoise(topology.Jitter()));
+    return settings;
+}
+
+/** All that listens to the simulation. */
+class RunResults::Recording
+{
+  public:
+    /** @param folder that takes the run's files; null without any */
+    Recording(const ScenarioOptions& options,
+              const RunFolder* folder,
+              const ConsensusTopology& topology,
+              std::unique_ptr<ScenarioCluster> cluster);
+
+    /** @return the closing table */
+    std::string Finish();
+
+  private:
+    void Record();
+    void CapturePackets();
+    void WriteFiles(const faults::FaultLog& log, const RunQos& qos, const RunSummary& summary);
+
+    const ScenarioOptions& m_options;
+    const RunFolder* m_folder;
+    ConsensusTopology m_topology;
+    NetworkCaptures m_captures;
+    std::unique_ptr<ScenarioCluster> m_cluster;
+    ClusterObservation m_observation;
+    Ptr<FaultInjector> m_injector;
+    Ptr<PartitionWatch> m_partitions;    //!< of an adopted network
+    std::unique_ptr<DelayMeter> m_meter; //!< where its delay is not known
+    std::unique_ptr<RunRecorder> m_recorder;
+    std::unique_ptr<NetworkAnimation> m_animation;   //!< where it was asked for
+    std::unique_ptr<ReplicationTrace> m_replication; //!< where it was asked for
+};
+
+RunResults::Recording::Recording(const ScenarioOptions& options,
+                                 const RunFolder* folder,
+                                 const ConsensusTopology& topology,
+                                 std::unique_ptr<ScenarioCluster> cluster)
+    : m_options(options),
+      m_folder(folder),
+      m_topology(topology),
+      m_captures(options.out),
+      m_cluster(std::move(cluster)),
+      m_observation(topology.Servers()),
+      m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
+{
+    if (topology.IsAdopted())
+    {
+        m_partitions = CreateObject<PartitionWatch>();
+        m_partitions->Start(topology.Servers(), topology.WarmUp());
+    }
+    if (!topology.HasKnownDelay())
+    {
+        m_meter = std::make_unique<DelayMeter>(m_observation.Monitors(), m_injector);
+    }
+    Record();
+    CapturePackets();
+}
+
+void
+RunResults::Recording::Record()
+{
+    RunRecorder::Files files;
+    files.folder = m_options.out;
+    files.names.insert(m_options.files.begin(), m_options.files.end());
+    files.profile = m_options.profile;
+    files.keepsOperations = m_options.Writes("history.ndjson");
+    files.watch = [quiet = m_options.quiet](const char* name) {
+        return WatchPass(quiet, std::string("writing ") + name);
+    };
+    m_recorder = std::make_unique<RunRecorder>(files, m_topology.WarmUp());
+    if (m_options.Writes("replication.csv"))
+    {
+        m_replication = std::make_unique<ReplicationTrace>(m_options.out + "/replication.csv");
+    }
+    if (m_options.protocol == "tendermint")
+    {
+        m_recorder->WatchVotes(m_options.powers);
+    }
+    for (auto at = m_cluster->Servers().Begin(); at != m_cluster->Servers().End(); ++at)
+    {
+        m_recorder->WatchServer(DynamicCast<ConsensusServer>(*at));
+        if (m_replication)
+        {
+            m_replication->WatchServer(*at);
+        }
+    }
+    for (auto at = m_cluster->Clients().Begin(); at != m_cluster->Clients().End(); ++at)
+    {
+        m_recorder->WatchClient(*at);
+        if (m_replication)
+        {
+            m_replication->WatchClient(*at);
+        }
+    }
+    if (m_options.areReal)
+    {
+        m_recorder->WatchLateness(m_topology.Servers());
+    }
+    m_cluster->Watch();
+    m_observation.Watch(*m_recorder);
+}
+
+void
+RunResults::Recording::CapturePackets()
+{
+    if (m_options.Writes("pcap/"))
+    {
+        m_captures.EnablePcap(m_topology);
+    }
+    if (m_options.Writes("ascii/"))
+    {
+        m_captures.EnableAscii(m_topology);
+    }
+    if (m_options.Writes("flowmon.xml"))
+    {
+        m_captures.EnableFlowMonitor(m_topology);
+    }
+    if (m_options.Writes("netanim.xml"))
+    {
+        m_animation = std::make_unique<NetworkAnimation>(m_options.out + "/netanim.xml",
+                                                         m_topology,
+                                                         m_injector);
+        for (auto at = m_cluster->Servers().Begin(); at != m_cluster->Servers().End(); ++at)
+        {
+            m_animation->WatchServer(DynamicCast<ConsensusServer>(*at));
+        }
+    }
+}
+
+std::string
+RunResults::Recording::Finish()
+{
+    m_cluster->FinishClients();
+    m_observation.WarnOfUnfamiliarCluster(std::cerr);
+    if (m_meter)
+    {
+        m_meter->Describe(m_topology);
+    }
+    std::optional<faults::FaultLog> withPartitions;
+    if (m_partitions)
+    {
+        m_partitions->AddTo(withPartitions.emplace(m_injector->GetLog()));
+    }
+    const faults::FaultLog& log = withPartitions ? *withPartitions : m_injector->GetLog();
+    const Time latency = m_topology.PathLatency();
+    const Time period = m_observation.Period();
+    const RunRecord& record = m_recorder->GetRecord();
+    const RunQos qos(record,
+                     log,
+                     m_observation.Pairs(),
+                     m_observation.Labels(),
+                     {m_topology.WarmUp(), m_options.duration, latency + period});
+    std::vector<std::string> classifiers;
+    for (const DetectorRequest& detector : m_options.detectors)
+    {
+        if (ReportsClasses(detector))
+        {
+            classifiers.push_back(detector.label);
+        }
+    }
+    RunSummary summary(record,
+                       log,
+                       qos,
+                       std::move(classifiers),
+                       m_options.voters.value_or(m_options.topology.servers));
+    summary.SetDeciders(m_observation.Deciders());
+    if (!m_options.out.empty())
+    {
+        WriteFiles(log, qos, summary);
+    }
+    std::ostringstream table;
+    summary.Print(table, m_options.protocol, m_cluster->GetOperations(), !m_options.stalls.empty());
+    return table.str();
+}
+
+void
+RunResults::Recording::WriteFiles(const faults::FaultLog& log,
+                                  const RunQos& qos,
+                                  const RunSummary& summary)
+{
+    const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
+    TimeValue tick;
+    CreateObject<NeuralObserver>()->GetAttribute("TickInterval", tick);
+    m_recorder->Commit(log, labels, tick.Get(), m_observation.Pairs(), m_options.duration);
+    if (!m_options.detectors.empty())
+    {
+        qos.Write(m_options.out + "/qos.csv", m_options.detectors);
+        qos.WriteMistakes(m_options.out + "/mistakes.csv");
+    }
+    if (m_options.Writes("pauses.csv"))
+    {
+        WritePauses(m_options.out + "/pauses.csv", m_topology.Servers(), m_options.duration);
+    }
+    m_cluster->Commit();
+    if (m_replication)
+    {
+        m_replication->Commit();
+    }
+    m_captures.WriteFlowMonitor();
+    if (m_animation)
+    {
+        m_animation->Commit();
+    }
+    const std::vector<std::string> files = m_folder->List();
+    AtomicFile file(m_options.out + "/summary.json");
+    summary.WriteJson(file.Stream(), m_options, m_topology, m_cluster->GetOperations(), files);
+    file.Commit();
+}
+
+RunResults::RunResults(ScenarioOptions options)
+    : m_options(std::move(options)),
+      m_out(m_options.out)
+{
+    if (m_options.Writes("report.html"))
+    {
+        CheckReportParts();
+    }
+    if (!m_out.empty())
+    {
+        m_folder = std::make_unique<RunFolder>(m_out, m_options.files, m_options.inputs);
+        m_options.out = m_folder->Unfinished();
+    }
+    if (m_options.Writes("pcap/"))
+    {
+        // Otherwise Wireshark calls packets wrong.
+        GlobalValue::Bind("ChecksumEnabled", BooleanValue(true));
+    }
+}
+
+RunResults::~RunResults() = default;
+
+ScenarioOptions&
+RunResults::Options()
+{
+    return m_options;
+}
+
+void
+RunResults::Watch(const ConsensusTopology& topology, std::unique_ptr<ScenarioCluster> cluster)
+{
+    m_recording =
+        std::make_unique<Recording>(m_options, m_folder.get(), topology, std::move(cluster));
+}
+
+void
+RunResults::Finish()
+{
+    m_table = m_recording->Finish();
+    m_recording.reset();
+}
+
+void
+RunResults::Publish()
+{
+    const bool hasReport = m_options.Writes("report.html");
+    const bool hasCaptures = m_options.Writes("pcap/");
+    if (m_folder)
+    {
+        const std::string& unfinished = m_options.out;
+        if (hasCaptures || m_options.Writes("ascii/"))
+        {
+            RequireSpace(unfinished);
+        }
+        if (hasReport)
+        {
+            WriteReportOf(unfinished, m_out, unfinished + "/report.html", m_options.quiet);
+        }
+        m_folder->Commit();
+        m_folder.reset();
+    }
+    if (m_options.quiet)
+    {
+        return;
+    }
+    std::cout << m_table;
+    if (hasCaptures)
+    {
+        std::cout << "\nCaptures with their messages: wireshark -X lua_script:"
+                  << neural::ShippedFile("wireshark/neural-consensus.lua") << ' ' << m_out
+                  << "/pcap/server-1-0.pcap" << std::endl;
+    }
+    if (hasReport)
+    {
+        std::cout << "\nReport for the browser: " << m_out << "/report.html" << std::endl;
+    }
+}
+
+} // namespace ns3
