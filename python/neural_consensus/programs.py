@@ -26,12 +26,17 @@ def fetch(script: str, what: str) -> bool:
     return done.returncode == 0
 
 
-@functools.cache
-def program(name: str) -> str:
-    """Its path, or the end with one line. The variable NC_PROGRAMS names another folder of programs."""
+def folder_of_programs() -> Path:
+    """Where those of this checkout or installation are, unless the variable NC_PROGRAMS names another."""
     # An installation has the packages in PREFIX/lib/python3/dist-packages.
     beside = CHECKOUT / "build/bin" if CHECKOUT else PACKAGES.parent.parent.parent / "bin"
-    path = Path(os.environ.get("NC_PROGRAMS", beside)).absolute() / name
+    return Path(os.environ.get("NC_PROGRAMS", beside)).absolute()
+
+
+@functools.cache
+def program(name: str) -> str:
+    """Its path, or the end with one line."""
+    path = folder_of_programs() / name
     if path.exists() or (fetch("build.sh", name) and path.exists()):
         return str(path)
     return shutil.which(name) or stop(

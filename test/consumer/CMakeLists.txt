@@ -27,4 +27,10 @@ if(NOT NC_SOURCE) # which would compile the programs once more
   add_executable(own-detector ../../examples/a-detector-of-your-own.cc)
   target_link_libraries(own-detector PRIVATE neural-consensus-study) # the name of earlier versions
   add_dependencies(consumer own-detector)
+  find_package(neural-consensus QUIET COMPONENTS study lte) # a module of ns-3
+  if(neural-consensus_FOUND)
+    add_executable(on-lte ../../examples/servers-on-lte.cc)
+    target_link_libraries(on-lte PRIVATE neural-consensus::neural-consensus-study ns3::lte)
+    add_dependencies(consumer on-lte)
+  endif()
 endif()

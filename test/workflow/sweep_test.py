@@ -145,8 +145,28 @@ class File(unittest.TestCase):
                 self.skipTest("the programs are not built here")
             run = subprocess.run([ROOT / "scripts/sweep.sh", path], capture_output=True, text=True)
         self.assertEqual(run.returncode, 2)
-        said = f"sweep.sh: {path}:3: sweep: unknown key 'sedes', expected options, seeds, plot\n"
+        said = f"sweep.sh: {path}:3: sweep: unknown key 'sedes', expected options, seeds, plot, program\n"
         self.assertEqual(run.stderr, said)
+
+    def test_a_program_of_the_user_makes_the_runs_or_is_called_missing(self):
+        swarm = ROOT / os.environ.get("NC_PROGRAMS", "build/bin") / "a-swarm"
+        if not swarm.exists():
+            self.skipTest("the example is not built here")
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder) / "own.yaml"
+
+            def sweep(program):
+                path.write_text(f"options: {{nodes: [1, 3], duration: 6s}}\nprogram: {program}\n")
+                command = [ROOT / "scripts/neural-consensus", "sweep", "own.yaml"]
+                return subprocess.run(command, cwd=folder, capture_output=True, text=True)
+
+            missing = sweep("my-swarm")
+            self.assertEqual(missing.returncode, 2)
+            self.assertIn("own.yaml:2: program: expected 'my-swarm' to be a program", missing.stderr)
+            self.assertEqual(sweep(swarm).returncode, 0)
+            summaries = Path(folder).glob("results/own/runs/*/summary.json")
+            self.assertEqual([json.loads(each.read_text())["options"]["topology"] for each in summaries],
+                             ["swarm", "swarm"])
 
 
 # Slurm's programs, as Snakemake uses them: a job that its user cancelled. A Snakemake that takes it for a

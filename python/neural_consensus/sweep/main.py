@@ -20,7 +20,7 @@ from typing import IO
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
-from neural_consensus.programs import program, shipped, with_package
+from neural_consensus.programs import folder_of_programs, program, shipped, with_package
 from neural_consensus.progress import show
 from neural_consensus.sweep import plan
 
@@ -43,6 +43,7 @@ Simulates all combinations of options and seeds that a file asks for, and draws 
     x: topology                 # an option that varies
     panels: fault               # another one, with a panel for each value; all others have colours
     y: [detection_s, mistakes_per_hour]
+  program: build/bin/a-swarm    # one of your own with ConsensusScenarioMain(); may be left out
 
 Files that options name are looked up from the folder in which it works."""
 AFTER = """\
@@ -84,6 +85,18 @@ def arguments() -> argparse.Namespace:
     return given
 
 
+def simulator_of(sweep: plan.Sweep) -> str:
+    """The path of the program that makes the runs."""
+    if not sweep.program:
+        return program("consensus-scenario")
+    name = os.path.expanduser(sweep.program.label)
+    found = shutil.which(os.path.abspath(name)) or shutil.which(name)
+    if not found:
+        expected = f"expected '{name}' to be a program: build it first"
+        raise plan.Mistake(f"{sweep.program.line}: program: {expected}")
+    return found
+
+
 def read(path: Path, shown: Path) -> plan.Sweep:
     """The sweep of a file, or the end with the line that is wrong."""
     if not re.fullmatch(r"[\w-][\w.-]*", path.stem, re.ASCII):
@@ -92,7 +105,7 @@ def read(path: Path, shown: Path) -> plan.Sweep:
         data = path.read_bytes()
         is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
         sweep = plan.read(data.decode("utf-16" if is_utf16 else "utf-8"))
-        plan.check(sweep, plan.complaint_of(program("consensus-scenario")))
+        plan.check(sweep, plan.complaint_of(simulator_of(sweep)))
     except OSError as error:
         stop(f"{shown}: {error.strerror}")
     except UnicodeDecodeError:
@@ -168,13 +181,13 @@ def main() -> int:
     given = arguments()
     path = shipped(given.file).resolve()
     os.chdir(given.folder)
-    simulator = program("consensus-scenario")
     versions = [each.version for each in metadata.distributions(name="snakemake")] if given.slurm else ["7."]
     if not any(version.startswith("7.") for version in versions):
         stop(f"--slurm needs Snakemake 7, as in Debian 12; here is {', '.join(versions) or 'none'}")
     if given.slurm and not shutil.which("sbatch"):
         stop("--slurm needs Slurm's program sbatch")
     sweep = read(path, given.file)
+    simulator = simulator_of(sweep)
 
     folder = Path("results") / path.stem
     if folder.exists() and not (folder / ".lock").exists():
@@ -186,10 +199,11 @@ def main() -> int:
     except OSError:
         stop(f"{folder}: another call is under way")
 
-    above = Path(simulator).resolve().parents[1]
+    # A program of the user's may stand anywhere, and uses the libraries beside this tool.
+    places = dict.fromkeys([Path(simulator).resolve().parents[1], folder_of_programs().resolve().parent])
     parts = ["lib*/libneural-consensus*.so*", "lib/*/libneural-consensus*.so*",
              "share/neural-consensus/models/*.ncm"]
-    files = [simulator, *sorted(file for part in parts for file in above.glob(part))]
+    files = [simulator, *sorted(file for top in places for part in parts for file in top.glob(part))]
     build = " ".join(plan.digest_of(str(file)) for file in files)
     runs = [(run, folder / "runs" / plan.folder_of(run, build)) for run in sweep.runs()]
 

@@ -16,7 +16,7 @@ import yaml  # type: ignore
 from neural_consensus.sweep.figures import FIGURES
 from neural_consensus.texts import seconds
 
-KEYS = ("options", "seeds", "plot")
+KEYS = ("options", "seeds", "plot", "program")
 PLOT_KEYS = ("x", "y", "panels")
 MOST_SEEDS = 10000
 OWN = {"RngRun": "seeds", "out": None, "quiet": None, "help": None, "write-config": None}  # set by the sweep
@@ -55,6 +55,7 @@ class Sweep:
     options: dict[str, list[Value]]
     seeds: list[int]
     plot: Plot
+    program: Value | None = None  # one of the user's, in place of consensus-scenario
 
     @property
     def varying(self) -> list[str]:
@@ -212,7 +213,9 @@ def read(text: str) -> Sweep:
             raise mistake(node, f"options: the sweep sets --{name} itself{instead}")
         options[name] = values_of(name, node)
     seeds = seeds_of(given["seeds"]) if "seeds" in given else [1]
-    return Sweep(options, seeds, plot_of(given.get("plot"), options))
+    own = given.get("program")
+    program = Value(text_of(own, "program"), (), own.start_mark.line + 1) if own else None
+    return Sweep(options, seeds, plot_of(given.get("plot"), options), program)
 
 
 def check(sweep: Sweep, complaint: Callable[[list[str]], str]) -> None:

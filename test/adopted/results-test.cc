@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: MIT
+// The files of a run for a program of one's own: by the helper, or by a registered topology.
+#include "adopted-fixture.h"
+#include "study/scenario/scenario-streams.h"
+#include "support/temporary-folder.h"
+
+#include "ns3/global-value.h"
+
+#include <nlohmann/json.hpp>
+
+namespace nctest
+{
+
+namespace
+{
+
+class Results : public NetworkTest
+{
+  protected:
+    void TearDown() override
+    {
+        NetworkTest::TearDown();
+        GlobalValue::Bind("ChecksumEnabled", StringValue("false")); // which captures switch on
+    }
+
+    /** Runs consensus-scenario in this process, into a folder. @return its exit status */
+    int Scenario(std::vector<std::string> options, const std::string& folder)
+    {
+        options.insert(options.begin(), {"my-program", "--quiet", "--out=" + m_folder / folder});
+        std::vector<char*> words;
+        words.reserve(options.size());
+        for (std::string& option : options)
+        {
+            words.push_back(option.data());
+        }
+        return ConsensusScenarioMain(words.size(), words.data());
+    }
+
+    nlohmann::json Summary(const std::string& folder) const
+    {
+        return nlohmann::json::parse(ReadAll(m_folder / folder + "/summary.json"));
+    }
+
+    /** @return the label and its subtype */
+    std::string Label(const std::string& folder, const std::string& key) const
+    {
+        const std::string labels = ReadAll(m_folder / folder + "/labels.csv");
+        const std::size_t start = labels.find('\n' + key + ',') + key.size() + 2;
+        return labels.substr(start, labels.find(',', labels.find(',', start) + 1) - start);
+    }
+
+    TemporaryFolder m_folder;
+};
+
+INSTANTIATE_TEST_SUITE_P(Adopted, Results, testing::ValuesIn(UserNetworks()), NameOfNetwork);
+
+TEST_P(Results, EachNetworkHasCommitsLabelsScoresCapturesAndAReport)
+{
+    const NodeContainer hosts = BuildUserNetwork(GetParam(), 4);
+    const NodeContainer servers = Some(hosts, {0, 1, 2});
+    RaftHelper().InstallServers(servers);
+    RaftHelper().InstallClients(hosts.Get(3), servers);
+    NeuralFailureDetectorHelper().Install(servers);
+    FaultInjectorHelper().InstallFault(servers, "host-crash@8s:node=3");
+    ConsensusResultsHelper(m_folder / "run")
+        .Enable("quiet")
+        .Enable("report")
+        .Enable("pcap")
+        .Enable("flowmon")
+        .Install(ConsensusTopology::Adopt(servers, hosts.Get(3)));
+    RunUntil(Seconds(12));
+    Simulator::Destroy();
+
+    const nlohmann::json summary = Summary("run");
+    EXPECT_GT(summary["raft"]["commits"], 10);
+    // 802.15.4 delivers a frame twice if its acknowledgement was lost.
+    EXPECT_TRUE(summary["malformed_packets"] == 0 || GetParam() == "lowpan");
+    EXPECT_EQ(summary["faults"][0]["suspected"]["neural"]["noticed"], 2);
+    EXPECT_EQ(Label("run", "7.000000000,1,3"), "healthy,");
+    EXPECT_EQ(Label("run", "11.000000000,1,3"), "crashed,host");
+    EXPECT_EQ(Label("run", "11.000000000,1,2"), "healthy,");
+    EXPECT_GT(ReadAll(m_folder / "run/pcap/server-1-0.pcap").size(), 10000U);
+    EXPECT_GT(ReadAll(m_folder / "run/report.html").size(), 100000U);
+}
+
+TEST_F(Results, TheHelperWritesTheSameBytesAsConsensusScenario)
+{
+    ASSERT_EQ(Scenario({"--topology=star",
+                        "--duration=10s",
+                        "--request-rate=10",
+                        "--evidence=0",
+                        "--observations",
+                        "--raft-trace",
+                        "--detector=phi-gaussian",
+                        "--fault=host-crash@5s+3s:node=leader"},
+                       "program"),
+              0);
+
+    TopologyOptions star;
+    star.name = "star";
+    ConsensusTopology topology = BuildTopology(star);
+    topology.AssignStreams(NETWORK_STREAMS);
+    const NodeContainer& servers = topology.Servers();
+    RaftHelper::AssignStreams(RaftHelper().InstallServers(servers), PROTOCOL_STREAMS);
+    RaftHelper::AssignStreams(RaftHelper().InstallClients(topology.Clients(), servers),
+                              LOAD_STREAMS);
+    FailureDetectorBankHelper detectors;
+    detectors.Add("phi-gaussian");
+    detectors.Install(servers);
+    HeartbeatMonitorHelper::AssignStreams(servers, OBSERVATION_STREAMS);
+    FaultInjectorHelper().Install(servers,
+                                  {faults::ParseFault("host-crash@5s+3s:node=leader", 5)},
+                                  FAULT_STREAMS);
+    ConsensusResultsHelper(m_folder / "helper")
+        .Enable("quiet")
+        .Enable("observations")
+        .Enable("raft-trace")
+        .Install(topology);
+    RunUntil(Seconds(10));
+    Simulator::Destroy();
+
+    auto byHelper = ReadFolder(m_folder / "helper");
+    const auto byProgram = ReadFolder(m_folder / "program");
+    EXPECT_EQ(byHelper.size(), byProgram.size());
+    for (const auto& [name, bytes] : byProgram)
+    {
+        EXPECT_TRUE(name == "summary.json" || byHelper[name] == bytes) << name;
+    }
+    for (const char* part : {"raft", "clients", "faults", "detectors", "network", "files"})
+    {
+        EXPECT_EQ(Summary("helper")[part], Summary("program")[part]) << part;
+    }
+}
+
+TEST_F(Results, APeerBehindACrashedRelayIsPartitionedAndSuspectingItIsNoMistake)
+{
+    RegisterTopology("line", [](const TopologyOptions& options) {
+        return ConsensusTopology::Adopt(BuildUserNetwork("wired-line", options.servers));
+    });
+    ASSERT_EQ(Scenario({"--topology=line",
+                        "--nodes=3",
+                        "--duration=10s",
+                        "--detector=fixed-timeout",
+                        "--fault=host-crash@4s+3s:node=2"},
+                       "run"),
+              0);
+
+    EXPECT_EQ(Label("run", "6.000000000,1,2"), "crashed,host");
+    EXPECT_EQ(Label("run", "6.000000000,1,3"), "partitioned,both");
+    EXPECT_EQ(Label("run", "9.000000000,1,3"), "healthy,");
+    const nlohmann::json summary = Summary("run");
+    EXPECT_EQ(summary["detectors"]["fixed-timeout"]["mistakes"], 0);
+    EXPECT_EQ(summary["network"]["partitions"], 1);
+    EXPECT_EQ(summary["faults"].size(), 1U);
+    // Two links of 2 ms, and the time to send on them.
+    EXPECT_NEAR(summary["network"]["path_latency_s"].get<double>(), 0.0043, 0.0003);
+    EXPECT_EQ(summary["command"].get<std::string>().rfind("my-program ", 0), 0U);
+}
+
+TEST_F(Results, ARegisteredTopologyTakesTheImpairmentOfTheOptions)
+{
+    RegisterTopology("my-star", [](const TopologyOptions& options) {
+        return ConsensusTopology::Adopt(BuildUserNetwork("star", options.servers));
+    });
+    TopologyOptions options;
+    options.name = "my-star";
+    options.impairment.loss = 0.3;
+    const ConsensusTopology topology = BuildTopology(options);
+    Listen(topology.Servers());
+    RunUntil(Seconds(50));
+    EXPECT_NEAR(Heard(topology.Host(1), topology.Host(2), 0, 50), 0.7, 0.07);
+}
+
+TEST_F(Results, MisuseIsRefusedWithWhatWasExpected)
+{
+    const auto three = [](const TopologyOptions&) {
+        return ConsensusTopology::Adopt(BuildUserNetwork("csma", 3));
+    };
+    RegisterTopology("three", three);
+    TopologyOptions options;
+    options.name = "three";
+    EXPECT_EQ(
+        RefusalOf([&] { BuildTopology(options); }),
+        "topology three has made 3 servers: expected options.servers, which is 5, or --nodes=3");
+    Simulator::Destroy();
+    EXPECT_EQ(RefusalOf([&] { RegisterTopology("lan", three); }),
+              "topology \"lan\" exists: expected another name");
+    EXPECT_EQ(RefusalOf([&] { RegisterTopology("my.net", three); }),
+              "topology \"my.net\": expected a name of letters, digits, '-' and '_'");
+    EXPECT_EQ(RefusalOf([&] { ConsensusResultsHelper("").Install(three(options)); }),
+              "node 3 has no server: expected RaftHelper or TendermintHelper before "
+              "ConsensusResultsHelper");
+    EXPECT_EQ(RefusalOf([] {
+                  ConsensusResultsHelper("").Enable("pictures");
+              }).rfind("result \"pictures\": expected one of quiet, report, ", 0),
+              0U);
+}
+
+} // namespace
+
+} // namespace nctest
