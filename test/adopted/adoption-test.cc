@@ -30,11 +30,12 @@ TEST_F(Adoption, RefusesATopologyInAnotherOrderThanThatOfTheHelpers)
 {
     const NodeContainer hosts = BuildUserNetwork("csma", 3);
     RaftHelper().InstallServers(hosts);
-    EXPECT_EQ(RefusalOf([&] {
-                  ConsensusTopology::Adopt(Some(hosts, {1, 0, 2}));
-              }),
-              "node 4 is to be server 1, but is host 2 already: expected the same servers in the "
-              "same order as for the first helper");
+    EXPECT_EQ(
+        RefusalOf([&] {
+            ConsensusTopology::Adopt(Some(hosts, {1, 0, 2}));
+        }),
+        "node 4 is to be server 1, but is host 2 already: expected the same servers in the "
+        "same order as for the first helper, and the servers of all clusters before any client");
 }
 
 TEST_F(Adoption, CountsANodeOnceThatHasAServerAndAClient)
@@ -45,6 +46,19 @@ TEST_F(Adoption, CountsANodeOnceThatHasAServerAndAClient)
     EXPECT_EQ(topology.Host(4), hosts.Get(3));
     EXPECT_EQ(topology.HostName(4), "client-4");
     EXPECT_EQ(topology.DevicesOf(2).GetN(), 1U);
+}
+
+TEST_F(Adoption, FiveServersOnSixLowPanCommitWithTheDefaults)
+{
+    const NodeContainer servers = BuildUserNetwork("lowpan", 5);
+    RaftHelper raft;
+    raft.SetClientAttribute("Rate", DoubleValue(1));
+    raft.InstallServers(servers);
+    CountAnswers(raft.InstallClients(servers.Get(0), servers));
+    Listen(servers);
+    RunUntil(Seconds(30));
+    EXPECT_EQ(HeartbeatMonitorHelper::MonitorOf(servers.Get(0))->GetInterval(), Seconds(1));
+    EXPECT_GT(m_answers[100001], 15);
 }
 
 TEST_F(Adoption, LeavesTheUsersTrafficAsItIsEvenBesideAFault)

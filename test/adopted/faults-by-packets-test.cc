@@ -4,6 +4,7 @@
 
 #include "ns3/ipv4-global-routing-helper.h"
 #include "ns3/ipv4.h"
+#include "ns3/traffic-control-helper.h"
 
 namespace nctest
 {
@@ -18,7 +19,7 @@ enum class Sign
     NO_ANSWERS,  //!< heartbeats arrive, and no answers
     GAPS,        //!< about half of the heartbeats arrive
     LOSSES,      //!< some heartbeats are lost
-    LATE,        //!< some answers take 150 ms more
+    LATE,        //!< most answers take 150 ms more
     STALE,       //!< its heartbeats are a second old
     WRONG_CLOCK, //!< its time stamps are a second ahead
     LIES,        //!< it sends what an honest server would not
@@ -44,7 +45,7 @@ const std::vector<Case> CASES{
     {"flapping", "node=3,period=0.6s", Sign::GAPS},
     {"omission", "node=3,loss=0.5", Sign::GAPS},
     {"slow-link", "node=3,delay=200ms,jitter=0s", Sign::LATE},
-    {"slow-cpu", "node=3,delay=200ms", Sign::LATE},
+    {"slow-cpu", "node=3,delay=400ms", Sign::LATE},
     {"degrade", "node=3,resource=nic,severity=1,outcome=crash,down=1s", Sign::LOSSES},
     {"slow-disk", "node=3,factor=10000", Sign::NO_WRITES},
     {"disk-stall", "node=3", Sign::NO_WRITES},
@@ -60,7 +61,13 @@ const std::vector<Case> CASES{
 class FaultOnNetwork : public NetworkTest
 {
   protected:
-    void ExpectSign(Sign sign, Ptr<Node> target, Ptr<Node> observer, double start, double end)
+    /** @param usual share of the heartbeats of a healthy server that arrive meanwhile */
+    void ExpectSign(Sign sign,
+                    Ptr<Node> target,
+                    Ptr<Node> observer,
+                    double start,
+                    double end,
+                    double usual)
     {
         const auto beats = Arrived(target, observer, start, end);
         const auto answers = Arrived(target, observer, start, end, PeerArrival::Kind::REPLY);
@@ -77,15 +84,18 @@ class FaultOnNetwork : public NetworkTest
             EXPECT_EQ(answers.size(), 0U);
             break;
         case Sign::GAPS:
-            EXPECT_NEAR(Heard(target, observer, start, end), 0.5, 0.3);
+            EXPECT_NEAR(Heard(target, observer, start, end) / usual, 0.5, 0.3);
             break;
         case Sign::LOSSES:
-            EXPECT_LT(Heard(target, observer, start, end), 0.9);
+            EXPECT_LT(Heard(target, observer, start, end), usual - 0.1);
             break;
         case Sign::LATE:
-            EXPECT_TRUE(any(answers, [](const Seen& seen) {
-                return seen.message.roundTrip.count() > 150e6;
-            }));
+            EXPECT_GT(2 * std::count_if(answers.begin(),
+                                        answers.end(),
+                                        [](const Seen& seen) {
+                                            return seen.message.roundTrip.count() > 150e6;
+                                        }),
+                      answers.size());
             break;
         case Sign::STALE:
             EXPECT_TRUE(any(beats, [](const Seen& seen) {
@@ -115,15 +125,14 @@ INSTANTIATE_TEST_SUITE_P(Adopted, FaultOnNetwork, testing::ValuesIn(UserNetworks
 
 TEST_P(FaultOnNetwork, ShowsInThePacketsOfItsServerAloneAndEnds)
 {
-    const NodeContainer hosts = BuildUserNetwork(GetParam(), 4);
-    const NodeContainer servers = Some(hosts, {0, 1, 2});
+    const NodeContainer servers = BuildUserNetwork(GetParam(), 3);
     RaftHelper raft;
     // Little enough for the 250 kbit/s of 802.15.4.
     raft.SetClientAttribute("Rate", DoubleValue(2));
     raft.SetClientAttribute("WriteRatio", DoubleValue(1));
     raft.SetServerAttribute("MaxBatchEntries", UintegerValue(1));
     ApplicationContainer applications = raft.InstallServers(servers);
-    applications.Add(raft.InstallClients(hosts.Get(3), servers));
+    applications.Add(raft.InstallClients(servers.Get(0), servers));
     RaftHelper::AssignStreams(applications, 1000);
     CountAnswers(applications.Get(3));
     HeartbeatMonitorHelper heartbeats;
@@ -153,13 +162,14 @@ TEST_P(FaultOnNetwork, ShowsInThePacketsOfItsServerAloneAndEnds)
         const Ptr<Node> target = servers.Get(broken - 1);
         const Ptr<Node> peer = servers.Get(broken % 3);
         const Ptr<Node> bystander = servers.Get((broken + 1) % 3);
-        ExpectSign(CASES[i].sign, target, peer, start + 0.2, start + 2.4);
-        EXPECT_GT(Heard(bystander, peer, start, start + 2.4), 0.7);
+        const double usual = Heard(bystander, peer, start + 0.2, start + 2.4);
+        EXPECT_GT(usual, 0.7);
+        ExpectSign(CASES[i].sign, target, peer, start + 0.2, start + 2.4, usual);
         m_answers.clear();
         RunUntil(Seconds(start + 6.9));
         EXPECT_GT(Heard(target, peer, start + 5.9, start + 6.9), 0.6);
         EXPECT_GT(Heard(peer, target, start + 5.9, start + 6.9), 0.6);
-        EXPECT_GT(m_answers[4], 0);
+        EXPECT_GT(m_answers[100001], 0);
     }
 }
 
@@ -172,6 +182,9 @@ INSTANTIATE_TEST_SUITE_P(Adopted, FaultOnLine, testing::ValuesIn(UserLines()), N
 TEST_P(FaultOnLine, ACutSparesWhatTheHostRelaysAndACrashDoesNot)
 {
     const NodeContainer hosts = BuildUserNetwork(GetParam(), 3);
+    HeartbeatMonitorHelper heartbeats;
+    heartbeats.SetAttribute("Interval", StringValue("100ms")); // also on 6LoWPAN
+    heartbeats.Install(hosts);
     Listen(hosts);
     // From the start, so that the routes through host 2 are found while it is cut off.
     FaultInjectorHelper().InstallFault(hosts, "partition@0s+15s:node=2,exact=1");
@@ -185,6 +198,26 @@ TEST_P(FaultOnLine, ACutSparesWhatTheHostRelaysAndACrashDoesNot)
     EXPECT_GT(Heard(hosts.Get(2), hosts.Get(0), 15, 18), 0.5);
     EXPECT_EQ(Heard(hosts.Get(2), hosts.Get(0), 20.2, 25), 0);
     EXPECT_EQ(Heard(hosts.Get(0), hosts.Get(2), 20.2, 25), 0);
+}
+
+using ShapedLink = AdoptedTest;
+
+TEST_F(ShapedLink, ACrashTakesTheBacklogOfItsQueueDisc)
+{
+    const NodeContainer hosts = BuildUserNetwork("star", 2);
+    TrafficControlHelper shaper;
+    shaper.SetRootQueueDisc("ns3::TbfQueueDisc",
+                            "Rate",
+                            StringValue("5kbps"),
+                            "Burst",
+                            UintegerValue(1600));
+    shaper.Uninstall(hosts.Get(0)->GetDevice(1));
+    shaper.Install(hosts.Get(0)->GetDevice(1));
+    Listen(hosts);
+    FaultInjectorHelper().InstallFault(hosts, "host-crash@10s:node=1,exact=1");
+    RunUntil(Seconds(15));
+    EXPECT_GT(Heard(hosts.Get(0), hosts.Get(1), 9, 10), 0);
+    EXPECT_EQ(Heard(hosts.Get(0), hosts.Get(1), 10.1, 15), 0);
 }
 
 using SeveralInterfaces = AdoptedTest;

@@ -34,6 +34,16 @@ TEST_F(HelperHabits, FaultsHappenThoughTheInjectorIsDropped)
     EXPECT_FALSE(ConsensusServer::Of(m_hosts.Get(2))->IsUp());
 }
 
+TEST_F(HelperHabits, AFurtherPlanJoinsTheLogWithTheAttributesOfItsHelper)
+{
+    const auto injector = FaultInjectorHelper().Install(m_hosts);
+    FaultInjectorHelper punctual;
+    punctual.SetAttribute("StartJitter", TimeValue(Time(0)));
+    punctual.InstallFault(m_hosts, "host-crash@2s:node=3");
+    RunUntil(Seconds(3));
+    EXPECT_EQ(FileOf(injector->GetLog()), "2.000000000,,host-crash,3,node=3\n");
+}
+
 TEST_F(HelperHabits, DetectorsBringTheirHeartbeatsAndModelAndAreFoundByPaths)
 {
     NeuralFailureDetectorHelper().Install(m_hosts);

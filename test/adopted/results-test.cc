@@ -157,6 +157,43 @@ TEST_F(Results, APeerBehindACrashedRelayIsPartitionedAndSuspectingItIsNoMistake)
     EXPECT_EQ(summary["command"].get<std::string>().rfind("my-program ", 0), 0U);
 }
 
+TEST_F(Results, ClustersThatAreStoppedEndTheRunWithoutFaults)
+{
+    const NodeContainer hosts = BuildUserNetwork("csma", 6);
+    for (const auto& [name, servers] :
+         {std::pair("a", Some(hosts, {0, 1, 2})), std::pair("b", Some(hosts, {3, 4, 5}))})
+    {
+        RaftHelper().InstallServers(servers).Stop(Seconds(5));
+        NeuralFailureDetectorHelper().Install(servers);
+        ConsensusResultsHelper(m_folder / name)
+            .Enable("quiet")
+            .Install(ConsensusTopology::Adopt(servers));
+    }
+    Simulator::Run(); // until no events are left
+    EXPECT_LT(Simulator::Now(), Seconds(10));
+    Simulator::Destroy();
+    EXPECT_EQ(Summary("a")["faults"].size() + Summary("b")["faults"].size(), 0U);
+}
+
+TEST_F(Results, FaultsOfARelayShowAsPartitionsAndThoseOfSomeServersAreRefused)
+{
+    const NodeContainer hosts = BuildUserNetwork("wired-line", 3);
+    const NodeContainer servers = Some(hosts, {0, 2});
+    RaftHelper().InstallServers(servers);
+    FaultInjectorHelper().InstallFault(hosts.Get(1), "host-crash@2s:node=1");
+    ConsensusResultsHelper(m_folder / "run")
+        .Enable("quiet")
+        .Install(ConsensusTopology::Adopt(servers));
+    RunUntil(Seconds(5));
+    FaultInjectorHelper().InstallFault(hosts.Get(2), "host-crash@9s:node=1");
+    EXPECT_EQ(
+        RefusalOf([&] { ConsensusResultsHelper("").Install(ConsensusTopology::Adopt(servers)); }),
+        "node 5 has faults that the labels would miss: expected FaultInjectorHelper to get "
+        "just the cluster's servers, in their order");
+    Simulator::Destroy();
+    EXPECT_EQ(Label("run", "4.000000000,1,2"), "partitioned,both");
+}
+
 TEST_F(Results, ARegisteredTopologyTakesTheImpairmentOfTheOptions)
 {
     RegisterTopology("my-star", [](const TopologyOptions& options) {
@@ -166,6 +203,7 @@ TEST_F(Results, ARegisteredTopologyTakesTheImpairmentOfTheOptions)
     options.name = "my-star";
     options.impairment.loss = 0.3;
     const ConsensusTopology topology = BuildTopology(options);
+    EXPECT_EQ(topology.Loss(), 0.3);
     Listen(topology.Servers());
     RunUntil(Seconds(50));
     EXPECT_NEAR(Heard(topology.Host(1), topology.Host(2), 0, 50), 0.7, 0.07);

@@ -114,6 +114,18 @@ TEST_F(OwnState, AProposalHasNoResultWithoutAMajorityOrOnAServerThatIsDown)
     EXPECT_EQ(m_results, std::vector<std::optional<std::string>>(2));
 }
 
+TEST_F(OwnState, AProposalWaitsForItsServersStartAndEndsWithItsCrash)
+{
+    Install("raft");
+    m_servers.Start(Seconds(6));
+    FaultInjectorHelper().InstallFault(m_hosts, "blackout@10s:node=2");
+    FaultInjectorHelper().InstallFault(m_hosts, "process-crash@12s:node=2,exact=1");
+    ProposeAt(0, 1);
+    ProposeAt(11, 2);
+    RunUntil(Seconds(12.1));
+    EXPECT_EQ(m_results, (std::vector<std::optional<std::string>>{"1001", std::nullopt}));
+}
+
 TEST_F(OwnState, MisuseIsRefusedWithWhatWasExpected)
 {
     Install("raft");

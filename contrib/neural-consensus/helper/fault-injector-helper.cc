@@ -17,7 +17,7 @@ namespace ns3
 namespace
 {
 
-/** Keeps injectors alive, on the first server of each. Disposing of one leaves the node alone. */
+/** Keeps injectors alive, on each of their servers. Disposing of one leaves the node alone. */
 class InjectorsOfNode : public Object
 {
   public:
@@ -102,7 +102,7 @@ FaultInjectorHelper::Install(const NodeContainer& servers,
     }
     if (const Ptr<FaultInjector> present = InjectorOf(servers))
     {
-        present->AddPlan(plan, stream < 0 ? stream : stream + 2);
+        present->AddPlan(plan, stream < 0 ? stream : stream + 2, m_factory.Create<FaultInjector>());
         return present;
     }
     if (servers.GetN() == 0)
@@ -117,11 +117,14 @@ FaultInjectorHelper::Install(const NodeContainer& servers,
         injector->AssignStreams(stream);
     }
     injector->Start();
-    if (!servers.Get(0)->GetObject<InjectorsOfNode>())
+    for (auto node = servers.Begin(); node != servers.End(); ++node)
     {
-        servers.Get(0)->AggregateObject(CreateObject<InjectorsOfNode>());
+        if (!(*node)->GetObject<InjectorsOfNode>())
+        {
+            (*node)->AggregateObject(CreateObject<InjectorsOfNode>());
+        }
+        (*node)->GetObject<InjectorsOfNode>()->injectors.emplace_back(servers, injector);
     }
-    servers.Get(0)->GetObject<InjectorsOfNode>()->injectors.emplace_back(servers, injector);
     return injector;
 }
 
@@ -144,6 +147,22 @@ FaultInjectorHelper::InjectorOf(const NodeContainer& servers)
         }
     }
     return nullptr;
+}
+
+void
+FaultInjectorHelper::RequireOneLog(const NodeContainer& servers)
+{
+    for (auto node = servers.Begin(); node != servers.End(); ++node)
+    {
+        const auto kept = (*node)->GetObject<InjectorsOfNode>();
+        if (kept && kept->injectors.size() > (InjectorOf(servers) ? 1 : 0))
+        {
+            throw std::invalid_argument(
+                "node " + std::to_string((*node)->GetId()) +
+                " has faults that the labels would miss: expected "
+                "FaultInjectorHelper to get just the cluster's servers, in their order");
+        }
+    }
 }
 
 } // namespace ns3

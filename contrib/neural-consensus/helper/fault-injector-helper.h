@@ -48,6 +48,9 @@ class FaultInjectorHelper
     /** @return the injector that was installed for just these servers, null if there is none */
     static Ptr<FaultInjector> InjectorOf(const NodeContainer& servers);
 
+    /** @throws std::invalid_argument if a server has faults that InjectorOf() does not log */
+    static void RequireOneLog(const NodeContainer& servers);
+
   private:
     ObjectFactory m_factory;
 };

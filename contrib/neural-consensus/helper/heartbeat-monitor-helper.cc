@@ -4,11 +4,14 @@
 #include "model/codec/text-values.h"
 #include "model/net/host-adoption.h"
 #include "model/net/host-id.h"
+#include "model/net/node-addresses.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/random-variable-stream.h"
 
 #include <algorithm>
+#include <iostream>
+#include <optional>
 #include <stdexcept>
 #include <vector>
 
@@ -44,6 +47,29 @@ StatusOf(const ConsensusServer& server)
     return {progress.attempt, progress.progress, progress.settled, progress.coordinator};
 }
 
+/** @return a longer interval than the default where that would jam the servers' radios */
+std::optional<Time>
+IntervalForSlowRadios(const NodeContainer& servers, uint32_t pairs)
+{
+    // A heartbeat and its answer take about 12 ms of 802.15.4, and may have a quarter of it.
+    const Time interval = pairs * MilliSeconds(50);
+    TypeId::AttributeInformation usual;
+    HeartbeatMonitor::GetTypeId().LookupAttributeByName("Interval", &usual);
+    const auto isSlow = [](const NodeAddress& own) {
+        return own.device->GetInstanceTypeId().GetName() == "ns3::SixLowPanNetDevice";
+    };
+    const auto own = pairs > 2 ? AddressesOf(servers.Get(0)) : std::vector<NodeAddress>();
+    if (usual.initialValue != usual.originalInitialValue || own.empty() ||
+        !std::all_of(own.begin(), own.end(), isSlow))
+    {
+        return std::nullopt;
+    }
+    std::cerr << "HeartbeatMonitorHelper: a heartbeat every " << interval.GetSeconds()
+              << " s, since 6LoWPAN has no room for more; ns3::HeartbeatMonitor::Interval sets it"
+              << std::endl;
+    return interval;
+}
+
 } // namespace
 
 HeartbeatMonitorHelper::HeartbeatMonitorHelper()
@@ -55,6 +81,7 @@ void
 HeartbeatMonitorHelper::SetAttribute(const std::string& name, const AttributeValue& value)
 {
     m_factory.Set(name, value);
+    m_hasInterval = m_hasInterval || name == "Interval";
 }
 
 void
@@ -105,12 +132,18 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
             audience[target].push_back(HostIdOf(servers.Get(watcher)));
         }
     }
+    ObjectFactory factory = m_factory;
+    if (const auto interval =
+            m_hasInterval ? std::nullopt : IntervalForSlowRadios(servers, n * count))
+    {
+        factory.Set("Interval", TimeValue(*interval));
+    }
     ApplicationContainer applications;
     for (uint32_t i = 0; i < n; ++i)
     {
         std::sort(watched[i].begin(), watched[i].end());
         std::sort(audience[i].begin(), audience[i].end());
-        Ptr<HeartbeatMonitor> monitor = m_factory.Create<HeartbeatMonitor>();
+        Ptr<HeartbeatMonitor> monitor = factory.Create<HeartbeatMonitor>();
         monitor->SetWatched(watched[i]);
         monitor->SetAudience(audience[i]);
         if (const auto server = ConsensusServer::Of(servers.Get(i)))

@@ -40,7 +40,7 @@ class HeartbeatMonitorHelper
 
     /**
      * Installs a monitor on each server. Heartbeats carry the status of the RaftApplication that is
-     * installed on the node already.
+     * installed on the node already. On 6LoWPAN, Interval is 50 ms for each pair unless it was set.
      * @param servers nodes with IP addresses
      * @throws std::invalid_argument if more peers are to be watched than there are
      */
@@ -62,9 +62,10 @@ class HeartbeatMonitorHelper
     static int64_t AssignStreams(const NodeContainer& servers, int64_t stream);
 
   private:
-    ObjectFactory m_factory;  //!< makes monitors
-    uint32_t m_watchCount{0}; //!< K; 0 for all
-    int64_t m_ringStream{-1}; //!< of the shuffle
+    ObjectFactory m_factory;   //!< makes monitors
+    uint32_t m_watchCount{0};  //!< K; 0 for all
+    int64_t m_ringStream{-1};  //!< of the shuffle
+    bool m_hasInterval{false}; //!< whether SetAttribute() has set it
 };
 
 } // namespace ns3

@@ -47,7 +47,8 @@ ConsensusTopology::Adopt(const NodeContainer& servers, const NodeContainer& clie
             throw std::invalid_argument(
                 "node " + std::to_string(server->GetId()) + " is to be server " +
                 std::to_string(id) + ", but is host " + std::to_string(HostIdOf(server)) +
-                " already: expected the same servers in the same order as for the first helper");
+                " already: expected the same servers in the same order as for the first helper, "
+                "and the servers of all clusters before any client");
         }
     }
     ConsensusTopology topology;

@@ -329,13 +329,7 @@ ConsensusTopologyBuilder::SetWarmUp(Time warmUp)
 ConsensusTopology
 ConsensusTopologyBuilder::Finish()
 {
-    const NetemParameters& impairment = m_options.impairment;
-    // A log-normal delay with a mean equal to its deviation exceeds five deviations once in 100.
-    NotePathLatency(m_topology.m_pathLatency + impairment.delay + 5 * impairment.jitter);
-    NoteJitter(
-        Seconds(std::hypot(m_topology.m_jitter.GetSeconds(), impairment.jitter.GetSeconds())));
-    const double impaired = std::min(1.0, impairment.loss + impairment.burstLoss.meanLoss);
-    m_topology.m_loss = impaired + (1.0 - impaired) * m_topology.m_loss;
+    m_topology.NoteImpairment(m_options.impairment);
     m_topology.m_parameters = m_draw.Record();
     return m_topology;
 }

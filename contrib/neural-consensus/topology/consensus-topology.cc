@@ -13,6 +13,7 @@
 #endif
 
 #include <algorithm>
+#include <cmath>
 #include <sstream>
 #include <stdexcept>
 
@@ -157,6 +158,10 @@ BuildTopology(const TopologyOptions& options)
     {
         ConsensusTopology topology = BuildRegisteredTopology(options);
         topology.m_name = options.name;
+        if (topology.IsAdopted())
+        {
+            topology.NoteImpairment(options.impairment);
+        }
         return topology;
     }
     const Family& family = FindFamily(options.name);
@@ -185,6 +190,17 @@ TopologyNames()
         return all;
     }();
     return names;
+}
+
+void
+ConsensusTopology::NoteImpairment(const NetemParameters& impairment)
+{
+    // A log-normal delay with a mean equal to its deviation exceeds five deviations once in 100.
+    m_pathLatency += impairment.delay + 5 * impairment.jitter;
+    m_jitter =
+        Max(m_jitter, Seconds(std::hypot(m_jitter.GetSeconds(), impairment.jitter.GetSeconds())));
+    const double impaired = std::min(1.0, impairment.loss + impairment.burstLoss.meanLoss);
+    m_loss = impaired + (1.0 - impaired) * m_loss;
 }
 
 const NodeContainer&

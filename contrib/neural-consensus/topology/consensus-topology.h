@@ -162,6 +162,9 @@ class ConsensusTopology
     friend class ConsensusTopologyBuilder;
     friend ConsensusTopology BuildTopology(const TopologyOptions& options);
 
+    /** Adds what all hosts suffer to latency, jitter and loss. */
+    void NoteImpairment(const NetemParameters& impairment);
+
     bool m_isAdopted{false};
     bool m_hasKnownDelay{true};
     NodeContainer m_hosts; //!< by host id - 1

@@ -40,11 +40,12 @@ LogFault(const FaultRecord& fault, const char* what)
 struct FaultInjector::Planned
 {
     FaultSpec spec;
-    Ptr<UniformRandomVariable> random;   //!< what this fault draws
-    EventId next;                        //!< its start, then its end
-    std::unique_ptr<ActiveFault> active; //!< from its start on
-    std::size_t record{0};               //!< row in the log's faults, unless it is composite
-    std::string cause;                   //!< of a failure that the program has reported
+    Ptr<UniformRandomVariable> random;     //!< what this fault draws
+    EventId next;                          //!< its start, then its end
+    std::unique_ptr<ActiveFault> active;   //!< from its start on
+    std::size_t record{0};                 //!< row in the log's faults, unless it is composite
+    std::string cause;                     //!< of a failure that the program has reported
+    std::optional<double> timeCompression; //!< in place of the attribute
 };
 
 TypeId
@@ -144,7 +145,7 @@ FaultInjector::Plan(const FaultSpec& spec)
 }
 
 void
-FaultInjector::AddPlan(const FaultPlan& plan, int64_t stream)
+FaultInjector::AddPlan(const FaultPlan& plan, int64_t stream, Ptr<const FaultInjector> settings)
 {
     for (const FaultSpec& spec : plan)
     {
@@ -154,7 +155,8 @@ FaultInjector::AddPlan(const FaultPlan& plan, int64_t stream)
         {
             m_planned.back()->random->SetStream(stream++);
         }
-        Schedule(m_planned.size() - 1);
+        m_planned.back()->timeCompression = settings->m_timeCompression;
+        Schedule(m_planned.size() - 1, settings->m_startJitter);
     }
 }
 
@@ -216,16 +218,16 @@ FaultInjector::Start()
     m_started = true;
     for (std::size_t i = 0; i < m_planned.size(); ++i)
     {
-        Schedule(i);
+        Schedule(i, m_startJitter);
     }
 }
 
 void
-FaultInjector::Schedule(std::size_t index)
+FaultInjector::Schedule(std::size_t index, Time startJitter)
 {
     Planned& fault = *m_planned[index];
     // Drawn for exact ones too, so that the others' jitter doesn't depend on them.
-    const double jitter = m_jitter->GetValue(0, m_startJitter.GetDouble());
+    const double jitter = m_jitter->GetValue(0, startJitter.GetDouble());
     Time start = ToTime(fault.spec.start);
     if (!fault.spec.parameters.exact)
     {
@@ -285,7 +287,8 @@ FaultInjector::Begin(std::size_t index)
     Planned& fault = *m_planned[index];
     const FaultSpec& spec = fault.spec;
     const KindDescription& kind = Describe(spec.kind);
-    FaultScene scene{*m_site, spec, index, 0, 0, fault.random, m_timeCompression, {}};
+    const double compression = fault.timeCompression.value_or(m_timeCompression);
+    FaultScene scene{*m_site, spec, index, 0, 0, fault.random, compression, {}};
     scene.finish = [this, index] { End(index); };
     m_running.insert(index);
     if (!kind.isComposite)

@@ -75,8 +75,9 @@ class FaultInjector : public Object
      * Schedules further faults, after Start().
      * @param plan as for SetPlan()
      * @param stream first of one stream per fault, -1 to leave the choice to ns-3
+     * @param settings an injector whose attributes hold for these faults
      */
-    void AddPlan(const faults::FaultPlan& plan, int64_t stream);
+    void AddPlan(const faults::FaultPlan& plan, int64_t stream, Ptr<const FaultInjector> settings);
 
     /**
      * Logs a failure that the program has caused just now, such as an empty battery. The injector
@@ -105,7 +106,7 @@ class FaultInjector : public Object
     struct Planned;
 
     void Plan(const faults::FaultSpec& spec);
-    void Schedule(std::size_t index);
+    void Schedule(std::size_t index, Time startJitter);
     void Begin(std::size_t index);
     void End(std::size_t index);
     void OnCrash(std::size_t key, uint32_t node);

@@ -5,6 +5,7 @@
 #include "model/net/host-id.h"
 #include "model/net/network-paths.h"
 
+#include "ns3/consensus-server.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -86,7 +87,10 @@ PartitionWatch::Look()
         }
     }
     // A simulation that ends when no events are left still ends.
-    if (!Simulator::IsFinished())
+    if (!std::all_of(m_hosts.begin(), m_hosts.end(), [](Ptr<HostNetwork> host) {
+            const auto server = ConsensusServer::Of(host->GetObject<Node>());
+            return server && server->IsStopped();
+        }))
     {
         m_next = Simulator::Schedule(m_interval, &PartitionWatch::Look, this);
     }

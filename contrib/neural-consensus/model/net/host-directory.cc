@@ -98,7 +98,7 @@ HostDirectory::AddressOf(uint32_t from, uint32_t to)
     }
     for (const Choice& choice : choices)
     {
-        if (choice.far.IsUp() && (!choice.near || choice.near->IsUp()))
+        if (choices.size() == 1 || (choice.far.IsUp() && (!choice.near || choice.near->IsUp())))
         {
             return choice.far.address;
         }

@@ -147,7 +147,12 @@ HostNetwork::HostOf(Ipv4Address address) const
     {
         return position->second;
     }
-    return m_directory ? m_directory->HostOf(address) : 0;
+    const uint32_t host = m_directory ? m_directory->HostOf(address) : 0;
+    if (host != 0)
+    {
+        m_hostByAddress[address.Get()] = host;
+    }
+    return host;
 }
 
 bool

@@ -194,8 +194,9 @@ class HostNetwork : public Object
     std::map<std::pair<uint16_t, uint32_t>, LocalReceiver> m_localReceivers;
     std::vector<std::unique_ptr<HostPort>> m_ports;
     std::vector<Ptr<NetemQueueDisc>> m_discs;
-    std::unordered_map<uint32_t, Route> m_routes;           //!< by host
-    std::unordered_map<uint32_t, uint32_t> m_hostByAddress; //!< by the address as an integer
+    std::unordered_map<uint32_t, Route> m_routes; //!< by host
+    /** By the address as an integer; it also keeps the answers of the directory. */
+    mutable std::unordered_map<uint32_t, uint32_t> m_hostByAddress;
     TracedCallback<uint32_t, uint32_t, Ptr<const QueueDiscItem>, const char*> m_lost;
     TracedCallback<bool> m_downTrace;
 };

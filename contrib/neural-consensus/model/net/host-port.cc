@@ -21,6 +21,20 @@ namespace
 /// A radio's power has a lower and an upper end.
 constexpr const char* POWER_ATTRIBUTES[] = {"TxPowerStart", "TxPowerEnd"};
 
+/** The children first, since a shaping disc holds their packets back. */
+void
+Drain(Ptr<QueueDisc> disc)
+{
+    for (std::size_t i = 0; i < disc->GetNQueueDiscClasses(); ++i)
+    {
+        Drain(disc->GetQueueDiscClass(i)->GetQueueDisc());
+    }
+    // Only its children take packets out of a disc for several queues.
+    while (disc->GetWakeMode() == QueueDisc::WAKE_ROOT && disc->Dequeue())
+    {
+    }
+}
+
 } // namespace
 
 HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
@@ -97,9 +111,9 @@ HostPort::EmptyUsersDisc()
     const Ptr<Node> node = m_device->GetNode();
     const auto control = node ? node->GetObject<TrafficControlLayer>() : nullptr;
     const auto disc = control ? control->GetRootQueueDiscOnDevice(m_device) : nullptr;
-    // Only its children take packets out of a disc for several queues.
-    while (disc && disc != m_disc && disc->GetWakeMode() == QueueDisc::WAKE_ROOT && disc->Dequeue())
+    if (disc && disc != m_disc)
     {
+        Drain(disc);
     }
 }
 

@@ -149,7 +149,8 @@ IpGate::Send(Ptr<NetDevice> device, Ptr<QueueDiscItem> item)
         m_network.ReportLoss(item, NetemQueueDisc::DOWN);
         return;
     }
-    const std::optional<IpEnvelope> envelope = EnvelopeOf(*item);
+    const std::optional<IpEnvelope> envelope =
+        m_rules->IsImpaired() || m_delayed > 0 ? EnvelopeOf(*item) : std::nullopt;
     if (!envelope || m_network.HostWithIp(envelope->source) != m_network.GetHostId() ||
         IsRoutingOrDiscovery(*envelope, *item->GetPacket()))
     {

@@ -190,6 +190,12 @@ NetemQueueDisc::NoteChange()
     });
 }
 
+bool
+NetemQueueDisc::IsImpaired() const
+{
+    return m_impaired;
+}
+
 NetemQueueDisc::Fate
 NetemQueueDisc::DrawFate(Ipv4Address to, Time now, bool othersWait)
 {

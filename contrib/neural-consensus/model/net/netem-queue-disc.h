@@ -123,6 +123,9 @@ class NetemQueueDisc : public QueueDisc
      */
     int64_t AssignStreams(int64_t stream);
 
+    /** @return whether any rule or cut is in force */
+    bool IsImpaired() const;
+
     /**
      * Draws the fate of a packet that is sent. For those who hold packets in the disc's place.
      * @param to its destination

@@ -181,6 +181,12 @@ RaftClientApplication::Finish()
     m_arrival.Cancel();
     m_nextShift.Cancel();
     m_registration.Cancel();
+    GiveUp();
+}
+
+void
+RaftClientApplication::GiveUp()
+{
     while (!m_pending.empty())
     {
         End(m_pending.begin()->first);

@@ -77,7 +77,10 @@ class RaftClientApplication : public Application
      */
     void Propose(std::string command, ResultCallback done = {});
 
-    /** Ends all operations under way with an unknown outcome and stops the load. */
+    /** Ends all operations under way with an unknown outcome. */
+    void GiveUp();
+
+    /** The same, and stops the load. */
     void Finish();
 
     /**

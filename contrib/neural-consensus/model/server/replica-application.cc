@@ -6,7 +6,6 @@
 #include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/log.h"
-#include "ns3/object-factory.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -81,18 +80,31 @@ ReplicaApplication::Propose(std::string command, RaftClientApplication::ResultCa
     }
     if (!m_proposer)
     {
-        m_proposer = CreateObjectWithAttributes<RaftClientApplication>("Port",
-                                                                       UintegerValue(m_port),
-                                                                       "SocketFactory",
-                                                                       TypeIdValue(m_socketFactory),
-                                                                       "Rate",
-                                                                       DoubleValue(0),
-                                                                       "ClosedLoop",
-                                                                       BooleanValue(false));
-        m_proposer->SetServers(m_cluster);
-        GetNode()->AddApplication(m_proposer);
+        AddProposer();
     }
     m_proposer->Propose(std::move(command), std::move(done));
+}
+
+void
+ReplicaApplication::AddProposer()
+{
+    m_proposer = CreateObject<RaftClientApplication>();
+    m_proposer->SetAttribute("Port", UintegerValue(m_port));
+    m_proposer->SetAttribute("SocketFactory", TypeIdValue(m_socketFactory));
+    m_proposer->SetAttribute("Rate", DoubleValue(0));
+    m_proposer->SetAttribute("ClosedLoop", BooleanValue(false));
+    m_proposer->SetServers(m_cluster);
+    m_proposer->SetStartTime(m_life > 0 ? Time(0) : Max(m_startTime - Simulator::Now(), Time(0)));
+    GetNode()->AddApplication(m_proposer);
+    // It is a part of this process.
+    RaftClientApplication* proposer = PeekPointer(m_proposer);
+    m_lifeTrace.ConnectWithoutContext(Callback<void, uint32_t, bool>([proposer](uint32_t, bool up) {
+        if (!up)
+        {
+            proposer->GiveUp();
+        }
+    }));
+    TraceConnectWithoutContext("Stopped", MakeCallback(&RaftClientApplication::Finish, proposer));
 }
 
 void

@@ -60,8 +60,8 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
 
     /**
      * Has the cluster apply a command to its state machines, at most once, whichever server leads.
-     * A client on this node does so: see RaftClientApplication::Propose(). While this server is
-     * down, nothing is proposed, and `done` gets no result.
+     * A client on this node does so: see RaftClientApplication::Propose(). If this server is
+     * down, or crashes before the answer, `done` gets no result.
      * @throws std::invalid_argument without a state machine, or if the command is too long
      */
     void Propose(std::string command, RaftClientApplication::ResultCallback done = {});
@@ -149,6 +149,8 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
     TracedCallback<uint32_t, const evidence::Proof&> m_proofTrace;
 
   private:
+    void AddProposer();
+
     std::shared_ptr<store::StateMachine> m_machine; //!< the user's, or null
     std::string m_firstState;                       //!< of it
     std::vector<uint32_t> m_cluster;

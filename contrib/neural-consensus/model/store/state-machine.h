@@ -21,7 +21,7 @@ class StateMachine
     /**
      * Carries out a committed command. A command that its proposer had to repeat comes only once.
      * After a restart, the commands since the last snapshot come again.
-     * @return the result for the proposer
+     * @return the result for the proposer; over UDP, one of over 65,000 bytes does not reach it
      */
     virtual std::string Apply(std::string_view command) = 0;
 

@@ -19,8 +19,9 @@
 #include "ns3/fault-injector-helper.h"
 #include "ns3/global-value.h"
 
+#include <algorithm>
 #include <iostream>
-#include <optional>
+#include <map>
 #include <sstream>
 #include <utility>
 
@@ -54,6 +55,7 @@ class RunResults::Recording
   private:
     void Record();
     void CapturePackets();
+    faults::FaultLog CompleteLog() const;
     void WriteFiles(const faults::FaultLog& log, const RunQos& qos, const RunSummary& summary);
 
     const ScenarioOptions& m_options;
@@ -82,10 +84,13 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
       m_observation(topology.Servers()),
       m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
 {
+    FaultInjectorHelper::RequireOneLog(topology.Servers());
     if (topology.IsAdopted())
     {
         m_partitions = CreateObject<PartitionWatch>();
-        m_partitions->Start(topology.Servers(), topology.WarmUp());
+        TimeValue start;
+        m_cluster->Servers().Get(0)->GetAttribute("StartTime", start);
+        m_partitions->Start(topology.Servers(), start.Get());
     }
     if (!topology.HasKnownDelay())
     {
@@ -166,6 +171,28 @@ RunResults::Recording::CapturePackets()
     }
 }
 
+faults::FaultLog
+RunResults::Recording::CompleteLog() const
+{
+    faults::FaultLog log = m_injector->GetLog();
+    // All servers that are stopped together are the end of the run, and no faults.
+    std::map<faults::Nanos, uint32_t> stops;
+    for (const faults::FaultRecord& fault : log.faults)
+    {
+        stops[fault.span.start] += fault.detail == "cause=stopped" ? 1 : 0;
+    }
+    const auto isEnd = [&](const faults::FaultRecord& fault) {
+        return fault.detail == "cause=stopped" &&
+               stops[fault.span.start] == m_topology.Servers().GetN();
+    };
+    log.faults.erase(std::remove_if(log.faults.begin(), log.faults.end(), isEnd), log.faults.end());
+    if (m_partitions)
+    {
+        m_partitions->AddTo(log);
+    }
+    return log;
+}
+
 std::string
 RunResults::Recording::Finish()
 {
@@ -175,12 +202,7 @@ RunResults::Recording::Finish()
     {
         m_meter->Describe(m_topology);
     }
-    std::optional<faults::FaultLog> withPartitions;
-    if (m_partitions)
-    {
-        m_partitions->AddTo(withPartitions.emplace(m_injector->GetLog()));
-    }
-    const faults::FaultLog& log = withPartitions ? *withPartitions : m_injector->GetLog();
+    const faults::FaultLog log = CompleteLog();
     const Time latency = m_topology.PathLatency();
     const Time period = m_observation.Period();
     const RunRecord& record = m_recorder->GetRecord();
