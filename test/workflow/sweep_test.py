@@ -1,10 +1,15 @@
 """From the file of a sweep to its runs, and from runs to rows and means."""
 
 import argparse
+import contextlib
+import gzip
+import io
 import json
 import os
 import shutil
+import signal
 import subprocess
+import sys
 import tempfile
 import unittest
 from importlib.metadata import version
@@ -17,7 +22,7 @@ from matplotlib.cbook import is_math_text
 from matplotlib.text import Text
 
 from neural_consensus.importers.cells import without_mark
-from neural_consensus.sweep import main, plan
+from neural_consensus.sweep import inputs, main, plan
 from neural_consensus.sweep.figures import tidy
 from neural_consensus.sweep.means import means_of, page_of, save
 from neural_consensus.sweep.plot import draw, places_of
@@ -67,6 +72,14 @@ class File(unittest.TestCase):
         self.assertEqual(runs[0].options, ["--a::Min=1s", "--a::Max=2s", "--report", "--RngRun=1"])
         self.assertEqual(runs[1].options, ["--a::Min=2s", "--a::Max=4s", "--RngRun=1"])
 
+    def test_a_list_in_a_group_gives_the_option_several_times(self) -> None:
+        runs = plan.read("options: {case: {two: {fault: [a@1s:node=2, b@2s], nodes: 5}}}").runs()
+        self.assertEqual(next(runs).options[:-1], ["--fault=a@1s:node=2", "--fault=b@2s", "--nodes=5"])
+
+    def test_a_group_may_have_the_name_of_an_option(self) -> None:
+        runs = plan.read("options: {election-timeout: {1s: {a::Min: 1s}, long: 2s..3s}}").runs()
+        self.assertEqual([run.options[:-1] for run in runs], [["--a::Min=1s"], ["--election-timeout=2s..3s"]])
+
     def test_switches_are_on_or_off_however_yaml_writes_them(self):
         for text in ("yes", "True", "on", "'true'"):
             with self.subTest(text):
@@ -105,6 +118,8 @@ class File(unittest.TestCase):
             ("options:\n  nodes: [3,\n    3]", "3: nodes: '3' is there twice"),
             ("options:\n  nodes: 3\n  nodes: 5", "3: options: 'nodes' is there twice"),
             ("options:\n  RngRun: 3", "2: options: the sweep sets --RngRun itself: give 'seeds'"),
+            ("options:\n  seed: 3", "2: options: the sweep sets --seed itself: give 'seeds'"),
+            ("options:\n  case:\n    a: {seed: 3}", "3: case: the sweep sets --seed itself: give 'seeds'"),
             ("options: {nodes: [3, 5]}\nplot:\n  x: loss", "3: plot: 'loss' does not vary, expected nodes"),
             ("options: {nodes: [3, 5]}\nplot:\n  y: speed", "3: plot: unknown figure 'speed', expected"),
         ):
@@ -169,6 +184,97 @@ class File(unittest.TestCase):
                              ["swarm", "swarm"])
 
 
+class InFolder(unittest.TestCase):
+    """Works in an empty folder."""
+
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(folder.name)
+
+    def write(self, name: str, content: str | bytes) -> None:
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_bytes(content.encode() if isinstance(content, str) else content)
+        plan.digest_of.cache_clear()
+        inputs.options_in.cache_clear()
+
+
+class NamedFiles(InFolder):
+    def assert_matters(self, name: str, option: str) -> None:
+        folders = set()
+        for content in ("# one", "# another"):
+            self.write(name, content)
+            folders.add(plan.folder_of(plan.Run({}, 1, [option]), "a", [Path("shipped")]))
+        self.assertEqual(len(folders), 2)
+
+    def test_a_file_that_an_ini_file_names_matters(self) -> None:
+        line = "host-stalls = p.csv\r\n"
+        for content, name in (
+            (line, "p.csv"),
+            (line.encode("utf-8-sig"), "p.csv"),
+            (line.encode("utf-16"), "p.csv"),
+            (gzip.compress(line.encode()), "p.csv"),
+            (b"# f\xfcr alle\r" + line.encode(), "p.csv"),
+            ("[run]\n--host-stalls=2=p.csv ; of server 2", "p.csv"),
+            ('host-stalls = "day #1, a;b.csv" # quoted', "day #1, a;b.csv"),
+            ("detector = neural:model=my.ncm,phi-gaussian", "my.ncm"),
+            ('default ns3::Some::File "p.csv"', "p.csv"),
+            ('{\n"options": {"host-stalls": ["1=a.csv", "2=p.csv"]}, "seed": {}}', "p.csv"),
+        ):
+            with self.subTest(content):
+                self.write("configs/s.ini", content)
+                self.assert_matters(name, "--config=configs/s.ini")
+
+    def test_shipped_files_matter_unless_the_user_has_one_of_that_name(self) -> None:
+        self.assert_matters("shipped/configs/s.ini", "--config=configs/s.ini")
+        self.assert_matters("shipped/configs/presets/hub.ini", "--preset=hub")
+        self.write("shipped/configs/s.ini", "host-stalls = examples/p.csv")
+        self.assert_matters("shipped/examples/p.csv", "--config=configs/s.ini")
+        self.assert_matters("examples/p.csv", "--config=configs/s.ini")
+
+    def test_a_long_value_or_a_damaged_ini_file_is_left_to_the_program(self) -> None:
+        for content in (b"", b"\x1f\x8bcut", b"{", b'{"options": 1}', b"a = \0", b"a = " + b"x" * 5000):
+            with self.subTest(content[:20]):
+                self.write("s.ini", content)
+                self.assert_matters("p.csv", "--host-stalls=p.csv")
+                self.assertTrue(plan.folder_of(plan.Run({}, 1, ["--config=s.ini"]), "a"))
+
+
+class LoadStart(InFolder):
+    def setUp(self) -> None:
+        super().setUp()
+        self.write("s.ini", "Load-Start = '30s' # late\nduration = 40s\n")
+
+    def test_a_time_before_the_end_is_accepted(self) -> None:
+        simulator = ROOT / os.environ.get("NC_PROGRAMS", "build/bin") / "consensus-scenario"
+        if not simulator.exists():
+            self.skipTest("the programs are not built here")
+        for options in (
+            "{load-start: [0, 5s, 59s]}",
+            "{load-start: 1min, duration: [61s, 1h]}",
+            "{case: {short: {load-start: 5s, duration: 6s}, long: {load-start: 1h, duration: 2h}}}",
+            "{config: s.ini}",
+            "{config: s.ini, load-start: 1s, duration: 2s}",
+        ):
+            with self.subTest(options):
+                plan.check(plan.read(f"options: {options}"), plan.complaint_of(str(simulator)))
+
+    def test_any_other_is_refused_with_its_line(self) -> None:
+        for options, said in (
+            ("load-start: soon", "2: load-start: 'soon' is not a time"),
+            ("load-start: -1s", "2: load-start: '-1s' is not a time"),
+            ("load-start: 60s", "2: load-start: expected a time before the end of the run at 60s, not '60s'"),
+            ("duration: [9s, 5s]\n  load-start: [1s,\n    5s]", "4: load-start: .* at 5s, not '5s'"),
+            ("case:\n    a: {nodes: 3}\n    b: {load-start: 2min}", "4: load-start: .* not '2min'"),
+            ("config: s.ini\n  duration: 20s", "2: load-start: .* at 20s, not '30s'"),
+            ("config: s.ini\n  load-start: 50s", "3: load-start: .* at 40s, not '50s'"),
+            ("duration: 0s", "2: duration: expected a time above 0"),
+        ):
+            with self.subTest(options), self.assertRaisesRegex(plan.Mistake, f"^{said}"):
+                plan.check(plan.read(f"options:\n  {options}"), lambda _: "")
+
+
 # Slurm's programs, as Snakemake uses them: a job that its user cancelled. A Snakemake that takes it for a
 # running one hears at last that it failed, so that the test ends.
 SBATCH = """\
@@ -183,6 +289,9 @@ if [ $(wc -l <asked) -lt 3 ]; then echo "7|CANCELLED by 1000"; else echo "7|FAIL
 """
 
 
+LONG_JOB = [*[["true", "x" * 200]] * 999, ["touch", "last"]]  # Linux takes arguments of 128 KiB
+
+
 @unittest.skipUnless(version("snakemake").startswith("7."), "sweeps on Slurm need Snakemake 7")
 class Slurm(unittest.TestCase):
     def test_a_cancelled_job_ends_and_the_checkout_may_have_any_name(self):
@@ -191,7 +300,7 @@ class Slurm(unittest.TestCase):
             programs = Path(folder) / "programs"
             for place in (checkout / "study", programs):
                 place.mkdir(parents=True)
-            (checkout / "study/jobs.json").write_text('[[["true"]]]')
+            main.write_jobs(checkout / "study", [[["true"]]])
             for name, text in (("sbatch", SBATCH), ("sacct", SACCT), ("sinfo", "#!/bin/sh\necho 'all*'\n")):
                 (programs / name).write_text(text)
                 (programs / name).chmod(0o755)
@@ -204,6 +313,15 @@ class Slurm(unittest.TestCase):
             self.assertIn("SLURM status is: 'CANCELLED'", run.stderr)
             submitted = (checkout / "submitted").read_text().splitlines()
             self.assertEqual(submitted[submitted.index("-D") + 1], str(checkout))
+
+    def test_a_job_may_be_longer_than_an_argument(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            main.write_jobs(Path(folder) / "study", [LONG_JOB])
+            command = [sys.executable, "-m", "snakemake", "--snakefile", str(main.HERE / "Snakefile")]
+            command += ["--cores", "1", "--config", "folder=study"]
+            run = subprocess.run(command, cwd=folder, capture_output=True, text=True)
+            self.assertEqual(run.returncode, 0, run.stderr[-500:])
+            self.assertTrue((Path(folder) / "last").exists())
 
 
 PROGRAM = """\
@@ -240,6 +358,83 @@ class Checkout(unittest.TestCase):
                 run = subprocess.run(command, cwd=checkout, env=environment, capture_output=True, text=True)
                 self.assertEqual(run.returncode, status)
                 self.assertEqual(run.stderr, f"sweep.sh: {said}\n" if said else "")
+
+
+class Jobs(InFolder):
+    def test_a_job_may_be_longer_than_an_argument(self) -> None:
+        main.write_jobs(Path("study"), [LONG_JOB])
+        command = main.command_for(Path("study"), argparse.Namespace(slurm=False, jobs=1))
+        run = subprocess.run(command, capture_output=True, text=True)
+        self.assertEqual((run.stdout, run.stderr), ("done\n", ""))
+        self.assertTrue(Path("last").exists())
+
+    def test_a_hangup_ends_a_sweep_unless_it_is_ignored(self) -> None:
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            self.addCleanup(signal.signal, number, signal.getsignal(number))
+        command = ["sh", "-c", f"sleep 0.1; kill -HUP {os.getpid()}; sleep 0.2"]
+        for before, goes_on in ((signal.SIG_IGN, True), (signal.SIG_DFL, False)):
+            with self.subTest(before):
+                signal.signal(signal.SIGHUP, before)
+                self.assertEqual(main.simulate("a", command, io.StringIO(), 1), goes_on)
+
+
+def failover(detection: float, election: float, is_done: bool = True) -> dict[str, float | bool]:
+    return {"failover_s": detection + election, "detection_s": detection, "election_s": election,
+            "failover_done": is_done}
+
+
+class Failover(InFolder):
+    NO_LEADER_LOST = dict.fromkeys(failover(0, 0))
+    CLUSTER = {"startup_s": 1.5, "downtime_s": 4, "uptime": 0.9}
+
+    def runs(self, *summaries: dict) -> list[tuple[dict[str, str], int, Path]]:
+        for seed, each in enumerate(summaries):
+            self.write(f"{seed}/summary.json", json.dumps(each))
+        return [({}, seed, Path(str(seed))) for seed in range(len(summaries))]
+
+    def axes(self, table: pd.DataFrame) -> list:
+        with mock.patch("neural_consensus.sweep.plot.save") as save:
+            draw(table, means_of(table), plan.Plot("", [], ""), "title", Path())
+        return save.call_args.args[0].axes
+
+    def test_only_faults_that_removed_a_leader_count(self) -> None:
+        faults = [failover(0.75, 0.25), self.NO_LEADER_LOST, failover(2.25, 0.75)]
+        row = tidy(self.runs({"faults": faults, "clients": {"lost_s_per_hour": 7}})).iloc[0]
+        self.assertEqual(row.to_dict(), {"seed": 0, "failover_s": 2, "failover_max_s": 3,
+                                         "failover_detection_s": 1.5, "failover_election_s": 0.5,
+                                         "lost_s_per_hour": 7})
+
+    def test_simulated_and_real_servers_have_the_same_columns(self) -> None:
+        table = tidy(self.runs({"raft": self.CLUSTER}, {"cluster": self.CLUSTER},
+                               {"tendermint": {"startup_s": 2}}, {"faults": [{"no_writes_s": 1}]}))
+        self.assertEqual(table[list(self.CLUSTER)].fillna(-1).values.tolist(),
+                         [[1.5, 4, 0.9], [1.5, 4, 0.9], [2, -1, -1], [-1, -1, -1]])
+
+    def test_notes_and_unfinished_failovers_are_told_once(self) -> None:
+        done = {"faults": [failover(1, 1), self.NO_LEADER_LOST], "notes": ["One.", "Two."]}
+        cut_off = {"faults": [failover(1, 1, False)], "notes": ["Two."]}
+        for summaries, lines in (((done, done), 0), ((done, cut_off, cut_off, {}), 1)):
+            with contextlib.redirect_stdout(io.StringIO()) as printed:
+                main.write(self.runs(*summaries), plan.Plot("", [], ""), Path())
+            for text in (printed.getvalue(), Path("means.md").read_text()):
+                counts = [text.count(part) for part in ("One.", "Two.", "had not ended", "2 of 3 failovers")]
+                self.assertEqual(counts, [1, 1, lines, lines])
+
+    def test_without_a_detector_the_picture_begins_with_failover_and_uptime(self) -> None:
+        table = tidy(self.runs({"raft": self.CLUSTER, "faults": [failover(1, 1)]}))
+        watched = table.assign(mistakes_per_hour=1)
+        for shown, labels in ((table, ["failover", "uptime"]), (watched, ["wrong"])):
+            self.assertEqual([axis.get_ylabel().split()[0] for axis in self.axes(shown)], labels)
+
+    def test_a_share_ends_at_one(self) -> None:
+        table = tidy(self.runs(*({"raft": {"uptime": share}, "clients": {"availability": share}}
+                                 for share in (0.98, 1, 1))))
+        self.assertEqual(list(means_of(table).high), [1, 1])
+        for shown in (table, table.assign(uptime=1.0)):
+            axis = self.axes(shown)[0]
+            low, high = axis.get_ylim()
+            self.assertTrue(0.9 < low < 1 < high < 1.01, (low, high))
+            self.assertAlmostEqual(max(tick for tick in axis.get_yticks() if tick <= high), 1)
 
 
 class Rows(unittest.TestCase):

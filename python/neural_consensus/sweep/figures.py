@@ -1,17 +1,25 @@
 """What a sweep keeps of each run: a row with the figures of its summary.json and qos.csv that matter."""
 
 import json
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-# By column: what a picture calls it. Nothing is below 0.
+# By column: what a picture calls it. Nothing is below 0, and no share is above 1.
 FIGURES = {
     "detection_s": "time until a crash is suspected (s)",
     "detection_max_s": "longest time until a crash is suspected (s)",
     "undetected": "crashes not suspected (share)",
     "mistakes_per_hour": "wrong suspicions per hour of a pair",
+    "failover_s": "failover time (s)",
+    "failover_max_s": "longest failover time (s)",
+    "failover_detection_s": "detection within a failover (s)",
+    "failover_election_s": "election within a failover (s)",
+    "uptime": "uptime after the start-up (share)",
+    "downtime_s": "downtime after the start-up (s)",
+    "startup_s": "time until the first commit (s)",
     "no_writes_s": "time without writes after a fault (s)",
     "no_writes_max_s": "longest time without writes after a fault (s)",
     "elections": "elections won",
@@ -19,11 +27,27 @@ FIGURES = {
     "longest_pause_s": "longest time without a block (s)",
     "throughput_per_s": "answers per second",
     "availability": "operations answered (share)",
+    "lost_s_per_hour": "time that clients lose (s per hour)",
     "latency_p50_s": "median latency (s)",
     "latency_p99_s": "99th percentile of latency (s)",
     "latency_max_s": "longest latency (s)",
 }
-USUAL = ["detection_s", "mistakes_per_hour", "latency_p99_s"]  # in the picture, if the file names none
+# In the picture, if the file names none.
+USUAL = ["detection_s", "mistakes_per_hour", "latency_p99_s"]
+USUAL_WITHOUT_DETECTOR = ["failover_s", "uptime", "latency_p99_s"]
+
+
+def is_share(figure: str) -> bool:
+    return FIGURES[figure].endswith("(share)")
+
+
+def of_faults(summary: dict[str, Any], key: str) -> list[Any]:
+    """The values of those faults that have one."""
+    return [fault[key] for fault in summary.get("faults", []) if fault.get(key) is not None]
+
+
+def mean_of(values: list[float]) -> float | None:
+    return sum(values) / len(values) if values else None
 
 
 def rows_of(folder: Path) -> list[dict[str, Any]]:
@@ -31,16 +55,22 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
     summary = json.loads((folder / "summary.json").read_text())
     clients = summary.get("clients") or {}
     latency = clients.get("latency_s") or {}
-    pauses = [fault["no_writes_s"] for fault in summary.get("faults", [])
-              if fault.get("no_writes_s") is not None]
+    servers = summary.get("raft") or summary.get("cluster") or summary.get("tendermint") or {}
+    pauses, failovers = of_faults(summary, "no_writes_s"), of_faults(summary, "failover_s")
     of_run = {
-        "no_writes_s": sum(pauses) / len(pauses) if pauses else None,
+        "failover_s": mean_of(failovers),
+        "failover_max_s": max(failovers, default=None),
+        "failover_detection_s": mean_of(of_faults(summary, "detection_s")),
+        "failover_election_s": mean_of(of_faults(summary, "election_s")),
+        **{name: servers.get(name) for name in ("uptime", "downtime_s", "startup_s")},
+        "no_writes_s": mean_of(pauses),
         "no_writes_max_s": max(pauses, default=None),
         "elections": summary.get("raft", {}).get("elections_won"),
         "leaderless_s": summary.get("raft", {}).get("leaderless_s"),
         "longest_pause_s": summary.get("tendermint", {}).get("longest_pause_s"),
         "throughput_per_s": clients.get("throughput_per_s"),
         "availability": clients.get("availability"),
+        "lost_s_per_hour": clients.get("lost_s_per_hour"),
         **{f"latency_{name}_s": latency.get(name) for name in ("p50", "p99", "max")},
     }
     if not summary.get("detectors"):
@@ -59,6 +89,21 @@ def quality(pairs: pd.DataFrame) -> dict[str, float | None]:
         "undetected": float(1 - detected / crashes) if crashes else None,
         "mistakes_per_hour": float(pairs.mistakes.sum() / hours) if hours else None,
     }
+
+
+def notes_of(summaries: Iterable[dict[str, Any]]) -> list[str]:
+    """What the runs say about their figures, each note once."""
+    return list(dict.fromkeys(note for summary in summaries for note in summary.get("notes") or []))
+
+
+def unfinished(summaries: Iterable[dict[str, Any]]) -> str:
+    """A line about the failovers that the end of a run cut off; empty without any."""
+    done = [fault.get("failover_done", True) for summary in summaries for fault in summary.get("faults", [])
+            if fault.get("failover_s") is not None]
+    if all(done):
+        return ""
+    return (f"{done.count(False)} of {len(done)} failovers had not ended with their run. They count until "
+            "its end, so failover_s is a lower bound.")
 
 
 def tidy(runs: list[tuple[dict[str, str], int, Path]]) -> pd.DataFrame:

@@ -16,7 +16,7 @@ import sys
 from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
-from typing import IO
+from typing import IO, Any
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
@@ -35,14 +35,14 @@ Simulates all combinations of options and seeds that a file asks for, and draws 
     fault:                      # values with names, for tables and picture
       none: []                  # the option is not given
       two crashes: [host-crash@5s+3s:node=2, host-crash@12s+3s:node=3]   # it is given twice
-    timeouts:                   # a name of your own, for options that change together
-      short: {ns3::RaftApplication::ElectionTimeoutMin: 500ms, ns3::RaftApplication::ElectionTimeoutMax: 1s}
-      long: {ns3::RaftApplication::ElectionTimeoutMin: 1s, ns3::RaftApplication::ElectionTimeoutMax: 2s}
+    cluster:                    # a name of your own, for options that change together
+      small: {nodes: 3, election-timeout: 300ms}
+      large: {nodes: 9, election-timeout: 1s..1.5s}
   seeds: 10                     # 1 to 10; or a list, as [3, 14]
   plot:                         # all of it may be left out
     x: topology                 # an option that varies
     panels: fault               # another one, with a panel for each value; all others have colours
-    y: [detection_s, mistakes_per_hour]
+    y: [failover_s, uptime]
   program: build/bin/a-swarm    # one of your own with ConsensusScenarioMain(); may be left out
 
 Files that options name are looked up from the folder in which it works."""
@@ -97,6 +97,15 @@ def simulator_of(sweep: plan.Sweep) -> str:
     return found
 
 
+def installations_of(simulator: str) -> list[Path]:
+    """A program of the user's may stand anywhere, and uses the libraries and files beside this tool."""
+    return list(dict.fromkeys([Path(simulator).resolve().parents[1], folder_of_programs().resolve().parent]))
+
+
+def shipped_with(simulator: str) -> list[Path]:
+    return [top / "share/neural-consensus" for top in installations_of(simulator)]
+
+
 def read(path: Path, shown: Path) -> plan.Sweep:
     """The sweep of a file, or the end with the line that is wrong."""
     if not re.fullmatch(r"[\w-][\w.-]*", path.stem, re.ASCII):
@@ -105,7 +114,8 @@ def read(path: Path, shown: Path) -> plan.Sweep:
         data = path.read_bytes()
         is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
         sweep = plan.read(data.decode("utf-16" if is_utf16 else "utf-8"))
-        plan.check(sweep, plan.complaint_of(simulator_of(sweep)))
+        simulator = simulator_of(sweep)
+        plan.check(sweep, plan.complaint_of(simulator), shipped_with(simulator))
     except OSError as error:
         stop(f"{shown}: {error.strerror}")
     except UnicodeDecodeError:
@@ -115,11 +125,26 @@ def read(path: Path, shown: Path) -> plan.Sweep:
     return sweep
 
 
+def write_jobs(folder: Path, jobs: list[list[list[str]]]) -> None:
+    """Writes a script for each job, since its commands may be too long for an argument, and their list."""
+    (folder / "commands").mkdir(parents=True, exist_ok=True)
+    scripts = [folder / "commands" / f"{number}.sh" for number in range(len(jobs))]
+    for script, job in zip(scripts, jobs):
+        script.write_text("\n".join([*map(shlex.join, job), "echo done\n"]))
+    (folder / "jobs.txt").write_text("".join(f"{script}\n" for script in scripts))
+
+
+def remove_jobs(folder: Path) -> None:
+    for name in ("commands", "jobs"):
+        shutil.rmtree(folder / name, ignore_errors=True)
+    (folder / "jobs.txt").unlink(missing_ok=True)
+
+
 def command_for(folder: Path, given: argparse.Namespace) -> list[str]:
     """What runs the jobs that the folder lists. Only a cluster needs Snakemake."""
     if not given.slurm:
         at_once = str(given.jobs or len(os.sched_getaffinity(0)))
-        return ["xargs", "--null", f"--arg-file={folder}/jobs.txt", "-P", at_once, "-n", "1", "sh", "-c"]
+        return ["xargs", "--delimiter=\\n", f"--arg-file={folder}/jobs.txt", "-P", at_once, "-n", "1", "sh"]
     command = [sys.executable, "-m", "neural_consensus.slurm", "--snakefile", str(HERE / "Snakefile")]
     command += ["--config", f"folder={folder}"]
     command += ["--nolock", "--keep-going", "--rerun-incomplete", "--rerun-triggers", "mtime"]
@@ -140,8 +165,11 @@ def simulate(label: str, command: list[str], log: IO[str], jobs: int) -> bool:
             for process in processes:
                 os.killpg(process.pid, signal.SIGINT)
 
+    # SIGINT needs a handler even where it is ignored, as in the background of a script: the runs would
+    # inherit that, and could not be stopped.
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, interrupt)
+        if number == signal.SIGINT or signal.getsignal(number) != signal.SIG_IGN:
+            signal.signal(number, interrupt)
 
     def logged(lines: IO[str]) -> Iterator[str]:
         done = itertools.count(1)
@@ -199,13 +227,13 @@ def main() -> int:
     except OSError:
         stop(f"{folder}: another call is under way")
 
-    # A program of the user's may stand anywhere, and uses the libraries beside this tool.
-    places = dict.fromkeys([Path(simulator).resolve().parents[1], folder_of_programs().resolve().parent])
+    places = installations_of(simulator)
     parts = ["lib*/libneural-consensus*.so*", "lib/*/libneural-consensus*.so*",
              "share/neural-consensus/models/*.ncm"]
     files = [simulator, *sorted(file for top in places for part in parts for file in top.glob(part))]
     build = " ".join(plan.digest_of(str(file)) for file in files)
-    runs = [(run, folder / "runs" / plan.folder_of(run, build)) for run in sweep.runs()]
+    shared = shipped_with(simulator)
+    runs = [(run, folder / "runs" / plan.folder_of(run, build, shared)) for run in sweep.runs()]
 
     def missing() -> list[tuple[plan.Run, Path]]:
         return [(run, place) for run, place in runs if not (place / "summary.json").exists()]
@@ -216,17 +244,15 @@ def main() -> int:
                 for run, place in to_do]
     starts = range(0, len(commands), given.per_job)
     jobs = [commands[start:][: given.per_job] for start in starts]
-    (folder / "jobs.json").write_text(json.dumps(jobs, indent=1) + "\n")
-    (folder / "jobs.txt").write_text("".join("\n".join([*map(shlex.join, job), "echo done\0"])
-                                             for job in jobs))
     if to_do:
-        shutil.rmtree(folder / "jobs", ignore_errors=True)
+        remove_jobs(folder)
+        write_jobs(folder, jobs)
         for _, place in to_do:
             (place / "errors.txt").unlink(missing_ok=True)
         os.environ.setdefault("USER", getpass.getuser())  # Snakemake asks Slurm for the accounts of this user
         with (folder / "snakemake.log").open("w", buffering=1) as log:
             came_to_end = simulate(path.stem, command_for(folder, given), log, len(jobs))
-            shutil.rmtree(folder / "jobs", ignore_errors=True)
+            remove_jobs(folder)
             if not came_to_end:
                 cancel(folder / "snakemake.log")
                 left = f"{len(missing())} runs are left for the next call"
@@ -261,19 +287,26 @@ def report(failed: list[tuple[plan.Run, Path]], of: int, folder: Path) -> None:
 def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folder: Path) -> None:
     # These load pandas and matplotlib, which takes longer than all that is above.
     from neural_consensus.deciders import note_of_runs
-    from neural_consensus.sweep.figures import tidy
+    from neural_consensus.sweep.figures import notes_of, tidy, unfinished
     from neural_consensus.sweep.means import means_of, page_of, save
     from neural_consensus.sweep.plot import draw
 
-    note = note_of_runs(json.loads((place / "summary.json").read_text()) for _, _, place in runs)
+    def summaries() -> Iterator[dict[str, Any]]:
+        return (json.loads((place / "summary.json").read_text()) for _, _, place in runs)
+
+    deciders, cut_off = note_of_runs(summaries()), unfinished(summaries())
+    notes = list(filter(None, [*notes_of(summaries()), cut_off]))
     table = tidy(runs)
     means = means_of(table)
     save(table, folder / "runs.csv")
     save(means, folder / "means.csv")
-    (folder / "means.md").write_text("\n".join([*page_of(means), "", note]).rstrip() + "\n")
+    paragraphs = ["\n".join(page_of(means)), *notes, deciders]
+    (folder / "means.md").write_text("\n\n".join(paragraphs).rstrip() + "\n")
     seeds = table.seed.nunique()
     shown = f": means of {seeds} runs with 95 % intervals, and the runs" if seeds > 1 else ""
-    draw(table, means, wanted, folder.name + shown, folder / "means.png", note)
+    draw(table, means, wanted, folder.name + shown, folder / "means.png", f"{cut_off} {deciders}".strip())
+    for note in notes:
+        print(f"Note:    {note}")
     print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md\nPicture: {folder}/means.png")
 
 

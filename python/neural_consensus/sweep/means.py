@@ -7,7 +7,7 @@ import pandas as pd
 
 from neural_consensus.importers.cells import as_text
 from neural_consensus.intervals import mean_interval
-from neural_consensus.sweep.figures import FIGURES
+from neural_consensus.sweep.figures import FIGURES, is_share
 from neural_consensus.texts import markdown
 
 
@@ -19,7 +19,7 @@ def means_of(table: pd.DataFrame) -> pd.DataFrame:
     for labels, group in groups:
         for figure in [name for name in table.columns if name in FIGURES]:
             values = group[figure].dropna()
-            low, high = np.clip(mean_interval(values), 0, 1 if "(share)" in FIGURES[figure] else None)
+            low, high = np.clip(mean_interval(values), 0, 1 if is_share(figure) else None)
             labels = labels if isinstance(labels, tuple) else (labels,)
             rows.append([*labels, figure, len(values), values.mean(), low, high])
     return pd.DataFrame(rows, columns=[*vary, "figure", "runs", "mean", "low", "high"])

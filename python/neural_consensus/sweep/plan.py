@@ -3,23 +3,28 @@
 import hashlib
 import itertools
 import json
+import math
 import re
 import subprocess
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
+from typing import NamedTuple
 
 import yaml  # type: ignore
 
 from neural_consensus.sweep.figures import FIGURES
+from neural_consensus.sweep.inputs import files_of, options_behind
 from neural_consensus.texts import seconds
 
 KEYS = ("options", "seeds", "plot", "program")
 PLOT_KEYS = ("x", "y", "panels")
 MOST_SEEDS = 10000
-OWN = {"RngRun": "seeds", "out": None, "quiet": None, "help": None, "write-config": None}  # set by the sweep
+# The options that the sweep sets, and the key to give in their place.
+OWN = {"RngRun": "seeds", "seed": "seeds", "out": None, "quiet": None, "help": None, "write-config": None}
+USUAL_DURATION = "60s"  # the default of consensus-scenario
 
 
 class Mistake(Exception):
@@ -34,6 +39,14 @@ class Value:
     given: tuple[str, ...]
     line: int
     is_group: bool = False  # whether it sets several options, each as NAME=VALUE
+
+
+class Setting(NamedTuple):
+    """One option that a run gets, and the line of the file that causes it."""
+
+    name: str
+    text: str
+    line: int
 
 
 @dataclass(frozen=True)
@@ -61,28 +74,32 @@ class Sweep:
     def varying(self) -> list[str]:
         return [name for name, values in self.options.items() if len(values) > 1]
 
+    def combinations(self) -> Iterator[dict[str, Value]]:
+        return (dict(zip(self.options, values)) for values in itertools.product(*self.options.values()))
+
     def runs(self) -> Iterator[Run]:
-        for values in itertools.product(*self.options.values()):
-            chosen = dict(zip(self.options, values))
+        for chosen in self.combinations():
             labels = {name: chosen[name].label for name in self.varying}
             for seed in self.seeds:
                 yield Run(labels, seed, [*arguments(chosen), f"--RngRun={seed}"])
 
 
+def settings_of(chosen: dict[str, Value]) -> Iterator[Setting]:
+    """With the options of each group in its place."""
+    for name, value in chosen.items():
+        for given in value.given:
+            option, text = given.split("=", 1) if value.is_group else (name, given)
+            yield Setting(option, text, value.line)
+
+
 def arguments(chosen: dict[str, Value]) -> list[str]:
     """As consensus-scenario takes them: a switch without its value, unlike an attribute of ns-3."""
     found = []
-    for name, value in chosen.items():
-        if value.is_group:
-            grouped = {part: Value("", (text,), value.line)
-                       for part, text in (each.split("=", 1) for each in value.given)}
-            found += arguments(grouped)
-            continue
-        for text in value.given:
-            if text not in ("true", "false") or "::" in name:
-                found.append(f"--{name}={text}")
-            elif text == "true":
-                found.append(f"--{name}")
+    for name, text, _ in settings_of(chosen):
+        if text not in ("true", "false") or "::" in name:
+            found.append(f"--{name}={text}")
+        elif text == "true":
+            found.append(f"--{name}")
     return found
 
 
@@ -123,12 +140,22 @@ def entries(node: yaml.Node, what: str, known: tuple[str, ...] | None = None) ->
     return found
 
 
+def options_of(node: yaml.Node, what: str) -> dict[str, yaml.Node]:
+    """The entries of the options or of a group."""
+    found = entries(node, what)
+    for name, value in found.items():
+        if name in OWN:
+            instead = f": give '{OWN[name]}' beside 'options'" if OWN[name] else ""
+            raise mistake(value, f"{what}: the sweep sets --{name} itself{instead}")
+    return found
+
+
 def value_of(name: str, label: str, node: yaml.Node) -> Value:
     """What one run gets: texts for an option, or several options that change together."""
     line = node.start_mark.line + 1
     if not isinstance(node, yaml.MappingNode):
         return Value(label, given_of(node, name), line)
-    group = [f"{option}={text}" for option, item in entries(node, name).items()
+    group = [f"{option}={text}" for option, item in options_of(node, name).items()
              for text in given_of(item, option)]
     return Value(label, tuple(group), line, is_group=True)
 
@@ -206,36 +233,67 @@ def read(text: str) -> Sweep:
     given = entries(root, "sweep", KEYS)
     if "options" not in given:
         raise mistake(root, "expected 'options' with those of consensus-scenario")
-    options = {}
-    for name, node in entries(given["options"], "options").items():
-        if name in OWN:
-            instead = f": give '{OWN[name]}' beside 'options'" if OWN[name] else ""
-            raise mistake(node, f"options: the sweep sets --{name} itself{instead}")
-        options[name] = values_of(name, node)
+    options = {name: values_of(name, node) for name, node in options_of(given["options"], "options").items()}
     seeds = seeds_of(given["seeds"]) if "seeds" in given else [1]
     own = given.get("program")
     program = Value(text_of(own, "program"), (), own.start_mark.line + 1) if own else None
     return Sweep(options, seeds, plot_of(given.get("plot"), options), program)
 
 
-def check(sweep: Sweep, complaint: Callable[[list[str]], str]) -> None:
-    """Lets the program look at each value, next to the first values of all other options."""
+def in_force(name: str, chosen: dict[str, Value], shipped: Sequence[Path]) -> Setting | None:
+    """An option as the program takes it: from the command line, or else from the INI file."""
+    settings = list(settings_of(chosen))
+    settings += [Setting(*option, each.line) for each in settings if each.name == "config"
+                 for option in options_behind((each.name, each.text), shipped)]
+    return next((each for each in settings if each.name == name), None)
+
+
+def seconds_of(setting: Setting) -> float:
+    try:
+        time = float(seconds(setting.text))
+    except (AttributeError, ValueError):
+        time = -1
+    if time < 0:
+        raise Mistake(f"{setting.line}: {setting.name}: '{setting.text}' is not a time such as 20s or 150ms")
+    return time
+
+
+def check_times(sweep: Sweep, shipped: Sequence[Path]) -> None:
+    """The program cannot judge duration and load-start in a run that ends at once."""
+    usual = None if sweep.program else Setting("duration", USUAL_DURATION, 1)
+    for chosen in sweep.combinations():
+        duration = in_force("duration", chosen, shipped) or usual
+        start = in_force("load-start", chosen, shipped)
+        end = seconds_of(duration) if duration else math.inf
+        if duration and not end:
+            raise Mistake(f"{duration.line}: duration: expected a time above 0")
+        if start and seconds_of(start) >= end and duration:
+            expected = f"expected a time before the end of the run at {duration.text}"
+            raise Mistake(f"{start.line}: load-start: {expected}, not '{start.text}'")
+
+
+def without_times(chosen: dict[str, Value], shipped: Sequence[Path]) -> list[str]:
+    """The arguments for a run that ends at once. A late load stays late, which real servers refuse."""
+    kept = [each for each in arguments(chosen) if not each.startswith(("--duration=", "--load-start="))]
+    start = in_force("load-start", chosen, shipped)
+    return [*kept, f"--load-start={'1ns' if seconds_of(start) else '0s'}"] if start else kept
+
+
+def check(sweep: Sweep, complaint: Callable[[list[str]], str], shipped: Sequence[Path] = ()) -> None:
+    """Lets the program look at each value, next to the first values of all other options. `shipped` are the
+    folders in which the program looks for files that the user does not have."""
+    check_times(sweep, shipped)
     first = {name: values[0] for name, values in sweep.options.items()}
-    for value in sweep.options.get("duration", []):
-        try:
-            seconds(value.given[0])
-        except (AttributeError, IndexError, ValueError):
-            text = f"duration: '{value.label}' is not a time such as 20s or 150ms"
-            raise Mistake(f"{value.line}: {text}") from None
-    short = {name: value for name, value in first.items() if name != "duration"}
-    said = complaint(arguments(short))
+    usual = without_times(first, shipped)
+    said = complaint(usual)
     if said:
-        to_blame = [own for name, own in short.items() if f"--{name}'" in said or f"--{name}:" in said]
-        to_blame += [value for value in short.values() if any(f'"{text}"' in said for text in value.given)]
+        to_blame = [own for name, own in first.items() if f"--{name}'" in said or f"--{name}:" in said]
+        to_blame += [value for value in first.values() if any(f'"{text}"' in said for text in value.given)]
         raise Mistake(f"{to_blame[0].line if to_blame else 1}: {said}")
-    for name in short:
-        for value in sweep.options[name][1:]:
-            said = complaint(arguments({**short, name: value}))
+    for name, values in sweep.options.items():
+        for value in values[1:]:
+            other = without_times({**first, name: value}, shipped)
+            said = complaint(other) if other != usual else ""
             if said:
                 raise Mistake(f"{value.line}: {said}")
 
@@ -261,12 +319,12 @@ def complaint_of(program: str) -> Callable[[list[str]], str]:
 
 @lru_cache(maxsize=None)
 def digest_of(path: str) -> str:
-    """Of a file that an option may name; nothing if there is none."""
+    """Of a file; nothing if there is none."""
     return hashlib.sha256(Path(path).read_bytes()).hexdigest() if Path(path).is_file() else ""
 
 
-def folder_of(run: Run, build: str) -> str:
+def folder_of(run: Run, build: str, shipped: Sequence[Path] = ()) -> str:
     """The name of a run's folder: another one for other options, programs, or contents of files that the
-    options name."""
-    files = [digest_of(part) for option in run.options for part in re.split("[=,:]", option) if part]
+    options or their INI files name."""
+    files = [digest_of(file) for file in files_of(run.options, shipped)]
     return hashlib.sha256(json.dumps([build, run.options, files]).encode()).hexdigest()[:16]

@@ -8,13 +8,15 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.plot_style import COLOURS, plain, plt, save
-from neural_consensus.sweep.figures import FIGURES, USUAL
+from neural_consensus.sweep.figures import FIGURES, USUAL, USUAL_WITHOUT_DETECTOR, is_share
 from neural_consensus.sweep.plan import Plot
 from neural_consensus.texts import SECONDS
 
 MARKERS = "osD^vPX*"
 SPREAD = 0.5  # of the lines at one value of x, as a share of the least distance between two values
 WIDEST_LINEAR = 20  # largest value of x over the least one above 0
+NEAR_ONE = ("uptime", "availability")  # their axes reach down from 1, all others up from 0
+MARGIN = 0.04  # share of an axis, so that a marker at its end is whole
 
 
 def numbers_of(values: list[str]) -> list[float] | None:
@@ -42,6 +44,14 @@ def places_of(values: list[str]) -> tuple[dict[str, float], str]:
     return {value: (number - first) / step for value, number in zip(values, numbers)}, remark
 
 
+def limits_of(figure: str, least: float, top: float) -> tuple[float, float]:
+    """Of the axis of a figure, from the least value that it shows and the top that matplotlib chose."""
+    if figure in NEAR_ONE:
+        span = 1 - least or 0.01
+        return max(0, 1 - (1 + MARGIN) * span), 1 + MARGIN * span
+    return 0, min(top, 1 + MARGIN) if is_share(figure) else top
+
+
 def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, path: Path,
          note: str = "") -> None:
     vary = list(means.columns[: list(means.columns).index("figure")])
@@ -49,7 +59,8 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
     panel = wanted.panels if wanted.panels in vary else ""
     lines = [name for name in vary if name not in (x, panel)]
     measured = [name for name in FIGURES if name in table]
-    figures = [name for name in wanted.y or USUAL if name in measured] or measured[:1]
+    usual = USUAL if {"detection_s", "mistakes_per_hour"} & set(measured) else USUAL_WITHOUT_DETECTOR
+    figures = [name for name in wanted.y or usual if name in measured] or measured[:1]
     places, remark = places_of(list(dict.fromkeys(table[x])) if x else [""])
     gap = min(np.diff(sorted(places.values())), default=1)
     are_numbers = all(re.match(r"[0-9.]+([eE][+-]?\d+)?[a-zA-Z/]*$", value) for value in places)
@@ -89,7 +100,9 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
             axis.set_xlim(-0.5, len(places) - 0.5)
             if row == 0 and panel:
                 axis.set_title(plain(f"{panel}: {value}"))
-        axes[row, 0].set_ylim(bottom=0)  # of all panels, so it waits for what the last one shows
+        # Of all panels, so they wait for what the last one shows.
+        least = np.nanmin([*measured_runs[shown], *of_figure.low])
+        axes[row, 0].set_ylim(limits_of(shown, least, axes[row, 0].get_ylim()[1]))
         axes[row, 0].set_ylabel(FIGURES[shown].replace(" (", "\n("))
     for axis in axes[-1]:
         axis.set_xlabel(x + remark)
