@@ -392,9 +392,9 @@ class Failover(InFolder):
             self.write(f"{seed}/summary.json", json.dumps(each))
         return [({}, seed, Path(str(seed))) for seed in range(len(summaries))]
 
-    def axes(self, table: pd.DataFrame) -> list:
+    def axes(self, table: pd.DataFrame, x: str = "") -> list:
         with mock.patch("neural_consensus.sweep.plot.save") as save:
-            draw(table, means_of(table), plan.Plot("", [], ""), "title", Path())
+            draw(table, means_of(table), plan.Plot(x, [], ""), "title", Path())
         return save.call_args.args[0].axes
 
     def test_only_faults_that_removed_a_leader_count(self) -> None:
@@ -425,6 +425,13 @@ class Failover(InFolder):
         watched = table.assign(mistakes_per_hour=1)
         for shown, labels in ((table, ["failover", "uptime"]), (watched, ["wrong"])):
             self.assertEqual([axis.get_ylabel().split()[0] for axis in self.axes(shown)], labels)
+
+    def test_equal_means_have_the_same_line(self) -> None:
+        table = pd.DataFrame({"timeout": ["1s", "2s"] * 2, "loss": ["0", "0", "0.1", "0.1"], "seed": 1,
+                              "failover_s": [1, 2] * 2})
+        axis = self.axes(table, "timeout")[0]
+        one, other = (bars.lines[0].get_xydata().tolist() for bars in axis.containers)
+        self.assertEqual(one, other)
 
     def test_a_share_ends_at_one(self) -> None:
         table = tidy(self.runs(*({"raft": {"uptime": share}, "clients": {"availability": share}}

@@ -13,7 +13,7 @@ from neural_consensus.sweep.plan import Plot
 from neural_consensus.texts import SECONDS
 
 MARKERS = "osD^vPX*"
-SPREAD = 0.5  # of the lines at one value of x, as a share of the least distance between two values
+SPREAD = 0.5  # of the colours at one value of x, as a share of the least distance between two values
 WIDEST_LINEAR = 20  # largest value of x over the least one above 0
 NEAR_ONE = ("uptime", "availability")  # their axes reach down from 1, all others up from 0
 MARGIN = 0.04  # share of an axis, so that a marker at its end is whole
@@ -91,10 +91,12 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
                 found = chosen(of_figure, panel, value, lines, name)
                 if x:  # a line goes from left to right, whatever the order of the file
                     found = found.iloc[np.argsort([places[key] for key in found[x]])]
-                at = [places[key] + offset for key in (found[x] if x else [""] * len(found))]
+                # A sloping line that is moved aside would seem lower or higher than the others.
+                shift = 0 if are_numbers else offset
+                at = [places[key] + shift for key in (found[x] if x else [""] * len(found))]
                 reach = [(found["mean"] - found.low).fillna(0), (found.high - found["mean"]).fillna(0)]
                 line = "-" if are_numbers else ""
-                large = {"linestyle": line, "linewidth": 1, "capsize": 2.5, "markersize": 5}
+                large = {"linestyle": line, "linewidth": 1, "capsize": 3.5, "markersize": 4}
                 axis.errorbar(at, found["mean"], reach, label=plain(name), **large, **style)
             axis.set_xticks(list(places.values()), [plain(name) for name in places])
             axis.set_xlim(-0.5, len(places) - 0.5)
