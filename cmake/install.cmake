@@ -23,6 +23,9 @@ if(TARGET neural-consensus-hdf5)
 endif()
 install(DIRECTORY models configs python/neural_consensus/systems report wireshark
         DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus PATTERN __pycache__ EXCLUDE)
+# Programs find the data of the examples as they find models.
+install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus
+        FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN __pycache__ EXCLUDE)
 # Debian's Python looks there below /usr; elsewhere the command finds the package by itself.
 install(DIRECTORY python/neural_consensus DESTINATION lib/python3/dist-packages PATTERN __pycache__ EXCLUDE)
 install(PROGRAMS scripts/neural-consensus TYPE BIN)

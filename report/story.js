@@ -35,11 +35,19 @@ function namedBy(run, name, fault, notice) {
 }
 
 /** Who led when a fault began, and who took over. */
-function succession(run, fault) {
+function succession(run, fault, outcome) {
   const before = run.leaderAt(fault.start - 1);
   const end = fault.end < 0 ? run.duration : Math.min(fault.end + 5 * SECOND, run.duration);
   const next = run.elections.find(({ time }) => time > fault.start && time < end);
   const led = before ? `server ${before}` : "none";
+  if (outcome.failover_s) {
+    const [all, detection, election] = [outcome.failover_s, outcome.detection_s, outcome.election_s]
+      .map((seconds) => inWords(seconds * SECOND));
+    const heir = next ? `server ${next.server}` : "another";
+    return outcome.failover_done
+      ? `${led}, then ${heir} after ${all} (${detection} to detect, ${election} to elect and commit)`
+      : `${led}, then none`;
+  }
   if (next) {
     return `${led}, then server ${next.server} after ${inWords(next.time - fault.start)}`;
   }
@@ -93,7 +101,7 @@ function tellFaults(place, run, course) {
       fault.end < 0 ? "the rest" : inWords(fault.end - fault.start),
       ...run.detectors.map((name) => suspectedBy(run, name, fault, suspected[name])),
       ...classifiers.map((name) => namedBy(run, name, fault, by ? by[name] : named)),
-      ...(run.protocol === "raft" ? [succession(run, fault)] : []),
+      ...(run.protocol === "raft" ? [succession(run, fault, run.summary.faults[i] ?? {})] : []),
       felt(run, fault),
     ];
   });
@@ -110,12 +118,18 @@ function figuresOf({ summary, detectors, protocol }) {
   const percent = (value) => `${+(100 * value).toFixed(2)} %`;
   const { clients } = summary;
   const cluster = summary[protocol] || summary.cluster;
+  const failovers = summary.faults.map((fault) => fault.failover_s).filter(Boolean);
   const figures = [
+    ["Uptime", cluster.uptime, percent],
+    ["Longest failover", d3.max(failovers), seconds],
     ["Operations answered", clients.availability, percent],
     ["Answers a second", clients.throughput_per_s, plain],
     ["Median time to answer", clients.latency_s.p50, seconds],
     ["99th percentile", clients.latency_s.p99, seconds],
     ["Longest", clients.latency_s.max, seconds],
+    ["Lost by clients in an hour", clients.lost_s_per_hour, seconds],
+    ["Lost is a wait over", clients.latency_limit_s, seconds],
+    ["Start-up", cluster.startup_s, seconds],
     ["Without a leader", cluster.leaderless_s, seconds],
     ["Leaders elected", cluster.elections_won, String],
     ["Longest pause between blocks", cluster.longest_pause_s, seconds],
@@ -124,6 +138,13 @@ function figuresOf({ summary, detectors, protocol }) {
     figures.push([`Mistakes of ${name}`, summary.detectors[name].mistakes, String]);
   }
   return figures.filter(([, value]) => value !== undefined && value !== null);
+}
+
+/** What would mislead a reader of the figures, each note once. */
+function tellNotes(place, runs) {
+  for (const note of new Set(runs.flatMap(({ summary }) => summary.notes ?? []))) {
+    d3.select(place).append("p").text(`${note}.`);
+  }
 }
 
 /** One run's figures one beside the other, two runs' in a table with the differences. */
@@ -136,6 +157,7 @@ function tellNumbers(place, runs) {
       item.append("dt").text(name);
       item.append("dd").text(write(value));
     }
+    tellNotes(place, runs);
     return;
   }
   const names = [...new Set(all.flat().map(([name]) => name))];
@@ -152,4 +174,5 @@ function tellNumbers(place, runs) {
     return [name, ...cells, sign + a[2](Math.abs(difference))];
   });
   tableOf(place, ["", ...runs.map(({ name }) => name), "Difference"], rows);
+  tellNotes(place, runs);
 }

@@ -8,4 +8,4 @@ options:
   fault: host-crash@20s:node=leader
   duration: 40s
 seeds: 30
-plot: {x: election-timeout, panels: nodes, y: [failover_s, uptime]}
+plot: {x: election-timeout, panels: nodes, y: [failover_s, uptime, lost_s_per_hour]}

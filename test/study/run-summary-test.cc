@@ -254,7 +254,7 @@ TEST_F(RunSummaryTest, ALeaderIsWhoCouldHaveAnEntryAgreedOn)
         m_log = {};
         Lead(1, 10, 90);
         each.happens();
-        EXPECT_EQ(Summarise().GetLeaderlessTime({}), Seconds(each.leaderless)) << each.broken;
+        EXPECT_EQ(Summarise().GetOutages({}).leaderless, Seconds(each.leaderless)) << each.broken;
     }
 }
 
@@ -264,9 +264,9 @@ TEST_F(RunSummaryTest, ALeaderNeedsAMajorityOfThoseWhoVoteAtTheTime)
     m_log.downs = {{{At(20), {}}, 3, true, {}}, {{At(20), {}}, 4, true, {}}};
     RaftOperationOutcome removal;
     removal.operation = {RaftOperation::Kind::REMOVE, Seconds(10), 4};
-    EXPECT_EQ(Summarise().GetLeaderlessTime({removal}), Seconds(80)) << "it was not done";
+    EXPECT_EQ(Summarise().GetOutages({removal}).leaderless, Seconds(80)) << "it was not done";
     removal.done = Seconds(25);
-    EXPECT_EQ(Summarise().GetLeaderlessTime({removal}), Seconds(5)) << "two of three are up";
+    EXPECT_EQ(Summarise().GetOutages({removal}).leaderless, Seconds(5)) << "two of three are up";
 }
 
 } // namespace ns3

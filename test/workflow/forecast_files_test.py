@@ -71,6 +71,13 @@ class Deadlines(Replaying):
             changes = pd.read_csv(self.place / "suspicions.csv")
             self.assertEqual(list(changes.time_s[changes.suspected == 1]), [5.51, 10.11])
 
+    def test_a_setting_that_was_found_can_be_passed_back(self):
+        write_hour(self.trace)
+        waits = self.write(pd.read_csv(self.trace).assign(wait_short_s=0.3).to_csv())
+        found = table_in(self.replay(waits, "--equal-rates=10"))
+        again = table_in(self.replay(waits, f"--detector=deadlines:{found['quickest setting'][0]}"))
+        self.assertEqual(list(again.mistakes), list(found.mistakes))
+
     def test_what_does_not_fit_the_recording_is_refused(self):
         self.trace.write_text(BY_HAND)
         for text, cause in {
@@ -104,6 +111,11 @@ class EqualRates(Replaying):
         self.assertLessEqual(written.mistakes_per_hour.max(), 10)
         self.assertIn("fewer than 20 mistakes decide", printed)
         self.assertIn("decided by the shipped forecast", printed)
+
+    def test_a_given_worth_is_not_tuned(self):
+        write_hour(self.trace)
+        table = table_in(self.replay("--detector=neural:worth=1000", "--equal-rates=1000"))
+        self.assertNotIn("cost", table["quickest setting"][0])
 
     def test_values_that_are_given_compete_as_they_are(self):
         write_hour(self.trace)

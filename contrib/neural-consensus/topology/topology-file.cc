@@ -1,7 +1,9 @@
 #include "topology-file.h"
 
 #include "model/codec/input-file.h"
+#include "model/codec/missing-file.h"
 #include "model/codec/text-values.h"
+#include "model/neural/shipped-file.h"
 #include "topology-parser.h"
 
 #include <algorithm>
@@ -73,12 +75,13 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     const std::string path = name.substr(isTrace         ? TRACE.size()
                                          : hasRoundTrips ? ROUND_TRIPS.size()
                                                          : 0);
-    codec::InputFile in(path);
+    codec::InputFile in(neural::OwnOrShippedFile(path));
     in.AllowGaps();
     if (!in || in.peek() == std::istream::traits_type::eof())
     {
         throw std::runtime_error("option --topology: '" + path +
-                                 "', expected a topology's name or a readable file with a network");
+                                 "', expected a topology's name or a readable file with a network" +
+                                 codec::IfMissing(path));
     }
     std::error_code isPipe; // which has no size
     const std::uintmax_t size = std::filesystem::file_size(path, isPipe);

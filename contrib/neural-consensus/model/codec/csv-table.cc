@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "csv-table.h"
 
+#include "missing-file.h"
+
 #include <algorithm>
 #include <filesystem>
 #include <stdexcept>
@@ -18,7 +20,8 @@ RequireFile(const std::string& path)
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error))
     {
-        throw std::runtime_error("cannot read " + path + ": expected a CSV file");
+        throw std::runtime_error("cannot read " + path + ": expected a CSV file" +
+                                 codec::IfMissing(path));
     }
     return path;
 }

@@ -12,6 +12,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <iostream>
 #include <stdexcept>
 #include <utility>
 
@@ -277,7 +278,13 @@ FaultInjector::Resolve(const FaultTarget& target)
     }
     const auto count = static_cast<double>(live.empty() ? m_site->Size() : live.size());
     const auto at = static_cast<std::size_t>(std::min(draw * count, count - 1));
-    return live.empty() ? at + 1 : live[at];
+    const uint32_t drawn = live.empty() ? at + 1 : live[at];
+    if (target.role == FaultTarget::Role::LEADER)
+    {
+        std::cerr << "warning: node=leader at " << Simulator::Now().GetSeconds()
+                  << " s, but no server leads then; the fault hits server " << drawn << std::endl;
+    }
+    return drawn;
 }
 
 void

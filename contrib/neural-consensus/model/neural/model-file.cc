@@ -1,5 +1,6 @@
 #include "model-file.h"
 
+#include "model/codec/missing-file.h"
 #include "shipped-file.h"
 
 #include <algorithm>
@@ -390,7 +391,8 @@ ReadModelFile(const std::string& path)
     if (error || !file)
     {
         throw std::runtime_error("cannot read model file " + path +
-                                 ": expected a file written by train-detector");
+                                 ": expected a file written by train-detector" +
+                                 codec::IfMissing(found));
     }
     if (size > MAX_FILE_BYTES)
     {

@@ -2,6 +2,7 @@
 #include "life-file.h"
 
 #include "model/codec/input-file.h"
+#include "model/codec/missing-file.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-values.h"
 
@@ -166,17 +167,18 @@ class LifeTable
 } // namespace
 
 HostLife
-ReadHostLife(const std::string& path)
+ReadHostLife(const std::string& path, CalmStart calm)
 {
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error))
     {
-        throw std::runtime_error("cannot read " + path + ": expected a table of pauses");
+        throw std::runtime_error("cannot read " + path + ": expected a table of pauses" +
+                                 codec::IfMissing(path));
     }
     LifeTable table(path);
     std::vector<Pause> rows = table.Read();
     std::stable_sort(rows.begin(), rows.end(), [](const Pause& a, const Pause& b) {
-        return a.start < b.start;
+        return a.start != b.start ? a.start < b.start : a.length > b.length; // the first one counts
     });
     // After the last row comes the first one, as long after it as rows are apart on average.
     const Nanos span = rows.back().start - rows.front().start;
@@ -186,7 +188,16 @@ ReadHostLife(const std::string& path)
         throw std::runtime_error(path + ": all rows have the same time, expected different ones");
     }
     const bool areDates = table.IsOfWatchHosts() || rows.front().start >= std::chrono::hours(24);
-    const Nanos origin = areDates ? rows.front().start : Nanos(0);
+    const bool isLate =
+        rows.front().start > std::chrono::minutes(10) && rows.front().start / 20 > gap;
+    const Nanos origin =
+        areDates || (isLate && calm == CalmStart::SKIP) ? rows.front().start : Nanos(0);
+    if (isLate && origin == Nanos(0))
+    {
+        std::cerr << path << ": the first row is at "
+                  << std::chrono::round<std::chrono::seconds>(rows.front().start).count()
+                  << " s, and the host does not pause until then" << std::endl;
+    }
     const Nanos length = span + std::max(gap, rows.front().start - origin + Nanos(1));
     std::vector<Pause> pauses;
     std::vector<TimedReading> readings;

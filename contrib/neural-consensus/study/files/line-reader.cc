@@ -1,5 +1,7 @@
 #include "line-reader.h"
 
+#include "model/codec/missing-file.h"
+
 #include <algorithm>
 #include <stdexcept>
 
@@ -12,7 +14,8 @@ LineReader::LineReader(const std::string& path, const std::string& expected)
 {
     if (!m_file)
     {
-        throw std::runtime_error("cannot read " + path + ": expected " + expected);
+        throw std::runtime_error("cannot read " + path + ": expected " + expected +
+                                 codec::IfMissing(path));
     }
 }
 

@@ -1,8 +1,8 @@
 #ifndef RUN_RECORD_H
 #define RUN_RECORD_H
 
-#include "latency-record.h"
 #include "model/detection/qos-metrics.h"
+#include "spool.h"
 
 #include "ns3/client-operation.h"
 #include "ns3/consensus-server.h"
@@ -42,6 +42,22 @@ struct StandingRecord
     bool up{true};
 };
 
+/** The first entry that a leader committed after its election. */
+struct FirstCommit
+{
+    Time time;
+    uint32_t server{0};
+};
+
+/** A client's request that has ended. */
+struct RequestRecord
+{
+    detection::Nanos call{};   //!< when it was made
+    detection::Nanos waited{}; //!< until its answer, or until it was given up
+    bool isAnswered{false};
+    bool isWrite{false};
+};
+
 /** A server found a proof against another one. */
 struct ProofRecord
 {
@@ -61,8 +77,9 @@ struct RunRecord
     std::vector<StandingRecord> standings;
     std::vector<ProofRecord> proofs;
     std::vector<ClientOperation> operations;      //!< with ChosenFiles::keepsOperations
-    uint64_t asked{0};                            //!< operations of clients
-    LatencyRecord latencies;                      //!< of those that were answered
+    Spool<RequestRecord> requests;                //!< all, in the order of their ends
+    std::vector<FirstCommit> firstCommits;        //!< of each leader that had one
+    std::optional<Time> firstCommit;              //!< of the run
     std::map<ObserverPair, uint64_t> heartbeats;  //!< that the target sent to the observer
     std::map<std::string, double> bytesPerServer; //!< of a detector's messages, in the mean
     uint64_t commits{0};                          //!< last entry that any server knew committed

@@ -110,20 +110,34 @@ void
 RunRecorder::OnStanding(uint32_t server, const ConsensusStanding& standing)
 {
     m_record.standings.push_back({Simulator::Now(), server, standing, true});
+    if (standing.coordinator)
+    {
+        m_newLeaders.insert(server);
+    }
+    else
+    {
+        m_newLeaders.erase(server);
+    }
 }
 
 void
 RunRecorder::OnLife(uint32_t server, bool up)
 {
     m_record.standings.push_back({Simulator::Now(), server, {}, up});
+    m_newLeaders.erase(server);
 }
 
 void
-RunRecorder::OnCommit(uint32_t, uint64_t settled)
+RunRecorder::OnCommit(uint32_t server, uint64_t settled)
 {
+    const Time now = Simulator::Now();
+    if (m_newLeaders.erase(server) > 0)
+    {
+        m_record.firstCommits.push_back({now, server});
+    }
     if (settled > m_record.commits)
     {
-        const Time now = Simulator::Now();
+        m_record.firstCommit = m_record.firstCommit.value_or(now);
         m_record.longestPause = std::max(m_record.longestPause, now - m_record.latestCommit);
         m_record.latestCommit = now;
         m_record.commits = settled;
@@ -160,11 +174,9 @@ RunRecorder::OnMalformedDatagram(uint64_t, const std::string&)
 void
 RunRecorder::OnOperation(const ClientOperation& operation)
 {
-    ++m_record.asked;
-    if (operation.known)
-    {
-        m_record.latencies.Add(operation.ret - operation.call);
-    }
+    const Time end = operation.known ? operation.ret : Simulator::Now();
+    m_record.requests.Add(
+        {ToNanos(operation.call), ToNanos(end - operation.call), operation.known, operation.put});
     if (m_files.keepsOperations)
     {
         m_record.operations.push_back(operation);

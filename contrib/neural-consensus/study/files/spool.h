@@ -2,6 +2,8 @@
 #ifndef SPOOL_H
 #define SPOOL_H
 
+#include "temporary-file.h"
+
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -105,8 +107,8 @@ class Spool
     {
         if (!isDone)
         {
-            throw std::runtime_error(std::string("a long run needs a temporary file in /tmp: ") +
-                                     std::strerror(errno));
+            throw std::runtime_error(std::string("a long run needs a temporary file in ") +
+                                     TemporaryFolder() + ": " + std::strerror(errno));
         }
     }
 
@@ -114,7 +116,7 @@ class Spool
     {
         if (!m_file)
         {
-            m_file.reset(std::tmpfile());
+            m_file.reset(OpenTemporaryFile());
             Check(m_file != nullptr);
         }
         errno = ENOSPC; // a short write sets none

@@ -2,6 +2,7 @@
 #include "config-file.h"
 
 #include "model/codec/input-file.h"
+#include "model/codec/missing-file.h"
 #include "model/codec/text-table.h"
 
 #include <nlohmann/json.hpp>
@@ -130,7 +131,8 @@ ReadConfigFile(const std::string& path, const po::options_description& known)
     if (!file)
     {
         throw std::runtime_error("cannot read configuration " + path +
-                                 ": expected an INI file with lines NAME=VALUE");
+                                 ": expected an INI file with lines NAME=VALUE" +
+                                 codec::IfMissing(path));
     }
     codec::TextLines lines(file, "configuration " + path);
     std::vector<po::option> options;

@@ -1,5 +1,7 @@
 #include "ns3-options.h"
 
+#include "nearest-option.h"
+
 #include "ns3/attribute.h"
 #include "ns3/command-line.h"
 #include "ns3/config.h"
@@ -140,9 +142,7 @@ CheckPrint(const std::string& name, const std::string& value)
     }
     else if (name == "PrintGroup" ? value.empty() : !plain.count(name))
     {
-        throw std::invalid_argument(
-            "unknown option '--" + name +
-            "': " + (name == "seed" ? "expected --RngRun=N, as in ns-3" : "see --help"));
+        throw std::invalid_argument("unknown option '--" + name + "': see --help");
     }
 }
 
@@ -172,8 +172,28 @@ WhatIsWrongGlobally(const std::string& name, const std::string& value)
     return "";
 }
 
+/** @return some names, those of all global values, and if asked for those of all attributes */
+std::vector<std::string>
+WithNamesOfNs3(std::vector<std::string> names, bool hasAttributes)
+{
+    names.emplace_back("seed");
+    for (auto at = GlobalValue::Begin(); at != GlobalValue::End(); ++at)
+    {
+        names.push_back((*at)->GetName());
+    }
+    for (uint16_t i = 0; hasAttributes && i < TypeId::GetRegisteredN(); ++i)
+    {
+        const TypeId type = TypeId::GetRegistered(i);
+        for (std::size_t place = 0; place < type.GetAttributeN(); ++place)
+        {
+            names.push_back(type.GetAttributeFullName(place));
+        }
+    }
+    return names;
+}
+
 void
-CheckArgument(const std::string& argument)
+CheckArgument(const std::string& argument, const std::vector<std::string>& own)
 {
     if (argument.rfind("--", 0) != 0)
     {
@@ -187,13 +207,14 @@ CheckArgument(const std::string& argument)
         CheckPrint(name, equals == std::string::npos ? "" : argument.substr(equals + 1));
         return;
     }
-    const auto checker = FindChecker(name);
+    const auto checker = FindChecker(name == "seed" ? "RngRun" : name);
     if (!checker)
     {
-        throw std::invalid_argument("unknown option '--" + name + "'" +
-                                    (name.find("::") == std::string::npos
-                                         ? ": see --help"
-                                         : ": no such attribute in ns-3 or this project"));
+        const bool isAttribute = name.find("::") != std::string::npos;
+        throw std::invalid_argument(
+            "unknown option '--" + name +
+            "': " + SuggestOption(name, WithNamesOfNs3(own, isAttribute)) +
+            (isAttribute ? "no such attribute in ns-3 or this project" : "see --help"));
     }
     if (equals == std::string::npos)
     {
@@ -234,13 +255,22 @@ RefuseOwnAttributes(const std::vector<std::string>& arguments,
 }
 
 void
-PassToNs3(const std::vector<std::string>& arguments, const std::string& program)
+PassToNs3(const std::vector<std::string>& arguments,
+          const std::string& program,
+          const std::vector<std::string>& own)
 {
+    const std::string seed = "--seed";
     std::vector<std::string> all{program};
-    for (const auto& argument : arguments)
+    for (auto at = arguments.begin(); at != arguments.end(); ++at)
     {
-        CheckArgument(argument);
-        all.push_back(argument);
+        std::string argument = *at;
+        if (argument == seed && std::next(at) != arguments.end())
+        {
+            argument += "=" + *++at;
+        }
+        CheckArgument(argument, own);
+        all.push_back(argument.rfind(seed + "=", 0) == 0 ? "--RngRun" + argument.substr(seed.size())
+                                                         : argument);
     }
     CommandLine(program).Parse(all);
 }

@@ -20,14 +20,17 @@ void RefuseOwnAttributes(const std::vector<std::string>& arguments,
                          const std::string& where);
 
 /**
- * Hands arguments that a program does not know to ns3::CommandLine: global values (--RngRun=3),
- * defaults of attributes (--ns3::Class::Attribute=VALUE) and --Print... ns-3 ends the process where
- * a name or a value is no good, so both are checked first.
+ * Hands arguments that a program does not know to ns3::CommandLine: global values (--RngRun=3, or
+ * --seed=3), defaults of attributes (--ns3::Class::Attribute=VALUE) and --Print... ns-3 ends the
+ * process where a name or a value is no good, so both are checked first.
  * @param arguments as they stood on the command line
  * @param program its name
+ * @param own names of its other options, of which a misspelt one gets the nearest
  * @throws std::invalid_argument in one line that names the argument and what was expected
  */
-void PassToNs3(const std::vector<std::string>& arguments, const std::string& program);
+void PassToNs3(const std::vector<std::string>& arguments,
+               const std::string& program,
+               const std::vector<std::string>& own = {});
 
 } // namespace ns3
 

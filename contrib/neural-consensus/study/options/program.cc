@@ -3,6 +3,7 @@
 #include "config-file.h"
 #include "model/codec/text-values.h"
 #include "model/neural/shipped-file.h"
+#include "nearest-option.h"
 
 #include "ns3/simulator.h"
 
@@ -42,7 +43,8 @@ ParseConfigFile(const std::string& path, const po::options_description& options,
         {
             throw std::runtime_error("configuration " + path + ": unknown option '" +
                                      option.string_key +
-                                     "': expected lines NAME=VALUE with options as --help lists "
+                                     "': " + SuggestOption(option.string_key, NamesOf(options)) +
+                                     "expected lines NAME=VALUE with options as --help lists "
                                      "them");
         }
     }
@@ -201,6 +203,13 @@ ParseOptions(int argc,
         po::variables_map values = ParseAndStore(argc, argv, options, unknown);
         po::notify(values);
         return values;
+    }
+    catch (const po::unknown_option& e)
+    {
+        const std::string name = e.get_option_name();
+        throw std::runtime_error(std::string(e.what()) + ": " +
+                                 SuggestOption(name.substr(0, name.find('=')), NamesOf(options)) +
+                                 "expected options and values as --help lists them");
     }
     catch (const po::error& e)
     {

@@ -198,6 +198,34 @@ DeadlinesFile::Detectors() const
     return detectors;
 }
 
+void
+DeadlinesFile::Complete(std::vector<detection::DetectorSpec>& detectors) const
+{
+    bool isAsked = false;
+    for (const detection::DetectorSpec& spec : detectors)
+    {
+        if (spec.name != DETECTOR)
+        {
+            continue;
+        }
+        isAsked = true;
+        detection::DetectorParameterReader keys(spec.name, spec.parameters);
+        const std::string column = keys.Text("column", "");
+        keys.PositiveNumber("factor", 1);
+        keys.Finish();
+        if (std::count(m_columns.begin(), m_columns.end(), column) == 0)
+        {
+            throw std::invalid_argument("option --detector: deadlines has column='" + column +
+                                        "', expected one of " + codec::Join(m_columns));
+        }
+    }
+    if (!isAsked)
+    {
+        const std::vector<detection::DetectorSpec> columns = Detectors();
+        detectors.insert(detectors.end(), columns.begin(), columns.end());
+    }
+}
+
 std::unique_ptr<detection::FailureDetector>
 DeadlinesFile::Make(const detection::DetectorSpec& spec, const HeartbeatSurvey::Pair& pair)
 {

@@ -39,6 +39,12 @@ class DeadlinesFile
     std::vector<detection::DetectorSpec> Detectors() const;
 
     /**
+     * Adds those to the detectors of a replay, unless it names settings of the file itself.
+     * @throws std::invalid_argument where such a setting has a wrong key or column
+     */
+    void Complete(std::vector<detection::DetectorSpec>& detectors) const;
+
+    /**
      * @param spec one of Detectors(), with or without a factor
      * @param pair of the recording
      * @return the detector, which this outlives. It throws at a heartbeat that has no wait.

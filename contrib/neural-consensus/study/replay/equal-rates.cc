@@ -74,6 +74,7 @@ WithoutKnob(DetectorSpec spec)
     else
     {
         spec.parameters.erase(knob->key);
+        spec.parameters.erase("worth"); // the other name of the neural detector's
     }
     return spec;
 }
@@ -99,9 +100,10 @@ class Search
           m_knob(KnobOf(m_spec.name)),
           m_period(std::chrono::duration<double>(period).count())
     {
-        // A promise of the neural detector is a knob, too.
+        // The neural detector has two more ways to set its knob.
+        const auto& given = m_spec.parameters;
         if (m_knob != nullptr &&
-            m_spec.parameters.count(m_knob->key) + m_spec.parameters.count("mistakes") > 0)
+            given.count(m_knob->key) + given.count("mistakes") + given.count("worth") > 0)
         {
             m_knob = nullptr;
         }

@@ -1,9 +1,11 @@
 #include "replay-options.h"
 
+#include "deadlines-file.h"
 #include "heartbeat-reader.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
+#include "model/neural/shipped-file.h"
 #include "study/options/detector-options.h"
 #include "study/options/option-kinds.h"
 #include "study/options/option-values.h"
@@ -232,7 +234,15 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
     {
         throw std::invalid_argument("option --recording: expected a recording of heartbeats");
     }
+    options.trace = neural::OwnOrShippedFile(options.trace);
     options.setup.detectors = ReadSweeps(raw.detectors);
+    for (const detection::DetectorSpec& spec : options.setup.detectors)
+    {
+        if (spec.name == DeadlinesFile::DETECTOR && options.deadlines.empty())
+        {
+            throw std::invalid_argument("option --detector: deadlines needs --deadlines=FILE");
+        }
+    }
     if (options.setup.detectors.empty() && options.deadlines.empty() &&
         (options.inputs.empty() || !raw.equalRates.empty()))
     {
@@ -287,7 +297,10 @@ ReadSweeps(const std::vector<std::string>& texts)
     std::set<std::pair<std::string, detection::DetectorParameters>> known;
     for (const auto& spec : all)
     {
-        detection::MakeFailureDetector(spec.name, spec.parameters); // refuses what cannot be
+        if (spec.name != DeadlinesFile::DETECTOR) // whose keys its file checks
+        {
+            detection::MakeFailureDetector(spec.name, spec.parameters); // refuses what cannot be
+        }
         if (!known.emplace(spec.name, spec.parameters).second)
         {
             throw std::invalid_argument("option --detector: " + spec.name +

@@ -220,8 +220,7 @@ ReplayDetectors(const ReplayOptions& options, std::ostream& out)
     std::optional<DeadlinesFile> deadlines;
     if (!options.deadlines.empty())
     {
-        const auto columns = deadlines.emplace(options.deadlines, survey.hasPairs).Detectors();
-        setup.detectors.insert(setup.detectors.end(), columns.begin(), columns.end());
+        deadlines.emplace(options.deadlines, survey.hasPairs).Complete(setup.detectors);
         setup.ofPair = [&](const detection::DetectorSpec& spec, const HeartbeatSurvey::Pair& pair) {
             return spec.name == DeadlinesFile::DETECTOR ? deadlines->Make(spec, pair) : nullptr;
         };

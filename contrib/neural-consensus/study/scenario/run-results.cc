@@ -224,13 +224,14 @@ RunResults::Recording::Finish()
                        qos,
                        std::move(classifiers),
                        m_options.voters.value_or(m_options.topology.servers));
+    summary.SetSetting(SettingOf(m_options, m_topology, *m_cluster));
     summary.SetDeciders(m_observation.Deciders());
     if (!m_options.out.empty())
     {
         WriteFiles(log, qos, summary);
     }
     std::ostringstream table;
-    summary.Print(table, m_options.protocol, m_cluster->GetOperations(), !m_options.stalls.empty());
+    summary.Print(table, m_options.protocol, m_cluster->GetOperations());
     return table.str();
 }
 

@@ -3,6 +3,7 @@
 #include "model/host/nanos.h"
 #include "model/neural/shipped-file.h"
 #include "real-time-summary.h"
+#include "run-notes.h"
 #include "run-summary.h"
 #include "study/files/provenance.h"
 #include "write-pauses.h"
@@ -59,28 +60,45 @@ Describe(const FaultNotice& notice)
 }
 
 Json
-DescribeClients(const RunRecord& run, Time length)
+DescribeClients(const ClientFigures& clients, const RunSpan& span, Time limit)
 {
-    const LatencyRecord& latencies = run.latencies;
-    const double answered = static_cast<double>(latencies.Count());
-    const double asked = static_cast<double>(run.asked);
-    // Requests come at random moments, so their share is that of the time (doc/evaluation.md).
-    const Time tooLong = latencies.Percentile(0.5).value_or(Time(0)) + MilliSeconds(50);
-    const double lost = asked - static_cast<double>(latencies.CountUpTo(tooLong));
-    return {{"operations", run.asked},
-            {"answered", latencies.Count()},
-            {"throughput_per_s", answered / length.GetSeconds()},
-            {"availability", run.asked == 0 ? Json(nullptr) : Json(answered / asked)},
-            {"lost_s_per_hour", run.asked == 0 ? Json(nullptr) : Json(3600 * lost / asked)},
-            {"latency_s",
-             {{"p50", SecondsOf(latencies.Percentile(0.5))},
-              {"p90", SecondsOf(latencies.Percentile(0.9))},
-              {"p99", SecondsOf(latencies.Percentile(0.99))},
-              {"max", SecondsOf(latencies.Percentile(1))}}}};
+    const LatencyRecord& latencies = clients.latencies;
+    return {
+        {"operations", clients.operations},
+        {"answered", clients.answered},
+        {"throughput_per_s",
+         static_cast<double>(clients.answered) / (span.end - span.begin).GetSeconds()},
+        {"availability", clients.availability ? Json(*clients.availability) : Json(nullptr)},
+        // Requests come at random moments, so their share is that of the time.
+        {"lost_s_per_hour", clients.lostShare ? Json(3600 * *clients.lostShare) : Json(nullptr)},
+        {"latency_limit_s", SecondsOf(std::optional(limit))},
+        {"latency_s",
+         {{"p50", SecondsOf(latencies.Percentile(0.5))},
+          {"p90", SecondsOf(latencies.Percentile(0.9))},
+          {"p99", SecondsOf(latencies.Percentile(0.99))},
+          {"max", SecondsOf(latencies.Percentile(1))}}}};
 }
 
 Json
-DescribeRaft(const RunRecord& run, Time leaderless)
+DescribeStartUp(const RunRecord& run, const RunSpan& span)
+{
+    return run.firstCommit ? SecondsOf(std::optional<Time>(*run.firstCommit - span.begin))
+                           : Json(nullptr);
+}
+
+/** Adds the keys of a failover to those of its fault; they are null where no leader was removed. */
+void
+AddFailover(const std::optional<faults::Failover>& failover, Json& fault)
+{
+    const Json none(nullptr);
+    fault["failover_s"] = failover ? SecondsOf(std::optional(failover->Length())) : none;
+    fault["detection_s"] = failover ? SecondsOf(std::optional(failover->detection)) : none;
+    fault["election_s"] = failover ? SecondsOf(std::optional(failover->election)) : none;
+    fault["failover_done"] = failover ? Json(failover->isDone) : none;
+}
+
+Json
+DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& outages)
 {
     uint64_t elections = 0;
     uint64_t candidacies = 0;
@@ -95,21 +113,25 @@ DescribeRaft(const RunRecord& run, Time leaderless)
             {"candidacies", candidacies},
             {"highest_term", term},
             {"commits", run.commits},
-            {"leaderless_s", SecondsOf(std::optional(leaderless))}};
+            {"leaderless_s", SecondsOf(std::optional(outages.leaderless))},
+            {"startup_s", DescribeStartUp(run, span)},
+            {"downtime_s", SecondsOf(std::optional(outages.downtime))},
+            {"uptime", outages.uptime ? Json(*outages.uptime) : Json(nullptr)}};
 }
 
 Json
-DescribeTendermint(const RunRecord& run, Time end)
+DescribeTendermint(const RunRecord& run, const RunSpan& span)
 {
     uint64_t rounds = 0;
     for (const auto& record : run.standings)
     {
         rounds = std::max(rounds, record.standing.attempt);
     }
-    const Time pause = std::max(run.longestPause, end - run.latestCommit);
+    const Time pause = std::max(run.longestPause, span.end - run.latestCommit);
     return {{"blocks", run.commits},
             {"most_rounds", rounds},
             {"longest_pause_s", SecondsOf(std::optional<Time>(pause))},
+            {"startup_s", DescribeStartUp(run, span)},
             {"least_margin", run.leastMargin ? Json(*run.leastMargin) : Json(nullptr)}};
 }
 
@@ -247,10 +269,14 @@ RunSummary::WriteJson(std::ostream& out,
     {
         summary["system"] = options.protocol;
     }
+    const RunSpan& span = m_qos.GetSpan();
+    const bool hasLeader = options.protocol != "tendermint";
+    const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
     summary[options.areReal ? "cluster" : options.protocol] =
-        options.protocol == "tendermint" ? DescribeTendermint(m_record, m_qos.GetSpan().end)
-                                         : DescribeRaft(m_record, GetLeaderlessTime(operations));
-    summary["clients"] = DescribeClients(m_record, m_qos.GetSpan().end - m_qos.GetSpan().begin);
+        hasLeader ? DescribeRaft(m_record, span, outages) : DescribeTendermint(m_record, span);
+    summary["clients"] = DescribeClients(GetClients(), span, m_setting.latencyLimit);
+    summary["notes"] =
+        hasLeader ? NotesOn(m_record, m_log, span, m_setting, outages) : std::vector<std::string>();
     if (!m_record.lateness.empty())
     {
         summary["real_time"] = DescribeRealTime(m_record);
@@ -282,6 +308,7 @@ RunSummary::WriteJson(std::ostream& out,
                        writes.empty() || next <= start
                            ? Json(nullptr)
                            : SecondsOf(std::optional(LongestPause(writes, start, next)))}};
+        AddFailover(hasLeader ? outages.failovers[outcome.place] : std::nullopt, fault);
         Json& suspected = fault["suspected"] = Json::object();
         for (const auto& detector : m_qos.GetDetectors())
         {
@@ -334,19 +361,21 @@ RunSummary::WriteJson(std::ostream& out,
 void
 RunSummary::Print(std::ostream& out,
                   const std::string& protocol,
-                  const std::vector<RaftOperationOutcome>& operations,
-                  bool hasStalls) const
+                  const std::vector<RaftOperationOutcome>& operations) const
 {
-    if (protocol != "tendermint")
+    const RunSpan& span = m_qos.GetSpan();
+    const bool hasLeader = protocol != "tendermint";
+    const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
+    if (hasLeader)
     {
-        const Json raft = DescribeRaft(m_record, GetLeaderlessTime(operations));
+        const Json raft = DescribeRaft(m_record, span, outages);
         out << (protocol == "raft" ? "Raft" : protocol) << ": " << raft["elections_won"]
             << " elections won, highest term " << raft["highest_term"] << ", " << raft["commits"]
             << " entries committed, " << Rounded(raft["leaderless_s"]) << " s without a leader\n";
     }
     else
     {
-        const Json tendermint = DescribeTendermint(m_record, m_qos.GetSpan().end);
+        const Json tendermint = DescribeTendermint(m_record, span);
         out << "Tendermint: " << tendermint["blocks"] << " blocks, up to "
             << tendermint["most_rounds"] << " rounds for one, longest pause "
             << Rounded(tendermint["longest_pause_s"]) << " s";
@@ -357,27 +386,17 @@ RunSummary::Print(std::ostream& out,
         }
         out << '\n';
     }
-    if (m_record.asked > 0)
+    if (m_record.firstCommit)
     {
-        const Json clients = DescribeClients(m_record, m_qos.GetSpan().end - m_qos.GetSpan().begin);
-        out << "Clients: " << clients["answered"] << " of " << clients["operations"]
-            << " operations answered, " << Rounded(clients["throughput_per_s"]) << "/s";
-        if (clients["answered"] > 0)
+        out << "Start-up: first commit after " << Rounded(DescribeStartUp(m_record, span)) << " s";
+        if (outages.uptime)
         {
-            const Json& latency = clients["latency_s"];
-            const auto milliseconds = [&](const char* which) {
-                return Rounded(1000 * latency[which].get<double>());
-            };
-            out << ", median " << milliseconds("p50") << " ms, 99th percentile "
-                << milliseconds("p99") << " ms, longest " << milliseconds("max") << " ms";
+            out << "; since then down for " << Rounded(outages.downtime.GetSeconds())
+                << " s, uptime " << Rounded(100 * *outages.uptime) << " %";
         }
         out << '\n';
-        if (hasStalls)
-        {
-            out << "Clients lose " << std::lround(clients["lost_s_per_hour"].get<double>())
-                << " s an hour\n";
-        }
     }
+    PrintClients(out);
     if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
     {
         out << "Network: " << partitions << (partitions == 1 ? " partition" : " partitions")
@@ -395,11 +414,86 @@ RunSummary::Print(std::ostream& out,
                 << (failure.empty() ? "not before the end of the run" : failure) << ")\n";
         }
     }
+    if (hasLeader)
+    {
+        for (const std::string& note : NotesOn(m_record, m_log, span, m_setting, outages))
+        {
+            out << "Note: " << note << '\n';
+        }
+    }
+    PrintFailovers(out, hasLeader ? &outages : nullptr);
     if (!m_qos.GetDetectors().empty())
     {
         PrintSuspicions(out);
         PrintRecoveries(out);
         PrintMistakes(out);
+    }
+}
+
+void
+RunSummary::PrintClients(std::ostream& out) const
+{
+    const Json clients = DescribeClients(GetClients(), m_qos.GetSpan(), m_setting.latencyLimit);
+    if (clients["operations"] == 0)
+    {
+        return;
+    }
+    out << "Clients: " << clients["answered"] << " of " << clients["operations"]
+        << " operations answered, " << Rounded(clients["throughput_per_s"]) << "/s";
+    const Json& latency = clients["latency_s"];
+    if (clients["answered"] > 0 && !latency["max"].is_null())
+    {
+        const auto milliseconds = [&](const char* which) {
+            return Rounded(1000 * latency[which].get<double>());
+        };
+        out << ", median " << milliseconds("p50") << " ms, 99th percentile " << milliseconds("p99")
+            << " ms, longest " << milliseconds("max") << " ms";
+    }
+    out << '\n';
+    if (!clients["lost_s_per_hour"].is_null())
+    {
+        out << "Clients lose " << std::lround(clients["lost_s_per_hour"].get<double>())
+            << " s an hour\n  in requests that wait over "
+            << 1000 * m_setting.latencyLimit.GetSeconds()
+            << " ms (--latency-limit); this and the latencies leave the start-up out\n";
+    }
+}
+
+/** Lists the faults that removed a leader, and the others where no table of detectors does. */
+void
+RunSummary::PrintFailovers(std::ostream& out, const ClusterOutages* outages) const
+{
+    std::vector<std::vector<std::string>> table{{"fault", "start_s", "target"}};
+    if (outages != nullptr)
+    {
+        table.front().insert(table.front().end(), {"failover_s", "detection_s", "election_s"});
+    }
+    for (const auto& outcome : m_faults)
+    {
+        std::vector<std::string> row = Name(outcome.fault, outcome.fault.span.start);
+        const auto failover = outages != nullptr ? outages->failovers[outcome.place] : std::nullopt;
+        if (failover)
+        {
+            const auto seconds = [](faults::Nanos time) {
+                return Rounded(ToTime(time).GetSeconds());
+            };
+            row.insert(row.end(),
+                       {(failover->isDone ? "" : "over ") + seconds(failover->Length()),
+                        seconds(failover->detection),
+                        seconds(failover->election)});
+        }
+        row.resize(table.front().size(), "-");
+        if (failover || m_qos.GetDetectors().empty())
+        {
+            table.push_back(std::move(row));
+        }
+    }
+    if (table.size() > 1)
+    {
+        out << (outages != nullptr ? "\nFailover, from a fault that removes the leader to the next "
+                                     "leader's first commit:\n\n"
+                                   : "\n");
+        PrintTable(out, table);
     }
 }
 
@@ -427,9 +521,10 @@ RunSummary::PrintSuspicions(std::ostream& out) const
         for (const auto& classifier : classifiers)
         {
             const auto notice = outcome.named.find(classifier);
-            row.push_back(notice == outcome.named.end()
-                              ? ""
-                              : Cell(notice->second) + " " + outcome.expectedClass);
+            row.push_back(notice == outcome.named.end() ? ""
+                          : notice->second.first
+                              ? Cell(notice->second) + " " + outcome.expectedClass
+                              : "-");
         }
         table.push_back(std::move(row));
     }

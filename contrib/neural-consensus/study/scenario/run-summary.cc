@@ -2,11 +2,9 @@
 
 #include "model/faults/fault-kind.h"
 #include "model/host/nanos.h"
-#include "study/truth/running-leader.h"
 
 #include <algorithm>
 #include <iterator>
-#include <numeric>
 #include <utility>
 
 namespace ns3
@@ -48,54 +46,6 @@ ChangesDuring(const std::vector<SuspicionChange>& mind,
     return {first == mind.begin() ? first : std::prev(first), firstFrom(end)};
 }
 
-/** @return when which server led; one that dies leads no more */
-std::vector<faults::Leadership>
-LeadershipsOf(const std::vector<StandingRecord>& standings)
-{
-    std::vector<faults::Leadership> leaderships;
-    std::map<uint32_t, std::size_t> present; // of each server that leads
-    for (const StandingRecord& record : standings)
-    {
-        const bool leads = record.up && record.standing.coordinator;
-        const auto known = present.find(record.server);
-        if (leads && known == present.end())
-        {
-            present[record.server] = leaderships.size();
-            leaderships.push_back({{ToNanos(record.time), std::nullopt}, record.server});
-        }
-        else if (!leads && known != present.end())
-        {
-            leaderships[known->second].span.end = ToNanos(record.time);
-            present.erase(known);
-        }
-    }
-    return leaderships;
-}
-
-/** @return who votes, from the first servers on */
-std::vector<faults::Membership>
-MembershipsOf(uint32_t first, const std::vector<RaftOperationOutcome>& operations)
-{
-    std::vector<uint32_t> voters(first);
-    std::iota(voters.begin(), voters.end(), 1);
-    std::vector<faults::Membership> memberships{{faults::Nanos::min(), voters}};
-    for (const auto& [operation, done, failure] : operations)
-    {
-        if (!done || operation.kind == RaftOperation::Kind::TRANSFER)
-        {
-            continue;
-        }
-        const auto removed = std::remove(voters.begin(), voters.end(), operation.server);
-        voters.erase(removed, voters.end());
-        if (operation.kind == RaftOperation::Kind::ADD)
-        {
-            voters.push_back(operation.server);
-        }
-        memberships.push_back({ToNanos(*done), voters});
-    }
-    return memberships;
-}
-
 } // namespace
 
 RunSummary::RunSummary(const RunRecord& record,
@@ -109,11 +59,11 @@ RunSummary::RunSummary(const RunRecord& record,
       m_classifiers(std::move(classifiers)),
       m_voters(voters)
 {
-    for (const auto& fault : m_log.faults)
+    for (std::size_t place = 0; place < m_log.faults.size(); ++place)
     {
-        if (!fault.ofNetwork)
+        if (!m_log.faults[place].ofNetwork)
         {
-            JudgeFault(fault);
+            JudgeFault(place);
         }
     }
     for (const auto& detector : m_qos.GetDetectors())
@@ -140,25 +90,31 @@ RunSummary::GetDetectors() const
     return m_detectors;
 }
 
-Time
-RunSummary::GetLeaderlessTime(const std::vector<RaftOperationOutcome>& operations) const
+void
+RunSummary::SetSetting(RunSetting setting)
 {
-    faults::LabelOptions cluster;
-    cluster.servers = std::max(m_voters, 1U);
-    const RunSpan& run = m_qos.GetSpan();
-    const faults::Nanos led = faults::TimeLed(faults::FaultHistory(m_log, cluster),
-                                              LeadershipsOf(m_record.standings),
-                                              MembershipsOf(m_voters, operations),
-                                              ToNanos(run.begin),
-                                              ToNanos(run.end));
-    return run.end - run.begin - ToTime(led);
+    m_setting = std::move(setting);
+}
+
+ClusterOutages
+RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) const
+{
+    return MeasureOutages(m_record, m_log, m_qos.GetSpan(), m_setting, m_voters, operations);
+}
+
+ClientFigures
+RunSummary::GetClients() const
+{
+    return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting.latencyLimit);
 }
 
 void
-RunSummary::JudgeFault(const faults::FaultRecord& fault)
+RunSummary::JudgeFault(std::size_t place)
 {
+    const faults::FaultRecord& fault = m_log.faults[place];
     FaultOutcome outcome;
     outcome.fault = fault;
+    outcome.place = place;
     outcome.expectedClass = faults::Describe(fault.kind).failureClass;
     for (const ObserverPair& pair : m_qos.GetPairs())
     {

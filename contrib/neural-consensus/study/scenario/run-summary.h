@@ -1,6 +1,8 @@
 #ifndef RUN_SUMMARY_H
 #define RUN_SUMMARY_H
 
+#include "client-figures.h"
+#include "cluster-outages.h"
 #include "raft-operator.h"
 #include "run-qos.h"
 #include "scenario-options.h"
@@ -29,6 +31,7 @@ struct FaultNotice
 struct FaultOutcome
 {
     faults::FaultRecord fault;
+    std::size_t place{0};                         //!< in the log
     std::vector<ObserverPair> pairs;              //!< that it concerns
     std::string expectedClass;                    //!< what a detector that classifies should say
     std::map<std::string, FaultNotice> suspected; //!< by detector
@@ -69,14 +72,14 @@ class RunSummary
     /** @param deciders by the label of each neural detector, what decides on its suspicions */
     void SetDeciders(std::map<std::string, std::string> deciders);
 
+    void SetSetting(RunSetting setting);
+
     const std::vector<FaultOutcome>& GetFaults() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
 
-    /**
-     * @param operations that changed who votes
-     * @return the time without a running leader (faults::TimeLed())
-     */
-    Time GetLeaderlessTime(const std::vector<RaftOperationOutcome>& operations) const;
+    /** @param operations that changed who votes */
+    ClusterOutages GetOutages(const std::vector<RaftOperationOutcome>& operations) const;
+    ClientFigures GetClients() const;
 
     /**
      * Writes summary.json.
@@ -98,19 +101,19 @@ class RunSummary
      * @param out where to
      * @param protocol of the servers
      * @param operations as above
-     * @param hasStalls whether hosts pause, so that the time that clients lose is of interest
      */
     void Print(std::ostream& out,
                const std::string& protocol,
-               const std::vector<RaftOperationOutcome>& operations,
-               bool hasStalls = false) const;
+               const std::vector<RaftOperationOutcome>& operations) const;
 
   private:
+    void PrintClients(std::ostream& out) const;
+    void PrintFailovers(std::ostream& out, const ClusterOutages* outages) const;
     void PrintSuspicions(std::ostream& out) const;
     void PrintRecoveries(std::ostream& out) const;
     void PrintMistakes(std::ostream& out) const;
 
-    void JudgeFault(const faults::FaultRecord& fault);
+    void JudgeFault(std::size_t place);
     DetectorOutcome JudgeDetector(const std::string& detector) const;
     std::optional<detection::Nanos> TimeToSuspicion(
         const faults::FaultRecord& fault,
@@ -126,6 +129,7 @@ class RunSummary
     std::vector<std::string> m_classifiers;
     std::map<std::string, std::string> m_deciders;
     uint32_t m_voters;
+    RunSetting m_setting;
     std::vector<FaultOutcome> m_faults;
     std::map<std::string, DetectorOutcome> m_detectors;
 };

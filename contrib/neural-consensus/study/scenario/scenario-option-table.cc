@@ -163,6 +163,14 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
         {{"duration", Text(raw.duration, "TIME", "60s"), "simulated time"},
          {"servers", Text(raw.servers, "NAME|FILE"), servers.c_str()},
          {"protocol", Text(raw.protocol, "NAME"), "the same, for simulated servers alone"},
+         {"election-timeout",
+          Text(raw.electionTimeout, "TIME[..TIME]"),
+          "range from which Raft's servers draw their election timeouts; 300ms means "
+          "300ms..600ms (default: 1s..2s)"},
+         {"latency-limit",
+          Text(raw.latencyLimit, "TIME"),
+          "a request that waits longer counts as lost time (default: 50ms more than a request "
+          "needs on the network's slowest path)"},
          {"request-rate",
           Text(raw.requestRate, "RATE", "20"),
           "client operations per second for the whole cluster (Poisson)"},

@@ -1,6 +1,7 @@
 #include "scenario-options.h"
 
 #include "model/codec/input-file.h"
+#include "model/codec/missing-file.h"
 #include "model/codec/text-values.h"
 #include "model/detection/operator-monitors.h"
 #include "model/neural/shipped-file.h"
@@ -8,6 +9,7 @@
 #include "scenario-record.h"
 #include "study/files/run-files.h"
 #include "study/options/detector-options.h"
+#include "study/options/nearest-option.h"
 #include "study/options/ns3-options.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
@@ -16,6 +18,7 @@
 #include "topology/registered-topologies.h"
 #include "topology/topology-file.h"
 
+#include "ns3/config.h"
 #include "ns3/fault-plan.h"
 
 #include <algorithm>
@@ -88,12 +91,18 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
     if (!raw.faultFile.empty())
     {
-        codec::InputFile file(raw.faultFile);
+        codec::InputFile file(neural::OwnOrShippedFile(raw.faultFile));
         if (!file)
         {
-            RefuseValue("fault-file", raw.faultFile, "a readable file with one fault a line");
+            RefuseValue("fault-file",
+                        raw.faultFile,
+                        "a readable file with one fault a line" + codec::IfMissing(raw.faultFile));
         }
         const auto plan = faults::ParseFaultFile(file, raw.faultFile, options.topology.servers);
+        if (plan.empty())
+        {
+            std::cerr << "consensus-scenario: " << raw.faultFile << " has no fault" << std::endl;
+        }
         options.faults.insert(options.faults.end(), plan.begin(), plan.end());
     }
     if (raw.faultLanes != "minority")
@@ -212,6 +221,7 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
     const std::pair<const char*, bool> foreign[] = {
         {"protocol", !raw.protocol.empty()},
         {"transport", raw.transport != "udp"},
+        {"election-timeout", !raw.electionTimeout.empty()},
         {"voters", !raw.voters.empty()},
         {"operation", !raw.operations.empty()},
         {"block-size", !raw.blockSize.empty()},
@@ -289,6 +299,7 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
     const std::pair<const char*, bool> foreign[] = {
         {"voters", !isRaft && !raw.voters.empty()},
+        {"election-timeout", !isRaft && !raw.electionTimeout.empty()},
         {"act-on", !isRaft && !raw.actOn.empty()},
         {"operation", !isRaft && !raw.operations.empty()},
         {"block-size", isRaft && !raw.blockSize.empty()},
@@ -323,6 +334,32 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
     {
         options.commitDelay = ReadTimeValue("commit-delay", raw.commitDelay);
     }
+}
+
+/** Sets the defaults of the two attributes that --election-timeout stands for. */
+void
+ReadElectionTimeout(const std::string& text, const std::vector<std::string>& forNs3)
+{
+    const std::size_t dots = text.find("..");
+    const Time least = ReadTimeValue("election-timeout", text.substr(0, dots));
+    const Time most = dots == std::string::npos
+                          ? 2 * least
+                          : ReadTimeValue("election-timeout", text.substr(dots + 2));
+    if (!least.IsStrictlyPositive() || most < least)
+    {
+        RefuseValue("election-timeout", text, "a time above 0, or a range such as 300ms..600ms");
+    }
+    const std::string attribute = "ns3::RaftApplication::ElectionTimeout";
+    for (const std::string& argument : forNs3)
+    {
+        if (argument.rfind("--" + attribute, 0) == 0)
+        {
+            std::cerr << "consensus-scenario: --election-timeout replaces " << argument
+                      << std::endl;
+        }
+    }
+    Config::SetDefault(attribute + "Min", TimeValue(least));
+    Config::SetDefault(attribute + "Max", TimeValue(most));
 }
 
 /** @return the option that needs ns-3's own stack, empty if none does */
@@ -420,14 +457,14 @@ ParseScenarioOptions(int argc, char* argv[])
     const po::variables_map values = ParseOptions(argc, argv, description, &unknown);
 
     std::ostringstream help;
-    help
-        << "Simulates a cluster of Raft or Tendermint under faults and watches it with failure "
-           "detectors.\n"
-        << "Usage: consensus-scenario [--NAME=VALUE ...]\n"
-        << "Times are written as 20s or 150ms; a bare number is seconds.\n"
-        << description
-        << "\nEverything else goes to ns-3: --RngRun=N (the seed), --ns3::Class::Attribute=VALUE,\n"
-           "--PrintAttributes=ns3::Class, --PrintTypeIds, --PrintGlobals.\n";
+    help << "Simulates a cluster of Raft or Tendermint under faults and watches it with failure "
+            "detectors.\n"
+         << "Usage: consensus-scenario [--NAME=VALUE ...]\n"
+         << "Times are written as 20s or 150ms; a bare number is seconds.\n"
+         << description
+         << "\nThe seed is --seed=N, which ns-3 calls --RngRun=N (default: 1).\n"
+            "Everything else goes to ns-3: --ns3::Class::Attribute=VALUE,\n"
+            "--PrintAttributes=ns3::Class, --PrintTypeIds, --PrintGlobals.\n";
     options.helpText = help.str();
     if (raw.writeConfig)
     {
@@ -439,7 +476,7 @@ ParseScenarioOptions(int argc, char* argv[])
         return options;
     }
     RefuseOwnAttributes(unknown, OwnAttributes(), "in a scenario");
-    PassToNs3(unknown, argv[0]);
+    PassToNs3(unknown, argv[0], NamesOf(description));
     ReadTopology(raw, values, options);
     options.duration = ReadTimeValue("duration", raw.duration);
     if (!options.duration.IsStrictlyPositive())
@@ -465,6 +502,14 @@ ParseScenarioOptions(int argc, char* argv[])
         RefuseValue("transport", options.transport, "udp or tcp");
     }
     ReadProtocol(raw, options);
+    if (!raw.electionTimeout.empty())
+    {
+        ReadElectionTimeout(raw.electionTimeout, unknown);
+    }
+    if (!raw.latencyLimit.empty())
+    {
+        options.latencyLimit = ReadTimeValue("latency-limit", raw.latencyLimit);
+    }
     ReadFaults(raw, options);
     ReadDetection(raw, options);
     ReadLabelStrategies(raw, options);

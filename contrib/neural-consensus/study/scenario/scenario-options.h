@@ -50,19 +50,20 @@ struct ScenarioOptions
     Time faultGap{Seconds(15)};                     //!< mean pause before the next random fault
     /** How often each kind is among random faults, in the order of FaultKind. */
     decltype(faults::RandomPlanOptions::weights) faultWeights{faults::RandomPlanOptions().weights};
-    double timeCompression{60};      //!< of degradations, against the field
-    Time loadStart;                  //!< when clients begin
-    Time loadShift;                  //!< mean time between shifts of the load, 0 for none
-    double nodeSpread{0};            //!< of what servers cost and take, see SpreadNodes()
-    std::vector<StallSource> stalls; //!< pauses of healthy hosts
-    std::string out;                 //!< output folder, empty for none
-    std::set<std::string> files;     //!< to write there, by the names in RunFiles()
-    std::vector<std::string> inputs; //!< files that the run reads
-    bool evidence{true};             //!< servers sign, and look for proofs against each other
-    bool checkInvariants{false};     //!< check the protocol's safety after every step
-    bool quiet{false};               //!< no progress and no table
-    bool help{false};                //!< only print `helpText`
-    std::string helpText;            //!< all options, as help or as an INI file
+    double timeCompression{60};       //!< of degradations, against the field
+    std::optional<Time> latencyLimit; //!< of requests that are not lost, without it by the network
+    Time loadStart;                   //!< when clients begin
+    Time loadShift;                   //!< mean time between shifts of the load, 0 for none
+    double nodeSpread{0};             //!< of what servers cost and take, see SpreadNodes()
+    std::vector<StallSource> stalls;  //!< pauses of healthy hosts
+    std::string out;                  //!< output folder, empty for none
+    std::set<std::string> files;      //!< to write there, by the names in RunFiles()
+    std::vector<std::string> inputs;  //!< files that the run reads
+    bool evidence{true};              //!< servers sign, and look for proofs against each other
+    bool checkInvariants{false};      //!< check the protocol's safety after every step
+    bool quiet{false};                //!< no progress and no table
+    bool help{false};                 //!< only print `helpText`
+    std::string helpText;             //!< all options, as help or as an INI file
     /** Adds what is the user's to the servers, once they are installed; may be empty. */
     std::function<void(const ApplicationContainer& servers)> setUp;
 

@@ -4,6 +4,7 @@
 #include "model/codec/text-values.h"
 #include "model/host/host-stalls.h"
 #include "model/host/nanos.h"
+#include "model/neural/shipped-file.h"
 #include "model/stalls/life-file.h"
 #include "model/stalls/random-life.h"
 #include "scenario-streams.h"
@@ -15,7 +16,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <tuple>
 
 namespace ns3
 {
@@ -59,7 +59,9 @@ ReadStallSources(const std::vector<std::string>& texts, uint32_t servers)
         }
         else
         {
-            source.life = std::make_shared<stalls::HostLife>(stalls::ReadHostLife(source.file));
+            source.life = std::make_shared<stalls::HostLife>(
+                stalls::ReadHostLife(neural::OwnOrShippedFile(source.file),
+                                     id ? stalls::CalmStart::KEEP : stalls::CalmStart::SKIP));
         }
         sources.push_back(source);
     }
@@ -105,27 +107,39 @@ InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& serv
     }
 }
 
-void
-WritePauses(const std::string& path, const NodeContainer& servers, Time end)
+std::vector<faults::PauseSpan>
+PausesOf(const NodeContainer& servers, Time end)
 {
-    std::vector<std::tuple<stalls::Nanos, uint32_t, stalls::Nanos>> rows;
+    std::vector<faults::PauseSpan> pauses;
     for (uint32_t i = 0; i < servers.GetN(); ++i)
     {
         const Ptr<HostStalls> host = servers.Get(i)->GetObject<HostStalls>();
-        for (auto pause = host ? host->NextPause(stalls::Nanos(0)) : std::nullopt;
-             pause && pause->start < ToNanos(end);
-             pause = host->NextPause(pause->start + stalls::Nanos(1)))
+        for (stalls::Nanos from(0); host;)
         {
-            rows.emplace_back(pause->start, i + 1, pause->length);
+            const std::optional<stalls::Pause> pause = host->NextPause(from);
+            if (!pause || pause->start >= ToNanos(end))
+            {
+                break;
+            }
+            pauses.push_back({{pause->start, pause->start + pause->length}, i + 1});
+            from = pause->start + stalls::Nanos(1);
         }
     }
-    std::sort(rows.begin(), rows.end());
+    std::stable_sort(pauses.begin(), pauses.end(), [](const auto& a, const auto& b) {
+        return a.span.start < b.span.start;
+    });
+    return pauses;
+}
+
+void
+WritePauses(const std::string& path, const NodeContainer& servers, Time end)
+{
     AtomicFile file(path);
     file.Stream() << "server,start_s,pause_s\n";
-    for (const auto& [start, server, length] : rows)
+    for (const auto& [span, server] : PausesOf(servers, end))
     {
-        file.Stream() << server << ',' << FormatFileTime(ToTime(start)) << ','
-                      << FormatFileTime(ToTime(length)) << '\n';
+        file.Stream() << server << ',' << FormatFileTime(ToTime(span.start)) << ','
+                      << FormatFileTime(ToTime(span.end.value_or(span.start) - span.start)) << '\n';
     }
     file.Commit();
 }

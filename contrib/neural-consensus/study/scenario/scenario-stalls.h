@@ -2,6 +2,7 @@
 #ifndef SCENARIO_STALLS_H
 #define SCENARIO_STALLS_H
 
+#include "model/faults/fault-log.h"
 #include "model/stalls/host-life.h"
 
 #include "ns3/node-container.h"
@@ -32,6 +33,9 @@ std::vector<StallSource> ReadStallSources(const std::vector<std::string>& texts,
 
 /** Has the hosts of the servers pause for as long as a run lasts. */
 void InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& servers, Time end);
+
+/** @return the pauses of the servers' hosts that begin before a time, in that order */
+std::vector<faults::PauseSpan> PausesOf(const NodeContainer& servers, Time end);
 
 /** Writes pauses.csv (doc/files.md). */
 void WritePauses(const std::string& path, const NodeContainer& servers, Time end);

@@ -17,27 +17,52 @@ Runs(const FaultHistory& history, Nanos t, uint32_t server)
     return !history.DownAt(t, server) && !history.IsPaused(t, server);
 }
 
+const std::vector<uint32_t>&
+VotersAt(Nanos t, const std::vector<Membership>& memberships)
+{
+    static const std::vector<uint32_t> nobody;
+    const auto later = std::partition_point(memberships.begin(),
+                                            memberships.end(),
+                                            [t](const auto& each) { return each.from <= t; });
+    return later == memberships.begin() ? nobody : std::prev(later)->voters;
+}
+
+/** @param writes says of a server whether its disk works */
+template <typename Writes>
 bool
 HasMajority(const FaultHistory& history,
             Nanos t,
             uint32_t leader,
-            const std::vector<uint32_t>& voters)
+            const std::vector<uint32_t>& voters,
+            const Writes& writes)
 {
     const auto votes = std::count_if(voters.begin(), voters.end(), [&](uint32_t voter) {
-        return voter == leader || (Runs(history, t, voter) && !history.IsCut(t, leader, voter) &&
-                                   !history.IsCut(t, voter, leader));
+        return writes(voter) &&
+               (voter == leader || (Runs(history, t, voter) && !history.IsCut(t, leader, voter) &&
+                                    !history.IsCut(t, voter, leader)));
     });
     return voters.empty() || 2 * static_cast<std::size_t>(votes) > voters.size();
 }
 
 } // namespace
 
+bool
+CanLead(const FaultHistory& history,
+        Nanos t,
+        uint32_t server,
+        const std::vector<Membership>& memberships)
+{
+    return Runs(history, t, server) &&
+           HasMajority(history, t, server, VotersAt(t, memberships), [](uint32_t) { return true; });
+}
+
 Nanos
 TimeLed(const FaultHistory& history,
         const std::vector<Leadership>& leaderships,
         const std::vector<Membership>& memberships,
         Nanos begin,
-        Nanos end)
+        Nanos end,
+        const StalledDisks& disks)
 {
     // Nothing changes between two of these moments.
     std::set<Nanos> moments{begin, end};
@@ -52,23 +77,23 @@ TimeLed(const FaultHistory& history,
     addEnds(history.Log().downs);
     addEnds(history.Log().pauses);
     addEnds(history.Log().cuts);
-    std::vector<uint32_t> voters;
-    auto change = memberships.begin();
+    addEnds(disks.spans);
     for (const Membership& membership : memberships)
     {
         moments.insert(membership.from);
     }
     const SpanIndex<Leadership> leaders(leaderships);
+    const SpanIndex<PauseSpan> stalls(disks.spans);
     Nanos led{};
     for (auto at = moments.find(begin); *at < end; ++at)
     {
         const Nanos t = *at;
-        for (; change != memberships.end() && change->from <= t; ++change)
-        {
-            voters = change->voters;
-        }
+        const auto writes = [&](uint32_t server) {
+            return !stalls.Any(t, [server](const PauseSpan& each) { return each.node == server; });
+        };
         const bool isLed = leaders.Any(t, [&](const Leadership& each) {
-            return Runs(history, t, each.server) && HasMajority(history, t, each.server, voters);
+            return Runs(history, t, each.server) && (!disks.holdLeader || writes(each.server)) &&
+                   HasMajority(history, t, each.server, VotersAt(t, memberships), writes);
         });
         led += isLed ? *std::next(at) - t : Nanos(0);
     }

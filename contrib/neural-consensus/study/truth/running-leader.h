@@ -24,21 +24,36 @@ struct Membership
     std::vector<uint32_t> voters;
 };
 
+/** Disks that finish no write. Their servers acknowledge no entry meanwhile. */
+struct StalledDisks
+{
+    std::vector<PauseSpan> spans;
+    bool holdLeader{false}; //!< whether a leader sends no entry before its own write has ended
+};
+
 /**
- * A running leader could have an entry agreed on: it is neither down nor paused, and exchanges
- * messages with so many such servers that they are a majority of the voters with it.
- *
+ * @return whether a server would be a running leader at a time: it is neither down nor paused, and
+ *         exchanges messages with so many such servers that they are a majority of the voters
+ */
+bool CanLead(const FaultHistory& history,
+             Nanos t,
+             uint32_t server,
+             const std::vector<Membership>& memberships);
+
+/**
  * @param history of what was broken
  * @param leaderships in any order
  * @param memberships in the order of time; before the first one, a leader needs nobody else
  * @param begin of the time to look at; @param end of it
+ * @param disks whose stalls count, too
  * @return for how much of it there was a running leader
  */
 Nanos TimeLed(const FaultHistory& history,
               const std::vector<Leadership>& leaderships,
               const std::vector<Membership>& memberships,
               Nanos begin,
-              Nanos end);
+              Nanos end,
+              const StalledDisks& disks = {});
 
 } // namespace ns3::faults
 

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+#include "client-figures.h"
+
+#include "cluster-outages.h"
+#include "model/host/nanos.h"
+
+namespace ns3
+{
+
+namespace
+{
+
+std::optional<double>
+Share(uint64_t part, uint64_t whole)
+{
+    return whole == 0 ? std::nullopt
+                      : std::optional(static_cast<double>(part) / static_cast<double>(whole));
+}
+
+/** @return when the first answer came, before which clients look for a leader and a session */
+std::optional<Time>
+FirstAnswer(const RunRecord& record)
+{
+    std::optional<Time> first;
+    record.requests.ForEach([&first](const RequestRecord& request) {
+        if (request.isAnswered && !first)
+        {
+            first = ToTime(request.call + request.waited);
+        }
+    });
+    return first;
+}
+
+} // namespace
+
+ClientFigures
+MeasureClients(const RunRecord& record,
+               const faults::FaultLog& log,
+               const RunSpan& span,
+               Time limit)
+{
+    const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span));
+    const faults::Nanos end = ToNanos(span.end);
+    const faults::Nanos longest = ToNanos(limit);
+    ClientFigures figures;
+    uint64_t answered = 0;
+    uint64_t givenUp = 0;
+    uint64_t lost = 0;
+    record.requests.ForEach([&](const RequestRecord& request) {
+        ++figures.operations;
+        figures.answered += request.isAnswered ? 1 : 0;
+        const bool isOpen = !request.isAnswered && request.call + request.waited >= end;
+        if (request.call < from || (isOpen && request.waited <= longest))
+        {
+            return;
+        }
+        figures.latencies.Add(ToTime(request.waited));
+        answered += request.isAnswered ? 1 : 0;
+        givenUp += request.isAnswered || isOpen ? 0 : 1;
+        lost += !request.isAnswered || request.waited > longest ? 1 : 0;
+    });
+    figures.availability = Share(answered, answered + givenUp);
+    figures.lostShare = Share(lost, figures.latencies.Count());
+    return figures;
+}
+
+} // namespace ns3

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: MIT
+#ifndef CLIENT_FIGURES_H
+#define CLIENT_FIGURES_H
+
+#include "run-qos.h"
+#include "study/files/latency-record.h"
+#include "study/files/run-record.h"
+
+#include <cstdint>
+#include <optional>
+
+namespace ns3
+{
+
+/** How clients fared (doc/evaluation.md). Only the two counts include the start-up. */
+struct ClientFigures
+{
+    uint64_t operations{0};
+    uint64_t answered{0};
+    std::optional<double> availability; //!< share of the requests that ended which were answered
+    std::optional<double> lostShare;    //!< of requests that waited longer than the limit
+    LatencyRecord latencies;            //!< of one without an answer, for how long it waited
+};
+
+/** @param limit a request that waits longer is lost; one that could not wait so long is left out */
+ClientFigures MeasureClients(const RunRecord& record,
+                             const faults::FaultLog& log,
+                             const RunSpan& span,
+                             Time limit);
+
+} // namespace ns3
+
+#endif /* CLIENT_FIGURES_H */

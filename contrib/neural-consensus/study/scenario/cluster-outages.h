@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#ifndef CLUSTER_OUTAGES_H
+#define CLUSTER_OUTAGES_H
+
+#include "raft-operator.h"
+#include "run-qos.h"
+#include "run-setting.h"
+#include "study/files/run-record.h"
+#include "study/truth/failover.h"
+
+#include <optional>
+#include <vector>
+
+namespace ns3
+{
+
+/** How long a cluster with a leader was down (doc/evaluation.md). */
+struct ClusterOutages
+{
+    Time leaderless;              //!< without a running leader, the start-up included
+    Time downtime;                //!< after the start-up, in which no entry could be committed
+    std::optional<double> uptime; //!< share of the time after the start-up in which one could
+    std::vector<std::optional<faults::Failover>> failovers; //!< by the place in the log of faults
+};
+
+/**
+ * @param ready when the cluster first did what a figure is about, if it ever did
+ * @return from when the figure counts. A fault that takes a server away ends the start-up, too, so
+ *         that no outage hides in it.
+ */
+Time EndOfStartUp(std::optional<Time> ready, const faults::FaultLog& log, const RunSpan& span);
+
+/**
+ * @param voters servers 1 to this are the cluster at first; 0 where a leader needs nobody else
+ * @param operations that changed who votes
+ */
+ClusterOutages MeasureOutages(const RunRecord& record,
+                              const faults::FaultLog& log,
+                              const RunSpan& span,
+                              const RunSetting& setting,
+                              uint32_t voters,
+                              const std::vector<RaftOperationOutcome>& operations);
+
+} // namespace ns3
+
+#endif /* CLUSTER_OUTAGES_H */

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: MIT
+#include "run-notes.h"
+
+#include "model/host/nanos.h"
+#include "run-notes.h"
+
+#include <algorithm>
+#include <cmath>
+#include <sstream>
+
+namespace ns3
+{
+
+namespace
+{
+
+std::string
+InSeconds(Time time)
+{
+    std::ostringstream text;
+    text.precision(3);
+    text << time.GetSeconds() << " s";
+    return text.str();
+}
+
+std::string
+WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& setting)
+{
+    const Time timeout = setting.electionTimeout.value_or(Seconds(1));
+    if (setting.roundTrip >= timeout)
+    {
+        return "a round trip takes up to " + InSeconds(setting.roundTrip) +
+               ", which is longer than the election timeout. A bare number is seconds: "
+               "--link-delay=20 is 20 s, not 20ms";
+    }
+    if (span.end - span.begin < 3 * timeout)
+    {
+        return "the run is too short for the election timeout, see --duration";
+    }
+    return log.faults.empty() ? "no majority could exchange votes, see --loss and --link-rate"
+                              : "the faults may have left no majority that can exchange votes";
+}
+
+/** @return whether a request waited for its client's retry, and a new leader was there sooner */
+bool
+WaitedForRetry(const RunRecord& record, const faults::Failover& failover, const RunSetting& setting)
+{
+    if (!setting.retryTimeout || ToTime(failover.Length()) >= *setting.retryTimeout)
+    {
+        return false;
+    }
+    const faults::Nanos retry = ToNanos(*setting.retryTimeout);
+    const faults::Span span{failover.start, failover.start + retry};
+    bool waited = false;
+    record.requests.ForEach([&](const RequestRecord& request) {
+        waited = waited || (span.Contains(request.call) && request.waited >= retry);
+    });
+    return waited;
+}
+
+/** @return about the longest gap that writes at random moments leave, if there are any requests */
+std::optional<Time>
+LongestGapOfWrites(const RunRecord& record, const RunSpan& span)
+{
+    double writes = 0;
+    Time first = span.end;
+    record.requests.ForEach([&](const RequestRecord& request) {
+        writes += request.isWrite ? 1 : 0;
+        first = std::min(first, ToTime(request.call));
+    });
+    if (writes == 0)
+    {
+        return std::nullopt;
+    }
+    return Seconds((span.end - first).GetSeconds() / writes * (1 + std::log(writes)));
+}
+
+} // namespace
+
+std::vector<std::string>
+NotesOn(const RunRecord& record,
+        const faults::FaultLog& log,
+        const RunSpan& span,
+        const RunSetting& setting,
+        const ClusterOutages& outages)
+{
+    const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
+    if (std::none_of(record.standings.begin(), record.standings.end(), leads))
+    {
+        return {"No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting)};
+    }
+    const std::optional<Time> gap = LongestGapOfWrites(record, span);
+    const Time retry = setting.retryTimeout.value_or(Time(0));
+    bool isRetryFloor = false;
+    bool isGapFloor = false;
+    for (const std::optional<faults::Failover>& failover : outages.failovers)
+    {
+        if (!failover || !failover->isDone)
+        {
+            continue;
+        }
+        isRetryFloor = isRetryFloor || WaitedForRetry(record, *failover, setting);
+        const Time felt = std::max(ToTime(failover->Length()), isRetryFloor ? retry : Time(0));
+        isGapFloor = isGapFloor || (gap && felt < *gap);
+    }
+    std::vector<std::string> notes;
+    if (isRetryFloor)
+    {
+        notes.push_back("Clients retry after " + InSeconds(retry) +
+                        ", later than the next leader was ready. That sets the floor of their "
+                        "latency, lost time and no_writes_s: see "
+                        "--ns3::RaftClientApplication::RetryTimeout");
+    }
+    if (isGapFloor)
+    {
+        notes.emplace_back(
+            "Gaps between requests can be longer than a failover. They set the floor "
+            "of no_writes_s, and clients may miss an outage: see --request-rate");
+    }
+    return notes;
+}
+
+} // namespace ns3

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: MIT
+#ifndef RUN_NOTES_H
+#define RUN_NOTES_H
+
+#include "cluster-outages.h"
+
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+
+/**
+ * @return a line for each thing that would mislead a reader of a run's figures: a floor that the
+ *         clients set, or the likely reason why no leader was elected. Lines are the same for all
+ *         seeds, so that a sweep can say each once.
+ */
+std::vector<std::string> NotesOn(const RunRecord& record,
+                                 const faults::FaultLog& log,
+                                 const RunSpan& span,
+                                 const RunSetting& setting,
+                                 const ClusterOutages& outages);
+
+} // namespace ns3
+
+#endif /* RUN_NOTES_H */

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+#include "run-setting.h"
+
+#include "scenario-cluster.h"
+#include "scenario-options.h"
+#include "scenario-stalls.h"
+
+#include "ns3/boolean.h"
+
+#include <cmath>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** @return an attribute of the first application, if that has it and it is above 0 */
+std::optional<Time>
+TimeOf(const ApplicationContainer& applications, const char* name)
+{
+    TimeValue value;
+    const bool hasIt =
+        applications.GetN() > 0 && applications.Get(0)->GetAttributeFailSafe(name, value);
+    return hasIt && value.Get().IsStrictlyPositive() ? std::optional(value.Get()) : std::nullopt;
+}
+
+bool
+IsOn(const ApplicationContainer& applications, const char* name)
+{
+    BooleanValue value;
+    return applications.Get(0)->GetAttributeFailSafe(name, value) && value.Get();
+}
+
+/** @return 50 ms more than a request needs on a healthy network, in whole milliseconds */
+Time
+DefaultLatencyLimit(const ScenarioOptions& options, Time roundTrip, const ScenarioCluster& cluster)
+{
+    // Raft takes a round trip to the leader and one to a majority. In Tendermint a request may just
+    // miss a block, and then waits for that one, the pause, and its own.
+    const Time needed =
+        options.protocol == "tendermint"
+            ? 5 * roundTrip + TimeOf(cluster.Servers(), "CommitDelay").value_or(Time(0))
+            : 2 * roundTrip;
+    return MilliSeconds(50 + std::lround(1000 * needed.GetSeconds()));
+}
+
+} // namespace
+
+RunSetting
+SettingOf(const ScenarioOptions& options,
+          const ConsensusTopology& topology,
+          const ScenarioCluster& cluster)
+{
+    RunSetting setting;
+    setting.roundTrip = 2 * topology.PathLatency();
+    setting.latencyLimit =
+        options.latencyLimit.value_or(DefaultLatencyLimit(options, setting.roundTrip, cluster));
+    setting.electionTimeout = TimeOf(cluster.Servers(), "ElectionTimeoutMin");
+    setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
+    setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
+                                 IsOn(cluster.Servers(), "SilentWhileWriting");
+    setting.stalls = PausesOf(topology.Servers(), options.duration);
+    return setting;
+}
+
+} // namespace ns3

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#ifndef RUN_SETTING_H
+#define RUN_SETTING_H
+
+#include "study/truth/running-leader.h"
+
+#include "ns3/nstime.h"
+
+#include <optional>
+#include <vector>
+
+namespace ns3
+{
+
+class ConsensusTopology;
+class ScenarioCluster;
+struct ScenarioOptions;
+
+/** What the figures of a run depend on, beside its record and its faults. */
+struct RunSetting
+{
+    Time latencyLimit{MilliSeconds(50)};   //!< a request that waits longer is lost
+    Time roundTrip;                        //!< between two hosts, at most
+    std::optional<Time> electionTimeout;   //!< the shortest one, of simulated Raft
+    std::optional<Time> retryTimeout;      //!< of simulated clients that retry
+    bool leaderWaitsForDisk{false};        //!< as faults::StalledDisks::holdLeader
+    std::vector<faults::PauseSpan> stalls; //!< pauses of healthy hosts
+};
+
+/** @return the setting of a run that has ended, from its options and its applications */
+RunSetting SettingOf(const ScenarioOptions& options,
+                     const ConsensusTopology& topology,
+                     const ScenarioCluster& cluster);
+
+} // namespace ns3
+
+#endif /* RUN_SETTING_H */
