@@ -5,6 +5,8 @@
 #include "transport-addresses.h"
 
 #include "ns3/abort.h"
+#include "ns3/ipv6-routing-protocol.h"
+#include "ns3/ipv6.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>

@@ -97,7 +97,7 @@ void
 HeartbeatMonitor::TellNow(HeartbeatSection::Id id)
 {
     m_news.insert(id);
-    if (!m_newsTimer.IsRunning())
+    if (m_newsTimer.IsExpired())
     {
         // After all else that changes at this moment.
         m_newsTimer = Simulator::ScheduleNow([this] { Execute([this] { SendNews(); }); });
