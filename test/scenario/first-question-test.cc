@@ -133,13 +133,9 @@ TEST_F(FirstQuestion, WhatWasProbablyNotMeantIsSaid)
 
 TEST_F(FirstQuestion, AClassThatWasNotReportedIsNotPrinted)
 {
-#ifdef NC_HAVE_TORCH
     Run("--duration=5s --detector=neural --fault=host-crash@4.8s:node=2");
     EXPECT_PRED_FORMAT2(IsSubstring, "class named", m_said);
     EXPECT_PRED_FORMAT2(IsNotSubstring, "crashed", m_said);
-#else
-    GTEST_SKIP() << "needs the neural detector";
-#endif
 }
 
 TEST_F(FirstQuestion, TheExamplesDataIsFoundFromAnyFolder)

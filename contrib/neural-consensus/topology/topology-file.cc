@@ -3,7 +3,6 @@
 #include "model/codec/input-file.h"
 #include "model/codec/missing-file.h"
 #include "model/codec/text-values.h"
-#include "model/neural/shipped-file.h"
 #include "topology-parser.h"
 
 #include <algorithm>
@@ -75,7 +74,7 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     const std::string path = name.substr(isTrace         ? TRACE.size()
                                          : hasRoundTrips ? ROUND_TRIPS.size()
                                                          : 0);
-    codec::InputFile in(neural::OwnOrShippedFile(path));
+    codec::InputFile in(path);
     in.AllowGaps();
     if (!in || in.peek() == std::istream::traits_type::eof())
     {
