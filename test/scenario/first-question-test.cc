@@ -88,6 +88,21 @@ TEST_F(FirstQuestion, ALeaderThatIsLateTwiceAsLongCostsTwiceAsMuch)
     EXPECT_PRED_FORMAT2(IsSubstring, "over 3000 ms (--latency-limit)", m_said);
 }
 
+TEST_F(FirstQuestion, AnOutageThatBeginsBeforeTheLoadIsNoStartUp)
+{
+    const auto summary = Run("--nodes=1 --duration=20s --load-start=10s --host-stalls=1=" +
+                             Write("start_s,pause_s\n9,4\n50,0.001\n"));
+    EXPECT_NEAR(summary["clients"]["lost_s_per_hour"], 3600 * 0.3, 300);
+}
+
+TEST_F(FirstQuestion, AnOperatorsTransferIsNoFailover)
+{
+    const auto summary =
+        Run("--duration=10s --fault=clock-skew@5s:node=leader --operation=transfer@8s");
+    EXPECT_EQ(summary["raft"]["elections_won"], 2);
+    EXPECT_TRUE(summary["faults"][0]["failover_s"].is_null());
+}
+
 TEST_F(FirstQuestion, StallsOfAllHostsAreTimeWithoutALeader)
 {
     const std::string file = Write("start_s,pause_s\n10,0.9\n20,0.9\n");
@@ -122,6 +137,8 @@ TEST_F(FirstQuestion, WhatWasProbablyNotMeantIsSaid)
 {
     for (const auto& [options, expected] :
          {std::pair<std::string, const char*>{"--link-delay=20", "--link-delay=20 is 20 s"},
+          {"--election-timeout=300", "up to 600 s. A bare number is seconds"},
+          {"--protocol=tendermint --link-delay=20", "No block was ever decided"},
           {"--loss=1", "No leader was ever elected"},
           {"--fault=host-crash@0.1s:node=leader", "no server leads then"},
           {"--fault-file=" + Write("# nothing\n"), "input.csv has no fault"}})
@@ -156,6 +173,7 @@ TEST_F(FirstQuestion, ARefusalSaysWhatWasLikelyMeant)
           {"consensus-scenario --banana=1", "'--banana': see --help"},
           {"replay-detectors --recoding=x", "did you mean --recording?"},
           {"consensus-scenario --election-timeout=2s..1s", "a range such as 300ms..600ms"},
+          {"consensus-scenario --election-timeout=100ms", "RaftApplication::HeartbeatInterval"},
           {"consensus-scenario --host-stalls=gone.csv", "no such file"},
           {"consensus-scenario --fault-file=gone.txt", "no such file"},
           {"consensus-scenario --config=gone.ini", "no such file"},

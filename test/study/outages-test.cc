@@ -42,7 +42,7 @@ class Timeline
     {
         Become(server, "pre-candidate", campaigns);
         Become(server, "leader", wins);
-        record.firstCommits.push_back({Seconds(commits), server});
+        record.leaders.push_back({Seconds(commits), Seconds(commits), server});
     }
 
     void Become(uint32_t server, const std::string& role, double time)
@@ -113,7 +113,9 @@ ClientsIn(Outages outages)
         const double end = std::min({served + 0.001, call + 5, 100.0});
         record.requests.Add({After(call), After(end) - After(call), end == served + 0.001, true});
     }
-    return MeasureClients(record, {}, RUN, MilliSeconds(20));
+    RunSetting setting;
+    setting.latencyLimit = MilliSeconds(20);
+    return MeasureClients(record, {}, RUN, setting);
 }
 
 /** @return the downtime where two of three servers pause in each outage */
@@ -202,11 +204,35 @@ TEST(Uptime, NeedsTheLeadersDiskOnlyWhereItWaitsForIt)
     EXPECT_EQ(run.Outages().downtime, Seconds(10));
 }
 
+TEST(Failover, OfALeaderThatIsOnlySlowBeginsWithItsLastCommit)
+{
+    Timeline run;
+    run.Break(FaultKind::CLOCK_SKEW, 1, 5, 50);
+    run.Break(FaultKind::SLOW_DISK, 1, 19, 50);
+    run.record.leaders.back().last = Seconds(20);
+    run.Elect(2, 21.5, 21.75, 22);
+    run.Become(1, "follower", 22);
+    EXPECT_EQ(run.Failovers(), "- 1500+500");
+    EXPECT_EQ(run.Outages().downtime, Seconds(2));
+}
+
+TEST(Failover, IsNotBlamedOnAHarmlessFaultWhereAStallExplainsIt)
+{
+    Timeline run;
+    run.Break(FaultKind::CLOCK_SKEW, 1, 5, 50);
+    run.setting.stalls = {{{After(20), After(23)}, 1}};
+    run.Elect(2, 21.5, 21.75, 22);
+    run.Become(1, "follower", 23);
+    EXPECT_EQ(run.Failovers(), "-");
+}
+
 TEST(Uptime, HidesNoOutageInTheStartUp)
 {
     Timeline run;
-    run.Break(FaultKind::PAUSE, 2, 0.5, 0.75);
-    EXPECT_EQ(run.Outages().downtime, Seconds(1.5));
+    run.setting.longestStartUp = Seconds(1.5);
+    EXPECT_EQ(run.Outages().downtime, Seconds(0)) << "nothing but chance has made it long";
+    run.setting.stalls = {{{After(0.5), After(0.75)}, 2}};
+    EXPECT_EQ(run.Outages().downtime, Seconds(0.5));
 }
 
 TEST(ClientFigures, LeaveTheStartUpOut)

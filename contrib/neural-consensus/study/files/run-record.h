@@ -42,10 +42,11 @@ struct StandingRecord
     bool up{true};
 };
 
-/** The first entry that a leader committed after its election. */
-struct FirstCommit
+/** When a leader committed entries, between its election and its end. */
+struct LeaderCommits
 {
-    Time time;
+    Time first;
+    Time last;
     uint32_t server{0};
 };
 
@@ -78,7 +79,7 @@ struct RunRecord
     std::vector<ProofRecord> proofs;
     std::vector<ClientOperation> operations;      //!< with ChosenFiles::keepsOperations
     Spool<RequestRecord> requests;                //!< all, in the order of their ends
-    std::vector<FirstCommit> firstCommits;        //!< of each leader that had one
+    std::vector<LeaderCommits> leaders;           //!< those that committed
     std::optional<Time> firstCommit;              //!< of the run
     std::map<ObserverPair, uint64_t> heartbeats;  //!< that the target sent to the observer
     std::map<std::string, double> bytesPerServer; //!< of a detector's messages, in the mean

@@ -112,11 +112,11 @@ RunRecorder::OnStanding(uint32_t server, const ConsensusStanding& standing)
     m_record.standings.push_back({Simulator::Now(), server, standing, true});
     if (standing.coordinator)
     {
-        m_newLeaders.insert(server);
+        m_leaders.try_emplace(server);
     }
     else
     {
-        m_newLeaders.erase(server);
+        m_leaders.erase(server);
     }
 }
 
@@ -124,16 +124,22 @@ void
 RunRecorder::OnLife(uint32_t server, bool up)
 {
     m_record.standings.push_back({Simulator::Now(), server, {}, up});
-    m_newLeaders.erase(server);
+    m_leaders.erase(server);
 }
 
 void
 RunRecorder::OnCommit(uint32_t server, uint64_t settled)
 {
     const Time now = Simulator::Now();
-    if (m_newLeaders.erase(server) > 0)
+    if (const auto leader = m_leaders.find(server); leader != m_leaders.end())
     {
-        m_record.firstCommits.push_back({now, server});
+        std::optional<std::size_t>& place = leader->second;
+        if (!place)
+        {
+            place = m_record.leaders.size();
+            m_record.leaders.push_back({now, now, server});
+        }
+        m_record.leaders[*place].last = now;
     }
     if (settled > m_record.commits)
     {

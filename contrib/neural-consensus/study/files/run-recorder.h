@@ -106,7 +106,8 @@ class RunRecorder
     std::unique_ptr<VotingPower> m_power;      //!< null where nobody asked
     std::unique_ptr<LatenessWatch> m_lateness; //!< null where nobody asked
     RunRecord m_record;
-    std::set<uint32_t> m_newLeaders; //!< that have not committed yet
+    /** Servers that lead, with their place in RunRecord::leaders once they have committed. */
+    std::map<uint32_t, std::optional<std::size_t>> m_leaders;
     std::map<std::pair<std::string, ObserverPair>, detection::FailureClass> m_lastClass;
     std::map<std::pair<std::string, ObserverPair>, bool> m_overdue;
     std::map<std::string, std::vector<Ptr<DatagramProcess>>> m_carriers; //!< by detector

@@ -37,11 +37,11 @@ ClientFigures
 MeasureClients(const RunRecord& record,
                const faults::FaultLog& log,
                const RunSpan& span,
-               Time limit)
+               const RunSetting& setting)
 {
-    const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span));
+    const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
     const faults::Nanos end = ToNanos(span.end);
-    const faults::Nanos longest = ToNanos(limit);
+    const faults::Nanos longest = ToNanos(setting.latencyLimit);
     ClientFigures figures;
     uint64_t answered = 0;
     uint64_t givenUp = 0;

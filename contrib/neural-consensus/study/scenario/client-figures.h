@@ -3,6 +3,7 @@
 #define CLIENT_FIGURES_H
 
 #include "run-qos.h"
+#include "run-setting.h"
 #include "study/files/latency-record.h"
 #include "study/files/run-record.h"
 
@@ -22,11 +23,11 @@ struct ClientFigures
     LatencyRecord latencies;            //!< of one without an answer, for how long it waited
 };
 
-/** @param limit a request that waits longer is lost; one that could not wait so long is left out */
+/** A request that the end of the run cuts off before the latency limit is left out. */
 ClientFigures MeasureClients(const RunRecord& record,
                              const faults::FaultLog& log,
                              const RunSpan& span,
-                             Time limit);
+                             const RunSetting& setting);
 
 } // namespace ns3
 

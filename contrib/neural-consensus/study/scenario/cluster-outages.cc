@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "cluster-outages.h"
 
-#include "model/faults/fault-kind.h"
 #include "model/host/nanos.h"
 
 #include <algorithm>
@@ -66,19 +65,19 @@ MembershipsOf(uint32_t first, const std::vector<RaftOperationOutcome>& operation
 
 std::vector<faults::Tenure>
 TenuresOf(const std::vector<faults::Leadership>& leaderships,
-          const std::vector<FirstCommit>& commits)
+          const std::vector<LeaderCommits>& commits)
 {
     std::vector<faults::Tenure> tenures;
     std::map<uint32_t, const faults::Leadership*> latest; // of each server
     auto leadership = leaderships.begin();
-    for (const FirstCommit& commit : commits)
+    for (const LeaderCommits& commit : commits)
     {
-        const faults::Nanos time = ToNanos(commit.time);
+        const faults::Nanos time = ToNanos(commit.first);
         for (; leadership != leaderships.end() && leadership->span.start <= time; ++leadership)
         {
             latest[leadership->server] = &*leadership;
         }
-        tenures.push_back({*latest.at(commit.server), time});
+        tenures.push_back({*latest.at(commit.server), time, ToNanos(commit.last)});
     }
     return tenures;
 }
@@ -97,6 +96,43 @@ CampaignsOf(const std::vector<StandingRecord>& standings)
         }
     }
     return campaigns;
+}
+
+/** @return when the operator was at work on what was done */
+std::vector<faults::Span>
+SpansOf(const std::vector<RaftOperationOutcome>& operations)
+{
+    std::vector<faults::Span> spans;
+    for (const RaftOperationOutcome& outcome : operations)
+    {
+        if (outcome.done)
+        {
+            spans.push_back({ToNanos(outcome.operation.start), ToNanos(*outcome.done)});
+        }
+    }
+    return spans;
+}
+
+/** @return each tenure from its first commit on, and until its failover if it has one */
+std::vector<faults::Leadership>
+CommittingOf(const std::vector<faults::Tenure>& tenures,
+             const std::vector<std::optional<faults::Failover>>& failovers)
+{
+    std::vector<faults::Leadership> committing;
+    committing.reserve(tenures.size());
+    for (const faults::Tenure& tenure : tenures)
+    {
+        committing.push_back(
+            {{tenure.firstCommit, tenure.leadership.span.end}, tenure.leadership.server});
+    }
+    for (const std::optional<faults::Failover>& failover : failovers)
+    {
+        if (failover)
+        {
+            committing[failover->tenure].span.end = failover->start;
+        }
+    }
+    return committing;
 }
 
 /** @return what keeps servers from running or from each other, with the stalls of healthy hosts */
@@ -133,17 +169,19 @@ StalledDisksOf(const faults::FaultLog& log, const RunSetting& setting)
 } // namespace
 
 Time
-EndOfStartUp(std::optional<Time> ready, const faults::FaultLog& log, const RunSpan& span)
+EndOfStartUp(std::optional<Time> ready,
+             const faults::FaultLog& log,
+             const RunSpan& span,
+             const RunSetting& setting)
 {
-    Time end = ready.value_or(span.begin);
-    for (const faults::FaultRecord& fault : log.faults)
-    {
-        if (!faults::Describe(fault.kind).isMild)
-        {
-            end = std::min(end, ToTime(fault.span.start));
-        }
-    }
-    return std::clamp(end, std::min(span.begin, span.end), span.end);
+    const Time end = ready.value_or(span.end);
+    const auto isEarlier = [end](const auto& each) { return ToTime(each.span.start) < end; };
+    const bool isDisturbed = !ready ||
+                             std::any_of(log.faults.begin(), log.faults.end(), isEarlier) ||
+                             std::any_of(setting.stalls.begin(), setting.stalls.end(), isEarlier);
+    return std::clamp(isDisturbed ? std::min(end, span.begin + setting.longestStartUp) : end,
+                      std::min(span.begin, span.end),
+                      span.end);
 }
 
 ClusterOutages
@@ -157,9 +195,11 @@ MeasureOutages(const RunRecord& record,
     faults::LabelOptions cluster;
     cluster.servers = std::max(voters, 1U);
     const std::vector<faults::Leadership> leaderships = LeadershipsOf(record.standings);
-    const faults::Succession succession{TenuresOf(leaderships, record.firstCommits),
+    const faults::Succession succession{TenuresOf(leaderships, record.leaders),
                                         CampaignsOf(record.standings),
-                                        MembershipsOf(voters, operations)};
+                                        MembershipsOf(voters, operations),
+                                        setting.stalls,
+                                        SpansOf(operations)};
     const faults::FaultLog withStalls = WithStalls(log, setting.stalls);
     const faults::FaultHistory history(withStalls, cluster);
     const auto timeNotLed = [&](const std::vector<faults::Leadership>& spans,
@@ -173,23 +213,19 @@ MeasureOutages(const RunRecord& record,
                                       ToNanos(span.end),
                                       disks));
     };
-    std::vector<faults::Leadership> committing;
-    committing.reserve(succession.tenures.size());
-    for (const auto& [leadership, firstCommit] : succession.tenures)
-    {
-        committing.push_back({{firstCommit, leadership.span.end}, leadership.server});
-    }
 
     ClusterOutages outages;
+    outages.failovers =
+        faults::FindFailovers(faults::FaultHistory(log, cluster), succession, ToNanos(span.end));
     outages.leaderless = timeNotLed(leaderships, span.begin, {});
-    const Time from = EndOfStartUp(record.firstCommit, log, span);
-    outages.downtime = timeNotLed(committing, from, StalledDisksOf(log, setting));
+    const Time from = outages.endOfStartUp = EndOfStartUp(record.firstCommit, log, span, setting);
+    outages.downtime = timeNotLed(CommittingOf(succession.tenures, outages.failovers),
+                                  from,
+                                  StalledDisksOf(log, setting));
     if (from < span.end)
     {
         outages.uptime = 1 - outages.downtime.GetSeconds() / (span.end - from).GetSeconds();
     }
-    outages.failovers =
-        faults::FindFailovers(faults::FaultHistory(log, cluster), succession, ToNanos(span.end));
     return outages;
 }
 

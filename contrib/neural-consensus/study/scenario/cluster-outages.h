@@ -18,6 +18,7 @@ namespace ns3
 struct ClusterOutages
 {
     Time leaderless;              //!< without a running leader, the start-up included
+    Time endOfStartUp;            //!< see EndOfStartUp()
     Time downtime;                //!< after the start-up, in which no entry could be committed
     std::optional<double> uptime; //!< share of the time after the start-up in which one could
     std::vector<std::optional<faults::Failover>> failovers; //!< by the place in the log of faults
@@ -25,10 +26,13 @@ struct ClusterOutages
 
 /**
  * @param ready when the cluster first did what a figure is about, if it ever did
- * @return from when the figure counts. A fault that takes a server away ends the start-up, too, so
- *         that no outage hides in it.
+ * @return from when the figure counts. A start-up that meets a fault or a stall lasts no longer
+ * than a healthy one can, so that no outage hides in it.
  */
-Time EndOfStartUp(std::optional<Time> ready, const faults::FaultLog& log, const RunSpan& span);
+Time EndOfStartUp(std::optional<Time> ready,
+                  const faults::FaultLog& log,
+                  const RunSpan& span,
+                  const RunSetting& setting);
 
 /**
  * @param voters servers 1 to this are the cluster at first; 0 where a leader needs nobody else

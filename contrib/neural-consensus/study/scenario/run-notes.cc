@@ -26,16 +26,22 @@ InSeconds(Time time)
 std::string
 WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& setting)
 {
-    const Time timeout = setting.electionTimeout.value_or(Seconds(1));
-    if (setting.roundTrip >= timeout)
+    const Time least = setting.electionTimeoutMin.value_or(Seconds(1));
+    const Time most = setting.electionTimeoutMax.value_or(2 * least);
+    if (setting.roundTrip >= least)
     {
         return "a round trip takes up to " + InSeconds(setting.roundTrip) +
-               ", which is longer than the election timeout. A bare number is seconds: "
+               ", which is longer than the timeout. A bare number is seconds: "
                "--link-delay=20 is 20 s, not 20ms";
     }
-    if (span.end - span.begin < 3 * timeout)
+    if (span.end - span.begin < most + most / 2)
     {
-        return "the run is too short for the election timeout, see --duration";
+        return "the run (--duration) is too short for timeouts of up to " + InSeconds(most) +
+               ". A bare number is seconds";
+    }
+    if (least == most)
+    {
+        return "all servers have the same election timeout, so their votes split";
     }
     return log.faults.empty() ? "no majority could exchange votes, see --loss and --link-rate"
                               : "the faults may have left no majority that can exchange votes";
@@ -82,18 +88,40 @@ NotesOn(const RunRecord& record,
         const faults::FaultLog& log,
         const RunSpan& span,
         const RunSetting& setting,
-        const ClusterOutages& outages)
+        const ClientFigures& clients,
+        const ClusterOutages* outages)
 {
+    std::vector<std::string> notes;
+    if (outages == nullptr)
+    {
+        if (!record.firstCommit)
+        {
+            notes.push_back("No block was ever decided. Likely cause: " +
+                            WhyNoLeader(log, span, setting));
+        }
+        return notes;
+    }
     const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
-    if (std::none_of(record.standings.begin(), record.standings.end(), leads))
+    const auto elected = std::find_if(record.standings.begin(), record.standings.end(), leads);
+    if (elected == record.standings.end())
     {
         return {"No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting)};
+    }
+    if (setting.firstFaultOfLeader && *setting.firstFaultOfLeader < elected->time)
+    {
+        notes.emplace_back("A fault with node=leader was due before the first election, when it "
+                           "hits a random server");
+    }
+    if (clients.availability.value_or(1) < outages->uptime.value_or(1) - 0.05)
+    {
+        notes.emplace_back("Requests went unanswered although a leader had its majority. Uptime "
+                           "does not see loss, delay and lies: see the clients' figures");
     }
     const std::optional<Time> gap = LongestGapOfWrites(record, span);
     const Time retry = setting.retryTimeout.value_or(Time(0));
     bool isRetryFloor = false;
     bool isGapFloor = false;
-    for (const std::optional<faults::Failover>& failover : outages.failovers)
+    for (const std::optional<faults::Failover>& failover : outages->failovers)
     {
         if (!failover || !failover->isDone)
         {
@@ -103,7 +131,6 @@ NotesOn(const RunRecord& record,
         const Time felt = std::max(ToTime(failover->Length()), isRetryFloor ? retry : Time(0));
         isGapFloor = isGapFloor || (gap && felt < *gap);
     }
-    std::vector<std::string> notes;
     if (isRetryFloor)
     {
         notes.push_back("Clients retry after " + InSeconds(retry) +

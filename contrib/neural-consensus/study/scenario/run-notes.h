@@ -2,6 +2,7 @@
 #ifndef RUN_NOTES_H
 #define RUN_NOTES_H
 
+#include "client-figures.h"
 #include "cluster-outages.h"
 
 #include <string>
@@ -11,6 +12,7 @@ namespace ns3
 {
 
 /**
+ * @param outages null for a protocol without a leader
  * @return a line for each thing that would mislead a reader of a run's figures: a floor that the
  *         clients set, or the likely reason why no leader was elected. Lines are the same for all
  *         seeds, so that a sweep can say each once.
@@ -19,7 +21,8 @@ std::vector<std::string> NotesOn(const RunRecord& record,
                                  const faults::FaultLog& log,
                                  const RunSpan& span,
                                  const RunSetting& setting,
-                                 const ClusterOutages& outages);
+                                 const ClientFigures& clients,
+                                 const ClusterOutages* outages);
 
 } // namespace ns3
 

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "run-setting.h"
 
+#include "model/host/nanos.h"
 #include "scenario-cluster.h"
 #include "scenario-options.h"
 #include "scenario-stalls.h"
 
 #include "ns3/boolean.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace ns3
@@ -56,7 +58,23 @@ SettingOf(const ScenarioOptions& options,
     setting.roundTrip = 2 * topology.PathLatency();
     setting.latencyLimit =
         options.latencyLimit.value_or(DefaultLatencyLimit(options, setting.roundTrip, cluster));
-    setting.electionTimeout = TimeOf(cluster.Servers(), "ElectionTimeoutMin");
+    setting.electionTimeoutMin = TimeOf(cluster.Servers(), "ElectionTimeoutMin");
+    setting.electionTimeoutMax = TimeOf(cluster.Servers(), "ElectionTimeoutMax");
+    if (setting.electionTimeoutMax)
+    {
+        // Pre-votes, votes, the first commit, and a client's session and request.
+        setting.longestStartUp =
+            *setting.electionTimeoutMax + 7 * setting.roundTrip + MilliSeconds(100);
+    }
+    for (const faults::FaultSpec& fault : options.faults)
+    {
+        if (fault.parameters.node.role == faults::FaultTarget::Role::LEADER)
+        {
+            const Time start = ToTime(fault.start);
+            setting.firstFaultOfLeader =
+                std::min(start, setting.firstFaultOfLeader.value_or(start));
+        }
+    }
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
                                  IsOn(cluster.Servers(), "SilentWhileWriting");

@@ -19,12 +19,15 @@ struct ScenarioOptions;
 /** What the figures of a run depend on, beside its record and its faults. */
 struct RunSetting
 {
-    Time latencyLimit{MilliSeconds(50)};   //!< a request that waits longer is lost
-    Time roundTrip;                        //!< between two hosts, at most
-    std::optional<Time> electionTimeout;   //!< the shortest one, of simulated Raft
-    std::optional<Time> retryTimeout;      //!< of simulated clients that retry
-    bool leaderWaitsForDisk{false};        //!< as faults::StalledDisks::holdLeader
-    std::vector<faults::PauseSpan> stalls; //!< pauses of healthy hosts
+    Time latencyLimit{MilliSeconds(50)};    //!< a request that waits longer is lost
+    Time roundTrip;                         //!< between two hosts, at most
+    Time longestStartUp{Seconds(10)};       //!< of a healthy cluster
+    std::optional<Time> electionTimeoutMin; //!< of simulated Raft
+    std::optional<Time> electionTimeoutMax; //!< likewise
+    std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
+    std::optional<Time> retryTimeout;       //!< of simulated clients that retry
+    bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
+    std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
 };
 
 /** @return the setting of a run that has ended, from its options and its applications */

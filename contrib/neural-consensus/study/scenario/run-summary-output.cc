@@ -274,9 +274,10 @@ RunSummary::WriteJson(std::ostream& out,
     const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
     summary[options.areReal ? "cluster" : options.protocol] =
         hasLeader ? DescribeRaft(m_record, span, outages) : DescribeTendermint(m_record, span);
-    summary["clients"] = DescribeClients(GetClients(), span, m_setting.latencyLimit);
+    const ClientFigures clients = GetClients();
+    summary["clients"] = DescribeClients(clients, span, m_setting.latencyLimit);
     summary["notes"] =
-        hasLeader ? NotesOn(m_record, m_log, span, m_setting, outages) : std::vector<std::string>();
+        NotesOn(m_record, m_log, span, m_setting, clients, hasLeader ? &outages : nullptr);
     if (!m_record.lateness.empty())
     {
         summary["real_time"] = DescribeRealTime(m_record);
@@ -391,12 +392,16 @@ RunSummary::Print(std::ostream& out,
         out << "Start-up: first commit after " << Rounded(DescribeStartUp(m_record, span)) << " s";
         if (outages.uptime)
         {
-            out << "; since then down for " << Rounded(outages.downtime.GetSeconds())
-                << " s, uptime " << Rounded(100 * *outages.uptime) << " %";
+            const bool isCut = outages.endOfStartUp < *m_record.firstCommit;
+            out << "; since "
+                << (isCut ? Rounded(outages.endOfStartUp.GetSeconds()) + " s" : "then")
+                << " down for " << Rounded(outages.downtime.GetSeconds()) << " s, uptime "
+                << Rounded(100 * *outages.uptime) << " %";
         }
         out << '\n';
     }
-    PrintClients(out);
+    const ClientFigures clients = GetClients();
+    PrintClients(out, clients);
     if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
     {
         out << "Network: " << partitions << (partitions == 1 ? " partition" : " partitions")
@@ -414,12 +419,10 @@ RunSummary::Print(std::ostream& out,
                 << (failure.empty() ? "not before the end of the run" : failure) << ")\n";
         }
     }
-    if (hasLeader)
+    for (const std::string& note :
+         NotesOn(m_record, m_log, span, m_setting, clients, hasLeader ? &outages : nullptr))
     {
-        for (const std::string& note : NotesOn(m_record, m_log, span, m_setting, outages))
-        {
-            out << "Note: " << note << '\n';
-        }
+        out << "Note: " << note << '\n';
     }
     PrintFailovers(out, hasLeader ? &outages : nullptr);
     if (!m_qos.GetDetectors().empty())
@@ -431,9 +434,9 @@ RunSummary::Print(std::ostream& out,
 }
 
 void
-RunSummary::PrintClients(std::ostream& out) const
+RunSummary::PrintClients(std::ostream& out, const ClientFigures& figures) const
 {
-    const Json clients = DescribeClients(GetClients(), m_qos.GetSpan(), m_setting.latencyLimit);
+    const Json clients = DescribeClients(figures, m_qos.GetSpan(), m_setting.latencyLimit);
     if (clients["operations"] == 0)
     {
         return;

@@ -105,7 +105,7 @@ RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) cons
 ClientFigures
 RunSummary::GetClients() const
 {
-    return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting.latencyLimit);
+    return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting);
 }
 
 void

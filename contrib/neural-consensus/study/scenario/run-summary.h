@@ -107,7 +107,7 @@ class RunSummary
                const std::vector<RaftOperationOutcome>& operations) const;
 
   private:
-    void PrintClients(std::ostream& out) const;
+    void PrintClients(std::ostream& out, const ClientFigures& figures) const;
     void PrintFailovers(std::ostream& out, const ClusterOutages* outages) const;
     void PrintSuspicions(std::ostream& out) const;
     void PrintRecoveries(std::ostream& out) const;

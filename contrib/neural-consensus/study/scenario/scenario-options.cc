@@ -1,5 +1,6 @@
 #include "scenario-options.h"
 
+#include "election-timeout-option.h"
 #include "model/codec/input-file.h"
 #include "model/codec/missing-file.h"
 #include "model/codec/text-values.h"
@@ -18,7 +19,6 @@
 #include "topology/registered-topologies.h"
 #include "topology/topology-file.h"
 
-#include "ns3/config.h"
 #include "ns3/fault-plan.h"
 
 #include <algorithm>
@@ -334,32 +334,6 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
     {
         options.commitDelay = ReadTimeValue("commit-delay", raw.commitDelay);
     }
-}
-
-/** Sets the defaults of the two attributes that --election-timeout stands for. */
-void
-ReadElectionTimeout(const std::string& text, const std::vector<std::string>& forNs3)
-{
-    const std::size_t dots = text.find("..");
-    const Time least = ReadTimeValue("election-timeout", text.substr(0, dots));
-    const Time most = dots == std::string::npos
-                          ? 2 * least
-                          : ReadTimeValue("election-timeout", text.substr(dots + 2));
-    if (!least.IsStrictlyPositive() || most < least)
-    {
-        RefuseValue("election-timeout", text, "a time above 0, or a range such as 300ms..600ms");
-    }
-    const std::string attribute = "ns3::RaftApplication::ElectionTimeout";
-    for (const std::string& argument : forNs3)
-    {
-        if (argument.rfind("--" + attribute, 0) == 0)
-        {
-            std::cerr << "consensus-scenario: --election-timeout replaces " << argument
-                      << std::endl;
-        }
-    }
-    Config::SetDefault(attribute + "Min", TimeValue(least));
-    Config::SetDefault(attribute + "Max", TimeValue(most));
 }
 
 /** @return the option that needs ns-3's own stack, empty if none does */

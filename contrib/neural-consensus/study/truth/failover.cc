@@ -2,7 +2,7 @@
 #include "failover.h"
 
 #include <algorithm>
-#include <tuple>
+#include <chrono>
 
 namespace ns3::faults
 {
@@ -21,13 +21,34 @@ struct Change
     Nanos decided;      //!< when the old one stepped down or the next one began to campaign
 };
 
+/** A fault that removed a leader. */
+struct Cause
+{
+    std::size_t place{0}; //!< in the log
+    Nanos lost{};         //!< from when the leader counts as lost
+};
+
 bool
 Concerns(const FaultRecord& fault, uint32_t server)
 {
-    return fault.node == server ||
-           std::any_of(fault.links.begin(), fault.links.end(), [server](const Cut& link) {
-               return link.from == server || link.to == server;
-           });
+    const auto touches = [server](const Cut& link) {
+        return link.from == server || link.to == server;
+    };
+    return fault.node != 0 ? fault.node == server
+                           : std::any_of(fault.links.begin(), fault.links.end(), touches);
+}
+
+bool
+HasOtherReason(const Succession& succession, const Change& change)
+{
+    const auto overlaps = [&change](const Span& span) {
+        return span.start <= change.elected && span.end.value_or(Nanos::max()) >= change.decided;
+    };
+    const auto holdsLeader = [&change](const PauseSpan& stall) {
+        return stall.node == change.old.leadership.server && stall.span.Contains(change.decided);
+    };
+    return std::any_of(succession.operations.begin(), succession.operations.end(), overlaps) ||
+           std::any_of(succession.stalls.begin(), succession.stalls.end(), holdsLeader);
 }
 
 /** @return when a fault hit a leader: a degradation does with its crash, if it comes to that */
@@ -71,8 +92,7 @@ ChangeAfter(const Succession& succession, std::size_t place, Nanos end)
     return {old, &next, elected, std::min(steppedDown, began)};
 }
 
-/** @return the place in the log of the fault that caused a change, if one did */
-std::optional<std::size_t>
+std::optional<Cause>
 CauseOf(const FaultHistory& history, const Succession& succession, const Change& change)
 {
     const Leadership& leadership = change.old.leadership;
@@ -84,8 +104,10 @@ CauseOf(const FaultHistory& history, const Succession& succession, const Change&
         return std::nullopt; // it still leads
     }
     const Nanos latest = std::min(leadership.span.end.value_or(change.elected), change.elected);
-    std::optional<std::size_t> cause;
-    std::tuple<bool, Nanos, bool> best;
+    const Nanos lastCommit = std::min(change.old.lastCommit, change.decided);
+    std::optional<Cause> disabling;
+    std::optional<Cause> weakening; // the one that began nearest to the last commit
+    Nanos weakFrom = Nanos::max();
     const std::vector<FaultRecord>& faults = history.Log().faults;
     for (std::size_t place = 0; place < faults.size(); ++place)
     {
@@ -95,16 +117,33 @@ CauseOf(const FaultHistory& history, const Succession& succession, const Change&
             continue;
         }
         const Nanos hit = HitAt(history, fault, leadership);
-        const bool disables = canLead(hit - INSTANT) && !canLead(hit);
-        const bool concerns = Concerns(fault, leadership.server);
-        const std::tuple rank{disables, hit, concerns};
-        if (hit >= change.old.firstCommit && (disables || concerns) && (!cause || rank > best))
+        if (hit < change.old.firstCommit)
         {
-            cause = place;
-            best = rank;
+            continue;
+        }
+        const bool concerns = Concerns(fault, leadership.server);
+        if (canLead(hit - INSTANT) && !canLead(hit))
+        {
+            if (!disabling || hit > disabling->lost || (hit == disabling->lost && concerns))
+            {
+                disabling = {place, hit};
+            }
+        }
+        else if (concerns)
+        {
+            weakFrom = std::min(weakFrom, hit);
+            if (!weakening ||
+                std::chrono::abs(hit - lastCommit) < std::chrono::abs(weakening->lost - lastCommit))
+            {
+                weakening = {place, hit};
+            }
         }
     }
-    return cause;
+    if (disabling || !weakening || HasOtherReason(succession, change))
+    {
+        return disabling;
+    }
+    return Cause{weakening->place, std::max(weakFrom, lastCommit)};
 }
 
 } // namespace
@@ -116,13 +155,13 @@ FindFailovers(const FaultHistory& history, const Succession& succession, Nanos e
     for (std::size_t place = 0; place < succession.tenures.size(); ++place)
     {
         const Change change = ChangeAfter(succession, place, end);
-        const std::optional<std::size_t> cause = CauseOf(history, succession, change);
+        const std::optional<Cause> cause = CauseOf(history, succession, change);
         if (!cause)
         {
             continue;
         }
         const Leadership& old = change.old.leadership;
-        const Nanos start = HitAt(history, history.Log().faults[*cause], old);
+        const Nanos start = cause->lost;
         // What the old leader does on the far side of a partition brings no new one.
         const auto campaign = std::find_if(
             CampaignFrom(succession.campaigns, start),
@@ -135,7 +174,11 @@ FindFailovers(const FaultHistory& history, const Succession& succession, Nanos e
                                    ? change.elected
                                    : std::min(campaign->start, change.elected);
         const Nanos done = change.next != nullptr ? change.next->firstCommit : end;
-        failovers[*cause] = {start, detected - start, done - detected, change.next != nullptr};
+        failovers[cause->place] = {place,
+                                   start,
+                                   detected - start,
+                                   done - detected,
+                                   change.next != nullptr};
     }
     return failovers;
 }

@@ -15,6 +15,7 @@ struct Tenure
 {
     Leadership leadership;
     Nanos firstCommit{};
+    Nanos lastCommit{};
 };
 
 /** A follower began to ask for votes or pre-votes. */
@@ -30,15 +31,18 @@ struct Succession
     std::vector<Tenure> tenures;
     std::vector<Campaign> campaigns;
     std::vector<Membership> memberships;
+    std::vector<PauseSpan> stalls; //!< of healthy hosts, which can end a tenure without a fault
+    std::vector<Span> operations;  //!< of an operator, likewise
 };
 
 /** From the loss of a leader to the first commit of the next one. */
 struct Failover
 {
-    Nanos start{};      //!< of the fault; of a degradation that ends in a crash, that crash
-    Nanos detection{};  //!< until the first campaign
-    Nanos election{};   //!< from then on
-    bool isDone{false}; //!< otherwise the run ended first, and the times reach to its end
+    std::size_t tenure{0}; //!< that ended, by its place
+    Nanos start{};         //!< when the leader was lost
+    Nanos detection{};     //!< until the first campaign
+    Nanos election{};      //!< from then on
+    bool isDone{false};    //!< otherwise the run ended first, and the times reach to its end
 
     Nanos Length() const
     {
@@ -47,9 +51,12 @@ struct Failover
 };
 
 /**
- * Gives each change of the leader to the fault that caused it, if one did: the latest that took
- * the leader or its majority away, or else the latest on the leader's host or links. The leader
- * must have stepped down, or its successor have begun to campaign, before that fault ended.
+ * Gives each change of the leader to the fault that caused it, if one did. The leader must have
+ * stepped down, or its successor have begun to campaign, before that fault ended.
+ *
+ * The cause is the latest fault that took the leader or its majority away. Without one, it is a
+ * fault on the leader's host or links, unless a stall or an operator explains the change. Under
+ * such a fault the leader may serve for long, so it counts as lost only from its last commit.
  *
  * @param end of the run
  * @return for each fault of the history's log, its failover if it removed a leader
