@@ -112,7 +112,7 @@ def plan_scores(wildcards):
 
 
 def plan_crashes(wildcards):
-    return end_files("crash")(snakemake.io.Wildcards(fromdict={"end": f"{wildcards.plan}/end_to_end"}))
+    return end_files("crash")(types.SimpleNamespace(end=f"{wildcards.plan}/end_to_end"))
 
 
 rule plan_report:
