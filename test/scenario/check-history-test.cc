@@ -280,7 +280,9 @@ TEST_F(CheckHistory, RefusesArgumentsThatAreNoFilesAndPrintsItsHelp)
     ExpectRefused("", "no file given: expected one history.ndjson at least, see --help");
     ExpectRefused("--fast", "unrecognised option '--fast': expected files, see --help");
     ExpectRefused(folder, "cannot read " + folder + ": expected a history.ndjson");
-    ExpectRefused("/no/such.ndjson", "cannot read /no/such.ndjson: expected a history.ndjson");
+    ExpectRefused(
+        "/no/such.ndjson",
+        "cannot read /no/such.ndjson: expected a history.ndjson, but there is no such file");
     for (const char* option : {"--help", "-h"})
     {
         const auto help = RunProgramLine(std::string("check-history ") + option);

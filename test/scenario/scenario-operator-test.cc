@@ -31,7 +31,9 @@ TEST(ScenarioSummary, ARunWithoutDetectorsOrFaultsEndsWithHowTheClusterAndItsCli
                         "Clients: [0-9]+ of [0-9]+ operations answered, [0-9.]+/s,"
                         " median [0-9.]+ ms, 99th percentile [0-9.]+ ms, longest [0-9.]+ ms"))
         << result.output;
-    EXPECT_EQ(std::count(result.output.begin(), result.output.end(), '\n'), 2);
+    EXPECT_TRUE(HasLine(result.output, "Start-up: .* down for 0.000 s, uptime 100.000 %"));
+    EXPECT_TRUE(HasLine(result.output, "Clients lose 0 s an hour"));
+    EXPECT_EQ(std::count(result.output.begin(), result.output.end(), '\n'), 5);
     EXPECT_EQ(result.errors, "");
 }
 

@@ -245,7 +245,9 @@ TEST_F(HeartbeatFile, CannotBeAFolderOrMissing)
         }
         catch (const std::runtime_error& error)
         {
-            EXPECT_EQ(error.what(), "cannot read " + path + ": expected a heartbeats.csv");
+            EXPECT_EQ(error.what(),
+                      "cannot read " + path + ": expected a heartbeats.csv" +
+                          (path == m_folder.path ? "" : ", but there is no such file"));
         }
     }
 }

@@ -216,6 +216,16 @@ TEST(Failover, OfALeaderThatIsOnlySlowBeginsWithItsLastCommit)
     EXPECT_EQ(run.Outages().downtime, Seconds(2));
 }
 
+TEST(Failover, DoesNotBeginWithACampaignWhileTheLeaderStillCommits)
+{
+    Timeline run;
+    run.Break(FaultKind::SLOW_DISK, 1, 5, 50);
+    run.record.leaders.back().last = Seconds(20);
+    run.Elect(2, 15, 20.25, 20.5);
+    run.Become(1, "follower", 20.25);
+    EXPECT_EQ(run.Outages().downtime, Seconds(0.5));
+}
+
 TEST(Failover, IsNotBlamedOnAHarmlessFaultWhereAStallExplainsIt)
 {
     Timeline run;

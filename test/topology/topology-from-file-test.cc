@@ -258,7 +258,8 @@ TEST_F(FileTopology, ThatCannotBeReadIsNamed)
     {
         EXPECT_EQ(error.what(),
                   "option --topology: '" + options.name +
-                      "', expected a topology's name or a readable file with a network");
+                      "', expected a topology's name or a readable file with a network, but there "
+                      "is no such file");
     }
 }
 

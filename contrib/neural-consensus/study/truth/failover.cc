@@ -104,7 +104,9 @@ CauseOf(const FaultHistory& history, const Succession& succession, const Change&
         return std::nullopt; // it still leads
     }
     const Nanos latest = std::min(leadership.span.end.value_or(change.elected), change.elected);
-    const Nanos lastCommit = std::min(change.old.lastCommit, change.decided);
+    // Late acknowledgements may let it commit old entries after another one was elected.
+    const Nanos lastCommit =
+        change.old.lastCommit <= change.elected ? change.old.lastCommit : change.decided;
     std::optional<Cause> disabling;
     std::optional<Cause> weakening; // the one that began nearest to the last commit
     Nanos weakFrom = Nanos::max();
