@@ -35,23 +35,21 @@ function namedBy(run, name, fault, notice) {
 }
 
 /** Who led when a fault began, and who took over. */
-function succession(run, fault, outcome) {
+function succession(run, fault) {
   const before = run.leaderAt(fault.start - 1);
   const end = fault.end < 0 ? run.duration : Math.min(fault.end + 5 * SECOND, run.duration);
   const next = run.elections.find(({ time }) => time > fault.start && time < end);
   const led = before ? `server ${before}` : "none";
-  if (outcome.failover_s) {
-    const [all, detection, election] = [outcome.failover_s, outcome.detection_s, outcome.election_s]
-      .map((seconds) => inWords(seconds * SECOND));
-    const heir = next ? `server ${next.server}` : "another";
-    return outcome.failover_done
-      ? `${led}, then ${heir} after ${all} (${detection} to detect, ${election} to elect and commit)`
-      : `${led}, then none`;
-  }
   if (next) {
     return `${led}, then server ${next.server} after ${inWords(next.time - fault.start)}`;
   }
   return run.leaderAt(end - 1) === before ? `${led}, all along` : `${led}, then none`;
+}
+
+/** The time until the next leader's first commit, of a fault in the summary: 1.30 s: 1.20 s + 0.10 s. */
+function failoverOf({ failover_s: all, detection_s: detection, election_s: election, failover_done: isDone }) {
+  const seconds = (value) => inWords(value * SECOND);
+  return all ? `${isDone ? "" : "over "}${seconds(all)}: ${seconds(detection)} + ${seconds(election)}` : "";
 }
 
 /** How long clients waited for what they asked for, or still waited for, during a fault. */
@@ -84,6 +82,7 @@ function tellFaults(place, run, course) {
   }
   const MOST = 100; // rows that somebody reads
   const classifiers = Object.keys(run.verdicts);
+  const hasFailovers = run.summary.faults.some((fault) => fault.failover_s);
   const head = [
     "Fault",
     "At",
@@ -91,6 +90,7 @@ function tellFaults(place, run, course) {
     ...run.detectors.map((name) => `Suspected by ${name} after`),
     ...classifiers.map((name) => `Kind named by ${name} after`),
     ...(run.protocol === "raft" ? ["Leader"] : []),
+    ...(hasFailovers ? ["Failover: detection + election"] : []),
     "Clients waited, usually and at most",
   ];
   const rows = injected.slice(0, MOST).map((fault, i) => {
@@ -101,7 +101,8 @@ function tellFaults(place, run, course) {
       fault.end < 0 ? "the rest" : inWords(fault.end - fault.start),
       ...run.detectors.map((name) => suspectedBy(run, name, fault, suspected[name])),
       ...classifiers.map((name) => namedBy(run, name, fault, by ? by[name] : named)),
-      ...(run.protocol === "raft" ? [succession(run, fault, run.summary.faults[i] ?? {})] : []),
+      ...(run.protocol === "raft" ? [succession(run, fault)] : []),
+      ...(hasFailovers ? [failoverOf(run.summary.faults[i] ?? {})] : []),
       felt(run, fault),
     ];
   });

@@ -204,7 +204,7 @@ using TopologyFactory = std::function<ConsensusTopology(const TopologyOptions& o
  * Makes a network known to BuildTopology(), and so to the option --topology of
  * ConsensusScenarioMain(), whose default the first such network is. Where `build` adopts its nodes,
  * the options' impairment is added at the IP layer; the other options are for `build` to use.
- * @param name of letters, digits, '-' and '_'
+ * The name consists of letters, digits, '-' and '_'.
  * @throws std::invalid_argument if the name has other characters, or is taken
  */
 void RegisterTopology(const std::string& name, TopologyFactory build);

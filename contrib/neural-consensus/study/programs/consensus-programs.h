@@ -25,7 +25,7 @@ int ConsensusScenarioMain(int argc, char* argv[]);
 
 /**
  * The same with an application of the user's on top.
- * @param setUp is given the servers before the run, once detectors and faults are installed, too
+ * `setUp` is given the servers before the run, once detectors and faults are installed, too
  */
 int ConsensusScenarioMain(int argc,
                           char* argv[],

@@ -25,7 +25,7 @@ struct ClusterOutages
 };
 
 /**
- * @param ready when the cluster first did what a figure is about, if it ever did
+ * `ready` is when the cluster first did what a figure is about, if it ever did.
  * @return from when the figure counts. A start-up that meets a fault or a stall lasts no longer
  * than a healthy one can, so that no outage hides in it.
  */
@@ -35,8 +35,8 @@ Time EndOfStartUp(std::optional<Time> ready,
                   const RunSetting& setting);
 
 /**
- * @param voters servers 1 to this are the cluster at first; 0 where a leader needs nobody else
- * @param operations that changed who votes
+ * Servers 1 to `voters` are the cluster at first, and `operations` may change that. With no voters,
+ * a leader needs no other server.
  */
 ClusterOutages MeasureOutages(const RunRecord& record,
                               const faults::FaultLog& log,

@@ -12,7 +12,7 @@ namespace ns3
 {
 
 /**
- * @param outages null for a protocol without a leader
+ * `outages` is null for a protocol without a leader.
  * @return a line for each thing that would mislead a reader of a run's figures: a floor that the
  *         clients set, or the likely reason why no leader was elected. Lines are the same for all
  *         seeds, so that a sweep can say each once.

@@ -43,7 +43,7 @@ LabelSettings(const ConsensusTopology& topology, const ClusterObservation& obser
 class RunResults::Recording
 {
   public:
-    /** @param folder that takes the run's files; null without any */
+    /** The folder takes the run's files, and is null without any. */
     Recording(const ScenarioOptions& options,
               const RunFolder* folder,
               const ConsensusTopology& topology,

@@ -39,7 +39,7 @@ class RunResults
     /** @return the options, with the folder of the unfinished run as `out` */
     ScenarioOptions& Options();
 
-    /** Begins to record, once all is installed. @param cluster the servers and clients */
+    /** Begins to record, once all is installed. */
     void Watch(const ConsensusTopology& topology, std::unique_ptr<ScenarioCluster> cluster);
 
     /** Writes the files, and lets go of the simulation. */

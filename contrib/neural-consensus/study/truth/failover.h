@@ -58,6 +58,8 @@ struct Failover
  * fault on the leader's host or links, unless a stall or an operator explains the change. Under
  * such a fault the leader may serve for long, so it counts as lost only from its last commit.
  *
+ * @param history of what was broken
+ * @param succession of the run's leaders
  * @param end of the run
  * @return for each fault of the history's log, its failover if it removed a leader
  */
