@@ -250,7 +250,7 @@ UserLines()
 NodeContainer
 BuildUserNetwork(const std::string& kind, uint32_t count)
 {
-    NodeContainer(3); // so that the ids of nodes are not those of hosts
+    const NodeContainer others(3); // so that the ids of nodes are not those of hosts
     NodeContainer hosts(count);
     if (kind == "star" || kind == "full-mesh" || kind == "wired-line")
     {
