@@ -1,10 +1,10 @@
 #ifndef RUNNING_STATISTICS_H
 #define RUNNING_STATISTICS_H
 
+#include "model/detection/histogram-bins.h"
 #include "model/detection/sliding-maximum.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <cmath>
 #include <cstddef>
@@ -12,7 +12,7 @@
 
 /**
  * @file
- * What was usual and what was worst of late, in constant memory and, in the mean, constant time.
+ * What was usual and what was worst of late, in bounded memory and, in the mean, constant time.
  */
 namespace ns3::neural
 {
@@ -38,7 +38,7 @@ class RunningMedian
         const std::size_t bin = BinOf(seconds);
         // The newest one weighs more, in place of all others weighing less.
         m_weight *= m_growth;
-        m_bins[bin] += m_weight;
+        m_bins.Use(bin) += m_weight;
         m_total += m_weight;
         m_below += bin < m_middle ? m_weight : 0;
         if (m_weight > LARGEST_WEIGHT)
@@ -71,7 +71,7 @@ class RunningMedian
     double ShareFrom(double seconds) const
     {
         double above = m_weight;
-        for (std::size_t bin = BinOf(seconds); bin < BINS; ++bin)
+        for (std::size_t bin = std::max(BinOf(seconds), m_bins.First()); bin < m_bins.End(); ++bin)
         {
             above += m_bins[bin];
         }
@@ -95,21 +95,21 @@ class RunningMedian
     {
         m_total = 0;
         m_below = 0;
-        for (std::size_t i = 0; i < BINS; ++i)
+        m_bins.ChangeEach([this](double& bin) { bin /= m_weight; });
+        for (std::size_t i = m_bins.First(); i < m_bins.End(); ++i)
         {
-            m_bins[i] /= m_weight;
             m_total += m_bins[i];
             m_below += i < m_middle ? m_bins[i] : 0;
         }
         m_weight = 1;
     }
 
-    double m_growth;                   //!< of the weight, from one value to the next
-    double m_weight{1};                //!< of the newest value
-    double m_total{0};                 //!< of all weights
-    double m_below{0};                 //!< of those in bins below the middle one
-    std::size_t m_middle{0};           //!< bin that the median is in
-    std::array<double, BINS> m_bins{}; //!< weight by value
+    double m_growth;                         //!< of the weight, from one value to the next
+    double m_weight{1};                      //!< of the newest value
+    double m_total{0};                       //!< of all weights
+    double m_below{0};                       //!< of those in bins below the middle one
+    std::size_t m_middle{0};                 //!< bin that the median is in
+    detection::HistogramBins<double> m_bins; //!< weight by value
 };
 
 /**

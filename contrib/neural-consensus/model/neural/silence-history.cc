@@ -40,20 +40,17 @@ SilenceHistogram::Add(Nanos now, double seconds, double weight)
         const int64_t steps = (now - m_faded) / FADING_STEP;
         m_faded += steps * FADING_STEP;
         const double kept = std::exp(-ToSeconds(steps * FADING_STEP) / ToSeconds(m_memory));
-        for (double& count : m_bins)
-        {
-            count *= kept;
-        }
+        m_bins.ChangeEach([kept](double& count) { count *= kept; });
     }
     const double place = STEPS * std::log2(std::max(seconds, SHORTEST) / SHORTEST);
-    m_bins[std::min(BINS - 1, static_cast<std::size_t>(place))] += weight;
+    m_bins.Use(std::min(BINS - 1, static_cast<std::size_t>(place))) += weight;
 }
 
 double
 SilenceHistogram::ExceededBy(double count) const
 {
     double longer = 0;
-    for (std::size_t bin = BINS; bin-- > 0;)
+    for (std::size_t bin = m_bins.End(); bin-- > m_bins.First();)
     {
         longer += m_bins[bin];
         if (longer >= count)

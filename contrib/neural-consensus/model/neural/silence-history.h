@@ -1,6 +1,8 @@
 #ifndef SILENCE_HISTORY_H
 #define SILENCE_HISTORY_H
 
+#include "model/detection/histogram-bins.h"
+
 #include "ns3/peer-arrival.h"
 
 #include <array>
@@ -43,8 +45,8 @@ class SilenceHistogram
     static constexpr std::size_t BINS = 224;
 
     Nanos m_memory;
-    Nanos m_faded{};                   //!< when counts were last lowered
-    std::array<double, BINS> m_bins{}; //!< counts, by length
+    Nanos m_faded{};                         //!< when counts were last lowered
+    detection::HistogramBins<double> m_bins; //!< counts, by length
 };
 
 /**
