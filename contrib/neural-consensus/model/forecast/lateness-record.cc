@@ -21,7 +21,7 @@ LatenessRecord::Add(Nanos now, float lateness, float unrest)
     const float log = Log(lateness);
     const std::size_t place =
         std::min(BINS - 1, static_cast<std::size_t>(std::max(0.0F, log - Log(0)) * BINS_A_LOG));
-    for (Bin* bin : {&m_bins.Use(place), &m_all})
+    for (Bin* bin : {&m_bins[place], &m_all})
     {
         bin->count += 1;
         bin->logs += log;
@@ -45,7 +45,7 @@ LatenessRecord::Fade(Nanos now)
                   ? Bin{}
                   : Bin{bin.count * kept, bin.logs * kept, bin.unrest * kept};
     };
-    m_bins.ChangeEach(fade);
+    std::for_each(m_bins.begin(), m_bins.end(), fade);
     fade(m_all);
     m_faded = now;
 }
@@ -63,7 +63,7 @@ LatenessRecord::FindTail()
     // The first bin has the heartbeats that were not late at all.
     for (m_lowest = m_highest + 1; m_lowest > 1 && half < HALVES;)
     {
-        const Bin bin = m_bins[--m_lowest];
+        const Bin& bin = m_bins[--m_lowest];
         later.count += bin.count;
         later.unrest += bin.unrest;
         for (; half < HALVES && later.count >= wanted; ++half, wanted *= 2)

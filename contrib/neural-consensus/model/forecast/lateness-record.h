@@ -2,7 +2,6 @@
 #ifndef LATENESS_RECORD_H
 #define LATENESS_RECORD_H
 
-#include "model/detection/histogram-bins.h"
 #include "periods.h"
 
 #include <array>
@@ -58,11 +57,11 @@ class LatenessRecord
     void Fade(Nanos now);
     void FindTail();
 
-    Nanos m_faded{};                      //!< when counts were last lowered
-    detection::HistogramBins<Bin> m_bins; //!< by lateness
-    Bin m_all;                            //!< sum of them
-    std::size_t m_highest{0};             //!< bin with a heartbeat
-    std::size_t m_lowest{1};              //!< bin that has a part in the tail
+    Nanos m_faded{};                //!< when counts were last lowered
+    std::array<Bin, BINS> m_bins{}; //!< by lateness
+    Bin m_all;                      //!< sum of them
+    std::size_t m_highest{0};       //!< bin with a heartbeat
+    std::size_t m_lowest{1};        //!< bin that has a part in the tail
     Tail m_tail{{Log(0), Log(0), Log(0), Log(0), Log(0), Log(0)},
                 {},
                 {Log(0), Log(0), Log(0), Log(0), Log(0), Log(0)}};

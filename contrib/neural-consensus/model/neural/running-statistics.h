@@ -1,7 +1,7 @@
 #ifndef RUNNING_STATISTICS_H
 #define RUNNING_STATISTICS_H
 
-#include "model/detection/histogram-bins.h"
+#include "histogram-bins.h"
 #include "model/detection/sliding-maximum.h"
 
 #include <algorithm>
@@ -104,12 +104,12 @@ class RunningMedian
         m_weight = 1;
     }
 
-    double m_growth;                         //!< of the weight, from one value to the next
-    double m_weight{1};                      //!< of the newest value
-    double m_total{0};                       //!< of all weights
-    double m_below{0};                       //!< of those in bins below the middle one
-    std::size_t m_middle{0};                 //!< bin that the median is in
-    detection::HistogramBins<double> m_bins; //!< weight by value
+    double m_growth;              //!< of the weight, from one value to the next
+    double m_weight{1};           //!< of the newest value
+    double m_total{0};            //!< of all weights
+    double m_below{0};            //!< of those in bins below the middle one
+    std::size_t m_middle{0};      //!< bin that the median is in
+    HistogramBins<double> m_bins; //!< weight by value
 };
 
 /**

@@ -1,7 +1,7 @@
 #ifndef SILENCE_HISTORY_H
 #define SILENCE_HISTORY_H
 
-#include "model/detection/histogram-bins.h"
+#include "histogram-bins.h"
 
 #include "ns3/peer-arrival.h"
 
@@ -45,8 +45,8 @@ class SilenceHistogram
     static constexpr std::size_t BINS = 224;
 
     Nanos m_memory;
-    Nanos m_faded{};                         //!< when counts were last lowered
-    detection::HistogramBins<double> m_bins; //!< counts, by length
+    Nanos m_faded{};              //!< when counts were last lowered
+    HistogramBins<double> m_bins; //!< counts, by length
 };
 
 /**

@@ -5,12 +5,13 @@
 #include <cstddef>
 #include <vector>
 
-namespace ns3::detection
+namespace ns3::neural
 {
 
 /**
  * The bins of a histogram, of which only those from the lowest to the highest used one take memory.
- * An observer has some twenty histograms for each peer, and the values of most lie close together.
+ * A NeuralObserver has some twenty histograms for each peer, and the values of most lie close
+ * together. A value beyond all earlier ones allocates memory, which a FailureDetector must not do.
  *
  * @tparam Bin Bin{} is an empty one
  */
@@ -73,6 +74,6 @@ class HistogramBins
     std::vector<Bin> m_bins;
 };
 
-} // namespace ns3::detection
+} // namespace ns3::neural
 
 #endif /* HISTOGRAM_BINS_H */

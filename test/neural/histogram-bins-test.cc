@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "model/detection/histogram-bins.h"
+#include "model/neural/histogram-bins.h"
 
 #include <gtest/gtest.h>
 #include <vector>
 
-namespace ns3::detection
+namespace ns3::neural
 {
 namespace
 {
@@ -45,4 +45,4 @@ TEST(HistogramBins, HoldOnlyTheUsedRange)
 }
 
 } // namespace
-} // namespace ns3::detection
+} // namespace ns3::neural
