@@ -141,8 +141,11 @@ BuildWifi(const std::string& kind, const NodeContainer& hosts)
     YansWifiPhyHelper phy;
     phy.SetChannel(YansWifiChannelHelper::Default().Create());
     WifiHelper wifi;
-    wifi.SetStandard(WIFI_STANDARD_80211a);
-    wifi.SetRemoteStationManager("ns3::ConstantRateWifiManager");
+    if (kind.find("-default") == std::string::npos)
+    {
+        wifi.SetStandard(WIFI_STANDARD_80211a);
+        wifi.SetRemoteStationManager("ns3::ConstantRateWifiManager");
+    }
     WifiMacHelper mac;
     mac.SetType("ns3::AdhocWifiMac");
     const NodeContainer accessPoint(is("wifi") ? 1 : 0);

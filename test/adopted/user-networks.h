@@ -18,7 +18,8 @@ const std::vector<std::string>& UserNetworks();
 const std::vector<std::string>& UserLines();
 
 /**
- * @param kind one of the above; or "adhoc-line", which has no routing
+ * @param kind one of the above; or "adhoc-line", which has no routing; or "wifi-default" or
+ *        "adhoc-default", which have ns-3's default standard in place of 802.11a
  * @return hosts with IP addresses; radios have a ConstantPositionMobilityModel
  */
 ns3::NodeContainer BuildUserNetwork(const std::string& kind, uint32_t hosts);

@@ -40,6 +40,7 @@ Drain(Ptr<QueueDisc> disc)
 HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
     : m_device(device),
       m_disc(disc),
+      m_blockAckLimit(device),
       m_receiver(device),
       m_attribute("ReceiveErrorModel"),
       m_gate(CreateObject<HostDownErrorModel>())
@@ -90,6 +91,7 @@ HostPort::SetDown(bool down)
     {
         m_disc->SetDown(down);
     }
+    m_blockAckLimit.SetDown(down);
     if (m_muting)
     {
         m_muting->SetMuted(down);

@@ -1,6 +1,7 @@
 #ifndef HOST_PORT_H
 #define HOST_PORT_H
 
+#include "block-ack-limit.h"
 #include "muting-loss-model.h"
 #include "netem-queue-disc.h"
 
@@ -49,6 +50,7 @@ class HostPort
 
     Ptr<NetDevice> m_device;
     Ptr<NetemQueueDisc> m_disc;
+    BlockAckLimit m_blockAckLimit;
     Ptr<Object> m_receiver;        //!< where reception can be stopped; null if nowhere
     std::string m_attribute;       //!< of the receiver: an ErrorModel
     Ptr<ErrorModel> m_gate;        //!< loses what arrives while the host is down
