@@ -147,8 +147,8 @@ def tables_of(named, trees, times, calibration, anomaly):
     head = ["windows", "profile", "five classes", "oracle", "by episode", "oracle", *CLASSES]
     rows = []
     for what, *part in (
-        ("identifiable", "identifiable", 0), ("after the first second", "identifiable", 1),
-        ("identifiable in version 2", "version 2", 0), ("all", "all", 0),
+        ("all", "all", 0), ("identifiable", "identifiable", 0),
+        ("after the first second", "identifiable", 1), ("identifiable in version 2", "version 2", 0),
     ):
         for profile in profiles:
             windows, episodes = (
@@ -204,7 +204,7 @@ def main(folder, split, cores, settings, shards):
     lines = [line for name, table in tables_of(*tables.values()) for line in (f"<!-- {name} -->", *table, "")]
     (folder / "classification.md").write_text("\n".join(lines))
     asked = {name: (scored, (scored.grace == 0) & (getattr(scored, FLAGS[name]) == 1)) for name, scored in models.items()}
-    pictures.confusion(asked, folder / "confusion_matrix.png")
+    pictures.confusion(models, folder / "confusion_matrix.png")
     pictures.calibration(asked, folder / "calibration.png")
 
 

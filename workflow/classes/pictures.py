@@ -4,31 +4,21 @@ import numpy as np
 
 from neural_consensus.plot_style import plt, save
 from workflow.observation.scores import FIVE, confusions, mean_f1
+from workflow.shared.confusion import draw_matrix
 from workflow.shared.shard import CLASSES
 
 COLOURS = {"core": "#999999", "witness": "#56b4e9", "vitals": "#0072b2", "oracle": "#e69f00"}
 
 
 def confusion(models, path):
-    """What each class was taken for, a panel for each profile; `models` has the scores and the windows
-    that count of each."""
-    figure, panels = plt.subplots(1, len(models), figsize=(1 + 3.4 * len(models), 3.9), squeeze=False)
-    for axes, (profile, (scored, counts)) in zip(panels[0], models.items()):
+    """What each class was taken for at all moments, a panel for the scores of each profile."""
+    figure, panels = plt.subplots(1, len(models), figsize=(1 + 3.6 * len(models), 4.2), squeeze=False)
+    for axes, (profile, scored) in zip(panels[0], models.items()):
+        counts = scored.grace == 0
         truth, named = (column[counts].astype(int) for column in (scored.label, getattr(scored, "class")))
         matrix = confusions(truth, named, scored.weight[counts], np.zeros(len(truth)))[0]
-        shares = matrix / np.maximum(matrix.sum(axis=1, keepdims=True), 1e-9)
-        axes.imshow(shares, cmap="Blues", vmin=0, vmax=1)
-        for (row, column), share in np.ndenumerate(shares):
-            if share >= 0.005:
-                colour = "white" if share > 0.6 else "#222222"
-                axes.text(column, row, f"{100 * share:.0f}", ha="center", va="center", fontsize=8, color=colour)
-        axes.set_xticks(range(len(CLASSES)), CLASSES, rotation=35, ha="right")
-        axes.set_yticks(range(len(CLASSES)), CLASSES if axes is panels[0, 0] else [])
-        axes.set_xlabel("named")
-        axes.spines[:].set_visible(False)
-        axes.tick_params(length=0)
-        axes.set_title(f"{profile}: mean F1 of five classes {mean_f1(matrix, FIVE):.2f}")
-    panels[0, 0].set_ylabel("true, 100 % a row")
+        draw_matrix(axes, matrix, names_rows=axes is panels[0, 0])
+        axes.set_title(f"{profile}, all moments\nmean F1 of five classes {mean_f1(matrix, FIVE):.2f}")
     figure.tight_layout()
     save(figure, path)
 

@@ -6,10 +6,11 @@ from typing import Any
 import numpy as np
 
 from neural_consensus.intervals import rate_interval
-from neural_consensus.plot_style import CLASSES, plt, save
+from neural_consensus.plot_style import plt, save
 from workflow.plan.measured import DETECTORS, NAMES, Measured, f1_of, sizes_of
 from workflow.plan.settings import MODELS
 from workflow.plan.tables import interval, ways_of
+from workflow.shared.confusion import draw_matrix
 
 COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00", "core": "#009e73",
            "fixed-timeout": "#0072b2", "phi-gaussian": "#56b4e9"}
@@ -55,23 +56,11 @@ def draw_history(measured: Measured, path: str) -> None:
 
 
 def draw_confusion(measured: Measured, path: str) -> None:
-    figure, panels = plt.subplots(1, len(measured.scores), figsize=(13, 4.7), sharey=True)
+    figure, panels = plt.subplots(1, len(measured.scores), figsize=(13, 4.7))
     for axes, (model, scores) in zip(panels, measured.scores.items()):
-        counts = np.array(scores["home"]["identifiable"]["window"]["confusion"])
-        shares = counts / np.maximum(counts.sum(axis=1, keepdims=True), 1)
-        axes.imshow(shares, cmap="Blues", vmin=0, vmax=1)
-        for (row, column), share in np.ndenumerate(shares):
-            colour = "#ffffff" if share > 0.6 else "#bbbbbb" if share < 0.005 else "#222222"
-            axes.text(column, row, f"{100 * share:.0f}", ha="center", va="center", color=colour)
-        axes.set_xticks(range(len(CLASSES)), CLASSES, rotation=30, ha="right")
-        axes.set_yticks(range(len(CLASSES)), CLASSES)
-        axes.tick_params(length=0)
-        axes.spines[:].set_visible(False)
-        axes.set_xlabel("reported by its classifier")
-        axes.set_title(f"{NAMES[model]}\nF1 of five classes {interval(*f1_of(scores['home']))}")
-    panels[0].set_ylabel("true class")
-    figure.suptitle(f"Unseen runs of {measured.settings['networks']['training']}, identifiable moments: "
-                    "% of each true class", y=1.05)
+        draw_matrix(axes, scores["home"]["all"]["window"]["confusion"], names_rows=axes is panels[0])
+        axes.set_title(f"{NAMES[model]}\nF1 of five classes {interval(*f1_of(scores['home'], 'all'))}")
+    figure.suptitle(f"Unseen runs of {measured.settings['networks']['training']}, all moments", y=1.05)
     figure.tight_layout()
     save(figure, path, f"Trained with {sizes_of(measured.settings)}.")
 

@@ -74,12 +74,12 @@ def wrong_classes(measured: Measured) -> Rows:
 
 
 def classification(measured: Measured) -> Rows:
-    rows = [["model", "five classes", *CLASSES, "five classes, all moments"]]
+    rows = [["model", "five classes, all moments", "five classes", *CLASSES]]
     for model, scores in measured.scores.items():
         home = scores["home"]
         each = [home["identifiable"]["window"]["classes"][name]["f1"] for name in CLASSES]
         cells = ["-" if f1 is None else f"{f1:.2f}" for f1 in each]
-        rows.append([NAMES[model], interval(*f1_of(home)), *cells, interval(*f1_of(home, "all"))])
+        rows.append([NAMES[model], interval(*f1_of(home, "all")), interval(*f1_of(home)), *cells])
     return rows
 
 
@@ -137,9 +137,9 @@ def page_of(measured: Measured) -> str:
         "even if it never ends.",
         table("wrong-classes", wrong_classes(measured)),
         "## 3. Classification",
-        f"F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`, at moments when the "
-        "class "
-        "is identifiable. The mean of five classes leaves out pre-failure. Each model's classifier decides.",
+        f"F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. All columns but the "
+        "first leave out the moments at which the inputs cannot tell the class. "
+        "The mean of five classes leaves out pre-failure. Each model's classifier decides.",
         table("classes", classification(measured)),
         "![Confusion matrices](confusion_matrix.png)",
         "## 4. Transfer",

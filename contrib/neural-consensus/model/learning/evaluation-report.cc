@@ -155,7 +155,7 @@ WriteConfusionMatrix(const Evaluation& evaluation, std::ostream& out)
     ForEachClass([&](FailureClass truth, const std::string& name) {
         out << name;
         ForEachClass([&](FailureClass predicted, const std::string&) {
-            out << ',' << Whole(evaluation.identifiable.windows.confusion.Count(truth, predicted));
+            out << ',' << Whole(evaluation.all.windows.confusion.Count(truth, predicted));
         });
         out << '\n';
     });
@@ -208,7 +208,7 @@ WriteEvaluationJson(const Evaluation& evaluation, std::ostream& out)
 void
 WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
 {
-    const EvaluationPart& part = evaluation.identifiable;
+    const EvaluationPart& part = evaluation.all;
     out << std::left << std::setw(14) << "class" << std::right << std::setw(11) << "precision"
         << std::setw(9) << "recall" << std::setw(9) << "f1" << std::setw(10) << "windows"
         << std::setw(10) << "episodes" << '\n';
@@ -225,17 +225,19 @@ WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
             << Whole(windows.Support(c)) << std::setw(10) << episodes << (thin ? " thin" : "")
             << '\n';
     });
-    WriteTablePart("identifiable, by window ", part.windows, out);
-    WriteTablePart("identifiable, by episode", part.episodes, out);
-    WriteTablePart("all, by window          ", evaluation.all.windows, out);
-    WriteTablePart("all, by episode         ", evaluation.all.episodes, out);
+    WriteTablePart("all, by window          ", part.windows, out);
+    WriteTablePart("all, by episode         ", part.episodes, out);
+    WriteTablePart("identifiable, by window ", evaluation.identifiable.windows, out);
+    WriteTablePart("identifiable, by episode", evaluation.identifiable.episodes, out);
     if (evaluation.oracle)
     {
-        WriteTablePart("oracle, by window       ", evaluation.oracle->identifiable.windows, out);
-        WriteTablePart("oracle, by episode      ", evaluation.oracle->identifiable.episodes, out);
+        WriteTablePart("oracle, by window       ", evaluation.oracle->all.windows, out);
+        WriteTablePart("oracle, by episode      ", evaluation.oracle->all.episodes, out);
     }
     out << "five classes: mean F1 without pre-failure; macro-F1: with it; in brackets 95 % "
-           "intervals\n";
+           "intervals\n"
+           "identifiable: leaves out moments at which the model's inputs cannot tell the class; "
+           "the other figures are over all moments\n";
     if (anyThin)
     {
         out << "thin: fewer than " << evaluation.options.thinBelow
