@@ -16,10 +16,17 @@ SECONDS = 600
 # What is measured, and the options for it. Earlier builds can't leave out the classes.
 RUNS = {
     "`fixed-timeout`, no clients": "--clients=0 --detector=fixed-timeout",
-    "`neural:classes=0`, no clients": "--clients=0 --detector=neural:classes=0",
+    "`neural:classes=0`, no clients": "--clients=0 --detector=neural:classes=0 --profile=core",
     "`neural`, `vitals`, one client": "--detector=neural --profile=vitals",
 }
 PAUSES = "".join(f"pause@{5 + i * 1.25:.2f}s+0.05s:node={i % 5 + 1},exact=1\n" for i in range(1400))
+IDLE_MODEL = """
+class Idle:
+    features = ["time_since_last_message"]
+
+    def score(self, rows):
+        return [[1, 0, 0, 0, 0, 0]] * len(rows)
+"""
 DURATIONS = (60, 120, 1200, 86400)
 
 
@@ -101,7 +108,7 @@ def print_sizes(program: Path) -> None:
     """Runs of the two sizes have 200,000 and 594,000 heartbeats."""
     print_head(["detector"], ["5 servers", "100 servers"])
     for name, options in (("`fixed-timeout`", "--detector=fixed-timeout"),
-                          ("`neural`, `core`", "--detector=neural"),
+                          ("`neural`, `core`", "--detector=neural --profile=core"),
                           ("`neural`, `vitals`", "--detector=neural --profile=vitals")):
         cells = []
         for servers, seconds in ((5, 1000), (100, 6)):
@@ -110,6 +117,23 @@ def print_sizes(program: Path) -> None:
             heartbeats = servers * (servers - 1) * seconds * 10
             cells.append(f"{1e6 * cost.seconds / heartbeats:.0f} us, {cost.mebibytes:.0f} MiB")
         print_row(name, *cells)
+
+
+def print_models(program: Path, before: Path | None, repeats: int) -> None:
+    """Five servers and a client. GNU time counts the process of the model in Python, too."""
+    print_head(["detector"], ["60 s", "600 s", "600 s with `--out`"])
+    lstm = Path(__file__).parents[1] / "models/lstm.ncm"
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "idle.py").write_text(IDLE_MODEL)
+        runs = {"`neural`": (program, "neural"), "`lstm`": (program, "lstm"),
+                "a model in Python that does nothing": (program, f"neural:model={folder}/idle.py")}
+        if before:
+            runs["the LSTM, before"] = (before, f"neural:model={lstm},threshold=0.5")
+        columns = [side_by_side([(build, f"--detector={text} {more}") for build, text in runs.values()],
+                                repeats)
+                   for more in ("--duration=60s", "--duration=600s", f"--duration=600s --out={folder}/run")]
+    for name, costs in zip(runs, zip(*columns)):
+        print_row(name, *(f"{cost.seconds:.2f} s" for cost in costs))
 
 
 def main() -> None:
@@ -122,8 +146,13 @@ def main() -> None:
                         help="of each run (default: 5)")
     parser.add_argument("--sizes", action="store_true",
                         help="measures only what a heartbeat costs among 5 and among 100 servers")
+    parser.add_argument("--models", action="store_true",
+                        help="measures only runs with neural, lstm and a model in Python")
     given = parser.parse_args()
     program = given.programs / "consensus-scenario"
+    if given.models:
+        print_models(program, given.before and given.before / "consensus-scenario", given.repeats)
+        return
     print_sizes(program)
     if given.sizes:
         return

@@ -23,11 +23,12 @@ if(TARGET neural-consensus-hdf5)
 endif()
 install(DIRECTORY models configs python/neural_consensus/systems wireshark
         DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus PATTERN __pycache__ EXCLUDE)
+install(FILES python/neural_consensus/model_host.py DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus)
 install(DIRECTORY contrib/neural-consensus/study/report/page/
         DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus/report)
 # Programs find the data of the examples as they find models.
 install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus
-        FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN __pycache__ EXCLUDE)
+        FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN "a-model-in-python.py" PATTERN __pycache__ EXCLUDE)
 # Debian's Python looks there below /usr; elsewhere the command finds the package by itself.
 install(DIRECTORY python/neural_consensus DESTINATION lib/python3/dist-packages PATTERN __pycache__ EXCLUDE)
 install(PROGRAMS scripts/neural-consensus TYPE BIN)

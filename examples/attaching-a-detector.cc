@@ -4,7 +4,7 @@
  * detectors judge the arrivals, and one server crashes. With a model file as argument the neural
  * detector judges beside them:
  *
- *     build/bin/attaching-a-detector [models/witness.ncm]
+ *     build/bin/attaching-a-detector [models/witness.ncm | lstm]
  */
 
 #include "ns3/command-line.h"
@@ -83,7 +83,7 @@ main(int argc, char* argv[])
         bank->TraceConnectWithoutContext("Suspicion", MakeCallback(&PrintSuspicion));
     }
 
-    // The neural detector, if there is a model: LibTorch is loaded only here.
+    // The neural detector, if there is a model. Only an LSTM or TorchScript loads LibTorch.
     NeuralFailureDetectorHelper neural;
     if (!model.empty())
     {

@@ -10,7 +10,7 @@
 #include "model/learning/window-scores.h"
 #include "model/neural/calibration.h"
 #include "model/neural/model-config.h"
-#include "model/neural/peer-scorer.h"
+#include "model/neural/scorer-factory.h"
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/program.h"

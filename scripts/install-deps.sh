@@ -20,7 +20,7 @@ declare -A parts=(
 )
 declare -A without=(
   [libns3-dev]="nothing builds unless CMAKE_PREFIX_PATH names ns-3 3.37 or later"
-  [libtorch-dev]="the shipped models run, but no classifier is trained; pip and conda-forge have LibTorch"
+  [libtorch-dev]="neural runs, but lstm does not, and no classifier is trained; pip and conda-forge have LibTorch"
   [python3-torch]="the tests of models from PyTorch are left out"
 )
 usual=(simulator pictures tools training extras studies tests)

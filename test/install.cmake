@@ -10,7 +10,7 @@ if(TARGET neural-consensus-torch)
   set(model models/core.ncm)
   add_test(NAME install.neural-detector
            COMMAND "${installed}/bin/consensus-scenario" --config=configs/scenarios/single-crash.ini
-                   --detector=neural --duration=3s --quiet
+                   --detector=neural,lstm --duration=3s --quiet
            WORKING_DIRECTORY /)
   set_tests_properties(install.neural-detector PROPERTIES FIXTURES_REQUIRED installed)
 endif()

@@ -2,7 +2,7 @@
 # use which is drawn in doc/architecture.md and checked by scripts/check-layers.sh. Sources are found
 # by folder; a header that users include stands in headers.cmake. A file whose name begins with
 # neural-torch- includes LibTorch and goes into a library of its own, which is loaded only where a
-# run uses the neural detector; neural-hdf5- includes HDF5, for programs that read the corpus.
+# run uses lstm or TorchScript; neural-hdf5- includes HDF5, for programs that read the corpus.
 
 # Paths are relative, as ns-3's build_lib() wants them.
 macro(nc_glob variable)

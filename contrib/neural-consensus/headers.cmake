@@ -74,9 +74,16 @@ set(nc_headers
   model/host/node-disk.h
   model/host/node-service-queue.h
   model/learning/neural-corpus.h
+  model/neural/batch-scorer.h
+  model/neural/calibration.h
+  model/neural/class-decision.h
+  model/neural/class-offsets.h
+  model/neural/model-config.h
   model/neural/neural-features.h
   model/neural/neural-peer-history.h
   model/neural/neural-types.h
+  model/neural/peer-scorer.h
+  model/neural/window-scorer.h
   model/detection/detector-parameter-reader.h
   model/detection/failure-class.h
   model/detection/failure-detector.h

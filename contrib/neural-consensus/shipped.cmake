@@ -8,6 +8,7 @@ function(nc_link_shipped_folders)
     file(CREATE_LINK "${nc_repository}/${folder}" "${data}/${folder}" SYMBOLIC)
   endforeach()
   file(CREATE_LINK "${nc_folder}/study/report/page" "${data}/report" SYMBOLIC)
+  file(CREATE_LINK "${nc_repository}/python/neural_consensus/model_host.py" "${data}/model_host.py" SYMBOLIC)
   nc_link_d3("${data}/d3")
 endfunction()
 

@@ -5,15 +5,29 @@
 # Sets NC_HAVE_TORCH.
 
 set(NC_HAVE_TORCH FALSE)
+
+# nc_use_torch(<program>): lets it include and link LibTorch as that library does.
+function(nc_use_torch program)
+  get_target_property(headers neural-consensus-torch INCLUDE_DIRECTORIES)
+  get_target_property(libraries neural-consensus-torch LINK_LIBRARIES)
+  get_target_property(standard neural-consensus-torch CXX_STANDARD)
+  target_include_directories(${program} SYSTEM PRIVATE ${headers})
+  target_link_libraries(${program} PRIVATE ${libraries})
+  target_compile_options(${program} PRIVATE -O0 -g0) # its headers take long enough
+  if(standard)
+    set_target_properties(${program} PROPERTIES CXX_STANDARD ${standard})
+  endif()
+endfunction()
+
 function(nc_add_torch_library module)
   if(NOT NC_TORCH)
-    message(STATUS "LibTorch switched off: the shipped models run, but no classes are trained")
+    message(STATUS "LibTorch switched off: neural runs, but lstm does not, and no classes are trained")
     return()
   endif()
   set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE)
   find_package(Torch QUIET)
   if(NOT Torch_FOUND)
-    message(STATUS "LibTorch not found: the shipped models run, but no classes are trained")
+    message(STATUS "LibTorch not found: neural runs, but lstm does not, and no classes are trained")
     return()
   endif()
   message(STATUS "LibTorch ${Torch_VERSION}: the neural part is built")

@@ -36,6 +36,13 @@ def cell(seconds, noticed):
     return "-" if seconds is None else f"{seconds:.2f} ({noticed})"
 
 
+def class_cell(named):
+    reported = named.get("reported", named["class"])
+    if reported != named["class"]:
+        return f"{reported} (wrong)"
+    return cell(named["first_s"], f"{named['noticed']}/{named['observers']}") + " " + reported
+
+
 lines = [
     "Seconds from each fault to the first suspicion (observers that noticed); for the neural detector",
     "also to the first verdict that names the class. A suspicion of a slow or lying peer is a mistake",
@@ -49,7 +56,7 @@ for fault in summary["faults"]:
     body.append(
         [fault["kind"], fault["target"], f"{fault['start_s']:.1f}"]
         + [cell(fault["suspected"][d]["first_s"], f"{fault['suspected'][d]['noticed']}/{fault['suspected'][d]['observers']}") for d in detectors]
-        + [cell(named["first_s"], f"{named['noticed']}/{named['observers']}") + " " + named["class"] if named else ""]
+        + [class_cell(named) if named else ""]
     )
 lines += aligned([header] + body) + [""]
 for detector in detectors:

@@ -65,6 +65,7 @@ TEST_F(OlderFiles, AnIniFileMeansWhatItMeant)
     Run("consensus-scenario --quiet --config=" + FILES + "/scenario.ini --out=" + m_folder.path);
     auto then = nlohmann::json::parse(ReadAll(FILES + "/run/summary.json"))["options"];
     then["detector"].erase(0); // stood on the command line
+    then["profile"] = "auto";  // the default, which the file does not name
     const auto now = nlohmann::json::parse(ReadAll(m_folder / "summary.json"))["options"];
     ASSERT_GT(then.size(), 10U);
     for (const auto& [name, value] : then.items())

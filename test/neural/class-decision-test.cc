@@ -73,6 +73,12 @@ TEST(NeuralDecision, AProofOverridesWhatAPeerLooksLike)
     EXPECT_EQ(Decide("SSSSSS", "   !! "), "HSSBBS");
 }
 
+TEST(NeuralDecision, AProvenLiarThatCrashesOrIsCutOffIsReportedAsSuch)
+{
+    EXPECT_EQ(Decide("HHCCCCHHHH", "!!!!!!!!!!"), "BBBCCCCCBB");
+    EXPECT_EQ(Decide("HHPPPPHHHH", "!!!!!!!!!!"), "BBBPPPPPBB");
+}
+
 TEST(NeuralDecision, WeighsClassesAgainstEachOtherAsTheClassOfASingleTickDoes)
 {
     const ClassOffsets rareCounts{0, 1, 0, 0, 0, 0};

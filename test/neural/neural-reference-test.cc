@@ -2,7 +2,7 @@
 
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
-#include "model/neural/peer-scorer.h"
+#include "model/neural/scorer-factory.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>

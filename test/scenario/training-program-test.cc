@@ -162,7 +162,7 @@ TEST_F(TrainingPrograms, EvaluationWritesItsThreeFilesTheSameBytesEachTime)
     }
     const auto evaluation = nlohmann::json::parse(files.at("evaluation.json"));
     EXPECT_EQ(evaluation["runs"], 2);
-    EXPECT_EQ(evaluation["identifiable"]["window"]["total"], windows);
+    EXPECT_EQ(evaluation["all"]["window"]["total"], windows);
     EXPECT_GT(windows, 500);
     for (const std::string& name : CLASSES)
     {
@@ -270,7 +270,7 @@ TEST_F(NeuralScenario, IsSummedUpBesideAClassicalDetectorWhoseSuspicionsItLeaves
     EXPECT_EQ(classical("a"), classical("b"));
 }
 
-TEST_F(NeuralScenario, LoadsLibTorchWhereTheNeuralDetectorIsAskedForAndNowhereElse)
+TEST_F(NeuralScenario, LoadsLibTorchForAnLstmAndNowhereElse)
 {
     struct Case
     {
@@ -281,6 +281,8 @@ TEST_F(NeuralScenario, LoadsLibTorchWhereTheNeuralDetectorIsAskedForAndNowhereEl
     const std::string run = "consensus-scenario --quiet --nodes=3 --duration=3s";
     for (const Case& each : {Case{run + " --detector=fixed-timeout,phi-gaussian", false},
                              Case{run + " --observations --out=" + (m_folder / "r"), false},
+                             Case{run + " --detector=neural", false},
+                             Case{run + " --detector=lstm", true},
                              Case{"train-detector --help", false},
                              Case{"evaluate-detector --help", false},
                              Case{run + " --detector=neural --model=" + Model(), true}})

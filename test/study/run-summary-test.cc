@@ -173,6 +173,47 @@ TEST_F(RunSummaryTest, AClassIsNamedByWhoeverSaysTheRightOneDuringTheFault)
     EXPECT_EQ(crash.named.at("b").first, Seconds(3));
 }
 
+TEST_F(RunSummaryTest, TotalsCountDetectedOutagesAndTheClassThatWasReportedLongest)
+{
+    Break(FaultKind::HOST_CRASH, 10, 20, 2, {});
+    Break(FaultKind::HOST_CRASH, 30, 40, 3, {});
+    Break(FaultKind::SLOW_CPU, 50, 60, 4, {});
+    Suspect("a", {1, 2}, 11, 20);
+    for (const auto& [at, target, what] : {std::tuple(11, 2U, "slow"),
+                                           {12, 2U, "crashed"},
+                                           {20, 2U, "healthy"},
+                                           {31, 3U, "crashed"},
+                                           {32, 3U, "partitioned"},
+                                           {40, 3U, "healthy"}})
+    {
+        m_record.classes.push_back(
+            {Seconds(at), {1, target}, "a", detection::ParseFailureClass(what)});
+    }
+    const RunSummary summary = Summarise({"a"});
+    std::vector<std::string> reported;
+    for (const FaultOutcome& fault : summary.GetFaults())
+    {
+        reported.push_back(fault.reported.at("a"));
+    }
+    EXPECT_EQ(reported, (std::vector<std::string>{"crashed", "partitioned", "healthy"}));
+    const DetectorOutcome& a = summary.GetDetectors().at("a");
+    EXPECT_EQ(std::tuple(a.detected, a.outages, a.classesRight, a.classifiable),
+              std::tuple(1U, 2U, 1U, 3U));
+    EXPECT_EQ(a.medianDetection, Seconds(1));
+    EXPECT_EQ(summary.GetDetectors().at("b").detected, 0U);
+}
+
+TEST_F(RunSummaryTest, AResourceThatRunsOutIsPreFailureBeforeItsCrashAndOtherwiseSlow)
+{
+    Break(FaultKind::DEGRADE, 10, 40, 2, {});
+    m_log.faults.back().detail = "resource=heap,ended=crash";
+    Break(FaultKind::DEGRADE, 50, 80, 3, {});
+    m_record.classes = {{Seconds(15), {1, 2}, "a", detection::FailureClass::SLOW},
+                        {Seconds(37), {1, 2}, "a", detection::FailureClass::PRE_FAILURE},
+                        {Seconds(55), {1, 3}, "a", detection::FailureClass::SLOW}};
+    EXPECT_EQ(Summarise({"a"}).GetDetectors().at("a").classesRight, 2U);
+}
+
 TEST_F(RunSummaryTest, DetectionTimesOfAPairCountFromWhenItsTargetFellSilent)
 {
     Break(FaultKind::PARTITION, 10, 20, 0, {ONE_TO_TWO}); // 2 no longer hears 1, but 1 hears 2

@@ -115,6 +115,7 @@ class FakeModel : public PeerScorer
     {
         const float failed = std::min(silence / 0.4F, 1.0F);
         Scores scores;
+        scores.anomaly = silence;
         scores.probability[static_cast<std::size_t>(m_record.silentPeersAre)] = failed;
         scores.probability[static_cast<std::size_t>(FailureClass::HEALTHY)] = 1 - failed;
         return scores;

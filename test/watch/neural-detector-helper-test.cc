@@ -1,6 +1,7 @@
 #include "support/fake-model.h"
 #include "support/star-fixture.h"
 
+#include "ns3/fault-injector-helper.h"
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/neural-failure-detector-helper.h"
@@ -146,12 +147,80 @@ TEST_F(NeuralDetectorHelperTest, ObserversSeeWhatTheModelNeedsUnlessToldOtherwis
     EXPECT_THROW(install(Profile::CORE, Profile::WITNESS), std::invalid_argument);
 }
 
-TEST_F(NeuralDetectorHelperTest, RefusesAModelThatNeedsMoreThanObserversSeeThatAreThere)
+TEST_F(NeuralDetectorHelperTest, RefusesAModelThatNeedsMoreThanTheProfileThatWasNamed)
 {
-    m_helper.InstallObservers(m_topology.Servers());
+    NeuralFailureDetectorHelper earlier;
+    earlier.SetProfile(neural::Profile::CORE);
+    earlier.InstallObservers(m_topology.Servers());
     auto model = std::make_unique<neural::FakeModel>(5, m_record);
     model->See(neural::Profile::WITNESS);
     EXPECT_THROW(m_helper.Install(m_topology.Servers(), std::move(model)), std::invalid_argument);
+}
+
+TEST_F(NeuralDetectorHelperTest, TheDefaultIsVitalsAndObservationsKeepTheirFeaturesInAnyOrder)
+{
+    // o: observers alone, c: the model of core, n: the default, r: a second of the run
+    for (const std::string order : {"n", "on", "no", "cn", "nc", "orn"})
+    {
+        TearDown();
+        SetUp();
+        const NodeContainer& servers = m_topology.Servers();
+        for (const char call : order)
+        {
+            switch (call)
+            {
+            case 'o':
+                m_helper.InstallObservers(servers);
+                break;
+            case 'c':
+                m_helper.Install(servers, "models/core.ncm");
+                break;
+            case 'n':
+                m_detectors = m_helper.Install(servers);
+                break;
+            default:
+                RunUntil(Seconds(1));
+            }
+        }
+        std::size_t features = 0;
+        m_detectors[0]->GetObserver()->TraceConnectWithoutContext(
+            "Observation",
+            Callback<void, Time, uint32_t, uint32_t, const std::vector<float>&>(
+                [&](Time, uint32_t, uint32_t, const std::vector<float>& row) {
+                    features = row.size();
+                }));
+        // Only the reports of others tell a partition from a crash.
+        FaultInjectorHelper().InstallFault(servers, "partition@6s:groups=1.2|3.4");
+        RunUntil(Seconds(10));
+        EXPECT_EQ(features, 16U) << order;
+        EXPECT_EQ(m_detectors[0]->GetObserver()->GetProfile(), neural::Profile::VITALS) << order;
+        EXPECT_EQ(m_detectors[0]->OpinionOf(2).failureClass, neural::FailureClass::HEALTHY)
+            << order;
+        EXPECT_EQ(m_detectors[0]->OpinionOf(3).failureClass, neural::FailureClass::PARTITIONED)
+            << order;
+    }
+}
+
+TEST_F(NeuralDetectorHelperTest, ADetectorWhosePeersHaveNoneStaysWithCore)
+{
+    const auto alone = m_helper.Install(m_topology.Servers().Get(0));
+    EXPECT_EQ(alone.at(0)->GetObserver()->GetProfile(), neural::Profile::CORE);
+}
+
+TEST_F(NeuralDetectorHelperTest, TellsWhenTheAnomalyScoreCrossesItsThreshold)
+{
+    m_record.calibration.anomalyThreshold = 0.3; // the score of FakeModel is the silence in s
+    Install();
+    std::vector<std::tuple<uint32_t, bool, int>> crossings; // target, above, whole seconds
+    m_detectors[0]->TraceConnectWithoutContext(
+        "Anomaly",
+        Callback<void, const NeuralVerdict&, bool>([&](const NeuralVerdict& verdict, bool isAbove) {
+            EXPECT_EQ(verdict.scores.anomaly > 0.3, isAbove);
+            crossings.emplace_back(verdict.target, isAbove, verdict.time.GetSeconds());
+        }));
+    FaultInjectorHelper().InstallFault(m_topology.Servers(), "host-crash@2s+3s:node=3");
+    RunUntil(Seconds(8));
+    EXPECT_EQ(crossings, (decltype(crossings){{3, true, 2}, {3, false, 5}}));
 }
 
 TEST_F(NeuralDetectorHelperTest, RefusesAModelThatIsNotThere)

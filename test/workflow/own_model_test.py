@@ -74,6 +74,18 @@ class OwnModel(unittest.TestCase):
         last = [line.split(",") for line in (self.place / "with/verdicts.csv").read_text().splitlines()[-16:]]
         self.assertEqual([row[3] for row in last].count("crashed"), 4, "by all who are left")
 
+    def test_the_example_in_python_trains_and_then_notices_a_crash(self):
+        def call(*command):
+            done = subprocess.run(command, capture_output=True, text=True, cwd=self.place, env=os.environ | {"PATH": "/usr/bin"})
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return done.stdout
+
+        example, scenario = ROOT / "examples/a-model-in-python.py", PROGRAMS / "consensus-scenario"
+        call(scenario, "--duration=30s", "--observations", "--profile=vitals", "--out=wide", "--fault=host-crash@10s+10s")
+        call("python3", example, "wide")
+        printed = call(scenario, "--duration=15s", f"--detector=neural:model={example}", "--fault=host-crash@10s", "--RngRun=2")
+        self.assertIn("(4/4) crashed", printed)
+
     def test_a_module_that_was_saved_on_a_gpu_runs_without_one(self):
         module = Bare(self.rows, self.classes)
         module.register_buffer("weights", torch.ones(3))

@@ -33,32 +33,35 @@ def scores_of(part):
 def card(model, scores, profile, training, corpora, version, split):
     header = header_of(model)
     classes = list(scores["identifiable"]["window"]["classes"])
+    option = "--detector=lstm" if profile == "lstm" else f"--profile={profile}"
+    forecast = "that of `models/core.ncm`; " + ("`lstm` does not use it" if profile == "lstm" else "`train-forecast` makes another one")
     lines = [
         f"# `{profile}.ncm`",
         "",
-        f"The detector for `--profile={profile}`: {len(header['features'])} features of a peer every 100 ms in, the"
+        f"The detector for `{option}`: {len(header['features'])} features of a peer every 100 ms in, the"
         " probabilities of six classes out.",
         "",
         "| | |",
         "|---|---|",
         f"| trained on | the training runs of {named(corpora)}, configuration {version} |",
-        f"| by | `train-detector --profile={profile} {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
-        "| forecast | that of `models/core.ncm`; `train-forecast` makes another one |",
+        f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
+        f"| forecast | {forecast} |",
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",
         f"F1 on the {scores['runs']} runs for {split}, which helped to choose the epoch and the offsets of its classes."
-        " [On runs for tests](../doc/results-classes.md) it is lower.",
+        + ("" if profile == "lstm" else " [On runs for tests](../doc/results-classes.md) it is lower."),
         "",
         "| windows | five classes | " + " | ".join(classes) + " |",
         "|---|" + "---:|" * (len(classes) + 1),
     ]
-    for name, scope in (("identifiable", "identifiable"), ("all", "all")):
+    for name, scope in (("all", "all"), ("identifiable", "identifiable")):
         for unit in ("window", "episode"):
             row = " | ".join(number(value) for value in scores_of(scores[scope][unit]))
             lines.append(f"| {name}, by {unit} | {row} |")
     lines += [
         "",
-        '"Five classes" is the mean without *pre-failure*. The classifier was trained on simulated faults,'
+        '"Five classes" is the mean without *pre-failure*. "Identifiable" leaves out the moments at which its'
+        ' inputs cannot tell the class. The classifier was trained on simulated faults,'
         " whose degradations are compressed in time. Its warnings of crashes to come are weak.",
     ]
     return "\n".join(lines) + "\n"
@@ -69,7 +72,7 @@ if "snakemake" in globals():
         card(
             Path(snakemake.input.model).read_bytes(),  # noqa: F821
             json.loads(Path(snakemake.input.scores).read_text()),  # noqa: F821
-            snakemake.wildcards.profile,  # noqa: F821
+            snakemake.wildcards.shipped,  # noqa: F821
             **{name: snakemake.params[name] for name in ("training", "corpora", "version", "split")},  # noqa: F821
         )
     )

@@ -1,5 +1,5 @@
 # The detectors that the project ships: scripts/workflow.sh models
-# Learns them from the corpus, one for each profile, and writes a card for each. What is to be shipped
+# Learns them from the corpus, one for each profile and the LSTM, and writes a card for each. What is to be shipped
 # is copied into models/ by hand. models_smoke is the same on the small corpus.
 
 
@@ -12,6 +12,7 @@ MODELS = sizes_of(config, "models")
 wildcard_constraints:
     models="|".join(MODELS),
     profile="core|witness|vitals",
+    shipped="core|witness|vitals|lstm",
 
 
 def corpus_of_models(wildcards):
@@ -29,7 +30,13 @@ def shards_learnt_from(models):
 
 
 def results_of_models(study):
-    return [f"results/{study}/{profile}.{end}" for profile in ("core", "witness", "vitals") for end in ("ncm", "md")]
+    files = [f"{name}.{end}" for name in ("core", "witness", "vitals", "lstm") for end in ("ncm", "md")]
+    return [f"results/{study}/{file}" for file in (*files, "lstm.png")]
+
+
+def training_of_model(wildcards):
+    settings = MODELS[wildcards.models]
+    return settings["lstm"] if wildcards.shipped == "lstm" else f"--profile={wildcards.shipped} {settings['training']}"
 
 
 rule models:
@@ -46,11 +53,11 @@ rule train_model:
     input:
         shards=lambda wildcards: shards_learnt_from(wildcards.models),
     output:
-        model="results/{models}/{profile}.ncm",
-        history="results/{models}/{profile}.csv",
+        model="results/{models}/{shipped}.ncm",
+        history="results/{models}/{shipped}.csv",
     params:
         build=BUILD,
-        training=lambda wildcards: f"--profile={wildcards.profile} {MODELS[wildcards.models]['training']}",
+        training=training_of_model,
         data=lambda wildcards: data_options(*MODELS[wildcards.models]["corpora"]),
     shell:
         "{PROGRAMS}/train-detector {params.training} {params.data}"
@@ -59,9 +66,9 @@ rule train_model:
 
 rule evaluate_model:
     input:
-        model="results/{models}/{profile}.ncm",
+        model="results/{models}/{shipped}.ncm",
     output:
-        "results/{models}/{profile}/evaluation.json",
+        "results/{models}/{shipped}/evaluation.json",
     params:
         split=lambda wildcards: MODELS[wildcards.models]["split"],
         data=lambda wildcards: data_options(corpus_of_models(wildcards)),
@@ -72,14 +79,24 @@ rule evaluate_model:
 
 rule card_of_model:
     input:
-        model="results/{models}/{profile}.ncm",
-        scores="results/{models}/{profile}/evaluation.json",
+        model="results/{models}/{shipped}.ncm",
+        scores="results/{models}/{shipped}/evaluation.json",
     output:
-        card="results/{models}/{profile}.md",
+        card="results/{models}/{shipped}.md",
     params:
-        training=lambda wildcards: MODELS[wildcards.models]["training"],
+        training=training_of_model,
         corpora=lambda wildcards: MODELS[wildcards.models]["corpora"],
         version=lambda wildcards: CORPORA[corpus_of_models(wildcards)]["version"],
         split=lambda wildcards: MODELS[wildcards.models]["split"],
     script:
         "card.py"
+
+
+rule picture_of_lstm:
+    input:
+        history="results/{models}/lstm.csv",
+        scores="results/{models}/lstm/evaluation.json",
+    output:
+        picture="results/{models}/lstm.png",
+    script:
+        "picture.py"

@@ -3,7 +3,7 @@
 
 real_servers:
   first_seed: 23000000
-  options: --nodes=5 --clients=1 --request-rate=50 --detector=neural,phi-gaussian,fixed-timeout:timeout=1200ms
+  options: --nodes=5 --clients=1 --request-rate=50 --profile=core --detector=neural,phi-gaussian,fixed-timeout:timeout=1200ms
   tries: 3 # of a run in which the machine was too busy for a network in real time
 
   systems:

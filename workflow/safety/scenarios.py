@@ -83,6 +83,7 @@ def policy(rng, leases):
     """Servers that act on a detector; leases rest on what they promise nevertheless."""
     return [
         f"--act-on={rng.choice(DETECTORS)}",
+        "--profile=core",
         f"--ns3::RaftApplication::LeastPromise={rng.choice(['0s', '300ms']) if not leases else '300ms'}",
         f"--ns3::RaftApplication::ElectionTimeoutMax={rng.choice(['1.1s', '2s'])}",
     ]

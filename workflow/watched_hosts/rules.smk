@@ -26,7 +26,7 @@ def watched_options(wildcards, is_quiet):
         [
             f"--topology={wildcards.watched_network} --nodes={settings['hosts']} --request-rate=0",
             f"--duration={duration:g}s --RngRun={settings['first_seed']}",
-            "" if is_quiet else "--detector=neural",  # in ns-3, beside the processes
+            "" if is_quiet else "--detector=neural --profile=core",  # in ns-3, beside the processes
             *faults,
         ]
     )

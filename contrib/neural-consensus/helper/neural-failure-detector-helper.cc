@@ -5,19 +5,23 @@
 #include "model/net/host-id.h"
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-config.h"
-#include "model/neural/peer-scorer.h"
+#include "model/neural/scorer-factory.h"
 #include "model/neural/shipped-file.h"
 #include "model/watch/heap-section.h"
 #include "model/watch/observer-sections.h"
 #include "model/watch/suspicion-section.h"
 
+#include "ns3/boolean.h"
 #include "ns3/consensus-server.h"
+#include "ns3/double.h"
 #include "ns3/evidence-statement.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
 #include "ns3/string.h"
 
+#include <algorithm>
+#include <set>
 #include <stdexcept>
 
 namespace ns3
@@ -44,10 +48,12 @@ ForwardProof(Ptr<NeuralObserver> observer, uint32_t, const evidence::Proof& proo
     observer->OnProof(proof.accused);
 }
 
-/** Has peers tell each other what observers of this profile want to know. */
+/** Has peers tell each other how they hear others, and whom they doubt. */
 void
-AttachSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObserver> observer)
+AttachWitnessSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObserver> observer)
 {
+    observer->SetLatenessSource(
+        [vitals = HostVitals::Of(node)]() { return vitals->Read().lateness.GetSeconds(); });
     const Ptr<ConsensusServer> server = ConsensusServer::Of(node);
     monitor.AddSection(std::make_shared<WitnessSection>(observer, server));
     const Ptr<FailureDetectorBank> votes = CreateObject<FailureDetectorBank>();
@@ -65,7 +71,22 @@ AttachSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObserver> ob
     {
         server->TraceConnectWithoutContext("Proof", MakeBoundCallback(&ForwardProof, observer));
     }
-    if (observer->GetProfile() == neural::Profile::VITALS)
+}
+
+/** Lets an observer see at least this profile, and has its heartbeats carry what that needs. */
+void
+GrowTo(neural::Profile profile, Ptr<Node> node, Ptr<NeuralObserver> observer)
+{
+    if (profile > observer->GetProfile())
+    {
+        observer->Extend(profile);
+    }
+    HeartbeatMonitor& monitor = *HeartbeatMonitorHelper::MonitorOf(node);
+    if (profile >= neural::Profile::WITNESS && !observer->GetVotes())
+    {
+        AttachWitnessSections(node, monitor, observer);
+    }
+    if (profile == neural::Profile::VITALS && !monitor.HasSection(HeartbeatSection::VITALS))
     {
         monitor.AddSection(std::make_shared<VitalsSection>(observer, HostVitals::Of(node)));
         monitor.AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
@@ -78,41 +99,68 @@ NameOf(neural::Profile profile)
     return neural::ProfileNames()[static_cast<std::size_t>(profile)];
 }
 
+/** @return the profile that the user has named for the observer of a node, if there is one */
+std::optional<neural::Profile>
+FixedProfileOf(Ptr<Node> node)
+{
+    const auto observer = node->GetObject<NeuralObserver>();
+    return observer && observer->HasFixedProfile() ? std::optional(observer->GetProfile())
+                                                   : std::nullopt;
+}
+
+/** @return whether nodes with heartbeats watch nobody but each other */
+bool
+WatchOnlyEachOther(const NodeContainer& nodes)
+{
+    std::set<uint32_t> hosts;
+    std::set<uint32_t> watched;
+    for (auto node = nodes.Begin(); node != nodes.End(); ++node)
+    {
+        if (const auto monitor = HeartbeatMonitorHelper::MonitorOf(*node))
+        {
+            hosts.insert(HostIdOf(*node));
+            watched.insert(monitor->GetWatched().begin(), monitor->GetWatched().end());
+        }
+    }
+    return std::includes(hosts.begin(), hosts.end(), watched.begin(), watched.end());
+}
+
 } // namespace
 
 Ptr<NeuralObserver>
 NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node,
-                                            neural::Profile profile,
+                                            neural::Profile traced,
                                             bool features) const
 {
-    if (Ptr<NeuralObserver> present = node->GetObject<NeuralObserver>())
+    Ptr<NeuralObserver> observer = node->GetObject<NeuralObserver>();
+    if (!observer)
     {
-        if (features)
-        {
-            present->SetFeatures(true);
-        }
-        return present;
+        Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
+        ObjectFactory withInterval = m_observerFactory;
+        withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
+        observer = withInterval.Create<NeuralObserver>();
+        observer->SetProfile(m_profile.value_or(traced));
+        observer->SetFeatures(features);
+        observer->Setup(HostIdOf(node), NodeClock::Of(node), monitor->GetWatched());
+        observer->SetStatusSource([monitor]() { return monitor->GetStatus(); });
+        GrowTo(observer->GetProfile(), node, observer);
+        monitor->TraceConnectWithoutContext("Tx", MakeBoundCallback(&ForwardSent, observer));
+        monitor->TraceConnectWithoutContext("Arrival",
+                                            MakeCallback(&NeuralObserver::OnArrival, observer));
+        monitor->TraceConnectWithoutContext("Liveness",
+                                            MakeBoundCallback(&ForwardLiveness, observer));
+        node->AggregateObject(observer);
+        observer->SetUp(monitor->IsUp());
     }
-    Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
-    ObjectFactory withInterval = m_observerFactory;
-    withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
-    Ptr<NeuralObserver> observer = withInterval.Create<NeuralObserver>();
-    observer->SetProfile(profile);
-    observer->SetFeatures(features);
-    observer->Setup(HostIdOf(node), NodeClock::Of(node), monitor->GetWatched());
-    observer->SetStatusSource([monitor]() { return monitor->GetStatus(); });
-    if (profile != neural::Profile::CORE)
+    if (features)
     {
-        observer->SetLatenessSource(
-            [vitals = HostVitals::Of(node)]() { return vitals->Read().lateness.GetSeconds(); });
-        AttachSections(node, *monitor, observer);
+        observer->SetFeatures(true);
     }
-    monitor->TraceConnectWithoutContext("Tx", MakeBoundCallback(&ForwardSent, observer));
-    monitor->TraceConnectWithoutContext("Arrival",
-                                        MakeCallback(&NeuralObserver::OnArrival, observer));
-    monitor->TraceConnectWithoutContext("Liveness", MakeBoundCallback(&ForwardLiveness, observer));
-    node->AggregateObject(observer);
-    observer->SetUp(monitor->IsUp());
+    if (m_profile && !observer->HasFixedProfile())
+    {
+        GrowTo(*m_profile, node, observer);
+        observer->FixProfile(*m_profile);
+    }
     return observer;
 }
 
@@ -157,26 +205,61 @@ NeuralFailureDetectorHelper::InstallObservers(const NodeContainer& nodes, bool f
     std::vector<Ptr<NeuralObserver>> observers;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        observers.push_back(
-            AttachObserver(*node, m_profile.value_or(neural::Profile::CORE), features));
+        observers.push_back(AttachObserver(*node, neural::Profile::CORE, features));
     }
     return observers;
 }
 
+neural::Profile
+NeuralFailureDetectorHelper::DefaultProfile(const NodeContainer& nodes) const
+{
+    const auto named = m_profile || nodes.GetN() == 0 ? m_profile : FixedProfileOf(nodes.Get(0));
+    // Peers without an observer would tell nothing of what lies beyond CORE.
+    return named.value_or(WatchOnlyEachOther(nodes) ? neural::Profile::VITALS
+                                                    : neural::Profile::CORE);
+}
+
 std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
-                                     const std::string& modelPath,
+                                     const std::string& model,
                                      const std::string& device) const
 {
-    const std::string shipped =
-        "models/" + NameOf(m_profile.value_or(neural::Profile::CORE)) + ".ncm";
-    const std::string model = modelPath.empty() ? neural::ShippedFile(shipped) : modelPath;
-    auto scorer = neural::LoadScorer(model, device);
-    const bool hasForecast = !neural::IsScript(model) && neural::HasForecast(model);
-    auto detectors = Install(nodes, std::move(scorer), hasForecast ? model : "");
+    if (const auto lstm = neural::LstmFileIn(model))
+    {
+        return InstallLstm(nodes, *lstm, device);
+    }
+    const std::string file =
+        model.empty() ? neural::ShippedFile("models/" + NameOf(DefaultProfile(nodes)) + ".ncm")
+                      : model;
+    auto scorer = neural::LoadScorer(file, device);
+    const neural::Profile traced = model.empty() ? neural::Profile::CORE : scorer->Config().profile;
+    const bool hasForecast = neural::IsModelFile(file) && neural::HasForecast(file);
+    auto detectors = Install(nodes, std::move(scorer), hasForecast ? file : "", traced);
     for (const auto& detector : detectors)
     {
-        detector->SetModelFile(model);
+        detector->SetModelFile(file);
+        if (detector->GetForecast().empty() && !neural::IsPython(file))
+        {
+            // Such files have always had this rule beside their classifier.
+            detector->SetAttribute("SlownessAlarm", BooleanValue(true));
+        }
+    }
+    return detectors;
+}
+
+std::vector<Ptr<NeuralFailureDetector>>
+NeuralFailureDetectorHelper::InstallLstm(const NodeContainer& nodes,
+                                         const std::string& file,
+                                         const std::string& device) const
+{
+    NeuralFailureDetectorHelper withoutForecast = *this;
+    withoutForecast.SetDetectorAttribute("Forecast", StringValue(""));
+    withoutForecast.SetDetectorAttribute("Mistakes", DoubleValue(0));
+    auto detectors = withoutForecast.Install(nodes, neural::LoadLstm(file, device));
+    for (const auto& detector : detectors)
+    {
+        detector->SetModelFile(file);
+        detector->SetLabel("lstm");
     }
     return detectors;
 }
@@ -185,24 +268,25 @@ std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      std::unique_ptr<neural::PeerScorer> scorer) const
 {
-    return Install(nodes, std::move(scorer), "");
+    NS_ABORT_MSG_IF(!scorer, "a neural failure detector needs a model");
+    const neural::Profile traced = scorer->Config().profile;
+    return Install(nodes, std::move(scorer), "", traced);
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      std::unique_ptr<neural::PeerScorer> scorer,
-                                     const std::string& forecast) const
+                                     const std::string& forecast,
+                                     neural::Profile traced) const
 {
     const neural::Profile wanted = scorer->Config().profile;
-    const neural::Profile profile = m_profile.value_or(wanted);
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        const Ptr<NeuralObserver> present = (*node)->GetObject<NeuralObserver>();
-        const neural::Profile seen = present ? present->GetProfile() : profile;
-        if (wanted > seen)
+        const neural::Profile most = FixedProfileOf(*node).value_or(m_profile.value_or(wanted));
+        if (wanted > most)
         {
             throw std::invalid_argument("the model sees the profile " + NameOf(wanted) +
-                                        ", the observers " + NameOf(seen) +
+                                        ", the observers " + NameOf(most) +
                                         ": expected at least as much of them");
         }
     }
@@ -216,7 +300,8 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
         StringValue chosen;
         detector->GetAttribute("Forecast", chosen);
         detector->SetForecast(chosen.Get().empty() ? forecast : chosen.Get());
-        Ptr<NeuralObserver> observer = AttachObserver(*node, profile, detector->NeedsFeatures());
+        Ptr<NeuralObserver> observer = AttachObserver(*node, traced, detector->NeedsFeatures());
+        GrowTo(wanted, *node, observer);
         detector->Setup(observer, NodeCpu::Of(*node), service);
         if ((*node)->GetObject<NeuralFailureDetector>())
         {

@@ -6,6 +6,7 @@
 #include "ns3/neural-observer.h"
 #include "ns3/node-container.h"
 #include "ns3/object-factory.h"
+#include "ns3/peer-scorer.h"
 #include "ns3/ptr.h"
 
 #include <memory>
@@ -30,9 +31,10 @@ class NeuralFailureDetectorHelper
     NeuralFailureDetectorHelper();
 
     /**
-     * @param profile how much the observers to be installed may see; without it they see what the
-     *                first model needs, and CORE where there is none. What goes beyond CORE, peers
-     *                tell each other: it has to be the same on all nodes.
+     * @param profile how much observers see and trace. What goes beyond CORE, peers tell each
+     *        other, so it has to be the same on all nodes. Without a profile, observers grow to
+     * what any installed model needs. They then trace the features of CORE, or those of the model
+     * file or scorer that they were installed with.
      */
     void SetProfile(neural::Profile profile);
 
@@ -54,16 +56,19 @@ class NeuralFailureDetectorHelper
     /**
      * Attaches observers and detectors.
      * @param nodes as above
-     * @param modelPath a model file; empty for the shipped model of the profile
+     * @param model empty for the shipped model of the profile, which is VITALS unless one was named
+     *        or the nodes watch others than themselves. Or a model file, or a Python file
+     *        (doc/own-model.md). Or "lstm" for the shipped LSTM autoencoder, and "lstm:model=FILE"
+     *        for another one: LibTorch runs it, and its classifier decides on suspicions.
      * @param device "cpu" or "cuda"
      * @throws std::runtime_error in one line where the model cannot be loaded
-     * @throws std::invalid_argument where it sees more than the observers
+     * @throws std::invalid_argument where it sees more than the profile that was named
      */
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
-                                                    const std::string& modelPath = "",
+                                                    const std::string& model = "",
                                                     const std::string& device = "cpu") const;
 
-    /** As above, with a model that is there already. */
+    /** As above, with a model of one's own that decides on suspicions: see neural::BatchScorer. */
     std::vector<Ptr<NeuralFailureDetector>> Install(
         const NodeContainer& nodes,
         std::unique_ptr<neural::PeerScorer> scorer) const;
@@ -72,14 +77,18 @@ class NeuralFailureDetectorHelper
     static std::vector<Ptr<NeuralFailureDetector>> DetectorsOf(Ptr<Node> node);
 
   private:
+    std::vector<Ptr<NeuralFailureDetector>> InstallLstm(const NodeContainer& nodes,
+                                                        const std::string& file,
+                                                        const std::string& device) const;
+    /** New observers trace `traced`. @param forecast file whose forecast decides, or empty */
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
                                                     std::unique_ptr<neural::PeerScorer> scorer,
-                                                    const std::string& forecast) const;
-    Ptr<NeuralObserver> AttachObserver(Ptr<Node> node,
-                                       neural::Profile profile,
-                                       bool features) const;
+                                                    const std::string& forecast,
+                                                    neural::Profile traced) const;
+    neural::Profile DefaultProfile(const NodeContainer& nodes) const;
+    Ptr<NeuralObserver> AttachObserver(Ptr<Node> node, neural::Profile traced, bool features) const;
 
-    std::optional<neural::Profile> m_profile; //!< of observers
+    std::optional<neural::Profile> m_profile; //!< that the user has named
     ObjectFactory m_observerFactory;          //!< makes observers
     ObjectFactory m_detectorFactory;          //!< makes detectors
     ObjectFactory m_serviceFactory;           //!< makes the service

@@ -13,6 +13,10 @@ FIGURES = {
     "detection_max_s": "longest time until a crash is suspected (s)",
     "undetected": "crashes not suspected (share)",
     "mistakes_per_hour": "false positives per pair-hour",
+    "false_positives": "false positives",
+    "faults_detected": "crashes and partitions detected (share)",
+    "median_detection_s": "median time until they are detected (s)",
+    "classes_right": "faults with the right class (share)",
     "failover_s": "failover time (s)",
     "failover_max_s": "longest failover time (s)",
     "failover_detection_s": "detection within a failover (s)",
@@ -77,7 +81,19 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
         return [{"detector": "none", **of_run}]
     pairs = pd.read_csv(folder / "qos.csv", dtype={"parameters": str}, keep_default_na=False, na_values=[""])
     groups = pairs.fillna({"parameters": ""}).groupby(["detector", "parameters"], sort=False)
-    return [{"detector": ":".join(filter(None, name)), **quality(group), **of_run} for name, group in groups]
+    # Both files have the detectors in the same order.
+    return [{"detector": ":".join(filter(None, name)), **quality(group), **totals(own), **of_run}
+            for (name, group), own in zip(groups, summary["detectors"].values())]
+
+
+def totals(detector: dict[str, Any]) -> dict[str, float | None]:
+    """What a run with several faults ends with. Older summaries have only the false positives."""
+    def share(part: str, whole: str) -> float | None:
+        return detector[part] / detector[whole] if detector.get(whole) else None
+
+    return {"false_positives": detector.get("mistakes"), "faults_detected": share("detected", "outages"),
+            "median_detection_s": detector.get("median_detection_s"),
+            "classes_right": share("classes_right", "classifiable")}
 
 
 def quality(pairs: pd.DataFrame) -> dict[str, float | None]:

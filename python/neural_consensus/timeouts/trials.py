@@ -34,7 +34,7 @@ def checked(answer: Answer, network: Path, best: Tried) -> str:
 
 def with_detector(answer: Answer, network: Path) -> Tried:
     """Simulated Raft servers whose elections begin when a majority suspects the leader. They learn first."""
-    options = [*IN_BULK, "--act-on=neural:replace=crashed+partitioned,avoid="]
+    options = [*IN_BULK, "--profile=core", "--act-on=neural:replace=crashed+partitioned,avoid="]
     gap = 12
     broken = _summary(answer, network, *options, "--request-rate=100", *_crashes(20, 130, gap, down=5))
     quiet = _summary(answer, network, *options, "--clients=0", f"--duration={QUIET_S}s")

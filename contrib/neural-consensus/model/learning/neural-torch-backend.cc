@@ -33,7 +33,7 @@ class TorchModel : public Model
     {
         RestoreParameters(m_network.Modules(), m_stored.tensors);
         m_stored.tensors.clear();
-        m_network.Modules().eval();
+        m_network.Freeze();
     }
 
     std::size_t WindowLength() const override

@@ -37,6 +37,13 @@ LogOdds(const Probabilities& probability, std::size_t one, std::size_t other)
     return std::clamp(odds, -MOST_OF_A_TICK, MOST_OF_A_TICK);
 }
 
+bool
+IsUnreachable(std::size_t failureClass)
+{
+    const auto named = static_cast<FailureClass>(failureClass);
+    return named == FailureClass::CRASHED || named == FailureClass::PARTITIONED;
+}
+
 } // namespace
 
 void
@@ -162,13 +169,14 @@ ClassDecision::Take(const Probabilities& probability, bool proven)
             best = i;
         }
     }
-    if (proven)
+    if (proven && !IsUnreachable(best))
     {
         best = BYZANTINE;
         m_raised[BYZANTINE] = true;
     }
     m_lead = best == m_named ? 0 : m_lead + LogOdds(weights, best, m_named);
-    if (proven || !m_raised[m_named] || m_lead >= LEAD_TO_RENAME)
+    if ((proven && !IsUnreachable(m_named) && best == BYZANTINE) || !m_raised[m_named] ||
+        m_lead >= LEAD_TO_RENAME)
     {
         m_named = best;
         m_lead = 0;

@@ -125,7 +125,8 @@ class ClassDecision
      * more. Where that is so of several, the one is named for which the most speaks with the
      * offsets; another takes its place once more has spoken for it for long enough.
      * @param probability of each class at this tick
-     * @param proven whether the peer is proven to lie: then it is byzantine, whatever it looks like
+     * @param proven whether the peer is proven to lie: then it is byzantine, unless it has
+     *        crashed or is cut off
      * @return the class
      */
     FailureClass Take(const Probabilities& probability, bool proven);

@@ -3,7 +3,7 @@
 
 #include "forecast-factory.h"
 #include "model-file.h"
-#include "peer-scorer.h"
+#include "scorer-factory.h"
 #include "shipped-file.h"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ namespace
 bool
 HasShippedForecast(const std::string& path)
 {
-    const auto forecast = IsScript(path) ? std::nullopt : ReadModelFile(path).forecast;
+    const auto forecast = IsModelFile(path) ? ReadModelFile(path).forecast : std::nullopt;
     return forecast && IsShipped(*forecast);
 }
 
@@ -34,7 +34,8 @@ std::string
 NameClassifier(const std::string& path)
 {
     const std::string type =
-        IsScript(path)
+        IsPython(path) ? "Python"
+        : IsScript(path)
             ? "TorchScript"
             : ModelTypeNames().at(static_cast<std::size_t>(ReadModelFile(path).config.type));
     return "the classifier of " + NameOfShippedFile(path) + " (" + type + ")";

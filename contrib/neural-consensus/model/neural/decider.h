@@ -19,7 +19,7 @@ namespace ns3::neural
 std::string NameForecast(const std::string& path);
 
 /**
- * @param path of a model file, or of a classifier in TorchScript
+ * @param path of a model file, or of a classifier in Python or TorchScript
  * @return "the classifier of PATH (TYPE)"
  */
 std::string NameClassifier(const std::string& path);

@@ -2,15 +2,12 @@
 
 #include "forecast-factory.h"
 #include "model-file.h"
+#include "scorer-factory.h"
 #include "shipped-file.h"
-#include "streaming-scorer.h"
-#include "window-scorer.h"
 
-#include <array>
 #include <cstdlib>
 #include <dlfcn.h>
 #include <filesystem>
-#include <fstream>
 #include <iostream>
 #include <stdexcept>
 
@@ -69,11 +66,13 @@ OpenLibrary()
     if (library == nullptr)
     {
         const char* reason = dlerror();
-        throw std::runtime_error(
-            "the neural part cannot be loaded (" +
-            std::string(reason ? reason : "no reason given") + "): expected " + LIBRARY_NAME +
-            " beside " + (self.empty() ? "the program" : self) +
-            ", which scripts/build.sh programs builds where LibTorch is found");
+        const std::string remedy = "scripts/build.sh programs installs LibTorch and builds with it "
+                                   "(doc/install.md); --detector=neural works without";
+        throw std::runtime_error(file.has_parent_path()
+                                     ? "LibTorch cannot be loaded (" +
+                                           std::string(reason ? reason : file.c_str()) +
+                                           "): " + remedy
+                                     : "this needs LibTorch, which this build lacks: " + remedy);
     }
     return library;
 }
@@ -106,14 +105,6 @@ OpenBackend()
 
 } // namespace
 
-bool
-IsScript(const std::string& path)
-{
-    std::array<char, 4> first{};
-    std::ifstream(path, std::ios::binary).read(first.data(), first.size());
-    return first == std::array<char, 4>{'P', 'K', '\x03', '\x04'};
-}
-
 void
 Model::Classify(const float* windows, std::size_t count, Scores* scores)
 {
@@ -137,38 +128,6 @@ LoadModel(const std::string& path, const std::string& device)
         throw std::runtime_error("model file " + path + ": expected one that sees windows");
     }
     return LoadBackend().Load(std::move(stored), path, device);
-}
-
-std::unique_ptr<PeerScorer>
-LoadScorer(const std::string& path, const std::string& device)
-{
-    if (device != "cpu" && device != "cuda")
-    {
-        throw std::invalid_argument("device is '" + device + "': expected cpu or cuda");
-    }
-    const bool isScript = IsScript(path);
-    StoredModel stored = isScript ? StoredModel() : ReadModelFile(path);
-    if (!isScript && stored.config.type == ModelType::LSTM_AUTOENCODER)
-    {
-        return std::make_unique<WindowScorer>(LoadBackend().Load(std::move(stored), path, device));
-    }
-    if (device != "cpu")
-    {
-        std::cerr << "The model " << path << " runs on the processor, not on " << device
-                  << ": only the type lstm-autoencoder uses a GPU" << std::endl;
-    }
-    if (isScript)
-    {
-        return LoadBackend().LoadScript(path);
-    }
-    try
-    {
-        return MakeStreamingScorer(std::move(stored));
-    }
-    catch (const std::invalid_argument& e)
-    {
-        throw std::runtime_error("model file " + path + ": malformed, " + e.what());
-    }
 }
 
 } // namespace ns3::neural

@@ -1,8 +1,10 @@
 #include "neural-torch-network.h"
 
+#include "neural-torch-frozen-lstm.h"
 #include "neural-torch-lstm.h"
 
 #include <map>
+#include <optional>
 #include <sstream>
 #include <stdexcept>
 #include <torch/torch.h>
@@ -68,6 +70,8 @@ class Network::Layers : public torch::nn::Module
     torch::nn::LSTM decoder{nullptr};
     torch::nn::Linear toFeatures{nullptr};
     torch::nn::Sequential classifier{nullptr};
+    std::optional<FrozenLstm> frozenEncoder;
+    std::optional<FrozenLstm> frozenDecoder;
 };
 
 Network::Network(const ModelConfig& config, const c10::Device& device)
@@ -76,10 +80,23 @@ Network::Network(const ModelConfig& config, const c10::Device& device)
     m_layers->to(device);
 }
 
+void
+Network::Freeze()
+{
+    m_layers->eval();
+    if (m_layers->toLatent->weight.is_cpu())
+    {
+        m_layers->frozenEncoder.emplace(m_layers->encoder->all_weights());
+        m_layers->frozenDecoder.emplace(m_layers->decoder->all_weights());
+    }
+}
+
 torch::Tensor
 Network::Encode(const torch::Tensor& windows)
 {
-    return m_layers->toLatent->forward(RunLstm(m_layers->encoder, windows)[-1]);
+    const auto& frozen = m_layers->frozenEncoder;
+    return m_layers->toLatent->forward(
+        (frozen ? frozen->Run(windows) : RunLstm(m_layers->encoder, windows))[-1]);
 }
 
 torch::Tensor
@@ -91,8 +108,10 @@ Network::Classify(const torch::Tensor& latent)
 torch::Tensor
 Network::Decode(const torch::Tensor& latent)
 {
+    const auto& frozen = m_layers->frozenDecoder;
     return m_layers->toFeatures->forward(
-        RunLstmOnConstant(m_layers->decoder, latent, m_layers->rows));
+        frozen ? frozen->Run(latent.expand({m_layers->rows, -1, -1}))
+               : RunLstmOnConstant(m_layers->decoder, latent, m_layers->rows));
 }
 
 torch::nn::Module&

@@ -39,6 +39,9 @@ class Network
      */
     Network(const ModelConfig& config, const c10::Device& device);
 
+    /** Ends the training: on the CPU, the network then scores faster, with the present weights. */
+    void Freeze();
+
     /** @return latent vectors, [windows, latent], of normalised windows. */
     at::Tensor Encode(const at::Tensor& windows);
 

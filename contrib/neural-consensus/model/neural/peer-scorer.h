@@ -1,27 +1,26 @@
 #ifndef PEER_SCORER_H
 #define PEER_SCORER_H
 
+#include "calibration.h"
+#include "model-config.h"
 #include "neural-types.h"
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
-#include <string>
 #include <vector>
 
 namespace ns3::neural
 {
-
-struct Calibration; // calibration.h
-struct ModelConfig; // model-config.h
 
 /**
  * A trained model at work: rows of many peers in, scores out, and between them what it remembers of
  * each peer. Peers are numbered from 0; a number may stand for any pair of observer and target. Not
  * for use from several threads at once.
  *
- * Rows are raw features of Config().profile, side by side in the order of `peers`, which names each
- * peer once.
+ * A model of one's own is simpler as a BatchScorer.
+ *
+ * Rows are the raw features of Config().Inputs(), side by side in the order of `peers`, which names
+ * each peer once.
  */
 class PeerScorer
 {
@@ -67,23 +66,13 @@ class PeerScorer
      * nothing of it.
      */
     virtual void Peek(const std::vector<uint32_t>& peers, const float* rows, Scores* scores) = 0;
+
+    /** @return whether a detector may call Peek(); if not, the model gets one batch a tick */
+    virtual bool CanPeek() const
+    {
+        return true;
+    }
 };
-
-/** @return whether the file is a TorchScript module: LibTorch saves them as ZIP archives */
-bool IsScript(const std::string& path);
-
-/**
- * Reads a model file. LibTorch, which takes most of a second to load, is needed only for models of
- * the type LSTM_AUTOENCODER and for TorchScript modules.
- * @param path a model file as for ReadModelFile(), or a TorchScript module that does the same
- *        (doc/training.md)
- * @param device "cpu" or "cuda"
- * @throws std::runtime_error in one line that names the file and what was expected, where it is
- *         missing, corrupt, not a model of this project or of another version, and as
- *         LoadBackend()
- * @throws std::invalid_argument where the model cannot run on the device
- */
-std::unique_ptr<PeerScorer> LoadScorer(const std::string& path, const std::string& device);
 
 } // namespace ns3::neural
 

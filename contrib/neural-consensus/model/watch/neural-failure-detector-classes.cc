@@ -80,8 +80,8 @@ NeuralFailureDetector::ReportSuddenSlowness(Target& target)
 bool
 NeuralFailureDetector::IsSuddenlySlow(const Target& target) const
 {
-    return (m_slownessAlarm || KeepsOlderRules()) &&
-           m_service->GetProfile() != neural::Profile::CORE && m_observer->IsSlow(target.host);
+    return m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
+           m_observer->IsSlow(target.host);
 }
 
 void
@@ -90,6 +90,10 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
     verdict.confidence =
         verdict.scores.probability.at(static_cast<std::size_t>(verdict.failureClass));
     const FailureClass last = target.verdict ? target.verdict->failureClass : FailureClass::HEALTHY;
+    const auto isAnomalous = [limit = GetAnomalyThreshold()](const NeuralVerdict& each) {
+        return limit > 0 && each.scores.anomaly > limit;
+    };
+    const bool wasAnomalous = target.verdict && isAnomalous(*target.verdict);
     target.verdict = verdict;
     if (!m_classes)
     {
@@ -104,6 +108,10 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
         m_unfamiliarTrace(verdict.observer);
     }
     m_verdictTrace(verdict);
+    if (isAnomalous(verdict) != wasAnomalous)
+    {
+        m_anomalyTrace(verdict, !wasAnomalous);
+    }
     if (verdict.failureClass != last)
     {
         NS_LOG_STATIC_TEMPLATE_DEFINE("NeuralFailureDetector");
@@ -113,6 +121,12 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
                                << " with confidence " << verdict.confidence);
         Announce(target.host, OpinionOf(target.host));
     }
+}
+
+double
+NeuralFailureDetector::GetAnomalyThreshold() const
+{
+    return m_service->GetCalibration().anomalyThreshold;
 }
 
 std::optional<NeuralVerdict>

@@ -27,6 +27,12 @@ NeuralFailureDetector::GetTypeId()
                           BooleanValue(true),
                           MakeBooleanAccessor(&NeuralFailureDetector::m_classes),
                           MakeBooleanChecker())
+            .AddAttribute("AnomalyScores",
+                          "Whether verdicts have an anomaly score even if nothing is connected to "
+                          "Anomaly. It takes half of the time of an LSTM autoencoder",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&NeuralFailureDetector::m_anomalyScores),
+                          MakeBooleanChecker())
             .AddAttribute(
                 "FalseAlarms",
                 "Promised rate, per hour of this node, of classes named for healthy peers",
@@ -39,12 +45,13 @@ NeuralFailureDetector::GetTypeId()
                           StringValue(""),
                           MakeStringAccessor(&NeuralFailureDetector::m_forecast),
                           MakeStringChecker())
-            .AddAttribute("SlownessAlarm",
-                          "Whether a rule by hand reports a peer as slow after its first late "
-                          "message. Always so where no forecast decides",
-                          BooleanValue(false),
-                          MakeBooleanAccessor(&NeuralFailureDetector::m_slownessAlarm),
-                          MakeBooleanChecker())
+            .AddAttribute(
+                "SlownessAlarm",
+                "Whether a rule by hand reports a peer as slow after its first late "
+                "message. The helper sets it for older model files, and with SuspicionThreshold",
+                BooleanValue(false),
+                MakeBooleanAccessor(&NeuralFailureDetector::m_slownessAlarm),
+                MakeBooleanChecker())
             .AddAttribute(
                 "Mistakes",
                 "Promised rate, per hour of a peer, of suspicions of healthy peers. 0: 3 with a "
@@ -95,6 +102,11 @@ NeuralFailureDetector::GetTypeId()
                             "those of the training",
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_unfamiliarTrace),
                             "ns3::NeuralFailureDetector::UnfamiliarCallback")
+            .AddTraceSource(
+                "Anomaly",
+                "The anomaly score of a peer rose over the model's threshold, or fell back",
+                MakeTraceSourceAccessor(&NeuralFailureDetector::m_anomalyTrace),
+                "ns3::NeuralFailureDetector::AnomalyCallback")
             .AddTraceSource("Verdict",
                             "A tick was judged",
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_verdictTrace),

@@ -37,7 +37,7 @@ NeuralFailureDetector::SetForecast(const std::string& model)
 bool
 NeuralFailureDetector::NeedsFeatures() const
 {
-    return m_classes || KeepsOlderRules();
+    return m_classes || !HasDecidingForecast();
 }
 
 Ptr<NeuralObserver>
@@ -100,7 +100,7 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
 std::string
 NeuralFailureDetector::GetForecast() const
 {
-    return KeepsOlderRules() ? "" : m_forecast;
+    return HasDecidingForecast() ? m_forecast : "";
 }
 
 void
@@ -150,9 +150,7 @@ NeuralFailureDetector::OnLiveness(bool up)
     }
     if (up && !m_rule)
     {
-        // Not earlier: attributes may be set until the start.
-        m_rule = KeepsOlderRules() ? std::unique_ptr<Rule>(std::make_unique<ClassRule>(*this))
-                                   : std::make_unique<ForecastRule>(*this, m_forecast);
+        m_rule = MakeRule(); // not earlier: attributes may be set until the start
     }
     if (m_rule)
     {
@@ -161,10 +159,11 @@ NeuralFailureDetector::OnLiveness(bool up)
 }
 
 void
-NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::vector<float>& row)
+NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::vector<float>&)
 {
     if (m_up && NeedsFeatures())
     {
+        const std::vector<float>& row = m_observer->GetRow(host); // the trace may show less
         const std::size_t index = IndexOf(host);
         Target& target = m_targets[index];
         target.proven = m_proof < row.size() && row[m_proof] >= 1;
@@ -186,9 +185,19 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
 }
 
 bool
-NeuralFailureDetector::KeepsOlderRules() const
+NeuralFailureDetector::HasDecidingForecast() const
 {
-    return m_forecast.empty() || m_threshold > 0;
+    return !m_forecast.empty() && m_threshold == 0;
+}
+
+std::unique_ptr<NeuralFailureDetector::Rule>
+NeuralFailureDetector::MakeRule()
+{
+    if (HasDecidingForecast())
+    {
+        return std::make_unique<ForecastRule>(*this, m_forecast);
+    }
+    return m_mistakes > 0 ? MakeSilenceRule() : std::make_unique<ClassifierRule>(*this);
 }
 
 void
@@ -212,6 +221,7 @@ NeuralFailureDetector::Submit(const Target& target, bool provisional, const std:
     Request request;
     request.peer = m_firstPeer + static_cast<uint32_t>(&target - m_targets.data());
     request.provisional = provisional;
+    request.wantsAnomaly = m_anomalyScores || !m_anomalyTrace.IsEmpty();
     request.arrivals = target.arrivals;
     m_service->Submit(*this, request, row);
     m_cpu->Spend(m_inferenceCost);

@@ -51,12 +51,12 @@ struct NeuralVerdict
  *
  * The class that a verdict names is not that of one tick: it takes evidence that healthy peers give
  * at the rate of FalseAlarms at most, and lasts until nothing speaks for it any more. A peer that
- * is proven to lie is byzantine whatever it looks like (neural::ClassDecision).
+ * is proven to lie is byzantine, unless it has crashed or is cut off (neural::ClassDecision).
  *
  * The row of every tick is scored (by the NeuralInferenceService all nodes share) and becomes a
  * Verdict, InferenceDelay later.
  *
- * With SlownessAlarm, or with the rules of older models, a rule by hand also names a healthy peer
+ * With SlownessAlarm, a rule by hand also names a healthy peer
  * slow where its first late message gives it away (neural::DelayAlarm); not in the profile core.
  *
  * Suspicion. A model file from version 5 on holds a forecast of how late the next heartbeat of a
@@ -64,8 +64,8 @@ struct NeuralVerdict
  * so that healthy ones are suspected as often as Mistakes promises (forecast::ForecastDetector).
  * Classes have no part in it.
  *
- * Models of version 4 and earlier, and those from elsewhere, keep to the rules that they were made
- * for (ClassRule); so do others where SuspicionThreshold is set.
+ * Without a forecast, or where SuspicionThreshold is set, the classifier decides (ClassifierRule).
+ * That is so for `lstm` and for a model of one's own.
  *
  * While the host's CPU is paused the detector changes its mind about nobody. A process that is down
  * neither judges nor suspects; after a restart all peers are trusted and the model begins anew.
@@ -73,15 +73,18 @@ struct NeuralVerdict
  * The host's processor spends InferenceCost on each row. Without Classes there are no verdicts, and
  * rows are scored only where suspicions depend on them.
  *
- * Attributes: Classes, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold, SuspectClasses,
- * HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost. Traces: Verdict,
- * Suspicion, Unfamiliar.
+ * Attributes: Classes, AnomalyScores, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold,
+ * SuspectClasses, HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost.
+ * Traces: Verdict, Suspicion, Anomaly, Unfamiliar.
  */
 class NeuralFailureDetector : public Object,
                               public detection::SuspicionSource,
                               private NeuralInferenceClient
 {
   public:
+    /** Of SuspicionThreshold, where a classifier decides and nobody has set one. */
+    static constexpr double USUAL_THRESHOLD = 0.5;
+
     static TypeId GetTypeId();
 
     NeuralFailureDetector();
@@ -108,7 +111,7 @@ class NeuralFailureDetector : public Object,
     /** @return that file; empty for a scorer that the program made */
     const std::string& GetModelFile() const;
 
-    /** @return whether it scores rows of features: for Classes, or for rules of older models */
+    /** @return whether it scores rows of features: for Classes, or because they decide */
     bool NeedsFeatures() const;
 
     /** @return by whose rows it judges */
@@ -121,11 +124,22 @@ class NeuralFailureDetector : public Object,
     /** @param label name in traces and files, where several models run side by side */
     void SetLabel(const std::string& label);
 
-    /** The level is the silence over the tolerated one; with older rules a probability. */
+    /** The level is the silence over the tolerated one; where a classifier decides, a probability.
+     */
     detection::Opinion OpinionOf(uint32_t target) const override;
 
     /** @return the last verdict; nothing before the first one of this life */
     std::optional<NeuralVerdict> GetVerdict(uint32_t target) const;
+
+    /** @return the anomaly score that 1 % of healthy peers exceed; 0 where it was not measured */
+    double GetAnomalyThreshold() const;
+
+    /**
+     * The anomaly score of a peer has crossed GetAnomalyThreshold().
+     * @param verdict with the score
+     * @param isAbove whether the score has risen over the threshold, or fallen back
+     */
+    typedef void (*AnomalyCallback)(const NeuralVerdict& verdict, bool isAbove);
 
     /** A tick was judged; comes InferenceDelay after `verdict.time`. */
     typedef void (*VerdictCallback)(const NeuralVerdict& verdict);
@@ -157,9 +171,10 @@ class NeuralFailureDetector : public Object,
     void DoDispose() override;
 
   private:
-    class Rule;         // neural-suspicion-rule.h
-    class ForecastRule; // likewise
-    class ClassRule;    // likewise
+    class Rule;           // neural-suspicion-rule.h
+    class ForecastRule;   // likewise
+    class ClassifierRule; // likewise
+    class SilenceRule;    // legacy/neural-silence-rule.cc
 
     /** What is thought of one watched peer. */
     struct Target
@@ -179,7 +194,9 @@ class NeuralFailureDetector : public Object,
                        uint32_t target,
                        const std::vector<float>& row);
     void OnArrival(const detection::PeerArrival& arrival);
-    bool KeepsOlderRules() const;
+    bool HasDecidingForecast() const;
+    std::unique_ptr<Rule> MakeRule();
+    std::unique_ptr<Rule> MakeSilenceRule();
     void OnScores(const Request& request, const neural::Scores& scores) override;
     void Submit(const Target& target, bool provisional, const std::vector<float>& row);
     void Decide(Target& target, bool suspected, double level);
@@ -194,6 +211,7 @@ class NeuralFailureDetector : public Object,
     void Report(Target& target, NeuralVerdict verdict);
 
     bool m_classes{true};                              //!< attribute Classes
+    bool m_anomalyScores{true};                        //!< attribute AnomalyScores
     double m_falseAlarms{1};                           //!< attribute FalseAlarms
     bool m_slownessAlarm{false};                       //!< attribute SlownessAlarm
     double m_mistakes{0};                              //!< attribute Mistakes
@@ -217,8 +235,9 @@ class NeuralFailureDetector : public Object,
     uint32_t m_firstPeer{0};      //!< number of the first one, for m_service
     uint64_t m_life{0};           //!< work of earlier lives is void
     bool m_up{false};             //!< whether the process runs
-    TracedCallback<const NeuralVerdict&> m_verdictTrace; //!< Verdict
-    TracedCallback<uint32_t> m_unfamiliarTrace;          //!< Unfamiliar
+    TracedCallback<const NeuralVerdict&> m_verdictTrace;       //!< Verdict
+    TracedCallback<const NeuralVerdict&, bool> m_anomalyTrace; //!< Anomaly
+    TracedCallback<uint32_t> m_unfamiliarTrace;                //!< Unfamiliar
     //! Suspicion; also takes callbacks without the detector's name
     DualTrace<void(Time, uint32_t, uint32_t, const std::string&, bool, double),
               void(Time, uint32_t, uint32_t, bool, double)>

@@ -54,6 +54,13 @@ NeuralInferenceService::GetWarmUp() const
     return m_scorer->Config().window;
 }
 
+bool
+NeuralInferenceService::CanPeek() const
+{
+    NS_ABORT_MSG_IF(!m_scorer, "an inference service needs a model");
+    return m_scorer->CanPeek();
+}
+
 neural::Profile
 NeuralInferenceService::GetProfile() const
 {
@@ -208,7 +215,11 @@ NeuralInferenceService::Score(std::vector<Job>& pass)
         {
             return;
         }
-        m_scorer->Score(peers, neural::PeerScorer::Wanted::ALL, scores.data());
+        using Wanted = neural::PeerScorer::Wanted;
+        const bool wantsAnomaly = std::any_of(pass.begin(), pass.end(), [](const Job& job) {
+            return job.request.wantsAnomaly;
+        });
+        m_scorer->Score(peers, wantsAnomaly ? Wanted::ALL : Wanted::CLASSES, scores.data());
     }
     auto next = scores.begin();
     for (Job& job : pass)

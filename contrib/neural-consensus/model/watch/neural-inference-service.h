@@ -32,6 +32,7 @@ class NeuralInferenceClient
     {
         uint32_t peer{0};        //!< whom it shows, as NeuralInferenceService::AddPeers() counts
         bool provisional{false}; //!< not of a tick: it is scored and forgotten
+        bool wantsAnomaly{true}; //!< otherwise it may be left at 0
         Time time;               //!< when it was submitted
         uint64_t arrivals{0};    //!< the client's own mark
     };
@@ -63,6 +64,9 @@ class NeuralInferenceService : public Object
 
     /** @return ticks that a peer is seen before it is scored */
     std::size_t GetWarmUp() const;
+
+    /** @return whether the model takes provisional rows, between the ticks */
+    bool CanPeek() const;
 
     /** @return whose features the model sees */
     neural::Profile GetProfile() const;

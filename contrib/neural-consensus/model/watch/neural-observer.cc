@@ -37,6 +37,23 @@ NeuralObserver::Setup(uint32_t observer, Ptr<NodeClock> clock, std::vector<uint3
     m_watched = std::move(watched);
     std::sort(m_watched.begin(), m_watched.end());
 
+    const neural::FeatureSettings settings = Settings();
+    m_targets.clear();
+    for (uint32_t host : m_watched)
+    {
+        m_targets.push_back(Target{host, neural::FeatureExtractor(settings), {}});
+    }
+    m_silences.assign(1, neural::SilenceWatch(m_watched.size(), settings.interval));
+    m_panel = nullptr;
+    if (m_profile != neural::Profile::CORE)
+    {
+        AddPanel();
+    }
+}
+
+neural::FeatureSettings
+NeuralObserver::Settings() const
+{
     neural::FeatureSettings settings;
     settings.interval = ToNanos(m_heartbeatInterval);
     settings.tick = ToNanos(m_tickInterval);
@@ -44,16 +61,19 @@ NeuralObserver::Setup(uint32_t observer, Ptr<NodeClock> clock, std::vector<uint3
     constexpr int LEAST_PERIODS = 4;
     settings.horizon = ToNanos(std::max(m_horizon, LEAST_PERIODS * m_heartbeatInterval));
     settings.baseHorizon = std::max(ToNanos(m_baseHorizon), settings.horizon);
-    m_targets.clear();
-    for (uint32_t host : m_watched)
+    return settings;
+}
+
+void
+NeuralObserver::AddPanel()
+{
+    m_panel = std::make_unique<neural::PeerPanel>(Settings(), m_observer, m_watched);
+    m_silences.emplace_back(m_watched.size(), ToNanos(m_heartbeatInterval));
+    if (m_up)
     {
-        m_targets.push_back(Target{host, neural::FeatureExtractor(settings), {}});
+        m_panel->Start(m_clock->Monotonic());
+        m_silences.back().Start(m_clock->Monotonic());
     }
-    m_silences.assign(m_profile == neural::Profile::CORE ? 1 : 2,
-                      neural::SilenceWatch(m_watched.size(), settings.interval));
-    m_panel = m_profile == neural::Profile::CORE
-                  ? nullptr
-                  : std::make_unique<neural::PeerPanel>(settings, observer, m_watched);
 }
 
 void
@@ -61,6 +81,38 @@ NeuralObserver::SetProfile(neural::Profile profile)
 {
     NS_ABORT_MSG_IF(!m_targets.empty(), "an observer gets its profile before it is set up");
     m_profile = profile;
+    m_traced = profile;
+}
+
+void
+NeuralObserver::Extend(neural::Profile profile)
+{
+    NS_ABORT_MSG_IF(!m_clock || profile <= m_profile, "an observer that is set up can see more");
+    m_profile = profile;
+    if (!m_panel)
+    {
+        AddPanel();
+    }
+}
+
+void
+NeuralObserver::FixProfile(neural::Profile profile)
+{
+    NS_ABORT_MSG_IF(profile > m_profile, "an observer traces only what it sees");
+    m_traced = std::max(m_traced, profile);
+    m_isProfileFixed = true;
+}
+
+bool
+NeuralObserver::HasFixedProfile() const
+{
+    return m_isProfileFixed;
+}
+
+neural::Profile
+NeuralObserver::GetTracedProfile() const
+{
+    return m_traced;
 }
 
 neural::Profile
@@ -217,7 +269,7 @@ NeuralObserver::Hear(std::size_t index, SilenceScope scope, detection::Nanos ali
     }
     const std::optional<neural::Silence> ended =
         m_silences[static_cast<std::size_t>(scope)].Hear(index, alive, m_clock->Monotonic());
-    if (ended)
+    if (ended && (scope == SilenceScope::ALONE || m_traced != neural::Profile::CORE))
     {
         m_silenceTrace(m_observer, m_watched[index], scope, *ended);
     }
@@ -291,6 +343,14 @@ NeuralObserver::GetFeatures(uint32_t target) const
     const Target* found = Find(target);
     NS_ABORT_MSG_IF(!found, "host " << m_observer << " does not watch host " << target);
     return found->features;
+}
+
+const std::vector<float>&
+NeuralObserver::GetRow(uint32_t target) const
+{
+    const Target* found = Find(target);
+    NS_ABORT_MSG_IF(!found, "host " << m_observer << " does not watch host " << target);
+    return found->row;
 }
 
 const std::vector<float>&
@@ -371,9 +431,11 @@ NeuralObserver::Tick()
     }
     ScheduleTick();
     const Time time = Simulator::Now();
+    const std::size_t traced = neural::FeatureNames(m_traced).size();
     for (std::size_t i = 0; i < m_targets.size(); ++i)
     {
-        m_observationTrace.now(time, m_observer, m_targets[i].host, m_targets[i].row);
+        m_tracedRow.assign(m_targets[i].row.data(), m_targets[i].row.data() + traced);
+        m_observationTrace.now(time, m_observer, m_targets[i].host, m_tracedRow);
         m_observationTrace.before(time, m_observer, m_targets[i].host, m_core[i]);
     }
 }

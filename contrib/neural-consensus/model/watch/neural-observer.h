@@ -75,6 +75,22 @@ class NeuralObserver : public Object
     neural::Profile GetProfile() const;
 
     /**
+     * Sees more from now on, for a model that needs it. Observation keeps the features that it has.
+     * @param profile that has more than GetProfile()
+     */
+    void Extend(neural::Profile profile);
+
+    /**
+     * Says that the user has named a profile, so that helpers extend this observer no further.
+     * @param profile at most GetProfile(); Observation has at least its features from now on
+     */
+    void FixProfile(neural::Profile profile);
+    bool HasFixedProfile() const;
+
+    /** @return whose features the trace source Observation has */
+    neural::Profile GetTracedProfile() const;
+
+    /**
      * Features take half of the time of a run. Without them an observer only passes arrivals on,
      * and tells its peers what it would tell them anyway: it has no ticks and no silences.
      * @param wanted whether it computes them, as it does by default; set before it starts
@@ -141,6 +157,9 @@ class NeuralObserver : public Object
     /** @return what is known of one watched peer; aborts if it isn't watched */
     const neural::FeatureExtractor& GetFeatures(uint32_t target) const;
 
+    /** @return all features of a watched peer at the last tick, those of GetProfile() */
+    const std::vector<float>& GetRow(uint32_t target) const;
+
     /** @return whether a peer has suddenly become slow; never in the profile CORE */
     bool IsSlow(uint32_t target) const;
 
@@ -168,7 +187,7 @@ class NeuralObserver : public Object
      * @param time of the tick
      * @param observer this node
      * @param target the peer
-     * @param row its features, in the order of neural::FeatureNames(profile)
+     * @param row its features, in the order of neural::FeatureNames(GetTracedProfile())
      */
     typedef void (*ObservationCallback)(Time time,
                                         uint32_t observer,
@@ -210,6 +229,8 @@ class NeuralObserver : public Object
 
     struct Knowledge;
 
+    neural::FeatureSettings Settings() const;
+    void AddPanel();
     void Hear(std::size_t index, SilenceScope scope, detection::Nanos alive);
     void ScheduleTick();
     void Tick();
@@ -226,6 +247,8 @@ class NeuralObserver : public Object
     Time m_baseHorizon;                               //!< attribute BaseHorizon
     uint32_t m_windowLength{0};                       //!< attribute WindowLength, without effect
     neural::Profile m_profile{neural::Profile::CORE}; //!< of the rows
+    neural::Profile m_traced{neural::Profile::CORE};  //!< of Observation; at most m_profile
+    bool m_isProfileFixed{false};                     //!< by the user
     uint32_t m_observer{0};                           //!< this node
     Ptr<NodeClock> m_clock;                           //!< its clock
     std::vector<uint32_t> m_watched;                  //!< peers, by id
@@ -238,6 +261,7 @@ class NeuralObserver : public Object
     bool m_hasFeatures{true};                        //!< whether it computes any
     bool m_up{false};                                //!< whether it observes
     std::vector<float> m_look;                       //!< the last answer of Look()
+    std::vector<float> m_tracedRow;                  //!< reused
     std::vector<neural::FeatureRow> m_core;          //!< of the present tick, by target
     EventId m_tick;                                  //!< the next one
     std::vector<Ptr<Object>> m_adopted;              //!< detectors that judge by these rows

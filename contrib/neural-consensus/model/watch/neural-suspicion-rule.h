@@ -7,10 +7,8 @@
 
 #include "ns3/failure-detector-bank.h"
 
-#include <array>
 #include <chrono>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -71,64 +69,62 @@ class NeuralFailureDetector::ForecastRule : public Rule
 };
 
 /**
- * The rules that models of version 4 and earlier were made for, by the classes that a model sees
- * and by records of silences. Also for models from elsewhere, which have no forecast.
+ * Suspects a peer when the classifier says so: the level is the summed probability of
+ * SuspectClasses, and SuspicionThreshold is its limit. Silence for HardTimeout is suspicion at
+ * level 1 whatever the classifier says.
  *
- * The level is the summed probability of SuspectClasses, and a peer is suspected from
- * SuspicionThreshold on. For that the row of the moment is scored in place of the last tick's, too:
+ * A model that can be asked between ticks also scores the row of the moment:
  * - when a heartbeat is overdue (OverdueFactor mean intervals and OverdueDeviations standard
  *   deviations after the last one), and every OverdueRepeat from then on until a heartbeat arrives
  *   or the peer is suspected;
  * - when a message arrives from a suspected peer.
- * With Mistakes, they suspect a peer after a silence that is rare by a record of silences instead
- * (neural::ToleratedSilence()). Silence for HardTimeout is suspicion at level 1 whatever the
- * network says.
+ * With other models, a peer that ends a silence of two periods is trusted until the next tick.
  */
-class NeuralFailureDetector::ClassRule : public Rule
+class NeuralFailureDetector::ClassifierRule : public Rule
 {
   public:
-    explicit ClassRule(NeuralFailureDetector& detector);
-    ~ClassRule() override;
+    explicit ClassifierRule(NeuralFailureDetector& detector);
 
     void SetUp(bool up) override;
     void OnArrival(std::size_t index, const detection::PeerArrival& arrival) override;
     void OnRow(std::size_t index) override;
     void OnScores(std::size_t index, const Request& request, const neural::Scores& scores) override;
 
-  private:
+  protected:
     /** What it knows of one peer. */
     struct Watch
     {
-        bool silent{false}; //!< the hard timeout has struck
-        uint64_t ticks{0};  //!< rows in this life
-        EventId overdue;    //!< the next look at an overdue heartbeat
-        std::array<std::chrono::nanoseconds, 2> patience{}; //!< with silences, by SilenceScope
-        std::chrono::nanoseconds patienceMade{};            //!< own clock when it was
-        EventId hard;                                       //!< when it may have run out
+        bool silent{false};                     //!< the hard timeout has struck
+        uint64_t ticks{0};                      //!< rows in this life
+        EventId overdue;                        //!< the next look at an overdue heartbeat
+        EventId hard;                           //!< when the hard timeout may strike
+        std::chrono::nanoseconds lastArrival{}; //!< own clock; only without looks between ticks
     };
 
-    /** @return whether there is little yet that a silence could be compared with */
-    bool IsYetToLearn() const;
-
-    /** @return whether a message of the peer is missing */
-    bool IsSilent(std::size_t index) const;
+    /** @return whether a peer with this level is suspected */
+    virtual bool Suspects(std::size_t index, double level) const;
 
     /** @return own clock when the peer is to be suspected for its silence */
-    std::chrono::nanoseconds EndOfPatience(std::size_t index);
-    void MakePatience(std::size_t index);
+    virtual std::chrono::nanoseconds EndOfPatience(std::size_t index);
 
-    /** Has the peer scored as of this moment. @return whether the model has seen enough of it */
-    bool LookAt(std::size_t index);
-    void OnOverdueTimer(std::size_t index);
-    void OnOverdue(std::size_t index);
-    void OnHardTimer(std::size_t index);
-    void OnHard(std::size_t index);
+    /** Has the peer scored if its heartbeat is overdue, and waits for the next such moment. */
+    virtual void CheckOverdue(std::size_t index);
+
+    /** Suspects the peer if the patience has ended, and otherwise waits for that. */
+    void CheckSilence(std::size_t index);
 
     NeuralFailureDetector& m_detector;
-    double m_threshold;                //!< from which a summed probability is suspicion
     Time m_longest;                    //!< silence that is ever tolerated
     std::vector<Watch> m_watches;      //!< by index
     std::chrono::nanoseconds m_born{}; //!< own clock when this life began
+
+  private:
+    /** Has the peer scored as of this moment. @return whether the model has seen enough of it */
+    bool LookAt(std::size_t index);
+    void OnOverdueTimer(std::size_t index);
+    void OnHardTimer(std::size_t index);
+
+    double m_threshold; //!< from which a summed probability is suspicion
 };
 
 } // namespace ns3

@@ -33,6 +33,13 @@ struct ClassRecord
     detection::FailureClass failureClass{detection::FailureClass::HEALTHY};
 };
 
+/** What a summary says of the model of a neural detector. */
+struct ModelInUse
+{
+    std::string decider;        //!< what decides on its suspicions
+    double anomalyThreshold{0}; //!< 0 where none was measured
+};
+
 /** A server took another role, or its process another life. */
 struct StandingRecord
 {

@@ -125,6 +125,15 @@ RunRecorder::OnLife(uint32_t server, bool up)
 {
     m_record.standings.push_back({Simulator::Now(), server, {}, up});
     m_leaders.erase(server);
+    for (auto& [key, last] : m_lastClass)
+    {
+        // A process that is down reports nothing.
+        if (const auto& [detector, pair] = key; !up && pair.first == server)
+        {
+            last = detection::FailureClass::HEALTHY;
+            m_record.classes.push_back({Simulator::Now(), pair, detector, last});
+        }
+    }
 }
 
 void

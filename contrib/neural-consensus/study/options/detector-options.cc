@@ -1,6 +1,8 @@
 #include "detector-options.h"
 
 #include "model/neural/forecast-factory.h"
+#include "model/neural/scorer-factory.h"
+#include "model/neural/shipped-file.h"
 #include "option-values.h"
 
 #include "ns3/attribute.h"
@@ -55,13 +57,18 @@ KindOf(const std::string& name, const DetectorOption& option)
     {
         return DetectorKind::CLASSICAL;
     }
+    if (name == "lstm") // unless a program has registered a detector of that name
+    {
+        return DetectorKind::NEURAL;
+    }
     std::string names;
     for (const auto& known : classical)
     {
         names += known == "neural" ? "" : known + ", ";
     }
     throw std::invalid_argument("option --" + option.name + ": unknown detector '" + name +
-                                "', expected one of " + names + "swim, neural" + option.others);
+                                "', expected one of " + names + "swim, neural, lstm" +
+                                option.others);
 }
 
 /** Refuses bad keys and values, and gives a neural detector its model. */
@@ -69,6 +76,7 @@ void
 CheckParameters(DetectorRequest& request, const std::string& model, const std::string& option)
 {
     detection::DetectorParameters& parameters = request.spec.parameters;
+    const bool isLstm = request.spec.name == "lstm";
     switch (request.kind)
     {
     case DetectorKind::CLASSICAL:
@@ -85,7 +93,13 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
     case DetectorKind::NEURAL:
         for (const auto& [key, value] : parameters)
         {
-            if (key == "threshold")
+            if (isLstm && (key == "forecast" || key == "mistakes"))
+            {
+                RefuseValue(option,
+                            request.text,
+                            "no key " + key + ", since its classifier decides");
+            }
+            else if (key == "threshold")
             {
                 ReadNumberValue(option, value, 0, 1, "a threshold from 0 to 1");
             }
@@ -125,19 +139,25 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
             else if (key != "model")
             {
                 throw std::invalid_argument(
-                    "option --" + option + ": neural has no key '" + key +
-                    "', expected model, forecast, threshold, mistakes, timeout, classes, "
-                    "false-alarms" +
+                    "option --" + option + ": " + request.spec.name + " has no key '" + key +
+                    "', expected model, " +
+                    (isLstm ? "threshold" : "forecast, threshold, mistakes") +
+                    ", timeout, classes, false-alarms" +
                     (option == "act-on" ? ", delay, replace, avoid, change-cost, change-interval"
                                         : "") +
                     " or an attribute of ns3::NeuralFailureDetector as an option");
             }
         }
-        if (parameters.emplace("model", model).first->second.empty())
+        if (parameters.emplace("model", isLstm ? neural::ShippedFile("models/lstm.ncm") : model)
+                .first->second.empty())
         {
-            throw std::invalid_argument("option --" + option +
-                                        ": neural has an empty model: expected a "
+            throw std::invalid_argument("option --" + option + ": " + request.spec.name +
+                                        " has an empty model: expected a "
                                         "file that train-detector wrote");
+        }
+        if (!isLstm && neural::LstmFileIn(parameters.at("model")))
+        {
+            RefuseValue(option, "model=" + parameters.at("model"), "a file, or the detector lstm");
         }
         break;
     }

@@ -43,7 +43,7 @@ std::vector<std::string> SplitDetectors(const std::vector<std::string>& texts);
 /**
  * Reads all that was given for --detector.
  * @param texts each NAME[:key=value,...][,NAME...]
- * @param model for neural detectors that name none; may be empty
+ * @param model for each `neural` that names none; may be empty
  * @return the detectors, known and with good keys and values; neural ones have the key `model`
  * @throws std::invalid_argument with one line that names what is wrong and what was expected
  */

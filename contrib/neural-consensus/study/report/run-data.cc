@@ -133,7 +133,7 @@ ReadMargins(const std::string& path)
     return {{"time", times.Take()}, {"margin", std::move(margins)}};
 }
 
-/** Probabilities of the classes in percent, by detector and pair. */
+/** Probabilities of the classes in percent, and the anomaly score, by detector and pair. */
 Json
 ReadVerdicts(const std::string& path, const PassListener& progress)
 {
@@ -144,10 +144,12 @@ ReadVerdicts(const std::string& path, const PassListener& progress)
         Steps times;
         Json percents = Json::array(); // class by class of one time, then of the next
         std::optional<Percents> last;
+        Steps anomalyTimes;
+        Json anomalies = Json::array(); // in eighths of an octave
     };
 
     constexpr int TOLERANCE = 2; // percentage points
-    std::vector<std::string> columns{"time_s", "observer", "target", "detector"};
+    std::vector<std::string> columns{"time_s", "observer", "target", "detector", "anomaly"};
     for (std::string name : neural::FailureClassNames())
     {
         std::replace(name.begin(), name.end(), '-', '_');
@@ -165,10 +167,20 @@ ReadVerdicts(const std::string& path, const PassListener& progress)
         }
         Verdicts& verdicts =
             detector->second[{table.Number<uint32_t>(1), table.Number<uint32_t>(2)}];
+        if (const auto anomaly = table.Number<double>(4); anomaly > 0)
+        {
+            const long eighths = std::lround(8 * std::log2(anomaly));
+            if (verdicts.anomalies.empty() ||
+                std::abs(eighths - verdicts.anomalies.back().get<long>()) > 1)
+            {
+                verdicts.anomalyTimes.Add(MicrosOf(table, 0));
+                verdicts.anomalies.push_back(eighths);
+            }
+        }
         Percents percents{};
         for (std::size_t i = 0; i < percents.size(); ++i)
         {
-            percents[i] = static_cast<int>(std::lround(100 * table.Number<double>(4 + i)));
+            percents[i] = static_cast<int>(std::lround(100 * table.Number<double>(5 + i)));
         }
         const bool isSame =
             verdicts.last &&
@@ -192,7 +204,9 @@ ReadVerdicts(const std::string& path, const PassListener& progress)
         for (auto& [pair, verdicts] : pairs)
         {
             each[NameOf(pair)] = {{"time", verdicts.times.Take()},
-                                  {"percent", std::move(verdicts.percents)}};
+                                  {"percent", std::move(verdicts.percents)},
+                                  {"anomaly_time", verdicts.anomalyTimes.Take()},
+                                  {"anomaly", std::move(verdicts.anomalies)}};
         }
     }
     return result;

@@ -118,7 +118,7 @@ ClusterObservation::AddNeural(uint32_t observer,
                               Ptr<NeuralFailureDetector> detector,
                               Ptr<Node> node)
 {
-    detection::DetectorSpec spec{"neural", {}};
+    detection::DetectorSpec spec{detector->Label() == "lstm" ? "lstm" : "neural", {}};
     if (!detector->GetModelFile().empty())
     {
         spec.parameters["model"] = detector->GetModelFile();
@@ -131,7 +131,8 @@ ClusterObservation::AddNeural(uint32_t observer,
             DetectorKind::NEURAL,
             spec))
     {
-        m_deciders[detector->Label()] = DeciderOf(*PeekPointer(detector), detector->GetModelFile());
+        m_models[detector->Label()] = {DeciderOf(*detector, detector->GetModelFile()),
+                                       detector->GetAnomalyThreshold()};
     }
 }
 
@@ -237,10 +238,10 @@ ClusterObservation::Labels() const
     return labels;
 }
 
-const std::map<std::string, std::string>&
-ClusterObservation::Deciders() const
+const std::map<std::string, ModelInUse>&
+ClusterObservation::Models() const
 {
-    return m_deciders;
+    return m_models;
 }
 
 const std::vector<Ptr<HeartbeatMonitor>>&

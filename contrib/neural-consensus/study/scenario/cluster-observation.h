@@ -46,8 +46,8 @@ class ClusterObservation
     /** @return their names in files and tables */
     std::vector<std::string> Labels() const;
 
-    /** @return by the name of each neural detector, which network decides on its suspicions */
-    const std::map<std::string, std::string>& Deciders() const;
+    /** @return the model of each neural detector, by its name */
+    const std::map<std::string, ModelInUse>& Models() const;
 
     /** @return the heartbeat monitors */
     const std::vector<Ptr<HeartbeatMonitor>>& Monitors() const;
@@ -83,7 +83,7 @@ class ClusterObservation
     std::vector<Detector> m_detectors;
     std::vector<DetectorRequest> m_kinds;                   //!< one for each label
     std::vector<ObserverPair> m_pairs;                      //!< sorted
-    std::map<std::string, std::string> m_deciders;          //!< by label
+    std::map<std::string, ModelInUse> m_models;             //!< by label
     std::map<std::string, std::set<uint32_t>> m_unfamiliar; //!< observers, by detector
 };
 

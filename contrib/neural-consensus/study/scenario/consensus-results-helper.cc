@@ -111,13 +111,15 @@ RecordCluster(const ConsensusTopology& topology,
         requestRate += rate.Get();
     }
     options.command = "your-program";
-    options.record = {
-        {"clients", std::to_string(clients.GetN())},
-        {"nodes", std::to_string(topology.Servers().GetN())},
-        {"profile", neural::ProfileNames()[static_cast<std::size_t>(options.profile)]},
-        {"protocol", options.protocol},
-        {"request-rate", FormatFileNumber(requestRate)},
-        {"topology", topology.Name()}};
+    options.record = {{"clients", std::to_string(clients.GetN())},
+                      {"nodes", std::to_string(topology.Servers().GetN())},
+                      {"profile",
+                       options.hasNamedProfile
+                           ? neural::ProfileNames()[static_cast<std::size_t>(options.profile)]
+                           : "auto"},
+                      {"protocol", options.protocol},
+                      {"request-rate", FormatFileNumber(requestRate)},
+                      {"topology", topology.Name()}};
     for (const DetectorRequest& detector : options.detectors)
     {
         options.record.emplace_back("detector", detector.text);
@@ -191,7 +193,9 @@ ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
     ProvideObservation(options, topology.Servers());
     if (const auto observer = topology.Host(1)->GetObject<NeuralObserver>())
     {
-        options.profile = observer->GetProfile();
+        options.profile = observer->GetTracedProfile();
+        options.hasNamedProfile =
+            observer->HasFixedProfile() || options.profile != neural::Profile::CORE;
     }
     options.detectors = ClusterObservation(topology.Servers()).Detectors();
     RecordCluster(topology, clients, options);

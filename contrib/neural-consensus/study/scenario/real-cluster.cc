@@ -103,6 +103,9 @@ RealCluster::InstallServers(const ScenarioOptions& options, const ConsensusTopol
         }
     }
     m_system.Run(m_network.Host(1), {"prepare"});
+    const bool readsVitals = options.hasNamedProfile
+                                 ? options.profile == neural::Profile::VITALS
+                                 : WantsDetector(options.detectors, DetectorKind::NEURAL);
     for (uint32_t id = 1; id <= topology.Servers().GetN(); ++id)
     {
         const Ptr<Node> node = topology.Servers().Get(id - 1);
@@ -112,7 +115,7 @@ RealCluster::InstallServers(const ScenarioOptions& options, const ConsensusTopol
                         &m_system,
                         &m_network.Host(id),
                         logs + "/" + std::to_string(id) + ".log",
-                        options.profile == neural::Profile::VITALS});
+                        readsVitals});
         m_servers.Add(server);
     }
 }

@@ -225,7 +225,7 @@ RunResults::Recording::Finish()
                        std::move(classifiers),
                        m_options.voters.value_or(m_options.topology.servers));
     summary.SetSetting(SettingOf(m_options, m_topology, *m_cluster));
-    summary.SetDeciders(m_observation.Deciders());
+    summary.SetModels(m_observation.Models());
     if (!m_options.out.empty())
     {
         WriteFiles(log, qos, summary);

@@ -2,6 +2,7 @@
 
 #include "model/faults/fault-kind.h"
 #include "model/host/nanos.h"
+#include "study/truth/fault-history.h"
 
 #include <algorithm>
 #include <iterator>
@@ -46,6 +47,15 @@ ChangesDuring(const std::vector<SuspicionChange>& mind,
     return {first == mind.begin() ? first : std::prev(first), firstFrom(end)};
 }
 
+/** @return what a detector should report; empty where nothing */
+std::string
+ClassOf(const faults::FaultRecord& fault)
+{
+    const bool isOnlySlow = fault.kind == faults::FaultKind::DEGRADE &&
+                            fault.detail.find("ended=crash") == std::string::npos;
+    return isOnlySlow ? "slow" : faults::Describe(fault.kind).failureClass;
+}
+
 } // namespace
 
 RunSummary::RunSummary(const RunRecord& record,
@@ -57,6 +67,7 @@ RunSummary::RunSummary(const RunRecord& record,
       m_log(log),
       m_qos(qos),
       m_classifiers(std::move(classifiers)),
+      m_reports(record.classes),
       m_voters(voters)
 {
     for (std::size_t place = 0; place < m_log.faults.size(); ++place)
@@ -73,9 +84,9 @@ RunSummary::RunSummary(const RunRecord& record,
 }
 
 void
-RunSummary::SetDeciders(std::map<std::string, std::string> deciders)
+RunSummary::SetModels(std::map<std::string, ModelInUse> models)
 {
-    m_deciders = std::move(deciders);
+    m_models = std::move(models);
 }
 
 const std::vector<FaultOutcome>&
@@ -115,7 +126,7 @@ RunSummary::JudgeFault(std::size_t place)
     FaultOutcome outcome;
     outcome.fault = fault;
     outcome.place = place;
-    outcome.expectedClass = faults::Describe(fault.kind).failureClass;
+    outcome.expectedClass = ClassOf(fault);
     for (const ObserverPair& pair : m_qos.GetPairs())
     {
         // A link concerns both of its ends, whichever way it is hurt; other faults those who watch
@@ -142,7 +153,7 @@ RunSummary::JudgeFault(std::size_t place)
     {
         if (!outcome.expectedClass.empty())
         {
-            outcome.named[detector] = NoticeByClass(outcome, detector);
+            JudgeClass(outcome, detector);
         }
     }
     m_faults.push_back(std::move(outcome));
@@ -222,36 +233,34 @@ RunSummary::NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector
     return Summarise(std::move(times), observers);
 }
 
-FaultNotice
-RunSummary::NoticeByClass(const FaultOutcome& outcome, const std::string& detector) const
+void
+RunSummary::JudgeClass(FaultOutcome& outcome, const std::string& detector) const
 {
     const auto& span = outcome.fault.span;
     const Time start = ToTime(span.start);
     const Time end =
         span.end ? std::min(ToTime(*span.end), m_qos.GetSpan().end) : m_qos.GetSpan().end;
-    std::map<ObserverPair, Time> first;
-    const std::vector<ClassRecord>& classes = m_record.classes;
-    const auto isEarlier = [start](const ClassRecord& record) { return record.time < start; };
-    for (auto at = std::partition_point(classes.begin(), classes.end(), isEarlier);
-         at != classes.end() && at->time < end;
-         ++at)
+    const auto isNewAndRight = [&](const ClassReports::Report& report) {
+        return report.start >= start &&
+               detection::FailureClassName(report.failureClass) == outcome.expectedClass;
+    };
+    std::vector<Time> times;
+    for (const ObserverPair& pair : outcome.pairs)
     {
-        const ClassRecord& record = *at;
-        if (record.detector == detector &&
-            detection::FailureClassName(record.failureClass) == outcome.expectedClass &&
-            std::find(outcome.pairs.begin(), outcome.pairs.end(), record.pair) !=
-                outcome.pairs.end())
+        const auto reports = m_reports.During(detector, pair, start, end);
+        const auto first = std::find_if(reports.begin(), reports.end(), isNewAndRight);
+        if (first != reports.end())
         {
-            first.try_emplace(record.pair, record.time - start);
+            times.push_back(first->start - start);
         }
     }
-    std::vector<Time> times;
-    times.reserve(first.size());
-    for (const auto& [pair, time] : first)
-    {
-        times.push_back(time);
-    }
-    return Summarise(std::move(times), outcome.pairs.size());
+    outcome.named[detector] = Summarise(std::move(times), outcome.pairs.size());
+    // Until shortly before its crash, a server that runs out of a resource is only slow.
+    const Time from = outcome.expectedClass == "pre-failure"
+                          ? Max(start, end - ToTime(faults::LabelOptions().horizon))
+                          : start;
+    outcome.reported[detector] =
+        detection::FailureClassName(m_reports.Longest(detector, outcome.pairs, from, end));
 }
 
 DetectorOutcome
@@ -266,6 +275,25 @@ RunSummary::JudgeDetector(const std::string& detector) const
         outcome.wrongHours += static_cast<double>(qos.wrongTime.count()) / NANOS_PER_HOUR;
         outcome.mistakes += qos.mistakes.size();
     }
+    std::vector<Time> times;
+    for (const FaultOutcome& each : m_faults)
+    {
+        if (faults::Describe(each.fault.kind).isUnreachable && !each.pairs.empty())
+        {
+            ++outcome.outages;
+            if (const auto median = each.suspected.at(detector).median)
+            {
+                times.push_back(*median);
+            }
+        }
+        if (const auto reported = each.reported.find(detector); reported != each.reported.end())
+        {
+            ++outcome.classifiable;
+            outcome.classesRight += reported->second == each.expectedClass ? 1 : 0;
+        }
+    }
+    outcome.detected = times.size();
+    outcome.medianDetection = Summarise(std::move(times), outcome.outages).median;
     return outcome;
 }
 

@@ -1,6 +1,7 @@
 #ifndef RUN_SUMMARY_H
 #define RUN_SUMMARY_H
 
+#include "class-reports.h"
 #include "client-figures.h"
 #include "cluster-outages.h"
 #include "raft-operator.h"
@@ -37,7 +38,8 @@ struct FaultOutcome
     std::map<std::string, FaultNotice> suspected; //!< by detector
     /** By detector, when those that suspected trusted again; empty where the fault lasts. */
     std::map<std::string, FaultNotice> trusted;
-    std::map<std::string, FaultNotice> named; //!< right class, by detector that classifies
+    std::map<std::string, FaultNotice> named;    //!< right class, by detector that classifies
+    std::map<std::string, std::string> reported; //!< likewise, ClassReports::Longest()
 };
 
 /** A detector over the whole run. */
@@ -46,6 +48,11 @@ struct DetectorOutcome
     double pairHours{0};     //!< exposure: hours in which suspicion is wrong
     std::size_t mistakes{0}; //!< suspicions of a live peer that the observer can reach
     double wrongHours{0};    //!< hours of exposure spent under suspicion
+    std::size_t outages{0};  //!< faults that make a server unreachable: crashes and partitions
+    std::size_t detected{0}; //!< of them, those that an observer suspected until their end
+    std::optional<Time> medianDetection; //!< of their median observers
+    std::size_t classifiable{0}; //!< faults that have a class, if the detector reports classes
+    std::size_t classesRight{0}; //!< of them, those for which it reported that class longest
 };
 
 /**
@@ -69,8 +76,8 @@ class RunSummary
                std::vector<std::string> classifiers,
                uint32_t voters = 0);
 
-    /** @param deciders by the label of each neural detector, what decides on its suspicions */
-    void SetDeciders(std::map<std::string, std::string> deciders);
+    /** @param models by the label of each neural detector */
+    void SetModels(std::map<std::string, ModelInUse> models);
 
     void SetSetting(RunSetting setting);
 
@@ -112,6 +119,7 @@ class RunSummary
     void PrintSuspicions(std::ostream& out) const;
     void PrintRecoveries(std::ostream& out) const;
     void PrintMistakes(std::ostream& out) const;
+    void PrintTotals(std::ostream& out) const;
 
     void JudgeFault(std::size_t place);
     DetectorOutcome JudgeDetector(const std::string& detector) const;
@@ -121,13 +129,14 @@ class RunSummary
     detection::Nanos UndisturbedUntil(ObserverPair pair, detection::Nanos from) const;
     FaultNotice Notice(const FaultOutcome& outcome, const std::string& detector) const;
     FaultNotice NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector) const;
-    FaultNotice NoticeByClass(const FaultOutcome& outcome, const std::string& detector) const;
+    void JudgeClass(FaultOutcome& outcome, const std::string& detector) const;
 
     const RunRecord& m_record;
     const faults::FaultLog& m_log;
     const RunQos& m_qos;
     std::vector<std::string> m_classifiers;
-    std::map<std::string, std::string> m_deciders;
+    ClassReports m_reports;
+    std::map<std::string, ModelInUse> m_models;
     uint32_t m_voters;
     RunSetting m_setting;
     std::vector<FaultOutcome> m_faults;

@@ -106,7 +106,14 @@ void
 InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& servers)
 {
     NeuralFailureDetectorHelper neural;
-    neural.SetProfile(options.profile);
+    if (options.hasNamedProfile)
+    {
+        neural.SetProfile(options.profile);
+    }
+    if (WantsDetector(options.detectors, DetectorKind::NEURAL))
+    {
+        neural.InstallObservers(servers, false); // which record options.profile, whatever they see
+    }
     for (const DetectorRequest& detector : options.detectors)
     {
         if (detector.kind != DetectorKind::NEURAL)
@@ -122,7 +129,13 @@ InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& serv
                 own.SetDetectorAttribute(attribute, StringValue(given->second));
             }
         }
-        for (const auto& installed : own.Install(servers, keys.at("model"), options.device))
+        const bool isLstm = detector.spec.name == "lstm";
+        if (isLstm && !options.Writes("verdicts.csv") && !options.setUp) // nobody would see them
+        {
+            own.SetDetectorAttribute("AnomalyScores", StringValue("false"));
+        }
+        const std::string model = (isLstm ? "lstm:model=" : "") + keys.at("model");
+        for (const auto& installed : own.Install(servers, model, options.device))
         {
             installed->SetLabel(detector.label);
         }
@@ -130,7 +143,9 @@ InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& serv
     // What peers tell each other is the same whether anybody records it. Only the noise in their
     // readings depends on ticks, and only captures show it.
     const bool isRecorded = options.Writes("observations.csv") || options.Writes("silences.csv");
-    if (isRecorded || options.profile != neural::Profile::CORE)
+    const auto observer = servers.Get(0)->GetObject<NeuralObserver>();
+    if (isRecorded ||
+        (observer ? observer->GetProfile() : options.profile) != neural::Profile::CORE)
     {
         neural.InstallObservers(servers, isRecorded || ShowsPackets(options));
         for (uint32_t i = 0; i < servers.GetN(); ++i)

@@ -89,9 +89,12 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     {
         detectors += name == "neural" ? "" : name + ", ";
     }
-    detectors = "NAME[:key=value,...][,NAME...]: " + detectors +
-                "swim, neural (doc/options.md). With gossip=K a classical one suspects a peer when "
-                "K of those who watch it do. neural:classes=0 only suspects, and simulates faster";
+    detectors =
+        "NAME[:key=value,...][,NAME...]: " + detectors +
+        "swim, neural, lstm (doc/options.md). With gossip=K a classical one suspects a peer when "
+        "K of those who watch it do. neural:classes=0 only suspects, and simulates faster. lstm is "
+        "the LSTM autoencoder, in LibTorch; neural:model=FILE.py is a model of your own "
+        "(doc/own-model.md)";
 
     std::string servers =
         "what runs on the servers: raft (default) or tendermint, both simulated; or real "
@@ -244,24 +247,24 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"time-compression",
           Text(raw.timeCompression, "FACTOR", "60"),
           "how many times faster than in reality a resource runs out, 0.001 to 1000000"}});
-    AddGroup(all,
-             "Detection",
-             {{"detector", List(raw.detectors, "NAMES"), detectors.c_str()},
-              {"act-on", Text(raw.actOn, "NAME"), policies.c_str()},
-              {"model",
-               Text(options.model, "FILE"),
-               "model file for the neural detector, as train-detector writes it; by default the "
-               "shipped one for --profile"},
-              {"device",
-               Text(options.device, "NAME", "cpu"),
-               "where the neural detector runs: cpu or cuda"},
-              {"watch",
-               Text(raw.watch, "all|K", "all"),
-               "peers watched by each server: all, or a number"},
-              {"profile",
-               Text(raw.profile, "NAME", "core"),
-               "inputs of the neural detector: core, a peer's own messages; witness, also what "
-               "other servers report of it; vitals, also its resources (doc/neural-detector.md)"}});
+    AddGroup(
+        all,
+        "Detection",
+        {{"detector", List(raw.detectors, "NAMES"), detectors.c_str()},
+         {"act-on", Text(raw.actOn, "NAME"), policies.c_str()},
+         {"model",
+          Text(options.model, "FILE"),
+          "model of --detector=neural: a file of train-detector, or a Python file; by default the "
+          "shipped one for --profile"},
+         {"device", Text(options.device, "NAME", "cpu"), "where lstm runs: cpu or cuda"},
+         {"watch",
+          Text(raw.watch, "all|K", "all"),
+          "peers watched by each server: all, or a number"},
+         {"profile",
+          Text(raw.profile, "NAME", "auto"),
+          "inputs of the neural detector: core, a peer's own messages; witness, also what "
+          "other servers report of it; vitals, also its resources. auto is what the models need, "
+          "vitals for neural, but core in observations.csv (doc/neural-detector.md)"}});
     std::vector<Line> results;
     for (const RunFile& file : RunFiles())
     {

@@ -136,14 +136,18 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         RefuseValue("device", options.device, "cpu or cuda");
     }
     const auto& profiles = neural::ProfileNames();
-    if (std::find(profiles.begin(), profiles.end(), raw.profile) == profiles.end())
+    options.hasNamedProfile = raw.profile != "auto";
+    if (options.hasNamedProfile)
     {
-        RefuseValue("profile", raw.profile, "core, witness or vitals");
+        if (std::find(profiles.begin(), profiles.end(), raw.profile) == profiles.end())
+        {
+            RefuseValue("profile", raw.profile, "core, witness, vitals or auto");
+        }
+        options.profile = neural::ParseProfile(raw.profile);
     }
-    options.profile = neural::ParseProfile(raw.profile);
-    const std::string model = options.model.empty()
-                                  ? neural::ShippedFile("models/" + raw.profile + ".ncm")
-                                  : options.model;
+    const std::string shipped = options.hasNamedProfile ? raw.profile : "vitals";
+    const std::string model =
+        options.model.empty() ? neural::ShippedFile("models/" + shipped + ".ncm") : options.model;
     options.detectors = ReadDetectors(raw.detectors, model);
     if (!raw.actOn.empty())
     {

@@ -44,6 +44,8 @@ class Run {
     this.verdicts = data.verdicts || {};
     for (const verdicts of Object.values(this.verdicts).flatMap(Object.values)) {
       verdicts.time = timesOf(verdicts.time);
+      verdicts.anomalyTime = timesOf(verdicts.anomaly_time);
+      verdicts.anomaly = verdicts.anomaly.map((eighths) => 2 ** (eighths / 8));
     }
     this.votes = data.votes && { time: timesOf(data.votes.time), margin: data.votes.margin };
     this.links = new Map(Object.entries(data.links || {}));
@@ -214,17 +216,6 @@ class Run {
 
   suspicionsAt(time) {
     return this.suspicions.filter(({ start, end }) => start <= time && time < end);
-  }
-
-  /** The class that a detector thought most probable, undefined before it thought anything. */
-  classAt(detector, observer, target, time) {
-    const verdicts = this.verdicts[detector][`${observer}>${target}`];
-    const i = verdicts ? lastAt(verdicts.time, time) : -1;
-    if (i < 0) {
-      return undefined;
-    }
-    const percents = verdicts.percent.slice(i * CLASSES.length, (i + 1) * CLASSES.length);
-    return CLASSES[percents.indexOf(d3.max(percents))].name;
   }
 
   /** The first part of a suspicion in which it was wrong, undefined of none. */

@@ -21,17 +21,15 @@ function suspectedBy(run, name, fault, notice) {
   return text && notice.first_s !== null && isMistake ? `${text}, by mistake` : text;
 }
 
-/** When most observers reported the right class, or the class that most reported instead. */
-function namedBy(run, name, fault, notice) {
-  const text = noticed(notice);
-  if (!notice || notice.first_s !== null || fault.server === 0) {
-    return text;
+/** The class that observers reported longest, and how soon if it was the right one. */
+function namedBy(notice) {
+  if (!notice?.reported) {
+    return noticed(notice); // older summaries have only the time
   }
-  const middle = (fault.start + (fault.end < 0 ? run.duration : fault.end)) / 2;
-  const said = run.servers.map((observer) => run.classAt(name, observer, fault.server, middle));
-  const wrong = CLASSES.map((each) => each.name).filter((each) => each !== "healthy");
-  const most = wrong.find((kind) => 2 * said.filter((each) => each === kind).length >= run.count);
-  return most ? `${text}, but "${most}"` : text;
+  if (notice.reported !== notice.class) {
+    return `${notice.reported} (wrong)`;
+  }
+  return `${notice.reported} ${notice.first_s === null ? "already before" : `after ${noticed(notice)}`}`;
 }
 
 /** Who led when a fault began, and who took over. */
@@ -88,7 +86,7 @@ function tellFaults(place, run, course) {
     "At",
     "For",
     ...run.detectors.map((name) => `Suspected by ${name} after`),
-    ...classifiers.map((name) => `Class reported by ${name} after`),
+    ...classifiers.map((name) => `Class reported by ${name}`),
     ...(run.protocol === "raft" ? ["Leader"] : []),
     ...(hasFailovers ? ["Failover: detection + election"] : []),
     "Clients waited, usually and at most",
@@ -100,7 +98,7 @@ function tellFaults(place, run, course) {
       `${(fault.start / SECOND).toFixed(2)} s`,
       fault.end < 0 ? "the rest" : inWords(fault.end - fault.start),
       ...run.detectors.map((name) => suspectedBy(run, name, fault, suspected[name])),
-      ...classifiers.map((name) => namedBy(run, name, fault, by ? by[name] : named)),
+      ...classifiers.map((name) => namedBy(by ? by[name] : named)),
       ...(run.protocol === "raft" ? [succession(run, fault)] : []),
       ...(hasFailovers ? [failoverOf(run.summary.faults[i] ?? {})] : []),
       felt(run, fault),

@@ -83,6 +83,12 @@ class Timeline {
         return `Class of server ${target}, by ${detector} on server ${observer}`;
       };
       rows.push({ title, height: 60, detector, draw: this.#drawVerdicts });
+      const threshold = run.summary.detectors[detector]?.anomaly_threshold;
+      if (threshold) {
+        const y = d3.scaleLog([threshold / 20, threshold * 50], [44, 2]).clamp(true);
+        const [name, draw] = [this.#nameThreshold, this.#drawAnomalies];
+        rows.push({ title: `Its anomaly score, by ${detector}`, height: 46, detector, threshold, y, name, draw });
+      }
     }
     if (run.operations.length > 0) {
       const height = 90;
@@ -356,6 +362,34 @@ class Timeline {
         y += height;
       });
     }
+  }
+
+  #nameThreshold(row) {
+    const { pen } = this;
+    pen.fillStyle = COLOUR.quiet;
+    pen.textAlign = "right";
+    pen.textBaseline = "middle";
+    const text = `threshold ${+row.threshold.toPrecision(2)}`;
+    pen.fillText(text, this.gutter - 6, row.top + row.y(row.threshold), this.gutter - 6);
+    pen.textAlign = "left";
+  }
+
+  /** On a logarithmic scale, as a bar from the threshold up or down. */
+  #drawAnomalies(row) {
+    const { pen, run } = this;
+    const verdicts = run.verdicts[row.detector][this.course.pairOf(run).join(">")];
+    const { anomalyTime: times = [], anomaly: scores } = verdicts ?? {};
+    const limit = row.y(row.threshold);
+    times.forEach((start, i) => {
+      const end = times[i + 1] ?? run.duration;
+      if (this.#isInView(start, end)) {
+        const [left, width] = this.#span(start, end);
+        pen.fillStyle = scores[i] > row.threshold ? COLOUR.fault : COLOUR.follower;
+        pen.fillRect(left, row.top + limit, width + 0.5, row.y(scores[i]) - limit);
+      }
+    });
+    pen.fillStyle = COLOUR.ink;
+    pen.fillRect(this.gutter, row.top + limit, this.width, 1);
   }
 
   /** Heights in the row of the times that clients waited. */

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: MIT
+#ifndef BATCH_SCORER_H
+#define BATCH_SCORER_H
+
+#include "window-scorer.h"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace ns3::neural
+{
+
+/** The raw features of all pairs of an observer and a peer at one tick. */
+struct FeatureBatch
+{
+    std::size_t peers{0};
+    std::size_t ticks{0};         //!< of the model's window
+    std::size_t features{0};      //!< in the order in which the model has named them
+    const float* values{nullptr}; //!< [peers, ticks, features], the oldest tick first
+
+    /** @return a feature of a peer at the latest tick */
+    float Latest(std::size_t peer, std::size_t feature) const
+    {
+        return values[((peer + 1) * ticks - 1) * features + feature];
+    }
+};
+
+/**
+ * Base class of a model of one's own, for NeuralFailureDetectorHelper::Install(). It gets one batch
+ * a tick, and its scores decide on suspicions and classes (examples/a-model-in-libtorch.cc).
+ */
+class BatchScorer : public WindowScorer
+{
+  public:
+    /**
+     * @param features names of the model's inputs, any of FeatureNames(Profile::VITALS)
+     * @param window ticks of each peer that a batch holds, 1 to 1000
+     * @throws std::invalid_argument naming a feature that does not exist, or the window
+     */
+    explicit BatchScorer(const std::vector<std::string>& features, std::size_t window = 1);
+
+    /**
+     * @return for each peer of the batch, the probabilities of the classes in the order of
+     *         FailureClass. Unless they sum to 1, the run ends with a std::runtime_error.
+     */
+    virtual std::vector<Scores> ScoreBatch(const FeatureBatch& batch) = 0;
+
+    bool CanPeek() const final;
+
+  private:
+    class Adapter;
+};
+
+} // namespace ns3::neural
+
+#endif /* BATCH_SCORER_H */

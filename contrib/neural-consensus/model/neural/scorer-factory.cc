@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: MIT
+#include "scorer-factory.h"
+
+#include "model-file.h"
+#include "neural-backend.h"
+#include "python-scorer.h"
+#include "shipped-file.h"
+#include "streaming-scorer.h"
+#include "window-scorer.h"
+
+#include <array>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <stdexcept>
+
+namespace ns3::neural
+{
+
+bool
+IsScript(const std::string& path)
+{
+    std::array<char, 4> first{};
+    std::ifstream(path, std::ios::binary).read(first.data(), first.size());
+    return first == std::array<char, 4>{'P', 'K', '\x03', '\x04'};
+}
+
+bool
+IsPython(const std::string& path)
+{
+    const std::filesystem::path extension = std::filesystem::path(path).extension();
+    return extension == ".py" || extension == ".PY";
+}
+
+bool
+IsModelFile(const std::string& path)
+{
+    return !IsPython(path) && !IsScript(path);
+}
+
+std::unique_ptr<PeerScorer>
+LoadScorer(const std::string& path, const std::string& device)
+{
+    if (device != "cpu" && device != "cuda")
+    {
+        throw std::invalid_argument("device is '" + device + "': expected cpu or cuda");
+    }
+    if (IsPython(path))
+    {
+        return StartPythonScorer(OwnOrShippedFile(path)); // which chooses its device itself
+    }
+    const bool isScript = IsScript(path);
+    StoredModel stored = isScript ? StoredModel() : ReadModelFile(path);
+    if (!isScript && stored.config.type == ModelType::LSTM_AUTOENCODER)
+    {
+        return std::make_unique<WindowScorer>(LoadBackend().Load(std::move(stored), path, device));
+    }
+    if (device != "cpu")
+    {
+        std::cerr << "The model " << path << " runs on the processor, not on " << device
+                  << ": only the type lstm-autoencoder uses a GPU" << std::endl;
+    }
+    if (isScript)
+    {
+        return LoadBackend().LoadScript(path);
+    }
+    try
+    {
+        return MakeStreamingScorer(std::move(stored));
+    }
+    catch (const std::invalid_argument& e)
+    {
+        throw std::runtime_error("model file " + path + ": malformed, " + e.what());
+    }
+}
+
+std::unique_ptr<PeerScorer>
+LoadLstm(const std::string& path, const std::string& device)
+{
+    if (!IsModelFile(path) || ReadModelFile(path).config.type != ModelType::LSTM_AUTOENCODER)
+    {
+        throw std::runtime_error(
+            "model file " + path +
+            ": expected the type lstm-autoencoder for lstm; another classifier "
+            "decides as neural:model=" +
+            path + ",threshold=0.5");
+    }
+    return LoadScorer(path, device);
+}
+
+std::optional<std::string>
+LstmFileIn(const std::string& text)
+{
+    const std::string prefix = "lstm:model=";
+    if (text.rfind(prefix, 0) == 0)
+    {
+        return text.substr(prefix.size());
+    }
+    std::error_code error; // a user's own file of that name is meant first
+    return text == "lstm" && !std::filesystem::is_regular_file(text, error)
+               ? std::optional(ShippedFile("models/lstm.ncm"))
+               : std::nullopt;
+}
+
+} // namespace ns3::neural

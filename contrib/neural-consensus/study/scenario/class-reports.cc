@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+#include "class-reports.h"
+
+#include <algorithm>
+#include <array>
+
+namespace ns3
+{
+
+ClassReports::ClassReports(const std::vector<ClassRecord>& changes)
+{
+    for (const ClassRecord& change : changes)
+    {
+        std::vector<Report>& reports = m_reports[{change.detector, change.pair}];
+        if (!reports.empty())
+        {
+            reports.back().end = std::min(reports.back().end, change.time);
+        }
+        if (change.failureClass != detection::FailureClass::HEALTHY)
+        {
+            reports.push_back({change.time, Time::Max(), change.failureClass});
+        }
+    }
+}
+
+std::vector<ClassReports::Report>
+ClassReports::During(const std::string& detector, ObserverPair pair, Time start, Time end) const
+{
+    const auto found = m_reports.find({detector, pair});
+    if (found == m_reports.end())
+    {
+        return {};
+    }
+    const std::vector<Report>& all = found->second;
+    const auto first = std::partition_point(all.begin(), all.end(), [&](const Report& report) {
+        return report.end <= start;
+    });
+    return {first, std::partition_point(first, all.end(), [&](const Report& report) {
+                return report.start < end;
+            })};
+}
+
+detection::FailureClass
+ClassReports::Longest(const std::string& detector,
+                      const std::vector<ObserverPair>& pairs,
+                      Time start,
+                      Time end) const
+{
+    std::array<Time, detection::CLASS_COUNT> times; // healthy comes first, and stays at 0
+    for (const ObserverPair& pair : pairs)
+    {
+        for (const Report& report : During(detector, pair, start, end))
+        {
+            times.at(static_cast<std::size_t>(report.failureClass)) +=
+                std::min(report.end, end) - std::max(report.start, start);
+        }
+    }
+    return static_cast<detection::FailureClass>(std::max_element(times.begin(), times.end()) -
+                                                times.begin());
+}
+
+} // namespace ns3

@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: MIT
+"""What neural and lstm show with their defaults."""
+
+import csv
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+import yaml
+
+from neural_consensus.sweep.figures import rows_of
+from workflow.models.card import header_of
+
+ROOT = Path(__file__).parents[2]
+PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+PARTITION = "--fault=partition@20s+10s:groups=1.2|3.4.5"
+
+
+class Runs(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.place = Path(folder.name)
+
+    def call(self, *options, **more):
+        return subprocess.run([PROGRAMS / "consensus-scenario", "--stack=direct", *options], cwd=self.place,
+                              capture_output=True, text=True, **more)
+
+    def simulate(self, *options, out="run"):
+        run = self.call(*options, f"--out={out}")
+        self.assertEqual(run.returncode, 0, run.stderr)
+        self.printed = " ".join(run.stdout.split())
+        return json.loads((self.place / out / "summary.json").read_text())
+
+    def rows(self, name):
+        with (self.place / name).open() as rows:
+            return list(csv.DictReader(rows))
+
+
+class Neural(Runs):
+    def test_it_tells_a_partition_from_a_crash(self):
+        named = self.simulate("--detector=neural", "--duration=31s", PARTITION)["faults"][0]["named"]
+        self.assertEqual((named["reported"], named["noticed"], named["observers"]), ("partitioned", 12, 12))
+
+    def test_a_wrong_class_is_printed(self):
+        self.simulate("--detector=neural", "--profile=core", "--duration=31s", PARTITION)
+        self.assertIn("crashed (wrong)", self.printed)
+
+    def test_a_proven_liar_that_crashes_or_is_cut_off_is_reported_as_such(self):
+        summary = self.simulate("--detector=neural", "--fault=byzantine-lying@5s:node=2", "--duration=55s",
+                                "--fault=host-crash@20s+8s:node=2", "--fault=partition@45s:groups=1.2|3.4.5")
+        self.assertLess(summary["proofs"]["2"]["first_s"], 20)
+        classes = {float(row["time_s"]): row["class"] for row in self.rows("run/verdicts.csv")
+                   if (row["observer"], row["target"]) == ("3", "2")}
+        self.assertEqual([classes[time] for time in (19, 25, 44, 50)],
+                         ["byzantine", "crashed", "byzantine", "partitioned"])
+
+    def test_observations_keep_16_features_also_when_a_summary_is_repeated(self):
+        first = self.simulate("--detector=neural", "--observations", "--duration=5s")
+        again = self.simulate("--config=run/summary.json", out="again")
+        self.assertEqual(list(first["models"]), ["models/vitals.ncm"])
+        self.assertEqual(again["models"], first["models"])
+        self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + 16)
+        self.assertEqual(self.rows("again/observations.csv"), self.rows("run/observations.csv"))
+
+    def test_terminal_summary_and_sweeps_have_the_same_totals(self):
+        summary = self.simulate("--detector=neural,fixed-timeout:timeout=5s", "--duration=31s", PARTITION,
+                                "--fault=host-crash@10s+3s")
+        for name, row, detected, classes in zip(summary["detectors"], rows_of(self.place / "run"), (1, 2),
+                                                ("-", "2 of 2")):
+            own = summary["detectors"][name]
+            median, share = own["median_detection_s"], None if classes == "-" else 1
+            self.assertIn(f"{name} {detected} of 2 {median:.3f} {own['mistakes']} {classes}", self.printed)
+            self.assertTrue(row["detector"].startswith(name))
+            self.assertEqual((row["faults_detected"], row["classes_right"]), (detected / 2, share))
+
+    def test_it_works_without_libtorch_and_lstm_says_how_to_get_that(self):
+        shutil.copytree(PROGRAMS.parent / "share", self.place / "share", symlinks=True)
+        (self.place / "lib").mkdir()
+        for library in (PROGRAMS.parent / "lib").glob("libneural-consensus.so*"):
+            shutil.copy(library, self.place / "lib")
+        bare = {**os.environ, "LD_LIBRARY_PATH": str(self.place / "lib")}
+        self.assertEqual(self.call("--detector=neural", "--duration=3s", env=bare).returncode, 0)
+        refused = self.call("--detector=lstm", env=bare)
+        self.assertEqual((refused.returncode, refused.stderr.count("\n")), (2, 1))
+        self.assertIn("LibTorch, which this build lacks: scripts/build.sh programs", refused.stderr)
+
+
+@unittest.skipUnless(list(PROGRAMS.parent.glob("lib/libneural-consensus-torch.so")), "built without LibTorch")
+class Lstm(Runs):
+    def test_it_has_the_sizes_of_the_plan(self):
+        plan = yaml.safe_load((ROOT / "configs/default.yaml").read_text())["neural_detector"]
+        header = header_of((ROOT / "models/lstm.ncm").read_bytes())
+        self.assertEqual((header["type"], len(header["features"])), ("lstm-autoencoder", 16))
+        sizes = [header["config"][key] for key in ("window", "hidden", "latent", "layers", "classifier")]
+        self.assertEqual(sizes, [plan["window_size"], *plan["encoder"].values(),
+                                 plan["classifier"]["hidden_sizes"]])
+
+    def test_its_own_outputs_decide_and_a_crash_is_an_anomaly(self):
+        summary = self.simulate("--detector=lstm,neural", "--duration=20s",
+                                "--fault=host-crash@10s+5s:node=3")
+        lstm, crash = summary["detectors"]["lstm"], summary["faults"][0]
+        self.assertEqual(lstm["decided_by"], "the classifier of models/lstm.ncm (lstm-autoencoder)")
+        self.assertEqual((crash["suspected"]["lstm"]["noticed"], crash["named_by"]["lstm"]["reported"]),
+                         (4, "crashed"))
+        levels = [float(row["level"]) for row in self.rows("run/suspicions.csv")
+                  if (row["detector"], row["suspected"]) == ("lstm", "1")]
+        self.assertTrue(all(0.5 <= level < 1 for level in levels), "probabilities, and no timeout's 1")
+        above = {float(row["time_s"]): float(row["anomaly"]) > lstm["anomaly_threshold"]
+                 for row in self.rows("run/verdicts.csv")
+                 if (row["detector"], row["observer"], row["target"]) == ("lstm", "1", "3")}
+        self.assertEqual([above[time] for time in (9, 12, 14, 19)], [False, True, True, False])
+
+    def test_it_starts_elections(self):
+        crash = ("--duration=15s", "--election-timeout=3s", "--fault=host-crash@10s:node=leader")
+        self.assertLess(self.simulate("--act-on=lstm", *crash)["faults"][0]["detection_s"], 2)
+
+    def test_it_takes_another_lstm_and_nothing_else(self):
+        shutil.copy(ROOT / "models/lstm.ncm", self.place / "mine.ncm")
+        summary = self.simulate("--detector=lstm:model=mine.ncm", "--duration=3s")
+        self.assertIn("classifier of mine.ncm", summary["detectors"]["lstm"]["decided_by"])
+        for text, cause in {"lstm:model=models/core.ncm": "expected the type lstm-autoencoder",
+                            "lstm:mistakes=3": "its classifier decides",
+                            "neural:model=lstm": "the detector lstm"}.items():
+            refused = self.call(f"--detector={text}")
+            self.assertEqual((refused.returncode, refused.stderr.count("\n")), (2, 1), text)
+            self.assertIn(cause, refused.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
