@@ -40,7 +40,7 @@ declare -A may=(
   [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
   [study/real]="ns3 model/neural model/host model/net topology"
   [study/report]="model/codec model/neural study/files study/options"
-  [study/scenario]="ns3 model/codec model/detection model/neural model/raft model/tendermint model/host model/net
+  [study/scenario]="ns3 model/codec model/detection model/forecast model/neural model/raft model/tendermint model/host model/net
                     model/stalls model/server model/watch model/leadership model/faults topology helper study/files study/options study/real study/report study/truth"
   [study/programs]="ns3 study/options study/real study/replay study/report study/scenario"
 )

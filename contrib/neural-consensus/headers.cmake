@@ -93,6 +93,7 @@ set(nc_headers
   model/detection/signed-entry.h
   model/detection/suspect-set.h
   model/detection/suspicion-gossip.h
+  model/detection/suspicion-reason.h
   model/detection/suspicion-source.h
   model/detection/swim-awareness.h
   model/detection/swim-broadcasts.h
@@ -133,4 +134,5 @@ set(nc_headers
   model/store/store-command.h
   study/programs/consensus-programs.h
   study/scenario/consensus-results-helper.h
+  study/scenario/simulate-warm-up.h
 )

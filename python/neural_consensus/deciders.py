@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Says under a table or a picture which network decides on the suspicions of each neural detector."""
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -19,8 +20,12 @@ def sentence_of(deciders: Mapping[str, str]) -> str:
 def note_of_runs(summaries: Iterable[Mapping[str, Any]]) -> str:
     """The same from the summary.json of runs. One name may stand for several detectors."""
     found: dict[str, dict[str, None]] = {}
+    deadlines: Counter[str] = Counter()
     for summary in summaries:
         for name, figures in (summary.get("detectors") or {}).items():
             if "decided_by" in figures:
                 found.setdefault(name, {})[figures["decided_by"]] = None
-    return sentence_of({name: " or ".join(deciders) for name, deciders in found.items()})
+                deadlines.update(figures.get("deadlines_by", {}))
+    sentence = sentence_of({name: " or ".join(deciders) for name, deciders in found.items()})
+    by_rules = round(100 * (1 - deadlines["forecast"] / sum(deadlines.values()))) if deadlines else 0
+    return f"{sentence} But rules set {by_rules} % of the deadlines." if by_rules else sentence

@@ -46,7 +46,8 @@ history = files.get("history")
 servers = int(summary["options"]["nodes"])
 detectors = list(summary["detectors"])
 tracks = ["fault", "leader"] + detectors + ([] if verdicts is None else ["class"])
-end = seconds(summary["options"]["duration"]) if verdicts is None else float(verdicts.time_s.max())
+begin = seconds(summary["options"].get("warm-up", "0s"))
+end = begin + seconds(summary["options"]["duration"]) if verdicts is None else float(verdicts.time_s.max())
 
 
 def fault_class(kind):
@@ -91,7 +92,7 @@ def plot_answers(axes):
     """Answers to clients per second, reads on top of writes."""
     answers = pd.DataFrame(json.loads(line) for line in Path(history).read_text().splitlines())
     width = 0.5
-    bins = np.arange(0, end + width, width)
+    bins = np.arange(begin, end + width, width)
     below = np.zeros(len(bins) - 1)
     for kind, colour, name in OPERATIONS:
         count, _ = np.histogram(answers.ret[(answers.op == kind) & (answers.ret >= 0)], bins)
@@ -112,7 +113,7 @@ figure, panels = plt.subplots(
     squeeze=False,
     height_ratios=[len(tracks)] * servers + ([2.5] if history else []),
 )
-times = np.arange(0, end, 0.05)
+times = np.arange(begin, end, 0.05)
 for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     level = {track: len(tracks) - 1 - i for i, track in enumerate(tracks)}
     labelled = {}
@@ -122,7 +123,7 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
             colour = CLASS_COLOURS[fault_class(row.kind)]
             axes.barh(level["fault"], until - row.start_s, left=row.start_s, color=colour, height=0.8)
             axes.axvspan(row.start_s, until, color=colour, alpha=0.10, linewidth=0)
-            if row.start_s - labelled.get(row.kind, -end) > 0.05 * end:  # else over the last one
+            if row.start_s - labelled.get(row.kind, -end) > 0.05 * (end - begin):  # else over the last one
                 axes.text(row.start_s, level["fault"] + 0.5, row.kind, fontsize=6, va="bottom")
                 labelled[row.kind] = row.start_s
     for start, until in leader_spans(server):
@@ -144,7 +145,7 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     axes.set_ylim(-0.6, len(tracks) + 0.1)
     axes.set_ylabel(f"server {server}")
     axes.tick_params(axis="y", length=0)
-panels[-1, 0].set_xlim(0, end)
+panels[-1, 0].set_xlim(begin, end)
 panels[-1, 0].set_xlabel("simulated time (s)")
 shown = CLASSES
 title = "faults, leaders and suspicions"

@@ -21,14 +21,16 @@ PARTITION = "--fault=partition@20s+10s:groups=1.2|3.4.5"
 
 
 class Runs(unittest.TestCase):
+    stack = "direct"
+
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.place = Path(folder.name)
 
     def call(self, *options, **more):
-        return subprocess.run([PROGRAMS / "consensus-scenario", "--stack=direct", *options], cwd=self.place,
-                              capture_output=True, text=True, **more)
+        return subprocess.run([PROGRAMS / "consensus-scenario", f"--stack={self.stack}", *options],
+                              cwd=self.place, capture_output=True, text=True, **more)
 
     def simulate(self, *options, out="run"):
         run = self.call(*options, f"--out={out}")

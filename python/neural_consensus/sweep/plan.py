@@ -275,6 +275,9 @@ def check_times(sweep: Sweep, shipped: Sequence[Path]) -> None:
 def without_times(chosen: dict[str, Value], shipped: Sequence[Path]) -> list[str]:
     """The arguments for a run that ends at once. A late load stays late, which real servers refuse."""
     kept = [each for each in arguments(chosen) if not each.startswith(("--duration=", "--load-start="))]
+    warm_up = in_force("warm-up", chosen, shipped)
+    if warm_up and seconds_of(warm_up):
+        kept = [*(each for each in kept if not each.startswith("--warm-up=")), "--warm-up=1ns"]
     start = in_force("load-start", chosen, shipped)
     return [*kept, f"--load-start={'1ns' if seconds_of(start) else '0s'}"] if start else kept
 

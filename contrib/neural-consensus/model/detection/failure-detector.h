@@ -3,6 +3,7 @@
 
 #include "peer-arrival.h"
 #include "signed-entry.h"
+#include "suspicion-reason.h"
 
 #include <cstdint>
 #include <functional>
@@ -62,6 +63,12 @@ class FailureDetector
      *         past; nothing if that will never happen (before warm-up, say)
      */
     virtual std::optional<Nanos> Deadline() const = 0;
+
+    /** @return what has set Deadline(), where that can be one of several things */
+    virtual Reason DeadlineReason() const
+    {
+        return Reason::NONE;
+    }
 };
 
 /** Parameters by key, as written in NAME:key=value,... (doc/options.md). */

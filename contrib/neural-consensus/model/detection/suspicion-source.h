@@ -2,6 +2,7 @@
 #define SUSPICION_SOURCE_H
 
 #include "failure-class.h"
+#include "suspicion-reason.h"
 
 #include <chrono>
 #include <cstdint>
@@ -29,6 +30,7 @@ struct Opinion
     bool overdue{false};
     //! A round trip with a write in this cluster, if candidates should hurry; otherwise 0
     std::chrono::nanoseconds round{};
+    Reason reason{Reason::NONE}; //!< why a neural detector has begun to suspect
 };
 
 /**

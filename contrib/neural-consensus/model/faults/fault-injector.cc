@@ -3,6 +3,7 @@
 #include "active-fault.h"
 #include "fault-kind.h"
 #include "model/host/nanos.h"
+#include "model/host/warm-up-end.h"
 
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"
@@ -234,10 +235,20 @@ FaultInjector::Schedule(std::size_t index, Time startJitter)
     {
         start += Time(static_cast<int64_t>(jitter));
     }
-    fault.next = Simulator::Schedule(std::max(start - Simulator::Now(), Time(0)),
-                                     &FaultInjector::Begin,
-                                     this,
-                                     index);
+    // A warm-up is known only when the simulation runs.
+    fault.next =
+        Simulator::Schedule(std::max(start - Simulator::Now(), Time(0)), [this, index, start] {
+            const Time left = WarmUpEnd() + start - Simulator::Now();
+            if (left.IsStrictlyPositive())
+            {
+                m_planned[index]->next =
+                    Simulator::Schedule(left, &FaultInjector::Begin, this, index);
+            }
+            else
+            {
+                Begin(index);
+            }
+        });
 }
 
 const FaultLog&

@@ -10,9 +10,8 @@ namespace ns3::forecast
 namespace
 {
 
-/** A path is young until the target allows half a mistake, but for ten minutes at most. */
+/** A path is young until the target allows half a mistake, but for LONGEST_YOUTH at most. */
 constexpr double MISTAKES_IN_YOUTH = 0.5;
-constexpr std::chrono::duration<double> LONGEST_YOUTH = std::chrono::minutes(10);
 
 /** The next silence may be this much longer than the longest one so far. */
 constexpr float SILENCE_MARGIN = 1.5F;

@@ -9,6 +9,9 @@
 namespace ns3::forecast
 {
 
+/** After this time, an observer has learned enough of a path. */
+constexpr std::chrono::minutes LONGEST_YOUTH{10};
+
 /**
  * Bounds the waits of one observer in its first minutes. A path that was watched for a minute says
  * little about silences that come three times an hour, so the forecast alone is wrong too often.

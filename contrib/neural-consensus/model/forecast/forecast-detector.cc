@@ -11,6 +11,8 @@ namespace ns3::forecast
 namespace
 {
 
+using detection::Reason;
+
 /** How long a peer is waited for while nothing is known of its path. */
 constexpr int BLIND_PERIODS = 20;
 
@@ -34,7 +36,7 @@ ForecastDetector::ForecastDetector(std::shared_ptr<Forecaster> forecaster,
 void
 ForecastDetector::Start(Nanos now)
 {
-    Await(now, now + BLIND_PERIODS * m_period);
+    Await(now, {{BLIND_PERIODS * m_period, Reason::CAREFUL_START}});
 }
 
 void
@@ -71,16 +73,24 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
         Start(arrival.arrived);
         return;
     }
-    Nanos wait = path.UntilDue() + Span(m_waits.chosen);
+    // The heartbeat has already waited for the observer.
+    const auto left = [&](Nanos wait, Reason reason) {
+        return Wait{std::max(wait - arrival.waited, m_period / 100), reason};
+    };
+    WaitClaims claims{left(path.UntilDue() + Span(m_waits.chosen), Reason::FORECAST)};
     // With a fixed cost the forecast alone decides, so that studies can measure it.
     if (!m_promise->IsFixed())
     {
         const CarefulStart& start = m_shared->start;
-        const float limit = start.LongestWait(path).value_or(LEAST_LIMIT);
-        wait = std::min(wait, Span(std::max(limit, LIMIT_FACTOR * path.LongestSilence())));
-        wait = std::max(wait, Span(start.ShortestWait(delivered.arrived, path)));
+        const std::optional<float> young = start.LongestWait(path);
+        const float limit =
+            std::max(young.value_or(LEAST_LIMIT), LIMIT_FACTOR * path.LongestSilence());
+        claims.longest =
+            left(Span(limit), young == limit ? Reason::CAREFUL_START : Reason::LONGEST_WAIT);
+        claims.shortest =
+            left(Span(start.ShortestWait(delivered.arrived, path)), Reason::CAREFUL_START);
     }
-    Await(arrival.arrived, arrival.arrived + std::max(wait - arrival.waited, m_period / 100));
+    Await(arrival.arrived, claims);
 }
 
 Nanos
@@ -99,30 +109,37 @@ ForecastDetector::OnRefuted(bool agreed)
 }
 
 void
-ForecastDetector::Await(Nanos heard, Nanos deadline)
+ForecastDetector::Await(Nanos heard, WaitClaims claims)
 {
+    claims.timeout = m_longest;
     m_heard = heard;
-    m_deadline = m_longest ? std::min(deadline, heard + *m_longest) : deadline;
+    m_wait = ChooseWait(claims);
 }
 
 double
 ForecastDetector::Level(Nanos now) const
 {
     return m_heard ? static_cast<double>((now - *m_heard).count()) /
-                         static_cast<double>((m_deadline - *m_heard).count())
+                         static_cast<double>(m_wait.length.count())
                    : 0;
 }
 
 bool
 ForecastDetector::Suspects(Nanos now) const
 {
-    return m_heard && now >= m_deadline;
+    return m_heard && now >= *m_heard + m_wait.length;
 }
 
 std::optional<Nanos>
 ForecastDetector::Deadline() const
 {
-    return m_heard ? std::optional<Nanos>(m_deadline) : std::nullopt;
+    return m_heard ? std::optional<Nanos>(*m_heard + m_wait.length) : std::nullopt;
+}
+
+Reason
+ForecastDetector::DeadlineReason() const
+{
+    return m_wait.reason;
 }
 
 } // namespace ns3::forecast

@@ -6,6 +6,7 @@
 #include "forecaster.h"
 #include "observer-record.h"
 #include "promise.h"
+#include "wait-choice.h"
 
 #include "ns3/failure-detector.h"
 #include "ns3/heartbeat-order.h"
@@ -66,10 +67,11 @@ class ForecastDetector : public detection::FailureDetector
     double Level(Nanos now) const override;
     bool Suspects(Nanos now) const override;
     std::optional<Nanos> Deadline() const override;
+    detection::Reason DeadlineReason() const override;
 
   private:
     Nanos Span(double periods) const;
-    void Await(Nanos heard, Nanos deadline);
+    void Await(Nanos heard, WaitClaims claims);
 
     std::shared_ptr<Forecaster> m_forecaster;
     std::shared_ptr<SharedForecast> m_shared;
@@ -80,7 +82,7 @@ class ForecastDetector : public detection::FailureDetector
     Waits m_waits;                //!< for the next heartbeat
     bool m_failed{false};         //!< whether it came after a failure of the peer
     std::optional<Nanos> m_heard; //!< the last heartbeat, or the start
-    Nanos m_deadline{};           //!< of the next one
+    Wait m_wait;                  //!< from then on
 };
 
 } // namespace ns3::forecast

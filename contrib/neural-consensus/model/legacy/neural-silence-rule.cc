@@ -72,7 +72,7 @@ NeuralFailureDetector::SilenceRule::OnRow(std::size_t index)
     {
         // Others have heard the peer since.
         watch.silent = false;
-        m_detector.Decide(m_detector.m_targets[index], false, 0);
+        m_detector.Trust(m_detector.m_targets[index]);
         CheckSilence(index);
     }
 }
@@ -91,7 +91,7 @@ NeuralFailureDetector::SilenceRule::OnArrival(std::size_t index,
     }
     if (Target& target = m_detector.m_targets[index]; target.suspected)
     {
-        m_detector.Decide(target, false, 0);
+        m_detector.Trust(target);
     }
 }
 

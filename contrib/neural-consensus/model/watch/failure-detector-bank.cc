@@ -234,6 +234,12 @@ FailureDetectorBank::HearSuspicions(const detection::PeerArrival& heartbeat,
     }
 }
 
+detection::Reason
+FailureDetectorBank::DeadlineReason(uint32_t target) const
+{
+    return m_watches.at(FirstWatchOf(target)).detector->DeadlineReason();
+}
+
 const detection::DetectorSpec&
 FailureDetectorBank::GetSpec(std::size_t index) const
 {

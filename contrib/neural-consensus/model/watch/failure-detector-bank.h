@@ -97,6 +97,9 @@ class FailureDetectorBank : public Object
     /** @return the detectors, in the order of AddDetector(); they live as long as the bank */
     std::vector<detection::SuspicionSource*> GetSources() const;
 
+    /** @return what has set the deadline of the first detector for a watched peer, while up */
+    detection::Reason DeadlineReason(uint32_t target) const;
+
     /** @return what the detector at this index of GetSources() is */
     const detection::DetectorSpec& GetSpec(std::size_t index) const;
 

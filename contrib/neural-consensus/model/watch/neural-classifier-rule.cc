@@ -66,13 +66,13 @@ NeuralFailureDetector::ClassifierRule::OnArrival(std::size_t index,
         const auto silence = now - std::exchange(watch.lastArrival, now);
         if (silence >= 2 * ToNanos(m_detector.m_observer->GetHeartbeatInterval()))
         {
-            m_detector.Decide(target, false, 0);
+            m_detector.Trust(target);
         }
         return;
     }
     if (target.suspected && !LookAt(index))
     {
-        m_detector.Decide(target, false, 0);
+        m_detector.Trust(target);
     }
     if (watch.overdue.IsExpired())
     {
@@ -97,9 +97,13 @@ NeuralFailureDetector::ClassifierRule::OnScores(std::size_t index,
     {
         return;
     }
-    const bool suspects = Suspects(index, level);
-    m_detector.Decide(target, suspects, level);
-    if (!suspects && m_detector.m_service->CanPeek() && m_watches[index].overdue.IsExpired())
+    if (Suspects(index, level))
+    {
+        m_detector.Suspect(target, detection::Reason::CLASSIFIER, level);
+        return;
+    }
+    m_detector.Trust(target, level);
+    if (m_detector.m_service->CanPeek() && m_watches[index].overdue.IsExpired())
     {
         CheckOverdue(index);
     }
@@ -194,7 +198,10 @@ NeuralFailureDetector::ClassifierRule::CheckSilence(std::size_t index)
     if (wait.IsZero())
     {
         watch.silent = true;
-        m_detector.Decide(m_detector.m_targets[index], true, 1);
+        m_detector.Suspect(m_detector.m_targets[index],
+                           m_detector.m_hardTimeout.IsZero() ? detection::Reason::LONGEST_WAIT
+                                                             : detection::Reason::TIMEOUT,
+                           1);
         return;
     }
     watch.hard.Cancel();

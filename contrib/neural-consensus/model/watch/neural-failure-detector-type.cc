@@ -107,6 +107,10 @@ NeuralFailureDetector::GetTypeId()
                 "The anomaly score of a peer rose over the model's threshold, or fell back",
                 MakeTraceSourceAccessor(&NeuralFailureDetector::m_anomalyTrace),
                 "ns3::NeuralFailureDetector::AnomalyCallback")
+            .AddTraceSource("Deadline",
+                            "The deadline of a peer's next heartbeat was set, for a reason",
+                            MakeTraceSourceAccessor(&NeuralFailureDetector::m_deadlineTrace),
+                            "ns3::NeuralFailureDetector::DeadlineCallback")
             .AddTraceSource("Verdict",
                             "A tick was judged",
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_verdictTrace),

@@ -89,6 +89,7 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
         return {};
     }
     detection::Opinion opinion{target->suspected, target->level, std::nullopt, target->since};
+    opinion.reason = target->reason;
     if (m_classes && target->verdict)
     {
         opinion.failureClass = target->verdict->failureClass;
@@ -145,7 +146,7 @@ NeuralFailureDetector::OnLiveness(bool up)
         for (Target& target : m_targets)
         {
             target.arrivals = 0;
-            Decide(target, false, 0);
+            Trust(target);
         }
     }
     if (up && !m_rule)
@@ -228,6 +229,20 @@ NeuralFailureDetector::Submit(const Target& target, bool provisional, const std:
 }
 
 void
+NeuralFailureDetector::Suspect(Target& target, detection::Reason reason, double level)
+{
+    target.reason = target.suspected ? target.reason : reason;
+    Decide(target, true, level);
+}
+
+void
+NeuralFailureDetector::Trust(Target& target, double level)
+{
+    target.reason = detection::Reason::NONE;
+    Decide(target, false, level);
+}
+
+void
 NeuralFailureDetector::Decide(Target& target, bool suspected, double level)
 {
     target.level = level;
@@ -239,7 +254,9 @@ NeuralFailureDetector::Decide(Target& target, bool suspected, double level)
         const uint32_t self = m_observer->GetObserver();
         NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " " << Label() << " at server "
                                << self << (suspected ? " suspects" : " trusts") << " server "
-                               << target.host << " at level " << level);
+                               << target.host << " at level " << level
+                               << (suspected ? ", by the " : "")
+                               << (suspected ? detection::ReasonName(target.reason) : ""));
         m_suspicionTrace.now(now, self, target.host, Label(), suspected, level);
         m_suspicionTrace.before(now, self, target.host, suspected, level);
         Announce(target.host, OpinionOf(target.host));

@@ -75,7 +75,7 @@ struct NeuralVerdict
  *
  * Attributes: Classes, AnomalyScores, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold,
  * SuspectClasses, HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost.
- * Traces: Verdict, Suspicion, Anomaly, Unfamiliar.
+ * Traces: Verdict, Suspicion, Deadline, Anomaly, Unfamiliar.
  */
 class NeuralFailureDetector : public Object,
                               public detection::SuspicionSource,
@@ -141,6 +141,13 @@ class NeuralFailureDetector : public Object,
      */
     typedef void (*AnomalyCallback)(const NeuralVerdict& verdict, bool isAbove);
 
+    /**
+     * A heartbeat has arrived, and the deadline of the next one is set. Only with a forecast.
+     * @param target the peer
+     * @param reason what has set the deadline
+     */
+    typedef void (*DeadlineCallback)(uint32_t target, detection::Reason reason);
+
     /** A tick was judged; comes InferenceDelay after `verdict.time`. */
     typedef void (*VerdictCallback)(const NeuralVerdict& verdict);
 
@@ -181,6 +188,7 @@ class NeuralFailureDetector : public Object,
     {
         uint32_t host{0};                     //!< its id
         bool suspected{false};                //!< by the rule
+        detection::Reason reason{};           //!< for which that began
         double level{0};                      //!< last level of the network
         std::chrono::nanoseconds since{};     //!< own clock when `suspected` last changed
         uint64_t arrivals{0};                 //!< messages in this life
@@ -199,6 +207,8 @@ class NeuralFailureDetector : public Object,
     std::unique_ptr<Rule> MakeSilenceRule();
     void OnScores(const Request& request, const neural::Scores& scores) override;
     void Submit(const Target& target, bool provisional, const std::vector<float>& row);
+    void Suspect(Target& target, detection::Reason reason, double level);
+    void Trust(Target& target, double level = 0);
     void Decide(Target& target, bool suspected, double level);
     std::size_t IndexOf(uint32_t host) const;
     const Target* Find(uint32_t host) const;
@@ -235,9 +245,10 @@ class NeuralFailureDetector : public Object,
     uint32_t m_firstPeer{0};      //!< number of the first one, for m_service
     uint64_t m_life{0};           //!< work of earlier lives is void
     bool m_up{false};             //!< whether the process runs
-    TracedCallback<const NeuralVerdict&> m_verdictTrace;       //!< Verdict
-    TracedCallback<const NeuralVerdict&, bool> m_anomalyTrace; //!< Anomaly
-    TracedCallback<uint32_t> m_unfamiliarTrace;                //!< Unfamiliar
+    TracedCallback<const NeuralVerdict&> m_verdictTrace;         //!< Verdict
+    TracedCallback<const NeuralVerdict&, bool> m_anomalyTrace;   //!< Anomaly
+    TracedCallback<uint32_t, detection::Reason> m_deadlineTrace; //!< Deadline
+    TracedCallback<uint32_t> m_unfamiliarTrace;                  //!< Unfamiliar
     //! Suspicion; also takes callbacks without the detector's name
     DualTrace<void(Time, uint32_t, uint32_t, const std::string&, bool, double),
               void(Time, uint32_t, uint32_t, bool, double)>

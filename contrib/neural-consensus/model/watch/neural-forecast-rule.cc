@@ -95,6 +95,10 @@ NeuralFailureDetector::ForecastRule::OnArrival(std::size_t /* index */,
                                                const detection::PeerArrival& arrival)
 {
     m_bank->OnArrival(arrival);
+    if (arrival.kind == detection::PeerArrival::Kind::HEARTBEAT)
+    {
+        m_detector.m_deadlineTrace(arrival.peer, m_bank->DeadlineReason(arrival.peer));
+    }
 }
 
 void
@@ -103,10 +107,19 @@ NeuralFailureDetector::ForecastRule::Revise(uint32_t host)
     const bool suspected = std::any_of(m_sources.begin(), m_sources.end(), [host](auto* source) {
         return source->OpinionOf(host).suspected;
     });
-    const double silence = m_sources.front()->OpinionOf(host).level;
-    m_detector.Decide(m_detector.m_targets[m_detector.IndexOf(host)],
-                      suspected,
-                      suspected ? 1 : std::min(silence, 1.0));
+    const detection::Opinion own = m_sources.front()->OpinionOf(host);
+    Target& target = m_detector.m_targets[m_detector.IndexOf(host)];
+    if (suspected)
+    {
+        m_detector.Suspect(target,
+                           own.suspected ? m_bank->DeadlineReason(host)
+                                         : detection::Reason::OTHER_OBSERVERS,
+                           1);
+    }
+    else
+    {
+        m_detector.Trust(target, std::min(own.level, 1.0));
+    }
 }
 
 } // namespace ns3

@@ -136,6 +136,12 @@ NeuralObserver::HasFeatures() const
 }
 
 void
+NeuralObserver::SkipTicksUntil(Time time)
+{
+    m_skipUntil = time;
+}
+
+void
 NeuralObserver::SetLatenessSource(std::function<double()> source)
 {
     m_lateness = std::move(source);
@@ -402,9 +408,10 @@ void
 NeuralObserver::ScheduleTick()
 {
     const int64_t interval = m_tickInterval.GetNanoSeconds();
-    const int64_t now = Simulator::Now().GetNanoSeconds();
-    m_tick =
-        Simulator::Schedule(NanoSeconds(interval - now % interval), &NeuralObserver::Tick, this);
+    const int64_t from = Max(Simulator::Now(), m_skipUntil).GetNanoSeconds();
+    m_tick = Simulator::Schedule(NanoSeconds(from + interval - from % interval) - Simulator::Now(),
+                                 &NeuralObserver::Tick,
+                                 this);
 }
 
 void

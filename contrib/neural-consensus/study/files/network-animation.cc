@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "network-animation.h"
 
+#include "model/host/warm-up-end.h"
 #include "model/net/host-id.h"
 #include "row-writer.h"
 
@@ -124,7 +125,10 @@ NetworkAnimation::OnSent(NetworkAnimation* self,
                          Ptr<const Packet> /* packet */,
                          uint32_t /* interface */)
 {
-    self->m_underWay[KeyOf(header)] = {host, Simulator::Now()};
+    if (Simulator::Now() >= WarmUpEnd())
+    {
+        self->m_underWay[KeyOf(header)] = {host, Simulator::Now()};
+    }
 }
 
 void
@@ -208,8 +212,8 @@ NetworkAnimation::Show(uint32_t id)
         return;
     }
     server.shown = text + colour;
-    const std::string when =
-        "\" t=\"" + FormatFileTime(Simulator::Now()) + "\" id=\"" + std::to_string(id) + "\" ";
+    const std::string when = "\" t=\"" + FormatFileTime(Max(Simulator::Now(), WarmUpEnd())) +
+                             "\" id=\"" + std::to_string(id) + "\" ";
     m_file.Stream() << "<nu p=\"d" << when << "descr=\"" << text << "\" />\n"
                     << "<nu p=\"c" << when << colour << " />\n";
 }

@@ -1,5 +1,6 @@
 #include "raft-trace.h"
 
+#include "model/host/warm-up-end.h"
 #include "raft-trace-text.h"
 #include "row-writer.h"
 
@@ -43,6 +44,10 @@ RaftTrace::Watch(Ptr<RaftApplication> server)
 void
 RaftTrace::WriteLine(uint32_t id, const Server& server, const char* name, const std::string& more)
 {
+    if (Simulator::Now() < WarmUpEnd())
+    {
+        return;
+    }
     m_file.Stream() << "{\"t\":" << FormatFileTime(Simulator::Now()) << ",\"seq\":" << ++m_sequence
                     << ",\"nid\":" << Quoted(id) << ",\"name\":\"" << name << '"'
                     << Field("term", server.hardState.term)

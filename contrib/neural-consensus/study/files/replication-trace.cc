@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "replication-trace.h"
 
+#include "model/host/warm-up-end.h"
 #include "row-writer.h"
 
 #include "ns3/simulator.h"
@@ -116,7 +117,8 @@ ReplicationTrace::Commit() const
     for (const Copy& copy : m_copies)
     {
         const auto request = m_requests.find({copy.client, copy.request});
-        if (request != m_requests.end()) // others only open a session
+        // Others only open a session.
+        if (request != m_requests.end() && request->second >= WarmUpEnd())
         {
             rows.emplace_back(request->second, &copy);
         }

@@ -3,6 +3,7 @@
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
 #include "model/host/nanos.h"
+#include "model/host/warm-up-end.h"
 
 #include "ns3/fault-spec.h"
 
@@ -54,6 +55,10 @@ RowWriter::RowWriter(const std::string& path, const std::string& header)
 void
 RowWriter::Add(Time time, uint32_t observer, uint32_t target, const std::string& rest)
 {
+    if (time < WarmUpEnd())
+    {
+        return;
+    }
     if (time != m_time)
     {
         Flush();

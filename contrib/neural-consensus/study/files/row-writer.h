@@ -28,7 +28,7 @@ std::string FormatFileText(const std::string& text);
 
 /**
  * Writes a CSV file whose rows come in order of time and are ordered by observer and target within
- * one time, whatever the order of events was.
+ * one time, whatever the order of events was. It leaves out the rows of a warm-up.
  */
 class RowWriter
 {

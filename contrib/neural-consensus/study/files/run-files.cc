@@ -22,6 +22,7 @@ RunFiles()
         {"mistakes.csv", "", ""},
         {"votes.csv", "", ""},
         {"verdicts.csv", "", ""},
+        {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},
         {"timeline.png", "", ""}, // of scripts/timeline.sh

@@ -9,7 +9,9 @@
 #include "ns3/evidence-statement.h"
 #include "ns3/failure-class.h"
 #include "ns3/nstime.h"
+#include "ns3/suspicion-reason.h"
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -33,10 +35,20 @@ struct ClassRecord
     detection::FailureClass failureClass{detection::FailureClass::HEALTHY};
 };
 
+/** How often each detection::Reason has decided for a neural detector. */
+struct ReasonCounts
+{
+    using Counts = std::array<uint64_t, detection::REASON_COUNT>;
+
+    Counts deadlines{};
+    Counts suspicions{};
+};
+
 /** What a summary says of the model of a neural detector. */
 struct ModelInUse
 {
     std::string decider;        //!< what decides on its suspicions
+    bool isAdaptive{false};     //!< whether it learns its network while it runs
     double anomalyThreshold{0}; //!< 0 where none was measured
 };
 
@@ -81,6 +93,7 @@ struct RunRecord
 {
     /** Changes of mind, by detector and pair. */
     std::map<std::string, std::map<ObserverPair, std::vector<detection::SuspicionChange>>> minds;
+    std::map<std::string, ReasonCounts> reasons; //!< by neural detector
     std::vector<ClassRecord> classes;
     std::vector<StandingRecord> standings;
     std::vector<ProofRecord> proofs;
@@ -91,6 +104,7 @@ struct RunRecord
     std::map<ObserverPair, uint64_t> heartbeats;  //!< that the target sent to the observer
     std::map<std::string, double> bytesPerServer; //!< of a detector's messages, in the mean
     uint64_t commits{0};                          //!< last entry that any server knew committed
+    uint64_t earlyCommits{0};                     //!< of them, those before the figures begin
     Time latestCommit;                            //!< when the first one knew that, or the start
     Time longestPause;                            //!< before any of them, from the start on
     std::vector<Time> lateness; //!< of a simulator in real time, sorted; otherwise empty

@@ -1,6 +1,7 @@
 // What a recording writes at its end; files that grow with the run are written as it goes.
 
 #include "model/host/nanos.h"
+#include "model/host/warm-up-end.h"
 #include "run-recorder.h"
 #include "study/truth/fault-oracle.h"
 
@@ -49,9 +50,12 @@ RunRecorder::Commit(const faults::FaultLog& log,
     faultFile.Commit();
     m_suspicionFile->Commit();
     m_neuralFiles.Commit();
-    if (m_proofFile)
+    for (RowWriter* file : {m_proofFile.get(), m_reasonFile.get()})
     {
-        m_proofFile->Commit();
+        if (file != nullptr)
+        {
+            file->Commit();
+        }
     }
 }
 
@@ -67,13 +71,14 @@ RunRecorder::WriteTruth(const char* name,
     const FileProgress progress = m_files.Watch(name);
     AtomicFile file(m_files.PathOf(name));
     faults::TruthTable table(file.Stream(), std::move(columns));
-    for (Time time = ticks; time <= end; time += ticks)
+    const int64_t first = (WarmUpEnd() + ticks - TimeStep(1)).GetTimeStep() / ticks.GetTimeStep();
+    for (Time time = ticks * std::max<int64_t>(first, 1); time <= end; time += ticks)
     {
         for (const auto& [observer, target] : pairs)
         {
             table.Add({ToNanos(time), observer, target});
         }
-        progress(time.GetTimeStep(), end.GetTimeStep());
+        progress((time - WarmUpEnd()).GetTimeStep(), (end - WarmUpEnd()).GetTimeStep());
     }
     file.Commit();
 }
@@ -114,13 +119,21 @@ RunRecorder::WriteRoles()
 {
     AtomicFile file(m_files.PathOf("roles.csv"));
     file.Stream() << "time_s,server,role,term\n";
+    std::map<uint32_t, const StandingRecord*> warm; // the last of each server in the warm-up
     for (const StandingRecord& record : m_record.standings)
     {
-        const bool started = record.up && record.standing.attempt == 0;
-        if (!started) // nothing has happened yet
+        if (record.time < WarmUpEnd())
         {
-            file.Stream() << FormatFileTime(record.time) << ',' << record.server << ','
-                          << (record.up ? record.standing.role : "down") << ','
+            warm[record.server] = &record;
+        }
+    }
+    for (const StandingRecord& record : m_record.standings)
+    {
+        const bool started = record.up && record.standing.attempt == 0; // nothing has happened yet
+        if (!started && (record.time >= WarmUpEnd() || warm[record.server] == &record))
+        {
+            file.Stream() << FormatFileTime(Max(record.time, WarmUpEnd())) << ',' << record.server
+                          << ',' << (record.up ? record.standing.role : "down") << ','
                           << record.standing.attempt << '\n';
         }
     }

@@ -1,6 +1,7 @@
 #include "run-recorder.h"
 
 #include "model/host/nanos.h"
+#include "model/host/warm-up-end.h"
 
 #include "ns3/simulator.h"
 
@@ -13,14 +14,55 @@ RunRecorder::RunRecorder(const Files& files, Time ready)
     : m_files(files),
       m_neuralFiles(files),
       m_heartbeatFiles(files),
-      m_proofFile(files.Open("proofs.csv", "time_s,observer,accused,rule,term,index,witness"))
+      m_proofFile(files.Open("proofs.csv", "time_s,observer,accused,rule,term,index,witness")),
+      m_reasonFile(files.Open("reasons.csv", "time_s,observer,target,detector,reason"))
 {
     m_record.latestCommit = ready;
+    if (ready > Simulator::Now())
+    {
+        Simulator::Schedule(ready - Simulator::Now(), &RunRecorder::RestartCounts, this);
+    }
+    ScheduleAfterWarmUp([this] {
+        if (!WarmUpEnd().IsZero())
+        {
+            RestartCounts();
+            WriteLastingSuspicions();
+        }
+    });
     if (!files.folder.empty())
     {
         m_suspicionFile =
             std::make_unique<RowWriter>(files.PathOf("suspicions.csv"),
                                         "time_s,observer,target,detector,suspected,level");
+    }
+}
+
+/** Figures leave out what happens until the network is ready, and the warm-up. */
+void
+RunRecorder::RestartCounts()
+{
+    m_record.earlyCommits = m_record.commits;
+    m_record.latestCommit = Max(m_record.latestCommit, Simulator::Now());
+    m_record.longestPause = Time(0);
+    m_record.malformed = 0;
+    m_record.heartbeats.clear();
+    for (auto& [detector, counts] : m_record.reasons)
+    {
+        counts = {};
+    }
+    m_earlyBytes = BytesPerServer();
+}
+
+/** Those that began in the warm-up are written as if they began at its end. */
+void
+RunRecorder::WriteLastingSuspicions()
+{
+    for (const auto& [key, opinion] : m_opinions)
+    {
+        if (opinion.suspected)
+        {
+            WriteSuspicion(key.second, key.first, opinion);
+        }
     }
 }
 
@@ -98,6 +140,12 @@ RunRecorder::WatchLateness(const NodeContainer& hosts)
 void
 RunRecorder::WatchVerdicts(Ptr<NeuralFailureDetector> detector)
 {
+    detector->TraceConnectWithoutContext(
+        "Deadline",
+        Callback<void, uint32_t, detection::Reason>(
+            [counts = &m_record.reasons[detector->Label()]](uint32_t, detection::Reason reason) {
+                ++counts->deadlines.at(static_cast<std::size_t>(reason));
+            }));
     detector->TraceConnectWithoutContext(
         "Verdict",
         Callback<void, const NeuralVerdict&>(
@@ -192,7 +240,7 @@ RunRecorder::OnOperation(const ClientOperation& operation)
     const Time end = operation.known ? operation.ret : Simulator::Now();
     m_record.requests.Add(
         {ToNanos(operation.call), ToNanos(end - operation.call), operation.known, operation.put});
-    if (m_files.keepsOperations)
+    if (m_files.keepsOperations && operation.call >= WarmUpEnd())
     {
         m_record.operations.push_back(operation);
     }
@@ -213,20 +261,40 @@ RunRecorder::OnSuspicion(uint32_t observer,
     const Time now = Simulator::Now();
     auto& minds = m_record.minds[detector][{observer, target}];
     const bool wasOverdue =
-        std::exchange(m_overdue[{detector, {observer, target}}], opinion.overdue);
+        std::exchange(m_opinions[{detector, {observer, target}}], opinion).overdue;
     if ((opinion.failureClass || opinion.overdue != wasOverdue) &&
         opinion.suspected == (!minds.empty() && minds.back().suspected))
     {
         return; // another class, which verdicts tell, or advice for elections
     }
     minds.push_back({ToNanos(now), opinion.suspected});
+    if (opinion.reason != detection::Reason::NONE)
+    {
+        ++m_record.reasons[detector].suspicions.at(static_cast<std::size_t>(opinion.reason));
+    }
+    WriteSuspicion({observer, target}, detector, opinion);
+}
+
+void
+RunRecorder::WriteSuspicion(ObserverPair pair,
+                            const std::string& detector,
+                            const detection::Opinion& opinion)
+{
+    const Time now = Simulator::Now();
     if (m_suspicionFile)
     {
         m_suspicionFile->Add(now,
-                             observer,
-                             target,
+                             pair.first,
+                             pair.second,
                              FormatFileText(detector) + (opinion.suspected ? ",1," : ",0,") +
                                  FormatFileNumber(opinion.level));
+    }
+    if (m_reasonFile && opinion.reason != detection::Reason::NONE)
+    {
+        m_reasonFile->Add(now,
+                          pair.first,
+                          pair.second,
+                          FormatFileText(detector) + ',' + detection::ReasonName(opinion.reason));
     }
 }
 
@@ -243,9 +311,10 @@ RunRecorder::OnVerdict(const std::string& detector, const NeuralVerdict& verdict
     m_neuralFiles.AddVerdict(detector, verdict);
 }
 
-const RunRecord&
-RunRecorder::GetRecord()
+std::map<std::string, double>
+RunRecorder::BytesPerServer() const
 {
+    std::map<std::string, double> means;
     for (const auto& [detector, carriers] : m_carriers)
     {
         double bytes = 0;
@@ -253,7 +322,17 @@ RunRecorder::GetRecord()
         {
             bytes += static_cast<double>(carrier->GetSentBytes());
         }
-        m_record.bytesPerServer[detector] = bytes / static_cast<double>(carriers.size());
+        means[detector] = bytes / static_cast<double>(carriers.size());
+    }
+    return means;
+}
+
+const RunRecord&
+RunRecorder::GetRecord()
+{
+    for (const auto& [detector, bytes] : BytesPerServer())
+    {
+        m_record.bytesPerServer[detector] = bytes - m_earlyBytes[detector];
     }
     if (m_power)
     {

@@ -89,12 +89,18 @@ class RunRecorder
                      const std::string& detector,
                      const detection::Opinion& opinion);
     void OnVerdict(const std::string& detector, const NeuralVerdict& verdict);
+    void RestartCounts();
+    void WriteLastingSuspicions();
+    std::map<std::string, double> BytesPerServer() const;
     void WatchMalformed(Ptr<DatagramProcess> process);
     void WriteTruth(const char* name,
                     faults::TruthColumns columns,
                     Time ticks,
                     std::vector<ObserverPair> pairs,
                     Time end) const;
+    void WriteSuspicion(ObserverPair pair,
+                        const std::string& detector,
+                        const detection::Opinion& opinion);
     void WriteHistory();
     void WriteRoles();
 
@@ -102,6 +108,7 @@ class RunRecorder
     NeuralFiles m_neuralFiles;
     HeartbeatFiles m_heartbeatFiles;
     std::unique_ptr<RowWriter> m_proofFile;
+    std::unique_ptr<RowWriter> m_reasonFile;
     std::unique_ptr<RowWriter> m_suspicionFile;
     std::unique_ptr<VotingPower> m_power;      //!< null where nobody asked
     std::unique_ptr<LatenessWatch> m_lateness; //!< null where nobody asked
@@ -109,7 +116,9 @@ class RunRecorder
     /** Servers that lead, with their place in RunRecord::leaders once they have committed. */
     std::map<uint32_t, std::optional<std::size_t>> m_leaders;
     std::map<std::pair<std::string, ObserverPair>, detection::FailureClass> m_lastClass;
-    std::map<std::pair<std::string, ObserverPair>, bool> m_overdue;
+    std::map<std::pair<std::string, ObserverPair>, detection::Opinion>
+        m_opinions;                             //!< the last ones
+    std::map<std::string, double> m_earlyBytes; //!< by detector, before the figures begin
     std::map<std::string, std::vector<Ptr<DatagramProcess>>> m_carriers; //!< by detector
     std::set<Ptr<DatagramProcess>> m_processes; //!< whose malformed messages are counted
 };

@@ -1,5 +1,6 @@
 #include "tendermint-trace.h"
 
+#include "model/host/warm-up-end.h"
 #include "row-writer.h"
 
 #include "ns3/simulator.h"
@@ -129,6 +130,10 @@ TendermintTrace::Watch(Ptr<TendermintApplication> validator)
 void
 TendermintTrace::WriteLine(uint32_t id, const char* name, const std::string& more)
 {
+    if (Simulator::Now() < WarmUpEnd())
+    {
+        return;
+    }
     m_file.Stream() << "{\"t\":" << FormatFileTime(Simulator::Now()) << ",\"seq\":" << ++m_sequence
                     << ",\"nid\":\"" << id << "\",\"name\":\"" << name << '"' << more << "}\n";
 }

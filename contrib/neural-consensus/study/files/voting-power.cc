@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "voting-power.h"
 
+#include "model/host/warm-up-end.h"
 #include "row-writer.h"
 
 #include "ns3/simulator.h"
@@ -62,6 +63,10 @@ VotingPower::Write(const std::string& path) const
     file.Stream() << "time_s,height,voters,share,margin\n";
     for (const auto& [number, height] : m_heights)
     {
+        if (height.told < WarmUpEnd())
+        {
+            continue;
+        }
         const double share = ShareOf(height.voters);
         file.Stream() << FormatFileTime(height.told) << ',' << number << ',' << height.voters.size()
                       << ',' << FormatFileNumber(share) << ',' << FormatFileNumber(share - NEEDED)
@@ -76,6 +81,10 @@ VotingPower::GetLeastMargin() const
     std::optional<double> least;
     for (const auto& [number, height] : m_heights)
     {
+        if (height.told < WarmUpEnd())
+        {
+            continue;
+        }
         const double margin = ShareOf(height.voters) - NEEDED;
         least = least ? std::min(*least, margin) : margin;
     }

@@ -76,6 +76,12 @@ SuggestOption(const std::string& misspelt, const std::vector<std::string>& names
             least = edits;
         }
     }
+    if (nearest != nullptr && given == "warmup")
+    {
+        return "did you mean --" + *nearest +
+               "? --warm-up=TIME is simulated before a scenario, while "
+               "--warmup=N is the heartbeats that a replay does not score; ";
+    }
     return nearest != nullptr ? "did you mean --" + *nearest + "? " : "";
 }
 

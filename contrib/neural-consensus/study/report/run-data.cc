@@ -103,6 +103,22 @@ ReadSuspicions(const std::string& path, Alarms& alarms)
 }
 
 Json
+ReadReasons(const std::string& path)
+{
+    codec::CsvTable table(path, {"time_s", "observer", "target", "detector", "reason"});
+    Json reasons = Json::array();
+    while (table.Next())
+    {
+        reasons.push_back(Json::array({MicrosOf(table, 0),
+                                       table.Number<uint32_t>(1),
+                                       table.Number<uint32_t>(2),
+                                       table.Cell(3),
+                                       table.Cell(4)}));
+    }
+    return reasons;
+}
+
+Json
 ReadMistakes(const std::string& path)
 {
     codec::CsvTable table(path, {"start_s", "end_s", "observer", "target", "detector"});
@@ -321,13 +337,19 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     const Json summary = ReadSummary(path("summary.json"));
     const std::string duration = summary.at("options").at("duration");
     const std::string servers = summary.at("options").at("nodes");
-    run["duration"] = codec::ParseTime(duration).value().count() / 1000;
+    const auto warmUp = codec::ParseTime(summary.at("options").value("warm-up", "0s")).value();
+    run["begin"] = warmUp.count() / 1000;
+    run["end"] = (warmUp + codec::ParseTime(duration).value()).count() / 1000;
     run["servers"] = std::stoul(servers);
     run["summary"] = summary;
     run["faults"] = ReadFaults(path("faults.csv"));
     run["roles"] = ReadRoles(path("roles.csv"));
     Alarms alarms;
     run["suspicions"] = ReadSuspicions(path("suspicions.csv"), alarms);
+    if (exists("reasons.csv"))
+    {
+        run["reasons"] = ReadReasons(path("reasons.csv"));
+    }
     if (exists("mistakes.csv"))
     {
         run["mistakes"] = ReadMistakes(path("mistakes.csv"));
@@ -342,7 +364,8 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     }
     if (exists("heartbeats.csv"))
     {
-        run.update(ReadHeartbeats(path("heartbeats.csv"), alarms, watch("heartbeats.csv")));
+        run.update(
+            ReadHeartbeats(path("heartbeats.csv"), run["begin"], alarms, watch("heartbeats.csv")));
     }
     Calls calls;
     if (exists("history.ndjson"))

@@ -77,7 +77,10 @@ MicrosOf(const codec::CsvTable& table, std::size_t column)
 }
 
 Json
-ReadHeartbeats(const std::string& path, const Alarms& alarms, const PassListener& progress)
+ReadHeartbeats(const std::string& path,
+               int64_t begin,
+               const Alarms& alarms,
+               const PassListener& progress)
 {
     constexpr int64_t BEFORE = 5 * SECOND;
     constexpr int64_t AFTER = SECOND;
@@ -101,7 +104,10 @@ ReadHeartbeats(const std::string& path, const Alarms& alarms, const PassListener
         const int64_t sent = MicrosOf(table, 3);
         const int64_t arrived = MicrosOf(table, 4);
         const int64_t delay = arrived < 0 ? -1 : arrived - sent;
-        beats.link.Add(sent, delay);
+        if (sent >= begin)
+        {
+            beats.link.Add(sent - begin, delay);
+        }
         const auto alarm = alarms.find(pair);
         if (alarm == alarms.end())
         {

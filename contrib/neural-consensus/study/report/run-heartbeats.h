@@ -30,12 +30,14 @@ using Alarms = std::map<WatchedPair, std::vector<int64_t>>;
 /**
  * Reads heartbeats.csv.
  * @param path of the file
+ * @param begin of the report in microseconds, from which the seconds of `links` count
  * @param alarms around which heartbeats are wanted one by one
  * @param progress hears how much of the file is read; may be null
  * @return `links`: by pair and second, the median delay in microseconds (-1 without any arrival)
  * and the number lost; `heartbeats`: those around alarms, by pair
  */
 nlohmann::ordered_json ReadHeartbeats(const std::string& path,
+                                      int64_t begin,
                                       const Alarms& alarms,
                                       const PassListener& progress);
 

@@ -47,6 +47,10 @@ MeasureClients(const RunRecord& record,
     uint64_t givenUp = 0;
     uint64_t lost = 0;
     record.requests.ForEach([&](const RequestRecord& request) {
+        if (request.call < ToNanos(span.begin))
+        {
+            return;
+        }
         ++figures.operations;
         figures.answered += request.isAnswered ? 1 : 0;
         const bool isOpen = !request.isAnswered && request.call + request.waited >= end;

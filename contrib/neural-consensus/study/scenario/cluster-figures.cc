@@ -12,14 +12,21 @@ MeasureCluster(const RunRecord& run, const RunSpan& span)
     ClusterFigures figures;
     for (const StandingRecord& record : run.standings)
     {
-        figures.elections += record.standing.coordinator ? 1 : 0;
-        figures.candidacies += record.standing.role == "candidate" ? 1 : 0;
-        figures.highestAttempt = std::max(figures.highestAttempt, record.standing.attempt);
+        const bool counts = record.time >= span.begin;
+        figures.elections += counts && record.standing.coordinator ? 1 : 0;
+        figures.candidacies += counts && record.standing.role == "candidate" ? 1 : 0;
+        // A term of Raft lasts, but the rounds of Tendermint begin anew with each block.
+        const bool isTerm = record.standing.role == "leader" || record.standing.role == "follower";
+        if (counts || isTerm)
+        {
+            figures.highestAttempt = std::max(figures.highestAttempt, record.standing.attempt);
+        }
     }
+    figures.commits = run.commits - run.earlyCommits;
     figures.longestPause = std::max(run.longestPause, span.end - run.latestCommit);
     if (run.firstCommit)
     {
-        figures.startUp = *run.firstCommit - span.begin;
+        figures.startUp = Max(*run.firstCommit - span.begin, Time(0));
     }
     return figures;
 }

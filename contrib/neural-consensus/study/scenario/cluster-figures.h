@@ -13,6 +13,7 @@ namespace ns3
 /** What the servers of a run achieved, by either protocol. */
 struct ClusterFigures
 {
+    uint64_t commits{0};         //!< entries or blocks
     uint64_t elections{0};       //!< that were won
     uint64_t candidacies{0};     //!< of Raft
     uint64_t highestAttempt{0};  //!< term of Raft, or most rounds for a block

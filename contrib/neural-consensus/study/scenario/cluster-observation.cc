@@ -132,6 +132,7 @@ ClusterObservation::AddNeural(uint32_t observer,
             spec))
     {
         m_models[detector->Label()] = {DeciderOf(*detector, detector->GetModelFile()),
+                                       !detector->GetForecast().empty(),
                                        detector->GetAnomalyThreshold()};
     }
 }

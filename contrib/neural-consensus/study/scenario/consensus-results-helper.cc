@@ -3,6 +3,7 @@
 
 #include "cluster-observation.h"
 #include "model/codec/text-values.h"
+#include "model/host/warm-up-end.h"
 #include "run-results.h"
 #include "study/files/run-files.h"
 #include "study/options/program.h"
@@ -128,14 +129,19 @@ RecordCluster(const ConsensusTopology& topology,
 
 /** Ends the run that Simulator::Destroy() is about to forget. */
 void
-WriteResults(std::shared_ptr<RunResults>& results, Time warmUp)
+WriteResults(std::shared_ptr<RunResults>& results, Time ready)
 {
     try
     {
-        if (Simulator::Now() > warmUp) // otherwise nothing has run
+        if (Simulator::Now() > Max(ready, WarmUpEnd())) // otherwise nothing has run
         {
             ScenarioOptions& options = results->Options();
-            options.duration = Simulator::Now();
+            options.warmUp = WarmUpEnd();
+            options.duration = Simulator::Now() - options.warmUp;
+            if (!options.warmUp.IsZero())
+            {
+                options.record.emplace_back("warm-up", FormatFileTime(options.warmUp) + "s");
+            }
             options.record.emplace_back("duration", FormatFileTime(options.duration) + "s");
             results->Finish();
             results->Publish();
@@ -181,6 +187,11 @@ ConsensusResultsHelper::Enable(const std::string& option)
 void
 ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
 {
+    if (!WarmUpEnd().IsZero())
+    {
+        throw std::invalid_argument(
+            "ConsensusResultsHelper has missed who leads: expected it before SimulateWarmUp()");
+    }
     const ApplicationContainer servers = FindServers(topology);
     const ApplicationContainer clients = FindClients(topology);
     ScenarioOptions options;
@@ -203,7 +214,7 @@ ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
     auto results = std::make_shared<RunResults>(options);
     results->Watch(topology, ScenarioCluster::Take(results->Options(), servers, clients));
     Simulator::ScheduleDestroy(
-        [results, warmUp = topology.WarmUp()]() mutable { WriteResults(results, warmUp); });
+        [results, ready = topology.WarmUp()]() mutable { WriteResults(results, ready); });
 }
 
 } // namespace ns3

@@ -24,7 +24,12 @@ RaftCluster::RaftCluster(const ScenarioOptions& options, const ConsensusTopology
     m_servers = raft.InstallServers(topology.Servers(), options.voters.value_or(0));
     RaftHelper::AssignStreams(m_servers, PROTOCOL_STREAMS);
     InstallClients(options, topology);
-    m_operator = std::make_unique<RaftOperator>(m_servers, options.operations);
+    std::vector<RaftOperation> operations = options.operations;
+    for (RaftOperation& operation : operations)
+    {
+        operation.start += options.warmUp;
+    }
+    m_operator = std::make_unique<RaftOperator>(m_servers, operations);
     m_servers.Start(topology.WarmUp());
 }
 

@@ -7,9 +7,10 @@
 namespace ns3
 {
 
-RunProgress::RunProgress(Time duration)
-    : m_duration(duration),
-      m_listener(WatchPass(false, "simulated"))
+RunProgress::RunProgress(Time duration, const char* what)
+    : m_start(Simulator::Now()),
+      m_duration(duration),
+      m_listener(WatchPass(false, what))
 {
     if (m_listener)
     {
@@ -25,7 +26,7 @@ RunProgress::~RunProgress()
 void
 RunProgress::Show()
 {
-    m_listener(Simulator::Now().GetTimeStep(), m_duration.GetTimeStep());
+    m_listener((Simulator::Now() - m_start).GetTimeStep(), m_duration.GetTimeStep());
     m_next =
         Simulator::Schedule(std::max(m_duration / 1000, MicroSeconds(1)), &RunProgress::Show, this);
 }

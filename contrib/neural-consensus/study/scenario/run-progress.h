@@ -14,7 +14,7 @@ class RunProgress
 {
   public:
     /** @param duration of the simulation, above 0 */
-    explicit RunProgress(Time duration);
+    explicit RunProgress(Time duration, const char* what = "simulated");
     ~RunProgress();
 
     RunProgress(const RunProgress&) = delete;
@@ -23,6 +23,7 @@ class RunProgress
   private:
     void Show();
 
+    Time m_start;            //!< when it was made
     Time m_duration;         //!< of the simulation
     PassListener m_listener; //!< null where nobody looks
     EventId m_next;          //!< the next line

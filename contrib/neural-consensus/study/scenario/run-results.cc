@@ -5,6 +5,7 @@
 #include "delay-meter.h"
 #include "model/faults/partition-watch.h"
 #include "model/host/nanos.h"
+#include "model/host/warm-up-end.h"
 #include "model/neural/shipped-file.h"
 #include "run-progress.h"
 #include "run-qos.h"
@@ -55,6 +56,7 @@ class RunResults::Recording
   private:
     void Record();
     void CapturePackets();
+    void Animate();
     faults::FaultLog CompleteLog() const;
     void WriteFiles(const faults::FaultLog& log, const RunQos& qos, const RunSummary& summary);
 
@@ -97,7 +99,8 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
         m_meter = std::make_unique<DelayMeter>(m_observation.Monitors(), m_injector);
     }
     Record();
-    CapturePackets();
+    Animate();
+    ScheduleAfterWarmUp([this] { CapturePackets(); });
 }
 
 void
@@ -159,6 +162,11 @@ RunResults::Recording::CapturePackets()
     {
         m_captures.EnableFlowMonitor(m_topology);
     }
+}
+
+void
+RunResults::Recording::Animate()
+{
     if (m_options.Writes("netanim.xml"))
     {
         m_animation = std::make_unique<NetworkAnimation>(m_options.out + "/netanim.xml",
@@ -189,6 +197,11 @@ RunResults::Recording::CompleteLog() const
     if (m_partitions)
     {
         m_partitions->AddTo(log);
+        const auto isOver = [this](const faults::FaultRecord& fault) {
+            return fault.ofNetwork && fault.span.end && ToTime(*fault.span.end) < m_options.warmUp;
+        };
+        log.faults.erase(std::remove_if(log.faults.begin(), log.faults.end(), isOver),
+                         log.faults.end());
     }
     return log;
 }
@@ -206,11 +219,12 @@ RunResults::Recording::Finish()
     const Time latency = m_topology.PathLatency();
     const Time period = m_observation.Period();
     const RunRecord& record = m_recorder->GetRecord();
-    const RunQos qos(record,
-                     log,
-                     m_observation.Pairs(),
-                     m_observation.Labels(),
-                     {m_topology.WarmUp(), m_options.duration, latency + period});
+    const RunQos qos(
+        record,
+        log,
+        m_observation.Pairs(),
+        m_observation.Labels(),
+        {Max(m_topology.WarmUp(), m_options.warmUp), m_options.End(), latency + period});
     std::vector<std::string> classifiers;
     for (const DetectorRequest& detector : m_options.detectors)
     {
@@ -243,7 +257,7 @@ RunResults::Recording::WriteFiles(const faults::FaultLog& log,
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     TimeValue tick;
     CreateObject<NeuralObserver>()->GetAttribute("TickInterval", tick);
-    m_recorder->Commit(log, labels, tick.Get(), m_observation.Pairs(), m_options.duration);
+    m_recorder->Commit(log, labels, tick.Get(), m_observation.Pairs(), m_options.End());
     if (!m_options.detectors.empty())
     {
         qos.Write(m_options.out + "/qos.csv", m_options.detectors);
@@ -251,7 +265,7 @@ RunResults::Recording::WriteFiles(const faults::FaultLog& log,
     }
     if (m_options.Writes("pauses.csv"))
     {
-        WritePauses(m_options.out + "/pauses.csv", m_topology.Servers(), m_options.duration);
+        WritePauses(m_options.out + "/pauses.csv", m_topology.Servers(), m_options.End());
     }
     m_cluster->Commit();
     if (m_replication)

@@ -70,15 +70,20 @@ SettingOf(const ScenarioOptions& options,
     {
         if (fault.parameters.node.role == faults::FaultTarget::Role::LEADER)
         {
-            const Time start = ToTime(fault.start);
+            const Time start = options.warmUp + ToTime(fault.start);
             setting.firstFaultOfLeader =
                 std::min(start, setting.firstFaultOfLeader.value_or(start));
         }
     }
+    if (!options.areReal)
+    {
+        setting.warmUpHint =
+            options.command == "your-program" ? "SimulateWarmUp(Minutes(10))" : "--warm-up=10min";
+    }
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
                                  IsOn(cluster.Servers(), "SilentWhileWriting");
-    setting.stalls = PausesOf(topology.Servers(), options.duration);
+    setting.stalls = PausesOf(topology.Servers(), options.End());
     return setting;
 }
 

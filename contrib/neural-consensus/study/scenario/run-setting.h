@@ -26,6 +26,7 @@ struct RunSetting
     std::optional<Time> electionTimeoutMax; //!< likewise
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
+    std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
     bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
 };

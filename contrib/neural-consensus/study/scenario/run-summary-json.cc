@@ -5,7 +5,6 @@
 #include "model/host/nanos.h"
 #include "model/neural/shipped-file.h"
 #include "real-time-summary.h"
-#include "run-notes.h"
 #include "run-summary.h"
 #include "study/files/provenance.h"
 #include "write-pauses.h"
@@ -97,7 +96,7 @@ DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& ou
     return {{"elections_won", cluster.elections},
             {"candidacies", cluster.candidacies},
             {"highest_term", cluster.highestAttempt},
-            {"commits", run.commits},
+            {"commits", cluster.commits},
             {"leaderless_s", SecondsOf(std::optional(outages.leaderless))},
             {"startup_s", SecondsOf(cluster.startUp)},
             {"downtime_s", SecondsOf(std::optional(outages.downtime))},
@@ -108,11 +107,26 @@ Json
 DescribeTendermint(const RunRecord& run, const RunSpan& span)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
-    return {{"blocks", run.commits},
+    return {{"blocks", cluster.commits},
             {"most_rounds", cluster.highestAttempt},
             {"longest_pause_s", SecondsOf(std::optional(cluster.longestPause))},
             {"startup_s", SecondsOf(cluster.startUp)},
             {"least_margin", run.leastMargin ? Json(*run.leastMargin) : Json(nullptr)}};
+}
+
+/** By name, the reasons that have occurred. */
+Json
+DescribeReasons(const ReasonCounts::Counts& counts)
+{
+    Json reasons = Json::object();
+    for (std::size_t i = 0; i < counts.size(); ++i)
+    {
+        if (counts[i] > 0)
+        {
+            reasons[detection::ReasonName(static_cast<detection::Reason>(i))] = counts[i];
+        }
+    }
+    return reasons;
 }
 
 /** By accused server: when it was first proven guilty of what, and by how many. */
@@ -206,8 +220,7 @@ RunSummary::WriteJson(std::ostream& out,
         hasLeader ? DescribeRaft(m_record, span, outages) : DescribeTendermint(m_record, span);
     const ClientFigures clients = GetClients();
     summary["clients"] = DescribeClients(clients, span, m_setting.latencyLimit);
-    summary["notes"] =
-        NotesOn(m_record, m_log, span, m_setting, clients, hasLeader ? &outages : nullptr);
+    summary["notes"] = Notes(clients, hasLeader ? &outages : nullptr);
     if (!m_record.lateness.empty())
     {
         summary["real_time"] = DescribeRealTime(m_record);
@@ -293,6 +306,8 @@ RunSummary::WriteJson(std::ostream& out,
         if (const auto model = m_models.find(name); model != m_models.end())
         {
             figures["decided_by"] = model->second.decider;
+            figures["deadlines_by"] = DescribeReasons(m_record.reasons.at(name).deadlines);
+            figures["suspicions_by"] = DescribeReasons(m_record.reasons.at(name).suspicions);
             if (model->second.anomalyThreshold > 0)
             {
                 figures["anomaly_threshold"] = model->second.anomalyThreshold;

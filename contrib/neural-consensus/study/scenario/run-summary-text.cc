@@ -4,12 +4,12 @@
 #include "cluster-figures.h"
 #include "model/host/nanos.h"
 #include "real-time-summary.h"
-#include "run-notes.h"
 #include "run-summary.h"
 
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <numeric>
 
 namespace ns3
 {
@@ -47,6 +47,32 @@ ClassCell(const FaultOutcome& outcome, const std::string& detector)
     }
     const FaultNotice& notice = outcome.named.at(detector);
     return notice.first ? Cell(notice) + " " + reported : reported + " (already before)";
+}
+
+/** "80 % by the shipped forecast, 20 % by the careful start"; the model has its say even at 0. */
+std::string
+TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool inPercent)
+{
+    using detection::Reason;
+    const auto all =
+        static_cast<double>(std::accumulate(counts.begin(), counts.end(), uint64_t{0}));
+    const auto amount = [&](uint64_t count) {
+        const double percent = 100 * static_cast<double>(count) / std::max(all, 1.0);
+        return !inPercent                   ? std::to_string(count)
+               : count > 0 && percent < 0.5 ? "under 1 %"
+                                            : std::to_string(std::lround(percent)) + " %";
+    };
+    const auto count = [&](Reason reason) { return counts.at(static_cast<std::size_t>(reason)); };
+    std::string text = amount(count(Reason::FORECAST) + count(Reason::CLASSIFIER)) + " by " + model;
+    for (const Reason reason :
+         {Reason::CAREFUL_START, Reason::LONGEST_WAIT, Reason::TIMEOUT, Reason::OTHER_OBSERVERS})
+    {
+        if (count(reason) > 0)
+        {
+            text += ", " + amount(count(reason)) + " by the " + detection::ReasonName(reason);
+        }
+    }
+    return text;
 }
 
 /** The first columns of a fault's row: kind, the time asked for, target. */
@@ -94,13 +120,13 @@ RunSummary::Print(std::ostream& out,
     if (hasLeader)
     {
         out << (protocol == "raft" ? "Raft" : protocol) << ": " << cluster.elections
-            << " elections won, highest term " << cluster.highestAttempt << ", " << m_record.commits
+            << " elections won, highest term " << cluster.highestAttempt << ", " << cluster.commits
             << " entries committed, " << Rounded(outages.leaderless.GetSeconds())
             << " s without a leader\n";
     }
     else
     {
-        out << "Tendermint: " << m_record.commits << " blocks, up to " << cluster.highestAttempt
+        out << "Tendermint: " << cluster.commits << " blocks, up to " << cluster.highestAttempt
             << " rounds for one, longest pause " << Rounded(cluster.longestPause.GetSeconds())
             << " s";
         if (m_record.leastMargin)
@@ -112,7 +138,10 @@ RunSummary::Print(std::ostream& out,
     }
     if (cluster.startUp)
     {
-        out << "Start-up: first commit after " << Rounded(cluster.startUp->GetSeconds()) << " s";
+        out << (cluster.startUp->IsZero()
+                    ? "Warm-up: until " + Rounded(span.begin.GetSeconds())
+                    : "Start-up: first commit after " + Rounded(cluster.startUp->GetSeconds()))
+            << " s";
         if (outages.uptime)
         {
             const bool isCut = outages.endOfStartUp < span.begin + *cluster.startUp;
@@ -142,8 +171,7 @@ RunSummary::Print(std::ostream& out,
                 << (failure.empty() ? "not before the end of the run" : failure) << ")\n";
         }
     }
-    for (const std::string& note :
-         NotesOn(m_record, m_log, span, m_setting, clients, hasLeader ? &outages : nullptr))
+    for (const std::string& note : Notes(clients, hasLeader ? &outages : nullptr))
     {
         out << "Note: " << note << '\n';
     }
@@ -308,7 +336,14 @@ RunSummary::PrintMistakes(std::ostream& out) const
     out << '\n';
     for (const auto& [name, model] : m_models)
     {
-        out << "Suspicions of " << name << " are decided by " << model.decider << '\n';
+        const ReasonCounts& reasons = m_record.reasons.at(name);
+        if (model.isAdaptive)
+        {
+            out << "Deadlines of " << name << ": "
+                << TellReasons(reasons.deadlines, model.decider, true) << '\n';
+        }
+        out << "Suspicions of " << name << ": "
+            << TellReasons(reasons.suspicions, model.decider, false) << '\n';
     }
 }
 

@@ -1,7 +1,9 @@
 #include "run-summary.h"
 
 #include "model/faults/fault-kind.h"
+#include "model/forecast/careful-start.h"
 #include "model/host/nanos.h"
+#include "run-notes.h"
 #include "study/truth/fault-history.h"
 
 #include <algorithm>
@@ -117,6 +119,24 @@ ClientFigures
 RunSummary::GetClients() const
 {
     return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting);
+}
+
+std::vector<std::string>
+RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) const
+{
+    std::vector<std::string> notes =
+        NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
+    const bool isEarly =
+        !m_faults.empty() && m_faults.front().fault.span.start < forecast::LONGEST_YOUTH;
+    const auto learns = [](const auto& each) { return each.second.isAdaptive; };
+    if (isEarly && !m_setting.warmUpHint.empty() &&
+        std::any_of(m_models.begin(), m_models.end(), learns))
+    {
+        notes.push_back("The neural detector was still learning the network at the first fault. "
+                        "For a cluster that has run for a while, use " +
+                        m_setting.warmUpHint);
+    }
+    return notes;
 }
 
 void

@@ -121,6 +121,8 @@ class RunSummary
     void PrintMistakes(std::ostream& out) const;
     void PrintTotals(std::ostream& out) const;
 
+    std::vector<std::string> Notes(const ClientFigures& clients,
+                                   const ClusterOutages* outages) const;
     void JudgeFault(std::size_t place);
     DetectorOutcome JudgeDetector(const std::string& detector) const;
     std::optional<detection::Nanos> TimeToSuspicion(

@@ -76,7 +76,7 @@ InstallMonitors(const ScenarioOptions& options, const ConsensusTopology& topolog
     ApplicationContainer monitors = helper.Install(topology.Servers());
     HeartbeatMonitorHelper::AssignStreams(topology.Servers(), OBSERVATION_STREAMS);
     // Heartbeats take most of the time of a run: none are sent where nobody would notice.
-    monitors.Start(HasListeners(options) ? topology.WarmUp() : options.duration + Seconds(1));
+    monitors.Start(HasListeners(options) ? topology.WarmUp() : options.End() + Seconds(1));
 }
 
 void

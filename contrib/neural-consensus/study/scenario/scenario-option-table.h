@@ -20,7 +20,7 @@ struct RawScenarioOptions
     std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;
     std::string actOn, stack, electionTimeout, latencyLimit;
     std::string protocol, servers, blockSize, commitDelay, powers, preset;
-    std::string timeCompression, loadStart, loadShift, nodeSpread, labelStrategy;
+    std::string timeCompression, warmUp, loadStart, loadShift, nodeSpread, labelStrategy;
     bool writeConfig{false};
 };
 

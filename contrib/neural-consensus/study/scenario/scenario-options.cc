@@ -237,6 +237,7 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
         {"raft-trace", options.Writes("raft-trace.ndjson")},
         {"replication-trace", options.Writes("replication.csv")},
         {"node-spread", options.nodeSpread != 0},
+        {"warm-up", !options.warmUp.IsZero()},
         {"load-start", !options.loadStart.IsZero()},
         {"load-shift", !options.loadShift.IsZero()},
     };
@@ -408,6 +409,7 @@ ChooseFiles(ScenarioOptions& options)
         {"mistakes.csv", !options.detectors.empty()},
         {"verdicts.csv",
          std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses)},
+        {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},
         {"replication.csv", hasReport && !options.areReal},
@@ -463,6 +465,7 @@ ParseScenarioOptions(int argc, char* argv[])
     {
         RefuseValue("duration", raw.duration, "above 0");
     }
+    options.warmUp = ReadTimeValue("warm-up", raw.warmUp);
     options.requestRate = ReadNumberValue("request-rate",
                                           raw.requestRate,
                                           0,

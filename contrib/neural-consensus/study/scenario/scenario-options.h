@@ -25,14 +25,15 @@ namespace ns3
 /** Everything that `consensus-scenario` can be asked for (doc/options.md). */
 struct ScenarioOptions
 {
-    TopologyOptions topology;               //!< network, servers and clients
-    Time duration{Seconds(60)};             //!< simulated time
-    double requestRate{20};                 //!< client operations per second, whole cluster
-    std::string protocol{"raft"};           //!< raft, tendermint, or the name of a real system
-    bool areReal{false};                    //!< whether the servers are real programs
-    std::string servers;                    //!< then the name or file of their adapter
-    std::string transport{"udp"};           //!< between servers and from clients: udp or tcp
-    std::optional<uint32_t> voters;         //!< servers of the cluster at first, without it all
+    TopologyOptions topology;       //!< network, servers and clients
+    Time duration{Seconds(60)};     //!< simulated time after the warm-up
+    Time warmUp;                    //!< of SimulateWarmUp(); the other times count from its end
+    double requestRate{20};         //!< client operations per second, whole cluster
+    std::string protocol{"raft"};   //!< raft, tendermint, or the name of a real system
+    bool areReal{false};            //!< whether the servers are real programs
+    std::string servers;            //!< then the name or file of their adapter
+    std::string transport{"udp"};   //!< between servers and from clients: udp or tcp
+    std::optional<uint32_t> voters; //!< servers of the cluster at first, without it all
     std::vector<RaftOperation> operations;  //!< done to the cluster while it runs
     std::vector<uint64_t> powers;           //!< voting power of each validator of Tendermint
     std::optional<uint32_t> blockSize;      //!< bytes that Tendermint's blocks are filled up to
@@ -67,6 +68,12 @@ struct ScenarioOptions
     std::string helpText;             //!< all options, as help or as an INI file
     /** Adds what is the user's to the servers, once they are installed; may be empty. */
     std::function<void(const ApplicationContainer& servers)> setUp;
+
+    /** @return when the run ends on ns-3's clock */
+    Time End() const
+    {
+        return warmUp + duration;
+    }
 
     /** @return whether the run writes a file */
     bool Writes(const std::string& file) const

@@ -4,6 +4,7 @@
 #include "model/codec/text-values.h"
 #include "model/host/host-stalls.h"
 #include "model/host/nanos.h"
+#include "model/host/warm-up-end.h"
 #include "model/neural/shipped-file.h"
 #include "model/stalls/life-file.h"
 #include "model/stalls/random-life.h"
@@ -138,6 +139,10 @@ WritePauses(const std::string& path, const NodeContainer& servers, Time end)
     file.Stream() << "server,start_s,pause_s\n";
     for (const auto& [span, server] : PausesOf(servers, end))
     {
+        if (ToTime(span.end.value_or(span.start)) < WarmUpEnd())
+        {
+            continue;
+        }
         file.Stream() << server << ',' << FormatFileTime(ToTime(span.start)) << ','
                       << FormatFileTime(ToTime(span.end.value_or(span.start) - span.start)) << '\n';
     }

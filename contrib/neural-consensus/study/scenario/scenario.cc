@@ -11,6 +11,7 @@
 #include "scenario-cluster.h"
 #include "scenario-observation.h"
 #include "scenario-streams.h"
+#include "simulate-warm-up.h"
 #include "soon-first-scheduler.h"
 
 #include "ns3/double.h"
@@ -77,7 +78,7 @@ Scenario::Scenario(RunResults& results)
     m_topology.AssignStreams(m_topology.IsAdopted() ? ADOPTED_STREAMS : NETWORK_STREAMS);
     SpreadNodes(m_topology.Servers(), m_options.nodeSpread, NODE_STREAM);
     m_cluster = ScenarioCluster::Install(m_options, m_topology);
-    InstallStalls(m_options.stalls, m_topology.Servers(), m_options.duration);
+    InstallStalls(m_options.stalls, m_topology.Servers(), m_options.End());
     InstallObservation(m_options, m_topology);
     m_observation = std::make_unique<ClusterObservation>(m_topology.Servers());
     RefuseSharedPort();
@@ -186,13 +187,13 @@ Scenario::Run()
                       << " s comes after the end of the run, see --duration" << std::endl;
         }
     }
-    if (m_topology.Repetition().IsStrictlyPositive() &&
-        m_options.duration > m_topology.Repetition())
+    if (m_topology.Repetition().IsStrictlyPositive() && m_options.End() > m_topology.Repetition())
     {
         std::cerr << "consensus-scenario: what was measured of the network lasts "
                   << m_topology.Repetition().GetSeconds() << " s, and then begins anew"
                   << std::endl;
     }
+    SimulateWarmUp(m_options.warmUp, m_options.quiet);
     std::unique_ptr<RunProgress> progress;
     if (!m_options.quiet)
     {

@@ -40,15 +40,16 @@ class Details {
   }
 
   #showSuspicion(run, suspicion) {
-    const { detector, observer, target, start, end, level } = suspicion;
+    const { detector, observer, target, start, end, level, reason } = suspicion;
     const mistake = run.mistakeIn(suspicion);
     const faults = run.faultsAt(start).map((fault) => {
       return `${fault.title} since ${inWords(start - fault.start)}`;
     });
-    const lasts = end < run.duration ? `for ${inWords(end - start)}` : "to the end of the run";
+    const lasts = end < run.end ? `for ${inWords(end - start)}` : "to the end of the run";
     this.#say(
       `Server ${observer} suspects server ${target}`,
       `Detector ${detector}, from ${(start / SECOND).toFixed(6)} s on, ${lasts}. Its level was ${level}.`,
+      reason && `It was decided by the ${reason}.`,
       `At this moment: ${faults.join(", ") || "nothing is broken"}.`,
       mistake && `A mistake${mistake.start > start ? ` after ${inWords(mistake.start - start)}` : ""}: server ${target} was up, and could be reached.`,
     );

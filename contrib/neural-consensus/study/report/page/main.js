@@ -7,10 +7,10 @@ const byId = (id) => document.getElementById(id);
 class Course {
   constructor(runs) {
     this.runs = runs;
-    this.whole = [0, d3.max(runs, (run) => run.duration)];
+    this.whole = [d3.min(runs, (run) => run.begin), d3.max(runs, (run) => run.end)];
     this.window = this.whole;
     const first = d3.min(runs.flatMap((run) => run.faults), (fault) => fault.start);
-    this.moment = Math.min((first ?? this.whole[1] / 2) + SECOND, this.whole[1]);
+    this.moment = Math.min((first ?? d3.mean(this.whole)) + SECOND, this.whole[1]);
     this.pairs = new Map();
     for (const run of runs) {
       this.look(run, run.faults.find(({ server }) => server > 0)?.server ?? 1);
@@ -71,7 +71,7 @@ class Course {
 
   /** Goes to a moment and shows what is known of a thing; with `isFar`, also has the window there. */
   choose(run, thing, time, isFar = false) {
-    this.moment = Math.min(Math.max(time, 0), this.whole[1]);
+    this.moment = Math.min(Math.max(time, this.whole[0]), this.whole[1]);
     if (thing?.detector) {
       this.moment = thing.start;
       this.pairs.set(run, [thing.observer, thing.target]);
@@ -88,14 +88,15 @@ class Course {
 
   /** Has the window begin at a time, as far as the run goes. */
   #move(from, length) {
-    const most = this.whole[1];
+    const [first, last] = this.whole;
+    const most = last - first;
     const size = Math.min(Math.max(length, 1000), most);
-    const start = Math.min(Math.max(from, 0), most - size);
+    const start = Math.min(Math.max(from, first), last - size);
     this.window = [start, start + size];
     for (const { canvas } of this.timelines) {
       const width = canvas.clientWidth - gutterOf(canvas.clientWidth) - 8;
       const scale = most / size;
-      canvas.__zoom = d3.zoomIdentity.translate((-start / most) * width * scale, 0).scale(scale);
+      canvas.__zoom = d3.zoomIdentity.translate(((first - start) / most) * width * scale, 0).scale(scale);
     }
   }
 
@@ -120,7 +121,8 @@ class Course {
   }
 
   #listen() {
-    const zoom = d3.zoom().scaleExtent([1, this.whole[1] / 1000]);
+    const [first, last] = this.whole;
+    const zoom = d3.zoom().scaleExtent([1, (last - first) / 1000]);
     zoom.filter((given) => {
       const event = d3.event || given; // of D3 5, or later
       return event.type === "wheel" ? event.ctrlKey : event.touches ? event.touches.length > 1 : !event.button;
@@ -129,8 +131,8 @@ class Course {
     zoom.on("zoom", function () {
       const { k, x } = d3.zoomTransform(this);
       const width = this.clientWidth - gutterOf(this.clientWidth) - 8;
-      const length = course.whole[1] / k;
-      course.#move((-x / k / width) * course.whole[1], length);
+      const length = (last - first) / k;
+      course.#move(first + (-x / k / width) * (last - first), length);
       course.draw();
     });
     for (const { canvas } of this.timelines) {
@@ -211,7 +213,7 @@ function start() {
   byId("title").textContent = names;
   const system = run.summary.system || (run.protocol === "raft" ? "Raft" : "Tendermint");
   const { topology } = run.summary.options;
-  byId("setting").textContent = `${run.count} ${system} ${run.count === 1 ? "server" : "servers"} in the network ${topology}, ${inWords(run.duration)} of ${run.summary.real_time ? "real" : "simulated"} time`;
+  byId("setting").textContent = `${run.count} ${system} ${run.count === 1 ? "server" : "servers"} in the network ${topology}, ${inWords(run.end - run.begin)} of ${run.summary.real_time ? "real" : "simulated"} time${run.begin > 0 ? ` after a warm-up of ${inWords(run.begin)}` : ""}`;
   const course = new Course(runs);
   for (const each of runs) {
     if (runs.length > 1) {

@@ -27,7 +27,7 @@ class Run {
   constructor(data) {
     this.name = data.name;
     this.summary = data.summary;
-    this.duration = data.duration;
+    [this.begin, this.end] = [data.begin, data.end]; // the warm-up is left out
     this.count = data.servers;
     this.servers = d3.range(1, this.count + 1);
     this.hosts = data.summary.network.hosts || this.servers.map((id) => `server-${id}`);
@@ -54,6 +54,10 @@ class Run {
     }
     this.#readRoles(data.roles);
     this.#readSuspicions(data.suspicions);
+    const reasons = new Map((data.reasons || []).map((row) => [row.slice(0, 4).join(), row[4]]));
+    for (const span of this.suspicions) {
+      span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
+    }
     this.mistakes = data.mistakes || [];
     this.#readHeartbeats(data.heartbeats || {});
     this.#readOperations(data.operations, data.replication);
@@ -113,7 +117,7 @@ class Run {
       }
     });
     for (const span of this.suspicions) {
-      span.end = Math.min(span.end, this.#deathAfter(span.observer, span.start), this.duration);
+      span.end = Math.min(span.end, this.#deathAfter(span.observer, span.start), this.end);
     }
   }
 
@@ -197,7 +201,7 @@ class Run {
     const elections = [];
     for (const [server, { time, role }] of this.roles) {
       role.forEach((each, i) => {
-        if (Run.leads(each) && !Run.leads(role[i - 1])) {
+        if (Run.leads(each) && !Run.leads(role[i - 1]) && time[i] > this.begin) {
           elections.push({ time: time[i], server });
         }
       });
@@ -207,7 +211,7 @@ class Run {
 
   /** Whether somebody still waited for an answer when the run ended. */
   isOpen({ call, took }) {
-    return took < 0 && call > this.duration - 5 * SECOND; // for which clients wait
+    return took < 0 && call > this.end - 5 * SECOND; // for which clients wait
   }
 
   faultsAt(time) {
@@ -228,7 +232,7 @@ class Run {
 
   /** How heartbeats between two servers fared in the second of this moment, in the worse way. */
   linkAt(a, b, time) {
-    const second = Math.floor(time / SECOND);
+    const second = Math.floor((time - this.begin) / SECOND);
     const ways = [`${a}>${b}`, `${b}>${a}`].map((way) => this.links.get(way)).filter(Boolean);
     if (ways.length > 0 && [a, b].some((id) => this.roleAt(id, time).role === "down")) {
       return { state: "silent" };

@@ -35,7 +35,7 @@ function namedBy(notice) {
 /** Who led when a fault began, and who took over. */
 function succession(run, fault) {
   const before = run.leaderAt(fault.start - 1);
-  const end = fault.end < 0 ? run.duration : Math.min(fault.end + 5 * SECOND, run.duration);
+  const end = fault.end < 0 ? run.end : Math.min(fault.end + 5 * SECOND, run.end);
   const next = run.elections.find(({ time }) => time > fault.start && time < end);
   const led = before ? `server ${before}` : "none";
   if (next) {
@@ -52,7 +52,7 @@ function failoverOf({ failover_s: all, detection_s: detection, election_s: elect
 
 /** How long clients waited for what they asked for, or still waited for, during a fault. */
 function felt(run, fault) {
-  const end = fault.end < 0 ? run.duration : fault.end;
+  const end = fault.end < 0 ? run.end : fault.end;
   const asked = run.operations.filter((each) => {
     return each.call < end && (each.took < 0 ? each.call >= fault.start : each.call + each.took > fault.start);
   });

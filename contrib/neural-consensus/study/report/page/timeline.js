@@ -54,7 +54,7 @@ class Timeline {
   #makeRows() {
     const { run } = this;
     const rows = [{ title: "", height: 22, draw: this.#drawAxis }];
-    this.faultLanes = Timeline.#stack(run.faults, run.duration);
+    this.faultLanes = Timeline.#stack(run.faults, run.end);
     this.nextInLane = Timeline.#successors(run.faults, this.faultLanes);
     if (run.faults.length > 0) {
       const height = 16 * (1 + d3.max(this.faultLanes));
@@ -68,9 +68,11 @@ class Timeline {
       rows.push({ title, height: 40, name: this.#nameMargins, draw: this.#drawMargins });
     }
     for (const detector of run.detectors) {
-      const { mistakes: wrong, decided_by: decider } = run.summary.detectors[detector];
+      const { mistakes: wrong, decided_by: decider, deadlines_by: deadlines = {} } = run.summary.detectors[detector];
       const count = `${wrong} ${wrong === 1 ? "mistake" : "mistakes"}`;
-      const title = `Suspected by ${detector} (${count})${decider ? `, as ${decider} decides` : ""}`;
+      const all = d3.sum(Object.values(deadlines));
+      const role = all > 0 ? `sets ${Math.round((100 * (deadlines.forecast ?? 0)) / all)} % of the deadlines` : "decides";
+      const title = `Suspected by ${detector} (${count})${decider ? `, where ${decider} ${role}` : ""}`;
       const spans = run.suspicions.filter((span) => span.detector === detector);
       const mistakes = run.mistakes.filter((mistake) => mistake.detector === detector);
       const draw = this.#drawSuspicions;
@@ -213,7 +215,7 @@ class Timeline {
     const { pen } = this;
     pen.textBaseline = "middle";
     this.run.faults.forEach((fault, i) => {
-      const end = fault.end < 0 ? this.run.duration : fault.end;
+      const end = fault.end < 0 ? this.run.end : fault.end;
       if (!this.#isInView(fault.start, end)) {
         return;
       }
@@ -249,7 +251,7 @@ class Timeline {
       const { time, role } = run.roles.get(id);
       const y = row.top + lane * this.lane;
       time.forEach((start, i) => {
-        const end = time[i + 1] ?? run.duration;
+        const end = time[i + 1] ?? run.end;
         if (!this.#isInView(start, end)) {
           return;
         }
@@ -317,7 +319,7 @@ class Timeline {
     const usual = d3.median(d3.pairs(time), ([a, b]) => b - a) ?? SECOND;
     pen.fillStyle = COLOUR.leader;
     margin.forEach((each, i) => {
-      const start = time[i - 1] ?? 0;
+      const start = time[i - 1] ?? run.begin;
       if (this.#isInView(start, time[i])) {
         const [left, width] = this.#span(Math.max(start, time[i] - 2 * usual), time[i]);
         const height = Math.max((each / 333) * row.height, 1);
@@ -353,7 +355,7 @@ class Timeline {
       if (times[i] > this.course.window[1]) {
         break;
       }
-      const [left, width] = this.#span(times[i], times[i + 1] ?? run.duration);
+      const [left, width] = this.#span(times[i], times[i + 1] ?? run.end);
       let y = row.top;
       CLASSES.forEach(({ colour }, each) => {
         const height = (verdicts.percent[i * CLASSES.length + each] / 100) * row.height;
@@ -381,7 +383,7 @@ class Timeline {
     const { anomalyTime: times = [], anomaly: scores } = verdicts ?? {};
     const limit = row.y(row.threshold);
     times.forEach((start, i) => {
-      const end = times[i + 1] ?? run.duration;
+      const end = times[i + 1] ?? run.end;
       if (this.#isInView(start, end)) {
         const [left, width] = this.#span(start, end);
         pen.fillStyle = scores[i] > row.threshold ? COLOUR.fault : COLOUR.follower;
