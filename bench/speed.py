@@ -136,6 +136,18 @@ def print_models(program: Path, before: Path | None, repeats: int) -> None:
         print_row(name, *(f"{cost.seconds:.2f} s" for cost in costs))
 
 
+def print_warm_up(program: Path, repeats: int) -> None:
+    """A warm-up of `neural`, beside a run of that length without classes and clients."""
+    print_head(["network", "warm-up"], ["time, s", "`neural:classes=0`, no clients, s", "ratio"])
+    for network in NETWORKS:
+        for length in ("10min", "30min"):
+            runs = [(program, f"--topology={network} {options}")
+                    for options in (f"--detector=neural --warm-up={length} --duration=1s",
+                                    f"--detector=neural:classes=0 --clients=0 --duration={length}")]
+            warm, plain = (cost.seconds for cost in side_by_side(runs, repeats))
+            print_row(f"`{network}`", length, f"{warm:.2f}", f"{plain:.2f}", f"{warm / plain:.2f}")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--programs", type=Path, default=Path(__file__).parents[1] / "build/bin",
@@ -148,8 +160,12 @@ def main() -> None:
                         help="measures only what a heartbeat costs among 5 and among 100 servers")
     parser.add_argument("--models", action="store_true",
                         help="measures only runs with neural, lstm and a model in Python")
+    parser.add_argument("--warm-up", action="store_true", help="measures only what a warm-up costs")
     given = parser.parse_args()
     program = given.programs / "consensus-scenario"
+    if given.warm_up:
+        print_warm_up(program, given.repeats)
+        return
     if given.models:
         print_models(program, given.before and given.before / "consensus-scenario", given.repeats)
         return

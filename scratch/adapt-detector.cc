@@ -5,7 +5,6 @@
 
 #include "model/learning/adaptation.h"
 #include "model/learning/forecast-trainer.h"
-#include "model/learning/known-lateness.h"
 #include "model/learning/run-reader.h"
 #include "model/learning/training.h"
 #include "model/learning/window-dataset.h"
@@ -172,15 +171,9 @@ AdaptToHeartbeats(const Options& options, StoredModel& model)
                                         " or more");
         }
     }
-    model.knownLateness = forecast::KnownLatenessOf(paths);
-    if (!options.quiet)
-    {
-        std::cout << "A new observer will expect heartbeats up to "
-                  << std::chrono::round<std::chrono::milliseconds>(*model.knownLateness).count()
-                  << " ms late, as in the recording.\n";
-    }
     model.forecast = forecast::AdaptForecast(*model.forecast,
                                              std::move(recordings),
+                                             paths,
                                              options.seed.value,
                                              WatchPass(options.quiet, "learning"));
 }

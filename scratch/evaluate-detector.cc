@@ -62,7 +62,7 @@ Describe(Options& options)
         "INI file with any of these options; the command line overrides it");
     add("model",
         po::value(&options.model)->value_name("FILE"),
-        "a model file written by train-detector");
+        "a model file, such as models/lstm.ncm or one of train-detector, or a Python file");
     add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv, labels.csv), a folder of runs, a shard of a corpus (.h5) or a "

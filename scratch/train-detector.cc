@@ -321,8 +321,11 @@ Train(int argc, char* argv[])
     if (forecast)
     {
         std::cout << "Its suspicions are decided by " << NameForecast(options.forecast)
-                  << ". The trained classifier decides with --detector=neural:model=" << options.out
-                  << ",threshold=0.5" << std::endl;
+                  << ". The trained classifier decides with --detector="
+                  << (options.model.type == ModelType::STREAMING
+                          ? "neural:model=" + options.out + ",threshold=0.5"
+                          : "lstm:model=" + options.out)
+                  << std::endl;
     }
     return 0;
 }

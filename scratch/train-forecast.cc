@@ -6,6 +6,7 @@
 #include "model/learning/forecast-samples.h"
 #include "model/learning/forecast-trainer.h"
 #include "model/learning/random-network.h"
+#include "model/learning/young-samples.h"
 #include "model/neural/model-file.h"
 #include "study/files/atomic-file.h"
 #include "study/options/pass-progress.h"
@@ -15,6 +16,7 @@
 #include <algorithm>
 #include <atomic>
 #include <boost/program_options.hpp>
+#include <cmath>
 #include <future>
 #include <iostream>
 #include <optional>
@@ -41,6 +43,7 @@ struct Options
     WholeNumber threads{0};
     bool goOn{false};
     bool zero{false};
+    bool constant{false};
     bool quiet{false};
 };
 
@@ -67,31 +70,34 @@ Describe(Options& options)
         "random-networks",
         po::value(&options.random)->value_name("N")->default_value(options.random),
         "synthetic networks, half of them with hosts that stall, with 2 or 4 hours of heartbeats "
-        "each; a fifth of them are kept when training continues on the recordings")(
+        "each; the second stage keeps a fifth of them, and adds the recordings and the first "
+        "minutes of six times as many")(
         "steps",
         po::value(&options.steps)->value_name("N")->default_value(options.steps),
-        "steps of gradient descent on these networks; 4 % as many follow on the recordings")(
-        "go-on",
-        po::bool_switch(&options.goOn),
-        "begin with the forecast of the first --model, and skip the training that comes before the "
-        "recordings")("seed",
-                      po::value(&options.seed)->value_name("N")->default_value(options.seed),
-                      "seed of all random numbers")(
+        "steps of gradient descent on these networks; an eighth as many follow in the second "
+        "stage")("go-on",
+                 po::bool_switch(&options.goOn),
+                 "begin with the forecast of the first --model, and skip the first stage")(
+        "seed",
+        po::value(&options.seed)->value_name("N")->default_value(options.seed),
+        "seed of all random numbers")(
         "threads",
         po::value(&options.threads)->value_name("N")->default_value(options.threads),
         "threads that generate networks, 0 for one on each core; the result is the same")(
         "zero",
         po::bool_switch(&options.zero),
         "do not train: all weights are 0, to see what the detector does without them")(
-        "quiet",
-        po::bool_switch(&options.quiet),
-        "no progress");
+        "constant",
+        po::bool_switch(&options.constant),
+        "do not train: the forecast always says that the next heartbeat is on time, so that only "
+        "the rules around it are left")("quiet", po::bool_switch(&options.quiet), "no progress");
     return all;
 }
 
-/** Of the networks that are made up, and of the steps, this share serves beside recordings. */
+/** Of the networks that are made up, and of the steps, this share serves in the second stage. */
 constexpr uint64_t FEWER_NETWORKS = 5;
-constexpr uint64_t FEWER_STEPS = 25;
+constexpr uint64_t FEWER_STEPS = 8;
+constexpr uint64_t MORE_YOUNG_NETWORKS = 6;
 
 ForecastCourse
 MakeUp(uint64_t networks, const Options& options)
@@ -130,9 +136,12 @@ MakeUp(uint64_t networks, const Options& options)
     return course;
 }
 
-/** @return networks like the recorded ones; each file counts as much */
+/**
+ * @param young takes the first minutes of observers that start at any time in them
+ * @return networks like the recorded ones; each file counts as much
+ */
 ForecastCourse
-VaryRecordings(const Options& options)
+VaryRecordings(const Options& options, YoungSamples& young)
 {
     constexpr std::size_t FEWEST = 1000; // nothing can be told from a handful of heartbeats
     constexpr std::size_t SAMPLES = 400;
@@ -151,7 +160,9 @@ VaryRecordings(const Options& options)
         for (uint64_t i = 0; i < VARIATIONS; ++i)
         {
             const uint64_t seed = VARIATIONS * options.seed.value + i;
-            course.networks.push_back(SamplesOf(Vary(paths, seed), SAMPLES, seed));
+            const Observed varied = Vary(paths, seed);
+            course.networks.push_back(SamplesOf(varied, SAMPLES, seed));
+            young.Add(varied, i);
         }
     }
     return course;
@@ -167,14 +178,23 @@ Learn(const Options& options, const std::optional<LatenessNetwork::Weights>& fir
     {
         return weights;
     }
-    if (options.random.value == 0 || (options.goOn && (!first || options.recordings.empty())))
+    if (options.constant)
     {
-        throw std::invalid_argument(
-            options.goOn ? "option --go-on: expected a --model with a forecast, a --recording, and "
-                           "--random-networks above 0"
-                         : "option --random-networks: expected 1 or more");
+        // Components of the distribution: alike in weight, narrow, at no lateness; nothing held up.
+        constexpr std::size_t COMPONENTS = LatenessDistribution<double>::HELD_UP;
+        std::fill_n(&weights.lastBias[COMPONENTS], COMPONENTS, std::log(1e-4F));
+        std::fill_n(&weights.lastBias[2 * COMPONENTS], COMPONENTS, -10);
+        weights.lastBias[3 * COMPONENTS] = -30;
+        return weights;
     }
-    ForecastCourse recorded = VaryRecordings(options); // first, since a file may be wrong
+    if (options.random.value == 0 || (options.goOn && !first))
+    {
+        throw std::invalid_argument(options.goOn ? "option --go-on: expected a --model with a "
+                                                   "forecast, and --random-networks above 0"
+                                                 : "option --random-networks: expected 1 or more");
+    }
+    YoungSamples young(options.seed.value);
+    ForecastCourse recorded = VaryRecordings(options, young); // first, since a file may be wrong
     ForecastTraining training;
     training.seed = options.seed.value;
     if (options.goOn)
@@ -190,17 +210,18 @@ Learn(const Options& options, const std::optional<LatenessNetwork::Weights>& fir
         weights = LearnForecast(StartForecast(courses, training.seed), courses, training);
         training.progress = nullptr;
     }
-    if (recorded.networks.empty())
-    {
-        return weights;
-    }
+    // Half of the samples are of young paths.
     std::vector<ForecastCourse> courses;
     courses.push_back(MakeUp((options.random.value - 1) / FEWER_NETWORKS + 1, options));
-    courses.push_back(std::move(recorded));
     courses.front().weight = 2;
+    courses.push_back(std::move(recorded));
+    courses.push_back({1, young.Take()});
+    young.AddSynthetic(MORE_YOUNG_NETWORKS * options.random.value,
+                       WatchPass(options.quiet, "making young networks up"));
+    courses.push_back({2.5, young.Take()});
     training.steps = (options.steps.value + FEWER_STEPS - 1) / FEWER_STEPS;
     training.learningRate = 7e-4; // gently, or it learns the few long silences by heart
-    training.progress = WatchPass(options.quiet, "learning from recordings");
+    training.progress = WatchPass(options.quiet, "learning from young paths and recordings");
     return LearnForecast(weights, courses, training);
 }
 
@@ -228,7 +249,6 @@ Train(int argc, char* argv[])
     for (std::size_t i = 0; i < models.size(); ++i)
     {
         models[i].forecast = weights;
-        models[i].knownLateness.reset();
         AtomicFile out(options.out[i]);
         out.Stream() << EncodeModelFile(models[i]);
         out.Commit();

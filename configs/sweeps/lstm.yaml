@@ -4,8 +4,10 @@
 options:
   topology: [lan, wan, internet, starlink]
   detector: lstm,neural,fixed-timeout
-  duration: 300s
-  fault: host-crash@280s
+  stack: direct
+  warm-up: 10min
+  duration: 200s
+  fault: host-crash@190s
 seeds: 8
 plot:
   x: topology

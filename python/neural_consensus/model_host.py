@@ -60,6 +60,8 @@ def import_seeded(path: str) -> types.ModuleType:
     sys.path[0], sys.argv = os.path.dirname(os.path.abspath(path)), [path]
     module = sys.modules[MODULE] = types.ModuleType(MODULE)
     module.__file__ = os.path.abspath(path)
+    # Objects that the file has pickled as a script name their classes in __main__.
+    setattr(sys.modules["__main__"], "__getattr__", lambda name: getattr(module, name))
     builtins.__import__ = seeding_import
     importlib.machinery.SourceFileLoader(MODULE, module.__file__).exec_module(module)
     return module
@@ -68,6 +70,7 @@ def import_seeded(path: str) -> types.ModuleType:
 def make_model(module: types.ModuleType) -> Any:
     found = {each for each in vars(module).values()
              if isinstance(each, type) and each.__module__ == MODULE and hasattr(each, "score")}
+    found -= {base for each in found for base in each.__mro__[1:]}
     if len(found) != 1:
         raise Refusal(f"expected one class with a method score(rows), but the file has {len(found)}")
     return found.pop()()

@@ -54,6 +54,33 @@ class Results : public NetworkTest
 
 INSTANTIATE_TEST_SUITE_P(Adopted, Results, testing::ValuesIn(UserNetworks()), NameOfNetwork);
 
+TEST_F(Results, AProgramWarmsUpInOneLineAndFiguresBeginWhenTheNetworkIsReady)
+{
+    for (const bool isWarm : {false, true})
+    {
+        const NodeContainer hosts = BuildUserNetwork("star", 4);
+        const NodeContainer servers = Some(hosts, {0, 1, 2});
+        RaftHelper raft;
+        raft.InstallServers(servers);
+        raft.InstallClients(hosts.Get(3), servers);
+        FaultInjectorHelper().InstallFault(servers, "host-crash@12s+2s:node=2,exact=1");
+        ConsensusTopology topology = ConsensusTopology::Adopt(servers, hosts.Get(3));
+        topology.SetWarmUp(Seconds(isWarm ? 0 : 10));
+        ConsensusResultsHelper(m_folder / "run").Enable("quiet").Install(topology);
+        SimulateWarmUp(Seconds(isWarm ? 60 : 0));
+        Simulator::Stop(Seconds(30));
+        Simulator::Run();
+        Simulator::Destroy();
+
+        const nlohmann::json summary = Summary("run");
+        EXPECT_EQ(summary["faults"][0]["start_s"], isWarm ? 72 : 12);
+        EXPECT_EQ(summary["raft"]["startup_s"], 0);
+        EXPECT_NEAR(summary["clients"]["throughput_per_s"], 10, 2.5) << "the client's rate";
+        TearDown();
+        SetUp();
+    }
+}
+
 TEST_P(Results, EachNetworkHasCommitsLabelsScoresCapturesAndAReport)
 {
     const NodeContainer hosts = BuildUserNetwork(GetParam(), 4);

@@ -32,7 +32,7 @@ MistakesMade(double promised, const Distribution& forecast, double median, doubl
     constexpr int HEARTBEATS = 2 * 864000;
     codec::Draws draws(1);
     Promise promise(promised, 100ms);
-    Waits waits = Outlook(forecast).Find(promise.Cost());
+    Waits waits = Outlook(forecast).Find(promise.Cost(Outlook(forecast)));
     int mistakes = 0;
     for (int i = 0; i < HEARTBEATS; ++i)
     {
@@ -42,7 +42,7 @@ MistakesMade(double promised, const Distribution& forecast, double median, doubl
         promise.Add(i * 100ms, 1, waits, lateness);
         if (i % 100 == 0) // it changes slowly
         {
-            waits = Outlook(forecast).Find(promise.Cost());
+            waits = Outlook(forecast).Find(promise.Cost(Outlook(forecast)));
         }
     }
     return mistakes / 24.0;
@@ -101,7 +101,7 @@ TEST(Promise, AllowsMoreMistakesWhereOthersDoNotAgree)
         {
             promise.OnRefuted(i < agreed);
         }
-        return promise.Cost();
+        return promise.Cost(Outlook(HeldUp(0.1, 0.7)));
     };
     const double lonely = costAfter(40, 0);
     EXPECT_GT(costAfter(0, 0), lonely);

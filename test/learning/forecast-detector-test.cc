@@ -36,8 +36,9 @@ Learned()
 std::shared_ptr<SharedForecast>
 SharedAt(double mistakes)
 {
-    return std::make_shared<SharedForecast>(Promise(mistakes, PERIOD),
-                                            CarefulStart(mistakes, PERIOD));
+    auto shared = std::make_shared<SharedForecast>();
+    shared->fresh.emplace(mistakes, PERIOD);
+    return shared;
 }
 
 std::unique_ptr<ForecastDetector>
@@ -53,7 +54,7 @@ MakeDetector(const LatenessNetwork::Weights& weights, std::optional<Nanos> longe
 Nanos
 ToleratedAfter(ForecastDetector& detector, Nanos delay, Nanos late)
 {
-    constexpr int HEARTBEATS = 6101; // after the careful start
+    constexpr int HEARTBEATS = 6101; // the path is no longer young
     for (int i = 1; i <= HEARTBEATS; ++i)
     {
         const Nanos own = i % 10 == 0 ? late : delay;
@@ -81,16 +82,6 @@ TEST(ForecastDetector, SuspectsAtItsDeadlineAndTrustsAtTheNextHeartbeat)
     EXPECT_FALSE(detector->Suspects(deadline + 1s));
 }
 
-TEST(ForecastDetector, DoesNotTakeAPathForCalmByItsFirstHeartbeats)
-{
-    const auto detector = MakeDetector(Learned());
-    for (int i = 1; i <= 4; ++i)
-    {
-        detector->OnArrival(Heartbeat(i, i * PERIOD));
-        EXPECT_EQ(detector->Deadline(), i * PERIOD + 2s);
-    }
-}
-
 TEST(ForecastDetector, IsPatientWithAPathOnWhichHeartbeatsAreLate)
 {
     const Nanos calm = ToleratedAfter(*MakeDetector(Learned()), 10ms, 11ms);
@@ -112,20 +103,6 @@ TEST(ForecastDetector, IsAsQuickAfterAFailureAsBefore)
     EXPECT_LT(after, 3 * before / 2);
 }
 
-TEST(ForecastDetector, TheNetworkDecides)
-{
-    LatenessNetwork::Weights nothing{};
-    nothing.scale.fill(1);
-    // A promise would make up for bad forecasts in time, so both weigh mistakes alike.
-    const auto tolerated = [](const LatenessNetwork::Weights& weights) {
-        const auto shared = SharedAt(1);
-        shared->fresh.Fix(1000);
-        ForecastDetector detector(std::make_shared<Forecaster>(weights), shared, PERIOD, {});
-        return ToleratedAfter(detector, 10ms, 11ms);
-    };
-    EXPECT_GT(tolerated(nothing), 4 * tolerated(Learned()));
-}
-
 TEST(ForecastDetector, NeverWaitsMuchLongerThanTheLongestSilence)
 {
     LatenessNetwork::Weights fearful{};
@@ -137,7 +114,7 @@ TEST(ForecastDetector, NeverWaitsMuchLongerThanTheLongestSilence)
                                   hardlyEverWrong,
                                   PERIOD,
                                   {});
-        constexpr int LAST = 6100; // after the careful start
+        constexpr int LAST = 6100; // the path is no longer young
         for (int i = 1; i <= LAST; ++i)
         {
             detector.OnArrival(Heartbeat(i, i * PERIOD + (i > LAST - 50 ? late : 0ms)));

@@ -22,8 +22,9 @@ namespace
 struct Outcome
 {
     int mistakes{0};
-    double meanWait{0}; //!< s
-    Nanos longestWait{};
+    double meanWait{0};       //!< s
+    Nanos longestWait{};      //!< once the path is no longer young
+    Nanos longestYoungWait{}; //!< before
 };
 
 Outcome
@@ -43,7 +44,8 @@ Watch(Host host,
         detector->OnArrival(heartbeat);
         const Nanos wait = *detector->Deadline() - heartbeat.arrived;
         outcome.meanWait += std::chrono::duration<double>(wait).count() / heartbeats;
-        outcome.longestWait = i < 10 ? 0s : std::max(outcome.longestWait, wait);
+        Nanos& longest = heartbeat.arrived > 601s ? outcome.longestWait : outcome.longestYoungWait;
+        longest = std::max(longest, wait);
     }
     return outcome;
 }
@@ -83,6 +85,7 @@ TEST(StallingHosts, ALieDelaysASuspicionOnlyToOneAndAHalfTimesTheLongestSilence)
     EXPECT_LE(Watch(Uneven(2, 1s), "0.01", 1, full).longestWait, 1651ms);
     EXPECT_LE(Watch(Uneven(2, 1s), "0.01", 1, wild).longestWait, 1651ms);
     EXPECT_LE(Watch(Uneven(2, 0s), "0.01", 1, wild).longestWait, 900ms) << "or nine periods";
+    EXPECT_LE(Watch(Uneven(2, 0s), "0.01", 1, wild).longestYoungWait, 4500ms) << "45 at first";
 }
 
 TEST(StallingHosts, OnePeerThatStallsChangesNoDeadlineOfAnotherAfterTenMinutes)

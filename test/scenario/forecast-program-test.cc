@@ -57,17 +57,17 @@ TEST_F(ForecastPrograms, ThreadsDoNotChangeWhatIsLearned)
     EXPECT_TRUE(ReadAll(m_folder / "1") == ReadAll(m_folder / "3"));
 }
 
-TEST_F(ForecastPrograms, GoingOnGivesWhatTrainingAtOnceGives)
+TEST_F(ForecastPrograms, OnlyGoingOnDependsOnTheForecastOfTheModel)
 {
-    const std::string train = "train-forecast --quiet --random-networks=1 --steps=20 --model=";
-    const std::string recording = " --recording=" + Recording();
-    RunWell(train + "models/core.ncm --out=" + (m_folder / "once.ncm") + recording);
-    RunWell(train + "models/core.ncm --out=" + (m_folder / "half.ncm"));
-    RunWell(train + (m_folder / "half.ncm") + " --go-on --out=" + (m_folder / "on.ncm") +
-            recording);
-    const auto files = ReadFolder(m_folder.path);
-    EXPECT_EQ(files.at("on.ncm"), files.at("once.ncm"));
-    EXPECT_NE(files.at("on.ncm"), files.at("half.ncm"));
+    RunWell("train-forecast --zero --model=models/core.ncm --out=" + (m_folder / "zero.ncm"));
+    const auto trained = [&](const std::string& model, const std::string& options) {
+        RunWell("train-forecast --quiet --random-networks=1 --steps=20 --model=" + model + options +
+                " --recording=" + Recording() + " --out=" + (m_folder / "out.ncm"));
+        return ReadAll(m_folder / "out.ncm");
+    };
+    const std::string zero = m_folder / "zero.ncm";
+    EXPECT_TRUE(trained("models/core.ncm", "") == trained(zero, ""));
+    EXPECT_FALSE(trained("models/core.ncm", " --go-on") == trained(zero, " --go-on"));
 }
 
 TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
@@ -82,10 +82,6 @@ TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
     using namespace ns3::neural;
     const StoredModel shipped = ReadModelFile(NC_SCENARIOS "/../../models/core.ncm");
     StoredModel model = ReadModelFile(m_folder / "a.ncm");
-    ASSERT_TRUE(model.knownLateness);
-    EXPECT_GT(*model.knownLateness, std::chrono::milliseconds(5)) << "the jitter";
-    EXPECT_LT(*model.knownLateness, std::chrono::milliseconds(100));
-    model.knownLateness.reset();
     EXPECT_FALSE(EncodeModelFile(model) == EncodeModelFile(shipped));
     model.forecast = shipped.forecast;
     EXPECT_TRUE(EncodeModelFile(model) == EncodeModelFile(shipped));
@@ -115,7 +111,8 @@ TEST_F(ForecastPrograms, SayWhatIsMissing)
 {
     for (const auto& [command, expected] : std::vector<std::pair<std::string, std::string>>{
              {"train-forecast --out=x.ncm", "options --model and --out: expected one of each"},
-             {"train-forecast --go-on --model=models/core.ncm --out=x.ncm", "option --go-on"},
+             {"train-forecast --go-on --random-networks=0 --model=models/core.ncm --out=x.ncm",
+              "option --go-on"},
              {"adapt-detector --model=models/core.ncm --out=x.ncm", "option --data is missing"},
              {"replay-detectors --detector=neural:model=missing.ncm --trace=" + Recording(),
               "cannot read model file missing.ncm"}})

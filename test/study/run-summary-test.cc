@@ -186,9 +186,14 @@ TEST_F(RunSummaryTest, TotalsCountDetectedOutagesAndTheClassThatWasReportedLonge
                                            {32, 3U, "partitioned"},
                                            {40, 3U, "healthy"}})
     {
-        m_record.classes.push_back(
-            {Seconds(at), {1, target}, "a", detection::ParseFailureClass(what)});
+        for (const uint32_t observer : {1, 4})
+        {
+            m_record.classes.push_back(
+                {Seconds(at), {observer, target}, "a", detection::ParseFailureClass(what)});
+        }
     }
+    // One of three observers is too few.
+    m_record.classes.push_back({Seconds(51), {1, 4}, "a", detection::FailureClass::SLOW});
     const RunSummary summary = Summarise({"a"});
     std::vector<std::string> reported;
     for (const FaultOutcome& fault : summary.GetFaults())
@@ -208,9 +213,14 @@ TEST_F(RunSummaryTest, AResourceThatRunsOutIsPreFailureBeforeItsCrashAndOtherwis
     Break(FaultKind::DEGRADE, 10, 40, 2, {});
     m_log.faults.back().detail = "resource=heap,ended=crash";
     Break(FaultKind::DEGRADE, 50, 80, 3, {});
-    m_record.classes = {{Seconds(15), {1, 2}, "a", detection::FailureClass::SLOW},
-                        {Seconds(37), {1, 2}, "a", detection::FailureClass::PRE_FAILURE},
-                        {Seconds(55), {1, 3}, "a", detection::FailureClass::SLOW}};
+    for (const uint32_t observer : {1, 4})
+    {
+        m_record.classes.insert(
+            m_record.classes.end(),
+            {{Seconds(15), {observer, 2}, "a", detection::FailureClass::SLOW},
+             {Seconds(37), {observer, 2}, "a", detection::FailureClass::PRE_FAILURE},
+             {Seconds(55), {observer, 3}, "a", detection::FailureClass::SLOW}});
+    }
     EXPECT_EQ(Summarise({"a"}).GetDetectors().at("a").classesRight, 2U);
 }
 

@@ -43,17 +43,17 @@ class Deciders(unittest.TestCase):
             f"model={self.forecast}": f"the forecast of {self.forecast}",
             f"model={self.lstm},forecast={self.forecast}": f"the forecast of {self.forecast}",
             "model=models/witness.ncm": "the shipped forecast",
-            "model=test/compatibility/files-2026-12-26/model.ncm": "the shipped forecast",
+            "model=test/compatibility/files-2026-12-26/model.ncm": "an earlier shipped forecast",
         }.items():
             self.assertEqual(deciders.decider_of(f"neural:{keys}"), decider)
 
     def test_the_programs_say_it_too(self):
-        self.assertIn(f"--detector=neural:model={self.lstm},threshold=0.5", self.trained.stdout)
+        self.assertIn(f"--detector=lstm:model={self.lstm}", self.trained.stdout)
         simulated = run("consensus-scenario", "--duration=1s", "--detector=neural", f"--model={self.lstm}")
-        self.assertIn("Suspicions of neural are decided by the shipped forecast", simulated.stdout)
+        self.assertIn("% by the shipped forecast", simulated.stdout)
         replayed = run("replay-detectors", "--quiet", f"--trace={self.place}/runs/1/heartbeats.csv",
                        f"--detector=neural:model={self.lstm},mistakes=3/30,neural")
-        self.assertEqual((replayed.returncode, replayed.stderr.count("which is the shipped one")), (0, 1))
+        self.assertEqual((replayed.returncode, replayed.stderr.count("which is a shipped one")), (0, 1))
 
     def test_a_model_that_no_detector_uses_gets_a_warning(self):
         for options, warnings in {"--detector=phi-gaussian": 1, "--detector=neural:model=models/core.ncm": 1,

@@ -48,6 +48,12 @@ class Neural(Runs):
         named = self.simulate("--detector=neural", "--duration=31s", PARTITION)["faults"][0]["named"]
         self.assertEqual((named["reported"], named["noticed"], named["observers"]), ("partitioned", 12, 12))
 
+    def test_a_crash_without_witnesses_is_no_health(self):
+        for cluster in (["--nodes=2"], ["--watch=1"], ["--nodes=3", "--fault=host-crash@5s:node=1"]):
+            summary = self.simulate("--detector=neural", "--duration=30s", "--fault=host-crash@20s:node=2",
+                                    *cluster)
+            self.assertEqual(summary["faults"][-1]["named"]["reported"], "crashed", cluster)
+
     def test_a_wrong_class_is_printed(self):
         self.simulate("--detector=neural", "--profile=core", "--duration=31s", PARTITION)
         self.assertIn("crashed (wrong)", self.printed)

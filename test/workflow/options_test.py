@@ -118,7 +118,7 @@ class Options(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             write_recording(f"{folder}/heartbeats.csv")
             for detector, keys in keys_by_detector().items():
-                if detector == "neural":
+                if detector in ("neural", "lstm"):
                     continue
                 given = ",".join(f"{key}={value}" for key, value in keys.items() if value)
                 said = said_by(

@@ -76,6 +76,15 @@ class PythonModel(unittest.TestCase):
             self.assertEqual((fault["named"]["reported"], detector["mistakes"]), ("crashed", 0))
             self.assertEqual(detector["decided_by"], f"the classifier of {self.file} (Python)")
 
+    def test_it_loads_what_it_has_pickled_as_a_script(self):
+        source = model("return [self.part.row] * len(rows)", head="import pickle\nclass Part: pass") + (
+            "class Derived(Mine):\n    def __init__(self): self.part = pickle.load(open('part', 'rb'))\n"
+            f"if __name__ == '__main__':\n    part = Part(); part.row = {HEALTHY}\n"
+            "    with open('part', 'wb') as file: pickle.dump(part, file)\n")
+        self.file.write_text(source)
+        subprocess.run([sys.executable, self.file], cwd=self.place, check=True)
+        self.assertEqual(self.run_with(source), (0, ""))
+
     def test_a_wrong_class_is_shown(self):
         source = model(f"return [{SLOW} if row[0] > 0.3 else {HEALTHY} for row in rows]")
         self.run_with(source, "--fault=host-crash@4s+3s:node=3")
@@ -122,7 +131,7 @@ class PythonModel(unittest.TestCase):
             "SyntaxError": "class Mine(",
             "No module named 'nothing_like_it' (in ": "import nothing_like_it",
             "one class with a method score(rows), but the file has 0": "class Mine: pass",
-            "but the file has 2": model("pass") + "class Other(Mine): pass",
+            "but the file has 2": model("pass") + "class Other:\n    score = None",
             "expected an attribute features": model("pass", 'features = "drop_rate"'),
             "unknown feature 'moon'": model("pass", 'features = ["moon"]'),
             "window is 0": model("pass", 'features, window = ["drop_rate"], 0'),

@@ -49,7 +49,7 @@ def written(folder, name, throughput, pairs=""):
     """A run with two pairs for each detector."""
     place = Path(folder) / name
     place.mkdir()
-    names = dict.fromkeys(line.partition(",")[0] for line in pairs.splitlines())
+    names = {":".join(line.split(",")[:2]).rstrip(":"): {} for line in pairs.splitlines()}
     (place / "summary.json").write_text(json.dumps(summary(throughput, names)))
     head = "detector,parameters,hours,mistakes,crashes,detected,t_d_mean_s,t_d_max_s\n"
     (place / "qos.csv").write_text(head + pairs)

@@ -40,8 +40,8 @@ class WarmUp(Runs):
 
     def test_files_begin_at_its_end_but_for_the_heartbeats(self):
         self.stack = "ip"
-        self.simulate(*CRASH, "--warm-up=30s", "--observations", "--heartbeat-trace", "--raft-trace", "--pcap",
-                      "--detector=fixed-timeout:timeout=50ms", "--replication-trace")
+        self.simulate(*CRASH, "--warm-up=30s", "--observations", "--heartbeat-trace", "--raft-trace",
+                      "--pcap", "--detector=fixed-timeout:timeout=50ms", "--replication-trace")
         for name in ("labels", "observations", "verdicts", "roles", "suspicions"):
             self.assertEqual(self.times(f"{name}.csv")[0], 30, name)
         self.assertEqual(sorted(row["role"] for row in self.rows("run/roles.csv")[:5]),
@@ -55,6 +55,15 @@ class WarmUp(Runs):
         subprocess.run([PROGRAMS / "check-history", self.place / "run/history.ndjson"], check=True,
                        capture_output=True)
 
+    def test_features_remember_it(self):
+        def last_row(*times):
+            self.simulate("--topology=internet", "--clients=0", "--profile=vitals", "--observations", *times)
+            return self.rows("run/observations.csv")[-1]
+
+        warm, whole = last_row("--warm-up=100s", "--duration=2s"), last_row("--duration=102s")
+        for feature in ("latency_vs_5_minutes", "drop_vs_5_minutes", "latency_shift"):
+            self.assertEqual(warm[feature], whole[feature], feature)
+
     def test_all_detectors_watch_it(self):
         crash = ("--topology=lte", "--duration=5s", "--fault=host-crash@0.5s:node=2", "--detector=neural",
                  "--detector=longest-silence")
@@ -66,7 +75,8 @@ class WarmUp(Runs):
         self.assertNotIn("warm-up", " ".join(warm["notes"]))
 
     def test_the_other_spelling_gets_a_hint(self):
-        replay = subprocess.run([PROGRAMS / "replay-detectors", "--warm-up=10min"], capture_output=True, text=True)
+        replay = subprocess.run([PROGRAMS / "replay-detectors", "--warm-up=10min"], capture_output=True,
+                                text=True)
         for refused, meant in ((self.call("--warmup=10min"), "--warm-up?"), (replay, "--warmup?")):
             self.assertEqual(refused.returncode, 2)
             self.assertIn(f"did you mean {meant} --warm-up=TIME is simulated before", refused.stderr)
@@ -82,7 +92,8 @@ class Reasons(Runs):
                 neural, reasons = summary["detectors"]["neural"], self.rows("run/reasons.csv")
                 self.assertEqual(max(neural["suspicions_by"], key=neural["suspicions_by"].get), reason)
                 self.assertIn(f"{neural['suspicions_by'][reason]} by the", self.printed)
-                suspicions = [row["time_s"] for row in self.rows("run/suspicions.csv") if row["suspected"] == "1"]
+                suspicions = [row["time_s"] for row in self.rows("run/suspicions.csv")
+                              if row["suspected"] == "1"]
                 self.assertEqual([row["time_s"] for row in reasons], suspicions)
                 self.assertAlmostEqual(sum(neural["deadlines_by"].values()), 20 * 30 + 12 * 20, delta=30)
 

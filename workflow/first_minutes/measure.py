@@ -28,19 +28,26 @@ def measure(options: list[str], servers: int, span: dict[str, float], seed: int)
     crash_s = random.Random(seed).uniform(max(span["from_s"], ALL_HEARD_S), span["to_s"] - 1)
     with tempfile.TemporaryDirectory(prefix="first-minutes-") as folder:
         subprocess.run([f"{PROGRAMS}/consensus-scenario", *IN_BULK, *options, f"--nodes={servers}",
-                        "--detector=neural:classes=0", f"--fault=host-crash@{crash_s:.3f}s:node=random",
+                        f"--fault=host-crash@{crash_s:.3f}s:node=random",
                         f"--duration={span['to_s'] + AFTER_SPAN_S}s", f"--seed={seed}", f"--out={folder}"],
                        check=True)
-        (crash,) = json.loads(Path(folder, "summary.json").read_text())["faults"]
+        summary = json.loads(Path(folder, "summary.json").read_text())
         mistakes = pd.read_csv(Path(folder, "mistakes.csv")).start_s
-    (suspected,) = crash["suspected"].values()
+    (crash,) = summary["faults"]
+    suspected, deadlines = crash["suspected"]["neural"], summary["detectors"]["neural"]["deadlines_by"]
     return {"seed": seed, "hours": pair_hours(servers, span, crash["start_s"]),
             "mistakes": int(mistakes.between(span["from_s"], span["to_s"]).sum()),
-            "detection_s": suspected["median_s"]}
+            "detection_s": suspected["median_s"],
+            "by_forecast": deadlines.get("forecast", 0) / sum(deadlines.values())}
 
 
-def measure_all(settings: dict[str, Any], topology: str, profile: str) -> pd.DataFrame:
-    options = [*settings["options"].split(), f"--topology={topology}", f"--profile={profile}"]
+def measure_all(settings: dict[str, Any], topology: str, profile: str, constant: str) -> pd.DataFrame:
+    """The profile `constant` is the control: `core` with the forecast of that file."""
+    detector = "--detector=neural:classes=0"
+    own = [f"--profile={profile}", detector]
+    if profile == "constant":
+        own = ["--profile=core", f"{detector},forecast={constant}"]
+    options = [*settings["options"].split(), f"--topology={topology}", *own]
     spans = {name: span for name, span in settings["spans"].items() if span}
     return pd.DataFrame([
         {"topology": topology, "profile": profile, "span": name,
@@ -50,5 +57,5 @@ def measure_all(settings: dict[str, Any], topology: str, profile: str) -> pd.Dat
 
 if "snakemake" in globals():
     table = measure_all(snakemake.params.settings, snakemake.wildcards.first_topology,
-                        snakemake.wildcards.first_profile)
+                        snakemake.wildcards.first_profile, snakemake.input.constant)
     table.to_csv(snakemake.output.table, index=False)

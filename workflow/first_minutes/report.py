@@ -14,17 +14,19 @@ def figures_of(runs: pd.DataFrame) -> pd.DataFrame:
     """By topology, profile and span. A crash that was not detected leaves no mean time."""
     groups = runs.groupby(["topology", "profile", "span"], sort=False)
     return pd.DataFrame({"rate": groups.mistakes.sum() / groups.hours.sum(),
-                         "detection_s": groups.detection_s.agg(lambda times: times.mean(skipna=False))})
+                         "detection_s": groups.detection_s.agg(lambda times: times.mean(skipna=False)),
+                         "by_forecast": groups.by_forecast.mean()})
 
 
 def table_of(figures: pd.DataFrame) -> list[list[str]]:
     spans = list(figures.index.unique("span"))
     rows = [["topology", "profile", *(f"{span}: {what}" for span in spans
-                                      for what in ("false positives per pair-hour", "detection time, s"))]]
+                                      for what in ("false positives per pair-hour", "detection time, s")),
+             f"{spans[0]}: deadlines by the forecast, %"]]
     for (topology, profile), own in figures.groupby(["topology", "profile"], sort=False):
         cells = [text for each in own.itertuples()
                  for text in (f"{each.rate:.1f}", f"{each.detection_s:.2f}")]
-        rows.append([topology, profile, *cells])
+        rows.append([topology, profile, *cells, f"{100 * own.by_forecast.iloc[0]:.1f}"])
     return rows
 
 
@@ -51,4 +53,5 @@ if "snakemake" in globals():
     measured = figures_of(pd.concat(map(pd.read_csv, snakemake.input), ignore_index=True))
     lines = ["<!-- first-minutes -->", *markdown(table_of(measured), numbers_from=2), ""]
     Path(snakemake.output.tables).write_text("\n".join(lines))
-    draw(measured, snakemake.params.target, snakemake.output.picture)
+    draw(measured.drop("constant", level="profile", errors="ignore"), snakemake.params.target,
+         snakemake.output.picture)

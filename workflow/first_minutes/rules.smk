@@ -24,7 +24,18 @@ rule first_minutes_smoke:
         "results/first_minutes_smoke/first_minutes.png",
 
 
+rule constant_forecast:
+    output:
+        model="results/{first_minutes}/constant.ncm",
+    params:
+        build=BUILD,
+    shell:
+        "{PROGRAMS}/train-forecast --constant --model=models/core.ncm --out={output.model}"
+
+
 rule watch_first_minutes:
+    input:
+        constant="results/{first_minutes}/constant.ncm",
     output:
         table="results/{first_minutes}/runs/{first_topology}/{first_profile}.csv",
     params:

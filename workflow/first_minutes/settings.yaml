@@ -6,7 +6,8 @@ first_minutes:
   options: --clients=0 --evidence=0
   servers: 5
   topologies: [lan, wan, internet, lte, starlink, lte-driving]
-  profiles: [core, witness] # on hosts without a heap, vitals suspects as witness does
+  # constant is the control: core with a forecast that always expects the next heartbeat on time.
+  profiles: [core, vitals, constant]
   target: 3 # the detector's default, false positives per pair-hour
 
   # In each run, one server crashes at a random time of the span, and all other pairs count for the
@@ -18,7 +19,7 @@ first_minutes:
 
 first_minutes_smoke:
   topologies: [lan, lte]
-  profiles: [core]
+  profiles: [core, constant]
   spans:
     first minute: {seeds: 2}
     first 5 minutes: {seeds: 1}

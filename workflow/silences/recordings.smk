@@ -87,10 +87,11 @@ rule forecast:
         core="results/forecast/core.ncm",
         witness="results/forecast/witness.ncm",
         vitals="results/forecast/vitals.ncm",
+        lstm="results/forecast/lstm.ncm",
     params:
         options=forecast_options,
         recordings=lambda wildcards, input: [f"--recording={path}" for path in input.recordings],
     shell:
         "{PROGRAMS}/train-forecast --go-on {params.options} {params.recordings}"
         " --model={input.model} --out={output.core} --model=models/witness.ncm --out={output.witness}"
-        " --model=models/vitals.ncm --out={output.vitals}"
+        " --model=models/vitals.ncm --out={output.vitals} --model=models/lstm.ncm --out={output.lstm}"

@@ -73,10 +73,13 @@ def judge(pauses: str, model: str, seed: int) -> pd.DataFrame:
         rows = pd.read_csv(run / "heartbeats.csv").query("observer == 1")
         rows.to_csv(run / "heap.csv", index=False)
         rows.drop(columns=["young", "old"], errors="ignore").to_csv(run / "arrivals.csv", index=False)
-        subprocess.run([f"{PROGRAMS}/train-forecast", "--zero", f"--model={model}", f"--out={run}/zero.ncm"],
-                       check=True, stdout=subprocess.DEVNULL)
+        detectors = {"neural": f"neural:model={model}"}
+        for control in ("zero", "constant"):
+            subprocess.run([f"{PROGRAMS}/train-forecast", f"--{control}", f"--model={model}",
+                            f"--out={run}/{control}.ncm"], check=True, stdout=subprocess.DEVNULL)
+            detectors[control] = f"neural:model={run}/{control}.ncm"
+        detectors |= SELF_TUNING
         heartbeats = Heartbeats(rows)
-        detectors = {"neural": f"neural:model={model}", "zero": f"neural:model={run}/zero.ncm", **SELF_TUNING}
         alone = replay(run / "arrivals.csv", detectors, heartbeats)
         told = replay(run / "heap.csv", {"neural with the heap": detectors["neural"]}, heartbeats)
     return pd.concat([alone, told.assign(rule_mean_s=heartbeats.best_rule(told.mistakes[0]).mean())])

@@ -106,7 +106,8 @@ def by_host(detection: pd.DataFrame) -> list[list[str]]:
 
 def by_detector(detection: pd.DataFrame) -> list[list[str]]:
     """All that tune themselves, on the logs."""
-    names = {"neural": "neural", TOLD: "neural, with the heap", "zero": "neural, all weights at 0"}
+    names = {"neural": "neural", TOLD: "neural, with the heap", "zero": "neural, all weights at 0",
+             "constant": "neural, with a constant forecast"}
     rows = [["detector", "detection time, s", "ratio", "false positives an hour"]]
     for name, mine in detection[~detection.host.str.startswith(RECORDED)].groupby("detector", sort=False):
         rows.append([names.get(name, f"`{name}`"), f"{mine.t_d_mean_s.median():.2f}",

@@ -15,13 +15,12 @@ enum class Reason : uint8_t
     NONE,            //!< of a classical detector, and of trust
     FORECAST,        //!< the neural network's forecast of the next heartbeat
     CLASSIFIER,      //!< the probabilities of the classes
-    CAREFUL_START,   //!< a hand-written bound for young paths
     LONGEST_WAIT,    //!< the hand-written safeguard
     TIMEOUT,         //!< that the user has set
     OTHER_OBSERVERS, //!< most of them doubt the peer
 };
 
-constexpr std::size_t REASON_COUNT = 7;
+constexpr std::size_t REASON_COUNT = 6;
 
 /** @return its name in files and messages */
 constexpr const char*
@@ -30,7 +29,6 @@ ReasonName(Reason reason)
     constexpr std::array<const char*, REASON_COUNT> NAMES{"none",
                                                           "forecast",
                                                           "classifier",
-                                                          "careful start",
                                                           "longest wait",
                                                           "timeout",
                                                           "other observers"};

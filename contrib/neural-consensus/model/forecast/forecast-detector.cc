@@ -13,12 +13,13 @@ namespace
 
 using detection::Reason;
 
-/** How long a peer is waited for while nothing is known of its path. */
-constexpr int BLIND_PERIODS = 20;
-
 /** The longest wait: so many times the longest silence on record, but at least so many periods. */
 constexpr float LIMIT_FACTOR = 1.5F;
 constexpr float LEAST_LIMIT = 9;
+constexpr float LIMIT_OF_NEW_PATH = 45;
+
+/** The same before the first heartbeat, when there is nothing to forecast from. */
+constexpr float LIMIT_OF_UNHEARD = 20;
 
 } // namespace
 
@@ -36,7 +37,7 @@ ForecastDetector::ForecastDetector(std::shared_ptr<Forecaster> forecaster,
 void
 ForecastDetector::Start(Nanos now)
 {
-    Await(now, {{BLIND_PERIODS * m_period, Reason::CAREFUL_START}});
+    Await(now, {{Span(LIMIT_OF_UNHEARD), Reason::LONGEST_WAIT}});
 }
 
 void
@@ -54,25 +55,21 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
     const bool restarted = !m_promise || order == detection::HeartbeatOrder::Verdict::RESTART;
     if (!m_promise)
     {
-        m_promise = &m_shared->promises.try_emplace(arrival.peer, m_shared->fresh).first->second;
+        m_promise =
+            &m_shared->promises.try_emplace(arrival.peer, m_shared->fresh.value()).first->second;
     }
     detection::PeerArrival delivered = arrival; // a pause of the observer is none of the peer
     delivered.arrived -= arrival.waited;
-    ObserverRecord& record = m_shared->record;
+    ObserverRecord& record = *m_shared->record;
     const std::optional<Silence> silence = record.Add(delivered, m_period, restarted);
     const PathRecord& path = record.PathOf(arrival.peer);
     m_failed = !silence || silence->isFailure;
     if (!m_failed)
     {
         m_promise->Add(path.Age(), silence->length, m_waits, silence->lateness);
-        m_shared->start.Add(delivered.arrived, *silence);
     }
-    m_waits = m_forecaster->Ask(record.Describe(arrival.peer)).Find(m_promise->Cost());
-    if (m_promise->IsNew())
-    {
-        Start(arrival.arrived);
-        return;
-    }
+    const Outlook& outlook = m_forecaster->Ask(record.Describe(arrival.peer));
+    m_waits = outlook.Find(m_promise->Cost(outlook));
     // The heartbeat has already waited for the observer.
     const auto left = [&](Nanos wait, Reason reason) {
         return Wait{std::max(wait - arrival.waited, m_period / 100), reason};
@@ -81,16 +78,17 @@ ForecastDetector::OnArrival(const detection::PeerArrival& arrival)
     // With a fixed cost the forecast alone decides, so that studies can measure it.
     if (!m_promise->IsFixed())
     {
-        const CarefulStart& start = m_shared->start;
-        const std::optional<float> young = start.LongestWait(path);
-        const float limit =
-            std::max(young.value_or(LEAST_LIMIT), LIMIT_FACTOR * path.LongestSilence());
-        claims.longest =
-            left(Span(limit), young == limit ? Reason::CAREFUL_START : Reason::LONGEST_WAIT);
-        claims.shortest =
-            left(Span(start.ShortestWait(delivered.arrived, path)), Reason::CAREFUL_START);
+        claims.longest = left(LongestWait(path.LongestSilence()), Reason::LONGEST_WAIT);
     }
     Await(arrival.arrived, claims);
+}
+
+Nanos
+ForecastDetector::LongestWait(float longestSilence) const
+{
+    const double youth = m_promise->Youth();
+    return Span(std::max<double>(LEAST_LIMIT + youth * (LIMIT_OF_NEW_PATH - LEAST_LIMIT),
+                                 LIMIT_FACTOR * longestSilence));
 }
 
 Nanos

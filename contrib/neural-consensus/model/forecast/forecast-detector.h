@@ -2,7 +2,6 @@
 #ifndef FORECAST_DETECTOR_H
 #define FORECAST_DETECTOR_H
 
-#include "careful-start.h"
 #include "forecaster.h"
 #include "observer-record.h"
 #include "promise.h"
@@ -22,19 +21,9 @@ namespace ns3::forecast
 /** What the forecast detectors of one observer remember, also when its process restarts. */
 struct SharedForecast
 {
-    /**
-     * @param first what each peer is promised at first
-     * @param start how long the first waits are at least
-     */
-    SharedForecast(const Promise& first, const CarefulStart& start)
-        : fresh(first),
-          start(start)
-    {
-    }
-
-    ObserverRecord record;
-    Promise fresh;
-    CarefulStart start;
+    //! Other detectors of the observer may have the same one
+    std::shared_ptr<ObserverRecord> record{std::make_shared<ObserverRecord>()};
+    std::optional<Promise> fresh; //!< what each peer is promised at first; set before the start
     std::map<uint32_t, Promise> promises; //!< by peer
 };
 
@@ -42,8 +31,8 @@ struct SharedForecast
  * Suspects a peer when its next heartbeat is later than is worth waiting for. A network forecasts
  * how late a healthy peer's may be, from what the observer saw until the last one. Unless the cost
  * of a mistake is fixed, it never waits longer than nine periods or one and a half times
- * PathRecord::LongestSilence(), whichever is more. No reading of the peer changes this limit. In
- * the first minutes, a CarefulStart has bounds of its own.
+ * PathRecord::LongestSilence(), whichever is more. No reading of the peer changes this limit. A
+ * young path has not shown its silences yet, so its nine periods begin five times as long.
  *
  * The level is the silence over the one that is tolerated; suspicion begins at 1.
  */
@@ -71,6 +60,7 @@ class ForecastDetector : public detection::FailureDetector
 
   private:
     Nanos Span(double periods) const;
+    Nanos LongestWait(float longestSilence) const;
     void Await(Nanos heard, WaitClaims claims);
 
     std::shared_ptr<Forecaster> m_forecaster;

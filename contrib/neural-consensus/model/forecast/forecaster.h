@@ -6,7 +6,6 @@
 #include "waits.h"
 
 #include <functional>
-#include <optional>
 #include <utility>
 
 namespace ns3::forecast
@@ -21,34 +20,16 @@ class Forecaster
 
     /** @param forecast not null */
     explicit Forecaster(Forecast forecast)
-        : m_forecast(std::move(forecast)),
-          m_isForeign(true)
+        : m_forecast(std::move(forecast))
     {
     }
 
-    /**
-     * @param weights of the project's own network
-     * @param knownLateness see KnownLateness()
-     */
-    explicit Forecaster(const LatenessNetwork::Weights& weights,
-                        std::optional<Nanos> knownLateness = std::nullopt)
+    /** @param weights of the project's own network */
+    explicit Forecaster(const LatenessNetwork::Weights& weights)
         : m_forecast([network = LatenessNetwork(weights)](const Inputs& known) {
               return Outlook(network.Forecast(known));
-          }),
-          m_knownLateness(knownLateness)
+          })
     {
-    }
-
-    /** @return whether a user wrote the forecast */
-    bool IsForeign() const
-    {
-        return m_isForeign;
-    }
-
-    /** @return how late heartbeats get in the network that the model was adapted to, if any */
-    std::optional<Nanos> KnownLateness() const
-    {
-        return m_knownLateness;
     }
 
     /** @return what is to be expected of the next heartbeat; good until the next call */
@@ -65,8 +46,6 @@ class Forecaster
 
   private:
     Forecast m_forecast;
-    bool m_isForeign{false};
-    std::optional<Nanos> m_knownLateness;
     bool m_asked{false};
     Inputs m_known{}; //!< when it was last asked
     Outlook m_outlook;

@@ -10,13 +10,20 @@ namespace ns3::forecast
 std::optional<Silence>
 ObserverRecord::Add(const detection::PeerArrival& heartbeat, Nanos period, bool restarted)
 {
+    const std::tuple key{heartbeat.peer, heartbeat.sequence, heartbeat.arrived};
+    if (m_last == key)
+    {
+        return m_silence;
+    }
+    m_last = key;
     PathRecord& path = m_paths.try_emplace(heartbeat.peer, period).first->second;
     // Once a period, or the work for a heartbeat would grow with the number of peers.
     if (m_paths.size() > 1 && (!m_found || heartbeat.arrived - *m_found >= period))
     {
         FindCommon(heartbeat.arrived);
     }
-    return path.Add(heartbeat, restarted, m_common);
+    m_silence = path.Add(heartbeat, restarted, m_common);
+    return m_silence;
 }
 
 void

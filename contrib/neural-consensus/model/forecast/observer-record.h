@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 namespace ns3::forecast
@@ -21,7 +22,9 @@ class ObserverRecord
 {
   public:
     /**
-     * @param heartbeat newer than all before of its peer
+     * All detectors and estimates that share this record pass on each heartbeat, and only the
+     * first call counts.
+     * @param heartbeat newer than all before of its peer, or that of the last call
      * @param period of the peer's heartbeats, the same in all calls
      * @param restarted whether the peer or the observer restarted since the last one
      * @return as PathRecord::Add()
@@ -42,7 +45,9 @@ class ObserverRecord
   private:
     void FindCommon(Nanos now);
 
-    std::map<uint32_t, PathRecord> m_paths; //!< by peer
+    std::map<uint32_t, PathRecord> m_paths;                      //!< by peer
+    std::optional<std::tuple<uint32_t, uint64_t, Nanos>> m_last; //!< peer, sequence and arrival
+    std::optional<Silence> m_silence;                            //!< before that heartbeat
     Trouble m_common{NO_TROUBLE};
     std::optional<Nanos> m_found;    //!< when m_common was
     std::vector<Trouble> m_troubles; //!< of the paths then; keeps its memory

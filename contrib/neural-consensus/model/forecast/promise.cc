@@ -16,21 +16,8 @@ using detection::Nanos;
 constexpr Nanos COUNTS_MEMORY = std::chrono::hours(6);
 constexpr Nanos COUNTS_STEP = std::chrono::minutes(1);
 
-/** Before an observer knows its network, it expects an average one, for so many periods. */
-constexpr double USUAL_PERIODS = 3000;
-constexpr double USUAL_MISTAKES = 0.02; //!< a period, for the least cost
-constexpr double USUAL_FALL = 2.25;     //!< from one cost to the next
-constexpr std::array<double, COSTS> USUAL = [] {
-    std::array<double, COSTS> mistakes{USUAL_MISTAKES * USUAL_PERIODS};
-    for (std::size_t i = 1; i < COSTS; ++i)
-    {
-        mistakes[i] = mistakes[i - 1] / USUAL_FALL;
-    }
-    return mistakes;
-}();
-
-/** In so many periods the first heartbeats of any path look calm. */
-constexpr int FIRST_PERIODS = 5;
+/** On a young path, a mistake costs more in proportion where the wait is longer than this. */
+constexpr std::chrono::duration<double> LONG_WAIT = std::chrono::milliseconds(600);
 
 /** Where others have to agree, so many do not for one that does, until it is known better. */
 constexpr double USUAL_DISSENT = 10;
@@ -80,14 +67,14 @@ Promise::Add(Nanos now, double silence, const Waits& waits, double lateness)
 
 /** @return mistakes a period, for each cost of a mistake */
 std::array<double, COSTS>
-Promise::Rates() const
+Promise::Rates(const Waits& next) const
 {
     std::array<double, COSTS> rates{};
     double correction = 1; // mistakes that are made, over those that are forecast
     for (std::size_t i = 0; i < COSTS; ++i)
     {
         correction = (TRUST * correction + m_made[i]) / (TRUST + m_expected[i]);
-        rates[i] = correction * (m_expected[i] + USUAL[i]) / (m_periods + USUAL_PERIODS);
+        rates[i] = correction * (m_expected[i] + next.chance[i]) / (m_periods + 1);
     }
     return rates;
 }
@@ -111,14 +98,14 @@ Promise::IsFixed() const
     return m_fixed.has_value();
 }
 
-bool
-Promise::IsNew() const
+double
+Promise::Youth() const
 {
-    return !m_fixed && m_now < FIRST_PERIODS * m_period;
+    return std::max(0.0, 1 - std::chrono::duration<double>(m_now) / YOUTH);
 }
 
 double
-Promise::Cost() const
+Promise::Cost(const Outlook& next) const
 {
     if (m_fixed)
     {
@@ -126,7 +113,16 @@ Promise::Cost() const
     }
     const double dissent = m_together ? (USUAL_DISSENT + m_refuted) / (1 + m_agreed) : 1;
     const double allowed = m_allowed * dissent;
-    const std::array<double, COSTS> rates = Rates();
+    const Waits waits = next.Find(1 / allowed);
+    const double learned = LearnedCost(allowed, waits);
+    const double young = std::max(1.0, (1 + waits.chosen) * m_period / LONG_WAIT) / allowed;
+    return learned * std::pow(young / learned, Youth());
+}
+
+double
+Promise::LearnedCost(double allowed, const Waits& next) const
+{
+    const std::array<double, COSTS> rates = Rates(next);
     const double least = LEAST_GAIN / allowed;
     double cost = LEAST_COST;
     for (std::size_t i = 1; i < COSTS && rates[i - 1] > allowed; ++i, cost *= COST_STEP)

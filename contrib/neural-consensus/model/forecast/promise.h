@@ -7,6 +7,7 @@
 #include "ns3/peer-arrival.h"
 
 #include <array>
+#include <chrono>
 #include <cstddef>
 #include <optional>
 
@@ -15,12 +16,16 @@ namespace ns3::forecast
 
 /**
  * Learns what a mistake has to cost on one path, so that its healthy peer is suspected as often as
- * promised.
+ * promised. A young path has no record of mistakes, so there a mistake costs as much as the time in
+ * which one is allowed. That cost fades into the learned one.
  */
 class Promise
 {
   public:
     using Nanos = detection::Nanos;
+
+    /** Age from which a path is no longer young. */
+    static constexpr std::chrono::minutes YOUTH{10};
 
     /**
      * @param mistakes an hour, above 0
@@ -35,11 +40,11 @@ class Promise
     /** @return whether Fix() was called */
     bool IsFixed() const;
 
-    /** @return whether so few heartbeats have come that no forecast can keep the promise */
-    bool IsNew() const;
+    /** @return from 1 for a new path down to 0 at the age of YOUTH */
+    double Youth() const;
 
-    /** @return what a mistake costs at present, in periods */
-    double Cost() const;
+    /** @return what a mistake about the next heartbeat costs, in periods */
+    double Cost(const Outlook& next) const;
 
     /**
      * A heartbeat arrived.
@@ -57,7 +62,8 @@ class Promise
     void OnRefuted(bool agreed);
 
   private:
-    std::array<double, COSTS> Rates() const;
+    std::array<double, COSTS> Rates(const Waits& next) const;
+    double LearnedCost(double allowed, const Waits& next) const;
 
     bool m_together;                        //!< whether others have to agree
     Nanos m_period;                         //!< of the heartbeats

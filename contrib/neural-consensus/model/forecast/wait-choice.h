@@ -22,7 +22,6 @@ struct WaitClaims
 {
     Wait proposed;
     std::optional<Wait> longest{};
-    std::optional<Wait> shortest{};
     std::optional<detection::Nanos> timeout{}; //!< of the user
 };
 
@@ -34,10 +33,6 @@ ChooseWait(const WaitClaims& claims)
     if (claims.longest && claims.longest->length < wait.length)
     {
         wait = *claims.longest;
-    }
-    if (claims.shortest && claims.shortest->length > wait.length)
-    {
-        wait = *claims.shortest;
     }
     if (claims.timeout && *claims.timeout < wait.length)
     {

@@ -53,9 +53,11 @@ constexpr Nanos NO_MAJORITY = FAILOVER;
 } // namespace
 
 ClusterEstimate::ClusterEstimate(const Settings& settings,
-                                 std::shared_ptr<forecast::Forecaster> forecaster)
+                                 std::shared_ptr<forecast::Forecaster> forecaster,
+                                 std::shared_ptr<forecast::ObserverRecord> paths)
     : m_settings(settings),
       m_forecaster(std::move(forecaster)),
+      m_paths(std::move(paths)),
       m_own(settings.period)
 {
 }
@@ -110,11 +112,13 @@ ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArr
     const bool led = server.LastHeartbeat() && server.LastHeartbeat()->status.coordinator;
     const Nanos before = server.Downtime();
     const bool isAsked = m_forecaster && server.IsSilent(message.arrived);
-    const double foreseen =
-        isAsked ? server.Foresight(message.arrived,
-                                   ChanceOfSilence(*m_forecaster, server.Path(), m_settings.period))
-                : 0;
+    const double foreseen = isAsked ? server.Foresight(message.arrived, m_chances[id]) : 0;
     const Nanos silence = server.Add(message, foreseen);
+    if (m_forecaster && server.LastHeartbeat() &&
+        message.kind == detection::PeerArrival::Kind::HEARTBEAT)
+    {
+        m_chances[id] = ChanceOfSilence(m_forecaster->Ask(server.Describe()), m_settings.period);
+    }
     m_foresight += silence > Nanos(0) ? (foreseen - m_foresight) / SILENCES_IN_THE_MEAN : 0;
     m_leadersDowntime += led ? server.Downtime() - before : Nanos(0);
     if (message.status.coordinator && message.status.attempt >= m_term)
@@ -206,7 +210,7 @@ ClusterEstimate::Own() const
 ServerRecord&
 ClusterEstimate::Peer(uint32_t id)
 {
-    return m_peers.try_emplace(id, m_settings.period).first->second;
+    return m_peers.try_emplace(id, m_settings.period, m_paths).first->second;
 }
 
 const std::map<uint32_t, ServerRecord>&

@@ -38,8 +38,11 @@ class ClusterEstimate
     /**
      * @param settings of the cluster
      * @param forecaster null to expect no silences but those on record
+     * @param paths of the peers, as the detector of that forecast has them; null for new ones
      */
-    ClusterEstimate(const Settings& settings, std::shared_ptr<forecast::Forecaster> forecaster);
+    ClusterEstimate(const Settings& settings,
+                    std::shared_ptr<forecast::Forecaster> forecaster,
+                    std::shared_ptr<forecast::ObserverRecord> paths = nullptr);
 
     /** The server's process starts, for the first time or after a crash. */
     void Start(Nanos now);
@@ -124,6 +127,8 @@ class ClusterEstimate
 
     Settings m_settings;
     std::shared_ptr<forecast::Forecaster> m_forecaster;
+    std::shared_ptr<forecast::ObserverRecord> m_paths; //!< of the peers, or null
+    std::map<uint32_t, double> m_chances; //!< by server, of a silence after its last heartbeat
     ServerRecord m_own;
     std::map<uint32_t, ServerRecord> m_peers;
     bool m_watchesAll{true};

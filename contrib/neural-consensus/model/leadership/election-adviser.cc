@@ -111,8 +111,9 @@ class ElectionAdviser::Section : public HeartbeatSection
 };
 
 ElectionAdviser::Rules::Rules(const leadership::Settings& settings,
-                              std::shared_ptr<forecast::Forecaster> forecaster)
-    : estimate(settings, std::move(forecaster))
+                              std::shared_ptr<forecast::Forecaster> forecaster,
+                              std::shared_ptr<forecast::ObserverRecord> paths)
+    : estimate(settings, std::move(forecaster), std::move(paths))
 {
 }
 
@@ -191,7 +192,8 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
     {
         const std::string model = m_detector ? m_detector->GetForecast() : "";
         m_rules = std::make_unique<Rules>(MakeSettings(),
-                                          model.empty() ? nullptr : neural::ForecasterOf(model));
+                                          model.empty() ? nullptr : neural::ForecasterOf(model),
+                                          model.empty() ? nullptr : m_detector->GetPaths());
     }
     m_rules->estimate.Start(m_clock->Monotonic());
     for (const uint32_t peer : m_monitor->GetWatched())

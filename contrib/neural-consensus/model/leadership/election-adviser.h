@@ -61,7 +61,8 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     struct Rules
     {
         Rules(const leadership::Settings& settings,
-              std::shared_ptr<forecast::Forecaster> forecaster);
+              std::shared_ptr<forecast::Forecaster> forecaster,
+              std::shared_ptr<forecast::ObserverRecord> paths);
 
         leadership::ClusterEstimate estimate;
         leadership::TransferRule transfer{estimate};

@@ -29,9 +29,9 @@ constexpr float COLLECTED = 0.6F;
 
 } // namespace
 
-ServerRecord::ServerRecord(Nanos period)
+ServerRecord::ServerRecord(Nanos period, std::shared_ptr<forecast::ObserverRecord> paths)
     : m_period(period),
-      m_path(period)
+      m_paths(paths ? std::move(paths) : std::make_shared<forecast::ObserverRecord>())
 {
 }
 
@@ -79,7 +79,8 @@ ServerRecord::AddHeartbeat(const detection::PeerArrival& heartbeat)
     }
     const auto before = std::exchange(m_heartbeat, heartbeat);
     const bool hasRestarted = before && order == detection::HeartbeatOrder::Verdict::RESTART;
-    m_path.Add(heartbeat, hasRestarted || !before);
+    m_id = heartbeat.peer;
+    m_paths->Add(heartbeat, m_period, hasRestarted || !before);
     if (before && before->heap && heartbeat.heap &&
         heartbeat.heap->young >= COLLECTED * before->heap->young)
     {
@@ -156,7 +157,7 @@ ServerRecord::LastMessage() const
 bool
 ServerRecord::IsAwake(Nanos now) const
 {
-    return m_heartbeat && m_path.LatenessAt(now) * InSeconds(m_period) < InSeconds(NOTICED);
+    return m_heartbeat && Path().LatenessAt(now) * InSeconds(m_period) < InSeconds(NOTICED);
 }
 
 bool
@@ -180,7 +181,13 @@ ServerRecord::HeapGrowth() const
 const forecast::PathRecord&
 ServerRecord::Path() const
 {
-    return m_path;
+    return m_paths->PathOf(m_id);
+}
+
+forecast::Inputs
+ServerRecord::Describe() const
+{
+    return m_paths->Describe(m_id);
 }
 
 std::optional<Nanos>

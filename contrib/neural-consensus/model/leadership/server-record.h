@@ -4,12 +4,13 @@
 
 #include "costs.h"
 #include "fitness.h"
-#include "model/forecast/path-record.h"
+#include "model/forecast/observer-record.h"
 
 #include "ns3/heartbeat-order.h"
 
 #include <array>
 #include <cstddef>
+#include <memory>
 #include <optional>
 
 namespace ns3::leadership
@@ -24,8 +25,11 @@ namespace ns3::leadership
 class ServerRecord
 {
   public:
-    /** @param period of the heartbeats */
-    explicit ServerRecord(Nanos period);
+    /**
+     * @param period of the heartbeats
+     * @param paths takes them, and may be a detector's; null for a record of its own
+     */
+    explicit ServerRecord(Nanos period, std::shared_ptr<forecast::ObserverRecord> paths = nullptr);
 
     /** The observing process starts anew. What it has learned stays. */
     void Restart();
@@ -58,7 +62,10 @@ class ServerRecord
     /** @return by how much its young heap has grown in a period of late */
     float HeapGrowth() const;
 
-    /** @return the path, for a forecast */
+    /** @return the inputs of the forecast at the last heartbeat */
+    forecast::Inputs Describe() const;
+
+    /** @return the path, for a forecast; only after a heartbeat */
     const forecast::PathRecord& Path() const;
 
     /** @return the median of the last round trips, without pauses; nothing before the first */
@@ -115,7 +122,8 @@ class ServerRecord
     Nanos Watched(Nanos now) const;
 
     Nanos m_period;
-    forecast::PathRecord m_path;
+    std::shared_ptr<forecast::ObserverRecord> m_paths;
+    uint32_t m_id{0}; //!< of its path there
     detection::HeartbeatOrder m_order;
     std::optional<detection::PeerArrival> m_heartbeat;
     std::optional<Nanos> m_first;   //!< when its first message came

@@ -13,15 +13,15 @@ namespace
 /** The network is asked so often in the HORIZON. Each answer stands for the periods after it. */
 constexpr int QUESTIONS = 5;
 
+} // namespace
+
 double
-ChanceIn(const forecast::Outlook& outlook, Nanos period)
+ChanceOfSilence(const forecast::Outlook& outlook, Nanos period)
 {
     constexpr double MOMENT = 0.01; // periods
     const double noticed = forecast::Ratio(NOTICED, period);
     return std::min(outlook.ExpectedWait(noticed, noticed + MOMENT) / MOMENT, 1.0);
 }
-
-} // namespace
 
 double
 ForecastLoss(forecast::Forecaster& forecaster,
@@ -38,7 +38,7 @@ ForecastLoss(forecast::Forecaster& forecaster,
     for (; periods * period < HORIZON; periods += stride)
     {
         const forecast::Outlook& outlook = forecaster.Ask(path.Describe());
-        const double chance = ChanceIn(outlook, period);
+        const double chance = ChanceOfSilence(outlook, period);
         const double wait = outlook.ExpectedWait(forecast::Ratio(NOTICED, period),
                                                  forecast::Ratio(longest, period));
         for (int64_t i = 0; i < stride; ++i)
@@ -56,12 +56,6 @@ ForecastLoss(forecast::Forecaster& forecaster,
         }
     }
     return waited / static_cast<double>(periods);
-}
-
-double
-ChanceOfSilence(forecast::Forecaster& forecaster, const forecast::PathRecord& path, Nanos period)
-{
-    return ChanceIn(forecaster.Ask(path.Describe()), period);
 }
 
 } // namespace ns3::leadership

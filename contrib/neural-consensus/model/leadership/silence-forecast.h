@@ -24,9 +24,7 @@ double ForecastLoss(forecast::Forecaster& forecaster,
                     Nanos longest);
 
 /** @return the chance that a server's next heartbeat is noticeably late */
-double ChanceOfSilence(forecast::Forecaster& forecaster,
-                       const forecast::PathRecord& path,
-                       Nanos period);
+double ChanceOfSilence(const forecast::Outlook& outlook, Nanos period);
 
 } // namespace ns3::leadership
 

@@ -104,9 +104,9 @@ ForecastSamples::Some() const
 
 SampleCollector::SampleCollector(Nanos period,
                                  std::shared_ptr<ObserverRecord> observer,
-                                 ForecastSamples& samples)
+                                 SampleSink sink)
     : m_observer(std::move(observer)),
-      m_samples(samples),
+      m_sink(std::move(sink)),
       m_period(period)
 {
 }
@@ -130,7 +130,8 @@ SampleCollector::OnArrival(const detection::PeerArrival& arrival)
     if (m_common && order == Verdict::NEXT)
     {
         const PathRecord& path = m_observer->PathOf(arrival.peer);
-        m_samples.Add(path.LatenessAt(arrival.arrived), [&] { return path.Describe(*m_common); });
+        m_sink(path).Add(path.LatenessAt(arrival.arrived),
+                         [&] { return path.Describe(*m_common); });
     }
     m_observer->Add(arrival, m_period, order == Verdict::RESTART);
     m_common = m_observer->Common();
@@ -154,10 +155,9 @@ SampleCollector::Deadline() const
     return std::nullopt;
 }
 
-ForecastSamples
-SamplesOf(const Observed& observed, std::size_t most, uint64_t seed)
+void
+CollectSamples(const Observed& observed, const SampleSink& sink)
 {
-    ForecastSamples samples(most, seed);
     const auto observer = std::make_shared<ObserverRecord>();
     std::vector<std::unique_ptr<SampleCollector>> peers;
     detection::PeerArrival arrival;
@@ -165,7 +165,7 @@ SamplesOf(const Observed& observed, std::size_t most, uint64_t seed)
     {
         while (peers.size() < heard.peer)
         {
-            peers.push_back(std::make_unique<SampleCollector>(observed.period, observer, samples));
+            peers.push_back(std::make_unique<SampleCollector>(observed.period, observer, sink));
         }
         arrival.peer = heard.peer;
         arrival.sequence = heard.sequence;
@@ -174,6 +174,13 @@ SamplesOf(const Observed& observed, std::size_t most, uint64_t seed)
         arrival.heap = heard.heap;
         peers[heard.peer - 1]->OnArrival(arrival);
     }
+}
+
+ForecastSamples
+SamplesOf(const Observed& observed, std::size_t most, uint64_t seed)
+{
+    ForecastSamples samples(most, seed);
+    CollectSamples(observed, [&samples](const PathRecord&) -> ForecastSamples& { return samples; });
     samples.Finish();
     return samples;
 }

@@ -77,6 +77,9 @@ class ForecastSamples
     std::vector<Sample> m_some;
 };
 
+/** Says where the next sample of a path belongs. */
+using SampleSink = std::function<ForecastSamples&(const PathRecord& path)>;
+
 /** Listens to the heartbeats of one peer in the place of a detector, and suspects nobody. */
 class SampleCollector : public detection::FailureDetector
 {
@@ -84,11 +87,9 @@ class SampleCollector : public detection::FailureDetector
     /**
      * @param period of the heartbeats
      * @param observer of the peer, shared by its collectors; not null
-     * @param samples takes what is learned, and outlives this
+     * @param sink takes what is learned
      */
-    SampleCollector(Nanos period,
-                    std::shared_ptr<ObserverRecord> observer,
-                    ForecastSamples& samples);
+    SampleCollector(Nanos period, std::shared_ptr<ObserverRecord> observer, SampleSink sink);
 
     void Start(Nanos now) override;
     void OnArrival(const detection::PeerArrival& arrival) override;
@@ -98,11 +99,14 @@ class SampleCollector : public detection::FailureDetector
 
   private:
     std::shared_ptr<ObserverRecord> m_observer;
-    ForecastSamples& m_samples;
+    SampleSink m_sink;
     Nanos m_period;
     detection::HeartbeatOrder m_order;
     std::optional<Trouble> m_common; //!< as of the last heartbeat, if there was one
 };
+
+/** Lets a new observer receive these heartbeats. */
+void CollectSamples(const Observed& observed, const SampleSink& sink);
 
 /**
  * @param observed to learn from

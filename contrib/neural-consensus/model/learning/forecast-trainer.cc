@@ -4,6 +4,7 @@
 #include "forecast-gradient.h"
 #include "model/codec/draws.h"
 #include "random-network.h"
+#include "young-samples.h"
 
 #include <algorithm>
 #include <cmath>
@@ -106,19 +107,25 @@ Initialise(std::array<std::array<float, IN>, OUT>& layer, double size, Draws& dr
     }
 }
 
+double
+WeightOf(const ForecastCourse& course)
+{
+    return course.networks.empty() ? 0 : course.weight;
+}
+
 const ForecastSamples&
 DrawNetwork(const std::vector<ForecastCourse>& courses, Draws& draws)
 {
     double all = 0;
     for (const ForecastCourse& course : courses)
     {
-        all += course.weight;
+        all += WeightOf(course);
     }
     double left = draws.Between(0, all);
     auto at = courses.begin();
-    while (at + 1 != courses.end() && left >= at->weight)
+    while (at + 1 != courses.end() && left >= WeightOf(*at))
     {
-        left -= at->weight;
+        left -= WeightOf(*at);
         ++at;
     }
     return at->networks[draws.Below(at->networks.size())];
@@ -212,10 +219,12 @@ LearnForecast(const Weights& weights,
 Weights
 AdaptForecast(const Weights& weights,
               std::vector<ForecastSamples> recordings,
+              const std::vector<Observed>& paths,
               uint64_t seed,
               std::function<void(uint64_t, uint64_t)> progress)
 {
     constexpr uint64_t NETWORKS = 120;
+    constexpr uint64_t YOUNG_NETWORKS = 1000;
     constexpr double HOURS = 2;
     constexpr std::size_t SAMPLES = 200;
     std::vector<ForecastCourse> courses(2);
@@ -226,6 +235,14 @@ AdaptForecast(const Weights& weights,
         const auto make = i % 2 == 0 ? MakeRandomNetwork : MakeRandomHosts;
         courses[1].networks.push_back(SamplesOf(make(1000 * seed + i, HOURS), SAMPLES, seed));
     }
+    YoungSamples young(seed);
+    young.AddSynthetic(YOUNG_NETWORKS, nullptr);
+    courses.push_back({0.5, young.Take()});
+    for (std::size_t i = 0; i < paths.size(); ++i)
+    {
+        young.Add(paths[i], i);
+    }
+    courses.push_back({2, young.Take()});
     ForecastTraining training;
     training.steps = 1000;
     training.learningRate = 3e-4;

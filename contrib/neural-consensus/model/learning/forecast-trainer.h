@@ -56,11 +56,13 @@ LatenessNetwork::Weights LearnForecast(const LatenessNetwork::Weights& weights,
  * forgetting what is rare there.
  * @param weights to begin with
  * @param recordings of healthy servers, at least one
+ * @param paths of these recordings, from which it learns what a new observer has to expect there
  * @param seed of all that is random
  * @param progress as of ForecastTraining
  */
 LatenessNetwork::Weights AdaptForecast(const LatenessNetwork::Weights& weights,
                                        std::vector<ForecastSamples> recordings,
+                                       const std::vector<Observed>& paths,
                                        uint64_t seed,
                                        std::function<void(uint64_t, uint64_t)> progress);
 

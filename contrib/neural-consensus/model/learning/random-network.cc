@@ -97,6 +97,36 @@ struct Network
         jitter = 0;
         sending = draws.Chance(0.6) ? 0.01 : draws.Scale(1e-4, 0.02);
         loss = draws.Chance(0.2) ? draws.Scale(1e-5, 1e-3) : 0;
+        EndOutages();
+    }
+
+    /**
+     * In the recordings, paths without queues or radios rarely have outages, and phones in cars
+     * have long ones.
+     */
+    void TieOutagesToJitter(Draws& draws)
+    {
+        constexpr double HALF_ARE_ROUGH = 6e-4;
+        constexpr double LIKE_A_RADIO = 0.015;
+        const double varies = std::max(queue * queueSpread + jitter, 1e-9);
+        if (!draws.Chance(0.03 + 0.9 / (1 + std::pow(HALF_ARE_ROUGH / varies, 1.25))))
+        {
+            loss = draws.Chance(0.04) ? draws.Scale(1e-5, 1e-2) : 0;
+            EndOutages();
+        }
+        else if (varies > LIKE_A_RADIO && draws.Chance(0.5))
+        {
+            path = StallDistribution::Long(1, draws);
+            path.gap = draws.Scale(20, 500);
+            path.lengths = StallDistribution::Lengths::POWER_LAW;
+            path.tail = draws.Between(1.2, 2.2);
+            path.least = draws.Scale(0.1, 0.6);
+            path.most = draws.Scale(5, 60);
+        }
+    }
+
+    void EndOutages()
+    {
         route = cycle.length = spells.gap = path.gap = host.gap = burst.gap = handover.gap = NEVER;
     }
 
@@ -332,6 +362,16 @@ MakeRandomNetwork(uint64_t seed, double hours)
 {
     Draws draws(seed);
     return Observe(Network(draws), hours, draws, [](uint32_t, double) { return Sender{}; });
+}
+
+Observed
+MakeYoungNetwork(uint64_t seed, int periods)
+{
+    Draws draws(seed);
+    Network network(draws);
+    network.TieOutagesToJitter(draws);
+    const double hours = periods * network.peers / 36000.0; // of ten heartbeats a second
+    return Observe(network, hours, draws, [](uint32_t, double) { return Sender{}; });
 }
 
 Observed

@@ -29,6 +29,13 @@ Observed MakeRandomNetwork(uint64_t seed, double hours);
  */
 Observed MakeRandomHosts(uint64_t seed, double hours);
 
+/**
+ * As MakeRandomNetwork(), for the first minutes of an observer. These tell little about rare
+ * outages, so here outages go with jitter, which shows at once.
+ * @param periods for which each peer is heard
+ */
+Observed MakeYoungNetwork(uint64_t seed, int periods);
+
 } // namespace ns3::forecast
 
 #endif /* RANDOM_NETWORK_H */

@@ -14,11 +14,11 @@ namespace ns3::neural
 namespace
 {
 
-bool
-HasShippedForecast(const std::string& path)
+Shipped
+WhenForecastShipped(const std::string& path)
 {
     const auto forecast = IsModelFile(path) ? ReadModelFile(path).forecast : std::nullopt;
-    return forecast && IsShipped(*forecast);
+    return forecast ? WhenShipped(*forecast) : Shipped::NEVER;
 }
 
 } // namespace
@@ -26,8 +26,10 @@ HasShippedForecast(const std::string& path)
 std::string
 NameForecast(const std::string& path)
 {
-    return HasShippedForecast(path) ? "the shipped forecast"
-                                    : "the forecast of " + NameOfShippedFile(path);
+    const Shipped shipped = WhenForecastShipped(path);
+    return shipped == Shipped::NOW       ? "the shipped forecast"
+           : shipped == Shipped::EARLIER ? "an earlier shipped forecast"
+                                         : "the forecast of " + NameOfShippedFile(path);
 }
 
 std::string
@@ -48,7 +50,7 @@ BorrowsForecast(const std::string& path)
         return name == "models/" + profile + ".ncm";
     };
     return std::none_of(ProfileNames().begin(), ProfileNames().end(), isModel) &&
-           HasShippedForecast(path);
+           WhenForecastShipped(path) != Shipped::NEVER;
 }
 
 } // namespace ns3::neural

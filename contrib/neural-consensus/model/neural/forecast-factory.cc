@@ -64,19 +64,14 @@ MakeNeural(detection::DetectorParameterReader& keys,
     const std::shared_ptr<Forecaster> forecaster = ForecasterOf(model);
     if (!memory.kept)
     {
-        forecast::Promise promise(mistakes, period, keys.Has("gossip"));
-        if (cost < HUGE_VAL)
-        {
-            promise.Fix(cost);
-        }
-        // The careful start makes up for what our network lacks. It would overrule a user's.
-        memory.kept = std::make_shared<SharedForecast>(
-            promise,
-            forecaster->IsForeign()
-                ? forecast::CarefulStart::None()
-                : forecast::CarefulStart(mistakes, period, forecaster->KnownLateness()));
+        memory.kept = std::make_shared<SharedForecast>();
     }
     const auto shared = std::static_pointer_cast<SharedForecast>(memory.kept);
+    shared->fresh.emplace(mistakes, period, keys.Has("gossip"));
+    if (cost < HUGE_VAL)
+    {
+        shared->fresh->Fix(cost);
+    }
     return std::make_unique<ForecastDetector>(forecaster,
                                               shared,
                                               period,
@@ -109,7 +104,7 @@ ForecasterOf(const std::string& path)
             throw std::invalid_argument("model file " + path +
                                         ": has no forecast, expected one of version 5 or later");
         }
-        forecaster = std::make_shared<Forecaster>(*model.forecast, model.knownLateness);
+        forecaster = std::make_shared<Forecaster>(*model.forecast);
     }
     known[path] = forecaster;
     return forecaster;
@@ -121,14 +116,20 @@ ForecastFileIn(detection::DetectorParameterReader& keys)
     return keys.Text("forecast", keys.Text("model", USUAL_MODEL));
 }
 
-bool
-IsShipped(const forecast::LatenessNetwork::Weights& forecast)
+Shipped
+WhenShipped(const forecast::LatenessNetwork::Weights& forecast)
 {
     // Of the biases of the outputs, which any training changes and no change of the format has.
-    constexpr std::array<uint32_t, 4> CHECKSUMS{0x2ca6f613, 0xceef5d53, 0x1ee00ae9, 0xbdabec20};
+    constexpr uint32_t CURRENT = 0x6dd2afb6;
+    constexpr std::array<uint32_t, 4> EARLIER{0x2ca6f613, 0xceef5d53, 0x1ee00ae9, 0xbdabec20};
     boost::crc_32_type crc;
     crc.process_bytes(forecast.lastBias.data(), sizeof(forecast.lastBias));
-    return std::find(CHECKSUMS.begin(), CHECKSUMS.end(), crc.checksum()) != CHECKSUMS.end();
+    if (crc.checksum() == CURRENT)
+    {
+        return Shipped::NOW;
+    }
+    const bool isEarlier = std::count(EARLIER.begin(), EARLIER.end(), crc.checksum()) > 0;
+    return isEarlier ? Shipped::EARLIER : Shipped::NEVER;
 }
 
 void

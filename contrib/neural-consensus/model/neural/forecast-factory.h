@@ -48,11 +48,18 @@ void SetForeignForecasts(ForeignForecasts load);
  */
 bool HasForecast(const std::string& path);
 
+enum class Shipped
+{
+    NEVER,
+    EARLIER,
+    NOW,
+};
+
 /**
  * @param forecast weights of one
- * @return whether a version of the project has shipped these weights. train-detector copies them.
+ * @return which version of the project has shipped these weights. train-detector copies them.
  */
-bool IsShipped(const forecast::LatenessNetwork::Weights& forecast);
+Shipped WhenShipped(const forecast::LatenessNetwork::Weights& forecast);
 
 /**
  * @param path of a model file, or of a forecast in TorchScript

@@ -143,10 +143,6 @@ HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
         {"seed", model.seed},
         {"best_epoch", model.bestEpoch},
         {"tensors", tensors}};
-    if (model.knownLateness)
-    {
-        header["known_lateness_ns"] = model.knownLateness->count();
-    }
     return header;
 }
 
@@ -198,14 +194,6 @@ ModelOf(const json& header)
     model.calibration = CalibrationOf(header);
     model.seed = header.at("seed").get<uint64_t>();
     model.bestEpoch = header.at("best_epoch").get<std::size_t>();
-    if (header.contains("known_lateness_ns"))
-    {
-        model.knownLateness = forecast::Nanos(header.at("known_lateness_ns").get<int64_t>());
-        if (model.knownLateness->count() < 0 || *model.knownLateness > std::chrono::hours(24))
-        {
-            throw std::invalid_argument("known_lateness_ns: expected a time from 0 to a day");
-        }
-    }
     std::set<std::string> names;
     for (const json& each : header.at("tensors"))
     {

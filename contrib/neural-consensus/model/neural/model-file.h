@@ -36,8 +36,6 @@ struct StoredModel
     std::vector<StoredTensor> tensors;
     //! Of the detector that decides on suspicions; nothing in files of version 4 and earlier.
     std::optional<forecast::LatenessNetwork::Weights> forecast;
-    //! forecast::Forecaster::KnownLateness(); nothing unless it was adapted to a recording
-    std::optional<forecast::Nanos> knownLateness;
 };
 
 /** Version of the format written here, and the earliest that is read. */

@@ -85,7 +85,9 @@ FailureDetectorBank::Setup(uint32_t observer,
 }
 
 void
-FailureDetectorBank::AddDetector(const std::string& label, const detection::DetectorSpec& spec)
+FailureDetectorBank::AddDetector(const std::string& label,
+                                 const detection::DetectorSpec& spec,
+                                 std::shared_ptr<void> kept)
 {
     NS_ABORT_MSG_IF(m_up, "detectors are added to a bank before it starts");
     for (const auto& kind : m_kinds)
@@ -99,6 +101,7 @@ FailureDetectorBank::AddDetector(const std::string& label, const detection::Dete
                                    spec.parameters,
                                    m_period); // throws now rather than later
     auto made = std::make_unique<Kind>(*this, label, spec);
+    made->kept = std::move(kept);
     if (made->quorum > 0)
     {
         made->place = m_gossiping.size();

@@ -67,10 +67,13 @@ class FailureDetectorBank : public Object
      * Adds a detector, before the start.
      * @param label its name in traces
      * @param spec what to run
+     * @param kept its ObserverMemory::kept from the start, of the type that this detector uses
      * @throws std::invalid_argument as MakeFailureDetector(), or where the label is taken or too
      *         many detectors gossip
      */
-    void AddDetector(const std::string& label, const detection::DetectorSpec& spec);
+    void AddDetector(const std::string& label,
+                     const detection::DetectorSpec& spec,
+                     std::shared_ptr<void> kept = nullptr);
 
     /** The observing process starts, or dies. Down at first. */
     void SetUp(bool up);

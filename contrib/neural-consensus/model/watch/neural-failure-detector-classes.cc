@@ -56,6 +56,13 @@ NeuralFailureDetector::ReportTick(std::size_t index, Time tick, const neural::Sc
     verdict.tickClass =
         neural::NameClass(scores.probability, m_service->GetCalibration().namingOffsets);
     verdict.failureClass = m_decisions[index].Take(scores.probability, target.proven);
+    // Where no other observer is left to confirm a silence, the classifier may go on doubting it.
+    constexpr std::chrono::seconds LONG_SUSPICION{1};
+    if (verdict.failureClass == FailureClass::HEALTHY && HasDecidingForecast() &&
+        target.suspected && m_observer->GetClock()->Monotonic() - target.since >= LONG_SUSPICION)
+    {
+        verdict.failureClass = FailureClass::CRASHED;
+    }
     if (verdict.failureClass == FailureClass::HEALTHY && IsSuddenlySlow(target))
     {
         verdict.failureClass = FailureClass::SLOW;

@@ -2,6 +2,7 @@
 
 #include "neural-failure-detector.h"
 
+#include "model/forecast/observer-record.h"
 #include "model/neural/class-decision.h"
 #include "model/neural/unfamiliarity.h"
 #include "neural-observer.h"
@@ -21,7 +22,8 @@ namespace ns3
 NS_LOG_COMPONENT_DEFINE("NeuralFailureDetector");
 
 NeuralFailureDetector::NeuralFailureDetector()
-    : SuspicionSource("neural")
+    : SuspicionSource("neural"),
+      m_paths(std::make_shared<forecast::ObserverRecord>())
 {
 }
 
@@ -102,6 +104,12 @@ std::string
 NeuralFailureDetector::GetForecast() const
 {
     return HasDecidingForecast() ? m_forecast : "";
+}
+
+std::shared_ptr<forecast::ObserverRecord>
+NeuralFailureDetector::GetPaths() const
+{
+    return m_paths;
 }
 
 void

@@ -27,6 +27,11 @@ namespace ns3
 class NeuralObserver;
 class NodeCpu;
 
+namespace forecast
+{
+class ObserverRecord;
+}
+
 namespace neural
 {
 class ClassDecision;
@@ -105,6 +110,9 @@ class NeuralFailureDetector : public Object,
 
     /** @return the file whose forecast decides on suspicions; empty where classes do */
     std::string GetForecast() const;
+
+    /** @return what its forecast knows of each path; the choice of a leader uses it, too */
+    std::shared_ptr<forecast::ObserverRecord> GetPaths() const;
 
     /** @param model the file that its scorer came from, for the record of a run */
     void SetModelFile(const std::string& model);
@@ -238,6 +246,7 @@ class NeuralFailureDetector : public Object,
     std::vector<Target> m_targets;                     //!< by id
     std::vector<neural::ClassDecision> m_decisions;    //!< what each is said to be, in this life
     std::unique_ptr<neural::Unfamiliarity> m_unfamiliarity; //!< in this life
+    std::shared_ptr<forecast::ObserverRecord> m_paths;
     std::string m_modelFile;
     std::string m_forecast;       //!< model file with one, or empty
     std::unique_ptr<Rule> m_rule; //!< decides on suspicions; made at the start

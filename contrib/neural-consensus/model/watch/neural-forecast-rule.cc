@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "model/forecast/forecast-detector.h"
 #include "model/neural/forecast-factory.h"
 #include "neural-suspicion-rule.h"
 
@@ -74,7 +75,9 @@ detection::SuspicionSource*
 NeuralFailureDetector::ForecastRule::AddTo(FailureDetectorBank& bank,
                                            const detection::DetectorSpec& spec)
 {
-    bank.AddDetector(m_detector.Label(), spec);
+    const auto shared = std::make_shared<forecast::SharedForecast>();
+    shared->record = m_detector.m_paths;
+    bank.AddDetector(m_detector.Label(), spec, shared);
     detection::SuspicionSource* source = bank.GetSources().back();
     source->Listen([this](uint32_t target, const detection::Opinion&) { Revise(target); });
     return source;

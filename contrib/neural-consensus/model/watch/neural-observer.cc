@@ -136,7 +136,7 @@ NeuralObserver::HasFeatures() const
 }
 
 void
-NeuralObserver::SkipTicksUntil(Time time)
+NeuralObserver::SkipRowsUntil(Time time)
 {
     m_skipUntil = time;
 }
@@ -408,7 +408,7 @@ void
 NeuralObserver::ScheduleTick()
 {
     const int64_t interval = m_tickInterval.GetNanoSeconds();
-    const int64_t from = Max(Simulator::Now(), m_skipUntil).GetNanoSeconds();
+    const int64_t from = Max(Simulator::Now(), m_skipUntil - Minutes(5)).GetNanoSeconds();
     m_tick = Simulator::Schedule(NanoSeconds(from + interval - from % interval) - Simulator::Now(),
                                  &NeuralObserver::Tick,
                                  this);
@@ -432,12 +432,16 @@ NeuralObserver::Tick()
     {
         m_panel->Finish();
     }
+    ScheduleTick();
+    const Time time = Simulator::Now();
+    if (time <= m_skipUntil)
+    {
+        return;
+    }
     for (std::size_t i = 0; i < m_targets.size(); ++i)
     {
         Complete(i, m_core[i], m_targets[i].row);
     }
-    ScheduleTick();
-    const Time time = Simulator::Now();
     const std::size_t traced = neural::FeatureNames(m_traced).size();
     for (std::size_t i = 0; i < m_targets.size(); ++i)
     {

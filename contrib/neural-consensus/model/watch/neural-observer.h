@@ -98,8 +98,11 @@ class NeuralObserver : public Object
     void SetFeatures(bool wanted);
     bool HasFeatures() const;
 
-    /** Saves the time of features and classifiers in a warm-up: no tick comes before then. */
-    void SkipTicksUntil(Time time);
+    /**
+     * Saves the time of features and classifiers in a warm-up: no row comes before then. Ticks
+     * begin five minutes earlier, which is how far features look back.
+     */
+    void SkipRowsUntil(Time time);
 
     /** @param source yields this node's own status; without one it knows only its peers' */
     void SetStatusSource(std::function<detection::PeerStatus()> source);
@@ -266,7 +269,7 @@ class NeuralObserver : public Object
     std::vector<float> m_look;                       //!< the last answer of Look()
     std::vector<float> m_tracedRow;                  //!< reused
     std::vector<neural::FeatureRow> m_core;          //!< of the present tick, by target
-    Time m_skipUntil;                                //!< without ticks
+    Time m_skipUntil;                                //!< without rows
     EventId m_tick;                                  //!< the next one
     std::vector<Ptr<Object>> m_adopted;              //!< detectors that judge by these rows
     Ptr<FailureDetectorBank> m_votes; //!< of detectors, with those of others; may be null

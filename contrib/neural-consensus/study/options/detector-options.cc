@@ -157,7 +157,8 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
         }
         if (!isLstm && neural::LstmFileIn(parameters.at("model")))
         {
-            RefuseValue(option, "model=" + parameters.at("model"), "a file, or the detector lstm");
+            throw std::invalid_argument("the model of neural is '" + parameters.at("model") +
+                                        "': expected a file, or the detector lstm in its place");
         }
         break;
     }

@@ -26,7 +26,12 @@ ReadSamples(const std::string& path,
         {
             observer = std::make_shared<forecast::ObserverRecord>();
         }
-        return std::make_unique<forecast::SampleCollector>(pair.period, observer, samples);
+        return std::make_unique<forecast::SampleCollector>(
+            pair.period,
+            observer,
+            [&samples](const forecast::PathRecord&) -> forecast::ForecastSamples& {
+                return samples;
+            });
     };
     RecordingReplay replay(path, SurveyHeartbeats(path, progress), std::move(setup));
     replay.Run(progress);

@@ -97,7 +97,7 @@ PrintDecider(const detection::DetectorSpec& spec, std::set<std::string>& said, s
     if (!file.empty() && said.insert(file).second)
     {
         out << "Suspicions of neural with " << file << " are decided by "
-            << neural::NameForecast(file) << '\n';
+            << neural::NameForecast(file) << ", within the detector's limits\n";
     }
 }
 

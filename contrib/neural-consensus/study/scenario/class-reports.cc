@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace ns3
 {
@@ -47,13 +48,19 @@ ClassReports::Longest(const std::string& detector,
                       Time end) const
 {
     std::array<Time, detection::CLASS_COUNT> times; // healthy comes first, and stays at 0
+    std::array<std::set<ObserverPair>, detection::CLASS_COUNT> reporters;
     for (const ObserverPair& pair : pairs)
     {
         for (const Report& report : During(detector, pair, start, end))
         {
-            times.at(static_cast<std::size_t>(report.failureClass)) +=
-                std::min(report.end, end) - std::max(report.start, start);
+            const auto place = static_cast<std::size_t>(report.failureClass);
+            times.at(place) += std::min(report.end, end) - std::max(report.start, start);
+            reporters.at(place).insert(pair);
         }
+    }
+    for (std::size_t i = 0; i < times.size(); ++i)
+    {
+        times[i] = 2 * reporters[i].size() >= pairs.size() ? times[i] : Time(0);
     }
     return static_cast<detection::FailureClass>(std::max_element(times.begin(), times.end()) -
                                                 times.begin());

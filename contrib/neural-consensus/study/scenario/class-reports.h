@@ -34,8 +34,8 @@ class ClassReports
                                Time end) const;
 
     /**
-     * @return the class with the most time in [start, end), summed over the pairs; healthy only
-     *         where no other was reported
+     * @return of the classes of faults that at least half of the pairs reported in [start, end),
+     *         the one with the most time; healthy where there is none
      */
     detection::FailureClass Longest(const std::string& detector,
                                     const std::vector<ObserverPair>& pairs,

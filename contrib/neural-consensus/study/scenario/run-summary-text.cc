@@ -49,7 +49,7 @@ ClassCell(const FaultOutcome& outcome, const std::string& detector)
     return notice.first ? Cell(notice) + " " + reported : reported + " (already before)";
 }
 
-/** "80 % by the shipped forecast, 20 % by the careful start"; the model has its say even at 0. */
+/** "80 % by the shipped forecast, 20 % by the longest wait"; the model has its say even at 0. */
 std::string
 TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool inPercent)
 {
@@ -64,8 +64,7 @@ TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool i
     };
     const auto count = [&](Reason reason) { return counts.at(static_cast<std::size_t>(reason)); };
     std::string text = amount(count(Reason::FORECAST) + count(Reason::CLASSIFIER)) + " by " + model;
-    for (const Reason reason :
-         {Reason::CAREFUL_START, Reason::LONGEST_WAIT, Reason::TIMEOUT, Reason::OTHER_OBSERVERS})
+    for (const Reason reason : {Reason::LONGEST_WAIT, Reason::TIMEOUT, Reason::OTHER_OBSERVERS})
     {
         if (count(reason) > 0)
         {
@@ -289,8 +288,8 @@ RunSummary::PrintSuspicions(std::ostream& out) const
         out << "\nTime from a fault to suspicion, first observer/median observer in s (observers "
                "that noticed)"
             << (classifiers.empty() ? ""
-                                    : ";\nand to the right class. The class shown is the one that "
-                                      "observers reported longest")
+                                    : ";\nand to the right class. Of the classes that half of them "
+                                      "reported, the longest is shown")
             << ":\n\n";
         PrintTable(out, table);
     }

@@ -1,7 +1,7 @@
 #include "run-summary.h"
 
 #include "model/faults/fault-kind.h"
-#include "model/forecast/careful-start.h"
+#include "model/forecast/promise.h"
 #include "model/host/nanos.h"
 #include "run-notes.h"
 #include "study/truth/fault-history.h"
@@ -127,7 +127,7 @@ RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) c
     std::vector<std::string> notes =
         NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
     const bool isEarly =
-        !m_faults.empty() && m_faults.front().fault.span.start < forecast::LONGEST_YOUTH;
+        !m_faults.empty() && m_faults.front().fault.span.start < forecast::Promise::YOUTH;
     const auto learns = [](const auto& each) { return each.second.isAdaptive; };
     if (isEarly && !m_setting.warmUpHint.empty() &&
         std::any_of(m_models.begin(), m_models.end(), learns))

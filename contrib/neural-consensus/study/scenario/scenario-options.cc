@@ -178,7 +178,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))
     {
         std::cerr << "consensus-scenario: no detector uses --model=" << options.model
-                  << ": add --detector=neural" << std::endl;
+                  << ": add --detector=neural, or name it as lstm:model=FILE" << std::endl;
     }
     if (raw.watch != "all")
     {

@@ -72,7 +72,7 @@ PrepareNode(Ptr<Node> node, Time end)
     }
     if (const auto observer = node->GetObject<NeuralObserver>())
     {
-        observer->SkipTicksUntil(end - Seconds(CLASSIFIER_LEAD_SECONDS));
+        observer->SkipRowsUntil(end - Seconds(CLASSIFIER_LEAD_SECONDS));
     }
 }
 
