@@ -8,7 +8,7 @@ options:
   warm-up: 10min
   duration: 200s
   fault: host-crash@190s
-seeds: 8
+seeds: 4
 plot:
   x: topology
   y: [detection_s, mistakes_per_hour]
