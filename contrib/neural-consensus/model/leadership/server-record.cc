@@ -220,7 +220,9 @@ double
 ServerRecord::Foreseen(double expected) const
 {
     const double mean = (m_past.foreseen + expected) / (m_past.silences + 1);
-    return m_silenceEnd ? std::clamp(mean / TRUSTED_FROM, 0.0, 1.0) : 0;
+    // The forecast counts only the next silence in the horizon, so the record tells of the others.
+    const double inHorizon = m_past.silences * InSeconds(HORIZON) / InSeconds(Watched(m_pastAt));
+    return m_silenceEnd ? std::clamp(mean / TRUSTED_FROM, 0.0, 1 / std::max(inHorizon, 1.0)) : 0;
 }
 
 double
