@@ -32,6 +32,7 @@ Observed MakeRandomHosts(uint64_t seed, double hours);
 /**
  * As MakeRandomNetwork(), for the first minutes of an observer. These tell little about rare
  * outages, so here outages go with jitter, which shows at once.
+ * @param seed of all its random numbers
  * @param periods for which each peer is heard
  */
 Observed MakeYoungNetwork(uint64_t seed, int periods);

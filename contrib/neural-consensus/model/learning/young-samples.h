@@ -25,6 +25,7 @@ class YoungSamples
 
     /**
      * Lets a new observer start on these heartbeats, and again and again.
+     * @param observed the heartbeats
      * @param number of the call, by which some observers stay for 3000 periods, and most for 600
      */
     void Add(const Observed& observed, uint64_t number);

@@ -36,7 +36,10 @@ class ChildProcess
     ChildProcess(const ChildProcess&) = delete;
     ChildProcess& operator=(const ChildProcess&) = delete;
 
-    /** @param limit of real time without progress */
+    /**
+     * @param message for the child
+     * @param limit of real time without progress
+     */
     void Send(std::string_view message, Seconds limit);
     std::string Receive(Seconds limit);
 

@@ -13,7 +13,10 @@ namespace ns3
 class RunProgress
 {
   public:
-    /** @param duration of the simulation, above 0 */
+    /**
+     * @param duration of the simulation, above 0
+     * @param what the line of progress calls it
+     */
     explicit RunProgress(Time duration, const char* what = "simulated");
     ~RunProgress();
 
