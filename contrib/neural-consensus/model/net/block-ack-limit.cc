@@ -4,6 +4,7 @@
 #ifdef NC_HAVE_WIFI
 #include "ns3/block-ack-manager.h"
 #include "ns3/node-list.h"
+#include "ns3/node.h"
 #include "ns3/qos-txop.h"
 #include "ns3/simulator.h"
 #include "ns3/wifi-mac-queue.h"
