@@ -427,6 +427,7 @@ local RAFT_TYPES = {
 }
 local TENDERMINT_TYPES = {[0] = "votes", "part", "proposal", "commit", "want"}
 local HEARTBEAT_TYPES = {"heartbeat", "reply", "news"}
+local LOCATOR_TYPES = {[0] = "announcement", "probe", "echo"}
 local VOTE_TYPES = {[1] = "prevote", [2] = "precommit"}
 local SWIM_TYPES = {"ping", "ping-req", "ack", "nack"}
 local ENTRY_TYPES = {[0] = "no-op", "command", "members"}
@@ -443,6 +444,7 @@ declare {
 
     {"raft.type", "u8", "Type", names = RAFT_TYPES},
     {"raft.sealed", "flag", "Signed", mask = 1},
+    {"raft.has_successors", "flag", "Has successors", mask = 2},
     {"raft.term", "u64", "Term"},
     {"raft.last_log_index", "u64", "Index of the candidate's last entry"},
     {"raft.last_log_term", "u64", "Term of the candidate's last entry"},
@@ -454,6 +456,9 @@ declare {
     {"raft.commit_index", "u64", "Commit index"},
     {"raft.round", "u64", "Round of heartbeats"},
     {"raft.entries", "u32", "Number of entries"},
+    {"raft.slot", "u32", "Slot of a successor (us)"},
+    {"raft.successors", "u8", "Number of successors", least = 1},
+    {"raft.successor", "u32", "Successor"},
     {"raft.entry.index", "derived", "Index"},
     {"raft.entry.term", "u64", "Term of the entry"},
     {"raft.entry.type", "u8", "Type", names = ENTRY_TYPES},
@@ -501,6 +506,11 @@ declare {
     {"client.value_length", "u32", "Length of the value"},
     {"client.value", "text", "Value", length = "client.value_length"},
     {"client.session", "u64", "New session"},
+    {"client.type", "u8", "Type", names = LOCATOR_TYPES},
+    {"client.term", "u64", "Term of the new leader"},
+    {"client.probe", "u32", "Number of the probe"},
+    {"client.round_trip", "u32", "Shortest recent round trip to the receiver (us)"},
+    {"client.requests", "u32", "Requests since the last probe"},
 
     {"tendermint.type", "u8", "Type", names = TENDERMINT_TYPES},
     {"tendermint.validator", "u32", "Validator"},
@@ -592,6 +602,8 @@ declare {
     {"heartbeat.fitness.write", "u32", "Time of a write (us)"},
     {"heartbeat.fitness.commit", "u32", "Time of a commit as the leader (us)"},
     {"heartbeat.fitness.report", "u8", "Class of the receiver", names = FAILURE_CLASSES},
+    {"heartbeat.fitness.commit_as_successor", "u32", "Time of a commit without the present leader (us)"},
+    {"heartbeat.fitness.clients", "u32", "Round trip of clients (us)"},
 
     {"swim.type", "u8", "Type", names = SWIM_TYPES},
     {"swim.statements", "u8", "Number of statements"},
@@ -739,6 +751,9 @@ local RAFT = {
             "raft.prev_log_index", "raft.prev_log_term", "raft.commit_index", "raft.round", "raft.entries",
             list({as = "entries", count = "raft.entries",
                   title = "Entry {entry_index}: term {entry_term}, {entry_content}"}, ENTRY),
+            when(function(m) return m.has_successors end, {
+                "raft.slot", "raft.successors", list({as = "order", count = "raft.successors"}, {"raft.successor"}),
+            }),
         },
         info = "AppendEntries term {term}, {sent_entries} after {prev_log_index}, commit {commit_index}",
         asks = "entries {round} {prev_log_index}", mark = "{last_sent}",
@@ -984,7 +999,12 @@ local VITALS = {
 
 local HEAP = {"heartbeat.heap.young", "heartbeat.heap.old"}
 
-local FITNESS = {"heartbeat.fitness.write", "heartbeat.fitness.commit", "heartbeat.fitness.report"}
+local FITNESS = {
+    "heartbeat.fitness.write", "heartbeat.fitness.commit", "heartbeat.fitness.report",
+    when(function(m) return m.section_length > 9 end, { -- older captures end here
+        "heartbeat.fitness.commit_as_successor", "heartbeat.fitness.clients",
+    }),
+}
 
 WORDS.section = function(item)
     return ({"Digest", "Suspicions", "Witness report", "Vitals", "Doubts", "Heap", "Fitness"})[item.section_id]
@@ -1094,10 +1114,22 @@ local REPLY = {
     answers = "request {request}",
 }
 
+local LOCATOR = {
+    [0] = {body = {"client.term"}, info = "announces that it leads term {term}"},
+    {
+        body = {"client.probe", "client.round_trip", "client.requests"},
+        info = "probe {probe}, round trip {round_trip} us", asks = "probe {probe}",
+    },
+    {body = {"client.probe"}, info = "echo {probe}", answers = "probe {probe}"},
+}
+
 local MESSAGES = {
     [0x52] = {
         owner = protocols.raft, column = "Raft", version = 3, types = RAFT, names = RAFT_TYPES,
-        head = {"raft.type", flags {"raft.sealed"}, "consensus.from", "consensus.to", "raft.term"},
+        head = {
+            "raft.type", flags {"raft.sealed", "raft.has_successors"}, "consensus.from", "consensus.to", "raft.term",
+            rule(function(m) return m.has_successors and m.type ~= 2 and "successors outside AppendEntries" end),
+        },
         tail = {when(function(m) return m.sealed end, {SEAL})},
     },
     [0x54] = {
@@ -1107,6 +1139,10 @@ local MESSAGES = {
     },
     [0x51] = {owner = protocols.client, column = "Client", version = 2, only = REQUEST, head = {}},
     [0x41] = {owner = protocols.client, column = "Client", version = 2, only = REPLY, head = {}},
+    [0x4c] = {
+        owner = protocols.client, column = "Client", version = 1, types = LOCATOR, names = LOCATOR_TYPES,
+        head = {"client.type"},
+    },
     [0x4e] = {
         owner = protocols.heartbeat, column = "Heartbeat", version = 4, types = HEARTBEAT,
         names = HEARTBEAT_TYPES,

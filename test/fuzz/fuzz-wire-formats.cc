@@ -2,6 +2,7 @@
 // same bytes again.
 
 #include "fuzz-input.h"
+#include "model/server/locator-header.h"
 
 #include "ns3/heartbeat-header.h"
 #include "ns3/packet.h"
@@ -50,6 +51,10 @@ LLVMFuzzerTestOneInput(const uint8_t* data, std::size_t size)
     if (auto reply = ClientReplyHeader::Parse(packet))
     {
         fuzz::CheckSame(ClientReplyHeader(std::move(*reply)), data, size);
+    }
+    if (const auto locator = LocatorHeader::Parse(packet))
+    {
+        fuzz::CheckSame(LocatorHeader(*locator), data, size);
     }
     if (const auto heartbeat = HeartbeatHeader::Parse(packet))
     {

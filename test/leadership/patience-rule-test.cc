@@ -10,10 +10,10 @@ namespace ns3::leadership::test
 namespace
 {
 
-/** A follower of server 2, whose clients ask another server after 100 ms. */
+/** A follower of server 2, whose clients are told of a new leader unless they retry. */
 struct Follower
 {
-    explicit Follower(Nanos distance, Nanos clientRetry = 100ms)
+    explicit Follower(Nanos distance, Nanos clientRetry = 0s)
         : roundTrip(distance),
           estimate(WithRetry(clientRetry), neural::ForecasterOf("models/core.ncm"))
     {
@@ -56,15 +56,14 @@ struct Follower
 
 } // namespace
 
-TEST(PatienceRule, GivesUpOnALeaderOnlyWhereAnElectionWouldHavePaid)
+TEST(PatienceRule, GivesUpOnALeaderOnceAnElectionCostsLessThanItsPause)
 {
     EXPECT_LT(Follower(1ms).WaitBeforeAPause(Uneven(2, 1s)), 200ms);
-    EXPECT_EQ(Follower(1ms).WaitBeforeAPause(Uneven(2, 0s)), 1h) << "it never pauses";
-    EXPECT_EQ(Follower(1ms).WaitBeforeAPause(Uneven(2, 40ms)), 1h) << "its pauses are short";
-    EXPECT_EQ(Follower(1ms, 100ms).WaitBeforeAPause(Uneven(2, 150ms)), 1h)
-        << "requests that are with it wait as long for their retry";
-    EXPECT_EQ(Follower(400ms).WaitBeforeAPause(Uneven(2, 1s)), 1h) << "an election takes longer";
-    EXPECT_EQ(Follower(1ms, 1s).WaitBeforeAPause(Uneven(2, 500ms)), 1h) << "clients would not move";
+    EXPECT_LT(Follower(1ms).WaitBeforeAPause(Uneven(2, 500ms)), 200ms);
+    EXPECT_GT(Follower(400ms).WaitBeforeAPause(Uneven(2, 1s)), 1100ms)
+        << "an election takes longer";
+    EXPECT_GT(Follower(1ms, 1s).WaitBeforeAPause(Uneven(2, 500ms)), 600ms)
+        << "clients would not move";
 }
 
 TEST(PatienceRule, ToleratesASuspicionOnlyWhereHostsHavePaused)
@@ -85,7 +84,7 @@ TEST(PatienceRule, ToleratesASuspicionOnlyWhereHostsHavePaused)
     EXPECT_EQ(toleratedAfter(0s, true), 0s);
     EXPECT_EQ(toleratedAfter(100ms, false), 0s) << "the network has held heartbeats up";
     EXPECT_GT(toleratedAfter(100ms, true), 400ms);
-    EXPECT_LT(toleratedAfter(5s, true), 1s) << "never for longer than clients wait";
+    EXPECT_LT(toleratedAfter(5s, true), 1100ms) << "never for longer than an election costs";
 }
 
 TEST(PatienceRule, AClockThatIsSetBackMakesNoLeaderOverdue)

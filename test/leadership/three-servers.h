@@ -30,7 +30,7 @@ struct Peer
 
     Host host;
     Nanos roundTrip{1ms};
-    Fitness fitness{QUICK_WRITE, QUICK_WRITE + 1ms};
+    Fitness fitness{QUICK_WRITE, QUICK_WRITE + 1ms, {}, QUICK_WRITE + 1ms};
     Nanos restartsEvery{}; //!< 0 for never
     PeerArrival coming{host.Next()};
 };
@@ -56,7 +56,7 @@ struct ThreeServers
                 Deliver(peer);
             }
         }
-        estimate.OnTimer(timer.arrived, StatusOf(1), write, timer.heap);
+        estimate.OnTimer(timer.arrived, {StatusOf(1), write, wait, clients, timer.heap});
         return timer.arrived;
     }
 
@@ -64,6 +64,8 @@ struct ThreeServers
     std::array<Peer, 2> peers;
     ClusterEstimate estimate;
     Nanos write{QUICK_WRITE}; //!< on the own disk
+    Nanos wait{};             //!< of requests for the own processor
+    Nanos clients{};          //!< their round trip to server 1; 0 if they report none
     uint32_t leader{1};
 
   private:
@@ -83,7 +85,7 @@ struct ThreeServers
             heartbeat.sequence = 1 + heartbeat.sequence % (peer.restartsEvery / PERIOD);
         }
         estimate.OnMessage(heartbeat);
-        estimate.Peer(heartbeat.peer).fitness = peer.fitness;
+        estimate.Peer(heartbeat.peer).SetFitness(peer.fitness);
         PeerArrival reply = heartbeat;
         reply.kind = PeerArrival::Kind::REPLY;
         reply.roundTrip = peer.roundTrip;

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <gtest/gtest.h>
+#include <string>
 #include <utility>
 
 namespace ns3::leadership::test
@@ -12,32 +13,60 @@ namespace ns3::leadership::test
 namespace
 {
 
-/**
- * @return the transfers of server 1 in so many minutes, if leadership returns to it after 6 s
- * @param cluster in which server 1 leads
- * @param minutes to run
- * @param successor 0 for the one that the rule names
- */
+using Decisions = std::vector<std::string>;
+
+/** @return the transfers of server 1 in so many minutes, if leadership returns to it after 6 s */
 int
-CountTransfers(ThreeServers& cluster, int minutes, uint32_t successor = 0)
+CountTransfers(ThreeServers& cluster, int minutes)
 {
-    TransferRule rule(cluster.estimate);
     int transfers = 0;
     Nanos leadsAgain{0};
     for (Nanos now = cluster.Step(); now < minutes * 1min; now = cluster.Step())
     {
-        rule.Review(now);
         cluster.leader = now > leadsAgain ? 1 : cluster.leader;
-        const auto named = cluster.leader == 1 ? rule.Successors(now) : std::vector<uint32_t>();
-        if (!named.empty())
+        const Advice advice =
+            cluster.leader == 1 ? AdviseTransfer(cluster.estimate, now) : Advice{};
+        if (!advice.successors.empty())
         {
-            cluster.leader = successor == 0 ? named.front() : successor;
-            rule.OnTransfer(cluster.leader, now);
+            cluster.leader = advice.successors.front();
             leadsAgain = now + 6s;
             ++transfers;
         }
     }
     return transfers;
+}
+
+/** @return the order and the advice of server 1, 20 s after each of these changes */
+Decisions
+DecisionsAfter(const std::vector<std::function<void(ThreeServers&)>>& changes)
+{
+    const auto listed = [](const std::vector<uint32_t>& ids) {
+        std::string text;
+        for (const uint32_t id : ids)
+        {
+            text += " " + std::to_string(id);
+        }
+        return text;
+    };
+    ThreeServers cluster(Uneven(1, 0s), Peer(Uneven(2, 0s)), Peer(Uneven(3, 0s)));
+    cluster.clients = cluster.peers[0].fitness.clients = cluster.peers[1].fitness.clients = 1ms;
+    Decisions decisions;
+    std::vector<uint32_t> order;
+    for (const auto& change : changes)
+    {
+        change(cluster);
+        Nanos now{};
+        for (int step = 0; step < 200; ++step)
+        {
+            now = cluster.Step();
+        }
+        order = RankSuccessors(cluster.estimate, order, now);
+        const Advice advice = AdviseTransfer(cluster.estimate, now);
+        decisions.push_back("order" + listed(order) +
+                            (advice.successors.empty() ? ", stays" : ", to") +
+                            listed(advice.successors) + ": " + advice.reason);
+    }
+    return decisions;
 }
 
 /** Pauses for 100 ms in every 300 ms, so the rule never names it. */
@@ -49,10 +78,43 @@ Stuttering()
 
 } // namespace
 
+TEST(TransferRule, FollowsTheTimeThatRequestsWouldTake)
+{
+    EXPECT_EQ(DecisionsAfter({
+                  [](ThreeServers&) {},
+                  [](ThreeServers& c) { c.peers[0].fitness.clients = 1100us; },
+                  [](ThreeServers& c) { c.peers[0].fitness.clients = 2ms; },
+                  [](ThreeServers& c) { c.clients = 160ms; },
+                  [](ThreeServers& c) { c.peers[1].fitness.clients = 0s; }, // no client reaches it
+                  [](ThreeServers& c) { c.clients = 1ms; },
+                  [](ThreeServers& c) { c.wait = 32ms; },
+              }),
+              (Decisions{
+                  "order 2 3, stays: no peer would be a clearly better leader",
+                  "order 2 3, stays: no peer would be a clearly better leader",
+                  "order 3 2, stays: no peer would be a clearly better leader",
+                  "order 3 2, to 3 2: requests would be clearly quicker there",
+                  "order 2 3, to 2: requests would be clearly quicker there",
+                  "order 2 3, stays: no peer would be a clearly better leader",
+                  "order 2 3, to 2: requests would be clearly quicker there",
+              }));
+}
+
+TEST(TransferRule, RanksSuccessorsByTheClusterWithoutTheLeaderAndByFailures)
+{
+    EXPECT_EQ(DecisionsAfter({
+                  [](ThreeServers& c) { c.peers[0].fitness.commitAsSuccessor = 20ms; },
+                  [](ThreeServers& c) { c.peers[1].restartsEvery = 5s; },
+              }),
+              (Decisions{
+                  "order 3 2, stays: no peer would be a clearly better leader",
+                  "order 2 3, stays: no peer would be a clearly better leader",
+              }));
+}
+
 TEST(TransferRule, NamesASuccessorShortlyBeforeTheLeadersPause)
 {
     ThreeServers cluster(Uneven(1, 1s), Peer(Uneven(2, 1s)), Peer(Uneven(3, 1s)));
-    const TransferRule rule(cluster.estimate);
     int pauses = 0;
     int foreseen = 0;
     int advised = 0;
@@ -67,7 +129,7 @@ TEST(TransferRule, NamesASuccessorShortlyBeforeTheLeadersPause)
             foreseen += last - lastAdvice < HORIZON ? 1 : 0;
         }
         last = now;
-        if (!rule.Successors(now).empty())
+        if (!AdviseTransfer(cluster.estimate, now).successors.empty())
         {
             lastAdvice = now;
             ++advised;
@@ -126,16 +188,6 @@ TEST(TransferRule, KeepsTheLeastTimeBetweenTwoChanges)
     EXPECT_EQ(CountTransfers(cluster, 10), 3);
 }
 
-TEST(TransferRule, BacksOffWhereItsTransfersWereUseless)
-{
-    const auto transfersTo = [](uint32_t successor) {
-        ThreeServers cluster(Uneven(1, 1s), Peer(Uneven(2, 0s)), Stuttering());
-        return CountTransfers(cluster, 30, successor);
-    };
-    EXPECT_GT(transfersTo(2), 70) << "of 100 pauses";
-    EXPECT_LT(transfersTo(3), 15);
-}
-
 TEST(HeapRule, NamesThePeersWithEmptierHeapsOnceTheLeadersIsOverTheLimit)
 {
     const auto filledIn = [](uint32_t id, int periods) {
@@ -147,7 +199,7 @@ TEST(HeapRule, NamesThePeersWithEmptierHeapsOnceTheLeadersIsOverTheLimit)
         for (; now < time; now = cluster.Step())
         {
         }
-        return SuccessorsByHeap(cluster.estimate, now);
+        return AdviseByHeap(cluster.estimate, now).successors;
     };
     EXPECT_EQ(successorsAt(6500ms), (std::vector<uint32_t>{}));
     EXPECT_EQ(successorsAt(7200ms), (std::vector<uint32_t>{3, 2}));

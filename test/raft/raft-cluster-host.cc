@@ -191,8 +191,20 @@ Cluster::ReleaseWaiting(ServerId id, uint64_t ticket)
 }
 
 void
-Cluster::Transmit(const Message& message)
+Cluster::Transmit(Message message)
 {
+    auto* append = std::get_if<AppendEntries>(&message.body);
+    if (append && !append->succession.order.empty() && Chance(m_world.wrongOrder))
+    {
+        // With servers that stand there twice or do not exist, and a slot of 1 us to 17 minutes.
+        for (ServerId& id : append->succession.order)
+        {
+            id = static_cast<ServerId>(Draw() * static_cast<double>(GetSize() + 2));
+        }
+        append->succession.slot =
+            std::chrono::microseconds(int64_t{1} << static_cast<int>(31 * Draw()));
+        ++m_tally.wrongOrders;
+    }
     const auto* vote = std::get_if<RequestVoteReply>(&message.body);
     if (vote && vote->granted && !vote->preVote && m_keepTranscript)
     {

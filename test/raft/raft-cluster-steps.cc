@@ -149,6 +149,7 @@ Cluster::NoteRoles(ServerId id, const Update& update)
         {
             At(id).disrupts =
                 std::string_view(change.reason).find("hands over") != std::string_view::npos;
+            m_tally.turns += std::string_view(change.reason).find("its turn") == 0 ? 1 : 0;
         }
         const bool against = change.role == Role::PRE_CANDIDATE && change.leader != NO_SERVER;
         m_tally.overthrows += against ? 1 : 0;

@@ -205,6 +205,12 @@ Cluster::Tell(ServerId id, const Opinion& opinion)
     }
 }
 
+void
+Cluster::Prefer(ServerId id, std::vector<ServerId> servers)
+{
+    StepWith(id, Preference{std::move(servers)});
+}
+
 std::size_t
 Cluster::GetSize() const
 {

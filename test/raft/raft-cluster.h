@@ -29,9 +29,10 @@ struct World
     // Network
     Duration delayMin{std::chrono::milliseconds(15)};
     Duration delayMax{std::chrono::milliseconds(15)};
-    double drop{0};      //!< chance that a message is lost
-    double duplicate{0}; //!< chance that a message arrives twice
-    double straggle{0};  //!< chance that a message takes up to twenty times as long
+    double drop{0};       //!< chance that a message is lost
+    double duplicate{0};  //!< chance that a message arrives twice
+    double straggle{0};   //!< chance that a message takes up to twenty times as long
+    double wrongOrder{0}; //!< chance that an order of successors arrives as any other one
 
     // Stable storage
     Duration writeMin{};
@@ -56,7 +57,9 @@ struct ClusterTally
     uint64_t elections{0};
     uint64_t handovers{0};  //!< elections won by a server that a leader told to stand
     uint64_t overthrows{0}; //!< pre-votes against a leader of whom something is thought
-    uint64_t actions{0};    //!< of leaders, because of what is thought of somebody
+    uint64_t turns{0};      //!< candidacies by an order of successors
+    uint64_t wrongOrders{0};
+    uint64_t actions{0}; //!< of leaders, because of what is thought of somebody
     uint64_t crashes{0};
     uint64_t tornWrites{0}; //!< crashes that left a part of a write, neither none nor all of it
     uint64_t stalls{0};
@@ -144,6 +147,9 @@ class Cluster
     /** A server's failure detector changes its mind. */
     void Tell(ServerId id, const Opinion& opinion);
 
+    /** A server's host ranks the successors. */
+    void Prefer(ServerId id, std::vector<ServerId> servers);
+
     std::size_t GetSize() const;
     const RaftCore& GetCore(ServerId id) const;
     const store::KeyValueStore& GetStore(ServerId id) const;
@@ -224,7 +230,7 @@ class Cluster
     void TearWrite(Server& server);
     void SendAll(ServerId id, const Update& update);
     void ReleaseWaiting(ServerId id, uint64_t ticket);
-    void Transmit(const Message& message);
+    void Transmit(Message message);
     void Deliver(const Message& message);
     /** @return delays of the copies that arrive */
     std::vector<Duration> DrawArrivals();

@@ -23,6 +23,8 @@ Torment::Act()
     switch (m_dice.Below(14))
     {
     case 0:
+        CrashFirstSuccessor(); // mostly together with its leader
+        [[fallthrough]];
     case 1:
         m_cluster.Crash(m_dice.OnceIn(2) ? AnyServer() : AnyLeader());
         break;
@@ -54,6 +56,17 @@ Torment::Act()
         {
             AttackLease();
         } // else peace
+    }
+}
+
+void
+Torment::CrashFirstSuccessor()
+{
+    const ServerId leader = m_cluster.FindLeader();
+    if (leader != NO_SERVER && !m_cluster.GetCore(leader).GetSuccession().order.empty())
+    {
+        const ServerId first = m_cluster.GetCore(leader).GetSuccession().order.front();
+        m_cluster.Crash(first >= 1 && first <= m_cluster.GetSize() ? first : leader);
     }
 }
 

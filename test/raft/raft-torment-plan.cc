@@ -50,14 +50,8 @@ DrawPolicy(Dice& dice, Config& config)
             avoid.insert(health);
         }
     }
-    if (dice.OnceIn(2))
-    {
-        config.policy = std::make_shared<RankPolicy>(replace, avoid);
-    }
-    else
-    {
-        config.policy = std::make_shared<HealthPolicy>(replace, avoid);
-    }
+    const char* delay = dice.Pick({"successors", "successors", "rank", "random"});
+    config.policy = MakeElectionPolicy(delay, replace, avoid);
     config.leastPromise =
         dice.Pick<Duration>({milliseconds(10), milliseconds(75), milliseconds(150)});
     if (config.readMode != ReadMode::LEASE && dice.OnceIn(2))
@@ -129,6 +123,7 @@ DrawPlan(Dice& dice)
     if (plan.slander)
     {
         DrawPolicy(dice, config);
+        plan.world.wrongOrder = dice.Pick({0.0, 0.1, 1.0});
     }
     plan.removedStayUp = config.leaderStickiness && dice.OnceIn(2);
     const auto joining = static_cast<ServerId>(plan.membership ? 1 + dice.Below(2) : 0);

@@ -59,6 +59,7 @@ class Torment
     // raft-torment-acts.cc
     void Act();
     void CrashOne();
+    void CrashFirstSuccessor();
     void RestartSome();
     void CutSome();
     void TouchDisk();

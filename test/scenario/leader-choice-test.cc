@@ -2,6 +2,7 @@
 // Whole clusters in which --act-on chooses the leader, and what a change of the leader costs.
 #include "program-runner.h"
 
+#include <algorithm>
 #include <fstream>
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -133,4 +134,84 @@ TEST_F(LeaderChoice, RequestsWaitWhileANewLeaderTakesOver)
     };
     EXPECT_LT(longestWait("0s"), 0.1);
     EXPECT_NEAR(longestWait("500ms"), 0.45, 0.1);
+}
+
+TEST_F(LeaderChoice, WithAnyDetectorClientsWaitOnlyUntilItHasSuspectedTheLeader)
+{
+    const struct
+    {
+        const char* options;
+        double least;
+        double most;
+    } cases[] = {{"--act-on=neural", 0, 0.15},
+                 {"--act-on=neural --transport=tcp --stack=ip", 0, 0.15},
+                 {"--act-on=neural --watch=3", 0, 0.15},
+                 {"--act-on=oracle", 0, 0.02},
+                 {"--act-on=fixed-timeout:timeout=300ms", 0.15, 0.31},
+                 {"--act-on=none", 0.85, 1.01},
+                 {"--act-on=neural --ns3::RaftApplication::TellClients=false", 1, 1.1}};
+
+    for (const auto& each : cases)
+    {
+        const auto summary = Run("--duration=13s --load-start=5s --request-rate=100 "
+                                 "--check-invariants --fault=host-crash@10s:node=leader " +
+                                 std::string(each.options));
+        const double longest = summary["clients"]["latency_s"]["max"];
+        EXPECT_TRUE(longest >= each.least && longest <= each.most) << each.options << ": " << longest;
+    }
+}
+
+TEST_F(LeaderChoice, TheSummaryNamesTheDetectorThatActs)
+{
+    EXPECT_EQ(Run("--duration=3s --detector=neural --act-on=phi-gaussian")["acts_on"], "phi-gaussian");
+    EXPECT_FALSE(Run("--duration=3s --detector=neural").contains("acts_on"));
+}
+
+TEST_F(LeaderChoice, AFarOrThrottledLeaderLeavesWithinTenSeconds)
+{
+    std::ofstream(m_folder / "far.csv") << "ms,rtt,1,2,3,client-4\n1,0.2,2,160,0.4\n2,2,0.2,160,2\n"
+                                           "3,160,160,0.2,160\nclient-4,0.4,2,160,0.2\n";
+    {
+        std::ofstream throttled(m_folder / "throttled.csv"); // in step with the heartbeats
+        throttled << "start_s,pause_s\n";
+        for (int i = 0; i < 300; ++i)
+        {
+            throttled << 0.1 * i << ",0.08\n";
+        }
+    }
+    for (const std::string& cause : {"--topology=" + (m_folder / "far.csv"), "--host-stalls=3=" + (m_folder / "throttled.csv")})
+    {
+        for (const char* detector : {"neural", "fixed-timeout", "oracle"})
+        {
+            Run("--nodes=3 --duration=15s --operation=transfer@5s:node=3 " + cause + " --act-on=" + detector);
+            const std::string roles = nctest::ReadAll(m_folder / "run/roles.csv");
+            ASSERT_NE(roles.find(",3,leader"), std::string::npos) << roles;
+            EXPECT_GT(roles.rfind(",leader"), roles.rfind(",3,leader") + 2) << cause << detector;
+        }
+    }
+}
+
+TEST_F(LeaderChoice, OnAWanTheSuccessorIsTheBestOneForTheClients)
+{
+    const auto medianWith = [this](const std::string& options) {
+        return Run("--topology=wan --duration=60s --load-start=5s --operation=transfer@4s:node=1 "
+                   "--fault=host-crash@10s:node=1 " +
+                   options)["clients"]["latency_s"]["p50"]
+            .get<double>();
+    };
+    double best = 1;
+    for (const char* survivor : {"2", "3", "4", "5"})
+    {
+        best = std::min(best, medianWith(std::string("--operation=transfer@14s:node=") + survivor));
+    }
+    EXPECT_LT(medianWith("--act-on=neural:change-interval=1h"), 1.1 * best);
+}
+
+TEST_F(LeaderChoice, ALeaderThatPausesDoesNotLeaveForAFlappingServer)
+{
+    Run("--nodes=3 --duration=120s --act-on=neural --operation=transfer@2.5s:node=2 "
+        "--fault=flapping@3s:node=1,period=8s,duty=0.25 --host-stalls=2=" +
+        m_pauses + " --host-stalls=3=" + m_pauses);
+    const std::string roles = nctest::ReadAll(m_folder / "run/roles.csv");
+    EXPECT_EQ(roles.find(",1,leader", roles.find(",2,leader")), std::string::npos) << roles;
 }

@@ -103,6 +103,10 @@ class Captures(unittest.TestCase):
             (8, 1, 6, 9000, reply(7, "", 1, 5), "1 → 6 reply 7: not the leader, ask 5"),
             (9, 5, 1, 9002, swim(1, 5, 17, 1, (1, 3, 0, 2)), "5 → 1 ping 17, 3 is suspect"),
             (10, 1, 5, 9002, swim(4, 1, 17, 3), "1 → 5 nack 17 for 3"),
+            (11, 5, 6, 9000, struct.pack(">cBBQ", b"L", 1, 0, 3), "5 → 6 announces that it leads term 3"),
+            (12, 6, 5, 9000, struct.pack(">cBBIII", b"L", 1, 1, 4, 250, 20),
+             "6 → 5 probe 4, round trip 250 us"),
+            (13, 5, 6, 9000, struct.pack(">cBBI", b"L", 1, 2, 4), "5 → 6 echo 4"),
         ]
         write_capture(self.file, [(at, sender, receiver, datagram(port, payload))
                                   for at, sender, receiver, port, payload, _ in timeline])

@@ -1,18 +1,25 @@
 #include "raft-helper.h"
 
+#include "heartbeat-monitor-helper.h"
 #include "model/leadership/election-adviser.h"
 #include "model/leadership/raft-connection.h"
 #include "model/net/host-adoption.h"
 #include "model/net/host-id.h"
+#include "neural-failure-detector-helper.h"
 
+#include "ns3/failure-detector-bank.h"
+#include "ns3/heartbeat-monitor.h"
 #include "ns3/neural-failure-detector.h"
 #include "ns3/node-cpu.h"
 #include "ns3/node-disk.h"
 #include "ns3/raft-application.h"
 #include "ns3/raft-client-application.h"
+#include "ns3/swim-application.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
+#include <iostream>
+#include <stdexcept>
 #include <utility>
 #include <vector>
 
@@ -32,6 +39,43 @@ HostIds(const NodeContainer& hosts)
         ids.push_back(HostIdOf(*node));
     }
     return ids;
+}
+
+std::vector<detection::SuspicionSource*>
+DetectorsOn(const Ptr<Node>& node)
+{
+    const auto bank = node->GetObject<FailureDetectorBank>();
+    auto detectors = bank ? bank->GetSources() : std::vector<detection::SuspicionSource*>();
+    for (const auto& neural : NeuralFailureDetectorHelper::DetectorsOf(node))
+    {
+        detectors.push_back(PeekPointer(neural));
+    }
+    for (uint32_t i = 0; i < node->GetNApplications(); ++i)
+    {
+        if (const auto swim = DynamicCast<SwimApplication>(node->GetApplication(i)))
+        {
+            detectors.push_back(PeekPointer(swim));
+        }
+    }
+    return detectors;
+}
+
+detection::SuspicionSource&
+FindDetector(const Ptr<Node>& node, const std::string& label)
+{
+    const auto detectors = DetectorsOn(node);
+    std::string labels;
+    for (detection::SuspicionSource* each : detectors)
+    {
+        if (label.empty() ? detectors.size() == 1 : each->Label() == label)
+        {
+            return *each;
+        }
+        labels += (labels.empty() ? "" : " or ") + each->Label();
+    }
+    throw std::invalid_argument(
+        "RaftHelper::ActOn() on node " + std::to_string(node->GetId()) + ": expected " +
+        (labels.empty() ? "a detector to be installed first" : "the name " + labels));
 }
 
 } // namespace
@@ -73,17 +117,55 @@ RaftHelper::HealthIn(const detection::Opinion& opinion)
 }
 
 void
+RaftHelper::ActOn(const NodeContainer& servers, const std::string& detector)
+{
+    HeartbeatMonitorHelper::InstallIfMissing(servers); // SWIM has none, and they rank successors
+    for (auto node = servers.Begin(); node != servers.End(); ++node)
+    {
+        const auto server = DynamicCast<RaftApplication>(ConsensusServer::Of(*node));
+        if (!server)
+        {
+            throw std::invalid_argument("RaftHelper::ActOn() on node " +
+                                        std::to_string((*node)->GetId()) +
+                                        ": expected a Raft server to be installed first");
+        }
+        Connect(server, FindDetector(*node, detector));
+    }
+}
+
+void
 RaftHelper::Connect(const Ptr<RaftApplication>& server, detection::SuspicionSource& detector)
 {
+    if (!server->GetPolicy())
+    {
+        server->SetPolicy(std::make_shared<raft::SuccessorPolicy>());
+        if (server->IsUp())
+        {
+            std::cerr << "warning: server " << server->GetServerId()
+                      << " runs already, and acts on " << detector.Label()
+                      << " only after a restart: call RaftHelper::SetPolicy() first\n";
+        }
+    }
+    if (server->GetDetectorLabel().empty())
+    {
+        server->SetDetectorLabel(detector.Label());
+    }
+    const Ptr<Node> node = server->GetNode();
     auto* neural = dynamic_cast<NeuralFailureDetector*>(&detector);
-    if (!neural || server->GetNode()->GetObject<ElectionAdviser>())
+    const bool getsAdviser = (neural || server->GetPolicy()->NamesSuccessors()) &&
+                             HeartbeatMonitorHelper::MonitorOf(node) &&
+                             !node->GetObject<ElectionAdviser>();
+    if (!neural || !getsAdviser)
     {
         leadership::ConnectToRaft(*server, detector);
-        return;
     }
-    const auto adviser = CreateObject<ElectionAdviser>();
-    adviser->Install(server->GetNode(), neural);
-    leadership::ConnectToRaft(*server, *adviser);
+    if (getsAdviser)
+    {
+        const auto adviser = CreateObject<ElectionAdviser>();
+        neural ? adviser->Install(node, *neural)
+               : adviser->Install(node, ElectionAdviser::Basis::NOTHING);
+        leadership::ConnectToRaft(*server, *adviser);
+    }
 }
 
 ApplicationContainer

@@ -60,8 +60,16 @@ class RaftHelper
     static raft::Health HealthIn(const detection::Opinion& opinion);
 
     /**
-     * Tells a server what a detector on its host thinks, from now on.
-     * @param server that has a policy
+     * Has servers act on their detectors (doc/leader-choice.md). Call it before the start.
+     * @param servers hosts that have a server and detectors
+     * @param detector its label, such as "neural" or "phi-gaussian"; empty for a host's only one
+     * @throws std::invalid_argument if a host has no server, or no such detector
+     */
+    static void ActOn(const NodeContainer& servers, const std::string& detector = "");
+
+    /**
+     * Tells one server what a detector on its host thinks, from now on.
+     * @param server gets a raft::SuccessorPolicy if it has no policy
      * @param detector any; both live until the run has ended
      */
     static void Connect(const Ptr<RaftApplication>& server, detection::SuspicionSource& detector);

@@ -19,9 +19,8 @@ namespace
 /** A transfer takes a message to the successor, a vote and a first entry. */
 constexpr int TRANSFER_ROUNDS = 3;
 
-/** An election takes a pre-vote more, and clients then have to find the new leader. */
+/** An election takes a pre-vote more. */
 constexpr int ELECTION_ROUNDS = 4;
-constexpr Nanos FINDING_THE_LEADER = std::chrono::milliseconds(50);
 
 /** Estimates of equal servers differ by chance. A better one has at most this share of the loss. */
 constexpr double CLEARLY_BETTER = 0.25;
@@ -32,14 +31,14 @@ constexpr double CLEARLY_LESS = 0.5;
 /** Times of writes vary, so that difference also has to exceed so many of the slowest peer's. */
 constexpr int WRITES_BY_CHANCE = 3;
 
+/** Queues come and go: on `internet`, equal servers differ by up to so many times their jitter. */
+constexpr int JITTERS_BY_CHANCE = 80;
+
 /** A report of `pre-failure` means a crash within about 5 s, in about half of the cases. */
 constexpr double PRE_FAILURE_LOSS = 0.15;
 
 /** A report of `slow` counts like 5 ms: a real server's slowness may show in no round trip. */
 constexpr double SLOW_LOSS = 0.05;
-
-/** The foresight on all hosts is a fading mean of about so many silences. */
-constexpr double SILENCES_IN_THE_MEAN = 8;
 
 /** A peer that has been silent for so many periods is no part of a majority. */
 constexpr int ANSWERS_WITHIN = 10;
@@ -70,7 +69,7 @@ ClusterEstimate::Start(Nanos now)
         m_own.AddFailure(now);
     }
     m_own.Restart();
-    m_own.fitness.commit = NO_MAJORITY;
+    m_own.fitness.commit = m_own.fitness.commitAsSuccessor = NO_MAJORITY;
     for (auto& [id, peer] : m_peers)
     {
         peer.Restart();
@@ -84,18 +83,18 @@ ClusterEstimate::OnMessage(const detection::PeerArrival& message)
 }
 
 Nanos
-ClusterEstimate::OnTimer(Nanos now,
-                         const detection::PeerStatus& status,
-                         Nanos write,
-                         const std::optional<detection::HeapReading>& heap)
+ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
 {
     detection::PeerArrival timer;
     timer.sequence = ++m_timers;
     timer.arrived = timer.peerClock = now;
-    timer.status = status;
-    timer.heap = heap;
+    timer.status = readings.status;
+    timer.heap = readings.heap;
     const Nanos silence = Add(OWN, m_own, timer);
-    m_own.fitness = {write, CommitTime(now, write)};
+    m_own.fitness.write = readings.write;
+    m_own.fitness.commit = readings.wait + CommitTime(now, readings.write, true);
+    m_own.fitness.commitAsSuccessor = readings.wait + CommitTime(now, readings.write, false);
+    m_own.fitness.clients = readings.clients;
     m_own.report = ReportOfMajority();
     return silence;
 }
@@ -109,25 +108,13 @@ ClusterEstimate::NoteUnwatchedPeer()
 Nanos
 ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message)
 {
-    const bool led = server.LastHeartbeat() && server.LastHeartbeat()->status.coordinator;
-    const Nanos before = server.Downtime();
-    const bool isAsked = m_forecaster && server.IsSilent(message.arrived);
-    const double foreseen = isAsked ? server.Foresight(message.arrived, m_chances[id]) : 0;
-    const Nanos silence = server.Add(message, foreseen);
-    if (m_forecaster && server.LastHeartbeat() &&
-        message.kind == detection::PeerArrival::Kind::HEARTBEAT)
-    {
-        m_chances[id] = ChanceOfSilence(m_forecaster->Ask(server.Describe()), m_settings.period);
-    }
-    m_foresight += silence > Nanos(0) ? (foreseen - m_foresight) / SILENCES_IN_THE_MEAN : 0;
-    m_leadersDowntime += led ? server.Downtime() - before : Nanos(0);
     if (message.status.coordinator && message.status.attempt >= m_term)
     {
         m_changed = m_leader && m_leader != id ? message.arrived : m_changed;
         m_leader = id;
         m_term = message.status.attempt;
     }
-    return silence;
+    return server.Add(message);
 }
 
 std::vector<const ServerRecord*>
@@ -147,14 +134,15 @@ ClusterEstimate::VotingPeers() const
 
 /** @return the time until the own disk and those of the quickest peers have an entry */
 Nanos
-ClusterEstimate::CommitTime(Nanos now, Nanos write) const
+ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
 {
     std::vector<Nanos> times;
     times.reserve(m_peers.size());
     for (const ServerRecord* peer : VotingPeers())
     {
         const auto heard = peer->LastMessage();
-        const bool answers = heard && now - *heard < ANSWERS_WITHIN * m_settings.period;
+        const bool answers = heard && now - *heard < ANSWERS_WITHIN * m_settings.period &&
+                             (countsLeader || !peer->Leads());
         const auto roundTrip = answers ? peer->RoundTrip() : std::nullopt;
         if (m_watchesAll)
         {
@@ -232,34 +220,43 @@ Loss
 ClusterEstimate::OwnLoss(Nanos now) const
 {
     Loss loss = LastingLoss(m_own, now);
-    loss.silences += SilenceLoss(m_own, now, FAILOVER);
+    loss.slowness += LossOfDelay(m_own.fitness.clients);
+    loss.silences += m_own.FailureLoss(now);
+    // The forecast distrusts any heap that fills, but a host that has never paused keeps leading.
+    loss.silences += m_own.SilencesInHorizon(now) ? SilenceLoss(m_own, now) : 0;
     return loss;
 }
 
 Loss
-ClusterEstimate::LossUnder(const ServerRecord& peer, Nanos now) const
+ClusterEstimate::LeastLossUnder(const ServerRecord& peer, Nanos now) const
 {
     Loss loss = LastingLoss(peer, now);
-    // Servers don't know where clients are. In the worst case, all are beside this one.
-    loss.slowness += LossOfDelay(peer.Distance());
-    loss.silences += SilenceLoss(peer, now, Nanos(0));
+    const bool haveReported = m_own.fitness.clients > Nanos(0);
+    if (haveReported)
+    {
+        const bool reachPeer = peer.fitness.clients > Nanos(0);
+        loss.slowness += LossOfDelay(reachPeer ? peer.fitness.clients : FAILOVER);
+    }
+    if (!haveReported || !m_watchesAll)
+    {
+        // In the worst case, the clients or the majority are beside this server.
+        loss.slowness += LossOfDelay(peer.Distance());
+    }
+    loss.silences += peer.FailureLoss(now);
     return loss;
 }
 
-/** @return the loss by the forecast as far as that has been right, and otherwise by the record */
 double
-ClusterEstimate::SilenceLoss(const ServerRecord& server, Nanos now, Nanos forgiven) const
+ClusterEstimate::SilenceLoss(const ServerRecord& server, Nanos now) const
 {
-    const double foreseen = server.LastHeartbeat() ? server.Foreseen(m_foresight) : 0;
-    const double recorded = server.RecordedLoss(now, foreseen, forgiven);
-    if (foreseen == 0)
+    if (!m_forecaster || !server.LastHeartbeat())
     {
-        return recorded;
+        return 0;
     }
-    const Nanos period = m_settings.period;
-    const Nanos longest =
-        std::min(std::max(period + ElectionCost(), m_settings.clientRetry), FAILOVER);
-    return recorded + foreseen * ForecastLoss(*m_forecaster, server, period, longest);
+    // Followers give up on a longer silence. The forecast sees only the next one.
+    const Nanos longest = std::min(m_settings.period + ElectionCost(), FAILOVER);
+    return std::max(server.SilencesInHorizon(now).value_or(0), 1.0) *
+           ForecastLoss(*m_forecaster, server, m_settings.period, longest);
 }
 
 bool
@@ -285,28 +282,35 @@ ClusterEstimate::StandsOut(const ServerRecord& peer, Nanos now) const
     }
     const auto median = others.begin() + static_cast<std::ptrdiff_t>(others.size()) / 2;
     std::nth_element(others.begin(), median, others.end());
-    return IsClearGain(LastingLoss(peer, now).Total(), *median);
+    return IsClearGain({LastingLoss(peer, now).Total()}, {*median});
 }
 
 bool
 ClusterEstimate::IsStuckLeader(const ServerRecord& peer, Nanos now) const
 {
-    const bool leads = peer.LastHeartbeat() && peer.LastHeartbeat()->status.coordinator;
-    return leads && peer.fitness.write >= HANGING_WRITE && MayChange(now) &&
+    return peer.Leads() && peer.fitness.write >= HANGING_WRITE && MayChange(now) &&
            LossOfDelay(m_own.fitness.write) <= CLEARLY_BETTER * LossOfDelay(peer.fitness.write);
 }
 
 bool
-ClusterEstimate::IsClearGain(double from, double to) const
+ClusterEstimate::IsClearGain(const Loss& from, const Loss& to) const
 {
     Nanos write{0};
+    Nanos jitter = m_peers.empty() ? Nanos(0) : Nanos::max();
     for (const auto& [id, peer] : m_peers)
     {
         write = std::max(write, peer.fitness.write);
+        jitter = std::min(jitter, peer.LastHeartbeat() ? peer.Jitter() : FAILOVER);
     }
-    const double margin = std::max(CLEARLY_LESS, WRITES_BY_CHANCE * LossOfDelay(write));
-    return (to <= CLEARLY_BETTER * from || to <= from - margin) &&
-           (from - to) * InSeconds(HORIZON) > InSeconds(TransferCost());
+    const double margin = std::max({CLEARLY_LESS,
+                                    WRITES_BY_CHANCE * LossOfDelay(write),
+                                    JITTERS_BY_CHANCE * LossOfDelay(jitter)});
+    const double gain = from.Total() - to.Total();
+    const double cost = InSeconds(TransferCost()) / InSeconds(HORIZON);
+    const bool hasFewerSilences =
+        to.silences <= CLEARLY_BETTER * from.silences && from.silences - to.silences > cost;
+    return gain > cost &&
+           (hasFewerSilences || to.Total() <= CLEARLY_BETTER * from.Total() || gain >= margin);
 }
 
 std::optional<Nanos>
@@ -342,24 +346,29 @@ Nanos
 ClusterEstimate::ElectionCost() const
 {
     Nanos farthest{0};
+    std::vector<Nanos> writes{m_own.fitness.write};
     for (const ServerRecord* peer : VotingPeers())
     {
         farthest = std::max(farthest, peer->Distance());
+        if (!peer->Leads())
+        {
+            writes.push_back(peer->fitness.write);
+        }
     }
+    // A majority without the leader has to write its votes.
+    std::sort(writes.begin(), writes.end());
+    const Nanos round =
+        Round() + writes[std::min((VotingPeers().size() + 1) / 2, writes.size() - 1)];
+    // Without an order, the winner may be far from the clients.
     const auto relocation = std::chrono::round<Nanos>(LossOfDelay(farthest) * HORIZON);
-    return m_settings.changeCost + ELECTION_ROUNDS * Round() + FINDING_THE_LEADER + relocation;
+    return m_settings.changeCost + ELECTION_ROUNDS * round + m_own.fitness.clients +
+           m_settings.clientRetry + (m_settings.namesSuccessors ? Nanos(0) : relocation);
 }
 
 bool
 ClusterEstimate::MayChange(Nanos now) const
 {
     return !m_changed || now - *m_changed >= m_settings.changeInterval;
-}
-
-Nanos
-ClusterEstimate::LeadersDowntime() const
-{
-    return m_leadersDowntime;
 }
 
 } // namespace ns3::leadership

@@ -17,13 +17,23 @@ namespace ns3::leadership
 /** The loss under one server as leader in the next seconds, by cause. */
 struct Loss
 {
-    double slowness{0}; //!< by the time of a commit, and by reports of `slow`
-    double silences{0}; //!< by the forecast, its record, and reports of `pre-failure`
+    double slowness{0}; //!< by the time of a request, and by reports of `slow`
+    double silences{0}; //!< by the forecast, failures, and reports of `pre-failure`
 
     double Total() const
     {
         return slowness + silences;
     }
+};
+
+/** What a server measures of itself. */
+struct OwnReadings
+{
+    detection::PeerStatus status;
+    Nanos write{};   //!< time of a write on its disk
+    Nanos wait{};    //!< of requests for its processor
+    Nanos clients{}; //!< as in Fitness
+    std::optional<detection::HeapReading> heap{};
 };
 
 /**
@@ -37,7 +47,7 @@ class ClusterEstimate
   public:
     /**
      * @param settings of the cluster
-     * @param forecaster null to expect no silences but those on record
+     * @param forecaster null to expect no silences
      * @param paths of the peers, as the detector of that forecast has them; null for new ones
      */
     ClusterEstimate(const Settings& settings,
@@ -55,16 +65,9 @@ class ClusterEstimate
 
     /**
      * Takes a timer that fires once a period, and is late if the own host pauses.
-     * @param now when it fires
-     * @param status of the own server
-     * @param write time of a write on the own disk
-     * @param heap of the own host, if it is known
      * @return as ServerRecord::Add()
      */
-    Nanos OnTimer(Nanos now,
-                  const detection::PeerStatus& status,
-                  Nanos write,
-                  const std::optional<detection::HeapReading>& heap);
+    Nanos OnTimer(Nanos now, const OwnReadings& readings);
 
     /** The cluster has a server that this one does not watch, and so has no record of. */
     void NoteUnwatchedPeer();
@@ -78,11 +81,14 @@ class ClusterEstimate
     ServerRecord& Peer(uint32_t id);
     const std::map<uint32_t, ServerRecord>& Peers() const;
 
-    /** @return the loss if this server leads, less what one failure costs: that may be chance */
+    /** @return the loss if this server leads */
     Loss OwnLoss(Nanos now) const;
 
-    /** @return the loss if a peer leads, if clients stay where they are */
-    Loss LossUnder(const ServerRecord& peer, Nanos now) const;
+    /** @return the loss if a peer leads, without the forecast, which is dear to compute */
+    Loss LeastLossUnder(const ServerRecord& peer, Nanos now) const;
+
+    /** @return the loss by a server's next silences, if it leads */
+    double SilenceLoss(const ServerRecord& server, Nanos now) const;
 
     /** @return the part of a server's loss that reports and the time of a commit cause */
     Loss LastingLoss(const ServerRecord& server, Nanos now) const;
@@ -97,7 +103,7 @@ class ClusterEstimate
     bool IsStuckLeader(const ServerRecord& peer, Nanos now) const;
 
     /** @return whether one loss is so far below another that a change of the leader is worth it */
-    bool IsClearGain(double from, double to) const;
+    bool IsClearGain(const Loss& from, const Loss& to) const;
 
     /** @return how long waiting for a late heartbeat of a peer is expected to pay */
     std::optional<Nanos> PatienceWith(const ServerRecord& peer) const;
@@ -107,37 +113,29 @@ class ClusterEstimate
 
     Nanos TransferCost() const;
 
-    /** @return the cost of an election, which any peer may win */
     Nanos ElectionCost() const;
 
     /** @return whether Settings::changeInterval has passed since the last change of the leader */
     bool MayChange(Nanos now) const;
-
-    /** @return the cost of the silences and failures of all leaders so far */
-    Nanos LeadersDowntime() const;
 
   private:
     static constexpr uint32_t OWN = 0; //!< no peer has this id
 
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
     std::vector<const ServerRecord*> VotingPeers() const;
-    Nanos CommitTime(Nanos now, Nanos write) const;
+    Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
     detection::FailureClass ReportOfMajority() const;
-    double SilenceLoss(const ServerRecord& server, Nanos now, Nanos forgiven) const;
 
     Settings m_settings;
     std::shared_ptr<forecast::Forecaster> m_forecaster;
     std::shared_ptr<forecast::ObserverRecord> m_paths; //!< of the peers, or null
-    std::map<uint32_t, double> m_chances; //!< by server, of a silence after its last heartbeat
     ServerRecord m_own;
     std::map<uint32_t, ServerRecord> m_peers;
-    bool m_watchesAll{true};
-    uint64_t m_timers{0};
-    double m_foresight{0};            //!< fading mean over the silences of all hosts
+    bool m_watchesAll{true};          //!< all servers of the cluster are in m_peers
+    uint64_t m_timers{0};             //!< so far; numbers the own heartbeats
     std::optional<uint32_t> m_leader; //!< the latest one that was seen
     uint64_t m_term{0};               //!< of that leader
     std::optional<Nanos> m_changed;   //!< when it followed another one
-    Nanos m_leadersDowntime{};
 };
 
 } // namespace ns3::leadership

@@ -15,9 +15,9 @@
  * 1. ElectionAdviser takes it from the host's HeartbeatMonitor, with the sender's Fitness.
  * 2. ServerRecord adds it to what is known of the sender.
  * 3. ClusterEstimate turns these records into the loss under each server as leader.
- * 4. On the leader, TransferRule names a successor. On a follower, PatienceRule says how long to
- *    wait for a silent leader.
- * 5. ConnectToRaft() passes both on to the server, whose core has the last word (raft-health.cc).
+ * 4. On the leader, RankSuccessors() orders the peers and AdviseTransfer() names a better one. On a
+ *    follower, PatienceRule says how long to wait for a silent leader.
+ * 5. The server's core gets this advice, and decides (raft-health.cc, raft-succession.cc).
  */
 namespace ns3::leadership
 {
@@ -29,10 +29,11 @@ struct Settings
 {
     Nanos period{std::chrono::milliseconds(100)}; //!< of the heartbeats
     Nanos changeCost{
-        std::chrono::milliseconds(5)};          //!< of a change of the leader, beside its messages
-    Nanos changeInterval{};                     //!< least time between two changes
-    Nanos clientRetry{std::chrono::seconds(1)}; //!< after which a client asks another server
-    float heapLimit{0.7F};                      //!< of SuccessorsByHeap()
+        std::chrono::milliseconds(5)}; //!< of a change of the leader, beside its messages
+    Nanos changeInterval{};            //!< least time between two changes
+    Nanos clientRetry{}; //!< until clients ask another server; 0 where a new leader tells them
+    bool namesSuccessors{true}; //!< otherwise any server may win an election
+    float heapLimit{0.7F};      //!< of AdviseByHeap()
 };
 
 /** Clients hardly notice a shorter silence, and timers of busy hosts are that late. */

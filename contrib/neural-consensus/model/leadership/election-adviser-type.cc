@@ -8,6 +8,7 @@
 #include "ns3/double.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node.h"
+#include "ns3/raft-application.h"
 #include "ns3/raft-client-application.h"
 
 namespace ns3
@@ -50,8 +51,9 @@ ElectionAdviser::GetTypeId()
                           MakeTimeAccessor(&ElectionAdviser::m_changeInterval),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("ClientRetry",
-                          "Time after which clients ask another server, so that a new leader can "
-                          "help them. 0: the default of ns3::RaftClientApplication::RetryTimeout",
+                          "Time after which clients ask another server. It adds to the cost of an "
+                          "election where no leader tells them. 0: the default of "
+                          "ns3::RaftClientApplication::RetryTimeout",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&ElectionAdviser::m_clientRetry),
                           MakeTimeChecker(Time(0)))
@@ -77,7 +79,12 @@ ElectionAdviser::MakeSettings() const
     settings.period = ToNanos(m_monitor->GetInterval());
     settings.changeCost = ToNanos(m_changeCost + takeover.Get());
     settings.changeInterval = ToNanos(m_changeInterval);
-    settings.clientRetry = retry.IsZero() ? leadership::FAILOVER : ToNanos(retry);
+    const auto raft = FindRaft();
+    if (!raft || !raft->TellsClients())
+    {
+        settings.clientRetry = retry.IsZero() ? leadership::FAILOVER : ToNanos(retry);
+    }
+    settings.namesSuccessors = raft && raft->GetPolicy() && raft->GetPolicy()->NamesSuccessors();
     settings.heapLimit = static_cast<float>(m_heapLimit);
     return settings;
 }

@@ -4,10 +4,12 @@
 #include "model/host/host-stalls.h"
 #include "model/host/nanos.h"
 #include "model/neural/forecast-factory.h"
+#include "model/server/client-table.h"
 #include "model/watch/heap-section.h"
 
 #include "ns3/abort.h"
 #include "ns3/heartbeat-monitor.h"
+#include "ns3/log.h"
 #include "ns3/neural-failure-detector.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
@@ -26,11 +28,16 @@ namespace ns3
 using detection::FailureClass;
 using leadership::Nanos;
 
+NS_LOG_COMPONENT_DEFINE("ElectionAdviser");
+
 namespace
 {
 
 /** The time of a write is a fading mean of about so many. */
 constexpr int WRITES_IN_THE_MEAN = 8;
+
+/** A ranking asks the forecast of each peer, so it is not made in each period. */
+constexpr Nanos RANKING_LASTS = std::chrono::seconds(1);
 
 Ptr<HeartbeatMonitor>
 FindMonitor(const Ptr<Node>& node)
@@ -101,7 +108,7 @@ class ElectionAdviser::Section : public HeartbeatSection
         const auto fitness = leadership::Fitness::Read(bytes);
         if (fitness && m_adviser.m_up && m_adviser.Watches(heartbeat.peer))
         {
-            m_adviser.m_rules->estimate.Peer(heartbeat.peer).fitness = *fitness;
+            m_adviser.m_rules->estimate.Peer(heartbeat.peer).SetFitness(*fitness);
         }
         return fitness.has_value();
     }
@@ -118,28 +125,33 @@ ElectionAdviser::Rules::Rules(const leadership::Settings& settings,
 }
 
 ElectionAdviser::ElectionAdviser()
-    : SuspicionSource("heap")
+    : SuspicionSource("none")
 {
 }
 
 ElectionAdviser::~ElectionAdviser() = default;
 
 void
-ElectionAdviser::Install(Ptr<Node> node, NeuralFailureDetector* detector)
+ElectionAdviser::Install(Ptr<Node> node, NeuralFailureDetector& detector)
 {
-    m_detector = detector;
+    m_detector = &detector;
+    m_label = detector.Label();
+    detector.Listen([this](uint32_t peer, const detection::Opinion&) { Review(peer); });
+    Install(node, Basis::NOTHING);
+}
+
+void
+ElectionAdviser::Install(Ptr<Node> node, Basis basis)
+{
+    m_basis = basis;
+    m_label = basis == Basis::HEAP ? "heap" : m_label;
     m_monitor = FindMonitor(node);
     m_clock = NodeClock::Of(node);
     m_cpu = NodeCpu::Of(node);
     m_disk = NodeDisk::Of(node);
     node->AggregateObject(this);
-    if (detector)
-    {
-        m_label = detector->Label();
-        detector->Listen([this](uint32_t peer, const detection::Opinion&) { Review(peer); });
-        m_monitor->AddSection(std::make_shared<Section>(*this));
-    }
-    else if (!m_monitor->HasSection(HeartbeatSection::HEAP))
+    m_monitor->AddSection(std::make_shared<Section>(*this));
+    if (basis == Basis::HEAP && !m_monitor->HasSection(HeartbeatSection::HEAP))
     {
         m_monitor->AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
     }
@@ -183,6 +195,7 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
     {
         wait.timer.Cancel();
     }
+    m_rankedAt.reset();
     m_waits.clear(); // the server forgets its opinions in a crash, too
     if (!up)
     {
@@ -275,6 +288,13 @@ ElectionAdviser::Review(uint32_t peer)
     const detection::Opinion opinion = OpinionOf(peer);
     if (ActedOn(opinion) != ActedOn(std::exchange(m_waits[peer].announced, opinion)))
     {
+        NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server "
+                               << m_monitor->GetHostId() << " tells Raft of server " << peer << ": "
+                               << (opinion.suspected ? "it is suspected"
+                                   : opinion.overdue ? "an election costs less than waiting for it"
+                                                     : "it is not suspected, or may only pause")
+                               << ", class "
+                               << detection::FailureClassName(m_rules->estimate.Peer(peer).report));
         Announce(peer, opinion);
     }
 }
@@ -282,21 +302,21 @@ ElectionAdviser::Review(uint32_t peer)
 detection::Opinion
 ElectionAdviser::OpinionOf(uint32_t server) const
 {
-    if (!m_up || !m_detector)
+    if (!m_up)
     {
         return {};
     }
     const leadership::ClusterEstimate& estimate = m_rules->estimate;
-    detection::Opinion opinion = m_detector->OpinionOf(server);
+    detection::Opinion opinion = m_detector ? m_detector->OpinionOf(server) : detection::Opinion{};
     if (server == m_monitor->GetHostId())
     {
         const leadership::Loss loss = estimate.OwnLoss(m_clock->Monotonic());
-        opinion.failureClass =
-            loss.slowness > loss.silences ? FailureClass::SLOW : FailureClass::HEALTHY;
+        const bool isSlow = loss.slowness > loss.silences && m_basis != Basis::HEAP;
+        opinion.failureClass = isSlow ? FailureClass::SLOW : FailureClass::HEALTHY;
     }
     const auto wait = m_waits.find(server);
     const auto record = estimate.Peers().find(server);
-    if (wait == m_waits.end() || record == estimate.Peers().end())
+    if (!m_detector || wait == m_waits.end() || record == estimate.Peers().end())
     {
         return opinion;
     }
@@ -304,8 +324,7 @@ ElectionAdviser::OpinionOf(uint32_t server) const
     if (peer.report == FailureClass::SLOW || peer.report == FailureClass::PRE_FAILURE)
     {
         // A leader learns of such reports with the heartbeats, and decides by its own estimate.
-        const bool leads = peer.LastHeartbeat() && peer.LastHeartbeat()->status.coordinator;
-        opinion.standsOut = !leads && estimate.StandsOut(peer, m_clock->Monotonic());
+        opinion.standsOut = !peer.Leads() && estimate.StandsOut(peer, m_clock->Monotonic());
     }
     opinion.suspected = opinion.suspected && !wait->second.isTolerated;
     opinion.overdue = wait->second.isOverdue || estimate.IsStuckLeader(peer, m_clock->Monotonic());
@@ -341,14 +360,47 @@ ElectionAdviser::OnTick()
     AwaitTick();
     MarkVoters();
     const Nanos now = m_clock->Monotonic();
-    const detection::PeerStatus status = m_monitor->GetStatus();
-    const auto heap = m_stalls ? m_stalls->ReadHeap() : std::nullopt;
-    m_rules->patience.OnPause(now,
-                              m_rules->estimate.OnTimer(now, status, ToNanos(WriteTime()), heap));
-    m_rules->transfer.Review(now);
-    if (status.coordinator && m_transfer)
+    m_rules->patience.OnPause(now, m_rules->estimate.OnTimer(now, ReadOwnHost()));
+    ReviewSuccessors(now);
+    if (m_rules->estimate.Own().Leads() && m_transfer)
     {
         ConsiderTransfer(now);
+    }
+}
+
+/** @return null for a real server */
+Ptr<RaftApplication>
+ElectionAdviser::FindRaft() const
+{
+    return DynamicCast<RaftApplication>(ConsensusServer::Of(m_monitor->GetNode()));
+}
+
+leadership::OwnReadings
+ElectionAdviser::ReadOwnHost()
+{
+    leadership::OwnReadings readings{m_monitor->GetStatus(), ToNanos(WriteTime())};
+    readings.heap = m_stalls ? m_stalls->ReadHeap() : std::nullopt;
+    if (const auto server = FindRaft(); server && server->GetClients())
+    {
+        readings.wait = server->GetClients()->Wait();
+        readings.clients = server->GetClients()->RoundTrip(m_clock->Monotonic()).value_or(Nanos(0));
+    }
+    return readings;
+}
+
+void
+ElectionAdviser::ReviewSuccessors(Nanos now)
+{
+    const leadership::ClusterEstimate& estimate = m_rules->estimate;
+    if (!estimate.Own().Leads() || !estimate.GetSettings().namesSuccessors)
+    {
+        m_rankedAt.reset();
+    }
+    else if (!m_rankedAt || now - *m_rankedAt >= RANKING_LASTS)
+    {
+        m_rankedAt = now;
+        m_ranking = leadership::RankSuccessors(estimate, m_ranking, now);
+        FindRaft()->PreferSuccessors(m_ranking);
     }
 }
 
@@ -356,7 +408,7 @@ ElectionAdviser::OnTick()
 void
 ElectionAdviser::MarkVoters()
 {
-    const auto server = DynamicCast<RaftApplication>(ConsensusServer::Of(GetObject<Node>()));
+    const auto server = FindRaft();
     const raft::RaftCore* core = server ? server->GetCore() : nullptr;
     for (const uint32_t peer : m_monitor->GetWatched())
     {
@@ -386,13 +438,22 @@ ElectionAdviser::WriteTime()
 void
 ElectionAdviser::ConsiderTransfer(Nanos now)
 {
-    for (const uint32_t successor : m_detector
-                                        ? m_rules->transfer.Successors(now)
-                                        : leadership::SuccessorsByHeap(m_rules->estimate, now))
+    const leadership::ClusterEstimate& estimate = m_rules->estimate;
+    const leadership::Advice advice = m_basis == Basis::HEAP
+                                          ? leadership::AdviseByHeap(estimate, now)
+                                          : leadership::AdviseTransfer(estimate, now);
+    if (std::exchange(m_loggedReason, advice.reason) != advice.reason)
+    {
+        NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server "
+                               << m_monitor->GetHostId()
+                               << (advice.successors.empty() ? " should stay" : " should transfer")
+                               << " at a loss of " << estimate.OwnLoss(now).Total() << ": "
+                               << advice.reason);
+    }
+    for (const uint32_t successor : advice.successors)
     {
         if (m_transfer(successor))
         {
-            m_rules->transfer.OnTransfer(successor, now);
             return;
         }
     }

@@ -13,6 +13,8 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
+#include <vector>
 
 namespace ns3
 {
@@ -24,10 +26,12 @@ class Node;
 class NodeClock;
 class NodeCpu;
 class NodeDisk;
+class RaftApplication;
 
 /**
- * Stands between the neural detector of a host and its server, and passes on only what is worth a
- * change of the leader. It runs the rules of this folder on the host's timers, disk and heap.
+ * Runs the rules of this folder on a host's timers, disk and heap. It ranks the successors of its
+ * server, and advises transfers of leadership. It also stands between a neural detector and the
+ * server, and passes on only what is worth a change of the leader.
  *
  * Attributes: ChangeCost, ChangeInterval, ClientRetry, HeapLimit.
  */
@@ -39,12 +43,18 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     ElectionAdviser();
     ~ElectionAdviser() override;
 
-    /**
-     * Aggregates this adviser to a node that has a HeartbeatMonitor and no adviser yet.
-     * @param node of a server
-     * @param detector of that node; null for the heap rule
-     */
-    void Install(Ptr<Node> node, NeuralFailureDetector* detector);
+    /** What the adviser knows beside the times of requests, and failures. */
+    enum class Basis : uint8_t
+    {
+        NOTHING,
+        HEAP //!< it follows the heap rule
+    };
+
+    /** Aggregates this adviser to a server's node, which has a HeartbeatMonitor and no adviser. */
+    void Install(Ptr<Node> node, Basis basis);
+
+    /** Likewise, with the forecast and the reports of a detector of that node. */
+    void Install(Ptr<Node> node, NeuralFailureDetector& detector);
 
     /** For the own server, the class is `slow` if that is the main cause of its loss. */
     detection::Opinion OpinionOf(uint32_t server) const override;
@@ -65,7 +75,6 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
               std::shared_ptr<forecast::ObserverRecord> paths);
 
         leadership::ClusterEstimate estimate;
-        leadership::TransferRule transfer{estimate};
         leadership::PatienceRule patience{estimate};
     };
 
@@ -90,7 +99,10 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     void Review(uint32_t peer);
     void AwaitTick();
     void OnTick();
+    Ptr<RaftApplication> FindRaft() const;
     void MarkVoters();
+    leadership::OwnReadings ReadOwnHost();
+    void ReviewSuccessors(leadership::Nanos now);
     Time WriteTime();
     void ConsiderTransfer(leadership::Nanos now);
 
@@ -100,6 +112,7 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     double m_heapLimit{0}; //!< attribute HeapLimit
 
     NeuralFailureDetector* m_detector{nullptr}; //!< lives as long as the node
+    Basis m_basis{Basis::NOTHING};
     Ptr<HeartbeatMonitor> m_monitor;
     Ptr<NodeClock> m_clock;
     Ptr<NodeCpu> m_cpu;
@@ -107,10 +120,13 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     Ptr<HostStalls> m_stalls;       //!< null unless heartbeats tell the heap
     std::unique_ptr<Rules> m_rules; //!< made at the start, since attributes may be set until then
     Transfer m_transfer;
-    std::map<uint32_t, Wait> m_waits; //!< by peer
-    Time m_write;                     //!< fading mean of the disk's writes
-    Time m_diskMoved;                 //!< when it last finished a write or was seen idle
-    Time m_due;                       //!< of the next tick
+    std::map<uint32_t, Wait> m_waits;            //!< by peer
+    std::vector<uint32_t> m_ranking;             //!< of the successors, as the server was told last
+    std::optional<leadership::Nanos> m_rankedAt; //!< when that was; nothing unless the server leads
+    const char* m_loggedReason{nullptr};         //!< of the last advice
+    Time m_write;                                //!< fading mean of the disk's writes
+    Time m_diskMoved;                            //!< when it last finished a write or was seen idle
+    Time m_due;                                  //!< of the next tick
     EventId m_tick;
     uint64_t m_life{0}; //!< work of earlier lives is void
     bool m_up{false};

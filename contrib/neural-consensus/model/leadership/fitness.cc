@@ -10,30 +10,42 @@
 namespace ns3::leadership
 {
 
+namespace
+{
+
+void
+WriteTime(std::string& out, Nanos time)
+{
+    const int64_t microseconds = std::chrono::ceil<std::chrono::microseconds>(time).count();
+    codec::WriteNumber(out,
+                       static_cast<uint32_t>(std::clamp<int64_t>(microseconds, 0, UINT32_MAX)));
+}
+
+} // namespace
+
 void
 Fitness::Write(std::string& out) const
 {
-    for (const Nanos time : {write, commit})
-    {
-        const int64_t microseconds = std::chrono::ceil<std::chrono::microseconds>(time).count();
-        codec::WriteNumber(out,
-                           static_cast<uint32_t>(std::clamp<int64_t>(microseconds, 0, UINT32_MAX)));
-    }
+    WriteTime(out, write);
+    WriteTime(out, commit);
     codec::WriteNumber(out, static_cast<uint8_t>(report));
+    WriteTime(out, commitAsSuccessor);
+    WriteTime(out, clients);
 }
 
 std::optional<Fitness>
 Fitness::Read(std::string_view bytes)
 {
     codec::ByteReader in(bytes);
-    const std::chrono::microseconds write(in.Number<uint32_t>());
-    const std::chrono::microseconds commit(in.Number<uint32_t>());
-    const auto report = in.Number<uint8_t>();
-    if (!in.AtEnd() || report >= detection::CLASS_COUNT)
-    {
-        return std::nullopt;
-    }
-    return Fitness{write, commit, static_cast<detection::FailureClass>(report)};
+    const auto time = [&in] { return Nanos(std::chrono::microseconds(in.Number<uint32_t>())); };
+    const Fitness fitness{time(),
+                          time(),
+                          detection::FailureClass{in.Number<uint8_t>()},
+                          time(),
+                          time()};
+    const bool isValid =
+        in.AtEnd() && static_cast<std::size_t>(fitness.report) < detection::CLASS_COUNT;
+    return isValid ? std::optional(fitness) : std::nullopt;
 }
 
 } // namespace ns3::leadership

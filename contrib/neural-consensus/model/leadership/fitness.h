@@ -14,13 +14,15 @@ namespace ns3::leadership
 
 using detection::Nanos;
 
-/** What a server that acts on its detector tells a peer with each heartbeat. */
+/** What a server that takes part in the choice of a leader tells a peer with each heartbeat. */
 struct Fitness
 {
     Nanos write{};  //!< time of a write on its disk
     Nanos commit{}; //!< time that it would need for a commit as the leader
     //! The class that its detector reports of the receiver
     detection::FailureClass report{detection::FailureClass::HEALTHY};
+    Nanos commitAsSuccessor{}; //!< as `commit`, if the present leader is gone
+    Nanos clients{};           //!< round trip of a mean request to it; 0 where clients report none
 
     /** Appends the bytes of doc/wire-formats.md. */
     void Write(std::string& out) const;

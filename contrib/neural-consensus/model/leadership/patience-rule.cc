@@ -10,9 +10,6 @@ namespace ns3::leadership
 namespace
 {
 
-/** Each silence in which the rule would have given up makes the earlier ones count this much. */
-constexpr double SAVINGS_KEPT = 0.9;
-
 /** Pauses have heavy tails: the next one may be this much longer than the longest one of late. */
 constexpr int LONGEST_MARGIN = 4;
 constexpr Nanos LONGEST_MEMORY = std::chrono::minutes(30);
@@ -43,27 +40,17 @@ PatienceRule::OnMessage(const detection::PeerArrival& message)
     const Nanos now = message.arrived;
     const Nanos period = m_estimate.GetSettings().period;
     const ServerRecord& peer = m_estimate.Peer(message.peer);
-    const Nanos overdue = peer.IsSilent(now) ? OverdueAt(peer).value_or(now) : now;
     if (peer.LastHeartbeat())
     {
         OnPause(now, PauseBetween(*peer.LastHeartbeat(), message, period));
     }
-    const Nanos silence = m_estimate.OnMessage(message);
-    double& savings = m_savings[message.peer];
-    if (silence > Nanos(0) && now > overdue)
-    {
-        // Requests go to the old leader until clients know of the new one, and wait for a retry.
-        const Nanos saved = std::min(now - overdue, FAILOVER) - m_estimate.ElectionCost() -
-                            m_estimate.GetSettings().clientRetry;
-        savings = SAVINGS_KEPT * savings + InSeconds(saved);
-    }
+    m_estimate.OnMessage(message);
     if (!message.status.coordinator)
     {
         return {};
     }
     Patience patience;
-    const Nanos cost = m_estimate.ElectionCost();
-    if (savings > InSeconds(cost) && m_estimate.MayChange(now))
+    if (m_estimate.MayChange(now))
     {
         patience.overdueAt = OverdueAt(peer);
     }
@@ -71,7 +58,7 @@ PatienceRule::OnMessage(const detection::PeerArrival& message)
     const Nanos usual = LONGEST_MARGIN * LongestPause(now);
     if (usual > Nanos(0))
     {
-        patience.toleratedUntil = now + std::min(period + usual, std::max(cost, LeastWait()));
+        patience.toleratedUntil = now + std::min(period + usual, m_estimate.ElectionCost());
     }
     return patience;
 }
@@ -89,14 +76,7 @@ PatienceRule::OverdueAt(const ServerRecord& peer) const
     const Nanos period = m_estimate.GetSettings().period;
     const Nanos heartbeat = peer.LastHeartbeat()->arrived;
     const Nanos from = *peer.LastMessage() > heartbeat + period ? *peer.LastMessage() : heartbeat;
-    return from + std::max(period + *patience, LeastWait());
-}
-
-/** @return the wait before which a new leader would not help, as clients ask the old one */
-Nanos
-PatienceRule::LeastWait() const
-{
-    return m_estimate.GetSettings().clientRetry - m_estimate.ElectionCost();
+    return from + period + *patience;
 }
 
 void

@@ -4,8 +4,6 @@
 
 #include "cluster-estimate.h"
 
-#include <cstdint>
-#include <map>
 #include <optional>
 
 namespace ns3::leadership
@@ -22,8 +20,7 @@ struct Patience
 
 /**
  * Decides how long a follower waits for a silent leader. The forecast names the moment at which an
- * election becomes cheaper than waiting. The rule follows it only for a peer whose earlier silences
- * show that this would have paid.
+ * election becomes cheaper than waiting.
  *
  * Pure: time comes with the calls, on the server's clock.
  */
@@ -34,7 +31,7 @@ class PatienceRule
     explicit PatienceRule(ClusterEstimate& estimate);
 
     /**
-     * Gives a message to the estimate, and learns from the silence that it ends.
+     * Gives a message to the estimate, and notes the pause that it ends.
      * @param message of a peer, with the time at which it reached the host
      * @return the patience with that peer; none unless it leads
      */
@@ -45,12 +42,10 @@ class PatienceRule
 
   private:
     std::optional<Nanos> OverdueAt(const ServerRecord& peer) const;
-    Nanos LeastWait() const;
     Nanos LongestPause(Nanos now) const;
 
     ClusterEstimate& m_estimate;
-    std::map<uint32_t, double> m_savings; //!< by peer: what giving up would have saved of late, s
-    Nanos m_longest{};                    //!< pause of any host; fades
+    Nanos m_longest{}; //!< pause of any host; fades
     Nanos m_longestAt{};
 };
 

@@ -12,14 +12,18 @@ namespace ns3::leadership
 namespace
 {
 
-/** Failures and silences count e times less after this time. */
+/** Failures count e times less after this time. */
 constexpr Nanos MEMORY = std::chrono::minutes(5);
 
 /** The classifier goes on reporting a server for about this long after a pause. */
 constexpr Nanos AFTERMATH = std::chrono::seconds(15);
 
-/** From this mean Foresight() on, the forecast alone tells what silences will cost. */
-constexpr double TRUSTED_FROM = 0.5;
+/** A failure counts like this much downtime, since the requests that meet it wait for long. */
+constexpr Nanos FAILURE_COST = std::chrono::seconds(10);
+
+/** The jitter is a fading mean. The limit keeps a single step, as at a fault, from raising it. */
+constexpr int HEARTBEATS_OF_JITTER = 300;
+constexpr Nanos LARGEST_JITTER = std::chrono::milliseconds(20);
 
 /** The growth of the heap is a fading mean over so many heartbeats. */
 constexpr float HEARTBEATS_OF_GROWTH = 15;
@@ -31,7 +35,9 @@ constexpr float COLLECTED = 0.6F;
 
 ServerRecord::ServerRecord(Nanos period, std::shared_ptr<forecast::ObserverRecord> paths)
     : m_period(period),
-      m_paths(paths ? std::move(paths) : std::make_shared<forecast::ObserverRecord>())
+      m_paths(paths ? std::move(paths) : std::make_shared<forecast::ObserverRecord>()),
+      m_failures{MEMORY},
+      m_silences{AFTERMATH}
 {
 }
 
@@ -45,10 +51,11 @@ ServerRecord::Restart()
 }
 
 Nanos
-ServerRecord::Add(const detection::PeerArrival& message, double foreseen)
+ServerRecord::Add(const detection::PeerArrival& message)
 {
     const Nanos now = message.arrived;
-    const Nanos silence = IsSilent(now) ? now - *m_message - m_period : Nanos(0);
+    const Nanos late = now - m_message.value_or(now) - m_period;
+    const Nanos silence = late >= NOTICED ? late : Nanos(0);
     m_first = m_first.value_or(now);
     m_message = now;
     const bool isReply = message.kind == detection::PeerArrival::Kind::REPLY;
@@ -59,7 +66,13 @@ ServerRecord::Add(const detection::PeerArrival& message, double foreseen)
     }
     if (silence > Nanos(0))
     {
-        AddSilence(now, silence, foreseen);
+        m_silenceBegin = now - silence - m_period;
+        m_silenceEnd = now;
+        m_silences.Add(now);
+    }
+    if (silence >= FAILOVER + m_period)
+    {
+        AddFailure(now);
     }
     if (isReply)
     {
@@ -91,26 +104,9 @@ ServerRecord::AddHeartbeat(const detection::PeerArrival& heartbeat)
 }
 
 void
-ServerRecord::AddSilence(Nanos now, Nanos silence, double foreseen)
-{
-    const Nanos cost = std::min(silence, FAILOVER);
-    m_past = PastAt(now);
-    m_pastAt = now;
-    m_past.silenceCost += InSeconds(cost);
-    m_past.silences += 1;
-    m_past.foreseen += foreseen;
-    m_downtime += cost;
-    m_silenceBegin = now - silence - m_period;
-    m_silenceEnd = now;
-}
-
-void
 ServerRecord::AddFailure(Nanos now)
 {
-    m_past = PastAt(now);
-    m_pastAt = now;
-    m_past.failureCost += InSeconds(FAILOVER);
-    m_downtime += FAILOVER;
+    m_failures.Add(now);
 }
 
 void
@@ -124,22 +120,17 @@ ServerRecord::AddRoundTrip(Nanos now, Nanos roundTrip)
         std::clamp(roundTrip - paused, m_distance, roundTrip);
 }
 
-ServerRecord::Past
-ServerRecord::PastAt(Nanos now) const
+double
+ServerRecord::FadingCount::At(Nanos now) const
 {
-    const double kept =
-        std::exp(-InSeconds(std::max(now - m_pastAt, Nanos(0))) / InSeconds(MEMORY));
-    return {kept * m_past.failureCost,
-            kept * m_past.silenceCost,
-            kept * m_past.silences,
-            kept * m_past.foreseen};
+    return count * std::exp(-InSeconds(std::max(now - last, Nanos(0))) / InSeconds(memory));
 }
 
-/** @return the time that the sums of Past stand for */
-Nanos
-ServerRecord::Watched(Nanos now) const
+void
+ServerRecord::FadingCount::Add(Nanos now)
 {
-    return std::clamp(now - m_first.value_or(now), HORIZON, MEMORY);
+    count = At(now) + 1;
+    last = now;
 }
 
 const std::optional<detection::PeerArrival>&
@@ -155,15 +146,15 @@ ServerRecord::LastMessage() const
 }
 
 bool
-ServerRecord::IsAwake(Nanos now) const
+ServerRecord::Leads() const
 {
-    return m_heartbeat && Path().LatenessAt(now) * InSeconds(m_period) < InSeconds(NOTICED);
+    return m_heartbeat && m_heartbeat->status.coordinator;
 }
 
 bool
-ServerRecord::IsSilent(Nanos now) const
+ServerRecord::IsAwake(Nanos now) const
 {
-    return m_message && now - *m_message >= m_period + NOTICED;
+    return m_heartbeat && Path().LatenessAt(now) * InSeconds(m_period) < InSeconds(NOTICED);
 }
 
 bool
@@ -182,12 +173,6 @@ const forecast::PathRecord&
 ServerRecord::Path() const
 {
     return m_paths->PathOf(m_id);
-}
-
-forecast::Inputs
-ServerRecord::Describe() const
-{
-    return m_paths->Describe(m_id);
 }
 
 std::optional<Nanos>
@@ -209,34 +194,34 @@ ServerRecord::Distance() const
     return m_distance;
 }
 
-double
-ServerRecord::Foresight(Nanos now, double chance) const
+void
+ServerRecord::SetFitness(const Fitness& told)
 {
-    const double usual = (PastAt(now).silences + 1) * InSeconds(m_period) / InSeconds(Watched(now));
-    return 1 - usual / std::max(chance, usual / 2);
-}
-
-double
-ServerRecord::Foreseen(double expected) const
-{
-    const double mean = (m_past.foreseen + expected) / (m_past.silences + 1);
-    // The forecast counts only the next silence in the horizon, so the record tells of the others.
-    const double inHorizon = m_past.silences * InSeconds(HORIZON) / InSeconds(Watched(m_pastAt));
-    return m_silenceEnd ? std::clamp(mean / TRUSTED_FROM, 0.0, 1 / std::max(inHorizon, 1.0)) : 0;
-}
-
-double
-ServerRecord::RecordedLoss(Nanos now, double foreseen, Nanos forgiven) const
-{
-    const Past past = PastAt(now);
-    const double cost = past.failureCost + (1 - foreseen) * past.silenceCost;
-    return std::max(cost - InSeconds(forgiven), 0.0) / InSeconds(Watched(now));
+    const Nanos change = std::min(std::chrono::abs(told.commit - fitness.commit), LARGEST_JITTER);
+    m_jitterSamples = std::min(m_jitterSamples + 1, HEARTBEATS_OF_JITTER);
+    m_jitter += (change - m_jitter) / m_jitterSamples;
+    fitness = told;
 }
 
 Nanos
-ServerRecord::Downtime() const
+ServerRecord::Jitter() const
 {
-    return m_downtime;
+    return m_jitter;
+}
+
+std::optional<double>
+ServerRecord::SilencesInHorizon(Nanos now) const
+{
+    return m_silenceEnd
+               ? std::optional(m_silences.At(now) * InSeconds(HORIZON) / InSeconds(AFTERMATH))
+               : std::nullopt;
+}
+
+double
+ServerRecord::FailureLoss(Nanos now) const
+{
+    const Nanos watched = std::clamp(now - m_first.value_or(now), HORIZON, MEMORY);
+    return m_failures.At(now) * InSeconds(FAILURE_COST) / InSeconds(watched);
 }
 
 } // namespace ns3::leadership

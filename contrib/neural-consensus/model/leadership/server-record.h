@@ -36,12 +36,11 @@ class ServerRecord
 
     /**
      * @param message a heartbeat or a reply, with the time at which it reached the host
-     * @param foreseen as Foresight() of this silence; needed only if IsSilent()
      * @return the silence that it ends, or 0; also 0 after a restart of either side
      */
-    Nanos Add(const detection::PeerArrival& message, double foreseen);
+    Nanos Add(const detection::PeerArrival& message);
 
-    /** Counts a crash of the host's process. Add() finds those of peers by itself. */
+    /** Counts a crash of the host's process. Add() finds those of peers, and long silences. */
     void AddFailure(Nanos now);
 
     /** @return the last heartbeat in this life of the observer */
@@ -50,20 +49,17 @@ class ServerRecord
     /** @return when its last message came in this life of the observer */
     std::optional<Nanos> LastMessage() const;
 
+    /** @return whether its last heartbeat claims that it leads */
+    bool Leads() const;
+
     /** @return whether it was heard, and its next heartbeat is not late */
     bool IsAwake(Nanos now) const;
-
-    /** @return whether a message that comes now ends a silence */
-    bool IsSilent(Nanos now) const;
 
     /** @return whether a silence has ended in the last seconds */
     bool WasSilent(Nanos now) const;
 
     /** @return by how much its young heap has grown in a period of late */
     float HeapGrowth() const;
-
-    /** @return the inputs of the forecast at the last heartbeat */
-    forecast::Inputs Describe() const;
 
     /** @return the path, for a forecast; only after a heartbeat */
     const forecast::PathRecord& Path() const;
@@ -74,31 +70,17 @@ class ServerRecord
     /** @return the shortest round trip so far; 0 before the first */
     Nanos Distance() const;
 
-    /**
-     * Scores the forecast of a silence that ends now. A forecast that is right, and rules out
-     * silences for a share of the time, gets this share. One that only guesses gets 0 or less.
-     * @param now the time
-     * @param chance that the forecast gave the silence
-     * @return a score from -1 to 1
-     */
-    double Foresight(Nanos now, double chance) const;
+    /** Takes what it has told with a heartbeat. */
+    void SetFitness(const Fitness& told);
 
-    /**
-     * @param expected Foresight() on all hosts, which counts like one further silence of this one
-     * @return how far the forecast is trusted on this host, from 0 to 1; 0 before its first silence
-     */
-    double Foreseen(double expected) const;
+    /** @return by how much its time of a commit usually changes from one heartbeat to the next */
+    Nanos Jitter() const;
 
-    /**
-     * @param now the time
-     * @param foreseen share of its silences that the forecast accounts for
-     * @param forgiven cost that may have been chance, and does not count
-     * @return the loss of late by its failures and its other silences
-     */
-    double RecordedLoss(Nanos now, double foreseen, Nanos forgiven) const;
+    /** @return how many silences it has had in a HORIZON of late; nothing before the first */
+    std::optional<double> SilencesInHorizon(Nanos now) const;
 
-    /** @return the cost of all its silences and failures so far */
-    Nanos Downtime() const;
+    /** @return the loss by its failures of late */
+    double FailureLoss(Nanos now) const;
 
     bool votes{true}; //!< false for a learner, or a server that was removed
     Fitness fitness;  //!< as it told last
@@ -106,20 +88,19 @@ class ServerRecord
     detection::FailureClass report{detection::FailureClass::HEALTHY};
 
   private:
-    /** Sums that fade with time. */
-    struct Past
+    /** Counts events, each of which counts e times less after `memory`. */
+    struct FadingCount
     {
-        double failureCost{0}; //!< s
-        double silenceCost{0}; //!< s
-        double silences{0};
-        double foreseen{0}; //!< sum of their Foresight()
+        Nanos memory;
+        double count{0}; //!< as of `last`
+        Nanos last{};
+
+        double At(Nanos now) const;
+        void Add(Nanos now);
     };
 
     bool AddHeartbeat(const detection::PeerArrival& heartbeat);
-    void AddSilence(Nanos now, Nanos silence, double foreseen);
     void AddRoundTrip(Nanos now, Nanos roundTrip);
-    Past PastAt(Nanos now) const;
-    Nanos Watched(Nanos now) const;
 
     Nanos m_period;
     std::shared_ptr<forecast::ObserverRecord> m_paths;
@@ -132,11 +113,12 @@ class ServerRecord
     std::optional<Nanos> m_silenceEnd;
     std::array<Nanos, 9> m_roundTrips{}; //!< ring, by count modulo size
     std::size_t m_replies{0};
-    Nanos m_distance{};
+    Nanos m_distance{}; //!< at most each of m_roundTrips
+    Nanos m_jitter{};
+    int m_jitterSamples{0}; //!< up to the length of its fading mean
     float m_heapGrowth{0};
-    Past m_past;
-    Nanos m_pastAt{};
-    Nanos m_downtime{};
+    FadingCount m_failures;
+    FadingCount m_silences;
 };
 
 } // namespace ns3::leadership

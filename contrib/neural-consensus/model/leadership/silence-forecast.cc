@@ -13,8 +13,7 @@ namespace
 /** The network is asked so often in the HORIZON. Each answer stands for the periods after it. */
 constexpr int QUESTIONS = 5;
 
-} // namespace
-
+/** @return the chance that a server's next heartbeat is noticeably late */
 double
 ChanceOfSilence(const forecast::Outlook& outlook, Nanos period)
 {
@@ -22,6 +21,8 @@ ChanceOfSilence(const forecast::Outlook& outlook, Nanos period)
     const double noticed = forecast::Ratio(NOTICED, period);
     return std::min(outlook.ExpectedWait(noticed, noticed + MOMENT) / MOMENT, 1.0);
 }
+
+} // namespace
 
 double
 ForecastLoss(forecast::Forecaster& forecaster,

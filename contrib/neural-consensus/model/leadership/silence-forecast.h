@@ -23,9 +23,6 @@ double ForecastLoss(forecast::Forecaster& forecaster,
                     Nanos period,
                     Nanos longest);
 
-/** @return the chance that a server's next heartbeat is noticeably late */
-double ChanceOfSilence(const forecast::Outlook& outlook, Nanos period);
-
 } // namespace ns3::leadership
 
 #endif /* SILENCE_FORECAST_H */

@@ -10,19 +10,11 @@ namespace ns3::leadership
 namespace
 {
 
-/**
- * By chance alone, every second transfer seems useful. So a useless one quadruples the back-off,
- * and a useful one only halves it. It ends at about two hours.
- */
-constexpr int AFTER_USELESS = 2;
-constexpr int AFTER_USEFUL = -1;
-constexpr int LONGEST_BACK_OFF = 12;
+/** Each place that a peer had in the last order adds this share of its loss, and this loss. */
+constexpr double SHARE_OF_A_PLACE = 0.02;
+constexpr double LOSS_OF_A_PLACE = 0.002;
 
-/** After a row of useful transfers, two useless ones are forgiven. */
-constexpr int MOST_CREDIT = -2 * AFTER_USELESS;
-
-/** A useful transfer has spared clients at least this many times what they have lost since. */
-constexpr double USEFUL_FROM = 2;
+constexpr const char* TOO_SOON = "the last change of the leader was less than ChangeInterval ago";
 
 std::vector<uint32_t>
 InOrder(std::vector<std::pair<double, uint32_t>> ranked)
@@ -37,98 +29,82 @@ InOrder(std::vector<std::pair<double, uint32_t>> ranked)
 
 } // namespace
 
-TransferRule::TransferRule(const ClusterEstimate& estimate)
-    : m_estimate(estimate)
+Advice
+AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
 {
-}
-
-std::vector<uint32_t>
-TransferRule::Successors(Nanos now) const
-{
-    const Nanos wait = ((1 << std::max(m_backOff, 0)) - 1) * HORIZON;
-    if (!m_estimate.MayChange(now) || (m_backOff > 0 && now - m_transferred < wait))
+    if (!estimate.MayChange(now))
     {
-        return {};
+        return {{}, TOO_SOON};
     }
-    const double own = m_estimate.OwnLoss(now).Total();
-    if (!m_estimate.IsClearGain(own, 0))
-    {
-        return {}; // spares a forecast for each peer
-    }
+    const Loss own = estimate.OwnLoss(now);
     std::vector<std::pair<double, uint32_t>> better;
-    for (const auto& [id, peer] : m_estimate.Peers())
-    {
-        const double loss = peer.IsAwake(now) ? m_estimate.LossUnder(peer, now).Total() : own;
-        if (m_estimate.IsClearGain(own, loss))
-        {
-            better.emplace_back(loss, id);
-        }
-    }
-    return InOrder(std::move(better));
-}
-
-void
-TransferRule::OnTransfer(uint32_t successor, Nanos now)
-{
-    if (m_trial)
-    {
-        Judge(false); // nothing has happened since the last one
-    }
-    const ServerRecord& own = m_estimate.Own();
-    m_trial = Trial{successor,
-                    m_estimate.LastingLoss(own, now).Total(),
-                    own.Downtime(),
-                    m_estimate.LeadersDowntime()};
-    m_transferred = now;
-}
-
-void
-TransferRule::Review(Nanos now)
-{
-    if (!m_trial || now - m_transferred < HORIZON)
-    {
-        return;
-    }
-    const ServerRecord& successor = m_estimate.Peers().at(m_trial->successor);
-    const Nanos suffered = m_estimate.LeadersDowntime() - m_trial->leadersDowntime;
-    const double staying = InSeconds(m_estimate.Own().Downtime() - m_trial->ownDowntime) +
-                           m_trial->lastingLoss * InSeconds(HORIZON);
-    const double moving = InSeconds(suffered + m_estimate.TransferCost()) +
-                          m_estimate.LastingLoss(successor, now).Total() * InSeconds(HORIZON);
-    if (staying > USEFUL_FROM * moving || suffered > Nanos(0))
-    {
-        Judge(staying > USEFUL_FROM * moving);
-    }
-}
-
-void
-TransferRule::Judge(bool wasUseful)
-{
-    m_backOff = std::clamp(m_backOff + (wasUseful ? AFTER_USEFUL : AFTER_USELESS),
-                           MOST_CREDIT,
-                           LONGEST_BACK_OFF);
-    m_trial.reset();
-}
-
-std::vector<uint32_t>
-SuccessorsByHeap(const ClusterEstimate& estimate, Nanos now)
-{
-    const float limit = estimate.GetSettings().heapLimit;
-    const auto& own = estimate.Own().LastHeartbeat();
-    if (!own || !own->heap || own->heap->young <= limit || !estimate.MayChange(now))
-    {
-        return {};
-    }
-    std::vector<std::pair<double, uint32_t>> emptier;
     for (const auto& [id, peer] : estimate.Peers())
     {
-        const auto heap = peer.IsAwake(now) ? peer.LastHeartbeat()->heap : std::nullopt;
-        if (heap && heap->young < limit)
+        Loss loss = estimate.LeastLossUnder(peer, now);
+        if (!peer.votes || !peer.IsAwake(now) || !estimate.IsClearGain(own, loss))
         {
-            emptier.emplace_back(heap->young, id);
+            continue;
+        }
+        loss.silences += estimate.SilenceLoss(peer, now);
+        if (estimate.IsClearGain(own, loss))
+        {
+            better.emplace_back(loss.Total(), id);
         }
     }
-    return InOrder(std::move(emptier));
+    const char* reason = better.empty()                ? "no peer would be a clearly better leader"
+                         : own.slowness > own.silences ? "requests would be clearly quicker there"
+                                                       : "a pause or a failure is likelier here";
+    return {InOrder(std::move(better)), reason};
+}
+
+Advice
+AdviseByHeap(const ClusterEstimate& estimate, Nanos now)
+{
+    const auto heapOf = [](const ServerRecord& server) {
+        return server.LastHeartbeat() ? server.LastHeartbeat()->heap : std::nullopt;
+    };
+    const float limit = estimate.GetSettings().heapLimit;
+    if (const auto own = heapOf(estimate.Own()); own && own->young > limit)
+    {
+        std::vector<std::pair<double, uint32_t>> emptier;
+        for (const auto& [id, peer] : estimate.Peers())
+        {
+            if (const auto heap = heapOf(peer); peer.IsAwake(now) && heap && heap->young < limit)
+            {
+                emptier.emplace_back(heap->young, id);
+            }
+        }
+        return estimate.MayChange(now) ? Advice{InOrder(std::move(emptier)), "the heap is full"}
+                                       : Advice{{}, TOO_SOON};
+    }
+    Advice advice = estimate.GetSettings().namesSuccessors ? AdviseTransfer(estimate, now)
+                                                           : Advice{{}, "the heap has room"};
+    const auto isFull = [&](uint32_t id) {
+        const auto heap = heapOf(estimate.Peers().at(id));
+        return heap && heap->young >= limit;
+    };
+    auto& peers = advice.successors;
+    peers.erase(std::remove_if(peers.begin(), peers.end(), isFull), peers.end());
+    return advice;
+}
+
+std::vector<uint32_t>
+RankSuccessors(const ClusterEstimate& estimate, const std::vector<uint32_t>& before, Nanos now)
+{
+    std::vector<std::pair<double, uint32_t>> ranked;
+    for (const auto& [id, peer] : estimate.Peers())
+    {
+        const double loss = estimate.LeastLossUnder(peer, now).Total() +
+                            estimate.SilenceLoss(peer, now) +
+                            LossOfDelay(peer.fitness.commitAsSuccessor - peer.fitness.commit);
+        const auto place =
+            static_cast<double>(std::find(before.begin(), before.end(), id) - before.begin());
+        if (peer.LastHeartbeat())
+        {
+            ranked.emplace_back(loss + place * (SHARE_OF_A_PLACE * loss + LOSS_OF_A_PLACE), id);
+        }
+    }
+    return InOrder(std::move(ranked));
 }
 
 } // namespace ns3::leadership

@@ -39,6 +39,7 @@ AllPolicies()
 {
     static Registry known = [] {
         Registry own("election policy");
+        own.Add("successors", &MakeHealthPolicy<SuccessorPolicy>);
         own.Add("random", &MakeHealthPolicy<HealthPolicy>);
         own.Add("rank", &MakeHealthPolicy<RankPolicy>);
         return own;
@@ -52,6 +53,12 @@ double
 ElectionPolicy::PlaceInRange(const RaftCore& /* core */, double random) const
 {
     return random; // as in section 5.2
+}
+
+bool
+ElectionPolicy::NamesSuccessors() const
+{
+    return false;
 }
 
 HealthPolicy::HealthPolicy(std::set<Health> replace, std::set<Health> avoid)
@@ -102,6 +109,12 @@ RankPolicy::PlaceInRange(const RaftCore& core, double random) const
         before += id != core.GetLeader() && standing(id) < standing(self) ? 1 : 0;
     }
     return (static_cast<double>(before) + random) / static_cast<double>(places);
+}
+
+bool
+SuccessorPolicy::NamesSuccessors() const
+{
+    return true;
 }
 
 void

@@ -16,7 +16,7 @@ namespace ns3::raft
 class RaftCore;
 
 /**
- * What a server makes of the health of others and of its own: three questions that the core asks.
+ * What a server makes of the health of others and of its own: questions that the core asks.
  * Derive from it for a policy of your own. Answers can cost time but never safety, and no progress
  * for good: promises, quorums, pre-votes and the hard election timeout stay with the core
  * (doc/raft.md, "Health").
@@ -47,6 +47,9 @@ class ElectionPolicy
      * @return 0 for at once to 1 for after the whole range of the election timeout
      */
     virtual double PlaceInRange(const RaftCore& core, double random) const;
+
+    /** @return whether leaders publish an order of successors, which replaces PlaceInRange() */
+    virtual bool NamesSuccessors() const;
 };
 
 /** Replaces and avoids servers by what is thought of them; who stands first is left to chance. */
@@ -86,6 +89,18 @@ class RankPolicy : public HealthPolicy
     double PlaceInRange(const RaftCore& core, double random) const override;
 };
 
+/**
+ * As HealthPolicy, but the leader publishes the order in which the others become candidates, so the
+ * first one need not wait (compare ESCAPE, and the preferred successors of Kafka's KRaft).
+ */
+class SuccessorPolicy : public HealthPolicy
+{
+  public:
+    using HealthPolicy::HealthPolicy;
+
+    bool NamesSuccessors() const override;
+};
+
 /** Makes a policy. The parameters are HealthPolicy's. */
 using ElectionPolicyFactory =
     std::function<std::shared_ptr<const ElectionPolicy>(std::set<Health> replace,
@@ -117,7 +132,7 @@ RegisterElectionPolicy(const std::string& name)
     RegisterElectionPolicy(name, &MakeHealthPolicy<Policy>);
 }
 
-/** @return the names of policies: random, rank, then registered ones */
+/** @return the names of policies: successors, random, rank, then registered ones */
 const std::vector<std::string>& ElectionPolicyNames();
 
 /**

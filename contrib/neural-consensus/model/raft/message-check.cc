@@ -59,6 +59,11 @@ FindFault(Term term, const AppendEntries& append)
     {
         return "prevLogTerm is above the leader's term";
     }
+    if (append.succession.order.size() > Succession::MOST_SERVERS ||
+        (!append.succession.order.empty() && append.succession.slot <= Duration::zero()))
+    {
+        return "an order of too many successors, or without a slot";
+    }
     Term previous = append.prevLogTerm;
     for (const Entry& entry : append.entries)
     {

@@ -139,16 +139,21 @@ RaftCore::Step(const Event& event)
     else if (const auto* transfer = std::get_if<TransferLeadership>(&event.what))
     {
         transfer->cause == Health::HEALTHY ? OnTransfer(transfer->target)
-                                           : OnAdvisedTransfer(transfer->target, transfer->cause);
+                                           : ReviewOwnLead(*transfer);
     }
     else if (const auto* opinion = std::get_if<Opinion>(&event.what))
     {
         OnOpinion(*opinion);
     }
+    else if (const auto* preference = std::get_if<Preference>(&event.what))
+    {
+        m_preference = preference->servers;
+    }
     else
     {
         OnTick();
     }
+    ReviewSuccession();
     ReviewLeader();
     CompleteWrite();
     DeliverCommitted();
@@ -356,11 +361,12 @@ RaftCore::NextDeadline() const
         return m_heartbeatDeadline;
     case Role::PRE_CANDIDATE:
     case Role::CANDIDATE:
-        return std::min({m_electionDeadline, m_standDeadline, m_voteRetryDeadline});
+        return std::min(
+            {m_electionDeadline, m_standDeadline, m_successionDeadline, m_voteRetryDeadline});
     case Role::FOLLOWER:
         break;
     }
-    return std::min(m_electionDeadline, m_standDeadline);
+    return std::min({m_electionDeadline, m_standDeadline, m_successionDeadline});
 }
 
 Role

@@ -75,6 +75,9 @@ class RaftCore
     /** @return whether its log lacks entries that a leader said were committed */
     bool IsBehind() const;
 
+    /** @return the order that this server publishes as the leader, or else has heard last */
+    const Succession& GetSuccession() const;
+
     /** @return the latest write known to be on stable storage, 0 for none */
     uint64_t GetDurableTicket() const;
     /** @return last index up to which this log is known to be on stable storage */
@@ -161,7 +164,6 @@ class RaftCore
 
     // raft-health.cc: what opinions lead to
     void OnOpinion(const Opinion& opinion);
-    void OnAdvisedTransfer(ServerId heir, Health cause);
     Duration DrawDelayAgainstLeader() const;
     const char* WhyReplace(ServerId leader) const;
     const char* WhyShun(ServerId server) const; // for proven lies, whatever else is thought of it
@@ -169,14 +171,31 @@ class RaftCore
     const char* WhyIgnoreForHealth(ServerId candidate, const RequestVote& request) const;
     void ReviewLeader();
     void StandAgainstLeader();
-    bool LeavesItToLeader() const;
+    bool MayLeaderRetire() const;
     void YieldTo(ServerId candidate, const RequestVote& request);
     void ReviewFollowers();
     bool CanSpare(const Peer& peer) const;
     void NoteDissent(const Message& message);
     bool HasDissented(const Peer& peer) const;
-    const char* WhyRetire() const;
-    void ReviewOwnLead();
+    const char* WhyRetire(Health advised) const;
+    const char* WhyStay(const Peer* successor) const;
+    void ReviewOwnLead(const TransferLeadership& advice = {});
+
+    // raft-succession.cc: elections by the order that the leader has published
+    bool NamesSuccessors() const;
+    void MeasureRoundTrip(Peer& peer, Index acknowledged);
+    void PublishSuccession();
+    bool HasOrder() const;
+    std::size_t PlaceInOrder(ServerId id) const;
+    bool IsFresh(TimePoint preVote) const;
+    const Dissent* DissentOf(const Peer& peer) const;
+    const char* WhyGiveUp() const;
+    bool HasAgreedToElection() const;
+    bool HasSupport() const;
+    int64_t CountTurnsBefore() const;
+    bool IsElectionLost() const;
+    TimePoint ScheduleRetry();
+    void ReviewSuccession();
 
     // raft-replication.cc: the leader's side
     void OnPropose(const Payload& command);
@@ -296,6 +315,18 @@ class RaftCore
     TimePoint m_mayStandAt{}; //!< from when on it may do so again
     Term m_askedLeaderIn{0};  //!< the last term in which it left it to the leader to hand over
     bool m_asksLeader{false}; //!< pre-candidate: does so now
+
+    // Succession. It only sets times, so any values keep the cluster safe.
+    std::vector<ServerId> m_preference; //!< as the host told last
+    Succession m_succession;            //!< outlives its term, until a leader publishes another
+    TimePoint m_orderExpires{};         //!< a while after this server last led or heard a leader
+    ServerId m_lastLeader{NO_SERVER};   //!< that leader, which may be this server
+    Term m_ledTerm{0};                  //!< its term; at most m_term
+    TimePoint m_trustedAt{TimePoint::min()}; //!< last message of a leader that it would not replace
+    std::optional<TimePoint> m_agreedAt;     //!< when it last asked for a pre-vote or granted one
+    std::optional<TimePoint> m_supportedAt;  //!< pre-candidate: since when a majority backs it
+    std::optional<TimePoint> m_retryAt;      //!< in a term without a leader: when it asks again
+    TimePoint m_successionDeadline{TimePoint::max()}; //!< above m_now after each step
 
     // Result of a step, and memory kept from one step for the next.
     Update m_update;

@@ -98,6 +98,7 @@ RaftCore::BeginCandidacy(Role role, ServerId leader, const char* reason)
     {
         peer.answered = false;
         peer.granted = false;
+        peer.grantedAt.reset();
     }
     RecordRole(reason);
     RequestVotes();
@@ -116,6 +117,10 @@ RaftCore::RequestVotes()
         return;
     }
     const bool preVote = m_role == Role::PRE_CANDIDATE;
+    if (preVote)
+    {
+        m_agreedAt = m_now;
+    }
     RequestVote request;
     request.lastLogIndex = m_log.GetLastIndex();
     request.lastLogTerm = m_log.GetLastTerm();
@@ -149,8 +154,9 @@ RaftCore::CountVotes()
     {
         BecomeLeader();
     }
-    else if (!HasPromised() && !LeavesItToLeader()) // its own vote is bound as any other
+    else if (!HasOrder() && !HasPromised() && !(m_asksLeader && MayLeaderRetire()))
     {
+        // Its own vote is bound by its promise, as any other.
         StartElection("a majority would vote for it (9.6)", false);
     }
 }
@@ -176,7 +182,11 @@ RaftCore::BecomeLeader()
         peer.inFlight.Reset(m_config.maxInFlightMessages, m_config.maxInFlightBytes);
         peer.nextIndex = m_log.GetLastIndex() + 1;
         peer.heardAt = m_now;
+        // Clients that are told ask at once, so their entries must not wait for a probe's answer.
+        peer.state = NamesSuccessors() ? ProgressState::REPLICATE : ProgressState::PROBE;
     }
+    m_lastLeader = m_leader;
+    m_ledTerm = m_term;
     // Entries of earlier terms commit only under one of this term (section 5.4.2), so there has to
     // be one even if no client asks (section 8; dissertation 6.4).
     m_termStart = AppendToLog(Entry{m_term, EntryType::NOOP, nullptr});
@@ -196,7 +206,7 @@ TimePoint
 RaftCore::PromisedUntil() const
 {
     // Who would replace the leader itself is bound for as long only as leases need it (6.4.1).
-    const Duration span = WhyReplace(m_heardFrom) ? LeastPromise() : m_config.electionTimeoutMin;
+    const Duration span = WhyGiveUp() ? LeastPromise() : m_config.electionTimeoutMin;
     return m_heardAt ? *m_heardAt + span : TimePoint::min();
 }
 
@@ -221,6 +231,10 @@ RaftCore::WhyIgnore(const Message& message) const
         !HasPromised())
     {
         return nullptr; // requests of an earlier term are answered, so that they learn of ours
+    }
+    if (!request->preVote && HasAgreedToElection())
+    {
+        return nullptr;
     }
     if (request->preVote || m_config.leaderStickiness)
     {
@@ -276,6 +290,7 @@ RaftCore::OnPreVote(const Message& message, const RequestVote& request)
         return;
     }
     SendInTerm(message.from, message.term, RequestVoteReply{true, true}, 0);
+    m_agreedAt = m_now;
     YieldTo(message.from, request);
 }
 
@@ -316,6 +331,12 @@ RaftCore::OnRequestVoteReply(const Message& message, const RequestVoteReply& rep
     if (!peer || peer->answered)
     {
         return; // no member any more, or repeated or contradicting itself: the first answer stands
+    }
+    if (preVote && HasOrder())
+    {
+        // All are asked again and again, since logs and opinions change while it awaits its turn.
+        peer->grantedAt = reply.granted ? std::optional(m_now) : std::nullopt;
+        return;
     }
     peer->answered = true;
     peer->granted = reply.granted;

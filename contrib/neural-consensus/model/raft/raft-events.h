@@ -92,6 +92,12 @@ struct Opinion
     Duration round{};
 };
 
+/** The host has a new estimate of which servers would lead best, for the order of successors. */
+struct Preference
+{
+    std::vector<ServerId> servers; //!< the best one first; those that are missing come last
+};
+
 /** One step's input. Time and randomness come from the caller. */
 struct Event
 {
@@ -105,7 +111,8 @@ struct Event
                  Compact,
                  ChangeMembership,
                  TransferLeadership,
-                 Opinion>
+                 Opinion,
+                 Preference>
         what;
 };
 

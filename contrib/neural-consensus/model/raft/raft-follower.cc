@@ -17,6 +17,10 @@ RaftCore::HearFromLeader(ServerId leader, const char* reason)
     m_heardAt = m_now;
     m_heardFrom = leader;
     m_hasYielded = false;
+    m_lastLeader = m_leader;
+    m_ledTerm = m_term;
+    m_orderExpires = m_now + m_config.electionTimeoutMin + m_config.electionTimeoutMax;
+    m_trustedAt = WhyReplace(leader) ? m_trustedAt : m_now;
     ResetElectionTimer();
 }
 
@@ -97,6 +101,10 @@ RaftCore::OnAppendEntries(const Message& message, const AppendEntries& append)
     }
     HearFromLeader(message.from, "AppendEntries from the leader of the term (5.2)");
     m_heardCommitIndex = append.commitIndex;
+    if (!append.succession.order.empty() && NamesSuccessors())
+    {
+        m_succession = append.succession;
+    }
     // What the log has compacted away is committed, and so the same in the leader's.
     const bool compacted = append.prevLogIndex < m_log.GetBaseIndex();
     if (!compacted && (append.prevLogIndex > m_log.GetLastIndex() ||
@@ -106,6 +114,11 @@ RaftCore::OnAppendEntries(const Message& message, const AppendEntries& append)
         return;
     }
     StoreEntries(append);
+    if (m_role == Role::PRE_CANDIDATE && HasOrder() && !append.entries.empty() &&
+        HealthOf(m_leader) == Health::CRASHED)
+    {
+        RequestVotes(); // the leader's last entries were still on their way when it asked
+    }
     const Index matched = append.prevLogIndex + append.entries.size();
     // Only what this message has compared may be committed (figure 2, AppendEntries rule 5).
     CommitUpTo(std::min(append.commitIndex, matched));

@@ -99,6 +99,11 @@ void
 RaftCore::ReviewLeader()
 {
     const bool follows = m_leader != NO_SERVER && m_leader != m_config.id;
+    if (HasOrder())
+    {
+        m_standDeadline = TimePoint::max(); // ReviewSuccession() decides
+        return;
+    }
     const bool mayStand = follows && !WhyAvoid(m_config.id) && MayStand();
     if (!mayStand || !WhyReplace(m_leader))
     {
@@ -146,14 +151,14 @@ RaftCore::StandAgainstLeader()
     BeginCandidacy(Role::PRE_CANDIDATE, m_leader, WhyReplace(m_leader));
 }
 
+/** @return whether the leader still works, and so should transfer leadership by itself */
 bool
-RaftCore::LeavesItToLeader() const
+RaftCore::MayLeaderRetire() const
 {
     // While a leader goes on writing, the logs of voters outgrow that of a candidate, whose own
     // stands still: the slow leader would be elected again. It can hand over, and has been asked.
     const Health health = HealthOf(m_leader);
-    return m_asksLeader && m_leader != NO_SERVER &&
-           (health == Health::SLOW || health == Health::PRE_FAILURE);
+    return m_leader != NO_SERVER && (health == Health::SLOW || health == Health::PRE_FAILURE);
 }
 
 void
@@ -165,7 +170,8 @@ RaftCore::YieldTo(ServerId candidate, const RequestVote& request)
     const bool comesFirst =
         candidate < m_config.id || request.lastLogTerm > m_log.GetLastTerm() ||
         request.lastLogIndex > m_log.GetLastIndex(); // it is not less up to date
-    if (m_config.policy && m_role == Role::PRE_CANDIDATE && comesFirst && !m_hasYielded)
+    if (m_config.policy && !HasOrder() && m_role == Role::PRE_CANDIDATE && comesFirst &&
+        !m_hasYielded)
     {
         m_hasYielded = true;
         BecomeFollower(m_term, m_leader, "another one asks at the same time and comes first");
@@ -207,14 +213,14 @@ void
 RaftCore::NoteDissent(const Message& message)
 {
     const auto* request = std::get_if<RequestVote>(&message.body);
-    if (!m_config.policy || m_role != Role::LEADER || !request || !request->preVote ||
-        message.term <= m_term)
+    Peer* peer = m_config.policy && request && request->preVote ? FindPeer(message.from) : nullptr;
+    if (!peer || message.term <= m_term)
     {
         return;
     }
-    if (Peer* peer = FindPeer(message.from))
+    peer->dissent = {m_now, message.term, request->lastLogIndex, request->lastLogTerm};
+    if (m_role == Role::LEADER)
     {
-        peer->dissentedAt = m_now;
         ReviewOwnLead();
     }
 }
@@ -222,12 +228,18 @@ RaftCore::NoteDissent(const Message& message)
 bool
 RaftCore::HasDissented(const Peer& peer) const
 {
-    return peer.dissentedAt && m_now < *peer.dissentedAt + m_config.electionTimeoutMin;
+    return peer.dissent && m_now < peer.dissent->at + m_config.electionTimeoutMin;
 }
 
 const char*
-RaftCore::WhyRetire() const
+RaftCore::WhyRetire(Health advised) const
 {
+    if (advised != Health::HEALTHY)
+    {
+        const char* reason = m_config.policy ? m_config.policy->WhyReplace(advised) : nullptr;
+        return reason && advised == Health::PRE_FAILURE ? "the leader expects a pause or a failure"
+                                                        : reason;
+    }
     const auto dissenters = std::count_if(m_peers.begin(), m_peers.end(), [this](const Peer& peer) {
         return peer.voter && HasDissented(peer);
     });
@@ -236,41 +248,49 @@ RaftCore::WhyRetire() const
                : WhyReplace(m_config.id);
 }
 
-void
-RaftCore::OnAdvisedTransfer(ServerId heir, Health cause)
+const char*
+RaftCore::WhyStay(const Peer* successor) const
 {
-    // Such transfers are as rare as those that followers ask for.
-    const Peer* peer = FindPeer(heir);
-    if (!m_config.policy || !m_config.policy->WhyReplace(cause) || WhyNoTransfer(heir) ||
-        m_now < m_mayRetireAt || HealthOf(heir) != Health::HEALTHY ||
-        peer->matchIndex < m_commitIndex || m_now - peer->heardAt > 2 * m_config.heartbeatInterval)
+    if (const char* refusal = WhyNoTransfer(successor ? successor->id : NO_SERVER))
     {
-        return;
+        return refusal;
     }
-    m_mayRetireAt = m_now + m_config.electionTimeoutMax;
-    m_update.actions.push_back({heir,
-                                "is asked to lead",
-                                cause == Health::PRE_FAILURE
-                                    ? "the leader expects a pause or a failure"
-                                    : m_config.policy->WhyReplace(cause)});
-    OnTransfer(heir);
+    if (m_now < m_mayRetireAt)
+    {
+        // Writes pause for a transfer (3.10), so these are rare whatever detectors say.
+        return "the last election or transfer was less than ElectionTimeoutMax ago";
+    }
+    const bool answers = m_now - successor->heardAt <= 2 * m_config.heartbeatInterval;
+    if (!HasDissented(*successor) && (HealthOf(successor->id) != Health::HEALTHY || !answers))
+    {
+        return "the successor is unfit or does not answer";
+    }
+    // Under load, a far server always lacks the last commits. They are on their way.
+    const bool keepsUp = !successor->inFlight.IsEmpty() &&
+                         m_now - successor->inFlight.GetOldest() < 2 * successor->roundTrip;
+    return successor->matchIndex >= m_commitIndex || keepsUp ? nullptr
+                                                             : "the successor's log is behind";
 }
 
+/** Decides on each transfer that no operator has asked for. */
 void
-RaftCore::ReviewOwnLead()
+RaftCore::ReviewOwnLead(const TransferLeadership& advice)
 {
-    // Writes pause for a hand-over (3.10), so there is at most one in an election timeout, and none
-    // so soon after an election, whatever detectors say.
-    const char* reason = WhyRetire();
-    const Peer* heir = reason && !IsTransferring() && m_now >= m_mayRetireAt ? FindHeir() : nullptr;
-    const bool fit = heir && (HealthOf(heir->id) == Health::HEALTHY || HasDissented(*heir));
-    if (!fit || heir->matchIndex < m_commitIndex)
+    const bool isAdvised = advice.cause != Health::HEALTHY;
+    const char* reason = WhyRetire(advice.cause);
+    if (!isAdvised && (!reason || IsTransferring()))
     {
         return;
     }
+    const Peer* successor = isAdvised ? FindPeer(advice.target) : FindHeir();
+    if (const char* refusal = reason ? WhyStay(successor) : "the policy keeps such a leader")
+    {
+        Reject(NO_SERVER, refusal);
+        return;
+    }
     m_mayRetireAt = m_now + m_config.electionTimeoutMax;
-    m_update.actions.push_back({heir->id, "is asked to lead", reason});
-    OnTransfer(heir->id);
+    m_update.actions.push_back({successor->id, "is asked to lead", reason});
+    OnTransfer(successor->id);
 }
 
 } // namespace ns3::raft

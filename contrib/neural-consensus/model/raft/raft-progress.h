@@ -70,6 +70,15 @@ enum class ProgressState : uint8_t
     SNAPSHOT   //!< what it needs is compacted away: chunks of a snapshot, one at a time
 };
 
+/** A pre-vote request, by which a server shows that it has given up on its leader. */
+struct Dissent
+{
+    TimePoint at{}; //!< when it arrived
+    Term term{0};   //!< that the server would stand for
+    Index lastLogIndex{0};
+    Term lastLogTerm{0};
+};
+
 /** What a server knows of another one, as candidate and as leader. */
 struct Peer
 {
@@ -77,8 +86,10 @@ struct Peer
     bool voter{true}; //!< otherwise a learner
 
     // Candidate
-    bool answered{false}; //!< it answered the vote request of this election
-    bool granted{false};  //!< it gave its vote in this election; implies `answered`
+    bool answered{false};               //!< it answered the vote request of this election
+    bool granted{false};                //!< it gave its vote in this election; implies `answered`
+    std::optional<Dissent> dissent;     //!< its last one; only with a policy
+    std::optional<TimePoint> grantedAt; //!< with an order: its last pre-vote in this candidacy
 
     // Leader
     ProgressState state{ProgressState::PROBE};
@@ -89,9 +100,9 @@ struct Peer
     TimePoint waitingSince{}; //!< when that message was sent
     InFlightWindow inFlight;  //!< REPLICATE: unanswered messages
     TimePoint heardAt{};      //!< when it last answered in this term
-    std::optional<TimePoint> dissentedAt; //!< when it last asked who would vote against this leader
-    bool spared{false};     //!< it gets new entries with heartbeats and once it has answered
-    uint64_t ackedRound{0}; //!< latest round of this term that it answered
+    Duration roundTrip{};     //!< with its write, a fading mean; 0 before its first acknowledgement
+    bool spared{false};       //!< it gets new entries with heartbeats and once it has answered
+    uint64_t ackedRound{0};   //!< latest round of this term that it answered
     std::shared_ptr<const Snapshot> snapshot; //!< SNAPSHOT: what is being sent
     uint64_t snapshotOffset{0};               //!< SNAPSHOT: bytes of it that it is known to hold
     std::optional<TimePoint> snapshotTakenAt; //!< when it last took a part of a snapshot

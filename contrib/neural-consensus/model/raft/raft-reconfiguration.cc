@@ -210,9 +210,11 @@ RaftCore::WhyNoTransfer(ServerId target) const
 const Peer*
 RaftCore::FindHeir() const
 {
-    // The healthiest voter; of several one that would lead, and then the one whose log is longest.
+    // The healthiest voter. Of several the first successor, if there is an order. Otherwise one
+    // that would lead, and then the one whose log is longest.
     const auto merit = [this](const Peer& peer) {
         return std::make_tuple(HealthOf(peer.id) == Health::HEALTHY,
+                               m_succession.order.size() - PlaceInOrder(peer.id),
                                HasDissented(peer),
                                peer.matchIndex);
     };

@@ -67,6 +67,7 @@ RaftCore::OnHeartbeatTimeout()
     {
         m_heartbeatDeadline = m_now + m_config.heartbeatInterval; // late: don't burst
     }
+    PublishSuccession();
     StartRound();
     ReviewFollowers();
     ReviewOwnLead();
@@ -134,6 +135,7 @@ RaftCore::SendHeartbeat(Peer& peer, Index previous)
     append.prevLogTerm = m_log.GetTerm(previous);
     append.commitIndex = m_commitIndex;
     append.round = m_round;
+    append.succession = m_succession;
     peer.sentIndex = std::max(peer.sentIndex, previous);
     Send(peer.id, std::move(append), 0);
 }
@@ -303,6 +305,7 @@ RaftCore::RaiseMatch(Peer& peer, Index index)
     }
     peer.matchIndex = index;
     peer.nextIndex = std::max(peer.nextIndex, index + 1);
+    MeasureRoundTrip(peer, index);
     peer.inFlight.FreeUpTo(index);
     FollowCatchUp(peer);
     const bool transferDone = peer.id == m_transferee && index == m_log.GetLastIndex();

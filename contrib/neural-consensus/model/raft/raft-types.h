@@ -117,6 +117,15 @@ struct RequestVoteReply
     bool preVote{false}; //!< answers a pre-vote
 };
 
+/** The order in which followers become candidates once they give up on their leader. */
+struct Succession
+{
+    static constexpr std::size_t MOST_SERVERS = 8; //!< all others share the place after them
+
+    std::vector<ServerId> order; //!< empty for none
+    Duration slot{};             //!< from one successor's turn to the next one's
+};
+
 /** AppendEntries arguments (section 5.3); without entries a heartbeat. */
 struct AppendEntries
 {
@@ -125,6 +134,7 @@ struct AppendEntries
     Index commitIndex{0};       //!< the leader's commit index
     std::vector<Entry> entries; //!< consecutive, the first at prevLogIndex + 1
     uint64_t round{0};          //!< leader's count of rounds; the answer repeats it
+    Succession succession{};    //!< in heartbeats of a leader whose policy names successors
 };
 
 /**

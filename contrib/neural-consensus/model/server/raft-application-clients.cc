@@ -29,6 +29,7 @@ RaftApplication::HandleRequest(uint32_t client, Ptr<Packet> packet)
         Complain("client request that no message between servers can carry");
         return;
     }
+    NoteRequest(client);
     if (command->op == store::CommandOp::GET && m_readMode != "log")
     {
         const uint64_t context = ++m_lastRead;
@@ -114,7 +115,8 @@ RaftApplication::Refuse(uint32_t client, uint64_t request, ServerId leader)
     ClientReply reply;
     reply.request = request;
     reply.status = ClientReply::Status::NOT_LEADER;
-    reply.leader = leader;
+    const Health health = m_clients ? m_core->HealthOf(leader) : Health::HEALTHY;
+    reply.leader = health == Health::CRASHED || health == Health::PARTITIONED ? NO_SERVER : leader;
     ReplyTo(client, reply);
 }
 
@@ -233,7 +235,12 @@ RaftApplication::Transfer(const raft::TransferLeadership& transfer)
 void
 RaftApplication::ReplyTo(uint32_t client, const ClientReply& reply)
 {
-    const Ptr<Packet> packet = PacketOf(reply);
+    SendToClient(client, PacketOf(reply));
+}
+
+void
+RaftApplication::SendToClient(uint32_t client, Ptr<Packet> packet)
+{
     if (m_silent)
     {
         m_unsent.emplace_back([this, client, packet] { m_transport->Send(client, packet); });

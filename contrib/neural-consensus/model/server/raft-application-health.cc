@@ -15,6 +15,33 @@ RaftApplication::SetPolicy(std::shared_ptr<const ElectionPolicy> policy)
     m_policy = std::move(policy);
 }
 
+const std::shared_ptr<const ElectionPolicy>&
+RaftApplication::GetPolicy() const
+{
+    return m_policy;
+}
+
+void
+RaftApplication::SetDetectorLabel(std::string label)
+{
+    m_detectorLabel = std::move(label);
+}
+
+const std::string&
+RaftApplication::GetDetectorLabel() const
+{
+    return m_detectorLabel;
+}
+
+void
+RaftApplication::PreferSuccessors(std::vector<uint32_t> servers)
+{
+    if (m_core && m_policy && m_policy->NamesSuccessors())
+    {
+        Feed({Preference{std::move(servers)}});
+    }
+}
+
 void
 RaftApplication::Consider(uint32_t server, Health health)
 {

@@ -135,6 +135,12 @@ RaftApplication::GetTypeId()
                           TimeValue(Seconds(0)),
                           MakeTimeAccessor(&RaftApplication::m_leastPromise),
                           MakeTimeChecker(Seconds(0)))
+            .AddAttribute("TellClients",
+                          "With an election policy: whether a new leader announces itself to the "
+                          "clients, which then report their round trips to the servers.",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&RaftApplication::m_tellClients),
+                          MakeBooleanChecker())
             .AddAttribute("TakeoverTime",
                           "How long a new leader lets requests of clients wait, as real ones do "
                           "while they renew leases or load state.",

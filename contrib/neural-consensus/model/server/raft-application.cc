@@ -1,5 +1,6 @@
 #include "raft-application.h"
 
+#include "client-table.h"
 #include "model/evidence/evidence-codec.h"
 #include "model/host/nanos.h"
 #include "model/raft/wal.h"
@@ -157,6 +158,7 @@ RaftApplication::Restart()
         return;
     }
     m_core = std::make_unique<RaftCore>(MakeConfig(), m_storage->GetDurable());
+    m_clients = TellsClients() ? std::make_unique<ClientTable>() : nullptr;
     m_ticks.Start(ToNanos(m_tickInterval), m_clock->Monotonic());
     RestoreStore(m_storage->GetDurable().snapshot);
     OpenEvidence();
@@ -211,6 +213,7 @@ RaftApplication::Crash()
     m_storage->SetWritten({});
     m_transport.reset();
     m_core.reset();
+    m_clients.reset();
     CloseEvidence();
     m_work.clear();
     m_held.clear();
@@ -237,6 +240,11 @@ RaftApplication::HandlePacket(uint32_t from, Ptr<Packet> packet)
     if (magic == ClientRequestHeader::MAGIC)
     {
         HandleRequest(from, packet);
+        return;
+    }
+    if (magic == LocatorHeader::MAGIC)
+    {
+        HandleProbe(from, packet);
         return;
     }
     auto content = RaftHeader::Parse(packet);
@@ -337,10 +345,19 @@ RaftApplication::CarryOut(const Update& update, const Work& work)
     }
     for (const auto& rejection : update.rejections)
     {
+        NS_LOG_LOGIC("At time " << Simulator::Now().As(Time::S) << " server " << m_serverId
+                                << " refuses"
+                                << (rejection.from == NO_SERVER
+                                        ? ""
+                                        : " server " + std::to_string(rejection.from))
+                                << ": " << rejection.reason);
         m_rejectedTrace(m_serverId, rejection.reason);
     }
     for (const auto& action : update.actions)
     {
+        NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server " << m_serverId
+                               << " decides that server " << action.server << " " << action.what
+                               << ": " << action.why);
         m_actionTrace(m_serverId, action);
     }
     // Held messages go out in order: one that waits for nothing may still overtake, Raft allows it.
@@ -360,6 +377,7 @@ RaftApplication::CarryOut(const Update& update, const Work& work)
         m_storage->Write(*update.persist);
     }
     SendAllDurable();
+    AnnounceLeadership(update);
     if (update.proposal)
     {
         AnswerProposal(*update.proposal, work);

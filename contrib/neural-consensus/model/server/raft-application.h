@@ -23,6 +23,8 @@
 namespace ns3
 {
 
+class ClientTable;
+
 /**
  * A Raft server on a host: the thin shell around raft::RaftCore that owns sockets, the timer,
  * stable storage and the key-value state machine. Everything it does goes through the node's
@@ -83,6 +85,23 @@ class RaftApplication : public ReplicaApplication
      * @param policy on what and how; shared, null for not at all
      */
     void SetPolicy(std::shared_ptr<const raft::ElectionPolicy> policy);
+
+    /** @return null for a server that acts on nothing */
+    const std::shared_ptr<const raft::ElectionPolicy>& GetPolicy() const;
+
+    /** @param label of the detector that the server acts on, for the results */
+    void SetDetectorLabel(std::string label);
+    /** @return empty if there is none */
+    const std::string& GetDetectorLabel() const;
+
+    /** @return whether it announces itself to the clients when it becomes the leader */
+    bool TellsClients() const;
+
+    /** @return what it knows of clients; null while it is down, and unless it tells clients */
+    const ClientTable* GetClients() const;
+
+    /** @param servers in the order in which they should succeed this one, if they are healthy */
+    void PreferSuccessors(std::vector<uint32_t> servers);
 
     /**
      * Takes an opinion of whoever watches servers on this host; forgotten in a crash.
@@ -179,6 +198,12 @@ class RaftApplication : public ReplicaApplication
     void TakeSnapshot(raft::Index index);
     void RestoreStore(const raft::Snapshot& snapshot);
     void ReplyTo(uint32_t client, const ClientReply& reply);
+    void SendToClient(uint32_t client, Ptr<Packet> packet);
+
+    // raft-application-announcements.cc: how clients learn of a new leader
+    void HandleProbe(uint32_t client, Ptr<Packet> packet);
+    void NoteRequest(uint32_t client);
+    void AnnounceLeadership(const raft::Update& update);
 
     // raft-application-evidence.cc: signatures, and who breaks a rule
     void OpenEvidence();
@@ -230,21 +255,25 @@ class RaftApplication : public ReplicaApplication
     bool m_silentWhileWriting{false};
     Time m_tickInterval;
     bool m_tagMessages{false};
+    bool m_tellClients{true};
 
     std::vector<uint32_t> m_servers;
     InterceptorChain<RaftInterceptor> m_interceptors;
     std::shared_ptr<const raft::ElectionPolicy> m_policy; //!< null to ignore opinions
-    std::unique_ptr<RaftStorage> m_storage;               //!< survives a crash
-    DeadlineTimer m_timer;                                //!< when the core wants its next tick
-    RaftTicks m_ticks;                                    //!< what time it is for the core
+    std::string m_detectorLabel;
+    std::unique_ptr<RaftStorage> m_storage; //!< survives a crash
+    DeadlineTimer m_timer;                  //!< when the core wants its next tick
+    RaftTicks m_ticks;                      //!< what time it is for the core
 
     // Lost in a crash
     std::unique_ptr<raft::RaftCore> m_core;
-    std::deque<Work> m_work;  //!< not yet stepped
-    std::deque<Held> m_held;  //!< wait for a write
-    bool m_silent{false};     //!< this step came during a write that silences the server
-    bool m_hasWritten{false}; //!< inside HandleWritten()
-    bool m_isTickDue{false};  //!< a deadline has passed during such a write
+    std::unique_ptr<ClientTable> m_clients; //!< null unless it tells clients
+    raft::Term m_committedTerm{0}; //!< the last one in which it has committed as the leader
+    std::deque<Work> m_work;       //!< not yet stepped
+    std::deque<Held> m_held;       //!< wait for a write
+    bool m_silent{false};          //!< this step came during a write that silences the server
+    bool m_hasWritten{false};      //!< inside HandleWritten()
+    bool m_isTickDue{false};       //!< a deadline has passed during such a write
     std::vector<std::function<void()>> m_unsent; //!< what leaves once it is done
     std::unique_ptr<evidence::Sealer> m_sealer;
     std::unique_ptr<evidence::RaftProofFinder> m_proofFinder;

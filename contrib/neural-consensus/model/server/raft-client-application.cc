@@ -1,9 +1,12 @@
 #include "raft-client-application.h"
 
+#include "leader-finder.h"
 #include "model/codec/bytes.h"
+#include "model/host/nanos.h"
 #include "model/net/colocated-ids.h"
 #include "model/net/host-id.h"
 #include "raft-client-header.h"
+#include "server-probes.h"
 
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"
@@ -12,7 +15,6 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
-#include <cmath>
 #include <stdexcept>
 #include <utility>
 
@@ -92,6 +94,7 @@ RaftClientApplication::DoDispose()
     NS_LOG_FUNCTION(this);
     m_arrival.Cancel();
     m_nextShift.Cancel();
+    m_nextProbes.Cancel();
     m_registration.Cancel();
     m_transport.reset();
     m_network = nullptr;
@@ -138,7 +141,7 @@ RaftClientApplication::StartApplication()
     m_network = m_network ? m_network : HostNetworkOf(GetNode());
     const uint32_t slot = FindSlot();
     m_clientId = colocated::IdOf(m_network->GetHostId(), slot);
-    m_leader = m_servers.front();
+    m_finder = std::make_unique<LeaderFinder>(m_servers, m_followRedirects);
     m_transport = MessageTransport::Open(
         {GetNode(),
          m_socketFactory,
@@ -180,6 +183,7 @@ RaftClientApplication::Finish()
     m_running = false;
     m_arrival.Cancel();
     m_nextShift.Cancel();
+    m_nextProbes.Cancel();
     m_registration.Cancel();
     GiveUp();
 }
@@ -194,62 +198,13 @@ RaftClientApplication::GiveUp()
 }
 
 void
-RaftClientApplication::ScheduleArrival()
-{
-    if (m_rate > 0)
-    {
-        const double mean = 1.0 / (m_rate * m_load);
-        m_arrival = Simulator::Schedule(Seconds(m_gap->GetValue(mean, 0)), [this] {
-            StartOperation();
-            ScheduleArrival();
-        });
-    }
-}
-
-void
-RaftClientApplication::ScheduleShift()
-{
-    if (m_shiftInterval.IsZero())
-    {
-        return;
-    }
-    const double wait = -std::log1p(-m_shift->GetValue(0, 1)) * m_shiftInterval.GetSeconds();
-    m_nextShift = Simulator::Schedule(Seconds(wait), [this] {
-        m_load = std::pow(m_shiftFactor, m_shift->GetValue(-1, 1));
-        m_arrival.Cancel(); // a Poisson process has no memory of how long it has waited
-        ScheduleArrival();
-        ScheduleShift();
-    });
-}
-
-void
-RaftClientApplication::StartOperation()
-{
-    if (!m_running)
-    {
-        return;
-    }
-    Pending pending;
-    ClientOperation& operation = pending.operation;
-    operation.put = m_choice->GetValue() < m_writeRatio;
-    operation.key = "k" + std::to_string(m_choice->GetInteger(0, m_keys - 1));
-    if (operation.put)
-    {
-        operation.value =
-            "c" + std::to_string(m_clientId) + "-" + std::to_string(m_lastRequest + 1);
-        operation.value.resize(std::max<std::size_t>(operation.value.size(), m_valueSize), '.');
-    }
-    Begin(std::move(pending));
-}
-
-void
 RaftClientApplication::Begin(Pending pending)
 {
     const uint64_t request = ++m_lastRequest;
     pending.operation.client = m_clientId;
     pending.operation.request = request;
     pending.operation.call = Simulator::Now();
-    pending.server = m_leader;
+    pending.server = m_finder->Leader();
     pending.timeout =
         Simulator::Schedule(m_timeout, &RaftClientApplication::HandleTimeout, this, request);
     m_pending.emplace(request, std::move(pending));
@@ -260,14 +215,14 @@ void
 RaftClientApplication::Register()
 {
     m_registering = true;
-    m_registrar = m_registrar == 0 ? m_leader : m_registrar;
+    m_registrar = m_registrar == 0 ? m_finder->Leader() : m_registrar;
     store::Command command;
     command.client = m_clientId;
     command.op = store::CommandOp::REGISTER;
     Transmit(m_registrar, command);
     m_registration.Cancel();
     m_registration = Simulator::Schedule(std::max(m_retryTimeout, m_retryDelay), [this] {
-        m_registrar = NextServer(m_registrar);
+        m_registrar = m_finder->After(m_registrar);
         Register();
     });
 }
@@ -286,7 +241,7 @@ RaftClientApplication::HandleRegistration(uint32_t from, const ClientReply& repl
             return; // the refusal of an earlier try says nothing new
         }
         const bool named = reply.leader != 0 && reply.leader != from;
-        m_registrar = AfterRefusal(from, reply);
+        m_registrar = m_finder->AfterRefusal(from, reply.leader);
         m_registration.Cancel();
         m_registration = Simulator::Schedule(named && m_followRedirects ? Seconds(0) : m_retryDelay,
                                              &RaftClientApplication::Register,
@@ -307,13 +262,13 @@ RaftClientApplication::HandleRegistration(uint32_t from, const ClientReply& repl
     m_registering = false;
     m_registration.Cancel();
     m_session = session;
-    m_leader = from;
+    m_finder->OnAnswer(from, from, ToNanos(Simulator::Now()));
     m_registrar = 0;
     for (auto& [request, pending] : m_pending)
     {
         if (pending.session == 0)
         {
-            pending.server = m_leader;
+            pending.server = m_finder->Leader();
             Ask(request);
         }
     }
@@ -381,7 +336,10 @@ RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
     const auto reply = ClientReplyHeader::Parse(packet);
     if (!reply)
     {
-        Complain("packet that is no reply");
+        const auto locator = LocatorHeader::Parse(packet);
+        locator && locator->type != LocatorMessage::Type::PROBE
+            ? HandleLocator(from, *locator)
+            : Complain("packet that is no reply");
         return;
     }
     if (reply->request == 0)
@@ -418,7 +376,7 @@ RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
     {
         operation.value = reply->value;
     }
-    m_leader = from;
+    m_finder->OnAnswer(from, pending.server, ToNanos(operation.ret));
     End(reply->request);
 }
 
@@ -430,11 +388,10 @@ RaftClientApplication::HandleRefusal(Pending& pending, const ClientReply& reply)
         HandleExpiry(pending);
         return;
     }
-    const uint32_t next = AfterRefusal(pending.server, reply);
-    const bool named = next == reply.leader && m_followRedirects;
-    pending.server = next;
+    m_finder->OnRefusal(pending.server, reply.leader);
+    pending.server = m_finder->Leader();
     pending.refused = true;
-    m_leader = next;
+    const bool named = pending.server == reply.leader && m_followRedirects;
     pending.retry.Cancel();
     pending.retry = Simulator::Schedule(named ? Seconds(0) : m_retryDelay,
                                         &RaftClientApplication::Ask,
@@ -472,21 +429,19 @@ RaftClientApplication::HandleSilence(uint64_t request)
             Simulator::Schedule(left, &RaftClientApplication::HandleSilence, this, request);
         return;
     }
-    if (m_leader == pending.server)
-    {
-        m_leader = NextServer(pending.server);
-    }
-    pending.server = m_leader;
+    m_finder->OnSilence(pending.server, ToNanos(pending.askedAt), ToNanos(Simulator::Now()));
+    pending.server = m_finder->Leader();
     Ask(request);
 }
 
 void
 RaftClientApplication::HandleTimeout(uint64_t request)
 {
-    const uint32_t silent = m_pending.at(request).server;
-    if (m_leader == silent)
+    // A request that an announcement has just sent to a new leader says nothing against that one.
+    const Pending& pending = m_pending.at(request);
+    if (!m_finder->IsTold() || m_retryTimeout.IsZero() || m_retryTimeout >= m_timeout)
     {
-        m_leader = NextServer(silent);
+        m_finder->OnSilence(pending.server, ToNanos(pending.askedAt), ToNanos(Simulator::Now()));
     }
     End(request);
 }
@@ -521,20 +476,62 @@ RaftClientApplication::End(uint64_t request)
     }
 }
 
-uint32_t
-RaftClientApplication::AfterRefusal(uint32_t server, const ClientReply& reply) const
+void
+RaftClientApplication::HandleLocator(uint32_t from, const LocatorMessage& message)
 {
-    const bool useful =
-        m_followRedirects && reply.leader != server &&
-        std::find(m_servers.begin(), m_servers.end(), reply.leader) != m_servers.end();
-    return useful ? reply.leader : NextServer(server);
+    if (!m_running)
+    {
+        return;
+    }
+    if (message.type == LocatorMessage::Type::ECHO)
+    {
+        if (m_probes)
+        {
+            m_probes->OnEcho(from, message.probe, ToNanos(Simulator::Now()));
+        }
+        return;
+    }
+    const char* refusal = m_finder->OnAnnouncement(from, message.term);
+    NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " client " << m_clientId
+                           << (refusal ? " ignores" : " follows") << " server " << from
+                           << ", which announces term " << message.term << (refusal ? ": " : "")
+                           << (refusal ? refusal : ""));
+    if (!m_probes && m_finder->IsTold())
+    {
+        m_probes = std::make_unique<ServerProbes>();
+        ProbeServers();
+    }
+    if (refusal)
+    {
+        return;
+    }
+    if (m_registering && m_registrar != from)
+    {
+        m_registrar = from;
+        Register();
+    }
+    for (auto& [request, pending] : m_pending)
+    {
+        if (pending.server != from || pending.refused)
+        {
+            pending.retry.Cancel();
+            pending.server = from;
+            Ask(request);
+        }
+    }
 }
 
-uint32_t
-RaftClientApplication::NextServer(uint32_t after) const
+void
+RaftClientApplication::ProbeServers()
 {
-    auto at = std::find(m_servers.begin(), m_servers.end(), after);
-    return at == m_servers.end() || ++at == m_servers.end() ? m_servers.front() : *at;
+    m_probes->BeginRound(ToNanos(Simulator::Now()), m_lastRequest);
+    for (const uint32_t server : m_servers)
+    {
+        m_transport->Send(server, LocatorHeader::PacketOf(m_probes->ProbeFor(server)));
+    }
+    m_nextProbes = Simulator::Schedule(ToTime(ServerProbes::PERIOD),
+                                       &RaftClientApplication::ProbeServers,
+                                       this);
 }
 
 } // namespace ns3

@@ -20,6 +20,9 @@ namespace ns3
 {
 
 struct ClientReply;
+struct LocatorMessage;
+class LeaderFinder;
+class ServerProbes;
 
 /**
  * A client of the replicated key-value store, on any host. Open loop: operations start as
@@ -31,6 +34,9 @@ struct ClientReply;
  * that it repeats is applied once. A request goes to the server that was last known to lead; it is
  * sent again where a server refuses it or is silent for RetryTimeout (and twice as long as the last
  * answer took), follows redirects, and ends with an unknown outcome after Timeout.
+ *
+ * Servers that act on a detector announce a new leader. The client then sends all waiting requests
+ * there at once, and from then on reports its round trips to all servers (doc/raft.md).
  *
  * A client that shares its node with a server or an earlier client has the id of its host plus
  * 100000, a further one plus 200000, and so on.
@@ -134,8 +140,8 @@ class RaftClientApplication : public Application
     void HandleSilence(uint64_t request);
     void HandleTimeout(uint64_t request);
     void End(uint64_t request);
-    uint32_t NextServer(uint32_t after) const;
-    uint32_t AfterRefusal(uint32_t server, const ClientReply& reply) const;
+    void HandleLocator(uint32_t from, const LocatorMessage& message);
+    void ProbeServers();
 
     // Attributes
     uint32_t m_clientId{0};
@@ -164,8 +170,10 @@ class RaftClientApplication : public Application
     Ptr<UniformRandomVariable> m_shift;
     std::map<uint64_t, Pending> m_pending;
     uint64_t m_lastRequest{0};
-    Time m_answerTime;         //!< that the last answer to an only try took
-    uint32_t m_leader{0};      //!< server to ask first
+    Time m_answerTime;                      //!< that the last answer to an only try took
+    std::unique_ptr<LeaderFinder> m_finder; //!< from the start on
+    std::unique_ptr<ServerProbes> m_probes; //!< from the first announcement on
+    EventId m_nextProbes;
     uint64_t m_session{0};     //!< the latest one, 0 before the first
     uint32_t m_registrar{0};   //!< server asked last for a session
     bool m_registering{false}; //!< waits for a session; whichever try brings one

@@ -3,6 +3,9 @@
 #include "model/codec/bytes.h"
 #include "model/evidence/evidence-codec.h"
 
+#include <algorithm>
+#include <chrono>
+
 namespace ns3
 {
 
@@ -32,6 +35,36 @@ constexpr uint8_t DISRUPT_LEADER = 4;
 
 // Bits of the flags in the envelope.
 constexpr uint8_t SEALED = 1;
+constexpr uint8_t SUCCESSORS = 2;
+
+void
+WriteSuccession(std::string& out, const Succession& succession)
+{
+    const int64_t slot = std::chrono::ceil<std::chrono::microseconds>(succession.slot).count();
+    codec::WriteNumber(out, static_cast<uint32_t>(std::clamp<int64_t>(slot, 0, UINT32_MAX)));
+    codec::WriteNumber(out, static_cast<uint8_t>(succession.order.size()));
+    for (const ServerId id : succession.order)
+    {
+        codec::WriteNumber<uint32_t>(out, id);
+    }
+}
+
+Succession
+ReadSuccession(codec::ByteReader& in)
+{
+    Succession succession;
+    succession.slot = std::chrono::microseconds(in.Number<uint32_t>());
+    succession.order.resize(in.Number<uint8_t>());
+    for (ServerId& id : succession.order)
+    {
+        id = in.Number<uint32_t>();
+    }
+    if (succession.order.empty())
+    {
+        in.Fail();
+    }
+    return succession;
+}
 
 void
 WritePayload(std::string& out, const Payload& bytes)
@@ -265,11 +298,17 @@ RaftHeader::Encode(const Content& content)
     codec::WriteNumber<uint8_t>(out, VERSION);
     const Message& message = content.message;
     codec::WriteNumber(out, static_cast<uint8_t>(message.body.index()));
-    codec::WriteNumber<uint8_t>(out, content.seal ? SEALED : 0);
+    const auto* append = std::get_if<AppendEntries>(&message.body);
+    const bool hasOrder = append && !append->succession.order.empty();
+    codec::WriteNumber<uint8_t>(out, (content.seal ? SEALED : 0) | (hasOrder ? SUCCESSORS : 0));
     codec::WriteNumber<uint32_t>(out, message.from);
     codec::WriteNumber<uint32_t>(out, message.to);
     codec::WriteNumber<uint64_t>(out, message.term);
     std::visit(BodyWriter{out}, message.body);
+    if (hasOrder)
+    {
+        WriteSuccession(out, append->succession);
+    }
     if (content.seal)
     {
         evidence::WriteSeal(out, message, *content.seal);
@@ -289,12 +328,17 @@ RaftHeader::Decode(std::string_view bytes, Content& content)
     message.from = in.Number<uint32_t>();
     message.to = in.Number<uint32_t>();
     message.term = in.Number<uint64_t>();
-    if (magic != MAGIC || version != VERSION || (flags & ~SEALED) != 0 || !in.Ok())
+    const uint8_t allowed = type == APPEND_ENTRIES ? SEALED | SUCCESSORS : SEALED;
+    if (magic != MAGIC || version != VERSION || (flags & ~allowed) != 0 || !in.Ok())
     {
         return 0;
     }
     message.body = ReadBody(type, in);
-    if (flags == SEALED && in.Ok())
+    if ((flags & SUCCESSORS) != 0)
+    {
+        std::get<AppendEntries>(message.body).succession = ReadSuccession(in);
+    }
+    if ((flags & SEALED) != 0 && in.Ok())
     {
         content.seal = evidence::ReadSeal(in, message);
     }

@@ -31,6 +31,8 @@ struct SealedRaftMessage
  * - 2 AppendEntries: index (8) and term (8) of the entry before those sent, commit index (8), round
  *   (8), number of entries (4), the entries. Each has its term (8), its type (1: 0 no-op,
  *   1 command, 2 members), a length (4; 0 for a no-op) and a store::Command or a raft::Membership.
+ *   If bit 1 of the flags is set, the successors follow: slot in us (4), their number (1), their
+ *   ids (4 each). They only set times, and are not signed.
  * - 3 AppendEntriesReply: success (1), the request's first index (8), match index (8), conflict
  *   index (8), conflict term (8), round (8).
  * - 4 InstallSnapshot: index (8) and term (8) of the last entry that the snapshot replaces, offset

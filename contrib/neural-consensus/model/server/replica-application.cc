@@ -169,9 +169,10 @@ void
 ReplicaApplication::Listen(uint32_t sendBuffer)
 {
     const auto receive = [this](uint32_t from, Ptr<Packet> packet) {
-        m_cpu->Execute([this, life = m_life, from, packet] {
+        m_cpu->Execute([this, life = m_life, from, packet, arrived = Simulator::Now()] {
             if (life == m_life && IsUp())
             {
+                m_arrived = arrived;
                 const Call call(*this);
                 HandlePacket(from, packet);
             }

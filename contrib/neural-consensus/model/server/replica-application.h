@@ -142,8 +142,9 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
     Ptr<NodeCpu> m_cpu;
     std::unique_ptr<MessageTransport> m_transport; //!< lost in a crash
     store::KeyValueStore m_store;                  //!< likewise
-    bool m_stepping{false};                        //!< the core takes a step
-    uint64_t m_life{0}; //!< counts starts, so that work queued before a crash is told apart
+    Time m_arrived;         //!< when the packet in HandlePacket() reached the host
+    bool m_stepping{false}; //!< the core takes a step
+    uint64_t m_life{0};     //!< counts starts, so that work queued before a crash is told apart
 
     TracedCallback<uint32_t, const char*> m_rejectedTrace;
     TracedCallback<uint32_t, const evidence::Proof&> m_proofTrace;

@@ -37,7 +37,9 @@ InstallAdviser(const ScenarioOptions& options,
     {
         adviser->SetAttribute("HeapLimit", DoubleValue(*given.heapLimit));
     }
-    adviser->Install(node, detector);
+    using Basis = ElectionAdviser::Basis;
+    detector ? adviser->Install(node, *detector)
+             : adviser->Install(node, given.detector == "heap" ? Basis::HEAP : Basis::NOTHING);
     return *adviser;
 }
 
@@ -64,29 +66,37 @@ ConnectElectionDrivers(const ScenarioOptions& options,
                      options.detectors.end(),
                      [&given](const auto& each) { return each.text == given.detector; });
     const bool isNeural = asked != options.detectors.end() && asked->kind == DetectorKind::NEURAL;
-    const bool isAdvised = isNeural || given.detector == "heap";
-    if ((given.changeCost && !isNeural) || (given.changeInterval && !isAdvised && !options.areReal))
+    const bool hasOrder = given.policy->NamesSuccessors() && !options.areReal;
+    const bool isAdvised = isNeural || given.detector == "heap" || hasOrder;
+    if ((given.changeCost && !isNeural && !hasOrder) ||
+        (given.changeInterval && !isAdvised && !options.areReal))
     {
         throw std::invalid_argument("option --act-on: " + given.detector +
-                                    " weighs no changes of the leader: expected neural for "
-                                    "change-cost, and neural or heap for change-interval");
+                                    " weighs no changes of the leader here: expected neural, or "
+                                    "simulated servers with delay=successors");
     }
     if (given.detector == "heap" && !AnyHasHeap(cluster.Servers()))
     {
         throw std::invalid_argument("option --act-on: heap needs hosts with a heap: expected "
                                     "--host-stalls with the column young_before");
     }
-    for (uint32_t id = 1; given.detector != "none" && id <= cluster.Servers().GetN(); ++id)
+    for (uint32_t id = 1; id <= cluster.Servers().GetN(); ++id)
     {
         detection::SuspicionSource* source = oracle ? &oracle->At(id)
                                              : given.NamesDetector()
                                                  ? &observation.Source(id, asked->label)
                                                  : nullptr;
+        auto* neural = dynamic_cast<NeuralFailureDetector*>(source);
         const Ptr<Node> node = cluster.Servers().Get(id - 1)->GetNode();
-        cluster.ActOn(
-            id,
-            isAdvised ? InstallAdviser(options, node, dynamic_cast<NeuralFailureDetector*>(source))
-                      : *source);
+        ElectionAdviser* adviser = isAdvised ? &InstallAdviser(options, node, neural) : nullptr;
+        if (source && !neural) // the opinions of a neural one pass through the adviser
+        {
+            cluster.ActOn(id, *source);
+        }
+        if (adviser)
+        {
+            cluster.ActOn(id, *adviser);
+        }
     }
 }
 

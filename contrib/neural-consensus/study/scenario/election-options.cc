@@ -47,7 +47,7 @@ ReadElectionOptions(const std::string& text)
     options.detector = text.substr(0, colon);
     std::set<raft::Health> replace = raft::HealthPolicy::Replaced();
     std::set<raft::Health> avoid = raft::HealthPolicy::Avoided();
-    std::string order = "random";
+    std::string order = "successors";
     std::istringstream parts(colon == std::string::npos ? "" : text.substr(colon + 1));
     std::string part;
     char separator = ':';

@@ -7,6 +7,7 @@
 #include "scenario-stalls.h"
 
 #include "ns3/boolean.h"
+#include "ns3/raft-application.h"
 
 #include <algorithm>
 #include <cmath>
@@ -79,6 +80,14 @@ SettingOf(const ScenarioOptions& options,
     {
         setting.warmUpHint =
             options.command == "your-program" ? "SimulateWarmUp(Minutes(10))" : "--warm-up=10min";
+    }
+    if (const auto raft = DynamicCast<RaftApplication>(cluster.Servers().Get(0)))
+    {
+        setting.actsOn = raft->GetDetectorLabel();
+    }
+    else if (options.actOn)
+    {
+        setting.actsOn = options.actOn->detector.substr(0, options.actOn->detector.find(':'));
     }
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||

@@ -25,10 +25,11 @@ struct RunSetting
     std::optional<Time> electionTimeoutMin; //!< of simulated Raft
     std::optional<Time> electionTimeoutMax; //!< likewise
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
-    std::optional<Time> retryTimeout;       //!< of simulated clients that retry
-    std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
-    bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
-    std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
+    std::string actsOn;               //!< label of the detector that drives elections, or empty
+    std::optional<Time> retryTimeout; //!< of simulated clients that retry
+    std::string warmUpHint;           //!< how the run gets a warm-up; empty where it cannot
+    bool leaderWaitsForDisk{false};   //!< as faults::StalledDisks::holdLeader
+    std::vector<faults::PauseSpan> stalls; //!< pauses of healthy hosts
 };
 
 /** @return the setting of a run that has ended, from its options and its applications */

@@ -218,6 +218,10 @@ RunSummary::WriteJson(std::ostream& out,
     const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
     summary[options.areReal ? "cluster" : options.protocol] =
         hasLeader ? DescribeRaft(m_record, span, outages) : DescribeTendermint(m_record, span);
+    if (!m_setting.actsOn.empty())
+    {
+        summary["acts_on"] = m_setting.actsOn;
+    }
     const ClientFigures clients = GetClients();
     summary["clients"] = DescribeClients(clients, span, m_setting.latencyLimit);
     summary["notes"] = Notes(clients, hasLeader ? &outages : nullptr);

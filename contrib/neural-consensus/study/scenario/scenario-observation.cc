@@ -59,7 +59,8 @@ HasListeners(const ScenarioOptions& options)
                                   "observations.csv",
                                   "silences.csv"};
     return options.areReal || !options.detectors.empty() ||
-           (options.actOn && options.actOn->detector == "heap") ||
+           (options.actOn &&
+            (options.actOn->detector == "heap" || options.actOn->policy->NamesSuccessors())) ||
            options.profile != neural::Profile::CORE ||
            (options.evidence && MayHaveLiars(options)) || ShowsPackets(options) ||
            std::any_of(FILES.begin(), FILES.end(), [&](const char* file) {

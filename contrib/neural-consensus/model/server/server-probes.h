@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+#ifndef SERVER_PROBES_H
+#define SERVER_PROBES_H
+
+#include "locator-header.h"
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <map>
+
+namespace ns3
+{
+
+/**
+ * A client's round trips to the servers, which it measures by probes and reports in the next ones.
+ * It reports the shortest of the last few, since servers measure their own waits and pauses.
+ *
+ * Pure: time comes with the calls.
+ */
+class ServerProbes
+{
+  public:
+    /** No multiple of a usual timer, so that probes meet a throttled server in all its phases. */
+    static constexpr raft::Duration PERIOD = std::chrono::milliseconds(1037);
+
+    /** Begins a round, in which each server gets one probe. @param requests begun so far */
+    void BeginRound(raft::TimePoint now, uint64_t requests);
+
+    /** @return the probe of this round for a server */
+    LocatorMessage ProbeFor(uint32_t server) const;
+
+    /** Takes the echo of a probe. It is ignored unless the probe was one of the last few. */
+    void OnEcho(uint32_t server, uint32_t probe, raft::TimePoint now);
+
+  private:
+    static constexpr uint32_t KEPT = 16; //!< rounds
+
+    struct Round
+    {
+        raft::TimePoint sentAt{};
+        std::map<uint32_t, raft::Duration> roundTrips; //!< by server
+    };
+
+    std::array<Round, KEPT> m_rounds; //!< by number modulo KEPT
+    uint32_t m_number{0};             //!< of the last round, from 1 on
+    uint64_t m_requests{0};           //!< before that round
+    uint32_t m_newRequests{0};        //!< between the last two rounds
+};
+
+} // namespace ns3
+
+#endif /* SERVER_PROBES_H */
