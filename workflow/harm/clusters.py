@@ -8,7 +8,11 @@ ZOOKEEPER = "examples/zookeeper-pauses.csv.gz"
 LOAD_START_S = 5  # after the first election, in which acting has no part
 
 
-def stalls_of(kind: str, servers: int, draws: random.Random) -> list[str]:
+def stalls_of(kind: str, servers: int, victim: int, draws: random.Random) -> list[str]:
+    """With `others`, the one server that never pauses has the faults, and so tempts leaders."""
+    if kind == "others":
+        table = draws.choice(["random", ZOOKEEPER])
+        return [f"--host-stalls={host}={table}" for host in range(1, servers + 1) if host != victim]
     if kind == "some":
         hosts = draws.sample(range(1, servers + 1), draws.randint(1, servers - 1))
         return [f"--host-stalls={host}=random" for host in sorted(hosts)]
@@ -17,14 +21,18 @@ def stalls_of(kind: str, servers: int, draws: random.Random) -> list[str]:
     return ["--host-stalls=" + {"random": "random", "zookeeper": str(ZOOKEEPER)}[kind]]
 
 
-def fault_of(kind: str, run_s: int, servers: int, draws: random.Random) -> list[str]:
-    """Half of the faults hit the leader, and the others a server that is drawn now."""
-    start = round(draws.uniform(0.1, 0.7) * run_s, 1)
-    server = draws.randint(1, servers)
-    if kind == "crash-loop":
-        return [f"--fault=process-crash@{at}s+5s:node={server}" for at in range(int(start), run_s, 15)]
-    lasts = draws.choice([1, 3, 10, 30, run_s])
-    return [f"--fault={kind}@{start}s+{lasts}s:node={draws.choice(['leader', str(server)])}"]
+def fault_of(kind: str, settings: dict[str, Any], victim: int, draws: random.Random) -> list[str]:
+    """A third of the faults hit the leader. A fault comes once, or repeats until the run ends."""
+    run_s = settings["run_s"]
+    start = round(draws.uniform(0.05, 0.5) * run_s, 1)
+    target = f"node={draws.choice(['leader', str(victim), str(victim)])}"
+    period, duty = draws.choice(settings["periods_s"]), draws.choice(settings["duties"])
+    if kind == "flapping":
+        return [f"--fault=flapping@{start}s:{target},period={period}s,duty={duty}"]
+    if draws.random() < settings["repeating"]:
+        starts = range(int(start), run_s, period)
+        return [f"--fault={kind}@{at}s+{period * duty:g}s:{target}" for at in starts]
+    return [f"--fault={kind}@{start}s+{draws.choice(settings['lengths_s'])}s:{target}"]
 
 
 def with_seed(options: list[str], seed: int) -> list[str]:
@@ -38,6 +46,7 @@ def draw_cluster(settings: dict[str, Any], number: int) -> list[str]:
     """The options of consensus-scenario, without a seed."""
     draws = random.Random(settings["first_seed"] + number)
     servers, run_s = draws.choice(settings["servers"]), settings["run_s"]
+    victim = draws.randint(1, servers)
     options = [
         f"--topology={draws.choice(settings['topologies'])}",
         f"--nodes={servers}",
@@ -46,12 +55,12 @@ def draw_cluster(settings: dict[str, Any], number: int) -> list[str]:
         f"--load-start={LOAD_START_S}s",
         f"--ns3::NodeDisk::MedianLatency={draws.choice(settings['disks_ms'])}ms",
         f"--ns3::RaftClientApplication::RetryTimeout={draws.choice(settings['retries_ms'])}ms",
-        *stalls_of(draws.choice(settings["stalls"]), servers, draws),
+        *stalls_of(draws.choice(settings["stalls"]), servers, victim, draws),
     ]
     if draws.random() < 0.5:
         options.append("--ns3::RaftApplication::SilentWhileWriting=true")  # as etcd
     for kind in draws.sample(settings["fault_kinds"], draws.randint(1, 2)):
-        options += fault_of(kind, run_s, servers, draws)
+        options += fault_of(kind, settings, victim, draws)
     if servers > 3 and draws.random() < settings["partial_watch"]:
         options.append(f"--watch={draws.randint(1, servers - 2)}")
     return options
