@@ -2,6 +2,7 @@
 # Installs what is missing and builds into build/, programs in build/bin/. In CI (CI=true) warnings
 # are errors. Further arguments are targets; without any, everything is built.
 set -euo pipefail
+[[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 cd "$(dirname "$0")/.."
 
 parts=()

@@ -7,6 +7,7 @@
 #   scripts/demo.sh --smoke   both in small, to check that everything runs: results/smoke/
 # Interrupted, it goes on where it was when called again.
 set -euo pipefail
+[[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 cd "$(dirname "$0")/.."
 
 size=demo scenario=five-regions training=

@@ -3,6 +3,7 @@
 # scripts/install-deps.sh [PART...]. Without any, that is all but the last two. Of a package that cannot be
 # had, one line says what does without it.
 set -euo pipefail
+[[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 
 declare -A parts=(
   [simulator]="g++ cmake ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds, and runs all tests of what was built. Arguments go to ctest (e.g. -R raft).
 set -euo pipefail
+[[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 cd "$(dirname "$0")/.."
 
 scripts/build.sh

@@ -4,13 +4,13 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 targets() { sed -n 's/^include: .*  # /  /p' workflow/Snakefile; }
-case "${1:-}" in
-  "")
+case " $* " in
+  "  ")
     echo "workflow.sh: expected a target, one of" >&2
     targets >&2
     exit 2
     ;;
-  -h | --help)
+  *" -h "* | *" --help "*)
     cat <<END
 Usage: scripts/workflow.sh TARGET... [OPTION...]
 Runs studies on all cores, and writes their tables and pictures to results/TARGET/. An interrupted

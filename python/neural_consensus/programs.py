@@ -21,6 +21,8 @@ def fetch(script: str, what: str) -> bool:
     """Has a script of the checkout install or build something; whether there is one, and it did."""
     if not CHECKOUT or "NC_PROGRAMS" in os.environ:
         return False
+    if {"-h", "--help"} & set(sys.argv[1:]):
+        stop(f"--help installs and builds nothing, and this tool needs `scripts/{script} {what}` first")
     done = subprocess.run([CHECKOUT / "scripts" / script, what], stdout=sys.stderr)
     importlib.invalidate_caches()
     return done.returncode == 0
