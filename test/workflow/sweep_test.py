@@ -287,6 +287,19 @@ SACCT = """\
 case "$*" in *State*) echo asked >>asked ;; *) exit ;; esac
 if [ $(wc -l <asked) -lt 3 ]; then echo "7|CANCELLED by 1000"; else echo "7|FAILED"; fi
 """
+# Gives Snakemake the property without a setter that it has from 7.30.2 on, and runs the module.
+WITHOUT_SETTER = """\
+import runpy
+from snakemake.workflow import Workflow
+
+def init(self, *arguments, original=Workflow.__init__, **named):
+    original(self, *arguments, **named)
+    folder = self.workdir_init
+    Workflow.workdir_init = property(lambda _: folder)
+
+Workflow.__init__ = init
+runpy.run_module("neural_consensus.slurm", run_name="__main__")
+"""
 
 
 LONG_JOB = [*[["true", "x" * 200]] * 999, ["touch", "last"]]  # Linux takes arguments of 128 KiB
@@ -295,6 +308,12 @@ LONG_JOB = [*[["true", "x" * 200]] * 999, ["touch", "last"]]  # Linux takes argu
 @unittest.skipUnless(version("snakemake").startswith("7."), "sweeps on Slurm need Snakemake 7")
 class Slurm(unittest.TestCase):
     def test_a_cancelled_job_ends_and_the_checkout_may_have_any_name(self):
+        self.check_cancelled_job(["-m", "neural_consensus.slurm"])
+
+    def test_the_same_where_the_folder_of_snakemake_has_no_setter(self):
+        self.check_cancelled_job(["-c", WITHOUT_SETTER])
+
+    def check_cancelled_job(self, start: list[str]) -> None:
         with tempfile.TemporaryDirectory() as folder:
             checkout = Path(folder) / "it's a checkout"
             programs = Path(folder) / "programs"
@@ -305,6 +324,7 @@ class Slurm(unittest.TestCase):
                 (programs / name).write_text(text)
                 (programs / name).chmod(0o755)
             command = main.command_for(Path("study"), argparse.Namespace(slurm=True, jobs=1, resource=[]))
+            command[1:3] = start
             environment = {"PATH": f"{programs}:{os.environ['PATH']}", "USER": "me"}
             run = subprocess.run(
                 command, cwd=checkout, env={**os.environ, **environment}, capture_output=True, text=True
