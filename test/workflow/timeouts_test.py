@@ -7,8 +7,10 @@ import tempfile
 import unittest
 from pathlib import Path
 from typing import NamedTuple
+from unittest import mock
 
 import numpy as np
+import pandas as pd
 
 from neural_consensus.importers.program import Refusal
 from neural_consensus.recording import halved
@@ -134,6 +136,16 @@ class Systems(unittest.TestCase):
                 behaviour = SYSTEMS[name].behaviour(SYSTEMS[name].today)
                 found = np.median(pauses(behaviour, Path(), np.zeros((servers, servers)), 0))
                 self.assertAlmostEqual(found, seconds, delta=0.1)
+
+    def test_round_trips_after_a_crash(self):
+        # CockroachDB's pkg/base/config.go has pre-vote, vote, append and lease; with epochs, three after the
+        # old lease has expired.
+        elected = pd.DataFrame({"elected_s": [2.0], "new_leader": [1]})
+        for name, expected in [("hashicorp-raft", 3), ("cockroachdb", 4), ("cockroachdb-25.1", 3)]:
+            with self.subTest(name), mock.patch(f"{pauses.__module__}.simulated", return_value=elected):
+                behaviour = SYSTEMS[name].behaviour(SYSTEMS[name].today)
+                near, far = (pauses(behaviour, Path(), np.full((3, 3), trip), 0) for trip in (0, 0.4))
+                self.assertAlmostEqual(np.median(far - near) / 0.4, expected)
 
 
 class Answers(unittest.TestCase):

@@ -18,6 +18,7 @@ class Behaviour(NamedTuple):
     lease: float = 0  # after which a leader gives up that a majority does not answer; 0 for `shortest`
     held: tuple[float, float] = (0, 0)  # how long a crashed leader's lease keeps others from writing
     settling: tuple[float, float] = (0, 0)  # beyond round trips, until a new leader takes writes
+    more_trips: int = 0  # round trips for a lease, and for a pre-vote where elections are not simulated
     waits_for_disk: bool = False  # whether a write that hangs can cause an election
     steps_down: bool = True  # whether a leader gives up that does not hear a majority
     drops_followers: bool = False  # whether a follower's disk counts as the leader's does

@@ -24,7 +24,7 @@ def pauses(behaviour: Behaviour, network: Path, trips: np.ndarray, disk: float) 
     if behaviour.votes in ("pre-vote", "one"):
         trials = simulated(behaviour, network, servers, disk)
         held = random.uniform(*behaviour.held, len(trials))
-        committed = to_majority[trials.new_leader.astype(int) - 1] + disk
+        committed = (1 + behaviour.more_trips) * to_majority[trials.new_leader.astype(int) - 1] + disk
         return np.maximum(trials.elected_s.to_numpy(), held) + committed
     if behaviour.votes == "turn" and servers < 4:
         return np.empty(0)  # no crash ends, as more than two thirds have to vote
@@ -33,9 +33,8 @@ def pauses(behaviour: Behaviour, network: Path, trips: np.ndarray, disk: float) 
     else:
         waits = random.uniform(behaviour.shortest, behaviour.longest, DRAWS)
         waits -= random.uniform(0, behaviour.heartbeat, DRAWS) if behaviour.votes == "order" else 0
-    trips_needed = 3 if behaviour.votes == "timer" else 2  # with a pre-vote
     settling = random.uniform(*behaviour.settling, DRAWS)
-    return waits + settling + trips_needed * random.choice(to_majority, DRAWS) + disk
+    return waits + settling + (2 + behaviour.more_trips) * random.choice(to_majority, DRAWS) + disk
 
 
 def noticed(behaviour: Behaviour, followers: int, random: np.random.Generator) -> np.ndarray:

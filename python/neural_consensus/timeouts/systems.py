@@ -71,7 +71,7 @@ OLDER = "With a library before 1.7, which has no pre-vote, a crash costs up to 1
 
 
 def hashicorp(time: float) -> Behaviour:
-    return Behaviour(0.15 * time, time, 2 * time, "timer", lease=time / 2)
+    return Behaviour(0.15 * time, time, 2 * time, "timer", lease=time / 2, more_trips=1)
 
 
 def multiplied(title: str, block: str, name: str, default: int, *notes: str) -> System:
@@ -125,9 +125,10 @@ COCKROACHDB = System(
     "CockroachDB 25.2 or later, with leader leases",
     {BEAT: 1000, SUPPORT: 3000},
     lambda time: {BEAT: round(1000 * max(time, 1) / 3), SUPPORT: 1000 * max(time, 1)},
-    # Once the support has expired, the first follower campaigns within four ticks.
+    # Once the support has expired, the first follower campaigns within four ticks. Pre-vote, vote, append
+    # and lease then take a round trip each.
     lambda v: Behaviour(v[BEAT] / 1e3, v[SUPPORT] / 1e3, v[SUPPORT] / 1e3, "order", settling=(0, 2),
-                        waits_for_disk=True),
+                        more_trips=2, waits_for_disk=True),
     lambda v, _: assigned(v, "export {}={:.0f}ms"),
     notes=("Until 25.1 other settings decide: see --system=cockroachdb-25.1.",),
     is_checked=False,
@@ -137,8 +138,9 @@ COCKROACHDB_EPOCHS = COCKROACHDB._replace(
     title="CockroachDB until 25.1, without leader leases",
     today={TICK: 500, LEASE: 6000},
     setting=lambda time: {TICK: round(250 * max(time, 1)), LEASE: round(3000 * max(time, 1))},
+    # Once the lease has expired, the new epoch takes two round trips, and the new lease one.
     behaviour=lambda v: Behaviour(v[TICK] / 500, v[TICK] / 250, v[TICK] / 125, tick=v[TICK] / 1e3,
-                                  held=(v[LEASE] / 2e3, v[LEASE] / 1e3)),
+                                  held=(v[LEASE] / 2e3, v[LEASE] / 1e3), more_trips=2),
     notes=("Most of the time without writes is the old leaseholder's lease.",),
 )
 
