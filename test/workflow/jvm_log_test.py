@@ -131,6 +131,19 @@ class JvmLog(unittest.TestCase):
                 said = run("import-pauses", log).said
                 self.assertEqual(said.partition("the longest of ")[2].strip(), longest, said)
 
+    def test_g1_of_java_7_has_one_more_digit(self):
+        log = ("1.000: [GC pause (young), 0.15877900 secs]\n   [Parallel Time: 157.1 ms]\n"
+               "      [GC Worker Start (ms):  522.1  522.2\n       Avg: 522.2, Diff:   0.1]\n"
+               " [Times: user=0.59 sys=0.02, real=0.16 secs]\n3.000: [GC remark, 0.0200000 secs]\n")
+        self.check(log, [], [(0, 0.158779), (2, 0.02)])
+
+    def test_shenandoah_of_java_8_is_told_a_remedy_that_works(self):
+        log = "2.000: [Pause Init Mark (process weakrefs), 500.000 ms]\n"
+        done = run("import-pauses", log)
+        self.assertEqual(done.status, 2)
+        self.assertRegex(done.said, "Shenandoah on Java 8.*PrintGCApplicationStoppedTime.*--all-stops")
+        self.check(log + stopped(0.5, "2.500: "), ["--all-stops"], [(0, 0.5)])
+
     def test_json_hides_nothing_of_the_heap(self):
         line = json.dumps({"log": java_9("3s")}).replace(">", "\\u003e")
         self.assertEqual(run("import-pauses", line).lines, run("import-pauses", java_9("3s")).lines)

@@ -10,7 +10,7 @@ from .jvm_pause import CHANGE, NUMBER, SIZE, YOUNG, Line, Pause, Time, last_stam
 
 START = re.compile(r"\[(?:Full GC|GC(?! concurrent-| Worker| ref-proc)|ParNew(?= \d))")
 BRACKET = re.compile(r"\[(?! ?0x)|]")  # a range of addresses ends with a parenthesis
-LENGTH = re.compile(r"(\d{1,10}[.,]\d{7}) secs]")
+LENGTH = re.compile(r"(\d{1,10}[.,]\d{7,8}) secs]")  # G1 of Java 7 may write eight digits
 REAL = re.compile(rf"\[Times: [^][]*real=({NUMBER}) secs]")
 CONCURRENT = re.compile(r"\[(?:GC concurrent-|Preclean )[^][]*]")
 G1_HEAP = re.compile(rf"Eden: {SIZE}\({SIZE}\)->.{{0,100}}Heap: {CHANGE}")

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from .jvm_java_8 import Java8
 from .jvm_java_9 import Java9
 from .jvm_pause import Line, Pause
-from .jvm_rotation import oldest_first
+from .jvm_rotation import SHENANDOAH_8, oldest_first
 from .jvm_stops import read_stop
 from .program import Refusal, note, refusing
 from .text import read_rotated
@@ -39,7 +39,7 @@ def read_pauses(files: list[str]) -> list[Pause]:
     java_8.finish()
     java_9.finish()
     if not any(pause.time.is_known for pause in pauses):
-        _refuse(files[0], unread)
+        _refuse(files[0], unread, any(map(SHENANDOAH_8.search, texts.values())))
     if unread:
         _name_unread(sorted(set(unread)))
     _check_with_wall_clock(pauses)
@@ -67,8 +67,12 @@ def _message_in(line: str) -> str:
     return next((entry[key] for key in MESSAGE_KEYS if isinstance(entry.get(key), str)), line)
 
 
-def _refuse(file: str, unread: list[Line]) -> None:
+def _refuse(file: str, unread: list[Line], is_shenandoah: bool) -> None:
     with refusing(unread[0].file if unread else file):
+        if is_shenandoah:
+            raise Refusal("the pauses of Shenandoah on Java 8 are not read, expected a log with "
+                          "-XX:+PrintGCApplicationStoppedTime -XX:+PrintGCTimeStamps, for which "
+                          "import-pauses needs --all-stops")
         if unread:
             raise Refusal(f"a pause without a time or an end, expected {EXPECTED}", unread[0].row)
         raise Refusal(f"no collection with a time, expected {EXPECTED}")

@@ -13,7 +13,9 @@ from .jvm_pause import Pause, Time, time_in
 from .program import note, refusing
 from .text import encoding_of, read_rotated, unpacking
 
-SIGNS = re.compile(r'GC\(\d+\) |\[(Full )?GC[ \[]|\[GC\d|\[gc[ ,\]]|Safepoint "|threads were stopped')
+SHENANDOAH_8 = re.compile(r"\[Pause (?:Init|Final|Full|Degenerated)\b")
+SIGNS = re.compile(r'GC\(\d+\) |\[(Full )?GC[ \[]|\[GC\d|\[gc[ ,\]]|Safepoint "|threads were stopped|'
+                   + SHENANDOAH_8.pattern)
 # gc.log.3, gc.log.3.current, gc.log-20260921, gc.log.2026-09-21-14 and gc-20260921.log, each also packed
 ROTATED = re.compile(r"(\.\d{1,3}(\.current)?|[.-]\d{4}-?\d\d-?\d\d[-_\d]*)?(\.gz)?$|-\d{8,10}(?=\.log)")
 LONGEST_GAP = 3600  # s between two files of one log
