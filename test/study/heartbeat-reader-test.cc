@@ -192,6 +192,23 @@ TEST_F(HeartbeatFile, MeansTheSameInEveryFormInWhichPeopleHaveIt)
     EXPECT_EQ(further.pairs[0].target, 2U) << "other columns are passed over";
 }
 
+TEST_F(HeartbeatFile, OfOnePairMayHaveFurtherColumnsUnlessTheyNameHosts)
+{
+    HeartbeatReader reader(Write("sent_s,seq,arrived_s,note\n0,4,0.01,\n0.1,5,0.11,moved\n"));
+    RecordedHeartbeat beat;
+    ASSERT_TRUE(reader.Next(beat) && reader.Next(beat));
+    EXPECT_EQ(beat.sequence, 5U);
+    EXPECT_EQ(beat.sent, Nanos(100000000));
+    EXPECT_EQ(beat.arrived, Nanos(110000000));
+    EXPECT_EQ(reader.Notes().at(0).find("further columns are ignored"), 0U);
+    for (const std::string name : {"Host", "peer_id", "to", "target"})
+    {
+        EXPECT_NE(ErrorOf("sent_s,seq,arrived_s," + name + "\n0,0,1,2\n").find("import-recording"),
+                  std::string::npos)
+            << name;
+    }
+}
+
 TEST_F(HeartbeatFile, IsRefusedByLineWhereARowIsNoGood)
 {
     const std::string good = HEADER + "1,2,5,1.0,1.1\n";

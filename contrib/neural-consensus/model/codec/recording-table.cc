@@ -23,6 +23,17 @@ TellsHeap(const TextTable::Row& header)
     return TableColumns(header, {"young", "old"}).AreThere();
 }
 
+/** @return whether the name of a column suggests that it tells hosts apart */
+bool
+MayNameHosts(std::string_view cell)
+{
+    const std::string name = LowerCase(cell);
+    const auto has = [&](auto... parts) { return ((name.find(parts) != name.npos) || ...); };
+    return has("observer", "target", "host", "server", "node", "peer", "instance", "addr") ||
+           has("source", "src", "sender", "dest", "dst", "receiver", "url", "_ip") ||
+           name == "from" || name == "to" || name == "ip";
+}
+
 } // namespace
 
 TableColumns
@@ -30,7 +41,9 @@ RecordingTable::ColumnsOf(const TextTable::Row& header)
 {
     return {header,
             {RECORDED.begin(), TellsHeap(header) ? RECORDED.end() : RECORDED.begin() + YOUNG},
-            {RECORDED.begin(), RECORDED.begin() + SENT}};
+            {RECORDED.begin(), RECORDED.begin() + SENT},
+            TableColumns(header, {"seq"}).AreThere() &&
+                std::none_of(header.begin(), header.end(), MayNameHosts)};
 }
 
 RecordingTable::RecordingTable(TextLines& lines, TextTable& table, const TextTable::Row& header)
@@ -190,6 +203,10 @@ std::vector<std::string>
 RecordingTable::Notes() const
 {
     std::vector<std::string> notes;
+    if (!m_columns.Has(OBSERVER) && !m_columns.Has(TARGET) && m_width > (m_hasHeap ? 5U : 3U))
+    {
+        notes.emplace_back("further columns are ignored, and all rows count as those of one pair");
+    }
     if (m_hasMarks)
     {
         notes.emplace_back("arrivals at 0 or -1 count as lost");

@@ -44,7 +44,7 @@ ReadHeading(std::string_view cell)
 
 } // namespace
 
-TableColumns::TableColumns(const Row& header, Names names, const Names& optional)
+TableColumns::TableColumns(const Row& header, Names names, const Names& optional, bool allowsOthers)
     : m_columns(names.size())
 {
     Find(header, names);
@@ -73,7 +73,7 @@ TableColumns::TableColumns(const Row& header, Names names, const Names& optional
     {
         m_wrong += ", expected the columns " + all;
     }
-    else if (m_wrong.empty() && !m_unknown.empty() && !missing.empty())
+    else if (m_wrong.empty() && !allowsOthers && !m_unknown.empty() && !missing.empty())
     {
         // It may be the missing one by another name.
         m_wrong = "the column " + m_unknown + " is not known and " + missing +

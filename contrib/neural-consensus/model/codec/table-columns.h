@@ -28,8 +28,12 @@ class TableColumns
      * @param header of the table
      * @param names of the columns, which are asked for by their position here
      * @param optional those that may be missing
+     * @param allowsOthers whether unknown columns may stand beside a missing one
      */
-    TableColumns(const Row& header, Names names, const Names& optional = {});
+    TableColumns(const Row& header,
+                 Names names,
+                 const Names& optional = {},
+                 bool allowsOthers = false);
 
     /** @return whether all columns are there that have to be */
     bool AreThere() const;

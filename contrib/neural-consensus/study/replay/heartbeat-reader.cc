@@ -20,7 +20,7 @@ HeartbeatReader::HeartbeatReader(const std::string& path)
 {
 }
 
-/** All columns, or all but the two servers and no unknown ones. */
+/** All columns, or all but the two servers and none that may name them. */
 codec::TextTable::Row
 HeartbeatReader::ReadHeader(const std::string& path)
 {
