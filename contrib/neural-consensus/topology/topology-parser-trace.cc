@@ -110,6 +110,9 @@ TopologyParser::ParseTrace(const codec::TableColumns& columns, int64_t ways)
     {
         Reject("no way, expected at least one");
     }
+    NoteMisspelt(std::any_of(samples.begin(), samples.end(), [](const auto& way) {
+        return way.second.size() >= 3;
+    }));
     for (auto& [way, measured] : samples)
     {
         Order(measured);

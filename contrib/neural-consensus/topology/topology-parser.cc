@@ -1,6 +1,7 @@
 // What the three forms of topology files have in common.
 #include "topology-parser.h"
 
+#include "misspelt-places.h"
 #include "model/codec/recording-table.h"
 #include "model/codec/text-letters.h"
 #include "model/codec/text-values.h"
@@ -144,6 +145,7 @@ TopologyParser::Place(std::string_view text)
 {
     if (const auto known = m_written.find(text); known != m_written.end())
     {
+        ++m_mentions[known->second];
         return known->second;
     }
     if (std::any_of(text.begin(), text.end(), [](char c) { return std::iscntrl(c) != 0; }))
@@ -171,7 +173,18 @@ TopologyParser::Place(std::string_view text)
         m_file.alike = m_file.places[at->second] + " and " + name;
     }
     m_written.emplace(text, at->second);
+    m_mentions.resize(m_places.size());
+    ++m_mentions[at->second];
     return at->second;
+}
+
+void
+TopologyParser::NoteMisspelt(bool isRepeated)
+{
+    if (std::string note = MisspeltPlaces(m_file.places, m_mentions, isRepeated); !note.empty())
+    {
+        m_notes.push_back(std::move(note));
+    }
 }
 
 /** @return the delay of an edge, a path or a cell in nanoseconds */
@@ -268,6 +281,7 @@ TopologyParser::Parse()
     else
     {
         ParseEdges(checked(edgesOf(header)));
+        NoteMisspelt(false);
     }
     for (uint32_t id = 1; m_file.NamesHosts() && id <= m_servers; ++id)
     {

@@ -38,7 +38,7 @@ class TopologyParser
     /** Has the times of a recording taken for those of round trips. */
     void ExpectRoundTrips();
 
-    /** @return what the user should know of how a recording was read */
+    /** @return what the user should know of how the file was read */
     const std::vector<std::string>& Notes() const;
 
     TopologyFile Parse();
@@ -63,6 +63,7 @@ class TopologyParser
     std::string Canonical(const std::string& name) const;
     std::string KeyOf(const std::string& name) const;
     uint32_t Place(std::string_view text);
+    void NoteMisspelt(bool isRepeated);
     int64_t Delay(const std::string& text);
     double Loss(const std::string& text);
 
@@ -93,6 +94,7 @@ class TopologyParser
     uint64_t m_mostBytes{TopologyFile::MAX_BYTES};
     bool m_hasRoundTrips{false};
     std::vector<std::string> m_notes;
+    std::vector<std::size_t> m_mentions; //!< how often each place was named
     TopologyFile m_file;
     bool m_hasExactNames{false};              //!< whether letter case tells places apart
     std::size_t m_width{0};                   //!< cells in the header
