@@ -15,7 +15,7 @@ from neural_consensus.importers.program import Refusal, prepare_output, refusing
 from neural_consensus.importers.records import rows_of_list
 from neural_consensus.importers.table import read_rows
 from neural_consensus.importers.text import read_text
-from neural_consensus.importers.values import MS_PER, Numbers, latency
+from neural_consensus.importers.values import MS_PER, MS_PER_TIME, Numbers, latency
 
 DESCRIPTION = """\
 Reads a network in another form and prints it for consensus-scenario --topology=FILE: as an
@@ -105,6 +105,8 @@ def parsed_options() -> Namespace:
     add("--kind", choices=["rtt", "one-way"], help="whether latencies are round trips")
     add("--delay", metavar="TIME", help="one delay, such as 5ms, for all links without delay and coordinates")
     add("--rate-unit", metavar="UNIT", help="unit of rates that have none, such as Mbps")
+    add("--time-unit", choices=MS_PER_TIME, help="unit of times that are numbers")
+    add("--loss-unit", choices=["percent", "share"], help="whether a loss of 0.4 is 0.4 %% or 40 %%")
     add("--source", metavar="NAME", help="host that sent all pings")
     add = parser.add_argument_group("columns of a list, or attributes of links in GML and GraphML, where "
                                     "their names do not tell them").add_argument

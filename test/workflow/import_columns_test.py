@@ -28,7 +28,8 @@ class Columns(Importing):
                 ('rtt_ms 8 throughput "20M"', "4ms,20Mbps,"),
                 ('delay "4ms" max_delay "9ms" LinkSpeedRaw 20000000.0 LinkSpeed 20', "4ms,20Mbps,")]:
             with self.subTest(attributes):
-                self.check(GRAPH.format(attributes), "", [EDGES, f"east,west,{expected}"])
+                self.check(GRAPH.format(attributes), "", [EDGES, f"east,west,{expected}"],
+                           ["taken for a share"] * ("loss_rate" in attributes))
         self.check('GRAPH [ Node [ ID 0 Label "Node 7" ] Node [ ID 1 Label "west" ]\n'
                    'Edge [ Source 0 Target 1 Delay "4ms" ] ]', "", [EDGES, "Node 7,west,4ms,,"])
         self.check(GRAPHML.format("prop_delay", "4ms"), "", [EDGES, "east,west,4ms,,"])
@@ -97,7 +98,8 @@ class Columns(Importing):
     def test_exports_of_influxdb(self):
         self.check("name,time,host,url,average_response_ms\nping,1717156800000000000,east,hill,9\n"
                    "ping,1717156860000000000,east,hill,8\n", "--source=me --kind=rtt",
-                   ["time,from,to,rtt,loss", "1717156800,me,hill,9ms,", "1717156860,me,hill,8ms,"])
+                   ["time,from,to,rtt,loss", "1717156800,me,hill,9ms,", "1717156860,me,hill,8ms,"],
+                   ["read from 'average_response_ms'", "ns since 1970"])
         done = run(self.program, "_time,_value,_field,host,url\n1717156800,9,average_response_ms,east,hill\n"
                    "1717156800,64,ttl,east,hill\n", "--from=host", "--to=url", "--latency=_value",
                    "--unit=ms", "--kind=rtt")
@@ -136,7 +138,7 @@ class Columns(Importing):
         self.check("RTT (ms),lake,hill,east\nlake,,,\nhill,,,9\neast,,9,\n", "",
                    ["ms,rtt,hill,east", "hill,,9", "east,9,"], [left_out])
         self.check("from,to,rtt,loss\nlake,hill,,1\nhill,east,9ms,0\nlake,east,,100%\n", "",
-                   [TRACE, "0,hill,east,9ms,", "0,lake,hill,,1", "0,lake,east,,1"])
+                   [TRACE, "0,hill,east,9ms,", "0,lake,hill,,1", "0,lake,east,,1"], ["1 is 100 %"])
 
     def test_rows_that_are_longer_than_the_header_are_refused(self):
         for program, text in [("import-recording", "seq,sent_s,arrived_s\n1,0,10.00,10.03\n"),

@@ -196,14 +196,15 @@ class Tables(Case):
             a,b,2020-01-01 00:00:01,-
             a,b,1577836802000,8"""
         self.check(text, "--kind=rtt", ["time,from,to,rtt,loss", "1577836800.5,a,b,9ms,", "1577836801,a,b,,1",
-                                        "1577836802,a,b,8ms,"])
+                                        "1577836802,a,b,8ms,"], ["ms since 1970"])
 
     def test_dates_with_and_without_leading_zeros(self):
         for day in ("2031-03-04 00:00:02", "2031-03-04 0:00:02", "2031-3-4 0:00:02", "2031/3/4 0:00:02.0",
                     "2031-03-04T00:00:02+00", "2031-3-4 1:00:02 +0100", "2031-03-04 00:00:02 GMT"):
             with self.subTest(day):
                 self.check(f"time,from,to,rtt\n{day},a,b,9ms\n1930348803,a,b,8ms\n", "",
-                           ["time,from,to,rtt,loss", "1930348802,a,b,9ms,", "1930348803,a,b,8ms,"])
+                           ["time,from,to,rtt,loss", "1930348802,a,b,9ms,", "1930348803,a,b,8ms,"],
+                           ["s since 1970"])
 
     def test_traces_have_no_path_from_a_place_to_itself(self):
         self.check("time,from,to,rtt\n0,a,a,1ms\n0,a,b,9ms\n1,a,b,8ms\n", "",

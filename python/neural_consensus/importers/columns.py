@@ -1,15 +1,17 @@
 """Which column of a table is which: by its name, or as the user says."""
 
 from argparse import Namespace
+from collections.abc import Iterable
 
-from .program import Refusal
+from .program import Refusal, note
 from .table import Row
-from .values import UNITS, is_missing, kind_in, unit_in, words_of
+from .values import UNITS, is_missing, kind_in, rate_unit_in, unit_in, words_of
 
 FROM = ["from", "source", "src", "sending", "sender", "origin"]
 TO = ["to", "destination", "dest", "dst", "target", "receiving", "receiver"]
 # The mean or the median stands for a path; the least and the greatest latency do not.
-LATENCY = ["median", "mean", "average", "avg", "rtt", "latency", "delay", "ping", *UNITS]
+DELAY = ["rtt", "latency", "delay", "ping"]
+LATENCY = ["median", "mean", "average", "avg", *DELAY, *UNITS]
 TIME = ["time", "timestamp", "date", "datetime"]
 LOSS = ["loss", "lost", "plr", "drop"]
 RATE = ["rate", "datarate", "bandwidth", "bw", "capacity", "speed", "throughput"]
@@ -22,15 +24,40 @@ def listed(names: list[str]) -> str:
     return ", ".join(filter(None, names))
 
 
-def column_of(header: list[str], words: list[str], chosen: str | None, option: str) -> int | None:
-    """Returns the column that the user chose, or the one whose name has the first of these words."""
+def names_latency(name: str) -> bool:
+    return bool(set(DELAY) & set(words_of(name))) and not is_other_measure(name)
+
+
+def is_other_measure(name: str) -> bool:
+    """Whether a column is named after something else that is measured on a path than its latency."""
+    return bool({*LOSS, *RATE, "jitter"} & set(words_of(name)) or "ps" in (rate_unit_in(name) or ""))
+
+
+def chosen_columns(options: Namespace) -> list[str | None]:
+    """The columns of a table of latencies that the user named."""
+    return [options.start, options.end, options.latency, options.time, options.loss, options.rate]
+
+
+def chosen_unit(name: str, own: str | None, chosen: str | None) -> str | None:
+    """The user's unit counts before that in the name of a column."""
+    if chosen and own and chosen != own:
+        note("the unit is {} as the option says, although {!r} says {}", chosen, name, own)
+    return chosen or own
+
+
+def column_of(header: list[str], words: list[str], chosen: str | None, option: str,
+              taken: Iterable[str | None] = ()) -> int | None:
+    """Returns the column that the user chose, or the one whose name has the first of these words, unless
+    other options have `taken` it."""
     if chosen:
         found = [column for column, name in enumerate(header) if name.lower() == chosen.lower()]
         if not found:
             raise Refusal(f"no column {chosen!r}, expected {option} to name one of {listed(header)}")
         return found[0]
+    others = {name.lower() for name in taken if name}
     ranks = {column: min(words.index(word) for word in words_of(name) if word in words)
-             for column, name in enumerate(header) if set(words) & set(words_of(name))}
+             for column, name in enumerate(header) if set(words) & set(words_of(name))
+             and name.lower() not in others}
     best = [column for column, rank in ranks.items() if rank == min(ranks.values())]
     if len(best) > 1:
         names = " and ".join(header[column] for column in best)
@@ -46,7 +73,7 @@ def first_latency(rows: list[Row], columns: slice) -> tuple[str, int]:
 
 def unit_and_kind(name: str, example: str, line: int, options: Namespace) -> tuple[str | None, str]:
     """Returns the unit and the kind of latencies, as the options or the column's name say."""
-    unit, kind = options.unit or unit_in(name), options.kind or kind_in(name)
+    unit, kind = chosen_unit(name, unit_in(name), options.unit), options.kind or kind_in(name)
     unknown = {}
     if not unit and example[-1:].isdigit():  # otherwise the cells have units
         unknown["--unit=ms"] = f"the unit of latency {example!r}"

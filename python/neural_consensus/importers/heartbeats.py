@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from .clock import Clock
-from .columns import column_of, listed
+from .columns import chosen_unit, column_of, listed
 from .program import Refusal, at_line, note
 from .servers import Servers
 from .table import read_rows
@@ -59,7 +59,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     line, header = next(rows)
     with at_line(line):
         columns, given = _columns(header, options)
-    units = {name: options.unit or unit_in(header[columns[name]]) for name in ("sent", "arrived")}
+    units = {name: chosen_unit(header[columns[name]], unit_in(header[columns[name]]), options.unit)
+             for name in ("sent", "arrived")}
     clock = Clock(units, separator)
     known = servers or Servers(next(iter(given.values()), None))
     has_pairs = "target" in columns or "target" in given
@@ -122,7 +123,7 @@ def _columns(header: list[str], options: Namespace) -> tuple[dict[str, int], dic
              if chosen[name] and chosen[name].isdecimal() and chosen[name] not in header}
     # A column with the project's own name is meant, also beside one such as sent_bytes.
     own = {name.removesuffix("_s"): name for name in map(str.lower, header) if name in OWN_NAMES}
-    found = {name: column_of(header, WORDS[name], choice or own.get(name), f"--{name}")
+    found = {name: column_of(header, WORDS[name], choice or own.get(name), f"--{name}", chosen.values())
              for name, choice in chosen.items()}
     columns = {name: column for name, column in found.items() if column is not None}
     needed = ["sent", "arrived"]

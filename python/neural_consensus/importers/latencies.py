@@ -1,5 +1,6 @@
 """Measured latencies of pairs of places, and the matrix that they become."""
 
+import math
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import TextIO
@@ -33,10 +34,11 @@ class Latencies:
         if len(places) < len(self.places):
             silent = ", ".join(place for place in self.places if place not in measured)
             note(f"left out places without a latency to any other: {silent}")
-        pairs = [(one, other) for number, other in enumerate(places) for one in places[:number]]
-        missing = [pair for pair in pairs if pair not in known and pair[::-1] not in known]
-        if missing:
-            note(f"{len(missing)} of {len(pairs)} pairs have no latency, such as {' and '.join(missing[0])}: "
+        pairs = math.comb(len(places), 2)
+        if missing := pairs - len({frozenset(pair) for pair in known if pair[0] != pair[1]}):
+            example = next((one, other) for number, other in enumerate(places) for one in places[:number]
+                           if not {(one, other), (other, one)} & known)
+            note(f"{missing} of {pairs} pairs have no latency, such as {' and '.join(example)}: "
                  "the others became links, and packets take the path with the least delay")
             self._as_links(places).write(out)
         elif self.losses:

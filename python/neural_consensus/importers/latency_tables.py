@@ -3,7 +3,8 @@
 import re
 from argparse import Namespace
 
-from .columns import FROM, HOST, LATENCY, LOSS, RATE, TIME, TO, column_of
+from .columns import (FROM, HOST, LATENCY, LOSS, RATE, TIME, TO, chosen_columns, chosen_unit, column_of,
+                      first_latency, is_other_measure, listed, names_latency)
 from .graph import Graph
 from .latencies import Latencies
 from .matrix import read_matrix
@@ -12,11 +13,13 @@ from .pair_list import PairList
 from .program import Refusal, note
 from .table import Row
 from .trace import Trace
-from .values import Numbers, date, is_missing, words_of
+from .values import LIKE_A_LATENCY, TIME_UNITS, Numbers, date, is_missing, words_of
 
 SUMMARIES = {"average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "sum", "total", "stdev",
              "mittelwert", "durchschnitt", "summe", "gesamt", "moyenne", "somme", "promedio", "suma", "media"}
 DIRECTIONS = {"directed", "undirected"}
+HOST_NAME = re.compile(r"\w+([.-]\w+)+")  # such as ping-1 or speed.example.com
+HOST_UNIT = re.compile(r"(?:[(\[]|_(?!us))([mun]?s)[)\]]?$")  # as in "Oslo (us)" or oslo_ms, but not east_us
 
 
 def read_latencies(rows: list[Row], separator: str, options: Namespace) -> Graph | Latencies | Trace:
@@ -31,15 +34,18 @@ def read_latencies(rows: list[Row], separator: str, options: Namespace) -> Graph
             raise Refusal(f"{len(cells)} cells, expected {len(header)} as in the header", line)
         cells += [""] * (len(header) - len(cells))
         del cells[len(header):]
+    _refuse_no_header(rows, separator)
     _refuse_mixtures(rows)
     if separator in (";", "\t"):  # as spreadsheets write them where the comma is the decimal mark
         _refuse_thousands(rows)
-    if _is_one_path(rows, options):
-        chosen = Namespace(**vars(options) | {"time": options.time or header[0]})
+    if (time := _time_of_one_path(rows, options)) is not None:
+        chosen = Namespace(**vars(options) | {"time": time})
         return PairList(_pairs_of_path(rows, options), Numbers(separator), chosen, 0, 1).read()
-    start, end = column_of(header, FROM, options.start, "--from"), column_of(header, TO, options.end, "--to")
+    taken = chosen_columns(options)
+    start = column_of(header, FROM, options.start, "--from", taken)
+    end = column_of(header, TO, options.end, "--to", taken)
     if start is None and options.source:
-        end = column_of(header, HOST, options.end, "--to")
+        end = column_of(header, HOST, options.end, "--to", taken)
     if start is None and end is not None and options.source:
         start = len(header)
         for _, cells in rows:
@@ -47,9 +53,22 @@ def read_latencies(rows: list[Row], separator: str, options: Namespace) -> Graph
     if start is None or end is None or start == end:
         if _is_series(rows):
             rows, start, end = _pairs_of_series(rows, options), 1, 2
+            options = Namespace(**vars(options) | {"time": options.time or rows[0][1][0]})
         else:
             return read_matrix(_without_summaries(rows), Numbers(separator), options)
     return PairList(rows, Numbers(separator), options, start, end).read()
+
+
+def _refuse_no_header(rows: list[Row], separator: str) -> None:
+    """A list of pairs begins with a latency where a matrix has the name of its last place."""
+    (line, (*places, last)), *rest = rows
+    starts = [cells[0] for _, cells in rest]
+    if len(places) == 2 and LIKE_A_LATENCY.fullmatch(last) and last not in starts and (
+            places[0] in starts or not last.isdecimal()
+            or not LIKE_A_LATENCY.fullmatch(first_latency(rest, slice(1, 2))[0])):
+        header = (separator or ",").join(["from", "to", "latency"])
+        raise Refusal(f"the latency {last!r} in the first row, expected names of columns: add the header "
+                      f"{header!r}", line)
 
 
 def _refuse_mixtures(rows: list[Row]) -> None:
@@ -83,18 +102,44 @@ def _is_series(rows: list[Row]) -> bool:
     """Whether rows are about times instead of places."""
     (_, header), *rest = rows
     words = set(words_of(header[0]))
-    is_time = "timestamp" in words or (words and words <= {*TIME, "utc"})
+    units = TIME_UNITS if LIKE_A_LATENCY.fullmatch(rest[0][1][0]) else {}  # or else the corner of a matrix
+    is_time = "timestamp" in words or (words & {*TIME, "utc"} and words <= {*TIME, "utc", *units})
     has_times = is_time and not any(cells[0] in header for _, cells in rest)
     return bool(has_times) or any(date(cells[0]) for _, cells in rest)
 
 
-def _is_one_path(rows: list[Row], options: Namespace) -> bool:
-    """Whether the columns are measures of one path over time, instead of hosts."""
-    header = rows[0][1]
-    words = {word for name in header for word in words_of(name)}
-    has_places = words & {*FROM, *HOST} or options.start or options.end in header
-    has_measures = options.latency or (words & set(LOSS) and words & set(LATENCY))
-    return bool(has_measures and not has_places and (options.time or _is_series(rows)))
+def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
+    """The column of times, if the others are measures of one path instead of hosts."""
+    (_, header), *rest = rows
+    times = [name for name in header if set(words_of(name)) & set(TIME) and name != options.latency]
+    time = options.time or (header[0] if _is_series(rows) else times[0] if times else None)
+    numbers = [name for column, name in enumerate(header)
+               if LIKE_A_LATENCY.fullmatch(first_latency(rest, slice(column, column + 1))[0])]
+    latencies = [name for name in numbers if names_latency(name) and not HOST_NAME.fullmatch(name)]
+    words = {word for name in header if name not in latencies for word in words_of(name)}
+    if time is None or words & {*FROM, *HOST} or options.start or options.end in header:
+        return None
+    is_told = options.latency or (words & set(LOSS) and (latencies or words & set(LATENCY)))
+    if is_told and (options.time or _is_series(rows)):
+        return time
+    # Columns such as rtt_paris and rtt_oslo are hosts.
+    are_plain = all(set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in latencies)
+    has_measures = is_told or (latencies and (are_plain or options.end or len(latencies) < len(header) - 1))
+    return time if has_measures and not _may_have_several_paths(rows, time) else None
+
+
+def _may_have_several_paths(rows: list[Row], time: str) -> bool:
+    """Whether a time comes twice, or a column has several texts, which may be places."""
+    (_, header), *rest = rows
+    for column, name in enumerate(header):
+        cells = {cells[column] for _, cells in rest}
+        if len(cells) < len(rest) if name.lower() == time.lower() else sum(map(_is_text, cells)) > 1:
+            return True
+    return False
+
+
+def _is_text(cell: str) -> bool:
+    return not (is_missing(cell) or LIKE_A_LATENCY.fullmatch(cell.strip("+-%")))
 
 
 def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
@@ -104,7 +149,8 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
     header = rows[0][1]
     is_rate = [bool(set(words_of(name)) & set(RATE) and not set(words_of(name)) & set(LOSS))
                for name in header]
-    kept = [column for column, name in enumerate(header) if not is_rate[column] or name == options.loss]
+    kept = [column for column, name in enumerate(header)
+            if not is_rate[column] or name in (options.loss, options.latency)]
     ends = [source_in(options), options.end or "there"]
     return [(line, [*(ends if cells is not header else ("from", "to")), *(cells[column] for column in kept)])
             for line, cells in rows]
@@ -112,11 +158,23 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
 
 def _pairs_of_series(rows: list[Row], options: Namespace) -> list[Row]:
     """Monitoring systems export a row for each time, with a column for each host."""
+    (first, (name, *hosts)), *rows = rows
+    are_all_latencies = all(names_latency(host) and set(words_of(host)) - set(LATENCY) for host in hosts)
+    for host in hosts:
+        is_measure = is_other_measure(host) or (names_latency(host) and not are_all_latencies)
+        if host == options.latency or (is_measure and not HOST_NAME.fullmatch(host)):
+            raise Refusal(f"the column {host!r} is no host, expected --latency=COLUMN for one path, "
+                          "--source for pings of one host, --from and --to for pairs, or only hosts", first)
     source = source_in(options)
-    (first, (time, *hosts)), *rows = rows
-    pairs = [(line, [time, source, host, cell]) for line, (time, *cells) in rows
-             for host, cell in zip(hosts, cells) if not is_missing(cell)]
-    return [(first, ["time", "from", "to", "latency"]), *pairs]
+    units = [chosen_unit(host, found[1], options.unit) if (found := HOST_UNIT.search(host)) else ""
+             for host in hosts]
+    pairs = [(line, [time, source, host, f"{cell}{unit}" if cell[-1].isdigit() else cell])
+             for line, (time, *cells) in rows for host, unit, cell in zip(hosts, units, cells)
+             if not is_missing(cell)]
+    if any(cells[-1][-1].isdigit() for _, cells in pairs):
+        note(f"each column is taken for a host: {listed(hosts[:5])}{', ...' * (len(hosts) > 5)}; "
+             "--latency=COLUMN takes one for the latency of a single path")
+    return [(first, [name or "time", "from", "to", "latency"]), *pairs]
 
 
 def _without_summaries(rows: list[Row]) -> list[Row]:

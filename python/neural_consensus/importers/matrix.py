@@ -9,7 +9,7 @@ from .latencies import Latencies, Pair
 from .names import Spellings
 from .program import Refusal, at_line
 from .table import Row
-from .values import MS_PER, Numbers, is_missing, kind_in, latency
+from .values import LIKE_A_LATENCY, MS_PER, Numbers, is_missing, kind_in, latency
 
 
 def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latencies:
@@ -26,7 +26,8 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
     # The first row of a list without a header has a latency in place of a name.
     number = r"\d+([.,]\d+)?( ?[mun]?s)?" if len(places) == 1 else r"\d+[.,]\d+( ?[mun]?s)?|\d+ ?[mun]?s"
     has_header = not any(re.fullmatch(number, place) for place in places)
-    if not is_square and (not example[:1].isdigit() or any(map(kind_in, places)) or not has_header):
+    is_latency = LIKE_A_LATENCY.fullmatch(example)
+    if not is_square and (not is_latency or any(map(kind_in, places)) or not has_header):
         raise Refusal(f"columns {listed(header)}, expected latencies between places; --from (or --source, if "
                       "one host sent all pings), --to and --latency name the columns of a list", first)
     unit, kind = unit_and_kind(corner, example, line, options)
@@ -52,8 +53,9 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
 
 def _refuse_two_kinds(found: dict[Pair, Decimal], places: list[str], lines: dict[str, int]) -> None:
     """Some matrices have one-way latencies in one half and round trips in the other."""
-    halves = [(found[one, other], found[other, one]) for number, other in enumerate(places)
-              for one in places[:number] if {(one, other), (other, one)} <= found.keys()]
+    columns = {place: column for column, place in enumerate(places)}
+    halves = [(delay, found[other, one]) for (one, other), delay in found.items()
+              if (other, one) in found and columns[one] < columns[other]]
     for half, names in enumerate((("below", "above"), ("above", "below"))):
         if len(halves) > 2 and all(pair[half] and pair[1 - half] == 2 * pair[half] for pair in halves):
             raise Refusal(f"all latencies {names[0]} the diagonal are twice those {names[1]} it, expected "

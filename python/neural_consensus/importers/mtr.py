@@ -82,7 +82,7 @@ def _of_csv(text: str) -> Iterator[Hop]:
         time, target, lost, average = (cells[columns[name]] for name in NEEDED)
         with at_line(line):
             address = cells[columns["Ip"]] if "Ip" in columns else ""
-            hops[time, target] = Hop("", target, average, lost, line, moment_of(time, "s", Numbers()),
+            hops[time, target] = Hop("", target, average, lost, line, moment_of(time, None, Numbers()),
                                      address)
     yield from hops.values()
 

@@ -8,6 +8,7 @@ from .cells import as_text
 from .program import note
 
 LONGEST = 60  # bytes, of the 64 that a topology file allows
+MOST_PLACES = 1000  # of a topology file
 
 
 def key_of(name: str) -> str:
@@ -40,16 +41,22 @@ def _cleaned(label: str, keep_numbers: bool) -> str:
     return f"node-{name}" if name.isdecimal() and not keep_numbers else name
 
 
+def too_many(places: int) -> str:
+    return f"{places} places, but consensus-scenario takes at most {MOST_PLACES}"
+
+
 def unique_names(labels: list[str], keep_numbers: bool = False) -> list[str]:
     """Returns the cell with the name of each place, in the same order."""
+    if len(labels) > MOST_PLACES:
+        note(too_many(len(labels)))
     names: list[str] = []
+    numbers: dict[str, int] = {}
     taken: set[str] = set()
     for label in labels:
         cleaned = name = _cleaned(label, keep_numbers)
-        number = 1
         while key_of(name) in taken:
-            number += 1
-            name = f"{cleaned}-{number}"
+            numbers[cleaned] = numbers.get(cleaned, 1) + 1
+            name = f"{cleaned}-{numbers[cleaned]}"
         taken.add(key_of(name))
         names.append(name)
     changed = [(label, name) for label, name in zip(labels, names) if label != name]

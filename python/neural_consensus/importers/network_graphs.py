@@ -156,10 +156,11 @@ def _link(start: str, end: str, data: dict[str, Any], attributes: list[str], opt
     loss_name, delay_name, rate_name = attributes
     ways = 2 if (options.kind or kind_in(delay_name)) == "rtt" else 1
     unit = "bps" if rate_name == "LinkSpeedRaw" else rate_unit_in(rate_name) or options.rate_unit
+    loss_unit = options.loss_unit or ("share" if loss_name == "packet_loss" else None)  # as Shadow has it
     return Link(start, end,
                 latency(delay, unit_in(delay_name) or options.unit, Numbers()) / ways if delay else None,
                 rate(speed, unit) if speed else None,
-                loss(lost, loss_name) if lost else Decimal(0))
+                loss(lost, loss_name, loss_unit) if lost else Decimal(0))
 
 
 def _host_rate(data: dict[str, Any], names: list[str], options: Namespace) -> int | None:

@@ -4,14 +4,17 @@ from argparse import Namespace
 from decimal import Decimal
 from statistics import median
 
-from .columns import LATENCY, LOSS, RATE, TIME, column_of, first_latency, listed, unit_and_kind
+from .columns import (LATENCY, LOSS, RATE, TIME, chosen_columns, column_of, first_latency,
+                      is_other_measure, listed, names_latency, unit_and_kind)
 from .graph import Graph, Place
 from .latencies import Latencies, Pair, link_between
+from .misspellings import name_misspelt
 from .names import Spellings
 from .program import Refusal, at_line, note
 from .table import Row
+from .times import Times
 from .trace import Sample, Trace
-from .values import Numbers, is_missing, latency, loss, moment_of, plain, rate, rate_unit_in, unit_in
+from .values import Numbers, is_missing, latency, loss, plain, rate, rate_unit_in, words_of
 
 OWN_HEADERS = (["from", "to", "delay", "rate", "loss"], ["time", "from", "to", "rtt", "loss"],
                ["time", "from", "to", "delay", "loss"])
@@ -24,23 +27,29 @@ class PairList:
         (line, self._header), *self._rows = rows
         self._numbers = numbers
         self._start, self._end = start, end
-        names = self._without(self._header, start, end)
-        self._time = column_of(names, TIME, options.time, "--time")
-        self._loss = column_of(names, LOSS, options.loss, "--loss")
-        self._rate = column_of(self._without(names, self._loss), RATE, options.rate, "--rate")
+        self._is_own = [name.lower() for name in self._header] in OWN_HEADERS
+        names, taken = self._without(self._header, start, end), chosen_columns(options)
+        self._time = column_of(names, TIME, options.time, "--time", taken)
+        self._times = Times("" if self._time is None else names[self._time], options.time_unit, numbers,
+                            self._is_own)
+        self._loss = column_of(names, LOSS, options.loss, "--loss", taken)
+        self._loss_unit = options.loss_unit or ("share" if self._is_own else None)
+        self._rate = column_of(self._without(names, self._loss), RATE, options.rate, "--rate", taken)
         self._rate_unit = options.rate_unit or rate_unit_in(self._header[self._rate or 0])
         names = self._without(names, self._time, self._loss, self._rate)
-        found = column_of(names, LATENCY, options.latency, "--latency")
+        others = [name for name in names if is_other_measure(name)]
+        found = column_of(names, LATENCY, options.latency, "--latency", others)
         if found is None:
             raise Refusal(f"no latencies in columns {listed(self._header)}, expected --latency=COLUMN", line)
         self._latency = found
+        is_plain = set(words_of(names[found])) <= set(LATENCY) and sum(map(names_latency, names)) < 2
+        if not options.latency and not is_plain:
+            note(f"latencies are read from {names[found]!r}; --latency of import-network names the column")
         if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
             note("min, avg, max and mdev are those of ping: round trips in ms")
             options = Namespace(unit="ms", kind=options.kind or "rtt")
         example = first_latency(self._rows, slice(found, found + 1))
         self._unit, self._kind = unit_and_kind(names[found], *example, options)
-        self._is_own = [name.lower() for name in self._header] in OWN_HEADERS
-        self._time_unit = "s" if self._is_own else unit_in(self._header[self._time or 0])
 
     @staticmethod
     def _without(names: list[str], *columns: int | None) -> list[str]:
@@ -57,10 +66,14 @@ class PairList:
                 continue  # files of several hosts, one behind the other
             if not all(pair):
                 raise Refusal("a row without two places, expected one for each pair", line)
+            if self._time is not None and not self._cell(cells, self._time):
+                note("rows without a time count from time 0, as in line {}", line)
             with at_line(line):
                 samples.setdefault(pair, []).append(self._sample(cells))
                 speed = self._cell(cells, self._rate)
                 rates[pair] = rate(speed, self._rate_unit) if speed else None
+        self._times.judge()
+        name_misspelt({pair: len(measured) for pair, measured in samples.items()}, self._time is not None)
         if self._time is not None and any(len(measured) > 1 for measured in samples.values()):
             if not self._is_own:
                 _lose_zeros(samples)
@@ -80,10 +93,10 @@ class PairList:
     def _sample(self, cells: list[str]) -> Sample:
         text, lost, at = (self._cell(cells, column) for column in (self._latency, self._loss, self._time))
         found = latency(text, self._unit, self._numbers) if text else None
-        share = loss(lost, self._header[self._loss or 0]) if lost else Decimal(0)
+        share = loss(lost, self._header[self._loss or 0], self._loss_unit) if lost else Decimal(0)
         if at and found is None:
             share = Decimal(1)  # what was sent and has no latency did not arrive
-        return Sample(moment_of(at, self._time_unit, self._numbers) if at else Decimal(0), found, share)
+        return Sample(self._times.read(at) if at else Decimal(0), found, share)
 
 
 def _lose_zeros(samples: dict[Pair, list[Sample]]) -> None:

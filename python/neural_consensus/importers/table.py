@@ -13,6 +13,7 @@ Row = tuple[int, list[str]]
 SEPARATORS = "\t;,|"
 HEAD = 50  # lines that tell whether blanks separate cells
 SKIPPED = ("#", "```")  # comments, and the fence around text from a chat
+LONG_JSON = re.compile(r"\s*(\[\s*\{|\{ *\r?\n)")  # other than an object in each line
 
 
 def read_rows(lines: Iterable[str]) -> tuple[str, Iterator[Row]]:
@@ -20,6 +21,9 @@ def read_rows(lines: Iterable[str]) -> tuple[str, Iterator[Row]]:
     lines = iter(lines)
     head = list(islice(lines, HEAD))
     stream = enumerate(chain(head, lines), 1)
+    if LONG_JSON.match("".join(head)):
+        raise Refusal("no known form of JSON, expected a table as CSV, a JSON object in each line, or a log "
+                      "of ping; --help lists all forms")
     if "".join(head).lstrip().startswith("{"):
         return ",", rows_of_lines(stream)
     if _has_blanks_between_cells(head):

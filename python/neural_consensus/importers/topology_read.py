@@ -54,7 +54,7 @@ def _graph(lines: list[tuple[int, str]], options: Namespace) -> Graph:
             places.setdefault(node, Place(node.replace("+", " ")))
         with at_line(number):
             delay = latency(fields[2], options.unit, Numbers()) if options.unit and len(fields) == 3 else None
-        links.append(Link(fields[0], fields[1], delay))
+        links.append(Link(fields[0], fields[1], delay / 2 if delay and options.kind == "rtt" else delay))
     return Graph(places, links)
 
 

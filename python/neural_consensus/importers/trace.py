@@ -8,9 +8,9 @@ from decimal import Decimal
 from statistics import median
 from typing import TextIO
 
-from .names import unique_names
+from .names import MOST_PLACES, too_many, unique_names
 from .program import Refusal, note
-from .values import plain
+from .values import YEAR, plain
 
 MOST_ROWS = 1_500_000  # about 64 MiB, which is what a topology file may have
 
@@ -41,12 +41,15 @@ class Trace:
         self.paths = between
         for samples in self.paths.values():
             _in_order(samples)
+        places = self._places()
         self._fill_gaps()
-        places = list({place: None for path in self.paths for place in path})
         names = dict(zip(places, unique_names(places, self.keeps_numbers)))
         rows = [(sample.time, start, end, sample) for (start, end), samples in self.paths.items()
                 for sample in samples]
         rows.sort(key=lambda row: row[0])
+        for (before, *_), (after, *_) in itertools.pairwise(rows):
+            if after - before > YEAR:
+                note("no row between the times {} and {}: is one of them wrong?", plain(before), plain(after))
         print("time,from,to", "rtt" if self.kind == "rtt" else "delay", "loss", sep=",", file=out)
         for time, start, end, sample in rows:
             latency = "" if sample.latency is None else f"{plain(sample.latency)}ms"
@@ -55,16 +58,22 @@ class Trace:
 
     def measured(self) -> "Trace":
         """Without the paths that write() has added: each of their rows is the sum of two other paths."""
-        paths = dict(self.paths)
-        places = {place for path in paths for place in path}
+        paths, places = dict(self.paths), self._places()
         for (start, end), samples in reversed(self.paths.items()):
-            for place in places - {start, end}:
+            for place in (place for place in places if place not in (start, end)):
                 first, second = (paths.get(path) or paths.get(path[::-1])
                                  for path in ((start, place), (place, end)))
                 if first and second and _is_sum(samples, first, second):
                     del paths[start, end]
                     break
         return Trace(self.kind, paths, self.keeps_numbers)
+
+    def _places(self) -> list[str]:
+        """Refuses too many, as a trace needs every pair of them."""
+        places = list({place: None for path in self.paths for place in path})
+        if len(places) > MOST_PLACES:
+            raise Refusal(f"{too_many(len(places))}, expected fewer")
+        return places
 
     def _fill_gaps(self) -> None:
         """Lets paths that were not measured lead over a third place, as a trace needs every pair."""

@@ -18,6 +18,14 @@ UNITS = {
     **dict.fromkeys(["s", "sec", "secs", "second", "seconds"], "s"),
     **dict.fromkeys(["km", "kilometre", "kilometres", "kilometer", "kilometers"], "km"),
 }
+MS_PER_TIME = {unit: MS_PER[unit] for unit in ("ns", "us", "ms", "s")} | {
+    "min": Decimal(60_000), "h": Decimal(3_600_000), "d": Decimal(86_400_000)}
+TIME_UNITS = {word: unit for word, unit in UNITS.items() if unit != "km"} | {
+    "min": "min", "minutes": "min", "h": "h", "hours": "h", "days": "d"}
+LOSS_UNITS = {**dict.fromkeys(["percent", "percentage", "pct", "perc", "prozent"], "percent"),
+              **dict.fromkeys(["share", "ratio", "fraction", "probability"], "share")}
+LIKE_A_LATENCY = re.compile(r"(\d+([.,' \u202f]\d{3})*([.,]\d*)?|[.,]\d+)(e[+-]?\d+)?\s*"
+                            f"({'|'.join(UNITS)})?", re.IGNORECASE)
 MISSING = re.compile(r"|[-–—*?]+|[xX]+|#?n/?a|nan|null|none|nil|lost|timeout", re.IGNORECASE)
 NUMBER = re.compile(r"[+-]?(\d[\d.,]*|[.,]\d+)([eE][+-]?\d\d?)?")
 GROUPED = re.compile(r"[+-]?[1-9]\d{0,2}([.,]\d{3})+")
@@ -29,6 +37,7 @@ DATE = re.compile(r"(?P<day>\d{4}([-/])\d\d?\2\d\d?)(?:(?:\s+|T)(?P<time>\d\d?:\
                   r"(?:[.,](?P<rest>\d+))?\s*(?P<zone>Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?", re.IGNORECASE)
 LONGEST = 60_000  # ms, which is what a topology file may have
 LATEST = 9_000_000_000  # seconds since 1970, in the year 2255
+YEAR = 365 * 86400  # s
 
 
 def words_of(name: str) -> list[str]:
@@ -36,9 +45,9 @@ def words_of(name: str) -> list[str]:
     return re.findall(r"[^\W\d_]+", re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name).replace("µ", "μ").lower())
 
 
-def unit_in(name: str) -> str | None:
+def unit_in(name: str, units: dict[str, str] = UNITS) -> str | None:
     """The unit that the name of a column says."""
-    return next((UNITS[word] for word in reversed(words_of(name)) if word in UNITS), None)
+    return next((units[word] for word in reversed(words_of(name)) if word in units), None)
 
 
 def kind_in(name: str) -> str | None:
@@ -122,12 +131,18 @@ def rate(text: str, unit: str | None) -> int | None:
     return int(number * (1024 if found["binary"] else 1000) ** power * bits)
 
 
-def loss(text: str, name: str = "") -> Decimal:
-    """Returns a share of lost packets between 0 and 1, written as 0.01 or 1%."""
-    is_percent = text.endswith("%") or "%" in name or "percent" in words_of(name)
+def loss(text: str, name: str = "", chosen: str | None = None) -> Decimal:
+    """Returns a share of lost packets between 0 and 1, written as 0.01 or 1%. A bare number has the chosen
+    unit, or that of its column's name."""
+    unit = chosen or ("percent" if "%" in name else unit_in(name, LOSS_UNITS))
+    is_percent = text.endswith("%") or unit == "percent"
     number = Numbers().read(text.rstrip("% "))
     if number is None or not 0 <= number <= (100 if is_percent else 1):
-        raise Refusal(f"loss {text!r}, expected a share from 0 to 1, or a percentage such as 1%")
+        raise Refusal(f"loss {text!r}, expected a share from 0 to 1, or a percentage such as 1%; "
+                      "--loss-unit=percent reads bare numbers as percentages")
+    if not is_percent and not unit and number:
+        note("{!r} is taken for a share, so {} is {} %; if it has percentages, name it 'loss %', or give "
+             "import-network --loss-unit=percent", name, text, plain(100 * number))
     return number / 100 if is_percent else number
 
 
@@ -168,13 +183,16 @@ def unit_of_epoch(number: Decimal) -> str | None:
 
 
 def moment_of(text: str, unit: str | None, numbers: Numbers) -> Decimal:
-    """Returns the seconds since 1970 of a date or a number, or since another moment of a small number."""
+    """Returns the seconds of a date or a number. Without a unit, a number tells its own if it is a time since
+    1970, and is seconds otherwise."""
     moment = date(text)
     number = numbers.read(text) if moment is None else None
     if number is not None:
-        if not unit_of_epoch(number) and not unit:
-            note("times are taken for seconds, as their column names no unit")
-        moment = number * MS_PER[unit_of_epoch(number) or unit or "s"] / 1000
+        unit = unit or unit_of_epoch(number) or "s"
+        moment = number * MS_PER_TIME[unit] / 1000
+        if moment > LATEST:
+            raise Refusal(f"time {text!r} in {unit}, expected at most {LATEST} s; the unit belongs "
+                          "in the name of the column, as in time_ms")
     if moment is None or not 0 <= moment <= LATEST:
         raise Refusal(f"time {text!r}, expected seconds, or a date such as 2020-09-13 12:26:40")
     return moment

@@ -32,7 +32,7 @@ def overlaps(periods: np.ndarray, begins: np.ndarray, ends: np.ndarray) -> np.nd
 
 def period_in(text: str) -> np.ndarray:
     """Reads FROM..TO."""
-    ends = [float(moment_of(each.strip(), "s", Numbers())) for each in text.split("..")]
+    ends = [float(moment_of(each.strip(), None, Numbers())) for each in text.split("..")]
     if len(ends) != 2 or ends[0] >= ends[1]:
         raise Refusal("expected FROM..TO, such as 2026-12-22T08:40..2026-12-22T09:00")
     return np.array([ends])
