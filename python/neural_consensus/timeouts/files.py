@@ -12,6 +12,7 @@ from neural_consensus.importers.jvm_rotation import logs_among
 from neural_consensus.importers.packed import names_in
 from neural_consensus.importers.ping import is_ping
 from neural_consensus.importers.program import Refusal, holding_notes, note, refusing
+from neural_consensus.importers.table import LONG_JSON
 from neural_consensus.importers.text import encoding_of, unpacking
 from neural_consensus.recording import pieces_of
 from neural_consensus.timeouts import disks, logs, networks
@@ -23,7 +24,9 @@ from neural_consensus.timeouts.rotation import host_files_of, is_empty, stem_of
 
 ROUND_TRIPS, TRACE = "round-trips:", "trace:"  # before a file, as --topology takes them
 APART = 0.15  # s from which on two clocks differ
-LONG_JSON = re.compile(r"\s*(\[\s*\{|\{ *\r?\n)")  # other than an object in each line
+NO_FORM = re.compile("expected a header|expected latencies between places; |^no table")  # in a refusal
+OPTION = re.compile(r"--(?!leave-out|nodes)[a-z]")  # in a refusal: one that this tool lacks
+RECORDING = re.compile(r"arriv|receiv|\brx\b")
 UNKNOWN = ("no known form, expected a recording of heartbeats, a log of ping, a trace or other network, the "
            "log of a JVM's collector, or a saved page /metrics of etcd; import-network converts other forms")
 
@@ -74,8 +77,12 @@ class _Reader:
             with holding_notes():
                 self._add_by_form(name, path, start)
         except Refusal as refusal:
-            fails_at_once = refusal.line == 1 or "expected a header" in str(refusal)
-            raise Refusal(UNKNOWN) if fails_at_once or LONG_JSON.match(start) else refusal from None
+            if refusal.line == 1 or NO_FORM.search(str(refusal)) or LONG_JSON.match(start):
+                raise Refusal(UNKNOWN) from None
+            if OPTION.search(str(refusal)) and "import-network" not in str(refusal):
+                tool = "import-recording" if RECORDING.search(start[:4096].lower()) else "import-network"
+                raise Refusal(f"{refusal} (options of {tool}, which converts it)", refusal.line) from None
+            raise
 
     def _add_by_form(self, name: str, path: Path, start: str) -> None:
         head = re.sub(r"(?m)^#.*", "", start[:4096].lower())
@@ -89,7 +96,7 @@ class _Reader:
             raise Refusal("stalls of a host without its recording, expected FILE.host beside a FILE")
         elif logs.TABLE.search(start):
             self._found.files.append(logs.read_table(str(path))._replace(host=name))
-        elif re.search(r"arriv|receiv|\brx\b", head.split("time,from")[0]):
+        elif RECORDING.search(head.split("time,from")[0]):
             self._add_recording(self._group("recordings"), path)
         elif re.search(r"\b(time|date)", head) and (trace := networks.read_trace(path)):
             self._group(f"traces of {trace.kind}", trace.kind == "rtt").add_trace(trace)

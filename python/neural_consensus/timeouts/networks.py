@@ -9,18 +9,22 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.import_network import read_table
-from neural_consensus.importers.program import note
+from neural_consensus.importers.program import Refusal, note
 from neural_consensus.importers.text import read_text
 from neural_consensus.importers.trace import Sample, Trace
+from neural_consensus.importers.values import YEAR
 from neural_consensus.programs import IN_BULK
 from neural_consensus.recording import ROWS, read_recording
 from neural_consensus.timeouts.paths import FINE
+from neural_consensus.timeouts.periods import moment_text, span_text
 from neural_consensus.timeouts.runs import output_of
 
 SIMULATED_S = 3600
 PERIOD = 0.1  # s between the heartbeats that are sent through a trace
 LONGEST_LOSS = 60  # s without rows that are taken for an outage
-NO_OPTIONS = Namespace(**dict.fromkeys("unit kind rate_unit source start end latency time loss rate".split()))
+LONGEST_ROW = 31 * 86400  # s for which a row may apply
+NO_OPTIONS = Namespace(**dict.fromkeys(
+    "unit kind rate_unit time_unit loss_unit source start end latency time loss rate".split()))
 
 
 def read_trace(path: Path) -> Trace | None:
@@ -57,9 +61,13 @@ def heartbeats_on(samples: list[Sample], end: float) -> Iterator[tuple[np.ndarra
     missing = np.where(is_regular & (ends - times > 2.5 * step), ends - times - step, 0)
     if np.any((missing > 0) & (missing <= LONGEST_LOSS)):
         note(f"rows of a trace that are missing for up to {LONGEST_LOSS} s count as lost")
+    _refuse_stray(times, ends - times - missing)
     random = np.random.default_rng(1)
     begin, last = round(times[0] / PERIOD), max(round(ends[-1] / PERIOD), round(times[0] / PERIOD) + 1)
     for first in range(begin, last, ROWS):
+        at = max(int(np.searchsorted(times, PERIOD * first, "right")) - 1, 0)
+        if missing[at] > LONGEST_LOSS and times[at] + step < PERIOD * first < ends[at] - PERIOD * (ROWS + 1):
+            continue  # nothing was measured in this piece
         numbers = np.arange(first, min(first + ROWS, last))
         sent = PERIOD * numbers
         row = np.maximum(np.searchsorted(times, sent + 1e-4, "right") - 1, 0)
@@ -67,6 +75,18 @@ def heartbeats_on(samples: list[Sample], end: float) -> Iterator[tuple[np.ndarra
         is_lost = has_no_row | (random.random(len(sent)) < losses[row])
         known = ~has_no_row | (missing[row] <= LONGEST_LOSS)
         yield numbers[known], sent[known], np.where(is_lost, np.nan, sent + latencies[row] / 1000)[known]
+
+
+def _refuse_stray(times: np.ndarray, lengths: np.ndarray) -> None:
+    """Takes when rows begin, and for how long they apply. Years of heartbeats would take hours."""
+    for row in np.flatnonzero((np.diff(times) > YEAR) | (lengths[:-1] > LONGEST_ROW)):
+        gap = " and ".join(f"{at:.15g}" + (f" ({moment_text(at)})" if at > 1e9 else "")
+                           for at in times[row:row + 2])
+        raise Refusal(f"no row between the times {gap}, expected no stray time: correct or remove that row, "
+                      "or split the file there")
+    if lengths.sum() > 3 * YEAR:
+        raise Refusal(f"a trace of {span_text(lengths.sum())}, expected at most three years: the unit of "
+                      "times belongs in the name of their column, as in time_ms")
 
 
 def places_in(name: str) -> int:
