@@ -25,7 +25,7 @@ list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 find_package(ns3 3.37 REQUIRED
   COMPONENTS core network stats internet bridge point-to-point csma traffic-control flow-monitor
              mobility propagation spectrum antenna wifi applications
-  OPTIONAL_COMPONENTS aodv energy lr-wpan lte mesh olsr sixlowpan virtual-net-device) # for examples and tests alone
+  OPTIONAL_COMPONENTS aodv dsr energy lr-wpan lte mesh olsr sixlowpan virtual-net-device) # for examples and tests alone
 
 # nc_find_ns3_modules(<variable> <modules...>): their targets, or NOTFOUND if one is missing.
 function(nc_find_ns3_modules variable)

@@ -2,8 +2,11 @@
 #include "user-networks.h"
 
 #include "ns3/aodv-helper.h"
+#include "ns3/bridge-helper.h"
 #include "ns3/core-module.h"
 #include "ns3/csma-helper.h"
+#include "ns3/dsr-helper.h"
+#include "ns3/dsr-main-helper.h"
 #include "ns3/error-model.h"
 #include "ns3/internet-module.h"
 #include "ns3/lr-wpan-helper.h"
@@ -98,6 +101,54 @@ BuildEthernet(const std::string& kind, const NodeContainer& hosts)
     AssignIpv4(csma.Install(hosts));
 }
 
+/** Each host has a cable to a switch, which has no IP stack. */
+void
+BuildSwitch(const NodeContainer& hosts)
+{
+    const auto box = CreateObject<Node>();
+    NetDeviceContainer ends;
+    NetDeviceContainer ports;
+    for (uint32_t i = 0; i < hosts.GetN(); ++i)
+    {
+        const NetDeviceContainer cable = CsmaHelper().Install(NodeContainer(hosts.Get(i), box));
+        ends.Add(cable.Get(0));
+        ports.Add(cable.Get(1));
+    }
+    BridgeHelper().Install(box, ports);
+    InternetStackHelper().Install(hosts);
+    AssignIpv4(ends);
+}
+
+/** Each host has a router. These form a line, on which they have only link-local addresses. */
+void
+BuildRipNg(const NodeContainer& hosts)
+{
+    const NodeContainer routers(hosts.GetN());
+    InternetStackHelper stack;
+    stack.Install(hosts);
+    Ipv6ListRoutingHelper routing;
+    routing.Add(RipNgHelper(), 0);
+    routing.Add(Ipv6StaticRoutingHelper(), 5);
+    stack.SetRoutingHelper(routing);
+    stack.Install(routers);
+    Ipv6AddressHelper addresses("2001:1::", Ipv6Prefix(64)); // ns-3 forwards nothing to 2001:db8::
+    for (uint32_t i = 0; i < hosts.GetN(); ++i)
+    {
+        Ipv6InterfaceContainer access =
+            addresses.Assign(CsmaHelper().Install(NodeContainer(hosts.Get(i), routers.Get(i))));
+        access.SetForwarding(1, true);
+        access.SetDefaultRouteInAllNodes(1);
+        addresses.NewNetwork();
+        if (i > 0)
+        {
+            Ipv6InterfaceContainer trunk = addresses.AssignWithoutAddress(
+                CsmaHelper().Install(NodeContainer(routers.Get(i - 1), routers.Get(i))));
+            trunk.SetForwarding(0, true);
+            trunk.SetForwarding(1, true);
+        }
+    }
+}
+
 /** Devices without a channel, a queue or an error model, which hand each frame to all others. */
 void
 BuildUnknownDevices(const NodeContainer& hosts)
@@ -139,9 +190,15 @@ BuildWifi(const std::string& kind, const NodeContainer& hosts)
 {
     const auto is = [&kind](const char* part) { return kind.rfind(part, 0) == 0; };
     YansWifiPhyHelper phy;
-    phy.SetChannel(YansWifiChannelHelper::Default().Create());
+    YansWifiChannelHelper channel = YansWifiChannelHelper::Default();
+    if (is("fixed-rss"))
+    {
+        channel.AddPropagationLoss("ns3::FixedRssLossModel", "Rss", DoubleValue(-60));
+    }
+    phy.SetChannel(channel.Create());
+    const bool hasDefaults = kind.find("-default") != std::string::npos;
     WifiHelper wifi;
-    if (kind.find("-default") == std::string::npos)
+    if (!hasDefaults)
     {
         wifi.SetStandard(WIFI_STANDARD_80211a);
         wifi.SetRemoteStationManager("ns3::ConstantRateWifiManager");
@@ -170,23 +227,34 @@ BuildWifi(const std::string& kind, const NodeContainer& hosts)
     if (is("olsr"))
     {
         OlsrHelper olsr;
-        olsr.Set("HelloInterval", TimeValue(Seconds(0.25)));
-        olsr.Set("TcInterval", TimeValue(Seconds(0.5)));
+        if (!hasDefaults)
+        {
+            olsr.Set("HelloInterval", TimeValue(Seconds(0.25)));
+            olsr.Set("TcInterval", TimeValue(Seconds(0.5)));
+        }
         stack.SetRoutingHelper(olsr);
     }
     stack.Install(hosts);
+    if (is("dsr"))
+    {
+        DsrHelper dsr;
+        DsrMainHelper().Install(dsr, hosts);
+    }
     AssignIpv4(devices);
 }
 
 void
-BuildLteCell(const NodeContainer& hosts)
+BuildLteCell(const std::string& kind, const NodeContainer& hosts)
 {
     const auto lte = CreateObject<LteHelper>();
     const auto core = CreateObject<PointToPointEpcHelper>();
     Simulator::ScheduleDestroy([lte, core] {}); // the network works as long as its helpers live
     lte->SetEpcHelper(core);
-    lte->SetEnbDeviceAttribute("DlBandwidth", UintegerValue(6));
-    lte->SetEnbDeviceAttribute("UlBandwidth", UintegerValue(15));
+    if (kind != "lte-default")
+    {
+        lte->SetEnbDeviceAttribute("DlBandwidth", UintegerValue(6));
+        lte->SetEnbDeviceAttribute("UlBandwidth", UintegerValue(15));
+    }
     const NodeContainer mast(1);
     PlaceInLine(NodeContainer(mast, hosts), 30);
     const NetDeviceContainer cell = lte->InstallEnbDevice(mast);
@@ -253,7 +321,8 @@ UserLines()
 NodeContainer
 BuildUserNetwork(const std::string& kind, uint32_t count)
 {
-    const NodeContainer others(3); // so that the ids of nodes are not those of hosts
+    // So that the ids of nodes are not those of hosts. DSR needs an address on each node.
+    const NodeContainer others(kind.rfind("dsr", 0) == 0 ? 0 : 3);
     NodeContainer hosts(count);
     if (kind == "star" || kind == "full-mesh" || kind == "wired-line")
     {
@@ -267,9 +336,17 @@ BuildUserNetwork(const std::string& kind, uint32_t count)
     {
         BuildUnknownDevices(hosts);
     }
-    else if (kind == "lte")
+    else if (kind == "switch")
     {
-        BuildLteCell(hosts);
+        BuildSwitch(hosts);
+    }
+    else if (kind == "ripng")
+    {
+        BuildRipNg(hosts);
+    }
+    else if (kind.rfind("lte", 0) == 0)
+    {
+        BuildLteCell(kind, hosts);
     }
     else if (kind.rfind("lowpan", 0) == 0)
     {

@@ -18,9 +18,11 @@ const std::vector<std::string>& UserNetworks();
 const std::vector<std::string>& UserLines();
 
 /**
- * @param kind one of the above; or "adhoc-line", which has no routing; or "wifi-default" or
- *        "adhoc-default", which have ns-3's default standard in place of 802.11a
- * @return hosts with IP addresses; radios have a ConstantPositionMobilityModel
+ * @param kind one of the above, "switch", "ripng", "fixed-rss", "dsr-line", or "adhoc-line", which
+ *        has no routing. With "-default", Wi-Fi, OLSR and LTE keep all defaults of ns-3.
+ * @param hosts how many
+ * @return hosts with IP addresses; radios have a ConstantPositionMobilityModel. The last node of
+ *         the simulation is the router, switch, access point or mast, if there is one.
  */
 ns3::NodeContainer BuildUserNetwork(const std::string& kind, uint32_t hosts);
 

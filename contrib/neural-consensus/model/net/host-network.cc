@@ -7,6 +7,7 @@
 #include "ns3/abort.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/log.h"
+#include "ns3/object-ptr-container.h"
 #include "ns3/trace-source-accessor.h"
 
 #include <algorithm>
@@ -248,6 +249,12 @@ HostNetwork::AddMissingPorts()
             }))
         {
             m_ports.push_back(std::make_unique<HostPort>(device, nullptr));
+            ObjectPtrContainerValue links;
+            device->GetAttributeFailSafe("Phys", links);
+            for (std::size_t link = 1; link < links.GetN(); ++link)
+            {
+                m_ports.push_back(std::make_unique<HostPort>(device, nullptr, links.Get(link)));
+            }
         }
     }
 }

@@ -37,7 +37,7 @@ Drain(Ptr<QueueDisc> disc)
 
 } // namespace
 
-HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
+HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc, Ptr<Object> phy)
     : m_device(device),
       m_disc(disc),
       m_blockAckLimit(device),
@@ -48,14 +48,14 @@ HostPort::HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc)
     PointerValue value;
     if (device->GetAttributeFailSafe("Phy", value) && value.Get<Object>())
     {
-        m_receiver = value.Get<Object>();
+        m_receiver = phy ? phy : value.Get<Object>();
         m_attribute = "PostReceptionErrorModel";
         m_gate->SetAttribute("HearBeacons", BooleanValue(true));
         DoubleValue power;
-        if (!m_receiver->GetAttributeFailSafe(POWER_ATTRIBUTES[0], power))
-        {
-            m_muting = MutingLossModel::AppendFor(device);
-        }
+        const bool canLowerPower = m_receiver->GetAttributeFailSafe(POWER_ATTRIBUTES[0], power);
+        const bool hasChannel = m_receiver->GetAttributeFailSafe("Channel", value);
+        const Ptr<Channel> channel = hasChannel ? value.Get<Channel>() : device->GetChannel();
+        m_muting = MutingLossModel::AppendFor(device, channel, canLowerPower);
     }
     if (!m_receiver->GetAttributeFailSafe(m_attribute, value))
     {

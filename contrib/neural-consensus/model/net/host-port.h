@@ -31,8 +31,9 @@ class HostPort
     /**
      * @param device of any type
      * @param disc its root queue disc; null where the device has the user's, or none
+     * @param phy of a further link of a Wi-Fi 7 device, which gets a port of its own
      */
-    HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc);
+    HostPort(Ptr<NetDevice> device, Ptr<NetemQueueDisc> disc, Ptr<Object> phy = nullptr);
 
     Ptr<NetDevice> GetDevice() const;
 
@@ -56,7 +57,7 @@ class HostPort
     Ptr<ErrorModel> m_gate;        //!< loses what arrives while the host is down
     Ptr<ErrorModel> m_usual;       //!< what the gate has taken the place of, if anything
     Ptr<Queue<Packet>> m_ring;     //!< frames handed to the device; null for a radio
-    Ptr<MutingLossModel> m_muting; //!< of a radio whose power is no attribute
+    Ptr<MutingLossModel> m_muting; //!< of a radio that lowering the power does not mute
     double m_powerDbm[2]{};        //!< of a radio while the host is up
 };
 

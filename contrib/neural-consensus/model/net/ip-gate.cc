@@ -14,6 +14,7 @@
 #include "ns3/ipv6-l3-protocol.h"
 #include "ns3/ipv6-queue-disc-item.h"
 #include "ns3/loopback-net-device.h"
+#include "ns3/ndisc-cache.h"
 #include "ns3/simulator.h"
 #include "ns3/udp-l4-protocol.h"
 
@@ -78,6 +79,27 @@ ForEachInterface(Ptr<Node> node, Visit visit)
     }
 }
 
+/** Opens what ns-3 keeps for its own subclasses. */
+class NdiscAccess : public NdiscCache
+{
+  public:
+    /** IPv6 hands its probes of neighbours straight to the device, past the gate. */
+    static void CancelProbes(Ipv6Interface& interface)
+    {
+        if (const Ptr<NdiscCache> cache = interface.GetNdiscCache())
+        {
+            for (const auto& [address, neighbour] : (*cache).*(&NdiscAccess::m_ndCache))
+            {
+                if (neighbour->IsDelay() || neighbour->IsProbe())
+                {
+                    neighbour->StopNudTimer();
+                    neighbour->MarkStale();
+                }
+            }
+        }
+    }
+};
+
 } // namespace
 
 IpGate::IpGate(HostNetwork& network)
@@ -133,6 +155,7 @@ IpGate::SetDown(bool down)
     ForEachInterface<Ipv6L3Protocol>(m_host, [&](Ipv6Interface& interface) {
         handled.emplace_back(uint16_t{Ipv6L3Protocol::PROT_NUMBER}, interface.GetDevice());
     });
+    ForEachInterface<Ipv6L3Protocol>(m_host, &NdiscAccess::CancelProbes);
     const Node::ProtocolHandler handler = MakeCallback(&TrafficControlLayer::Receive, m_control);
     for (const auto& [protocol, device] : handled)
     {
@@ -147,6 +170,7 @@ IpGate::Send(Ptr<NetDevice> device, Ptr<QueueDiscItem> item)
     if (m_network.IsDown())
     {
         m_network.ReportLoss(item, NetemQueueDisc::DOWN);
+        ForEachInterface<Ipv6L3Protocol>(m_host, &NdiscAccess::CancelProbes);
         return;
     }
     const std::optional<IpEnvelope> envelope =

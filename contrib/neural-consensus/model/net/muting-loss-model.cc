@@ -18,11 +18,10 @@ MutingLossModel::GetTypeId()
 }
 
 Ptr<MutingLossModel>
-MutingLossModel::AppendFor(Ptr<NetDevice> device)
+MutingLossModel::AppendFor(Ptr<NetDevice> device, Ptr<Channel> channel, bool canLowerPower)
 {
     PointerValue first;
-    if (!device->GetChannel() ||
-        !device->GetChannel()->GetAttributeFailSafe("PropagationLossModel", first) ||
+    if (!channel || !channel->GetAttributeFailSafe("PropagationLossModel", first) ||
         !first.Get<PropagationLossModel>())
     {
         return nullptr;
@@ -30,7 +29,12 @@ MutingLossModel::AppendFor(Ptr<NetDevice> device)
     Ptr<PropagationLossModel> last = first.Get<PropagationLossModel>();
     while (last->GetNext())
     {
+        canLowerPower = canLowerPower && !DynamicCast<FixedRssLossModel>(last);
         last = last->GetNext();
+    }
+    if (canLowerPower && !DynamicCast<FixedRssLossModel>(last))
+    {
+        return nullptr;
     }
     const auto model = CreateObject<MutingLossModel>();
     model->m_radio = PeekPointer(device->GetNode()->GetObject<MobilityModel>());

@@ -10,16 +10,18 @@ namespace ns3
 {
 
 /**
- * Silences a radio whose power is no attribute, such as that of 802.15.4: as the last loss of its
- * channel, it takes all power from what the radio sends while it is muted.
+ * Silences a radio whose power is no attribute (802.15.4) or has no effect (FixedRssLossModel): as
+ * the last loss of its channel, it takes all power from what the radio sends while it is muted.
  */
 class MutingLossModel : public PropagationLossModel
 {
   public:
     static TypeId GetTypeId();
 
-    /** @return a model on the device's channel; null if that has no propagation loss */
-    static Ptr<MutingLossModel> AppendFor(Ptr<NetDevice> device);
+    /** @return a model on the channel; null if that has no loss, or lowering the power will do */
+    static Ptr<MutingLossModel> AppendFor(Ptr<NetDevice> device,
+                                          Ptr<Channel> channel,
+                                          bool canLowerPower);
 
     void SetMuted(bool muted);
 
