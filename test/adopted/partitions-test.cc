@@ -5,6 +5,7 @@
 
 #include "ns3/ipv4.h"
 #include "ns3/mobility-model.h"
+#include "ns3/node-list.h"
 
 namespace nctest
 {
@@ -122,6 +123,27 @@ TEST_F(Partitions, AHostInBetweenIsNoPathWithoutRouting)
     Watch("adhoc-line");
     RunUntil(Seconds(8));
     EXPECT_EQ(CutAt(6), "1-3");
+}
+
+TEST_F(Partitions, WithDsrAHostInBetweenIsAPath)
+{
+    Watch("dsr-line");
+    Move(10, 2, 1000);
+    RunUntil(Seconds(12));
+    EXPECT_GT(Heard(m_hosts.Get(2), m_hosts.Get(0), 6, 10), 0.5);
+    EXPECT_EQ(CutAt(7), "");
+    EXPECT_EQ(CutAt(11), "1-2/1-3/2-3");
+}
+
+TEST_F(Partitions, RoutersWithOnlyLinkLocalAddressesAreFollowed)
+{
+    Watch("ripng");
+    FaultInjectorHelper().InstallFault(NodeList::GetNode(NodeList::GetNNodes() - 1),
+                                       "host-crash@30s:node=1");
+    RunUntil(Seconds(33));
+    EXPECT_GT(Heard(m_hosts.Get(2), m_hosts.Get(0), 25, 30), 0.9);
+    EXPECT_EQ(CutAt(28), "");
+    EXPECT_EQ(CutAt(32), "1-3/2-3");
 }
 
 TEST_F(Partitions, AnInterfaceThatIsDownIsOne)

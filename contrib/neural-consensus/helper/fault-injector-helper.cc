@@ -2,8 +2,10 @@
 
 #include "model/byzantine/byzantine-registry.h"
 #include "model/faults/fault-kind.h"
+#include "model/net/network-paths.h"
 
 #include "ns3/fault-plan.h"
+#include "ns3/node-list.h"
 #include "ns3/tendermint-application.h"
 
 #include <algorithm>
@@ -28,7 +30,7 @@ class InjectorsOfNode : public Object
         return tid;
     }
 
-    std::vector<std::pair<NodeContainer, Ptr<FaultInjector>>> injectors;
+    std::vector<FaultInjectorHelper::Installed> injectors;
 
   private:
     void DoDispose() override
@@ -37,14 +39,6 @@ class InjectorsOfNode : public Object
         Object::DoDispose();
     }
 };
-
-bool
-RoutesByDsr(Ptr<Node> node)
-{
-    TypeId dsr;
-    return TypeId::LookupByNameFailSafe("ns3::dsr::DsrRouting", &dsr) &&
-           node->GetObject<Object>(dsr);
-}
 
 /** @return what was expected in place of such a fault, empty if the servers can have it */
 std::string
@@ -147,6 +141,26 @@ FaultInjectorHelper::InjectorOf(const NodeContainer& servers)
         }
     }
     return nullptr;
+}
+
+std::vector<FaultInjectorHelper::Installed>
+FaultInjectorHelper::InjectorsOfRelays()
+{
+    std::vector<Installed> found;
+    for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
+    {
+        const auto kept = (*node)->GetObject<InjectorsOfNode>();
+        for (std::size_t i = 0; kept && i < kept->injectors.size(); ++i)
+        {
+            const NodeContainer& nodes = kept->injectors[i].first;
+            if (nodes.Get(0) == *node &&
+                std::none_of(nodes.Begin(), nodes.End(), &ConsensusServer::Of))
+            {
+                found.push_back(kept->injectors[i]);
+            }
+        }
+    }
+    return found;
 }
 
 void

@@ -8,6 +8,8 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -47,6 +49,12 @@ class FaultInjectorHelper
 
     /** @return the injector that was installed for just these servers, null if there is none */
     static Ptr<FaultInjector> InjectorOf(const NodeContainer& servers);
+
+    /** An injector with the nodes that it was installed for. */
+    using Installed = std::pair<NodeContainer, Ptr<FaultInjector>>;
+
+    /** @return the injectors of routers, switches and other nodes that run no server */
+    static std::vector<Installed> InjectorsOfRelays();
 
     /** @throws std::invalid_argument if a server has faults that InjectorOf() does not log */
     static void RequireOneLog(const NodeContainer& servers);

@@ -23,7 +23,7 @@ FaultSite::FaultSite(Listener listener)
 void
 FaultSite::SetServers(const NodeContainer& servers)
 {
-    AdoptHosts(servers);
+    AdoptHostsOrRelays(servers);
     m_hosts.clear();
     m_hostIds.resize(servers.GetN());
     std::transform(servers.Begin(), servers.End(), m_hostIds.begin(), &HostIdOf);

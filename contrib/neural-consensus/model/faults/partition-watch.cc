@@ -9,6 +9,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
 namespace ns3
@@ -103,7 +104,7 @@ PartitionWatch::IsLong(const faults::Span& span) const
 }
 
 void
-PartitionWatch::AddTo(faults::FaultLog& log) const
+PartitionWatch::AddTo(faults::FaultLog& log, const std::vector<faults::FaultRecord>& ofRelays) const
 {
     std::vector<faults::CutSpan> all = m_ended;
     for (const auto& [cut, start] : m_open)
@@ -112,8 +113,22 @@ PartitionWatch::AddTo(faults::FaultLog& log) const
     }
     // Directions that are lost and come back together are one partition.
     std::map<std::pair<faults::Nanos, std::optional<faults::Nanos>>, std::vector<faults::Cut>> rows;
-    for (const faults::CutSpan& each : all)
+    std::map<faults::Nanos, std::string> causes; // by the start
+    for (faults::CutSpan& each : all)
     {
+        const auto cause = std::find_if(ofRelays.begin(), ofRelays.end(), [&](const auto& fault) {
+            return fault.span.Contains(each.span.start) &&
+                   each.span.start <= fault.span.start + ToNanos(m_interval);
+        });
+        if (cause != ofRelays.end())
+        {
+            const bool endsWithIt = each.span.end && cause->span.end &&
+                                    *each.span.end >= *cause->span.end &&
+                                    *each.span.end <= *cause->span.end + ToNanos(m_interval);
+            each.span = {cause->span.start, endsWithIt ? cause->span.end : each.span.end};
+            causes[each.span.start] =
+                "cause=" + faults::FaultKindName(cause->kind) + ",relay=" + cause->target;
+        }
         if (IsLong(each.span))
         {
             log.cuts.push_back(each);
@@ -122,13 +137,14 @@ PartitionWatch::AddTo(faults::FaultLog& log) const
     }
     for (const auto& [span, cuts] : rows)
     {
+        const auto cause = causes.find(span.first);
         log.faults.push_back({{span.first, span.second},
                               faults::FaultKind::PARTITION,
                               faults::FormatCuts(cuts),
-                              "cause=no-path",
+                              cause == causes.end() ? "cause=no-path" : cause->second,
                               0,
                               cuts,
-                              true});
+                              cause == causes.end()});
     }
     const auto byStart = [](const auto& a, const auto& b) { return a.span.start < b.span.start; };
     std::stable_sort(log.cuts.begin(), log.cuts.end(), byStart);

@@ -40,8 +40,13 @@ class PartitionWatch : public Object
      */
     void Start(const NodeContainer& servers, Time start);
 
-    /** Adds the partitions so far to a log, each as cuts and as a row of faults.csv. */
-    void AddTo(faults::FaultLog& log) const;
+    /**
+     * Adds the partitions so far to a log, each as cuts and as a row of faults.csv.
+     * @param log of the servers
+     * @param ofRelays faults of other nodes, with the node's id as target. A partition that the
+     * next look after such a fault finds begins with that fault, and counts as injected.
+     */
+    void AddTo(faults::FaultLog& log, const std::vector<faults::FaultRecord>& ofRelays = {}) const;
 
   protected:
     void DoDispose() override;

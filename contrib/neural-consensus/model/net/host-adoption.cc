@@ -3,6 +3,8 @@
 
 #include "host-directory.h"
 
+#include "ns3/node-list.h"
+
 #include <algorithm>
 #include <memory>
 #include <stdexcept>
@@ -95,10 +97,8 @@ RequireAddress(Ptr<Node> node, const HostDirectory& directory)
     }
 }
 
-} // namespace
-
 void
-AdoptHosts(const NodeContainer& nodes)
+Adopt(const NodeContainer& nodes, bool takesRelays)
 {
     if (std::all_of(nodes.Begin(), nodes.End(), &IsOfBuiltTopology))
     {
@@ -107,7 +107,9 @@ AdoptHosts(const NodeContainer& nodes)
     const std::shared_ptr<HostDirectory> directory = CommonDirectory(nodes);
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        if (!DirectoryOf(*node))
+        const bool isRelay =
+            takesRelays && (*node)->GetNDevices() > 0 && AddressesOf(*node).empty();
+        if (!DirectoryOf(*node) && !isRelay)
         {
             RequireAddress(*node, *directory);
         }
@@ -120,6 +122,23 @@ AdoptHosts(const NodeContainer& nodes)
         }
         Enter(*node, *(*node)->GetObject<HostNetwork>(), directory);
     }
+}
+
+} // namespace
+
+void
+AdoptHosts(const NodeContainer& nodes)
+{
+    Adopt(nodes, false);
+}
+
+void
+AdoptHostsOrRelays(const NodeContainer& nodes)
+{
+    // Where no node has an address yet, the program has forgotten to assign them.
+    Adopt(nodes, std::any_of(NodeList::Begin(), NodeList::End(), [](Ptr<Node> node) {
+              return !AddressesOf(node).empty();
+          }));
 }
 
 Ptr<HostNetwork>

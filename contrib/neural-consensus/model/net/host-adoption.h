@@ -29,6 +29,9 @@ void AdoptHosts(const NodeContainer& nodes);
  */
 Ptr<HostNetwork> AdoptClient(Ptr<Node> node, const NodeContainer& servers);
 
+/** As AdoptHosts(), but it also takes relays without an address, such as switches. */
+void AdoptHostsOrRelays(const NodeContainer& nodes);
+
 } // namespace ns3
 
 #endif /* HOST_ADOPTION_H */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "network-paths.h"
 
+#include "bridged-links.h"
+
 #include "ns3/boolean.h"
+#include "ns3/bridge-net-device.h"
 #include "ns3/channel.h"
 #include "ns3/ipv4-interface.h"
 #include "ns3/ipv4-l3-protocol.h"
@@ -43,6 +46,7 @@ IsTable(Ptr<Protocol> protocol)
     static const std::set<std::string> tables{"ns3::HostRouting",
                                               "ns3::Ipv4GlobalRouting",
                                               "ns3::Ipv4StaticRouting",
+                                              "ns3::Ipv6GlobalRouting",
                                               "ns3::Ipv6StaticRouting",
                                               "ns3::olsr::RoutingProtocol",
                                               "ns3::Rip",
@@ -68,7 +72,37 @@ AskTable(Protocol& table, Ptr<Packet> probe, const Address& destination)
             route->GetGateway().IsAny() ? destination : Address(route->GetGateway())};
 }
 
+/** Asks as for a packet that arrives. RouteOutput() needs a global address, which a router may
+ * lack. */
+std::pair<Ptr<NetDevice>, Address>
+AskRouter(Ipv6RoutingProtocol& table,
+          Ptr<Packet> probe,
+          const Address& destination,
+          Ptr<NetDevice> in)
+{
+    Ipv6Header header;
+    header.SetDestination(Ipv6Address::ConvertFrom(destination));
+    std::pair<Ptr<NetDevice>, Address> hop;
+    const Ipv6RoutingProtocol::UnicastForwardCallback forward(
+        [&](Ptr<const NetDevice>, Ptr<Ipv6Route> route, Ptr<const Packet>, const Ipv6Header&) {
+            hop = {route->GetOutputDevice(),
+                   route->GetGateway().IsAny() ? destination : Address(route->GetGateway())};
+        });
+    const Ipv6RoutingProtocol::ErrorCallback ignore(
+        [](Ptr<const Packet>, const Ipv6Header&, Socket::SocketErrno) {});
+    table.RouteInput(probe, header, in, forward, {}, {}, ignore);
+    return hop;
+}
+
 } // namespace
+
+bool
+RoutesByDsr(Ptr<Node> node)
+{
+    TypeId dsr;
+    return TypeId::LookupByNameFailSafe("ns3::dsr::DsrRouting", &dsr) &&
+           node->GetObject<Object>(dsr);
+}
 
 NetworkPaths::NetworkPaths()
     : m_probe(Create<Packet>())
@@ -83,11 +117,13 @@ NetworkPaths::Survey()
     m_routers.clear();
     m_portAt.clear();
     m_subnets.clear();
+    m_bridges.clear();
     std::for_each(NodeList::Begin(), NodeList::End(), [this](Ptr<Node> node) { AddRouter(node); });
     for (Port& port : m_ports)
     {
-        const Ptr<Channel> wire = port.device->GetChannel();
-        if (!port.device->IsPointToPoint() || !wire || wire->GetNDevices() != 2)
+        const Ptr<Channel> wire =
+            port.device->IsPointToPoint() ? port.device->GetChannel() : nullptr;
+        if (!wire || wire->GetNDevices() != 2)
         {
             continue;
         }
@@ -104,6 +140,13 @@ NetworkPaths::AddRouter(Ptr<Node> node)
 {
     Router& router = m_routers[node->GetId()];
     router.host = node->GetObject<HostNetwork>();
+    for (uint32_t i = 0; i < node->GetNDevices(); ++i)
+    {
+        if (DynamicCast<BridgeNetDevice>(node->GetDevice(i)))
+        {
+            m_bridges.push_back(node->GetDevice(i));
+        }
+    }
     for (const NodeAddress& address : AddressesOf(node))
     {
         Port& port = m_ports.emplace_back(Port{address, &router, nullptr, nullptr});
@@ -111,7 +154,8 @@ NetworkPaths::AddRouter(Ptr<Node> node)
         {
             port.neighbours = ipv4->GetInterface(port.interface)->GetArpCache();
         }
-        if (port.ipv4 && IsTable<Ipv4ListRouting>(port.ipv4->GetRoutingProtocol()))
+        if (port.ipv4 && !RoutesByDsr(node) &&
+            IsTable<Ipv4ListRouting>(port.ipv4->GetRoutingProtocol()))
         {
             router.table4 = port.ipv4->GetRoutingProtocol();
         }
@@ -148,13 +192,14 @@ NetworkPaths::HasPath(HostNetwork& from, uint32_t to)
     }
     const auto target = m_portAt.find(destination);
     Router* at = &m_routers[from.GetObject<Node>()->GetId()];
+    const Port* arrival = nullptr;
     for (uint32_t hops = 0; target != m_portAt.end() && hops < MOST_HOPS; ++hops)
     {
         if (from.UsesIpv6() ? !at->table6 : !at->table4)
         {
             return Search(*at).count(target->second->router) > 0;
         }
-        const Hop hop = LookUp(*at, destination);
+        const Hop hop = LookUp(*at, destination, arrival);
         const auto out = std::find_if(at->ports.begin(), at->ports.end(), [&](const Port* port) {
             return port->device == hop.device && !port->ipv4 == from.UsesIpv6();
         });
@@ -174,17 +219,19 @@ NetworkPaths::HasPath(HostNetwork& from, uint32_t to)
             return true;
         }
         at = in.router;
+        arrival = &in;
     }
     return false;
 }
 
 NetworkPaths::Hop
-NetworkPaths::LookUp(const Router& router, const Address& destination) const
+NetworkPaths::LookUp(const Router& router, const Address& destination, const Port* in) const
 {
     const auto [device, next] =
         Ipv4Address::IsMatchingType(destination)
             ? AskTable<Ipv4Header, Ipv4Address>(*PeekPointer(router.table4), m_probe, destination)
-            : AskTable<Ipv6Header, Ipv6Address>(*PeekPointer(router.table6), m_probe, destination);
+        : in ? AskRouter(*PeekPointer(router.table6), m_probe, destination, in->device)
+             : AskTable<Ipv6Header, Ipv6Address>(*PeekPointer(router.table6), m_probe, destination);
     return {device, next};
 }
 
@@ -200,7 +247,8 @@ NetworkPaths::Works(const Port& from, const Port& to) const
                                  ? from.neighbours->Lookup(Ipv4Address::ConvertFrom(to.address))
                                  : nullptr;
     return !(known && known->IsDead() && !known->IsExpired()) &&
-           m_radios.Reaches(PeekPointer(from.device), PeekPointer(to.device));
+           m_radios.Reaches(PeekPointer(from.device), PeekPointer(to.device)) &&
+           !AreSeparated(from.device, to.device, m_bridges);
 }
 
 const std::set<const NetworkPaths::Router*>&

@@ -18,9 +18,13 @@
 namespace ns3
 {
 
+/** @return whether a node routes by DSR, which works above IP and leaves its tables empty */
+bool RoutesByDsr(Ptr<Node> node);
+
 /**
  * Whether the network has a path from one host to another now. The answer comes from routing
- * tables, interfaces, ARP caches and radios, never from packets, and asking changes none of them.
+ * tables, interfaces, ARP caches, radios and bridges, never from packets, and asking changes
+ * none of them.
  *
  * Where a node has a routing table, the path follows it. Where a node looks for routes on demand,
  * as with AODV, or by an unknown protocol, any chain of working links is a path.
@@ -67,11 +71,12 @@ class NetworkPaths
 
     void Survey();
     void AddRouter(Ptr<Node> node);
-    Hop LookUp(const Router& router, const Address& destination) const;
+    Hop LookUp(const Router& router, const Address& destination, const Port* in) const;
     bool Works(const Port& from, const Port& to) const;
     const std::set<const Router*>& Search(Router& start) const;
 
     RadioLinks m_radios;
+    std::vector<Ptr<NetDevice>> m_bridges;
     std::deque<Port> m_ports;
     std::map<uint32_t, Router> m_routers; //!< by the node's id
     std::map<Address, const Port*> m_portAt;

@@ -8,6 +8,7 @@
 #include "ns3/double.h"
 #include "ns3/node-list.h"
 #include "ns3/pointer.h"
+#include "ns3/string.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -73,7 +74,31 @@ DeterministicLossesOf(Ptr<Channel> channel)
     return losses;
 }
 
+/** @return the cell's id for an eNodeB or a phone's RRC, and the SSID for a Wi-Fi device */
+std::string
+CellOf(Ptr<const Object> object)
+{
+    StringValue name;
+    const Ptr<Object> mac = PartOf(object, "Mac");
+    mac ? mac->GetAttributeFailSafe("Ssid", name) : object->GetAttributeFailSafe("CellId", name);
+    return name.Get();
+}
+
 } // namespace
+
+Ptr<Channel>
+ChannelOf(Ptr<NetDevice> device)
+{
+    const auto channel = DynamicCast<Channel>(PartOf(PartOf(device, "Phy"), "Channel"));
+    return channel ? channel : device->GetChannel();
+}
+
+bool
+IsHostDown(Ptr<NetDevice> device)
+{
+    const auto host = device->GetNode()->GetObject<HostNetwork>();
+    return host && host->IsDown();
+}
 
 RadioLinks::RadioLinks()
 {
@@ -97,6 +122,12 @@ RadioLinks::AddRadio(Ptr<NetDevice> device)
     radio.device = device;
     radio.phy = PartOf(device, "Phy");
     radio.rrc = PartOf(device, "LteUeRrc");
+    radio.rrc = radio.rrc ? radio.rrc : PartOf(device, "nrUeRrc"); // of 5G-LENA
+    const Ptr<Object> mac = PartOf(device, "Mac");
+    if (IsOfType(mac, "ns3::ApWifiMac") || IsOfType(device, "ns3::LteEnbNetDevice"))
+    {
+        m_bases.push_back(device);
+    }
     const std::string type = device->GetInstanceTypeId().GetName();
     const bool isWpan = type.find("LrWpanNetDevice") != std::string::npos;
     radio.sensitivityDbm = NumberOf(radio.phy, "RxSensitivity", 0);
@@ -104,8 +135,7 @@ RadioLinks::AddRadio(Ptr<NetDevice> device)
     {
         return;
     }
-    const Ptr<Object> mac = PartOf(device, "Mac");
-    radio.channel = device->GetChannel();
+    radio.channel = ChannelOf(device);
     radio.mobility = device->GetNode()->GetObject<MobilityModel>();
     radio.isStation = radio.rrc || IsOfType(mac, "ns3::StaWifiMac");
     radio.relaysFrames = IsOfType(mac, "ns3::MeshWifiInterfaceMac");
@@ -143,15 +173,22 @@ RadioLinks::AttachToRadio(Ptr<NetDevice> upper)
 void
 RadioLinks::Refresh()
 {
+    std::map<std::string, bool> isServed; // by cell
+    for (const Ptr<NetDevice>& base : m_bases)
+    {
+        isServed[CellOf(base)] |= !IsHostDown(base);
+    }
     for (Radio& radio : m_radios)
     {
-        const auto host = radio.device->GetNode()->GetObject<HostNetwork>();
+        const Ptr<Object> member = radio.rrc ? radio.rrc : Ptr<Object>(radio.device);
+        const auto cell = radio.isStation ? isServed.find(CellOf(member)) : isServed.end();
+        const bool isCellDead = cell != isServed.end() && !cell->second;
         UintegerValue identifier; // in the cell; 0 outside of any
         const bool isConnected =
             radio.rrc
                 ? radio.rrc->GetAttributeFailSafe("C-RNTI", identifier) && identifier.Get() != 0
                 : !radio.isStation || radio.device->IsLinkUp();
-        radio.isOn = isConnected && !(host && host->IsDown());
+        radio.isOn = isConnected && !isCellDead && !IsHostDown(radio.device);
         radio.powerDbm =
             NumberOf(radio.phy, "TxPowerStart", WPAN_POWER_DBM) + NumberOf(radio.phy, "TxGain", 0);
     }

@@ -14,6 +14,12 @@
 namespace ns3
 {
 
+/** @return a device's channel, or that of its first link: GetChannel() aborts with several links */
+Ptr<Channel> ChannelOf(Ptr<NetDevice> device);
+
+/** @return whether a fault has silenced the node of a device */
+bool IsHostDown(Ptr<NetDevice> device);
+
 /**
  * Which devices of a simulation can exchange frames now, as far as radios decide it. It knows
  * Wi-Fi, 802.11s, 802.15.4 and LTE by their attributes, and so links none of these modules.
@@ -38,7 +44,7 @@ class RadioLinks
     {
         Ptr<NetDevice> device;
         Ptr<Object> phy;
-        Ptr<Object> rrc; //!< of an LTE phone
+        Ptr<Object> rrc; //!< of an LTE or 5G phone
         Ptr<Channel> channel;
         Ptr<MobilityModel> mobility;
         bool isStation{false};    //!< talks through an access point or an eNodeB
@@ -54,6 +60,7 @@ class RadioLinks
     bool ReachesThroughRelays(const Radio& from, const Radio& to) const;
 
     std::vector<Radio> m_radios;
+    std::vector<Ptr<NetDevice>> m_bases;               //!< access points and eNodeBs
     std::map<const NetDevice*, std::size_t> m_radioOf; //!< also of devices on top of a radio
     /** By channel, its models of propagation that draw no random numbers. */
     std::map<Ptr<Channel>, std::vector<Ptr<PropagationLossModel>>> m_losses;
