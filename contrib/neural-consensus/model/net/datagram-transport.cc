@@ -15,7 +15,8 @@ DatagramTransport::DatagramTransport(Setup setup, Ptr<Socket> socket)
     m_setup.network = m_setup.network ? m_setup.network : HostNetworkOf(m_setup.node);
     const uint16_t port = ListeningPort(m_setup);
     NS_ABORT_MSG_IF(m_socket->Bind(m_setup.network->AnyAddress(port)) != 0,
-                    "port " << port << " is in use on node " << m_setup.node->GetId());
+                    "port " << port << " is in use on node " << m_setup.node->GetId()
+                            << ": expected another attribute Port of servers and clients");
     m_socket->SetRecvCallback(MakeCallback(&DatagramTransport::HandleRead, this));
 }
 

@@ -3,6 +3,7 @@
 #include "host-directory.h"
 #include "host-port.h"
 #include "ip-gate.h"
+#include "shared-ports.h"
 
 #include "ns3/abort.h"
 #include "ns3/inet-socket-address.h"
@@ -46,6 +47,16 @@ HostNetwork::HostNetwork()
 }
 
 HostNetwork::~HostNetwork() = default;
+
+void
+HostNetwork::DoInitialize()
+{
+    if (const Ptr<Node> node = GetObject<Node>())
+    {
+        WarnOfSharedPorts(*node);
+    }
+    Object::DoInitialize();
+}
 
 void
 HostNetwork::DoDispose()

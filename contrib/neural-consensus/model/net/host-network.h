@@ -170,6 +170,7 @@ class HostNetwork : public Object
     void ReportLoss(Ptr<const QueueDiscItem> item, const char* reason);
 
   protected:
+    void DoInitialize() override;
     void DoDispose() override;
 
   private:

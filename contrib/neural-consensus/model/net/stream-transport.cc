@@ -49,7 +49,8 @@ StreamTransport::StreamTransport(Setup setup, Ptr<Socket> listener)
     ConfigureTcp(m_listener, {true, m_setup.sendBuffer, SEND_BUFFER, m_setup.sendBuffer, m_isIpv6});
     const uint16_t port = ListeningPort(m_setup);
     NS_ABORT_MSG_IF(m_listener->Bind(m_setup.network->AnyAddress(port)) != 0,
-                    "port " << port << " is in use on node " << m_setup.node->GetId());
+                    "port " << port << " is in use on node " << m_setup.node->GetId()
+                            << ": expected another attribute Port of servers and clients");
     m_listener->Listen();
     m_listener->SetAcceptCallback(
         MakeNullCallback<bool, Ptr<Socket>, const Address&>(),

@@ -71,7 +71,8 @@ DatagramProcess::Restart()
     }
     m_socket = Socket::CreateSocket(GetNode(), UdpSocketFactory::GetTypeId());
     NS_ABORT_MSG_IF(m_socket->Bind(m_network->AnyAddress(m_port)) != 0,
-                    "host " << GetHostId() << " cannot bind UDP port " << m_port);
+                    "host " << GetHostId() << " cannot bind UDP port " << m_port
+                            << ": expected another " << GetInstanceTypeId().GetName() << "::Port");
     m_socket->SetRecvCallback(MakeCallback(&DatagramProcess::OnReadable, this));
     Begin();
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " " << GetInstanceTypeId().GetName()
