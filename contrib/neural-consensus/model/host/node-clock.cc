@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -45,6 +46,11 @@ NodeClock::Of(Ptr<Node> node)
     Ptr<NodeClock> clock = node->GetObject<NodeClock>();
     if (!clock)
     {
+        if (Time::GetResolution() < Time::NS) // a timer would wait for no time, again and again
+        {
+            throw std::invalid_argument("the clocks of hosts count nanoseconds: expected "
+                                        "Time::SetResolution() with Time::NS or a finer unit");
+        }
         clock = CreateObject<NodeClock>();
         node->AggregateObject(clock);
     }
