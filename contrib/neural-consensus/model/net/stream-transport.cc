@@ -8,6 +8,7 @@
 #include "ns3/ipv6-routing-protocol.h"
 #include "ns3/ipv6.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <vector>
@@ -76,6 +77,14 @@ StreamTransport::Send(uint32_t host, Ptr<Packet> message)
 {
     Connection* connection = ChooseConnection(host);
     AddFrameLength(message);
+    if (connection && connection->incoming && connection->idleTxAvailable < message->GetSize())
+    {
+        // An accepted socket has ns-3's small buffer, which would never take this message.
+        const uint32_t size = std::max(connection->idleTxAvailable, SendBufferOr(SEND_BUFFER, 0));
+        connection->socket->SetAttribute("SndBufSize", UintegerValue(size));
+        connection->idleTxAvailable = size;
+        connection->txAvailable = connection->socket->GetTxAvailable();
+    }
     // A socket that is still connecting takes data, too, and sends it once it is connected.
     if (!connection || connection->socket->GetTxAvailable() < message->GetSize())
     {

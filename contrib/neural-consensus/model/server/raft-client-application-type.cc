@@ -98,11 +98,13 @@ RaftClientApplication::GetTypeId()
                           UintegerValue(16),
                           MakeUintegerAccessor(&RaftClientApplication::m_keys),
                           MakeUintegerChecker<uint32_t>(1))
-            .AddAttribute("ValueSize",
-                          "Bytes of a written value at least; it always names its operation.",
-                          UintegerValue(16),
-                          MakeUintegerAccessor(&RaftClientApplication::m_valueSize),
-                          MakeUintegerChecker<uint32_t>(0, 16384))
+            .AddAttribute(
+                "ValueSize",
+                "Bytes of a written value at least; it always names its operation. At most "
+                "60000 over UDP, and 1000000 over TCP.",
+                UintegerValue(16),
+                MakeUintegerAccessor(&RaftClientApplication::m_valueSize),
+                MakeUintegerChecker<uint32_t>())
             .AddTraceSource("Operation",
                             "An operation ended.",
                             MakeTraceSourceAccessor(&RaftClientApplication::m_operationTrace),

@@ -148,6 +148,15 @@ RaftClientApplication::StartApplication()
          0,
          slot,
          m_network});
+    constexpr uint32_t MAX_STREAMED_VALUE = 1000000; // leaves room for headers and signatures
+    const bool isStream = m_transport->MaxMessageSize() > MAX_STREAMED_VALUE;
+    if (m_valueSize > (isStream ? MAX_STREAMED_VALUE : MAX_COMMAND_BYTES))
+    {
+        throw std::invalid_argument("ns3::RaftClientApplication::ValueSize is " +
+                                    std::to_string(m_valueSize) +
+                                    ": expected at most 60000, or 1000000 over TCP "
+                                    "(--transport=tcp) with its default buffers");
+    }
     m_running = true;
     Register();
     for (Pending& pending : std::exchange(m_early, {}))
