@@ -45,26 +45,32 @@ MeasureClients(const RunRecord& record,
     ClientFigures figures;
     uint64_t answered = 0;
     uint64_t givenUp = 0;
-    uint64_t lost = 0;
+    uint64_t lost = 0; // by weight
+    uint64_t all = 0;
     record.requests.ForEach([&](const RequestRecord& request) {
-        if (request.call < ToNanos(span.begin))
+        if (request.call < ToNanos(span.begin) || request.call > end)
         {
             return;
         }
         ++figures.operations;
         figures.answered += request.isAnswered ? 1 : 0;
         const bool isOpen = !request.isAnswered && request.call + request.waited >= end;
-        if (request.call < from || (isOpen && request.waited <= longest))
+        const faults::Nanos waited = isOpen ? end - request.call : request.waited;
+        if (request.call < from || (isOpen && waited <= longest))
         {
             return;
         }
-        figures.latencies.Add(ToTime(request.waited));
+        figures.latencies.Add(ToTime(waited));
         answered += request.isAnswered ? 1 : 0;
         givenUp += request.isAnswered || isOpen ? 0 : 1;
-        lost += !request.isAnswered || request.waited > longest ? 1 : 0;
+        // Requests at random moments are a sample of the time. In a closed loop, a client that
+        // waits sends nothing, so its time counts.
+        const uint64_t weight = setting.thinkTime ? waited.count() : 1;
+        lost += !request.isAnswered || waited > longest ? weight : 0;
+        all += weight + ToNanos(setting.thinkTime.value_or(Time(0))).count();
     });
     figures.availability = Share(answered, answered + givenUp);
-    figures.lostShare = Share(lost, figures.latencies.Count());
+    figures.lostShare = Share(lost, all);
     return figures;
 }
 

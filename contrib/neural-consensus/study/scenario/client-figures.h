@@ -19,7 +19,7 @@ struct ClientFigures
     uint64_t operations{0};
     uint64_t answered{0};
     std::optional<double> availability; //!< share of the requests that ended which were answered
-    std::optional<double> lostShare;    //!< of requests that waited longer than the limit
+    std::optional<double> lostShare;    //!< of the time, by requests that wait over the limit
     LatencyRecord latencies;            //!< of one without an answer, for how long it waited
 };
 

@@ -81,6 +81,13 @@ SettingOf(const ScenarioOptions& options,
             options.command == "your-program" ? "SimulateWarmUp(Minutes(10))" : "--warm-up=10min";
     }
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
+    const ApplicationContainer& clients = cluster.Clients();
+    if (std::all_of(clients.Begin(), clients.End(), [](Ptr<Application> client) {
+            return IsOn(ApplicationContainer(client), "ClosedLoop");
+        }))
+    {
+        setting.thinkTime = TimeOf(clients, "ThinkTime").value_or(Time(0));
+    }
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
                                  IsOn(cluster.Servers(), "SilentWhileWriting");
     setting.stalls = PausesOf(topology.Servers(), options.End());

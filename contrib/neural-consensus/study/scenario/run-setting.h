@@ -7,6 +7,7 @@
 #include "ns3/nstime.h"
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -26,9 +27,11 @@ struct RunSetting
     std::optional<Time> electionTimeoutMax; //!< likewise
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
+    std::optional<Time> thinkTime;          //!< if all clients run a closed loop
     std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
     bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
+    std::vector<std::string> notes;         //!< on what the record and the faults do not show
 };
 
 /** @return the setting of a run that has ended, from its options and its applications */

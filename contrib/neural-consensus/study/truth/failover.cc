@@ -51,15 +51,14 @@ HasOtherReason(const Succession& succession, const Change& change)
            std::any_of(succession.stalls.begin(), succession.stalls.end(), holdsLeader);
 }
 
-/** @return when a fault hit a leader: a degradation does with its crash, if it comes to that */
-Nanos
-HitAt(const FaultHistory& history, const FaultRecord& fault, const Leadership& leadership)
+/** @return whether a degradation ended a leadership by its crash, which has a record of its own */
+bool
+EndsInCrash(const FaultHistory& history, const FaultRecord& fault, const Leadership& leadership)
 {
     const DownSpan* crash = history.NextCrash(fault.span.start, fault.node);
-    const bool isFatal = fault.kind == FaultKind::DEGRADE && crash != nullptr && crash->cause &&
-                         crash->span.start == leadership.span.end &&
-                         crash->span.start <= fault.span.end.value_or(Nanos::max());
-    return isFatal ? crash->span.start : fault.span.start;
+    return fault.kind == FaultKind::DEGRADE && crash != nullptr && crash->cause &&
+           crash->span.start == leadership.span.end &&
+           crash->span.start <= fault.span.end.value_or(Nanos::max());
 }
 
 /** @return the first of the campaigns from a time on */
@@ -118,8 +117,8 @@ CauseOf(const FaultHistory& history, const Succession& succession, const Change&
         {
             continue;
         }
-        const Nanos hit = HitAt(history, fault, leadership);
-        if (hit < change.old.firstCommit)
+        const Nanos hit = fault.span.start;
+        if (hit < change.old.firstCommit || EndsInCrash(history, fault, leadership))
         {
             continue;
         }
