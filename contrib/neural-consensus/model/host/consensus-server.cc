@@ -47,6 +47,7 @@ StopWithServer(Ptr<Node> node, Ptr<HostProcess> process)
 {
     if (const Ptr<ConsensusServer> server = ConsensusServer::Of(node))
     {
+        process->StartWith(server);
         server->TraceConnectWithoutContext("Stopped",
                                            MakeCallback(&HostProcess::Stop, PeekPointer(process)));
     }

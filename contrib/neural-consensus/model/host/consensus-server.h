@@ -89,8 +89,8 @@ class ConsensusServer : public HostProcess
 };
 
 /**
- * Makes a process a part of the server on a node, if there is one, so that it ends when that is
- * stopped. Heartbeats of a server that is gone would look like lies.
+ * Makes a process a part of the server on a node, if there is one, so that both start and stop
+ * together. Heartbeats of a server that does not run would look like lies.
  */
 void StopWithServer(Ptr<Node> node, Ptr<HostProcess> process);
 

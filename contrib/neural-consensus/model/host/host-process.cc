@@ -1,5 +1,7 @@
 #include "host-process.h"
 
+#include "ns3/simulator.h"
+
 namespace ns3
 {
 
@@ -28,6 +30,22 @@ HostProcess::Stop()
         Crash();
         m_stoppedTrace();
     }
+}
+
+void
+HostProcess::StartWith(Ptr<const HostProcess> other)
+{
+    m_startsWith = PeekPointer(other);
+}
+
+void
+HostProcess::DoInitialize()
+{
+    if (m_startsWith && m_startTime.IsZero() && Simulator::Now().IsZero())
+    {
+        m_startTime = m_startsWith->m_startTime;
+    }
+    Application::DoInitialize();
 }
 
 bool

@@ -32,6 +32,9 @@ class HostProcess : public Application
     /** Ends it for good, as its stop time does: it dies, and no fault's end starts it again. */
     void Stop();
 
+    /** @param other process, with which this one starts unless it has a StartTime of its own */
+    void StartWith(Ptr<const HostProcess> other);
+
     /** @return whether it has ended for good */
     bool IsStopped() const;
 
@@ -52,9 +55,11 @@ class HostProcess : public Application
     void SetInterceptor(const std::shared_ptr<MessageInterceptor>& interceptor);
 
   protected:
+    void DoInitialize() override;
     void StopApplication() override;
 
   private:
+    const HostProcess* m_startsWith{nullptr}; //!< kept by the node
     bool m_stopped{false};
     TracedCallback<> m_stoppedTrace;
 };
