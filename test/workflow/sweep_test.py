@@ -23,7 +23,7 @@ from matplotlib.text import Text
 
 from neural_consensus.importers.cells import without_mark
 from neural_consensus.sweep import inputs, main, plan
-from neural_consensus.sweep.figures import tidy
+from neural_consensus.sweep.figures import notes_of, tidy
 from neural_consensus.sweep.means import means_of, page_of, save
 from neural_consensus.sweep.plot import draw, places_of
 
@@ -419,6 +419,15 @@ class Failover(InFolder):
             for text in (printed.getvalue(), Path("means.md").read_text()):
                 counts = [text.count(part) for part in ("One.", "Two.", "had not ended", "2 of 3 failovers")]
                 self.assertEqual(counts, [1, 1, lines, lines])
+
+    def test_a_note_is_told_without_the_details_of_each_run(self) -> None:
+        runs = [{"notes": [f"Servers were silent. In this run: at {second} s"]} for second in (3, 4)]
+        self.assertEqual(notes_of(runs), ["Servers were silent"])
+
+    def test_messages_and_bytes_per_commit_are_columns_for_both_protocols(self) -> None:
+        costs = {"messages_per_commit": 4, "bytes_per_commit": 300}
+        table = tidy(self.runs({"raft": costs}, {"tendermint": costs}))
+        self.assertEqual(table[list(costs)].values.tolist(), [[4, 300], [4, 300]])
 
     def test_without_a_detector_the_picture_begins_with_failover_and_uptime(self) -> None:
         table = tidy(self.runs({"raft": self.CLUSTER, "faults": [failover(1, 1)]}))

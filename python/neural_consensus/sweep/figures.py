@@ -29,6 +29,8 @@ FIGURES = {
     "elections": "elections won",
     "leaderless_s": "time without a leader (s)",
     "longest_pause_s": "longest time without a block (s)",
+    "messages_per_commit": "messages between servers per commit",
+    "bytes_per_commit": "bytes between servers per commit",
     "throughput_per_s": "answers per second",
     "availability": "operations answered (share)",
     "lost_s_per_hour": "time that clients lose (s per hour)",
@@ -72,6 +74,7 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
         "elections": summary.get("raft", {}).get("elections_won"),
         "leaderless_s": summary.get("raft", {}).get("leaderless_s"),
         "longest_pause_s": summary.get("tendermint", {}).get("longest_pause_s"),
+        **{name: servers.get(name) for name in ("messages_per_commit", "bytes_per_commit")},
         "throughput_per_s": clients.get("throughput_per_s"),
         "availability": clients.get("availability"),
         "lost_s_per_hour": clients.get("lost_s_per_hour"),
@@ -108,8 +111,9 @@ def quality(pairs: pd.DataFrame) -> dict[str, float | None]:
 
 
 def notes_of(summaries: Iterable[dict[str, Any]]) -> list[str]:
-    """What the runs say about their figures, each note once."""
-    return list(dict.fromkeys(note for summary in summaries for note in summary.get("notes") or []))
+    """What the runs say about their figures, each note once and without the details of one run."""
+    return list(dict.fromkeys(note.split(". In this run: ")[0]
+                              for summary in summaries for note in summary.get("notes") or []))
 
 
 def unfinished(summaries: Iterable[dict[str, Any]]) -> str:

@@ -28,6 +28,14 @@ ConsensusServer::GetTypeId()
                             "Something that arrived was no message and was dropped.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_malformedTrace),
                             "ns3::ConsensusServer::ComplaintCallback")
+            .AddTraceSource("MessageSent",
+                            "The server gave its transport a message for a server or client.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_messageSentTrace),
+                            "ns3::ConsensusServer::TrafficCallback")
+            .AddTraceSource("MessageReceived",
+                            "A message arrived, and waits for the server's processor.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_messageReceivedTrace),
+                            "ns3::ConsensusServer::TrafficCallback")
             .AddTraceSource("Votes",
                             "The server turns to another entry, and knows who voted for the last. "
                             "Only validators of a chain tell.",

@@ -42,7 +42,7 @@ struct ConsensusStanding
  * A server of a consensus protocol, as those see it who know no protocol by name: faults,
  * heartbeats and the files of a run.
  *
- * Traces: Standing, Commit, Life, Malformed, Votes.
+ * Traces: Standing, Commit, Life, Malformed, Votes, MessageSent, MessageReceived.
  */
 class ConsensusServer : public HostProcess
 {
@@ -79,8 +79,12 @@ class ConsensusServer : public HostProcess
     typedef void (*ComplaintCallback)(uint32_t server, const char* reason);
     /** @param server who; @param votes for the entry before the one that it turns to */
     typedef void (*VotesCallback)(uint32_t server, const EntryVotes& votes);
+    /** @param from a server or client; @param to another one; @param bytes of the message */
+    typedef void (*TrafficCallback)(uint32_t from, uint32_t to, uint32_t bytes);
 
   protected:
+    TracedCallback<uint32_t, uint32_t, uint32_t> m_messageSentTrace;     //!< MessageSent
+    TracedCallback<uint32_t, uint32_t, uint32_t> m_messageReceivedTrace; //!< MessageReceived
     TracedCallback<uint32_t, const EntryVotes&> m_votesTrace; //!< Votes, of validators of a chain
     TracedCallback<uint32_t, const ConsensusStanding&> m_standingTrace; //!< Standing
     TracedCallback<uint32_t, uint64_t> m_commitTrace;                   //!< Commit

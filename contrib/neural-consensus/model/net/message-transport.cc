@@ -39,6 +39,7 @@ class NodeTransport : public MessageTransport
         : m_network(setup.network),
           m_port(setup.port),
           m_id(colocated::IdOf(m_network->GetHostId(), setup.slot)),
+          m_sent(setup.sent),
           m_sockets(OpenSockets(setup))
     {
         m_network->LocalReceiverOf(m_port, m_id) = setup.receiver;
@@ -51,6 +52,10 @@ class NodeTransport : public MessageTransport
 
     void Send(uint32_t to, Ptr<Packet> message) override
     {
+        if (m_sent)
+        {
+            m_sent(to, message->GetSize());
+        }
         if (to == m_id || colocated::HostOf(to) != colocated::HostOf(m_id))
         {
             m_sockets->Send(to, message);
@@ -73,6 +78,7 @@ class NodeTransport : public MessageTransport
     Ptr<HostNetwork> m_network;
     uint16_t m_port;
     uint32_t m_id;
+    decltype(Setup::sent) m_sent;
     std::unique_ptr<MessageTransport> m_sockets;
 };
 

@@ -45,6 +45,8 @@ class MessageTransport
         uint32_t sendBuffer{0};
         uint32_t slot{0};           //!< from 1 on for a client that shares its node
         Ptr<HostNetwork> network{}; //!< null for that of the node
+        /** Is told of each message that is sent; may be empty. */
+        std::function<void(uint32_t to, uint32_t bytes)> sent{};
     };
 
     virtual ~MessageTransport() = default;

@@ -169,6 +169,7 @@ void
 ReplicaApplication::Listen(uint32_t sendBuffer)
 {
     const auto receive = [this](uint32_t from, Ptr<Packet> packet) {
+        m_messageReceivedTrace(from, m_serverId, packet->GetSize());
         m_cpu->Execute([this, life = m_life, from, packet] {
             if (life == m_life && IsUp())
             {
@@ -181,8 +182,14 @@ ReplicaApplication::Listen(uint32_t sendBuffer)
         const Call call(*this);
         Complain(reason);
     };
-    m_transport =
-        MessageTransport::Open({GetNode(), m_socketFactory, m_port, receive, complain, sendBuffer});
+    MessageTransport::Setup setup{GetNode(),
+                                  m_socketFactory,
+                                  m_port,
+                                  receive,
+                                  complain,
+                                  sendBuffer};
+    setup.sent = [this](uint32_t to, uint32_t bytes) { m_messageSentTrace(m_serverId, to, bytes); };
+    m_transport = MessageTransport::Open(std::move(setup));
 }
 
 void

@@ -111,7 +111,9 @@ struct RunRecord
     std::chrono::system_clock::time_point began; //!< date of the start, of such a simulator
     std::vector<Time> turns;                     //!< that real hosts waited for a processor, sorted
     std::optional<double> leastMargin;           //!< VotingPower::GetLeastMargin(), of a chain
-    uint64_t malformed{0};                       //!< packets dropped because they were no good
+    uint64_t messages{0};                        //!< that simulated servers sent to each other
+    uint64_t messageBytes{0}; //!< of them, without the headers of UDP, TCP and IP
+    uint64_t malformed{0};    //!< packets dropped because they were no good
 
     /** @return a detector's changes of mind about a pair; none where it always trusted */
     const std::vector<detection::SuspicionChange>& MindOf(const std::string& detector,

@@ -45,6 +45,8 @@ RunRecorder::RestartCounts()
     m_record.latestCommit = Max(m_record.latestCommit, Simulator::Now());
     m_record.longestPause = Time(0);
     m_record.malformed = 0;
+    m_record.messages = 0;
+    m_record.messageBytes = 0;
     m_record.heartbeats.clear();
     for (auto& [detector, counts] : m_record.reasons)
     {
@@ -83,6 +85,9 @@ RunRecorder::WatchServer(Ptr<ConsensusServer> server)
     server->TraceConnectWithoutContext("Life", MakeCallback(&RunRecorder::OnLife, this));
     server->TraceConnectWithoutContext("Commit", MakeCallback(&RunRecorder::OnCommit, this));
     server->TraceConnectWithoutContext("Malformed", MakeCallback(&RunRecorder::OnMalformed, this));
+    server->TraceConnectWithoutContext("MessageSent",
+                                       MakeCallback(&RunRecorder::OnMessageSent, this));
+    ++m_servers;
     // Only of servers that sign what they say.
     server->TraceConnectWithoutContext("Proof", MakeCallback(&RunRecorder::OnProof, this));
 }
@@ -171,6 +176,10 @@ RunRecorder::OnStanding(uint32_t server, const ConsensusStanding& standing)
 void
 RunRecorder::OnLife(uint32_t server, bool up)
 {
+    if (m_record.standings.empty() && !m_lateness) // simulated servers may start late
+    {
+        m_record.latestCommit = Max(m_record.latestCommit, Simulator::Now());
+    }
     m_record.standings.push_back({Simulator::Now(), server, {}, up});
     m_leaders.erase(server);
     for (auto& [key, last] : m_lastClass)
@@ -204,6 +213,16 @@ RunRecorder::OnCommit(uint32_t server, uint64_t settled)
         m_record.longestPause = std::max(m_record.longestPause, now - m_record.latestCommit);
         m_record.latestCommit = now;
         m_record.commits = settled;
+    }
+}
+
+void
+RunRecorder::OnMessageSent(uint32_t /* from */, uint32_t to, uint32_t bytes)
+{
+    if (to <= m_servers)
+    {
+        ++m_record.messages;
+        m_record.messageBytes += bytes;
     }
 }
 

@@ -79,6 +79,7 @@ class RunRecorder
     void OnStanding(uint32_t server, const ConsensusStanding& standing);
     void OnLife(uint32_t server, bool up);
     void OnCommit(uint32_t server, uint64_t settled);
+    void OnMessageSent(uint32_t from, uint32_t to, uint32_t bytes);
     void OnProof(uint32_t server, const evidence::Proof& proof);
     void OnMalformed(uint32_t server, const char* reason);
     void OnMalformedDatagram(uint64_t count, const std::string& reason);
@@ -113,6 +114,7 @@ class RunRecorder
     std::unique_ptr<VotingPower> m_power;      //!< null where nobody asked
     std::unique_ptr<LatenessWatch> m_lateness; //!< null where nobody asked
     RunRecord m_record;
+    uint32_t m_servers{0}; //!< that are watched, with the ids from 1
     /** Servers that lead, with their place in RunRecord::leaders once they have committed. */
     std::map<uint32_t, std::optional<std::size_t>> m_leaders;
     std::map<std::pair<std::string, ObserverPair>, detection::FailureClass> m_lastClass;

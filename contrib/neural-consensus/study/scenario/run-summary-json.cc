@@ -68,7 +68,6 @@ DescribeClients(const ClientFigures& clients, const RunSpan& span, Time limit)
         {"throughput_per_s",
          static_cast<double>(clients.answered) / (span.end - span.begin).GetSeconds()},
         {"availability", clients.availability ? Json(*clients.availability) : Json(nullptr)},
-        // Requests come at random moments, so their share is that of the time.
         {"lost_s_per_hour", clients.lostShare ? Json(3600 * *clients.lostShare) : Json(nullptr)},
         {"latency_limit_s", SecondsOf(std::optional(limit))},
         {"latency_s",
@@ -89,6 +88,15 @@ AddFailover(const std::optional<faults::Failover>& failover, Json& fault)
     fault["failover_done"] = failover ? Json(failover->isDone) : none;
 }
 
+/** @return null without commits, and for real servers, whose messages are not counted */
+Json
+PerCommit(uint64_t amount, const ClusterFigures& cluster)
+{
+    return amount == 0 || cluster.commits == 0
+               ? Json(nullptr)
+               : Json(static_cast<double>(amount) / static_cast<double>(cluster.commits));
+}
+
 Json
 DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& outages)
 {
@@ -97,6 +105,8 @@ DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& ou
             {"candidacies", cluster.candidacies},
             {"highest_term", cluster.highestAttempt},
             {"commits", cluster.commits},
+            {"messages_per_commit", PerCommit(run.messages, cluster)},
+            {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
             {"leaderless_s", SecondsOf(std::optional(outages.leaderless))},
             {"startup_s", SecondsOf(cluster.startUp)},
             {"downtime_s", SecondsOf(std::optional(outages.downtime))},
@@ -108,6 +118,8 @@ DescribeTendermint(const RunRecord& run, const RunSpan& span)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
     return {{"blocks", cluster.commits},
+            {"messages_per_commit", PerCommit(run.messages, cluster)},
+            {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
             {"most_rounds", cluster.highestAttempt},
             {"longest_pause_s", SecondsOf(std::optional(cluster.longestPause))},
             {"startup_s", SecondsOf(cluster.startUp)},
