@@ -66,6 +66,12 @@ macro(nc_finish_in_tree)
       nc_bring_torch(${name})
     endforeach()
     nc_bring_torch(attaching-a-detector)
+    if(ENABLE_EXAMPLES AND TARGET a-detector-of-your-own) # test.py looks for it among the examples
+      set(examples "$<TARGET_FILE_DIR:a-detector-of-your-own>/examples")
+      add_custom_command(TARGET a-detector-of-your-own POST_BUILD
+        COMMAND ${CMAKE_COMMAND} -E make_directory "${examples}"
+        COMMAND ${CMAKE_COMMAND} -E copy "$<TARGET_FILE:a-detector-of-your-own>" "${examples}")
+    endif()
   endif()
 
   if(ENABLE_TESTS)

@@ -8,6 +8,11 @@ cpp_examples = [
     ("a-fault-of-your-own", "True", "True"),
     ("a-topology-of-your-own", "True", "True"),
     ("an-election-policy-of-your-own", "True", "True"),
+    ("a-detector-of-your-own --duration=10s", "True", "True"),
+    ("a-wired-network", "True", "True"),
+    ("servers-on-lte", "True", "False"),
+    ("a-cell --duration=5s", "True", "False"),
+    ("a-swarm --duration=10s", "True", "False"),
 ]
 
 python_examples = []
