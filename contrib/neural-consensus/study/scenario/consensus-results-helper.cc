@@ -133,11 +133,12 @@ WriteResults(std::shared_ptr<RunResults>& results, Time ready)
 {
     try
     {
-        if (Simulator::Now() > Max(ready, WarmUpEnd())) // otherwise nothing has run
+        const Time end = results->EndOfServers();
+        if (end > Max(ready, WarmUpEnd())) // otherwise nothing has run
         {
             ScenarioOptions& options = results->Options();
             options.warmUp = WarmUpEnd();
-            options.duration = Simulator::Now() - options.warmUp;
+            options.duration = end - options.warmUp;
             if (!options.warmUp.IsZero())
             {
                 options.record.emplace_back("warm-up", FormatFileTime(options.warmUp) + "s");

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <sstream>
 
 namespace ns3
@@ -15,10 +16,10 @@ namespace
 {
 
 std::string
-InSeconds(Time time)
+InSeconds(Time time, int digits = 3)
 {
     std::ostringstream text;
-    text.precision(3);
+    text.precision(digits);
     text << time.GetSeconds() << " s";
     return text.str();
 }
@@ -28,6 +29,12 @@ WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& 
 {
     const Time least = setting.electionTimeoutMin.value_or(Seconds(1));
     const Time most = setting.electionTimeoutMax.value_or(2 * least);
+    if (std::any_of(log.faults.begin(),
+                    log.faults.end(),
+                    std::mem_fn(&faults::FaultRecord::ofNetwork)))
+    {
+        return "the network had no path between servers, see faults.csv";
+    }
     if (setting.roundTrip >= least)
     {
         return "a round trip takes up to " + InSeconds(setting.roundTrip) +
@@ -143,6 +150,37 @@ NotesOn(const RunRecord& record,
         notes.emplace_back(
             "Gaps between requests can be longer than a failover. They set the floor "
             "of no_writes_s, and clients may miss an outage: see --request-rate");
+    }
+    return notes;
+}
+
+std::vector<std::string>
+NotesOnFaults(const faults::FaultPlan& plan,
+              const std::vector<faults::FaultRecord>& ofRelays,
+              Time duration)
+{
+    std::vector<std::string> notes;
+    for (const faults::FaultRecord& fault : ofRelays)
+    {
+        const bool silences = fault.kind == faults::FaultKind::HOST_CRASH ||
+                              fault.kind == faults::FaultKind::BLACKOUT;
+        notes.push_back("Node " + fault.target +
+                        ", which is no server, had a fault: " + faults::FaultKindName(fault.kind) +
+                        (silences ? "" : ", which spares what it relays") + ". In this run: at " +
+                        InSeconds(ToTime(fault.span.start), 6));
+    }
+    std::string missed;
+    for (const faults::FaultSpec& fault : plan)
+    {
+        if (ToTime(fault.start) >= duration)
+        {
+            missed += (missed.empty() ? " " : ", ") + faults::FaultKindName(fault.kind) + " at " +
+                      InSeconds(ToTime(fault.start), 6);
+        }
+    }
+    if (!missed.empty())
+    {
+        notes.push_back("The run or its servers ended before these faults were due:" + missed);
     }
     return notes;
 }

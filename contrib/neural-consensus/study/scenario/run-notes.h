@@ -24,6 +24,11 @@ std::vector<std::string> NotesOn(const RunRecord& record,
                                  const ClientFigures& clients,
                                  const ClusterOutages* outages);
 
+/** @return a line for each fault of a relay, and one for planned faults that came too late */
+std::vector<std::string> NotesOnFaults(const faults::FaultPlan& plan,
+                                       const std::vector<faults::FaultRecord>& ofRelays,
+                                       Time duration);
+
 } // namespace ns3
 
 #endif /* RUN_NOTES_H */

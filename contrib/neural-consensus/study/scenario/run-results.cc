@@ -7,22 +7,25 @@
 #include "model/host/nanos.h"
 #include "model/host/warm-up-end.h"
 #include "model/neural/shipped-file.h"
+#include "run-notes.h"
 #include "run-progress.h"
 #include "run-qos.h"
 #include "run-summary.h"
+#include "server-lifetimes.h"
 #include "study/files/network-animation.h"
 #include "study/files/network-captures.h"
 #include "study/files/replication-trace.h"
 #include "study/files/run-recorder.h"
 #include "study/report/report-page.h"
+#include "unexplained-silences.h"
 
 #include "ns3/boolean.h"
 #include "ns3/fault-injector-helper.h"
 #include "ns3/global-value.h"
+#include "ns3/simulator.h"
 
 #include <algorithm>
 #include <iostream>
-#include <map>
 #include <sstream>
 #include <utility>
 
@@ -53,20 +56,26 @@ class RunResults::Recording
     /** @return the closing table */
     std::string Finish();
 
+    Time EndOfServers() const;
+
   private:
     void Record();
     void CapturePackets();
     void Animate();
+    std::vector<faults::FaultRecord> FaultsOfRelays() const;
     faults::FaultLog CompleteLog() const;
     void WriteFiles(const faults::FaultLog& log, const RunQos& qos, const RunSummary& summary);
 
     const ScenarioOptions& m_options;
     const RunFolder* m_folder;
+    Time m_began{Simulator::Now()}; //!< above 0 if the program installs all during its run
     ConsensusTopology m_topology;
     NetworkCaptures m_captures;
     std::unique_ptr<ScenarioCluster> m_cluster;
     ClusterObservation m_observation;
+    UnexplainedSilences m_silences;
     Ptr<FaultInjector> m_injector;
+    std::vector<FaultInjectorHelper::Installed> m_relays;
     Ptr<PartitionWatch> m_partitions;    //!< of an adopted network
     std::unique_ptr<DelayMeter> m_meter; //!< where its delay is not known
     std::unique_ptr<RunRecorder> m_recorder;
@@ -84,16 +93,10 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
       m_captures(options.out),
       m_cluster(std::move(cluster)),
       m_observation(topology.Servers()),
+      m_silences(m_cluster->Servers(), m_observation),
       m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
 {
     FaultInjectorHelper::RequireOneLog(topology.Servers());
-    if (topology.IsAdopted())
-    {
-        m_partitions = CreateObject<PartitionWatch>();
-        TimeValue start;
-        m_cluster->Servers().Get(0)->GetAttribute("StartTime", start);
-        m_partitions->Start(topology.Servers(), start.Get());
-    }
     if (!topology.HasKnownDelay())
     {
         m_meter = std::make_unique<DelayMeter>(m_observation.Monitors(), m_injector);
@@ -101,6 +104,15 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
     Record();
     Animate();
     ScheduleAfterWarmUp([this] { CapturePackets(); });
+    if (topology.IsAdopted())
+    {
+        m_partitions = CreateObject<PartitionWatch>();
+        // The program may still set start times and install faults.
+        Simulator::ScheduleNow([this] {
+            m_partitions->Start(m_topology.Servers(), FirstStart(m_cluster->Servers()));
+            m_relays = FaultInjectorHelper::InjectorsOfRelays();
+        });
+    }
 }
 
 void
@@ -179,31 +191,43 @@ RunResults::Recording::Animate()
     }
 }
 
+/** @return the faults with the id of their node as target */
+std::vector<faults::FaultRecord>
+RunResults::Recording::FaultsOfRelays() const
+{
+    std::vector<faults::FaultRecord> all;
+    for (const auto& [nodes, injector] : m_relays)
+    {
+        for (const faults::FaultRecord& fault : injector->GetLog().faults)
+        {
+            const uint32_t place = fault.node != 0 ? fault.node : fault.links.at(0).from;
+            all.emplace_back(fault).target = std::to_string(nodes.Get(place - 1)->GetId());
+        }
+    }
+    return all;
+}
+
 faults::FaultLog
 RunResults::Recording::CompleteLog() const
 {
     faults::FaultLog log = m_injector->GetLog();
-    // All servers that are stopped together are the end of the run, and no faults.
-    std::map<faults::Nanos, uint32_t> stops;
-    for (const faults::FaultRecord& fault : log.faults)
-    {
-        stops[fault.span.start] += fault.detail == "cause=stopped" ? 1 : 0;
-    }
-    const auto isEnd = [&](const faults::FaultRecord& fault) {
-        return fault.detail == "cause=stopped" &&
-               stops[fault.span.start] == m_topology.Servers().GetN();
-    };
-    log.faults.erase(std::remove_if(log.faults.begin(), log.faults.end(), isEnd), log.faults.end());
     if (m_partitions)
     {
-        m_partitions->AddTo(log);
+        m_partitions->AddTo(log, FaultsOfRelays());
         const auto isOver = [this](const faults::FaultRecord& fault) {
             return fault.ofNetwork && fault.span.end && ToTime(*fault.span.end) < m_options.warmUp;
         };
         log.faults.erase(std::remove_if(log.faults.begin(), log.faults.end(), isOver),
                          log.faults.end());
     }
+    FitToLifetimes(log, m_cluster->Servers());
     return log;
+}
+
+Time
+RunResults::Recording::EndOfServers() const
+{
+    return LastStop(m_injector->GetLog(), m_topology.Servers().GetN()).value_or(Simulator::Now());
 }
 
 std::string
@@ -219,12 +243,12 @@ RunResults::Recording::Finish()
     const Time latency = m_topology.PathLatency();
     const Time period = m_observation.Period();
     const RunRecord& record = m_recorder->GetRecord();
-    const RunQos qos(
-        record,
-        log,
-        m_observation.Pairs(),
-        m_observation.Labels(),
-        {Max(m_topology.WarmUp(), m_options.warmUp), m_options.End(), latency + period});
+    const Time ready = Max(m_topology.WarmUp(), m_options.warmUp);
+    const Time start = Max(FirstStart(m_cluster->Servers()), m_began);
+    const RunSpan span{start < m_options.End() ? Max(ready, start) : ready,
+                       m_options.End(),
+                       latency + period};
+    const RunQos qos(record, log, m_observation.Pairs(), m_observation.Labels(), span);
     std::vector<std::string> classifiers;
     for (const DetectorRequest& detector : m_options.detectors)
     {
@@ -238,7 +262,10 @@ RunResults::Recording::Finish()
                        qos,
                        std::move(classifiers),
                        m_options.voters.value_or(m_options.topology.servers));
-    summary.SetSetting(SettingOf(m_options, m_topology, *m_cluster));
+    RunSetting setting = SettingOf(m_options, m_topology, *m_cluster);
+    setting.notes = NotesOnFaults(m_injector->GetPlan(), FaultsOfRelays(), m_options.duration);
+    m_silences.AddNote(log, span, setting);
+    summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
     if (!m_options.out.empty())
     {
@@ -318,9 +345,19 @@ RunResults::Watch(const ConsensusTopology& topology, std::unique_ptr<ScenarioClu
         std::make_unique<Recording>(m_options, m_folder.get(), topology, std::move(cluster));
 }
 
+Time
+RunResults::EndOfServers() const
+{
+    return m_recording->EndOfServers();
+}
+
 void
 RunResults::Finish()
 {
+    if (const Time length = EndOfServers() - m_options.warmUp; length.IsStrictlyPositive())
+    {
+        m_options.duration = Min(m_options.duration, length);
+    }
     m_table = m_recording->Finish();
     m_recording.reset();
 }

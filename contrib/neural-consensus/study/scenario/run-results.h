@@ -42,6 +42,9 @@ class RunResults
     /** Begins to record, once all is installed. */
     void Watch(const ConsensusTopology& topology, std::unique_ptr<ScenarioCluster> cluster);
 
+    /** @return when the last server was stopped, or else the present time */
+    Time EndOfServers() const;
+
     /** Writes the files, and lets go of the simulation. */
     void Finish();
 

@@ -126,6 +126,7 @@ RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) c
 {
     std::vector<std::string> notes =
         NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
+    notes.insert(notes.begin(), m_setting.notes.begin(), m_setting.notes.end());
     const bool isEarly =
         !m_faults.empty() && m_faults.front().fault.span.start < forecast::Promise::YOUTH;
     const auto learns = [](const auto& each) { return each.second.isAdaptive; };
