@@ -3,10 +3,12 @@
 #include "host-directory.h"
 #include "host-port.h"
 #include "ip-gate.h"
+#include "shared-ports.h"
 
 #include "ns3/abort.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/log.h"
+#include "ns3/object-ptr-container.h"
 #include "ns3/trace-source-accessor.h"
 
 #include <algorithm>
@@ -45,6 +47,16 @@ HostNetwork::HostNetwork()
 }
 
 HostNetwork::~HostNetwork() = default;
+
+void
+HostNetwork::DoInitialize()
+{
+    if (const Ptr<Node> node = GetObject<Node>())
+    {
+        WarnOfSharedPorts(*node);
+    }
+    Object::DoInitialize();
+}
 
 void
 HostNetwork::DoDispose()
@@ -248,6 +260,12 @@ HostNetwork::AddMissingPorts()
             }))
         {
             m_ports.push_back(std::make_unique<HostPort>(device, nullptr));
+            ObjectPtrContainerValue links;
+            device->GetAttributeFailSafe("Phys", links);
+            for (std::size_t link = 1; link < links.GetN(); ++link)
+            {
+                m_ports.push_back(std::make_unique<HostPort>(device, nullptr, links.Get(link)));
+            }
         }
     }
 }

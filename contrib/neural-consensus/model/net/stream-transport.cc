@@ -8,6 +8,7 @@
 #include "ns3/ipv6-routing-protocol.h"
 #include "ns3/ipv6.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <vector>
@@ -49,7 +50,8 @@ StreamTransport::StreamTransport(Setup setup, Ptr<Socket> listener)
     ConfigureTcp(m_listener, {true, m_setup.sendBuffer, SEND_BUFFER, m_setup.sendBuffer, m_isIpv6});
     const uint16_t port = ListeningPort(m_setup);
     NS_ABORT_MSG_IF(m_listener->Bind(m_setup.network->AnyAddress(port)) != 0,
-                    "port " << port << " is in use on node " << m_setup.node->GetId());
+                    "port " << port << " is in use on node " << m_setup.node->GetId()
+                            << ": expected another attribute Port of servers and clients");
     m_listener->Listen();
     m_listener->SetAcceptCallback(
         MakeNullCallback<bool, Ptr<Socket>, const Address&>(),
@@ -75,6 +77,14 @@ StreamTransport::Send(uint32_t host, Ptr<Packet> message)
 {
     Connection* connection = ChooseConnection(host);
     AddFrameLength(message);
+    if (connection && connection->incoming && connection->idleTxAvailable < message->GetSize())
+    {
+        // An accepted socket has ns-3's small buffer, which would never take this message.
+        const uint32_t size = std::max(connection->idleTxAvailable, SendBufferOr(SEND_BUFFER, 0));
+        connection->socket->SetAttribute("SndBufSize", UintegerValue(size));
+        connection->idleTxAvailable = size;
+        connection->txAvailable = connection->socket->GetTxAvailable();
+    }
     // A socket that is still connecting takes data, too, and sends it once it is connected.
     if (!connection || connection->socket->GetTxAvailable() < message->GetSize())
     {

@@ -90,6 +90,13 @@ SettingOf(const ScenarioOptions& options,
         setting.actsOn = options.actOn->detector.substr(0, options.actOn->detector.find(':'));
     }
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
+    const ApplicationContainer& clients = cluster.Clients();
+    if (std::all_of(clients.Begin(), clients.End(), [](Ptr<Application> client) {
+            return IsOn(ApplicationContainer(client), "ClosedLoop");
+        }))
+    {
+        setting.thinkTime = TimeOf(clients, "ThinkTime").value_or(Time(0));
+    }
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
                                  IsOn(cluster.Servers(), "SilentWhileWriting");
     setting.stalls = PausesOf(topology.Servers(), options.End());

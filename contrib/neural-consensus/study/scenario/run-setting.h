@@ -7,6 +7,7 @@
 #include "ns3/nstime.h"
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -25,11 +26,13 @@ struct RunSetting
     std::optional<Time> electionTimeoutMin; //!< of simulated Raft
     std::optional<Time> electionTimeoutMax; //!< likewise
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
-    std::string actsOn;               //!< label of the detector that drives elections, or empty
-    std::optional<Time> retryTimeout; //!< of simulated clients that retry
-    std::string warmUpHint;           //!< how the run gets a warm-up; empty where it cannot
-    bool leaderWaitsForDisk{false};   //!< as faults::StalledDisks::holdLeader
-    std::vector<faults::PauseSpan> stalls; //!< pauses of healthy hosts
+    std::optional<Time> retryTimeout;       //!< of simulated clients that retry
+    std::optional<Time> thinkTime;          //!< if all clients run a closed loop
+    std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
+    bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
+    std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
+    std::vector<std::string> notes;         //!< on what the record and the faults do not show
+    std::string actsOn;                     //!< label of the detector that acts, or empty
 };
 
 /** @return the setting of a run that has ended, from its options and its applications */
