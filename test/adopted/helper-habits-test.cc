@@ -4,6 +4,7 @@
 
 #include "ns3/config.h"
 
+#include <algorithm>
 #include <set>
 #include <sstream>
 
@@ -32,6 +33,25 @@ TEST_F(HelperHabits, FaultsHappenThoughTheInjectorIsDropped)
     FaultInjectorHelper().Install(m_hosts, {faults::ParseFault("host-crash@2s:node=3", 3)}, 100);
     RunUntil(Seconds(3));
     EXPECT_FALSE(ConsensusServer::Of(m_hosts.Get(2))->IsUp());
+}
+
+TEST_F(HelperHabits, OneLineLetsADetectorAct)
+{
+    EXPECT_THROW(RaftHelper::ActOn(m_hosts), std::invalid_argument) << "there is none";
+    NeuralFailureDetectorHelper().Install(m_hosts);
+    SwimHelper().Install(m_hosts);
+    EXPECT_THROW(RaftHelper::ActOn(m_hosts), std::invalid_argument) << "there are two";
+    RaftHelper::ActOn(m_hosts, "neural");
+    FaultInjectorHelper().InstallFault(m_hosts, "host-crash@10s:node=leader");
+    RunUntil(Seconds(10.5));
+    EXPECT_EQ(std::count_if(m_servers.Begin(),
+                            m_servers.End(),
+                            [](const Ptr<Application>& each) {
+                                const auto server = DynamicCast<RaftApplication>(each);
+                                return server->Progress().coordinator &&
+                                       server->GetDetectorLabel() == "neural";
+                            }),
+              1);
 }
 
 TEST_F(HelperHabits, AFurtherPlanJoinsTheLogWithTheAttributesOfItsHelper)

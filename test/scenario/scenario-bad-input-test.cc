@@ -73,7 +73,7 @@ const std::vector<BadInput> BAD_INPUTS = {
     {"--act-on=heap", "heap needs hosts with a heap"},
     {"--act-on=neural:chnage-cost=1s", "no key 'chnage-cost'"},
     {"--act-on=heap:full=7", "option --act-on"},
-    {"--act-on=swim:change-cost=1s", "weighs no changes of the leader"},
+    {"--act-on=swim:delay=rank,change-cost=1s", "weighs no changes of the leader"},
     {"--act-on=fixed-timeout,swim", "option --act-on"},
     {"--act-on=neural:threshold=high", "option --act-on"},
     {"--act-on=oracle:threshold=5", "delay, replace and avoid"},

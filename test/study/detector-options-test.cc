@@ -48,7 +48,7 @@ TEST(ElectionOptions, ServersStandByAPolicyThatTheProgramRegistered)
     ASSERT_NE(dynamic_cast<const FirstFirst*>(policy.get()), nullptr);
     EXPECT_NE(policy->WhyReplace(raft::Health::SLOW), nullptr);
     EXPECT_EQ(policy->WhyReplace(raft::Health::CRASHED), nullptr);
-    EXPECT_NE(Parse({"--help"}).helpText.find("random|rank|first-first"), std::string::npos);
+    EXPECT_NE(Parse({"--help"}).helpText.find("first-first"), std::string::npos);
     EXPECT_THROW(raft::RegisterElectionPolicy<FirstFirst>("rank"), std::invalid_argument);
 }
 

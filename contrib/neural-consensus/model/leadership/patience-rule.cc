@@ -50,7 +50,8 @@ PatienceRule::OnMessage(const detection::PeerArrival& message)
         return {};
     }
     Patience patience;
-    if (m_estimate.MayChange(now))
+    // The forecast cannot tell a pause from a lost heartbeat, which costs clients nothing.
+    if (LongestPause(now) >= period && m_estimate.MayChange(now))
     {
         patience.overdueAt = OverdueAt(peer);
     }

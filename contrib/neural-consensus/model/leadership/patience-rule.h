@@ -20,7 +20,7 @@ struct Patience
 
 /**
  * Decides how long a follower waits for a silent leader. The forecast names the moment at which an
- * election becomes cheaper than waiting.
+ * election becomes cheaper than waiting. The rule follows it where hosts have paused for a period.
  *
  * Pure: time comes with the calls, on the server's clock.
  */

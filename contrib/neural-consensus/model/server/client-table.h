@@ -30,7 +30,7 @@ class ClientTable
      */
     bool OnRequest(uint32_t client, raft::TimePoint now);
 
-    /** A request or a probe has waited so long for the processor, until now. */
+    /** A request, or what stands for one, has waited so long for the processor, until now. */
     void AddWait(raft::Duration wait, raft::TimePoint now);
 
     /** @return the clients that were heard in the last minutes */
@@ -40,7 +40,8 @@ class ClientTable
      */
     std::optional<raft::Duration> RoundTrip(raft::TimePoint now) const;
 
-    /** @return how long requests have waited for the processor for seconds on end; single pauses don't count */
+    /** @return how long requests have waited for the processor for seconds on end; single pauses
+     * don't count */
     raft::Duration Wait() const;
 
   private:

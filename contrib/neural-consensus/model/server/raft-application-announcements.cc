@@ -36,9 +36,19 @@ RaftApplication::HandleProbe(uint32_t client, Ptr<Packet> packet)
     if (m_clients)
     {
         m_clients->OnProbe(client, *probe, m_clock->Monotonic());
-        m_clients->AddWait(ToNanos(Simulator::Now() - m_arrived), m_clock->Monotonic());
+        NoteWait();
         m_transport->Send(client,
                           LocatorHeader::PacketOf({LocatorMessage::Type::ECHO, 0, probe->probe}));
+    }
+}
+
+/** Measures a packet that comes when a client likes: a request, a probe, or a leader's entries. */
+void
+RaftApplication::NoteWait()
+{
+    if (m_clients)
+    {
+        m_clients->AddWait(ToNanos(Simulator::Now() - m_arrived), m_clock->Monotonic());
     }
 }
 
@@ -49,7 +59,7 @@ RaftApplication::NoteRequest(uint32_t client)
     {
         return;
     }
-    m_clients->AddWait(ToNanos(Simulator::Now() - m_arrived), m_clock->Monotonic());
+    NoteWait();
     if (m_core->GetRole() == raft::Role::LEADER &&
         m_clients->OnRequest(client, m_clock->Monotonic()))
     {

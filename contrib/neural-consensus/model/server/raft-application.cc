@@ -264,6 +264,11 @@ RaftApplication::HandlePacket(uint32_t from, Ptr<Packet> packet)
         Complain(forgery);
         return;
     }
+    if (const auto* append = std::get_if<AppendEntries>(&message.body);
+        append && !append->entries.empty())
+    {
+        NoteWait();
+    }
     RaftMessageTag tag;
     if (m_tagMessages)
     {

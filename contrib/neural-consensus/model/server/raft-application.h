@@ -202,6 +202,7 @@ class RaftApplication : public ReplicaApplication
 
     // raft-application-announcements.cc: how clients learn of a new leader
     void HandleProbe(uint32_t client, Ptr<Packet> packet);
+    void NoteWait();
     void NoteRequest(uint32_t client);
     void AnnounceLeadership(const raft::Update& update);
 

@@ -80,9 +80,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
         "NAME[:key=value,...] of the one detector that drives Raft's elections; a new leader then "
         "tells the clients. Or heap: a leader "
         "transfers leadership when its young heap is over full=0.7. Or oracle, a perfect detector. "
-        "Or none, to use only the key delay. Keys: delay=" +
-        codec::Join(raft::ElectionPolicyNames(), "|") +
-        " orders candidates, replace=CLASS+... and avoid=CLASS+... say which leaders and "
+        "Or none, to use only the key delay. Keys: delay=NAME orders candidates (" +
+        codec::Join(raft::ElectionPolicyNames(), ", ") +
+        "; the first by default), replace=CLASS+... and avoid=CLASS+... say which leaders and "
         "candidates are unfit, change-cost=5ms is the extra cost of a change of the leader, "
         "and change-interval=0s is the least time between two (6min with real servers)";
     std::string detectors;
