@@ -144,6 +144,13 @@ TEST_F(UserPrograms, AFaultAfterTheEndHasANote)
               "host-crash at 20 s");
 }
 
+TEST_F(UserPrograms, AFaultThatItsJitterMovesPastTheEndHasANote)
+{
+    Install("star");
+    FaultInjectorHelper().InstallFault(m_nodes, "host-crash@9.9999s:node=leader");
+    EXPECT_TRUE(Says(RunFor(10)["notes"][0], "host-crash at 9.9999 s"));
+}
+
 TEST_F(UserPrograms, ACrowdThatJamsItsChannelIsToldOfSetWatch)
 {
     Install("adhoc", 16);

@@ -218,3 +218,14 @@ TEST_F(LeaderChoice, ALeaderThatPausesDoesNotLeaveForAFlappingServer)
     const std::string roles = nctest::ReadAll(m_folder / "run/roles.csv");
     EXPECT_EQ(roles.find(",1,leader", roles.find(",2,leader")), std::string::npos) << roles;
 }
+
+TEST_F(LeaderChoice, FailoversStayQuickAfterTheDetectorHasLearnedOutagesAsNormal)
+{
+    std::string blackouts;
+    for (int at = 10; at < 100; at += 7)
+    {
+        blackouts += " --fault=blackout@" + std::to_string(at) + "s+3s:node=leader";
+    }
+    const auto summary = Run("--nodes=3 --duration=102s --act-on=neural" + blackouts);
+    EXPECT_LT(summary["faults"].back()["failover_s"].get<double>(), 0.3);
+}

@@ -76,8 +76,9 @@ TEST(LeaderFinder, ForgetsATermThatNoAnswerConfirms)
     Play({"2 announces 1000: 2", "2 is-silent: 3", "1 announces 7: 1"});
 }
 
-TEST(LeaderFinder, BelievesASilentAnnouncerAgainOnlyAfterAnAnswer)
+TEST(LeaderFinder, BelievesAnUnconfirmedAnnouncerAgainOnlyAfterAnAnswer)
 {
+    Play({"2 announces 1000: 2", "2 names 3: 3", "2 announces 1001: 3"});
     Play({"2 announces 1000: 2",
           "2 is-silent: 3",
           "2 announces 1001: 3",

@@ -124,8 +124,19 @@ class Columns(Network):
         self.assertEqual(found[:3], ["speed.example.com", "ping-1", "us-east"])
 
     def test_a_column_of_a_host_may_have_a_unit(self):
-        self.assertEqual(self.column(DISH.format("hill (us)", 500, 700), "--source=a --kind=rtt", 3),
-                         ["0.5ms", "0.7ms"])
+        self.assertEqual(self.column(DISH.format("hill (us)", 500, 700), "--source=a --kind=rtt", 3,
+                                     "taken for microseconds"), ["0.5ms", "0.7ms"])
+
+    def test_several_pings_are_hosts_beside_other_hosts(self):
+        text = DISH.format("ping paris,ping oslo,gateway", "1,2,3", "1,2,3")
+        found = self.column(text, "--source=a --unit=ms --kind=rtt", 2, "each column is taken for a host",
+                            "3 of 6 pairs were not measured")
+        self.assertEqual(found[:3], ["ping paris", "ping oslo", "gateway"])
+
+    def test_columns_that_one_path_leaves_out_are_named(self):
+        done = run(self.program, DISH.format("Paris,Oslo,ping", "1,2,3", "1,2,3"), "--source=a", "--unit=ms",
+                   "--kind=rtt")
+        self.assertIn("one path, without", done.said)
 
     def test_the_average_of_another_measure_is_no_latency(self):
         self.assertEqual(self.column("from,to,avg_jitter,rtt_ms\na,b,1,9\n", "", 2), ["9", ""])

@@ -72,6 +72,7 @@ DETECTORS = [
     "oracle",
     "none:delay=rank",
     "fixed-timeout:timeout=110ms",
+    "fixed-timeout:timeout=110ms,delay=random",
     "phi-gaussian:threshold=2",
     "swim",
     "neural",

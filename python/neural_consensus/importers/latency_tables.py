@@ -3,8 +3,8 @@
 import re
 from argparse import Namespace
 
-from .columns import (FROM, HOST, LATENCY, LOSS, RATE, TIME, TO, chosen_columns, chosen_unit, column_of,
-                      first_latency, is_other_measure, listed, names_latency)
+from .columns import (DELAY, FROM, HOST, LATENCY, LOSS, RATE, TIME, TO, chosen_columns, chosen_unit,
+                      column_of, first_latency, is_other_measure, listed, names_latency)
 from .graph import Graph
 from .latencies import Latencies
 from .matrix import read_matrix
@@ -124,7 +124,8 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
         return time
     # Columns such as rtt_paris and rtt_oslo are hosts.
     are_plain = all(set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in latencies)
-    has_measures = is_told or (latencies and (are_plain or options.end or len(latencies) < len(header) - 1))
+    is_single = len(latencies) == 1 and len(header) > 2
+    has_measures = is_told or (latencies and (are_plain or options.end or is_single))
     return time if has_measures and not _may_have_several_paths(rows, time) else None
 
 
@@ -147,6 +148,12 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
     if not options.end:
         note("the table does not name the other end of the path, so it is called 'there'; --to=NAME names it")
     header = rows[0][1]
+    unknown = [name for column, name in enumerate(header)
+               if LIKE_A_LATENCY.fullmatch(first_latency(rows[1:], slice(column, column + 1))[0])
+               and not ({*TIME, *DELAY, "timestamp"} & set(words_of(name)) or is_other_measure(name))]
+    if unknown and not (options.latency or options.end):
+        note(f"the table is taken for one path, without {listed(unknown[:5])}: if each column is a host, "
+             "rename the one that sounds like a latency")
     is_rate = [bool(set(words_of(name)) & set(RATE) and not set(words_of(name)) & set(LOSS))
                for name in header]
     kept = [column for column, name in enumerate(header)
@@ -159,15 +166,19 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
 def _pairs_of_series(rows: list[Row], options: Namespace) -> list[Row]:
     """Monitoring systems export a row for each time, with a column for each host."""
     (first, (name, *hosts)), *rows = rows
-    are_all_latencies = all(names_latency(host) and set(words_of(host)) - set(LATENCY) for host in hosts)
+    named = [set(words_of(host)) - {*LATENCY, *SUMMARIES} for host in hosts if names_latency(host)]
+    name_hosts = all(named) and (len(named) > 1 or len(hosts) == 1)  # as rtt_paris and rtt_oslo do
     for host in hosts:
-        is_measure = is_other_measure(host) or (names_latency(host) and not are_all_latencies)
+        is_measure = is_other_measure(host) or (names_latency(host) and not name_hosts)
         if host == options.latency or (is_measure and not HOST_NAME.fullmatch(host)):
             raise Refusal(f"the column {host!r} is no host, expected --latency=COLUMN for one path, "
                           "--source for pings of one host, --from and --to for pairs, or only hosts", first)
     source = source_in(options)
     units = [chosen_unit(host, found[1], options.unit) if (found := HOST_UNIT.search(host)) else ""
              for host in hosts]
+    if any(unit == "us" for unit in units) and not options.unit:
+        note("'us' at the end of a host's name is taken for microseconds: if it is a country, rename the "
+             "column")
     pairs = [(line, [time, source, host, f"{cell}{unit}" if cell[-1].isdigit() else cell])
              for line, (time, *cells) in rows for host, unit, cell in zip(hosts, units, cells)
              if not is_missing(cell)]

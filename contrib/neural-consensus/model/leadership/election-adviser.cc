@@ -39,26 +39,6 @@ constexpr int WRITES_IN_THE_MEAN = 8;
 /** A ranking asks the forecast of each peer, so it is not made in each period. */
 constexpr Nanos RANKING_LASTS = std::chrono::seconds(1);
 
-Ptr<HeartbeatMonitor>
-FindMonitor(const Ptr<Node>& node)
-{
-    for (uint32_t i = 0; i < node->GetNApplications(); ++i)
-    {
-        if (const auto monitor = DynamicCast<HeartbeatMonitor>(node->GetApplication(i)))
-        {
-            return monitor;
-        }
-    }
-    NS_FATAL_ERROR("node " << node->GetId() << " needs a HeartbeatMonitor to choose leaders");
-}
-
-void
-ConnectChecked(ObjectBase& object, const std::string& trace, const CallbackBase& callback)
-{
-    const bool isConnected = object.TraceConnectWithoutContext(trace, callback);
-    NS_ABORT_MSG_IF(!isConnected, object.GetInstanceTypeId() << " has no trace source " << trace);
-}
-
 /** @return the parts of an opinion that a server acts on */
 auto
 ActedOn(const detection::Opinion& opinion)
@@ -89,7 +69,7 @@ class ElectionAdviser::Section : public HeartbeatSection
     {
         if (m_adviser.m_up)
         {
-            leadership::ClusterEstimate& estimate = m_adviser.m_rules->estimate;
+            leadership::ClusterEstimate& estimate = *m_adviser.m_estimate;
             leadership::Fitness fitness = estimate.Own().fitness;
             if (m_adviser.Watches(to))
             {
@@ -108,7 +88,7 @@ class ElectionAdviser::Section : public HeartbeatSection
         const auto fitness = leadership::Fitness::Read(bytes);
         if (fitness && m_adviser.m_up && m_adviser.Watches(heartbeat.peer))
         {
-            m_adviser.m_rules->estimate.Peer(heartbeat.peer).SetFitness(*fitness);
+            m_adviser.m_estimate->Peer(heartbeat.peer).SetFitness(*fitness);
         }
         return fitness.has_value();
     }
@@ -116,13 +96,6 @@ class ElectionAdviser::Section : public HeartbeatSection
   private:
     ElectionAdviser& m_adviser;
 };
-
-ElectionAdviser::Rules::Rules(const leadership::Settings& settings,
-                              std::shared_ptr<forecast::Forecaster> forecaster,
-                              std::shared_ptr<forecast::ObserverRecord> paths)
-    : estimate(settings, std::move(forecaster), std::move(paths))
-{
-}
 
 ElectionAdviser::ElectionAdviser()
     : SuspicionSource("none")
@@ -145,7 +118,8 @@ ElectionAdviser::Install(Ptr<Node> node, Basis basis)
 {
     m_basis = basis;
     m_label = basis == Basis::HEAP ? "heap" : m_label;
-    m_monitor = FindMonitor(node);
+    m_monitor = FindApplication<HeartbeatMonitor>(node);
+    NS_ABORT_MSG_IF(!m_monitor, "node " << node->GetId() << " needs a HeartbeatMonitor");
     m_clock = NodeClock::Of(node);
     m_cpu = NodeCpu::Of(node);
     m_disk = NodeDisk::Of(node);
@@ -159,9 +133,11 @@ ElectionAdviser::Install(Ptr<Node> node, Basis basis)
     {
         m_stalls = node->GetObject<HostStalls>();
     }
-    ConnectChecked(*m_monitor, "Liveness", MakeCallback(&ElectionAdviser::OnLiveness, this));
-    ConnectChecked(*m_monitor, "Arrival", MakeCallback(&ElectionAdviser::OnArrival, this));
-    ConnectChecked(*m_disk, "Written", MakeCallback(&ElectionAdviser::OnWritten, this));
+    m_monitor->TraceConnectWithoutContext("Liveness",
+                                          MakeCallback(&ElectionAdviser::OnLiveness, this));
+    m_monitor->TraceConnectWithoutContext("Arrival",
+                                          MakeCallback(&ElectionAdviser::OnArrival, this));
+    m_disk->TraceConnectWithoutContext("Written", MakeCallback(&ElectionAdviser::OnWritten, this));
     OnLiveness(0, m_monitor->IsUp());
 }
 
@@ -201,17 +177,18 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
     {
         return;
     }
-    if (!m_rules)
+    if (!m_estimate)
     {
         const std::string model = m_detector ? m_detector->GetForecast() : "";
-        m_rules = std::make_unique<Rules>(MakeSettings(),
-                                          model.empty() ? nullptr : neural::ForecasterOf(model),
-                                          model.empty() ? nullptr : m_detector->GetPaths());
+        m_estimate.emplace(MakeSettings(),
+                           model.empty() ? nullptr : neural::ForecasterOf(model),
+                           model.empty() ? nullptr : m_detector->GetPaths());
+        m_patience.emplace(*m_estimate);
     }
-    m_rules->estimate.Start(m_clock->Monotonic());
+    m_estimate->Start(m_clock->Monotonic());
     for (const uint32_t peer : m_monitor->GetWatched())
     {
-        m_rules->estimate.Peer(peer); // also one that never answers counts for the majority
+        m_estimate->Peer(peer); // also one that never answers counts for the majority
     }
     m_due = m_diskMoved = Simulator::Now();
     AwaitTick();
@@ -220,7 +197,7 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
 bool
 ElectionAdviser::Watches(uint32_t peer) const
 {
-    return m_rules->estimate.Peers().count(peer) > 0;
+    return m_estimate->Peers().count(peer) > 0;
 }
 
 void
@@ -234,7 +211,7 @@ ElectionAdviser::OnArrival(const detection::PeerArrival& arrival)
     delivered.arrived -= arrival.waited;
     Wait& wait = m_waits[arrival.peer];
     ++wait.arrivals;
-    wait.patience = m_rules->patience.OnMessage(delivered);
+    wait.patience = m_patience->OnMessage(delivered);
     wait.isOverdue = false;
     wait.isTolerated = wait.patience.toleratedUntil.has_value();
     AwaitPatience(arrival.peer);
@@ -258,21 +235,15 @@ ElectionAdviser::AwaitPatience(uint32_t peer)
     const auto conclude = [this, peer, deadline, arrivals = wait.arrivals, life = m_life] {
         if (life == m_life && arrivals == m_waits[peer].arrivals)
         {
-            OnPatienceEnds(peer, deadline);
+            Wait& ended = m_waits[peer];
+            ended.isOverdue = ended.patience.overdueAt.value_or(Nanos::max()) <= deadline;
+            ended.isTolerated = ended.patience.toleratedUntil.value_or(deadline) > deadline;
+            AwaitPatience(peer);
+            Review(peer);
         }
     };
     wait.timer = Simulator::Schedule(m_clock->UntilMonotonic(deadline),
                                      [this, conclude] { m_cpu->ExecuteLast(conclude); });
-}
-
-void
-ElectionAdviser::OnPatienceEnds(uint32_t peer, Nanos deadline)
-{
-    Wait& wait = m_waits[peer];
-    wait.isOverdue = wait.patience.overdueAt.value_or(Nanos::max()) <= deadline;
-    wait.isTolerated = wait.patience.toleratedUntil.value_or(deadline) > deadline;
-    AwaitPatience(peer);
-    Review(peer);
 }
 
 /** Tells the server of a peer, if something has changed that it acts on. */
@@ -283,7 +254,7 @@ ElectionAdviser::Review(uint32_t peer)
     {
         return;
     }
-    m_rules->estimate.Peer(peer).report =
+    m_estimate->Peer(peer).report =
         m_detector->OpinionOf(peer).failureClass.value_or(FailureClass::HEALTHY);
     const detection::Opinion opinion = OpinionOf(peer);
     if (ActedOn(opinion) != ActedOn(std::exchange(m_waits[peer].announced, opinion)))
@@ -294,7 +265,7 @@ ElectionAdviser::Review(uint32_t peer)
                                    : opinion.overdue ? "an election costs less than waiting for it"
                                                      : "it is not suspected, or may only pause")
                                << ", class "
-                               << detection::FailureClassName(m_rules->estimate.Peer(peer).report));
+                               << detection::FailureClassName(m_estimate->Peer(peer).report));
         Announce(peer, opinion);
     }
 }
@@ -306,7 +277,7 @@ ElectionAdviser::OpinionOf(uint32_t server) const
     {
         return {};
     }
-    const leadership::ClusterEstimate& estimate = m_rules->estimate;
+    const leadership::ClusterEstimate& estimate = *m_estimate;
     detection::Opinion opinion = m_detector ? m_detector->OpinionOf(server) : detection::Opinion{};
     if (server == m_monitor->GetHostId())
     {
@@ -360,9 +331,9 @@ ElectionAdviser::OnTick()
     AwaitTick();
     MarkVoters();
     const Nanos now = m_clock->Monotonic();
-    m_rules->patience.OnPause(now, m_rules->estimate.OnTimer(now, ReadOwnHost()));
+    m_patience->OnPause(now, m_estimate->OnTimer(now, ReadOwnHost()));
     ReviewSuccessors(now);
-    if (m_rules->estimate.Own().Leads() && m_transfer)
+    if (m_estimate->Own().Leads() && m_transfer)
     {
         ConsiderTransfer(now);
     }
@@ -391,7 +362,7 @@ ElectionAdviser::ReadOwnHost()
 void
 ElectionAdviser::ReviewSuccessors(Nanos now)
 {
-    const leadership::ClusterEstimate& estimate = m_rules->estimate;
+    const leadership::ClusterEstimate& estimate = *m_estimate;
     if (!estimate.Own().Leads() || !estimate.GetSettings().namesSuccessors)
     {
         m_rankedAt.reset();
@@ -412,7 +383,7 @@ ElectionAdviser::MarkVoters()
     const raft::RaftCore* core = server ? server->GetCore() : nullptr;
     for (const uint32_t peer : m_monitor->GetWatched())
     {
-        m_rules->estimate.Peer(peer).votes = !core || core->GetMembership().IsVoter(peer);
+        m_estimate->Peer(peer).votes = !core || core->GetMembership().IsVoter(peer);
     }
 }
 
@@ -438,7 +409,7 @@ ElectionAdviser::WriteTime()
 void
 ElectionAdviser::ConsiderTransfer(Nanos now)
 {
-    const leadership::ClusterEstimate& estimate = m_rules->estimate;
+    const leadership::ClusterEstimate& estimate = *m_estimate;
     const leadership::Advice advice = m_basis == Basis::HEAP
                                           ? leadership::AdviseByHeap(estimate, now)
                                           : leadership::AdviseTransfer(estimate, now);

@@ -12,7 +12,6 @@
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <optional>
 #include <vector>
 
@@ -67,17 +66,6 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
   private:
     class Section;
 
-    /** The pure part, which survives a crash of the process. */
-    struct Rules
-    {
-        Rules(const leadership::Settings& settings,
-              std::shared_ptr<forecast::Forecaster> forecaster,
-              std::shared_ptr<forecast::ObserverRecord> paths);
-
-        leadership::ClusterEstimate estimate;
-        leadership::PatienceRule patience{estimate};
-    };
-
     /** The wait for a peer's next message, and what the server was told of the peer. */
     struct Wait
     {
@@ -95,7 +83,6 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     bool Watches(uint32_t peer) const;
     void OnArrival(const detection::PeerArrival& arrival);
     void AwaitPatience(uint32_t peer);
-    void OnPatienceEnds(uint32_t peer, leadership::Nanos deadline);
     void Review(uint32_t peer);
     void AwaitTick();
     void OnTick();
@@ -117,8 +104,10 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     Ptr<NodeClock> m_clock;
     Ptr<NodeCpu> m_cpu;
     Ptr<NodeDisk> m_disk;
-    Ptr<HostStalls> m_stalls;       //!< null unless heartbeats tell the heap
-    std::unique_ptr<Rules> m_rules; //!< made at the start, since attributes may be set until then
+    Ptr<HostStalls> m_stalls; //!< null unless heartbeats tell the heap
+    //! Made at the start, since attributes may be set until then. Both survive a crash.
+    std::optional<leadership::ClusterEstimate> m_estimate;
+    std::optional<leadership::PatienceRule> m_patience;
     Transfer m_transfer;
     std::map<uint32_t, Wait> m_waits;            //!< by peer
     std::vector<uint32_t> m_ranking;             //!< of the successors, as the server was told last

@@ -10,27 +10,18 @@
 namespace ns3::leadership
 {
 
-namespace
-{
-
-void
-WriteTime(std::string& out, Nanos time)
-{
-    const int64_t microseconds = std::chrono::ceil<std::chrono::microseconds>(time).count();
-    codec::WriteNumber(out,
-                       static_cast<uint32_t>(std::clamp<int64_t>(microseconds, 0, UINT32_MAX)));
-}
-
-} // namespace
-
 void
 Fitness::Write(std::string& out) const
 {
-    WriteTime(out, write);
-    WriteTime(out, commit);
+    const auto add = [&out](Nanos time) {
+        const int64_t us = std::chrono::ceil<std::chrono::microseconds>(time).count();
+        codec::WriteNumber(out, static_cast<uint32_t>(std::clamp<int64_t>(us, 0, UINT32_MAX)));
+    };
+    add(write);
+    add(commit);
     codec::WriteNumber(out, static_cast<uint8_t>(report));
-    WriteTime(out, commitAsSuccessor);
-    WriteTime(out, clients);
+    add(commitAsSuccessor);
+    add(clients);
 }
 
 std::optional<Fitness>

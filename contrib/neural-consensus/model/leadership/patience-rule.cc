@@ -14,6 +14,9 @@ namespace
 constexpr int LONGEST_MARGIN = 4;
 constexpr Nanos LONGEST_MEMORY = std::chrono::minutes(30);
 
+/** The detector learns repeated outages as normal, and then no longer suspects their servers. */
+constexpr Nanos OUTAGE_MEMORY = std::chrono::minutes(5);
+
 /** @return how long the sender's host has paused between two heartbeats; about 0 if it has not */
 Nanos
 PauseBetween(const detection::PeerArrival& before,
@@ -44,14 +47,17 @@ PatienceRule::OnMessage(const detection::PeerArrival& message)
     {
         OnPause(now, PauseBetween(*peer.LastHeartbeat(), message, period));
     }
-    m_estimate.OnMessage(message);
+    if (m_estimate.OnMessage(message) >= FAILOVER)
+    {
+        m_outagesUntil = now + OUTAGE_MEMORY;
+    }
     if (!message.status.coordinator)
     {
         return {};
     }
     Patience patience;
     // The forecast cannot tell a pause from a lost heartbeat, which costs clients nothing.
-    if (LongestPause(now) >= period && m_estimate.MayChange(now))
+    if ((LongestPause(now) >= period || now < m_outagesUntil) && m_estimate.MayChange(now))
     {
         patience.overdueAt = OverdueAt(peer);
     }

@@ -20,7 +20,8 @@ struct Patience
 
 /**
  * Decides how long a follower waits for a silent leader. The forecast names the moment at which an
- * election becomes cheaper than waiting. The rule follows it where hosts have paused for a period.
+ * election becomes cheaper than waiting. The rule follows it where hosts have paused for a period,
+ * and after outages.
  *
  * Pure: time comes with the calls, on the server's clock.
  */
@@ -47,6 +48,7 @@ class PatienceRule
     ClusterEstimate& m_estimate;
     Nanos m_longest{}; //!< pause of any host; fades
     Nanos m_longestAt{};
+    Nanos m_outagesUntil{Nanos::min()}; //!< a while after the last long silence of a peer
 };
 
 } // namespace ns3::leadership

@@ -13,14 +13,8 @@ namespace
 /** The network is asked so often in the HORIZON. Each answer stands for the periods after it. */
 constexpr int QUESTIONS = 5;
 
-/** @return the chance that a server's next heartbeat is noticeably late */
-double
-ChanceOfSilence(const forecast::Outlook& outlook, Nanos period)
-{
-    constexpr double MOMENT = 0.01; // periods
-    const double noticed = forecast::Ratio(NOTICED, period);
-    return std::min(outlook.ExpectedWait(noticed, noticed + MOMENT) / MOMENT, 1.0);
-}
+/** The chance of a lateness is the share of so short a time that is spent waiting, in periods. */
+constexpr double MOMENT = 0.01;
 
 } // namespace
 
@@ -33,15 +27,16 @@ ForecastLoss(forecast::Forecaster& forecaster,
     const int64_t stride = std::max<int64_t>(HORIZON / QUESTIONS / period, 1);
     forecast::PathRecord path = server.Path();
     detection::PeerArrival heartbeat = *server.LastHeartbeat();
+    const double noticed = forecast::Ratio(NOTICED, period);
     double waited = 0; // periods
     double calmSoFar = 1;
     int64_t periods = 0;
     for (; periods * period < HORIZON; periods += stride)
     {
         const forecast::Outlook& outlook = forecaster.Ask(path.Describe());
-        const double chance = ChanceOfSilence(outlook, period);
-        const double wait = outlook.ExpectedWait(forecast::Ratio(NOTICED, period),
-                                                 forecast::Ratio(longest, period));
+        const double chance =
+            std::min(outlook.ExpectedWait(noticed, noticed + MOMENT) / MOMENT, 1.0);
+        const double wait = outlook.ExpectedWait(noticed, forecast::Ratio(longest, period));
         for (int64_t i = 0; i < stride; ++i)
         {
             waited += calmSoFar * wait;

@@ -183,6 +183,7 @@ class RaftCore
 
     // raft-succession.cc: elections by the order that the leader has published
     bool NamesSuccessors() const;
+    Duration LeastTenure() const;
     void MeasureRoundTrip(Peer& peer, Index acknowledged);
     void PublishSuccession();
     bool HasOrder() const;

@@ -191,7 +191,7 @@ RaftCore::BecomeLeader()
     // be one even if no client asks (section 8; dissertation 6.4).
     m_termStart = AppendToLog(Entry{m_term, EntryType::NOOP, nullptr});
     m_heartbeatDeadline = m_now + m_config.heartbeatInterval;
-    m_mayRetireAt = m_now + m_config.electionTimeoutMax;
+    m_mayRetireAt = m_now + LeastTenure();
     m_roundSentAt[++m_round % ROUNDS_KEPT] = m_now;
     ReplicateAll();
 }

@@ -258,7 +258,7 @@ RaftCore::WhyStay(const Peer* successor) const
     if (m_now < m_mayRetireAt)
     {
         // Writes pause for a transfer (3.10), so these are rare whatever detectors say.
-        return "the last election or transfer was less than ElectionTimeoutMax ago";
+        return "the last election or transfer was too recent";
     }
     const bool answers = m_now - successor->heardAt <= 2 * m_config.heartbeatInterval;
     if (!HasDissented(*successor) && (HealthOf(successor->id) != Health::HEALTHY || !answers))
@@ -288,7 +288,7 @@ RaftCore::ReviewOwnLead(const TransferLeadership& advice)
         Reject(NO_SERVER, refusal);
         return;
     }
-    m_mayRetireAt = m_now + m_config.electionTimeoutMax;
+    m_mayRetireAt = m_now + LeastTenure();
     m_update.actions.push_back({successor->id, "is asked to lead", reason});
     OnTransfer(successor->id);
 }

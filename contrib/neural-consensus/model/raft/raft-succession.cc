@@ -24,6 +24,7 @@ constexpr int ROUND_TRIPS_IN_A_SLOT = 3;
 constexpr Duration SLOT_MARGIN = std::chrono::milliseconds(2);
 
 constexpr int ROUND_TRIPS_IN_THE_MEAN = 8;
+constexpr int HEARTBEATS_OF_TENURE = 20;
 
 /** From here on, the wait before another election is longer than any order lasts. */
 constexpr Term MOST_DOUBLINGS = 20;
@@ -47,6 +48,14 @@ bool
 RaftCore::NamesSuccessors() const
 {
     return m_config.policy && m_config.policy->NamesSuccessors();
+}
+
+/** @return how long a leader stays after its election, and after a transfer that has failed */
+Duration
+RaftCore::LeastTenure() const
+{
+    return NamesSuccessors() ? HEARTBEATS_OF_TENURE * m_config.heartbeatInterval
+                             : m_config.electionTimeoutMax;
 }
 
 void
@@ -193,7 +202,8 @@ RaftCore::CountTurnsBefore() const
         const bool isBack = id == m_lastLeader && m_term > m_ledTerm && !WhyReplace(id);
         return isBack ? 0 : 1 + PlaceInOrder(id);
     };
-    const std::size_t place = WhyAvoid(m_config.id) ? 1 + m_succession.order.size() : placeOf(m_config.id);
+    const std::size_t place =
+        WhyAvoid(m_config.id) ? 1 + m_succession.order.size() : placeOf(m_config.id);
     return std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
         const Dissent* dissent = DissentOf(peer);
         if (!peer.voter || placeOf(peer.id) >= place)
@@ -218,7 +228,8 @@ RaftCore::IsElectionLost() const
     std::size_t possibleVotes = 1;
     for (const Peer& peer : m_peers)
     {
-        if (m_role == Role::FOLLOWER && DissentOf(peer) && (m_vote == peer.id || m_vote == NO_SERVER))
+        if (m_role == Role::FOLLOWER && DissentOf(peer) &&
+            (m_vote == peer.id || m_vote == NO_SERVER))
         {
             return true; // the candidate asks anew
         }

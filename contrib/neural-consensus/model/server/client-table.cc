@@ -100,7 +100,8 @@ ClientTable::RoundTrip(raft::TimePoint now) const
 raft::Duration
 ClientTable::Wait() const
 {
-    return m_meanWaits.size() < BATCHES ? raft::Duration::zero() : *std::min_element(m_meanWaits.begin(), m_meanWaits.end());
+    return m_meanWaits.size() < BATCHES ? raft::Duration::zero()
+                                        : *std::min_element(m_meanWaits.begin(), m_meanWaits.end());
 }
 
 } // namespace ns3

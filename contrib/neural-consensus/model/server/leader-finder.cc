@@ -78,6 +78,10 @@ LeaderFinder::OnAnswer(uint32_t server, uint32_t asked, raft::TimePoint now)
 void
 LeaderFinder::OnRefusal(uint32_t server, uint32_t named)
 {
+    if (server == m_leader && m_term > 0 && !m_hasAnswered)
+    {
+        m_doubted.insert(server);
+    }
     TurnTo(AfterRefusal(server, named));
 }
 
@@ -86,15 +90,10 @@ LeaderFinder::OnSilence(uint32_t server, raft::TimePoint askedAt, raft::TimePoin
 {
     // A leader that has answered in the second half of the wait is alive: one request was lost.
     const bool isAlive = m_isTold && m_hasAnswered && m_answeredAt > askedAt + (now - askedAt) / 2;
-    if (server != m_leader || isAlive)
+    if (server == m_leader && !isAlive)
     {
-        return;
+        OnRefusal(server, raft::NO_SERVER);
     }
-    if (m_term > 0 && !m_hasAnswered)
-    {
-        m_doubted.insert(server);
-    }
-    TurnTo(After(server));
 }
 
 /** A term lasts only as long as the client stays with its server, so a false one blocks no others.

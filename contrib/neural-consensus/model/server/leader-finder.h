@@ -61,7 +61,7 @@ class LeaderFinder
     raft::Term m_term{0};           //!< that m_leader has announced; 0 if it was found otherwise
     bool m_hasAnswered{false};      //!< m_leader, since the client turned to it
     raft::TimePoint m_answeredAt{}; //!< its last answer; only if m_hasAnswered
-    std::set<uint32_t> m_doubted;   //!< announced themselves, and have been silent since
+    std::set<uint32_t> m_doubted;   //!< whose last announcement no answer has confirmed
 };
 
 } // namespace ns3

@@ -263,7 +263,14 @@ RunResults::Recording::Finish()
                        std::move(classifiers),
                        m_options.voters.value_or(m_options.topology.servers));
     RunSetting setting = SettingOf(m_options, m_topology, *m_cluster);
-    setting.notes = NotesOnFaults(m_injector->GetPlan(), FaultsOfRelays(), m_options.duration);
+    // A fault starts up to its jitter late, so one of the last moments may be missing from the log.
+    TimeValue jitter;
+    m_injector->GetAttribute("StartJitter", jitter);
+    const bool endsWithFault =
+        !log.faults.empty() && ToTime(log.faults.back().span.start) >= span.end - jitter.Get();
+    setting.notes = NotesOnFaults(m_injector->GetPlan(),
+                                  FaultsOfRelays(),
+                                  m_options.duration - (endsWithFault ? Time(0) : jitter.Get()));
     m_silences.AddNote(log, span, setting);
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
