@@ -12,10 +12,10 @@ end_to_end:
   patience_s: {lan: 0.1, multi-az: 0.1, wan: 0.5, internet: 0.4, starlink: 0.1, lte: 0.15, shifting: 0.15}
 
   # What drives elections: `act_on` or `chosen` a detector, or a timeout by itself: `timeout` where it is
-  # tuned, else `timeout_s`. All others keep etcd's minimum of 1 s as the hard timeout. A candidate then
-  # waits for a random part of `delay_s`, so that votes are not split. Leaders send heartbeats while their
-  # disk hangs, as those of hashicorp/raft; with `silent` they do not, as those of etcd. Runs of a policy
-  # that has to learn begin at its `from_s`.
+  # tuned, else `timeout_s`. All others keep etcd's minimum of 1 s as the hard timeout, with a range of
+  # `delay_s`. With `act_on` or `chosen`, leaders name successors and tell the client. Leaders send
+  # heartbeats while their disk hangs, as those of hashicorp/raft; with `silent` they do not, as those of
+  # etcd. Runs of a policy that has to learn begin at its `from_s`.
   delay_s: 0.1
   policies:
     etcd: {name: "etcd's timeout", delay_s: 1}
@@ -24,7 +24,7 @@ end_to_end:
     waits: {name: "etcd's timeout, client waits for 1 s", delay_s: 1, options: --ns3::RaftClientApplication::RetryTimeout=1s}
     writes: {name: "etcd's timeout, no leader whose writes stall", delay_s: 1, options: --ns3::RaftApplication::MaxWriteSilence=20ms}
     first: {name: "300 to 500 ms, heartbeats each 150 ms", timeout_s: 0.3, delay_s: 0.2, options: --ns3::RaftApplication::HeartbeatInterval=150ms}
-    tuned: {name: timeout tuned to the network, timeout: tuned}
+    tuned: {name: timeout tuned to the network, timeout: tuned, act_on: none}
     dynatune: {name: Dynatune, act_on: dynatune}
     silence: {name: 1.3 times the longest silence, act_on: longest-silence, from_s: 620}
     classical: {name: best classical detector, chosen: classical}
@@ -52,7 +52,7 @@ end_to_end:
     runs: 1
     from_s: 10
     healthy_s: 200
-    options: --clients=1 --request-rate=10
+    options: --clients=1 --request-rate=10 --act-on=none:change-cost=1h # no transfers, which would count
     values: [0.15, 0.2, 0.3, 0.45, 0.7, 1]
 
   # The chosen ones, on other runs in which nothing is wrong.
