@@ -178,6 +178,22 @@ TEST_F(RaftSuccession, APreVoteBindsAlthoughTheLeaderIsBack)
               (Transcript{"2015 ms: 4 is candidate in term 2", "2045 ms: 4 is leader in term 2"}));
 }
 
+TEST(RaftSuccessionVoter, IsBoundByAPreVoteOnlyForThatTerm)
+{
+    Config config = MakeConfig(1, 5);
+    config.leaderStickiness = true;
+    config.policy = std::make_shared<SuccessorPolicy>();
+    Driver voter(config);
+    AppendEntries heartbeat;
+    heartbeat.succession = {{3, 4}, Ms(10)};
+    voter.Receive(2, 1, heartbeat);
+    voter.Persist();
+    voter.Step({voter.now, 0, Opinion{2, Health::CRASHED}});
+    voter.Receive(3, 2, heartbeat);         // the successor has won
+    voter.Receive(9, 3, RequestVote{0, 0}); // a removed server would depose it
+    EXPECT_EQ(voter.core.GetTerm(), 2U);
+}
+
 TEST_F(RaftSuccession, TheFirstSuccessorWaitsUntilTheLeaseHasEnded)
 {
     Begin([](Config& config) {

@@ -179,7 +179,8 @@ RaftCore::OnTick()
     {
         StandAgainstLeader();
     }
-    else if (m_role != Role::FOLLOWER && m_now >= m_voteRetryDeadline)
+    const bool asks = m_role == Role::PRE_CANDIDATE || m_role == Role::CANDIDATE;
+    if (asks && m_now >= m_voteRetryDeadline)
     {
         RequestVotes();
     }
@@ -260,6 +261,7 @@ RaftCore::AdoptTerm(Term term)
 {
     m_term = term;
     m_vote = NO_SERVER;
+    m_agreedAt.reset();
     MarkHardState();
 }
 

@@ -232,7 +232,7 @@ RaftCore::WhyIgnore(const Message& message) const
     {
         return nullptr; // requests of an earlier term are answered, so that they learn of ours
     }
-    if (!request->preVote && HasAgreedToElection())
+    if (!request->preVote && message.term == m_term + 1 && HasAgreedToElection())
     {
         return nullptr;
     }
