@@ -509,7 +509,7 @@ declare {
     {"client.type", "u8", "Type", names = LOCATOR_TYPES},
     {"client.term", "u64", "Term of the new leader"},
     {"client.probe", "u32", "Number of the probe"},
-    {"client.round_trip", "u32", "Shortest recent round trip to the receiver (us)"},
+    {"client.round_trip", "u32", "Round trip to the receiver, with retries (us)"},
     {"client.requests", "u32", "Requests since the last probe"},
 
     {"tendermint.type", "u8", "Type", names = TENDERMINT_TYPES},

@@ -2,6 +2,7 @@
 // What clients gain when a new leader tells them, and what a lie or a lost packet costs them.
 
 #include "model/server/client-table.h"
+#include "model/server/server-probes.h"
 #include "raft-app-cluster.h"
 #include "raft-raw-client.h"
 
@@ -123,6 +124,26 @@ TEST(RaftAnnouncement, NoServerRedirectsToALeaderThatItSuspects)
     ASSERT_EQ(client.replies.size(), 2U);
     EXPECT_EQ(client.replies[0].leader, leader);
     EXPECT_EQ(client.replies[1].leader, raft::NO_SERVER);
+}
+
+TEST(ServerProbes, ReportTheShortestRoundTripAndWhatManyLossesCost)
+{
+    using namespace std::chrono_literals;
+    const auto reportedWith = [](uint32_t losesOneIn) {
+        ServerProbes probes(640ms);
+        for (uint32_t round = 1; round <= 100; ++round)
+        {
+            probes.BeginRound(round * 1s, 0);
+            if (round % losesOneIn != 0)
+            {
+                probes.OnEcho(1, round, round * 1s + 10ms + round % 7 * 1ms);
+            }
+        }
+        return probes.ProbeFor(1).roundTrip;
+    };
+    EXPECT_EQ(reportedWith(20), 10ms);
+    EXPECT_EQ(reportedWith(3), 10ms + (21 - 6) * 10ms);
+    EXPECT_EQ(reportedWith(1), 0ms) << "unknown";
 }
 
 TEST(ClientTable, WeighsRoundTripsByRequestsAndForgetsOldReports)

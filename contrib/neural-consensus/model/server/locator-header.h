@@ -25,7 +25,7 @@ struct LocatorMessage
     Type type{Type::ANNOUNCEMENT};
     raft::Term term{0};                     //!< of an announcement
     uint32_t probe{0};                      //!< number of a probe, which its echo repeats
-    std::chrono::microseconds roundTrip{0}; //!< of a probe; 0 while it is not known
+    std::chrono::microseconds roundTrip{0}; //!< of a probe, with retries; 0 while it is not known
     uint32_t requests{0};                   //!< of a probe: those begun since the last one
 };
 

@@ -507,7 +507,8 @@ RaftClientApplication::HandleLocator(uint32_t from, const LocatorMessage& messag
                            << (refusal ? refusal : ""));
     if (!m_probes && m_finder->IsTold())
     {
-        m_probes = std::make_unique<ServerProbes>();
+        m_probes = std::make_unique<ServerProbes>(
+            ToNanos(m_retryTimeout.IsZero() ? m_timeout : m_retryTimeout));
         ProbeServers();
     }
     if (refusal)

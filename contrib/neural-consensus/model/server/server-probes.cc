@@ -7,6 +7,11 @@
 namespace ns3
 {
 
+ServerProbes::ServerProbes(raft::Duration retry)
+    : m_retry(retry)
+{
+}
+
 void
 ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
 {
@@ -17,15 +22,23 @@ ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
 LocatorMessage
 ServerProbes::ProbeFor(uint32_t server) const
 {
-    LocatorMessage probe{LocatorMessage::Type::PROBE, 0, m_number, {}, m_newRequests};
-    for (const Round& round : m_rounds)
+    raft::Duration shortest = raft::Duration::max();
+    int lost = 0;
+    for (uint32_t age = 1; age < std::min(m_number, KEPT); ++age)
     {
-        if (const auto echo = round.roundTrips.find(server); echo != round.roundTrips.end())
-        {
-            const auto took = std::max(std::chrono::ceil<std::chrono::microseconds>(echo->second),
-                                       std::chrono::microseconds(1));
-            probe.roundTrip = probe.roundTrip.count() == 0 ? took : std::min(probe.roundTrip, took);
-        }
+        const auto& roundTrips = m_rounds[(m_number - age) % KEPT].roundTrips;
+        const auto echo = roundTrips.find(server);
+        lost += echo == roundTrips.end() ? 1 : 0;
+        shortest =
+            echo != roundTrips.end() && age <= RECENT ? std::min(shortest, echo->second) : shortest;
+    }
+    LocatorMessage probe{LocatorMessage::Type::PROBE, 0, m_number, {}, m_newRequests};
+    if (shortest != raft::Duration::max())
+    {
+        const raft::Duration retries = m_retry * std::max(lost - LOST_BY_CHANCE, 0) / KEPT;
+        // At least 1 us, since 0 means unknown.
+        probe.roundTrip = std::chrono::ceil<std::chrono::microseconds>(
+            std::max(shortest + retries, raft::Duration(1)));
     }
     return probe;
 }

@@ -15,6 +15,7 @@ namespace ns3
 /**
  * A client's round trips to the servers, which it measures by probes and reports in the next ones.
  * It reports the shortest of the last few, since servers measure their own waits and pauses.
+ * Where many probes get no echo, it adds what the retries of requests would cost.
  *
  * Pure: time comes with the calls.
  */
@@ -23,6 +24,9 @@ class ServerProbes
   public:
     /** No multiple of a usual timer, so that probes meet a throttled server in all its phases. */
     static constexpr raft::Duration PERIOD = std::chrono::milliseconds(1037);
+
+    /** @param retry time that a lost request or reply costs */
+    explicit ServerProbes(raft::Duration retry);
 
     /** Begins a round, in which each server gets one probe. @param requests begun so far */
     void BeginRound(raft::TimePoint now, uint64_t requests);
@@ -34,7 +38,9 @@ class ServerProbes
     void OnEcho(uint32_t server, uint32_t probe, raft::TimePoint now);
 
   private:
-    static constexpr uint32_t KEPT = 16; //!< rounds
+    static constexpr uint32_t KEPT = 64;             //!< rounds
+    static constexpr uint32_t RECENT = 16;           //!< rounds whose round trips count
+    static constexpr int LOST_BY_CHANCE = KEPT / 10; //!< of a healthy server's probes, at most
 
     struct Round
     {
@@ -42,6 +48,7 @@ class ServerProbes
         std::map<uint32_t, raft::Duration> roundTrips; //!< by server
     };
 
+    raft::Duration m_retry;
     std::array<Round, KEPT> m_rounds; //!< by number modulo KEPT
     uint32_t m_number{0};             //!< of the last round, from 1 on
     uint64_t m_requests{0};           //!< before that round
