@@ -5,7 +5,7 @@
 #include "host-id.h"
 #include "stream-transport.h"
 
-#include "ns3/abort.h"
+#include "ns3/fatal-error.h"
 #include "ns3/simulator.h"
 #include "ns3/socket.h"
 
@@ -26,8 +26,8 @@ OpenSockets(MessageTransport::Setup setup)
     case Socket::NS3_SOCK_STREAM:
         return std::make_unique<StreamTransport>(std::move(setup), socket);
     default:
-        NS_ABORT_MSG("socket factory " << setup.socketFactory.GetName()
-                                       << ": expected one of datagram or stream sockets");
+        NS_FATAL_ERROR("socket factory " << setup.socketFactory.GetName()
+                                         << ": expected one of datagram or stream sockets");
     }
 }
 
