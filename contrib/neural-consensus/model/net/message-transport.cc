@@ -5,9 +5,10 @@
 #include "host-id.h"
 #include "stream-transport.h"
 
-#include "ns3/fatal-error.h"
 #include "ns3/simulator.h"
 #include "ns3/socket.h"
+
+#include <stdexcept>
 
 namespace ns3
 {
@@ -26,8 +27,8 @@ OpenSockets(MessageTransport::Setup setup)
     case Socket::NS3_SOCK_STREAM:
         return std::make_unique<StreamTransport>(std::move(setup), socket);
     default:
-        NS_FATAL_ERROR("socket factory " << setup.socketFactory.GetName()
-                                         << ": expected one of datagram or stream sockets");
+        throw std::invalid_argument("socket factory " + setup.socketFactory.GetName() +
+                                    ": expected one of datagram or stream sockets");
     }
 }
 
