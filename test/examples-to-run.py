@@ -1,0 +1,1 @@
+../contrib/neural-consensus/test/examples-to-run.py
