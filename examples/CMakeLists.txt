@@ -24,6 +24,7 @@ foreach(source IN LISTS sources)
     string(CONFIGURE "${modules}" modules)
     build_lib_example(NAME ${name} SOURCE_FILES ${name}.cc
                       LIBRARIES_TO_LINK ${libneural-consensus} ${modules})
+    nc_offer_example(${name})
     continue()
   endif()
   nc_find_ns3_modules(libraries ${modules})

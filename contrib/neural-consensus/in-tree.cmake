@@ -32,6 +32,16 @@ function(nc_bring_torch program)
   endif()
 endfunction()
 
+# test.py looks for examples in one folder. In a clone, ns-3 builds them two levels deeper.
+function(nc_offer_example program)
+  if(ENABLE_EXAMPLES AND TARGET ${program})
+    set(folder "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/contrib/neural-consensus/examples")
+    add_custom_command(TARGET ${program} POST_BUILD
+      COMMAND ${CMAKE_COMMAND} -E make_directory "${folder}"
+      COMMAND ${CMAKE_COMMAND} -E copy_if_different "$<TARGET_FILE:${program}>" "${folder}")
+  endif()
+endfunction()
+
 # Programs, tests and the library with LibTorch, once the module's library is there.
 macro(nc_finish_in_tree)
   foreach(target IN ITEMS libneural-consensus-obj libneural-consensus neural-consensus-obj neural-consensus)
@@ -66,12 +76,7 @@ macro(nc_finish_in_tree)
       nc_bring_torch(${name})
     endforeach()
     nc_bring_torch(attaching-a-detector)
-    if(ENABLE_EXAMPLES AND TARGET a-detector-of-your-own) # test.py looks for it among the examples
-      set(examples "$<TARGET_FILE_DIR:a-detector-of-your-own>/examples")
-      add_custom_command(TARGET a-detector-of-your-own POST_BUILD
-        COMMAND ${CMAKE_COMMAND} -E make_directory "${examples}"
-        COMMAND ${CMAKE_COMMAND} -E copy "$<TARGET_FILE:a-detector-of-your-own>" "${examples}")
-    endif()
+    nc_offer_example(a-detector-of-your-own)
   endif()
 
   if(ENABLE_TESTS)
