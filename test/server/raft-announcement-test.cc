@@ -129,20 +129,26 @@ TEST(RaftAnnouncement, NoServerRedirectsToALeaderThatItSuspects)
 TEST(ServerProbes, ReportTheShortestRoundTripAndWhatManyLossesCost)
 {
     using namespace std::chrono_literals;
-    const auto reportedWith = [](uint32_t losesOneIn) {
+    const auto reportedWith = [](uint32_t losesOneIn, uint32_t otherLosesOneIn = 1000) {
         ServerProbes probes(640ms);
         for (uint32_t round = 1; round <= 100; ++round)
         {
             probes.BeginRound(round * 1s, 0);
+            if (round % otherLosesOneIn != 0)
+            {
+                probes.OnEcho(2, round, round * 1s);
+            }
             if (round % losesOneIn != 0)
             {
                 probes.OnEcho(1, round, round * 1s + 10ms + round % 7 * 1ms);
             }
         }
+        probes.BeginRound(101s, 0);
         return probes.ProbeFor(1).roundTrip;
     };
     EXPECT_EQ(reportedWith(20), 10ms);
     EXPECT_EQ(reportedWith(3), 10ms + (21 - 6) * 10ms);
+    EXPECT_EQ(reportedWith(3, 4), 10ms) << "the whole network loses packets";
     EXPECT_EQ(reportedWith(1), 0ms) << "unknown";
 }
 

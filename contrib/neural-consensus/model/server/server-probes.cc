@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -17,25 +18,41 @@ ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
 {
     m_rounds[++m_number % KEPT] = {now, {}};
     m_newRequests = static_cast<uint32_t>(requests - std::exchange(m_requests, requests));
+    m_lost.clear();
+    const auto earlier = static_cast<int>(std::min(m_number, KEPT)) - 1;
+    for (const Round& round : m_rounds)
+    {
+        for (const auto& [server, roundTrip] : round.roundTrips)
+        {
+            --m_lost.try_emplace(server, earlier).first->second;
+        }
+    }
+    std::vector<int> counts;
+    counts.reserve(m_lost.size());
+    for (const auto& [server, lost] : m_lost)
+    {
+        counts.push_back(lost);
+    }
+    std::sort(counts.begin(), counts.end());
+    m_medianLost = counts.empty() ? 0 : counts[(counts.size() - 1) / 2];
 }
 
 LocatorMessage
 ServerProbes::ProbeFor(uint32_t server) const
 {
     raft::Duration shortest = raft::Duration::max();
-    int lost = 0;
-    for (uint32_t age = 1; age < std::min(m_number, KEPT); ++age)
+    for (uint32_t age = 1; age <= RECENT && age < m_number; ++age)
     {
         const auto& roundTrips = m_rounds[(m_number - age) % KEPT].roundTrips;
         const auto echo = roundTrips.find(server);
-        lost += echo == roundTrips.end() ? 1 : 0;
-        shortest =
-            echo != roundTrips.end() && age <= RECENT ? std::min(shortest, echo->second) : shortest;
+        shortest = echo != roundTrips.end() ? std::min(shortest, echo->second) : shortest;
     }
     LocatorMessage probe{LocatorMessage::Type::PROBE, 0, m_number, {}, m_newRequests};
     if (shortest != raft::Duration::max())
     {
-        const raft::Duration retries = m_retry * std::max(lost - LOST_BY_CHANCE, 0) / KEPT;
+        const auto lost = m_lost.find(server);
+        const int excess = (lost == m_lost.end() ? 0 : lost->second) - 2 * m_medianLost - LOST_BY_CHANCE;
+        const raft::Duration retries = m_retry * std::max(excess, 0) / KEPT;
         // At least 1 us, since 0 means unknown.
         probe.roundTrip = std::chrono::ceil<std::chrono::microseconds>(
             std::max(shortest + retries, raft::Duration(1)));

@@ -15,7 +15,7 @@ namespace ns3
 /**
  * A client's round trips to the servers, which it measures by probes and reports in the next ones.
  * It reports the shortest of the last few, since servers measure their own waits and pauses.
- * Where many probes get no echo, it adds what the retries of requests would cost.
+ * Where far more probes get no echo than at the median server, it adds what the retries of requests would cost.
  *
  * Pure: time comes with the calls.
  */
@@ -40,7 +40,7 @@ class ServerProbes
   private:
     static constexpr uint32_t KEPT = 64;             //!< rounds
     static constexpr uint32_t RECENT = 16;           //!< rounds whose round trips count
-    static constexpr int LOST_BY_CHANCE = KEPT / 10; //!< of a healthy server's probes, at most
+    static constexpr int LOST_BY_CHANCE = KEPT / 10; //!< beyond twice the median server's
 
     struct Round
     {
@@ -49,6 +49,8 @@ class ServerProbes
     };
 
     raft::Duration m_retry;
+    std::map<uint32_t, int> m_lost; //!< of the kept probes, by server that has answered any
+    int m_medianLost{0};
     std::array<Round, KEPT> m_rounds; //!< by number modulo KEPT
     uint32_t m_number{0};             //!< of the last round, from 1 on
     uint64_t m_requests{0};           //!< before that round
