@@ -40,6 +40,7 @@ struct FaultRecord
     uint32_t node{0};       //!< the server; 0 where the plan names links
     std::vector<Cut> links; //!< what it cuts or weakens; empty where it is the host's own
     bool ofNetwork{false};  //!< a partition that the network has made by itself (PartitionWatch)
+    Nanos endLag{}; //!< it may have ended this much sooner, where looks at the paths have found it
 };
 
 /** A server that is down. */

@@ -144,7 +144,8 @@ PartitionWatch::AddTo(faults::FaultLog& log, const std::vector<faults::FaultReco
                               cause == causes.end() ? "cause=no-path" : cause->second,
                               0,
                               cuts,
-                              cause == causes.end()});
+                              cause == causes.end(),
+                              span.second ? ToNanos(m_interval) : faults::Nanos(0)});
     }
     const auto byStart = [](const auto& a, const auto& b) { return a.span.start < b.span.start; };
     std::stable_sort(log.cuts.begin(), log.cuts.end(), byStart);

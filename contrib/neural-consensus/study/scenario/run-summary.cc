@@ -185,8 +185,8 @@ RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
                             const std::vector<SuspicionChange>& mind) const
 {
     const auto start = fault.span.start;
-    const auto end = std::min(fault.span.end.value_or(ToNanos(m_qos.GetSpan().end)),
-                              ToNanos(m_qos.GetSpan().end));
+    const auto runEnd = ToNanos(m_qos.GetSpan().end);
+    const auto end = std::min(fault.span.end.value_or(runEnd) - fault.endLag, runEnd);
     if (end < start)
     {
         return std::nullopt;
