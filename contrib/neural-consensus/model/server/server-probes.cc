@@ -51,7 +51,8 @@ ServerProbes::ProbeFor(uint32_t server) const
     if (shortest != raft::Duration::max())
     {
         const auto lost = m_lost.find(server);
-        const int excess = (lost == m_lost.end() ? 0 : lost->second) - 2 * m_medianLost - LOST_BY_CHANCE;
+        const int excess =
+            (lost == m_lost.end() ? 0 : lost->second) - 2 * m_medianLost - LOST_BY_CHANCE;
         const raft::Duration retries = m_retry * std::max(excess, 0) / KEPT;
         // At least 1 us, since 0 means unknown.
         probe.roundTrip = std::chrono::ceil<std::chrono::microseconds>(

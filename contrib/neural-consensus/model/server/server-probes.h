@@ -15,7 +15,8 @@ namespace ns3
 /**
  * A client's round trips to the servers, which it measures by probes and reports in the next ones.
  * It reports the shortest of the last few, since servers measure their own waits and pauses.
- * Where far more probes get no echo than at the median server, it adds what the retries of requests would cost.
+ * Where far more probes get no echo than at the median server, it adds what the retries of requests
+ * would cost.
  *
  * Pure: time comes with the calls.
  */
