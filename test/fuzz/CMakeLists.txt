@@ -29,7 +29,7 @@ foreach(name IN ITEMS raft-core raft-codecs wire-formats swim-core
   add_dependencies(nc-fuzzers nc-fuzz-${name})
 endforeach()
 
-foreach(name IN ITEMS server/raft-header server/raft-client-header
+foreach(name IN ITEMS server/raft-header server/raft-client-header server/locator-header
                       watch/heartbeat-header watch/swim-header)
   target_sources(nc-fuzz-wire-formats PRIVATE "${module}/model/${name}.cc")
 endforeach()
