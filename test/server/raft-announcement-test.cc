@@ -6,6 +6,8 @@
 #include "raft-app-cluster.h"
 #include "raft-raw-client.h"
 
+#include "ns3/simulator.h"
+
 #include <algorithm>
 #include <gtest/gtest.h>
 #include <memory>

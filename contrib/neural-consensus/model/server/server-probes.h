@@ -29,7 +29,7 @@ class ServerProbes
     /** @param retry time that a lost request or reply costs */
     explicit ServerProbes(raft::Duration retry);
 
-    /** Begins a round, in which each server gets one probe. @param requests begun so far */
+    /** Begins a round, in which each server gets one probe. `requests` are all so far. */
     void BeginRound(raft::TimePoint now, uint64_t requests);
 
     /** @return the probe of this round for a server */
