@@ -13,6 +13,7 @@ from neural_consensus.importers.program import stop
 # By name the module of a tool, or nothing for a C++ program, and what it does.
 TOOLS = {
     "consensus-scenario": ("", "simulate Raft or Tendermint with faults and failure detectors"),
+    "compare": ("compare.main", "compare the neural detectors with timeouts on your network"),
     "sweep": ("sweep.main", "simulate all combinations of options in a file, and draw them"),
     "election-trials": ("", "measure how long Raft is without a leader"),
     "timeline": ("timeline", "draw a run, server by server"),

@@ -49,3 +49,11 @@ def mean_interval(values):
         return float("nan"), float("nan")
     half = stats.t.ppf(0.975, len(values) - 1) * values.std(ddof=1) / np.sqrt(len(values))
     return float(values.mean() - half), float(values.mean() + half)
+
+
+def jackknife_interval(parts: np.ndarray, wholes: np.ndarray) -> tuple[float, float, float]:
+    """The mean over the columns of sum(parts) / sum(wholes), and its t-interval from leaving out each row."""
+    runs, value = len(parts), float(np.mean(parts.sum(axis=0) / wholes.sum(axis=0)))
+    with np.errstate(invalid="ignore", divide="ignore"):
+        without = np.mean((parts.sum(axis=0) - parts) / (wholes.sum(axis=0) - wholes), axis=1)
+    return value, *(value + np.array(mean_interval((runs - 1) * (without - without.mean()))))

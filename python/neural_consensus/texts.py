@@ -7,13 +7,25 @@ SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.
 
 def seconds(text):
     """A time as options have it: 100us, 1500ms, 32s, 2min, 1h, 1d, or bare seconds."""
-    number, unit = re.fullmatch(r"([0-9.eE+-]+)(ns|us|ms|s|min|h|d)?", text).groups()
-    return float(number) * SECONDS[unit or "s"]
+    found = re.fullmatch(r"([0-9.eE+-]+)(ns|us|ms|s|min|h|d)?", text)
+    if not found:
+        raise ValueError(f"'{text}' is not a time")
+    return float(found[1]) * SECONDS[found[2] or "s"]
 
 
 def servers_in(target):
     """Who is hit by a fault: a server, or all that a cut is named by, as 1-2 or 1>2/1>3."""
     return {int(server) for server in re.findall(r"\d+", target)}
+
+
+def labels_of(specifications):
+    """What files of a run call a detector: by its name, or where that is taken by all of its text."""
+    labels, names = {}, set()
+    for text in specifications:
+        name = text.split(":")[0]
+        labels[text if name in names else name] = text
+        names.add(name)
+    return labels
 
 
 def aligned(rows):

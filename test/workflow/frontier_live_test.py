@@ -11,8 +11,9 @@ import pandas as pd
 
 from frontier_test import SETTINGS, points
 
+from neural_consensus.texts import labels_of
 from workflow.shared.choice import live_specifications
-from workflow.shared.live import kind_of, labels_of, live_points, mistakes_of, shown_of
+from workflow.shared.live import kind_of, live_points, mistakes_of, shown_of
 from workflow.shared.times import tabulate
 
 

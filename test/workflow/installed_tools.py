@@ -43,6 +43,8 @@ class Installation(unittest.TestCase):
         self.said("timeline", "run")
         (self.folder / "own.yaml").write_text("options: {nodes: [3, 5], duration: 3s}")
         self.said("sweep", "own.yaml")
+        small = ["--runs=1", "--warm-up=3s", "--duration=3s", "--nodes=3"]
+        self.assertIn("best timeout", self.said("compare", *small))
         for name in ("run/timeline.png", "results/own/means.png"):
             self.assertEqual((self.folder / name).read_bytes()[:4], b"\x89PNG")
 

@@ -22,7 +22,7 @@ from matplotlib.cbook import is_math_text
 from matplotlib.text import Text
 
 from neural_consensus.importers.cells import without_mark
-from neural_consensus.sweep import inputs, main, plan
+from neural_consensus.sweep import inputs, main, plan, runner
 from neural_consensus.sweep.figures import notes_of, tidy
 from neural_consensus.sweep.means import means_of, page_of, save
 from neural_consensus.sweep.plot import draw, places_of
@@ -140,8 +140,7 @@ class File(unittest.TestCase):
 
     def test_a_run_has_another_folder_if_anything_differs_that_matters(self):
         with tempfile.NamedTemporaryFile("w") as network:
-            run = plan.Run({}, 1, [f"--topology={network.name}"])
-            other = plan.Run({}, 1, [])
+            run, other = [f"--topology={network.name}"], []
             folders = {plan.folder_of(run, "a"), plan.folder_of(run, "b"), plan.folder_of(other, "a")}
             network.write("other")
             network.flush()
@@ -205,7 +204,7 @@ class NamedFiles(InFolder):
         folders = set()
         for content in ("# one", "# another"):
             self.write(name, content)
-            folders.add(plan.folder_of(plan.Run({}, 1, [option]), "a", [Path("shipped")]))
+            folders.add(plan.folder_of([option], "a", [Path("shipped")]))
         self.assertEqual(len(folders), 2)
 
     def test_a_file_that_an_ini_file_names_matters(self) -> None:
@@ -238,7 +237,7 @@ class NamedFiles(InFolder):
             with self.subTest(content[:20]):
                 self.write("s.ini", content)
                 self.assert_matters("p.csv", "--host-stalls=p.csv")
-                self.assertTrue(plan.folder_of(plan.Run({}, 1, ["--config=s.ini"]), "a"))
+                self.assertTrue(plan.folder_of(["--config=s.ini"], "a"))
 
 
 class LoadStart(InFolder):
@@ -319,11 +318,11 @@ class Slurm(unittest.TestCase):
             programs = Path(folder) / "programs"
             for place in (checkout / "study", programs):
                 place.mkdir(parents=True)
-            main.write_jobs(checkout / "study", [[["true"]]])
+            runner.write_jobs(checkout / "study", [[["true"]]])
             for name, text in (("sbatch", SBATCH), ("sacct", SACCT), ("sinfo", "#!/bin/sh\necho 'all*'\n")):
                 (programs / name).write_text(text)
                 (programs / name).chmod(0o755)
-            command = main.command_for(Path("study"), argparse.Namespace(slurm=True, jobs=1, resource=[]))
+            command = runner.command_for(Path("study"), argparse.Namespace(slurm=True, jobs=1, resource=[]))
             command[1:3] = start
             environment = {"PATH": f"{programs}:{os.environ['PATH']}", "USER": "me"}
             run = subprocess.run(
@@ -336,8 +335,8 @@ class Slurm(unittest.TestCase):
 
     def test_a_job_may_be_longer_than_an_argument(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
-            main.write_jobs(Path(folder) / "study", [LONG_JOB])
-            command = [sys.executable, "-m", "snakemake", "--snakefile", str(main.HERE / "Snakefile")]
+            runner.write_jobs(Path(folder) / "study", [LONG_JOB])
+            command = [sys.executable, "-m", "snakemake", "--snakefile", str(runner.HERE / "Snakefile")]
             command += ["--cores", "1", "--config", "folder=study"]
             run = subprocess.run(command, cwd=folder, capture_output=True, text=True)
             self.assertEqual(run.returncode, 0, run.stderr[-500:])
@@ -382,8 +381,8 @@ class Checkout(unittest.TestCase):
 
 class Jobs(InFolder):
     def test_a_job_may_be_longer_than_an_argument(self) -> None:
-        main.write_jobs(Path("study"), [LONG_JOB])
-        command = main.command_for(Path("study"), argparse.Namespace(slurm=False, jobs=1))
+        runner.write_jobs(Path("study"), [LONG_JOB])
+        command = runner.command_for(Path("study"), argparse.Namespace(slurm=False, jobs=1))
         run = subprocess.run(command, capture_output=True, text=True)
         self.assertEqual((run.stdout, run.stderr), ("done\n", ""))
         self.assertTrue(Path("last").exists())
@@ -395,7 +394,7 @@ class Jobs(InFolder):
         for before, goes_on in ((signal.SIG_IGN, True), (signal.SIG_DFL, False)):
             with self.subTest(before):
                 signal.signal(signal.SIGHUP, before)
-                self.assertEqual(main.simulate("a", command, io.StringIO(), 1), goes_on)
+                self.assertEqual(runner.simulate("a", command, io.StringIO(), 1), goes_on)
 
 
 def failover(detection: float, election: float, is_done: bool = True) -> dict[str, float | bool]:

@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 from sklearn.metrics import precision_recall_curve
 
+from neural_consensus.compare.classes import LEAST_S, MOST_S, REFRACTORY_S, spaced
 from neural_consensus.intervals import draws_of, ratio_interval, upper_rate, wilson
 from neural_consensus.texts import markdown
 from workflow.classes import pictures
@@ -24,8 +25,6 @@ from workflow.shared.shard import CLASSES
 
 SOON = CLASSES.index("pre-failure")
 ALIVE = [CLASSES.index(name) for name in ("healthy", "slow", "pre-failure")]
-REFRACTORY_S = 10  # after an alarm
-LEAST_S, MOST_S = 0.5, 5  # before a crash: an alarm is true
 SETTLED_S = 10  # a target is without a fault once it has been healthy for so long, and nothing is hidden
 EVERY = 10  # ticks: of so many one is asked for the area
 REPLICATES = 500
@@ -75,10 +74,7 @@ def alarms_of(ticks, chance, threshold):
     above = ticks[ticks[chance] >= threshold]
     given = []
     for _, target in above.groupby(["run", "target"]):
-        time, place = target.time_ns.to_numpy(), 0
-        while place < len(time):
-            given.append(target.index[place])
-            place = np.searchsorted(time, time[place] + REFRACTORY_S * 10**9)
+        given += list(target.index[spaced(target.time_ns.to_numpy(), REFRACTORY_S * 10**9)])
     return ticks.loc[given]
 
 

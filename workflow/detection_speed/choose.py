@@ -5,10 +5,11 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.texts import labels_of
 from workflow.detection_speed.plan import live_in, name_of, neural_names, neural_texts
 from workflow.shared.choice import keeps_to, specifications
 from workflow.shared.deciders import keys_of
-from workflow.shared.live import accuracies, labels_of
+from workflow.shared.live import accuracies
 from workflow.shared.quality import pooled, read_runs
 
 KEPT = ["family", "detector", "text", "runs", "pair_hours", "mistakes", "upper_per_hour", "p_a", "slowness", "keeps"]

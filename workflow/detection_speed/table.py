@@ -9,9 +9,9 @@ import pandas as pd
 
 from workflow.shared.deciders import note_of
 from neural_consensus.intervals import draws_of, ratio_interval
-from neural_consensus.texts import markdown
+from neural_consensus.texts import labels_of, markdown
 from workflow.detection_speed.plan import league_of, live_in
-from workflow.shared.live import accuracies, labels_of
+from workflow.shared.live import accuracies
 from workflow.shared.times import tabulate
 
 CRASHES = ("host-crash", "process-crash")

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.texts import labels_of
 from workflow.end_to_end.plan import candidates_of
-from workflow.shared.live import labels_of
 
 
 def tried_in(family, runs, candidates):

@@ -8,10 +8,9 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.intervals import draws_of, upper_rate
-from neural_consensus.texts import markdown
+from neural_consensus.texts import labels_of, markdown
 from workflow.end_to_end.plan import deciders_in, live_in
 from workflow.end_to_end.slow import BIN_S
-from workflow.shared.live import labels_of
 from workflow.shared.times import statistics
 
 PARTS = ["suspected_s", "stood_s", "elected_s", "answered_s"]  # from the crash, one after the other

@@ -8,9 +8,9 @@ import pandas as pd
 
 from workflow.shared.deciders import note_of
 from neural_consensus.intervals import rate_interval, upper_rate
-from neural_consensus.texts import markdown
+from neural_consensus.texts import labels_of, markdown
 from workflow.false_positives.plan import FAULTS, texts_of
-from workflow.shared.live import accuracies, labels_of
+from workflow.shared.live import accuracies
 from workflow.shared.times import tabulate
 
 

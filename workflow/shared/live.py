@@ -9,18 +9,9 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.intervals import draws_of, ratio_interval
+from neural_consensus.texts import labels_of
 from workflow.shared.quality import accuracy
 from workflow.shared.times import tabulate
-
-
-def labels_of(specifications):
-    """What files of a run call a detector: by its name, or where that is taken by all of its text."""
-    labels, names = {}, set()
-    for text in specifications:
-        name = text.split(":")[0]
-        labels[text if name in names else name] = text
-        names.add(name)
-    return labels
 
 
 def kind_of(text):

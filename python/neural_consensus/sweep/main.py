@@ -2,29 +2,22 @@
 
 import argparse
 import codecs
-import fcntl
-import getpass
-import itertools
 import json
 import os
 import re
-import shlex
 import shutil
-import signal
-import subprocess
 import sys
 from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
-from typing import IO, Any
+from typing import Any
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
-from neural_consensus.programs import folder_of_programs, program, shipped, with_package
-from neural_consensus.progress import show
+from neural_consensus.programs import program, shipped
 from neural_consensus.sweep import plan
+from neural_consensus.sweep.runner import Job, Runner, has_other_results, own_program, shipped_with
 
-HERE = Path(__file__).parent
 HELP = """\
 Simulates all combinations of options and seeds that a file lists, and plots the results.
 
@@ -89,21 +82,11 @@ def simulator_of(sweep: plan.Sweep) -> str:
     """The path of the program that makes the runs."""
     if not sweep.program:
         return program("consensus-scenario")
-    name = os.path.expanduser(sweep.program.label)
-    found = shutil.which(os.path.abspath(name)) or shutil.which(name)
+    found = own_program(sweep.program.label)
     if not found:
-        expected = f"expected '{name}' to be a program: build it first"
+        expected = f"expected '{os.path.expanduser(sweep.program.label)}' to be a program: build it first"
         raise plan.Mistake(f"{sweep.program.line}: program: {expected}")
     return found
-
-
-def installations_of(simulator: str) -> list[Path]:
-    """A program of the user's may stand anywhere, and uses the libraries and files beside this tool."""
-    return list(dict.fromkeys([Path(simulator).resolve().parents[1], folder_of_programs().resolve().parent]))
-
-
-def shipped_with(simulator: str) -> list[Path]:
-    return [top / "share/neural-consensus" for top in installations_of(simulator)]
 
 
 def read(path: Path, shown: Path) -> plan.Sweep:
@@ -125,86 +108,6 @@ def read(path: Path, shown: Path) -> plan.Sweep:
     return sweep
 
 
-def write_jobs(folder: Path, jobs: list[list[list[str]]]) -> None:
-    """Writes a script for each job, since its commands may be too long for an argument, and their list."""
-    (folder / "commands").mkdir(parents=True, exist_ok=True)
-    scripts = [folder / "commands" / f"{number}.sh" for number in range(len(jobs))]
-    for script, job in zip(scripts, jobs):
-        script.write_text("\n".join([*map(shlex.join, job), "echo done\n"]))
-    (folder / "jobs.txt").write_text("".join(f"{script}\n" for script in scripts))
-
-
-def remove_jobs(folder: Path) -> None:
-    for name in ("commands", "jobs"):
-        shutil.rmtree(folder / name, ignore_errors=True)
-    (folder / "jobs.txt").unlink(missing_ok=True)
-
-
-def command_for(folder: Path, given: argparse.Namespace) -> list[str]:
-    """What runs the jobs that the folder lists. Only a cluster needs Snakemake."""
-    if not given.slurm:
-        at_once = str(given.jobs or len(os.sched_getaffinity(0)))
-        return ["xargs", "--delimiter=\\n", f"--arg-file={folder}/jobs.txt", "-P", at_once, "-n", "1", "sh"]
-    command = [sys.executable, "-m", "neural_consensus.slurm", "--snakefile", str(HERE / "Snakefile")]
-    command += ["--config", f"folder={folder}"]
-    command += ["--nolock", "--keep-going", "--rerun-incomplete", "--rerun-triggers", "mtime"]
-    # Snakemake asks for the state of one job at a time: left alone, one each half a minute.
-    command += ["--slurm", "--jobs", str(given.jobs or 100), "--latency-wait", "60"]
-    command += ["--max-status-checks-per-second", "1"]
-    return [*command, "--default-resources", *given.resource] if given.resource else command
-
-
-def simulate(label: str, command: list[str], log: IO[str], jobs: int) -> bool:
-    """Whether the command came to its end. If told to stop, it first stops its runs, also those on Slurm."""
-    stopped: list[int] = []
-    processes: list[subprocess.Popen[str]] = []
-
-    def interrupt(number: int, _: object) -> None:
-        if not stopped:
-            stopped.append(number)
-            for process in processes:
-                os.killpg(process.pid, signal.SIGINT)
-
-    # SIGINT needs a handler even where it is ignored, as in the background of a script: the runs would
-    # inherit that, and could not be stopped.
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        if number == signal.SIGINT or signal.getsignal(number) != signal.SIG_IGN:
-            signal.signal(number, interrupt)
-
-    def logged(lines: IO[str]) -> Iterator[str]:
-        done = itertools.count(1)
-        for line in lines:
-            log.write(line)
-            yield f"{next(done)} of {jobs} steps" if line == "done\n" else line
-
-    # In a group of its own it is told once, however often somebody presses Ctrl-C.
-    with subprocess.Popen(
-        command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True,
-        env=with_package(),
-    ) as process:
-        processes.append(process)
-        assert process.stdout is not None
-        try:
-            show(label, logged(process.stdout))
-        except OSError:  # no room for the log
-            os.killpg(process.pid, signal.SIGINT)
-            raise
-    return not stopped
-
-
-def cancel(log: Path) -> None:
-    """Snakemake forgets those jobs of Slurm that it is asking for their state while it is told to stop."""
-    jobs = re.findall(r"submitted with SLURM jobid (\d+)", log.read_text())
-    if jobs:
-        subprocess.run(["scancel", "--quiet", *jobs], stderr=subprocess.DEVNULL)
-
-
-def last_line(path: Path, pattern: str = r"\S") -> str:
-    """The last one that has the pattern."""
-    lines = path.read_text(errors="replace").splitlines() if path.exists() else []
-    return next((line.strip() for line in reversed(lines) if re.search(pattern, line)), "")
-
-
 def main() -> int:
     given = arguments()
     path = shipped(given.file).resolve()
@@ -218,70 +121,17 @@ def main() -> int:
     simulator = simulator_of(sweep)
 
     folder = Path("results") / path.stem
-    if folder.exists() and not (folder / ".lock").exists():
+    if has_other_results(folder):
         stop(f"{given.file}: {folder} has other results: give the file another name")
-    (folder / "runs").mkdir(parents=True, exist_ok=True)
-    lock = (folder / ".lock").open("w")
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except OSError:
-        stop(f"{folder}: another call is under way")
-
-    places = installations_of(simulator)
-    parts = ["lib*/libneural-consensus*.so*", "lib/*/libneural-consensus*.so*",
-             "share/neural-consensus/models/*.ncm"]
-    files = [simulator, *sorted(file for top in places for part in parts for file in top.glob(part))]
-    build = " ".join(plan.digest_of(str(file)) for file in files)
-    shared = shipped_with(simulator)
-    runs = [(run, folder / "runs" / plan.folder_of(run, build, shared)) for run in sweep.runs()]
-
-    def missing() -> list[tuple[plan.Run, Path]]:
-        return [(run, place) for run, place in runs if not (place / "summary.json").exists()]
-
-    to_do = missing()
-    print(f"{path.stem}: {len(runs)} runs, {len(to_do)} to do", flush=True)
-    commands = [["bash", str(HERE / "run.sh"), str(place), simulator, *plan.with_stack(run.options)]
-                for run, place in to_do]
-    starts = range(0, len(commands), given.per_job)
-    jobs = [commands[start:][: given.per_job] for start in starts]
-    if to_do:
-        remove_jobs(folder)
-        write_jobs(folder, jobs)
-        for _, place in to_do:
-            (place / "errors.txt").unlink(missing_ok=True)
-        os.environ.setdefault("USER", getpass.getuser())  # Snakemake asks Slurm for the accounts of this user
-        with (folder / "snakemake.log").open("w", buffering=1) as log:
-            came_to_end = simulate(path.stem, command_for(folder, given), log, len(jobs))
-            remove_jobs(folder)
-            if not came_to_end:
-                cancel(folder / "snakemake.log")
-                left = f"{len(missing())} runs are left for the next call"
-                print(f"{path.stem}: interrupted, {left}", file=sys.stderr)
-                return 130
-    failed = missing()
-    report(failed, len(runs), folder)
+    runner = Runner(folder, simulator, given)
+    runs = [(run, runner.place_of(run.options)) for run in sweep.runs()]
+    failed = runner.complete(path.stem, [
+        Job("".join(f"{name}={label} " for name, label in run.labels.items()) + f"seed={run.seed}",
+            run.options, place) for run, place in runs])
     complete = [(run.labels, run.seed, place) for run, place in runs if (place / "summary.json").exists()]
     if complete:
         write(complete, sweep.plot, folder)
     return 1 if failed else 0
-
-
-def report(failed: list[tuple[plan.Run, Path]], of: int, folder: Path) -> None:
-    if failed:
-        count = f"{len(failed)} of {of} runs failed"
-        print(f"{folder.name}: {count}; the next call tries them again", file=sys.stderr)
-    silent = 0
-    for run, place in failed:
-        said = last_line(place / "errors.txt")
-        labels = "".join(f"{name}={label} " for name, label in run.labels.items())
-        if said:
-            print(f"  {labels}seed={run.seed}: {said}", file=sys.stderr)
-        else:
-            silent += 1
-    if silent:  # these never began, or were stopped from outside
-        log = folder / "snakemake.log"
-        said = last_line(log, r"[Ee]rror: \S|failed|message: ") or "no error"
-        print(f"  {silent} runs without a message; {log} ends with: {said}", file=sys.stderr)
 
 
 def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folder: Path) -> None:

@@ -251,7 +251,7 @@ def in_force(name: str, chosen: dict[str, Value], shipped: Sequence[Path]) -> Se
 def seconds_of(setting: Setting) -> float:
     try:
         time = float(seconds(setting.text))
-    except (AttributeError, ValueError):
+    except ValueError:
         time = -1
     if time < 0:
         raise Mistake(f"{setting.line}: {setting.name}: '{setting.text}' is not a time such as 20s or 150ms")
@@ -326,8 +326,8 @@ def digest_of(path: str) -> str:
     return hashlib.sha256(Path(path).read_bytes()).hexdigest() if Path(path).is_file() else ""
 
 
-def folder_of(run: Run, build: str, shipped: Sequence[Path] = ()) -> str:
+def folder_of(options: list[str], build: str, shipped: Sequence[Path] = ()) -> str:
     """The name of a run's folder: another one for other options, programs, or contents of files that the
     options or their INI files name."""
-    files = [digest_of(file) for file in files_of(run.options, shipped)]
-    return hashlib.sha256(json.dumps([build, run.options, files]).encode()).hexdigest()[:16]
+    files = [digest_of(file) for file in files_of(options, shipped)]
+    return hashlib.sha256(json.dumps([build, options, files]).encode()).hexdigest()[:16]
