@@ -348,6 +348,10 @@ TEST(Scenario, EveryTopologyCommitsOverEitherTransport)
             ASSERT_EQ(result.status, 0) << topology << " " << result.errors;
             EXPECT_GT(SummaryOf(out)["clients"]["answered"], 150) << topology << " " << transport;
         }
+        // Sweeps check their options with such a run, which ends before Wi-Fi is ready.
+        const auto brief = RunProgramLine(
+            "consensus-scenario --duration=1ms --detector=fixed-timeout --topology=" + topology);
+        EXPECT_EQ(brief.status, 0) << topology << " " << brief.errors;
     }
 }
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The tool compare: its scores on files whose truth is known, and the whole command."""
 
+import argparse
 import contextlib
 import io
 import json
@@ -13,7 +14,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare import baselines, classes, options, scores
+from neural_consensus.compare import classes, figures, options, replay, runs, scores
 from neural_consensus.intervals import jackknife_interval, mean_interval
 
 TOOL = [sys.executable, str(Path(__file__).parents[2] / "scripts/neural-consensus"), "compare"]
@@ -78,7 +79,7 @@ class Times(unittest.TestCase):
         self.assertEqual([part for _, _, part, _ in scores.crashes(Path(), summary, "a")], [0.3, 0.3, 10])
 
     def test_each_incident_has_the_longest_wait_of_the_requests_that_it_met(self):
-        requests = [(0, 9), (9.5, 11.5), (12, 13), (20, 23), (31, 31.25), (44, -1), (47, 54)]
+        requests = [(0, 7), (9.5, 11.5), (12, 13), (20, 23), (31, 37), (41, -1), (43, 50)]
         summary = {"faults": [{"start_s": 10, "end_s": 16}, {"start_s": 30, "end_s": 40}]}
         with run_with() as run:
             lines = [json.dumps({"call": call, "ret": end}) for call, end in requests]
@@ -99,30 +100,35 @@ class Baselines(unittest.TestCase):
         "phi-gaussian:threshold=1": (7, 0.1), "phi-gaussian:threshold=8": (3, 0.3)}
 
     def chosen(self, of_neural):
-        rows = [(text, figure, part, 1) for text, parts in self.SETTINGS.items()
+        rows = [(text, figure, 1000 * part, 1000) for text, parts in self.SETTINGS.items()
                 for figure, part in zip(("false_positives", "replayed_s"), parts)]
-        rows.append(("neural", "false_positives", of_neural, 1))
+        rows.append(("neural", "false_positives", 1000 * of_neural, 1000))
         table = pd.DataFrame(rows, columns=["detector", "figure", "part", "whole"])
-        return baselines.baselines_of(table, 0.5)
+        return figures.baselines_of(table, 0.5)
 
     def test_the_best_is_the_fastest_that_is_as_accurate_as_neural_or_else_the_most_accurate(self):
-        for of_neural, timeout, phi in [(9, "timeout=0.2", 1), (2, "gossip=3,timeout=0.2", 8),
+        for of_neural, timeout, phi in [(9, "timeout=0.2", 1), (1.95, "gossip=3,timeout=0.2", 8),
                                         (0, "gossip=2,timeout=0.5", 8)]:
             with self.subTest(of_neural=of_neural):
                 self.assertEqual(self.chosen(of_neural), {
                     "timeout 500 ms": "fixed-timeout:gossip=3,timeout=0.5",
                     "best timeout": f"fixed-timeout:{timeout}", "best phi": f"phi-gaussian:threshold={phi}"})
 
-    def test_a_partition_of_the_network_itself_is_no_false_positive(self):
-        def false_positives(label):
-            beats = [(1, 2, seq, seq / 10, "" if 50 <= seq < 70 else seq / 10 + 0.01) for seq in range(100)]
+    def test_neither_a_missing_path_nor_a_stalled_observer_is_a_false_positive(self):
+        beats = [(1, 2, seq, seq / 10, 7.005 if 50 <= seq < 70 else seq / 10 + 0.01) for seq in range(100)]
+        for label, stalled, expected in [("healthy", 2, 1), ("partitioned", 2, 0), ("healthy", 1, 0)]:
             labels = ticks((2, 5, "healthy"), (5, 7, label), (7, 10, "healthy"))
-            with run_with(heartbeats=("observer,target,seq,sent_s,arrived_s", beats),
-                          labels=("time_s,observer,target,label", labels)) as run:
-                found = {(text, figure): part for text, figure, part, _ in baselines.replayed(run, 1, 0.5)}
-            return found["fixed-timeout:timeout=0.5", "false_positives"]
+            with self.subTest(label=label, stalled=stalled), run_with(
+                    heartbeats=("observer,target,seq,sent_s,arrived_s", beats),
+                    labels=("time_s,observer,target,label", labels),
+                    pauses=("server,start_s,pause_s", [(stalled, 5, 2.005)])) as run:
+                self.assertIn(("fixed-timeout:timeout=0.5", "false_positives", expected, 1),
+                              list(replay.replayed(run, 1, 0.5)))
 
-        self.assertEqual([false_positives("healthy"), false_positives("partitioned")], [1, 0])
+    def test_faults_of_different_seeds_meet_all_phases_of_a_satellite(self):
+        given = argparse.Namespace(networks={"starlink": []}, others=[], warm_up=600)
+        found = [runs.run_of(given, "starlink", seed, "", [], []).options[0] for seed in range(1, 21)]
+        self.assertEqual({int(float(each[len("--warm-up="):-1]) % 15 / 3) for each in found}, set(range(5)))
 
 
 class Options(unittest.TestCase):
@@ -162,7 +168,7 @@ class Command(unittest.TestCase):
         value = pd.read_csv(io.BytesIO(first[1])).set_index(["detector", "figure"]).value
         self.assertTrue(0.04 < value[own, "detection_s"] < 0.16)
         self.assertLess(value["timeout 150 ms", "false_positives"], value[own, "false_positives"] / 5)
-        self.assertLessEqual(value["best timeout", "false_positives"], value["neural", "false_positives"])
+        self.assertLess(value["best timeout", "false_positives"], value[own, "false_positives"])
         self.assertGreater(value["Raft alone", "crash_wait_s"], 1)
         # The replay that tunes the baselines counts as the simulation does.
         counts = replayed[replayed.figure == "false_positives"].set_index("detector").part

@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.baselines import PAIR
+from neural_consensus.compare.replay import PAIR
 
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
 TICK_S = 0.1

@@ -8,8 +8,7 @@ from pathlib import Path
 import pandas as pd
 
 from neural_consensus.compare import options, runs
-from neural_consensus.compare.baselines import baselines_of
-from neural_consensus.compare.figures import figures_of
+from neural_consensus.compare.figures import baselines_of, figures_of
 from neural_consensus.compare.plot import draw
 from neural_consensus.compare.table import notes_of, page_of, text_of
 from neural_consensus.importers.output import output
@@ -18,7 +17,7 @@ from neural_consensus.sweep import plan
 from neural_consensus.sweep.means import save
 from neural_consensus.sweep.runner import Job, Runner, has_other_results
 
-SCORERS = ("scores.py", "baselines.py", "classes.py")  # a change of these makes the kept scores stale
+SCORERS = ("scores.py", "replay.py", "classes.py")  # a change of these makes the kept scores stale
 
 
 def scores_of(runner: Runner, label: str, wanted: list[runs.Run]) -> pd.DataFrame:

@@ -16,13 +16,14 @@ from neural_consensus.texts import seconds
 HELP = """\
 Compares the neural detectors with timeouts and phi accrual on simulated networks. It prints how fast and
 how accurate they are, how well they classify failures and warn of crashes, and how long clients wait.
+doc/evaluation.md has the method. For example:
 
   neural-consensus compare --topology=lan,internet --nodes=7 --loss=0.01"""
 AFTER = """\
-All other options are those of consensus-scenario, except --act-on: each detector acts in turn. Complete runs
-are kept, so call it again after an interruption or with more runs. doc/results.md has the method.
+All other options are those of consensus-scenario, except --act-on: each detector acts in turn. The options
+above override those of --config. Complete runs are kept, so call it again after an interruption.
 Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an interruption."""
-REFUSED = dict.fromkeys(["fault", "fault-file", "random-faults"], "expected faults on the command line")
+REFUSED = dict.fromkeys(["fault", "fault-file", "random-faults", "detector"], "expected on the command line")
 REFUSED["act-on"] = "each detector acts in turn, so add yours with --detector"
 
 
@@ -63,9 +64,9 @@ def networks_in(texts: list[str]) -> dict[str, list[str]]:
 def parse() -> argparse.Namespace:
     options = parser()
     given, others = options.parse_known_args()
-    for name in ("runs", "timeout", "duration", "jobs"):
+    for name in ("runs", "timeout", "duration", "warm_up", "jobs"):
         if getattr(given, name) is not None and not 0 < getattr(given, name) < float("inf"):
-            options.error(f"argument --{name}: expected a value above 0")
+            options.error(f"argument --{name.replace('_', '-')}: expected a value above 0")
     own_simulator = given.program
     given.program = own_program(own_simulator) if own_simulator else program("consensus-scenario")
     if not given.program:
@@ -74,13 +75,12 @@ def parse() -> argparse.Namespace:
     words = [part for word in others for part in word.split("=", 1)]
     named = [(name[2:], value) for name, value in zip(words, [*words[1:], ""]) if name.startswith("--")]
     behind = [each for option in named for each in options_behind(option, shipped_with(given.program))]
-    for name, value in named + behind:
+    for name, value in named + behind if "config" in dict(named) else named:  # presets have detectors
         if name in REFUSED and value not in ("", "false", "0"):
             stop(f"{name}={value}: {REFUSED[name]}")
     usual = dict(behind).get("topology", Path(own_simulator).name if own_simulator else "lan")
     given.networks = networks_in(given.topology) if given.topology else {usual: []}
     given.seeds, given.others = range(given.seed, given.seed + given.runs), others
-    given.unscored = detectors_in([value for name, value in behind if name == "detector"])
     faults = [f"--fault={text}" for text in given.fault]
     faults += [f"--fault-file={given.fault_file}"] if given.fault_file else []
     given.faults = [*faults, f"--fault-gap={given.fault_gap}"]

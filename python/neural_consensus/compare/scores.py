@@ -16,11 +16,11 @@ from neural_consensus.texts import labels_of
 
 Score = tuple[str, str, float, float]  # detector, figure, part, whole
 GIVES_UP_S = 5  # the default of RaftClientApplication::Timeout
-AFTER_CRASH_S = 6  # requests count that begin within this time
+AROUND_S = 2  # requests count that are under way within this time of a crash
 
 
 def healthy(run: Path, summary: dict[str, Any], timeout: str, *detectors: str) -> Iterator[Score]:
-    from neural_consensus.compare.baselines import replayed  # pandas loads as long as a short run takes
+    from neural_consensus.compare.replay import replayed  # pandas loads as long as a short run takes
     live = {text: summary["detectors"][label] for label, text in labels_of(detectors).items()}
     yield from ((text, "false_positives", own["mistakes"], own["pair_hours"]) for text, own in live.items())
     yield from replayed(run, live["neural"]["pair_hours"], float(timeout))
@@ -40,15 +40,14 @@ def faults(run: Path, summary: dict[str, Any], *detectors: str) -> Iterator[Scor
 
 
 def waits(run: Path, summary: dict[str, Any], detector: str) -> Iterator[Score]:
-    """The longest wait of a request, from the start of each incident until just after its crash."""
+    """The longest wait of a request, around the plain crash and around the one for want of memory."""
     history = run / "history.ndjson"
     requests = map(json.loads, history.read_text().splitlines() if history.exists() else [])
     spans = [(one["call"], one["ret"] if one["ret"] >= 0 else one["call"] + GIVES_UP_S) for one in requests]
     crash, heap = summary["faults"][:2]
-    for figure, start, crashed in (("crash_wait_s", crash["start_s"], crash["start_s"]),
-                                   ("memory_wait_s", heap["start_s"], heap["end_s"])):
-        if during := [end - call for call, end in spans if end >= start and call <= crashed + AFTER_CRASH_S]:
-            yield detector, figure, max(during), 1
+    for figure, time in (("crash_wait_s", crash["start_s"]), ("memory_wait_s", heap["end_s"])):
+        if near := [end - call for call, end in spans if end >= time - AROUND_S and call <= time + AROUND_S]:
+            yield detector, figure, max(near), 1
 
 
 if __name__ == "__main__":

@@ -8,18 +8,19 @@ import pandas as pd
 from neural_consensus.texts import aligned, markdown
 
 ENOUGH_RUNS = 20
-COLUMNS = {"detection_s": "detection time, s", "time_over_best": "over the best timeout's",
+COLUMNS = {"detection_s": "detection time, s", "neural_over_this": "neural's time over this",
            "false_positives": "false positives per pair-hour", "mean_f1": "mean F1 of the classes",
-           "warned": "share of crashes warned of", "lead_s": "lead time, s",
+           "warned": "share of crashes warned of", "lead_s": "their lead time, s",
            "false_warnings": "false warnings per server-hour", "crash_wait_s": "wait after a crash, s",
            "memory_wait_s": "wait when out of memory, s"}
 
 
 def cell_of(value: float, low: float, high: float) -> str:
-    """With the longer side of the interval."""
-    digits = 0 if value >= 10 else 1 if value >= 3 else 2
+    """With the longer side of the interval, or with its upper end where that side exceeds the value."""
+    digits = 0 if value >= 10 else 1 if value >= 3 else 3 if 0 < value < 0.1 else 2
     margin = max(high - value, value - low)
-    return f"{value:.{digits}f}" + (f" ±{margin:.{digits}f}" if margin > 0 else "")
+    spread = f" (<{high:.{digits}f})" if margin > value else f" ±{margin:.{digits}f}" if margin > 0 else ""
+    return f"{value:.{digits}f}{spread}"
 
 
 def rows_of(figures: pd.DataFrame) -> list[list[str]]:
@@ -42,9 +43,12 @@ def text_of(figures: pd.DataFrame) -> list[str]:
 
 
 def notes_of(figures: pd.DataFrame, runs: int) -> list[str]:
-    best = figures[figures.detector.str.startswith("best ")].drop_duplicates(["network", "detector"])
     size = f"Runs of each kind: {runs}. Intervals are of 95 %."
-    return [size if runs >= ENOUGH_RUNS else f"A quick look: a claim needs --runs={ENOUGH_RUNS}. {size}",
-            "Warnings are of crashes from a resource that runs out. Waits are the longest of any request.",
-            "The best settings are the fastest with no more false positives than neural, in hindsight:",
-            *(f"- {row.network}: {row.setting}" for row in best.itertuples())]
+    notes = [size if runs >= ENOUGH_RUNS else f"A quick look: a claim needs --runs={ENOUGH_RUNS}. {size}",
+             "Baselines report only `crashed` or `healthy`, and warn by suspecting a server that still runs.",
+             "The best are the fastest, in hindsight, whose false positives do not exceed neural's interval."]
+    for network, own in figures.groupby("network", sort=False):
+        settings = own[own.setting != own.detector].drop_duplicates("detector").setting
+        notes.append(f"- {network}: {own.out_of[own.figure == 'warned'].max():.0f} crashes to warn of; "
+                     f"baselines {'  '.join(settings)}".replace("nan crashes", "no crashes"))
+    return notes

@@ -245,7 +245,7 @@ RunResults::Recording::Finish()
     const RunRecord& record = m_recorder->GetRecord();
     const Time ready = Max(m_topology.WarmUp(), m_options.warmUp);
     const Time start = Max(FirstStart(m_cluster->Servers()), m_began);
-    const RunSpan span{start < m_options.End() ? Max(ready, start) : ready,
+    const RunSpan span{Min(start < m_options.End() ? Max(ready, start) : ready, m_options.End()),
                        m_options.End(),
                        latency + period};
     const RunQos qos(record, log, m_observation.Pairs(), m_observation.Labels(), span);
