@@ -71,6 +71,12 @@ if(NC_TCMALLOC AND NOT NC_SANITIZE AND NOT NC_FUZZERS)
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,--no-as-needed ${NC_TCMALLOC}")
 endif()
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # The compiler collects its garbage less often: 7 % less time for 100 MB more. -O2 would save a fifth, but
+  # simulations would take up to a fifth more instructions.
+  add_compile_options(--param=ggc-min-heapsize=524288)
+endif()
+
 add_library(nc-options INTERFACE)
 target_compile_options(nc-options INTERFACE -Wall -Wextra -Wpedantic)
 if(NC_WERROR)

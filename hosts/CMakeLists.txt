@@ -31,6 +31,7 @@ find_package(OpenSSL REQUIRED)
 add_library(nc-hosts STATIC
   addresses.cc message.cc metrics-server.cc outlet.cc packed-table.cc pulse.cc recorder.cc recording-files.cc
   session.cc watcher.cc watcher-routes.cc watcher-words.cc worker.cc)
+set_target_properties(nc-hosts PROPERTIES UNITY_BUILD ${NC_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 target_include_directories(nc-hosts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(nc-hosts PUBLIC heartbeat-detector Boost::headers
   PRIVATE nc-codec nc-options OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)

@@ -16,7 +16,7 @@ constexpr auto PART = std::chrono::minutes(1); //!< of a recording
 constexpr std::size_t MOST_BYTES = 4U << 20U;  //!< of rows that wait for a disk that hangs
 constexpr uint64_t TWO_HOURS = 700000;         //!< bytes of one peer, at the default period
 constexpr uint64_t LAST_PARTS = 1U << 20U;     //!< bytes
-constexpr int64_t MICRO = 1000;
+constexpr int64_t NANOS_PER_MICRO = 1000;
 constexpr int64_t LONGEST_GAP = 60000000; //!< microseconds until a clock is where it was
 
 /** @return the name as a comment has it */
@@ -137,7 +137,7 @@ Recorder::Replay(const std::function<void(const HeartbeatRow&)>& listener) const
 void
 Recorder::Add(HeartbeatRow row)
 {
-    const int64_t shift = m_shift.count() / MICRO;
+    const int64_t shift = m_shift.count() / NANOS_PER_MICRO;
     row.sent += shift;
     row.arrived = row.arrived ? std::optional(*row.arrived + shift) : std::nullopt;
     if (Admit(row.target, row.sent))
@@ -149,9 +149,11 @@ Recorder::Add(HeartbeatRow row)
 void
 Recorder::Tick(Nanos now, Nanos late)
 {
-    const auto seconds = [](Nanos span) { return HeartbeatRow::InSeconds(span.count() / MICRO); };
+    const auto seconds = [](Nanos span) {
+        return HeartbeatRow::InSeconds(span.count() / NANOS_PER_MICRO);
+    };
     m_now = now;
-    if (Admit(0, (now + m_shift).count() / MICRO))
+    if (Admit(0, (now + m_shift).count() / NANOS_PER_MICRO))
     {
         m_seconds +=
             seconds(now + m_shift) + ',' + seconds(late) + ',' + seconds(DiskWrite()) + '\n';

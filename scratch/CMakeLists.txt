@@ -1,8 +1,11 @@
 # Programs that users run, copy and edit: scratch/<name>.cc becomes build/bin/<name>.
 file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*.cc")
 add_custom_target(programs COMMENT "The programs and what they load")
+add_custom_target(demo COMMENT "What scripts/demo.sh runs")
+add_dependencies(demo consensus-scenario replay-detectors)
 if(TARGET neural-consensus-torch)
   add_dependencies(programs neural-consensus-torch)
+  add_dependencies(demo neural-consensus-torch)
 endif()
 set(nc_programs)
 foreach(source IN LISTS sources)

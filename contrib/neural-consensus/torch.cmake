@@ -36,7 +36,9 @@ function(nc_add_torch_library module)
   target_include_directories(neural-consensus-torch SYSTEM
     PRIVATE ${TORCH_INCLUDE_DIRS} "${TORCH_INSTALL_PREFIX}/include")
   target_link_libraries(neural-consensus-torch PRIVATE ${module} ${ARGN} ${TORCH_LIBRARIES})
-  nc_unite(neural-consensus-torch ${nc_torch_sources})
+  if(NC_UNITY AND NOT COMMAND build_lib) # in one unit, since LibTorch's headers take most of the time
+    set_target_properties(neural-consensus-torch PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+  endif()
   # Debug information of torch headers costs more time than it is worth.
   target_compile_options(neural-consensus-torch PRIVATE -g0)
   if(Torch_VERSION VERSION_GREATER_EQUAL 2.14 AND CMAKE_CXX_STANDARD LESS 20)

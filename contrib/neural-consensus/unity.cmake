@@ -14,7 +14,6 @@ set(nc_apart
   model/faults/fault-draw.cc
   model/net/netem-queue-disc.cc
   model/neural/delay-alarm.cc
-  model/neural/neural-torch-lstm.cc
   model/server/raft-client-application.cc
   model/server/tendermint-storage.cc
   model/tendermint/tendermint-core.cc

@@ -16,7 +16,7 @@ using torch::autograd::tensor_list;
  * The gates of a step lie side by side in a row, as LibTorch stores weights: input, forget, cell,
  * output, of `hidden` values each. The loops below are plain so that the compiler vectorises them.
  */
-struct StepSize
+struct LstmStepSize
 {
     int64_t windows;
     int64_t hidden;
@@ -25,7 +25,7 @@ struct StepSize
 /** tanh(x) = 2 sigmoid(2 x) - 1, so that one call activates all gates; sigmoid is the faster one.
  */
 void
-ActivateGates(torch::Tensor gates, StepSize size)
+ActivateGates(torch::Tensor gates, LstmStepSize size)
 {
     float* row = gates.data_ptr<float>();
     for (int64_t w = 0; w < size.windows; ++w, row += 4 * size.hidden)
@@ -50,7 +50,11 @@ ActivateGates(torch::Tensor gates, StepSize size)
 
 /** c = f c' + i g; leaves sigmoid(2 c) to be taken in `squashed`, which holds 2 c. */
 void
-UpdateCells(const float* gates, const float* previous, float* cells, float* squashed, StepSize size)
+UpdateCells(const float* gates,
+            const float* previous,
+            float* cells,
+            float* squashed,
+            LstmStepSize size)
 {
     const int64_t h = size.hidden;
     for (int64_t w = 0; w < size.windows; ++w)
@@ -71,7 +75,7 @@ UpdateCells(const float* gates, const float* previous, float* cells, float* squa
 
 /** tanh(c) from sigmoid(2 c), and the output o tanh(c). */
 void
-UpdateOutputs(const float* gates, float* squashed, float* outputs, StepSize size)
+UpdateOutputs(const float* gates, float* squashed, float* outputs, LstmStepSize size)
 {
     const int64_t h = size.hidden;
     for (int64_t w = 0; w < size.windows; ++w)
@@ -100,7 +104,7 @@ struct BackwardStep
 };
 
 void
-StepBack(const BackwardStep& step, StepSize size)
+PropagateBack(const BackwardStep& step, LstmStepSize size)
 {
     const int64_t h = size.hidden;
     for (int64_t w = 0; w < size.windows; ++w)
@@ -135,7 +139,7 @@ StepBack(const BackwardStep& step, StepSize size)
  * The recurrence of one layer. What the layer's input adds to the gates is an argument, so that
  * LibTorch's own matrix product and its gradient do that part.
  */
-class Recurrence : public torch::autograd::Function<Recurrence>
+class LstmRecurrence : public torch::autograd::Function<LstmRecurrence>
 {
   public:
     /**
@@ -149,7 +153,7 @@ class Recurrence : public torch::autograd::Function<Recurrence>
                                  const torch::Tensor& weight)
     {
         const int64_t steps = inputGates.size(0);
-        const StepSize size{inputGates.size(1), weight.size(1)};
+        const LstmStepSize size{inputGates.size(1), weight.size(1)};
         const torch::Tensor gates = inputGates.clone(at::MemoryFormat::Contiguous);
         const torch::Tensor transposed = weight.t();
         const auto options = gates.options();
@@ -197,21 +201,21 @@ class Recurrence : public torch::autograd::Function<Recurrence>
         const torch::Tensor outputs = context->saved_data["outputs"].toTensor();
         const torch::Tensor outputGrad = gradients[0].contiguous();
         const int64_t steps = gates.size(0);
-        const StepSize size{gates.size(1), weight.size(1)};
+        const LstmStepSize size{gates.size(1), weight.size(1)};
         const torch::Tensor gateGrad = torch::empty_like(gates);
         const torch::Tensor cellGrad = torch::zeros_like(cells[0]);
         torch::Tensor recurrentGrad = torch::zeros_like(cells[0]);
         for (int64_t t = steps - 1; t >= 0; --t)
         {
             const torch::Tensor step = gateGrad[t];
-            StepBack({gates[t].data_ptr<float>(),
-                      cells[t].data_ptr<float>(),
-                      squashed[t].data_ptr<float>(),
-                      outputGrad[t].data_ptr<float>(),
-                      recurrentGrad.data_ptr<float>(),
-                      cellGrad.data_ptr<float>(),
-                      step.data_ptr<float>()},
-                     size);
+            PropagateBack({gates[t].data_ptr<float>(),
+                           cells[t].data_ptr<float>(),
+                           squashed[t].data_ptr<float>(),
+                           outputGrad[t].data_ptr<float>(),
+                           recurrentGrad.data_ptr<float>(),
+                           cellGrad.data_ptr<float>(),
+                           step.data_ptr<float>()},
+                          size);
             if (t > 0)
             {
                 at::mm_out(recurrentGrad, step, weight);
@@ -245,12 +249,13 @@ RunLayers(torch::nn::LSTM& lstm,
           const torch::Tensor& firstGates)
 {
     const auto& options = lstm->options;
-    torch::Tensor outputs = Recurrence::apply(firstGates, LayerWeights(weights, 0).recurrent);
+    torch::Tensor outputs = LstmRecurrence::apply(firstGates, LayerWeights(weights, 0).recurrent);
     for (std::size_t layer = 1; layer < static_cast<std::size_t>(options.num_layers()); ++layer)
     {
         const LayerWeights next(weights, layer);
         outputs = torch::dropout(outputs, options.dropout(), lstm->is_training());
-        outputs = Recurrence::apply(torch::linear(outputs, next.input, next.bias), next.recurrent);
+        outputs =
+            LstmRecurrence::apply(torch::linear(outputs, next.input, next.bias), next.recurrent);
     }
     return outputs;
 }
