@@ -49,6 +49,13 @@ class Links(unittest.TestCase):
         ]
         self.assertEqual("\n".join(missing), "")
 
+    def test_doxygens_group_for_users_has_the_helpers_and_the_headers_of_the_examples(self):
+        headers = {path.name for path in ROOT.glob("contrib/neural-consensus/**/*.h")}
+        included = {name for path in ROOT.glob("examples/*.cc")
+                    for name in re.findall(r'#include "ns3/(.*)"', path.read_text())}
+        self.assertEqual(set(re.findall(r"@file (\S+)", (ROOT / "doc/users.dox").read_text())),
+                         {name for name in headers if name in included or name.endswith("-helper.h")})
+
     def test_a_missing_page_and_a_missing_heading_are_found(self):
         page = ROOT / "README.md"
         self.assertTrue(is_missing(page, "doc/no-page.md"))

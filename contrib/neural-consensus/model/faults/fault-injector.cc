@@ -65,8 +65,8 @@ FaultInjector::GetTypeId()
                           MakeTimeAccessor(&FaultInjector::m_startJitter),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("TimeCompression",
-                          "How many times faster than in the field a degradation goes whose length "
-                          "the plan doesn't say",
+                          "How many times faster than in reality a resource runs out, if its fault "
+                          "has no duration",
                           DoubleValue(DEFAULT_TIME_COMPRESSION),
                           MakeDoubleAccessor(&FaultInjector::m_timeCompression),
                           MakeDoubleChecker<double>(1e-3, 1e6))

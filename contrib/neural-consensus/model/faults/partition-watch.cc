@@ -26,7 +26,7 @@ PartitionWatch::GetTypeId()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<PartitionWatch>()
             .AddAttribute("Interval",
-                          "Time between two looks at the paths of an adopted network",
+                          "Time between two checks of the paths of an adopted network",
                           TimeValue(MilliSeconds(100)),
                           MakeTimeAccessor(&PartitionWatch::m_interval),
                           MakeTimeChecker(MilliSeconds(1)))

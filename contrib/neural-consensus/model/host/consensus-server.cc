@@ -13,11 +13,11 @@ ConsensusServer::GetTypeId()
             .SetParent<HostProcess>()
             .SetGroupName("NeuralConsensus")
             .AddTraceSource("Standing",
-                            "The server took another role, or went on to another attempt.",
+                            "The server's role, term or round has changed.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_standingTrace),
                             "ns3::ConsensusServer::StandingCallback")
             .AddTraceSource("Commit",
-                            "The server knows more entries to be agreed on.",
+                            "The server's commit index has advanced.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_commitTrace),
                             "ns3::ConsensusServer::CommitCallback")
             .AddTraceSource("Life",
@@ -25,7 +25,7 @@ ConsensusServer::GetTypeId()
                             MakeTraceSourceAccessor(&ConsensusServer::m_lifeTrace),
                             "ns3::ConsensusServer::LifeCallback")
             .AddTraceSource("Malformed",
-                            "Something that arrived was no message and was dropped.",
+                            "A malformed message was dropped.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_malformedTrace),
                             "ns3::ConsensusServer::ComplaintCallback")
             .AddTraceSource("MessageSent",
@@ -37,8 +37,8 @@ ConsensusServer::GetTypeId()
                             MakeTraceSourceAccessor(&ConsensusServer::m_messageReceivedTrace),
                             "ns3::ConsensusServer::TrafficCallback")
             .AddTraceSource("Votes",
-                            "The server turns to another entry, and knows who voted for the last. "
-                            "Only validators of a chain tell.",
+                            "Tendermint only: the validator begins the next height, and knows "
+                            "which validators voted at the last.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_votesTrace),
                             "ns3::ConsensusServer::VotesCallback");
     return tid;

@@ -69,11 +69,12 @@ HostVitals::GetTypeId()
             .SetParent<Object>()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<HostVitals>()
-            .AddAttribute("Noise",
-                          "How strong the life of a healthy host is in its readings; 0 for none",
-                          DoubleValue(1),
-                          MakeDoubleAccessor(&HostVitals::m_noise),
-                          MakeDoubleChecker<double>(0, 100));
+            .AddAttribute(
+                "Noise",
+                "Factor for the random variation in a healthy host's readings; 0 for none",
+                DoubleValue(1),
+                MakeDoubleAccessor(&HostVitals::m_noise),
+                MakeDoubleChecker<double>(0, 100));
     return tid;
 }
 

@@ -25,7 +25,7 @@ NodeClock::GetTypeId()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<NodeClock>()
             .AddAttribute("Offset",
-                          "What this clock shows beyond the true time",
+                          "How far this clock is ahead of the true time",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&NodeClock::SetOffset, &NodeClock::GetOffset),
                           MakeTimeChecker())

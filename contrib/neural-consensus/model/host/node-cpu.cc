@@ -17,7 +17,7 @@ NodeCpu::GetTypeId()
                             .SetGroupName("NeuralConsensus")
                             .AddConstructor<NodeCpu>()
                             .AddAttribute("MessageCost",
-                                          "Time that one piece of work takes, undegraded",
+                                          "Time that a healthy processor needs for one message",
                                           TimeValue(Time(0)),
                                           MakeTimeAccessor(&NodeCpu::m_messageCost),
                                           MakeTimeChecker(Time(0)));

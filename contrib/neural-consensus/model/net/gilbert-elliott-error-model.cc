@@ -31,8 +31,8 @@ GilbertElliottErrorModel::GetTypeId()
                           MakeDoubleAccessor(&GilbertElliottErrorModel::m_meanBurstLength),
                           MakeDoubleChecker<double>(1.0, std::numeric_limits<double>::max()))
             .AddAttribute("MeanBurstTime",
-                          "The mean time that losses in a row take, in place of MeanBurstLength; 0 "
-                          "s for that.",
+                          "The mean duration of a burst of losses, in place of MeanBurstLength; 0 "
+                          "s to use that.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&GilbertElliottErrorModel::m_meanBurstTime),
                           MakeTimeChecker(Time(0)));

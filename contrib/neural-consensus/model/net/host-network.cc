@@ -34,7 +34,7 @@ HostNetwork::GetTypeId()
                             MakeTraceSourceAccessor(&HostNetwork::m_lost),
                             "ns3::HostNetwork::LostCallback")
             .AddTraceSource("Down",
-                            "The machine fell silent, or speaks again.",
+                            "The host went down, or came up again.",
                             MakeTraceSourceAccessor(&HostNetwork::m_downTrace),
                             "ns3::HostNetwork::DownCallback");
     return tid;

@@ -99,8 +99,8 @@ RaftApplication::GetTypeId()
                           MakeUintegerAccessor(&RaftApplication::m_maxInFlightMessages),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("MaxInFlightBytes",
-                          "Command bytes from which on no more are sent to a follower until it "
-                          "answers.",
+                          "Most unanswered command bytes for a follower; the leader then waits for "
+                          "an answer.",
                           UintegerValue(1 << 20),
                           MakeUintegerAccessor(&RaftApplication::m_maxInFlightBytes),
                           MakeUintegerChecker<uint64_t>())
@@ -117,14 +117,14 @@ RaftApplication::GetTypeId()
                           MakeTimeAccessor(&RaftApplication::m_maxWriteSilence),
                           MakeTimeChecker(Seconds(0)))
             .AddAttribute("SilentWhileWriting",
-                          "Whether a server sends nothing and looks at no timeout while it writes, "
-                          "as etcd, instead of going on meanwhile, as hashicorp/raft.",
+                          "Whether a server sends nothing and checks no timeout while it writes, "
+                          "as etcd does. hashicorp/raft goes on meanwhile.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&RaftApplication::m_silentWhileWriting),
                           MakeBooleanChecker())
             .AddAttribute("TickInterval",
-                          "Period in which the server looks at its clock, so that timeouts are "
-                          "whole ticks, as etcd's are of its heartbeat interval; 0 for exact ones.",
+                          "Period in which the server checks its timeouts, as etcd does once per "
+                          "heartbeat interval; 0 for exact timeouts.",
                           TimeValue(Seconds(0)),
                           MakeTimeAccessor(&RaftApplication::m_tickInterval),
                           MakeTimeChecker(Seconds(0)))
@@ -192,7 +192,7 @@ RaftApplication::GetTypeId()
                             MakeTraceSourceAccessor(&RaftApplication::m_proofTrace),
                             "ns3::EvidenceExchange::ProofCallback")
             .AddTraceSource("Action",
-                            "A leader did something because of what is thought of a server.",
+                            "A leader has acted on a detector's report about a server.",
                             MakeTraceSourceAccessor(&RaftApplication::m_actionTrace),
                             "ns3::RaftApplication::ActionCallback");
     return tid;

@@ -50,8 +50,8 @@ RaftClientApplication::GetTypeId()
                           MakeTimeAccessor(&RaftClientApplication::m_shiftInterval),
                           MakeTimeChecker(Seconds(0)))
             .AddAttribute("ShiftFactor",
-                          "A shift sets the rate to Rate times a factor, log-uniform from one by "
-                          "this to this.",
+                          "A shift multiplies Rate by a log-uniform factor between 1 / ShiftFactor "
+                          "and ShiftFactor.",
                           DoubleValue(4.0),
                           MakeDoubleAccessor(&RaftClientApplication::m_shiftFactor),
                           MakeDoubleChecker<double>(1.0))
@@ -84,7 +84,7 @@ RaftClientApplication::GetTypeId()
                           MakeBooleanAccessor(&RaftClientApplication::m_followRedirects),
                           MakeBooleanChecker())
             .AddAttribute("RetryDelay",
-                          "Pause before a refused request is sent to a server that nobody named.",
+                          "Pause before a request is sent again, if its refusal named no leader.",
                           TimeValue(MilliSeconds(50)),
                           MakeTimeAccessor(&RaftClientApplication::m_retryDelay),
                           MakeTimeChecker(NanoSeconds(1)))
@@ -110,7 +110,7 @@ RaftClientApplication::GetTypeId()
                             MakeTraceSourceAccessor(&RaftClientApplication::m_operationTrace),
                             "ns3::ClientOperationCallback")
             .AddTraceSource("Malformed",
-                            "Something that arrived was no reply and was dropped.",
+                            "A malformed reply was dropped.",
                             MakeTraceSourceAccessor(&RaftClientApplication::m_malformedTrace),
                             "ns3::RaftClientApplication::ComplaintCallback");
     return tid;

@@ -61,26 +61,26 @@ TendermintApplication::GetTypeId()
                           MakeTimeAccessor(&TendermintApplication::m_commitDelay),
                           MakeTimeChecker(Seconds(0)))
             .AddAttribute("SkipNeedsQuorum",
-                          "Whether a later round takes more than 2/3 of the power there to go to, "
-                          "as CometBFT wants it, instead of more than 1/3.",
+                          "Whether a validator skips to a later round only once over 2/3 of the "
+                          "power is there, as in CometBFT, instead of over 1/3.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TendermintApplication::m_skipNeedsQuorum),
                           MakeBooleanChecker())
             .AddAttribute("BlockSize",
-                          "Bytes that blocks are filled up to, in place of other people's "
+                          "Size in bytes to which blocks are padded, in place of other clients' "
                           "transactions.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TendermintApplication::m_blockSize),
                           MakeUintegerChecker<uint32_t>(0, TendermintBlockBytes::MAX_BYTES))
             .AddAttribute("Evidence",
-                          "Whether what others signed is compared, and told in heartbeats, to find "
-                          "who votes or proposes twice. Taken over at the next start.",
+                          "Whether validators compare signed messages in heartbeats, to prove "
+                          "double votes and proposals. Applies from the next start.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&TendermintApplication::m_evidence),
                           MakeBooleanChecker())
             .AddAttribute("Relay",
-                          "Whether votes and proposals are passed on to validators that lack them, "
-                          "whoever made them. Decided blocks are in any case.",
+                          "Whether validators forward votes and proposals to those that lack them. "
+                          "Decided blocks are always forwarded.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&TendermintApplication::m_relay),
                           MakeBooleanChecker())

@@ -24,7 +24,7 @@ DatagramProcess::GetTypeId()
             .SetParent<HostProcess>()
             .SetGroupName("NeuralConsensus")
             .AddTraceSource("Malformed",
-                            "A message was dropped because it was no good",
+                            "A malformed message was dropped",
                             MakeTraceSourceAccessor(&DatagramProcess::m_malformedTrace),
                             "ns3::DatagramProcess::MalformedCallback")
             .AddTraceSource("Liveness",

@@ -59,7 +59,7 @@ FailureDetectorBank::GetTypeId()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<FailureDetectorBank>()
             .AddTraceSource("Suspicion",
-                            "A detector changed its mind about a peer",
+                            "A detector suspects a peer, or trusts it again",
                             MakeTraceSourceAccessor(&FailureDetectorBank::m_suspicionTrace),
                             "ns3::FailureDetectorBank::SuspicionCallback");
     return tid;

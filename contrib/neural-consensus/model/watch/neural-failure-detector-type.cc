@@ -22,8 +22,8 @@ NeuralFailureDetector::GetTypeId()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<NeuralFailureDetector>()
             .AddAttribute("Classes",
-                          "Whether it classifies peers, too; suspicions alone are far faster "
-                          "to simulate. Set it before Install()",
+                          "Whether the detector also classifies peers. Without classes, it "
+                          "simulates much faster. Set it before Install()",
                           BooleanValue(true),
                           MakeBooleanAccessor(&NeuralFailureDetector::m_classes),
                           MakeBooleanChecker())
@@ -33,35 +33,34 @@ NeuralFailureDetector::GetTypeId()
                           BooleanValue(true),
                           MakeBooleanAccessor(&NeuralFailureDetector::m_anomalyScores),
                           MakeBooleanChecker())
-            .AddAttribute(
-                "FalseAlarms",
-                "Promised rate, per hour of this node, of classes named for healthy peers",
-                DoubleValue(1),
-                MakeDoubleAccessor(&NeuralFailureDetector::m_falseAlarms),
-                MakeDoubleChecker<double>(1e-6, 1e6))
+            .AddAttribute("FalseAlarms",
+                          "Target for wrong reports: how often per hour this node may report a "
+                          "fault of a healthy peer",
+                          DoubleValue(1),
+                          MakeDoubleAccessor(&NeuralFailureDetector::m_falseAlarms),
+                          MakeDoubleChecker<double>(1e-6, 1e6))
             .AddAttribute("Forecast",
-                          "Model file or module of TorchScript whose forecast decides on "
-                          "suspicions. Empty: that of the model. Set it before Install()",
+                          "Model file or TorchScript module whose forecast sets the deadlines; if "
+                          "empty, the model's own. Set it before Install()",
                           StringValue(""),
                           MakeStringAccessor(&NeuralFailureDetector::m_forecast),
                           MakeStringChecker())
             .AddAttribute(
                 "SlownessAlarm",
-                "Whether a rule by hand reports a peer as slow after its first late "
-                "message. The helper sets it for older model files, and with SuspicionThreshold",
+                "Whether a fixed rule reports a peer as slow after its first late message. The "
+                "helper sets it for older model files, and with SuspicionThreshold",
                 BooleanValue(false),
                 MakeBooleanAccessor(&NeuralFailureDetector::m_slownessAlarm),
                 MakeBooleanChecker())
-            .AddAttribute(
-                "Mistakes",
-                "Promised rate, per hour of a peer, of suspicions of healthy peers. 0: 3 with a "
-                "forecast; without, none, and SuspicionThreshold alone counts",
-                DoubleValue(0),
-                MakeDoubleAccessor(&NeuralFailureDetector::m_mistakes),
-                MakeDoubleChecker<double>(0, 1e6))
+            .AddAttribute("Mistakes",
+                          "False-positive target: wrong suspicions per hour and peer. 0 means 3 if "
+                          "the model has a forecast; otherwise SuspicionThreshold alone decides",
+                          DoubleValue(0),
+                          MakeDoubleAccessor(&NeuralFailureDetector::m_mistakes),
+                          MakeDoubleChecker<double>(0, 1e6))
             .AddAttribute("SuspicionThreshold",
-                          "Summed probability of SuspectClasses from which a peer is suspected. 0: "
-                          "the forecast decides in its place; without one it is 0.5",
+                          "Summed probability of the SuspectClasses at which a peer is suspected. "
+                          "0 lets the forecast decide, or means 0.5 if the model has none",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NeuralFailureDetector::m_threshold),
                           MakeDoubleChecker<double>(0, 1))
@@ -72,23 +71,25 @@ NeuralFailureDetector::GetTypeId()
                                              &NeuralFailureDetector::GetSuspectClasses),
                           MakeStringChecker())
             .AddAttribute("HardTimeout",
-                          "Silence after which a peer is suspected whatever the network says. 0: "
-                          "none with a forecast; without one it is 2 s",
+                          "Silence after which a peer is suspected in any case. 0 means no limit "
+                          "if the model has a forecast, and otherwise 2 s",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&NeuralFailureDetector::m_hardTimeout),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("OverdueFactor",
-                          "A heartbeat is overdue this many mean intervals after the last one",
+                          "A heartbeat is overdue this many mean intervals, plus "
+                          "OverdueDeviations, after the last one",
                           DoubleValue(1.5),
                           MakeDoubleAccessor(&NeuralFailureDetector::m_overdueFactor),
                           MakeDoubleChecker<double>(1, 1000))
-            .AddAttribute("OverdueDeviations",
-                          "and this many standard deviations of the interval",
-                          DoubleValue(4),
-                          MakeDoubleAccessor(&NeuralFailureDetector::m_overdueDeviations),
-                          MakeDoubleChecker<double>(0, 1000))
+            .AddAttribute(
+                "OverdueDeviations",
+                "Standard deviations of the interval that are added before a heartbeat is overdue",
+                DoubleValue(4),
+                MakeDoubleAccessor(&NeuralFailureDetector::m_overdueDeviations),
+                MakeDoubleChecker<double>(0, 1000))
             .AddAttribute("OverdueRepeat",
-                          "Time between two looks at a peer whose heartbeat is overdue",
+                          "Time between two classifications of a peer whose heartbeat is overdue",
                           TimeValue(MilliSeconds(25)),
                           MakeTimeAccessor(&NeuralFailureDetector::m_overdueRepeat),
                           MakeTimeChecker(MicroSeconds(100)))
@@ -98,8 +99,8 @@ NeuralFailureDetector::GetTypeId()
                           MakeTimeAccessor(&NeuralFailureDetector::m_inferenceCost),
                           MakeTimeChecker(Time(0)))
             .AddTraceSource("Unfamiliar",
-                            "Most peers have been reported as weak for long: the cluster is unlike "
-                            "those of the training",
+                            "The model has long reported most peers as faulty, so the cluster is "
+                            "unlike its training data",
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_unfamiliarTrace),
                             "ns3::NeuralFailureDetector::UnfamiliarCallback")
             .AddTraceSource(
@@ -112,7 +113,7 @@ NeuralFailureDetector::GetTypeId()
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_deadlineTrace),
                             "ns3::NeuralFailureDetector::DeadlineCallback")
             .AddTraceSource("Verdict",
-                            "A tick was judged",
+                            "The classifier has scored a peer",
                             MakeTraceSourceAccessor(&NeuralFailureDetector::m_verdictTrace),
                             "ns3::NeuralFailureDetector::VerdictCallback")
             .AddTraceSource("Suspicion",

@@ -24,7 +24,7 @@ NeuralInferenceService::GetTypeId()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<NeuralInferenceService>()
             .AddAttribute("InferenceDelay",
-                          "Simulated time from a row to its scores",
+                          "Simulated time that the model needs to score the features",
                           TimeValue(MilliSeconds(2)),
                           MakeTimeAccessor(&NeuralInferenceService::m_delay),
                           MakeTimeChecker(Time(0)))

@@ -35,12 +35,12 @@ NeuralObserver::GetTypeId()
                           MakeTimeAccessor(&NeuralObserver::m_horizon),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("BaseHorizon",
-                          "How far back the fastest message is looked for",
+                          "Time span whose shortest delay is the reference for all delays",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&NeuralObserver::m_baseHorizon),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("WindowLength",
-                          "Nothing: older programs set it",
+                          "Has no effect; kept for older programs",
                           UintegerValue(20),
                           MakeUintegerAccessor(&NeuralObserver::m_windowLength),
                           MakeUintegerChecker<uint32_t>(1),
@@ -51,7 +51,7 @@ NeuralObserver::GetTypeId()
                             MakeTraceSourceAccessor(&NeuralObserver::m_observationTrace),
                             "ns3::NeuralObserver::ObservationCallback")
             .AddTraceSource("Arrival",
-                            "A message from a watched peer is part of the features now",
+                            "A message from a watched peer was added to the features",
                             MakeTraceSourceAccessor(&NeuralObserver::m_arrivalTrace),
                             "ns3::NeuralObserver::ArrivalCallback")
             .AddTraceSource("Liveness",

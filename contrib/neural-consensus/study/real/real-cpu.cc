@@ -23,14 +23,15 @@ NS_OBJECT_ENSURE_REGISTERED(RealCpu);
 TypeId
 RealCpu::GetTypeId()
 {
-    static TypeId tid = TypeId("ns3::RealCpu")
-                            .SetParent<NodeCpu>()
-                            .SetGroupName("NeuralConsensus")
-                            .AddConstructor<RealCpu>()
-                            .AddTraceSource("Turn",
-                                            "A host that no fault slows had its turn, after a time",
-                                            MakeTraceSourceAccessor(&RealCpu::m_turnTrace),
-                                            "ns3::Time::TracedCallback");
+    static TypeId tid =
+        TypeId("ns3::RealCpu")
+            .SetParent<NodeCpu>()
+            .SetGroupName("NeuralConsensus")
+            .AddConstructor<RealCpu>()
+            .AddTraceSource("Turn",
+                            "A host without a fault got the processor, after this wait",
+                            MakeTraceSourceAccessor(&RealCpu::m_turnTrace),
+                            "ns3::Time::TracedCallback");
     return tid;
 }
 

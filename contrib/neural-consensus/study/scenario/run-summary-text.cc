@@ -249,7 +249,8 @@ RunSummary::PrintFailovers(std::ostream& out, const ClusterOutages* outages) con
     if (table.size() > 1)
     {
         out << (outages != nullptr ? "\nFailover, from a fault that removes the leader to the next "
-                                     "leader's first commit:\n\n"
+                                     "leader's first commit.\nIts detection_s is Raft's: until a "
+                                     "server asks for votes:\n\n"
                                    : "\n");
         PrintTable(out, table);
     }
@@ -285,8 +286,8 @@ RunSummary::PrintSuspicions(std::ostream& out) const
     }
     if (table.size() > 1)
     {
-        out << "\nTime from a fault to suspicion, first observer/median observer in s (observers "
-               "that noticed)"
+        out << "\nThe detectors' time from a fault to suspicion, first/median observer in s "
+               "(observers that noticed)"
             << (classifiers.empty() ? ""
                                     : ";\nand to the right class. Of the classes that half of them "
                                       "reported, the longest is shown")
@@ -364,7 +365,8 @@ RunSummary::PrintTotals(std::ostream& out) const
              std::to_string(outcome.mistakes),
              share(outcome.classesRight, outcome.classifiable)});
     }
-    out << "\nAll faults; those to detect are crashes and partitions:\n\n";
+    out << "\nAll faults; those to detect are crashes and partitions, and median_s is the "
+           "detector's time:\n\n";
     PrintTable(out, table);
 }
 

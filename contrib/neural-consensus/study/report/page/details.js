@@ -43,15 +43,15 @@ class Details {
     const { detector, observer, target, start, end, level, reason } = suspicion;
     const mistake = run.mistakeIn(suspicion);
     const faults = run.faultsAt(start).map((fault) => {
-      return `${fault.title} since ${inWords(start - fault.start)}`;
+      return `${fault.title}, which began ${inWords(start - fault.start)} before`;
     });
     const lasts = end < run.end ? `for ${inWords(end - start)}` : "to the end of the run";
     this.#say(
       `Server ${observer} suspects server ${target}`,
-      `Detector ${detector}, from ${(start / SECOND).toFixed(6)} s on, ${lasts}. Its level was ${level}.`,
-      reason && `It was decided by the ${reason}.`,
-      `At this moment: ${faults.join(", ") || "nothing is broken"}.`,
-      mistake && `A mistake${mistake.start > start ? ` after ${inWords(mistake.start - start)}` : ""}: server ${target} was up, and could be reached.`,
+      `The detector ${detector} suspects it from ${(start / SECOND).toFixed(6)} s on, ${lasts}.`,
+      reason ? `The suspicion was decided by the ${reason}.` : `The detector's suspicion level had reached ${level}.`,
+      `Faults at this moment: ${faults.join(", ") || "none"}.`,
+      mistake && `A false positive${mistake.start > start ? ` after ${inWords(mistake.start - start)}` : ""}: server ${target} was up, and could be reached.`,
     );
     const beats = run.heartbeats.get(`${observer}>${target}`);
     const shown = beats ? this.#beatsBefore(beats, start) : [];
@@ -108,7 +108,7 @@ class Details {
     );
     if (copies.length === 0) {
       this.place.append("p").text(
-        isPut ? "The run has no record of its way through the servers." : "A read needs no entry in the servers' logs.",
+        isPut ? "The run has no record of how it reached the servers." : "A read needs no entry in the servers' logs.",
       );
       return;
     }

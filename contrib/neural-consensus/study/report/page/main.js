@@ -185,12 +185,12 @@ function explainColours(runs) {
       [COLOUR.candidate, "candidate"],
       [null, "— down"],
     ],
-    Suspected: [[COLOUR.right, "correctly"], [COLOUR.wrong, "▼ by mistake"]],
+    Suspected: [[COLOUR.right, "correctly"], [COLOUR.wrong, "▼ false positive"]],
   };
   for (const name of new Set(runs.flatMap((run) => Object.keys(run.verdicts)))) {
     rows[`Class by ${name}`] = CLASSES.map((each) => [each.colour, each.name]);
   }
-  rows["Time to answer"] = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
+  rows.Latency = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
   rows.Network = [[COLOUR.candidate, "slow heartbeats"], [COLOUR.fault, "- - no heartbeats"]];
   for (const [title, entries] of Object.entries(rows)) {
     const line = d3.select("#legend").append("p");

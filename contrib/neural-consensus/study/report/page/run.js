@@ -38,7 +38,7 @@ class Run {
       const isLong = fault.target.length > 40;
       const where = groups.length > 1
         ? groups.map((group) => group.join(" ")).join(" | ")
-        : isLong ? `of ${place.links.length} ways between servers` : fault.target;
+        : isLong ? `of ${place.links.length} paths between servers` : fault.target;
       return { ...fault, ...place, title: `${fault.kind} ${where}` };
     });
     this.verdicts = data.verdicts || {};
@@ -63,7 +63,7 @@ class Run {
     this.#readOperations(data.operations, data.replication);
   }
 
-  /** Which servers, or which ways between servers, a fault is at: 5, or 1>2/3-4. */
+  /** Which servers, or which paths between servers, a fault is at: 5, or 1>2/3-4. */
   static #placeOf(target) {
     const links = [];
     for (const [, from, way, to] of target.matchAll(/(\d+)([>-])(\d+)/g)) {

@@ -18,7 +18,7 @@ function suspectedBy(run, name, fault, notice) {
   const isMistake = run.mistakes.some(({ detector, target, start }) => {
     return detector === name && target === fault.server && start >= fault.start && (fault.end < 0 || start < fault.end);
   });
-  return text && notice.first_s !== null && isMistake ? `${text}, by mistake` : text;
+  return text && notice.first_s !== null && isMistake ? `${text}, a false positive` : text;
 }
 
 /** The class that observers reported longest, and how soon if it was the right one. */
@@ -85,11 +85,11 @@ function tellFaults(place, run, course) {
     "Fault",
     "At",
     "For",
-    ...run.detectors.map((name) => `Suspected by ${name} after`),
+    ...run.detectors.map((name) => `First suspicion by ${name} after`),
     ...classifiers.map((name) => `Class reported by ${name}`),
     ...(run.protocol === "raft" ? ["Leader"] : []),
-    ...(hasFailovers ? ["Failover: detection + election"] : []),
-    "Clients waited, usually and at most",
+    ...(hasFailovers ? ["Failover: until Raft asks for votes + election"] : []),
+    "Clients' wait: median, longest",
   ];
   const rows = injected.slice(0, MOST).map((fault, i) => {
     const { suspected = {}, named, named_by: by } = run.summary.faults[i] ?? {};
@@ -122,19 +122,19 @@ function figuresOf({ summary, detectors, protocol }) {
     ["Uptime", cluster.uptime, percent],
     ["Longest failover", d3.max(failovers), seconds],
     ["Operations answered", clients.availability, percent],
-    ["Answers a second", clients.throughput_per_s, plain],
-    ["Median time to answer", clients.latency_s.p50, seconds],
-    ["99th percentile", clients.latency_s.p99, seconds],
-    ["Longest", clients.latency_s.max, seconds],
-    ["Lost by clients in an hour", clients.lost_s_per_hour, seconds],
-    ["Latency limit for lost time", clients.latency_limit_s, seconds],
+    ["Answers per second", clients.throughput_per_s, plain],
+    ["Median latency", clients.latency_s.p50, seconds],
+    ["99th percentile of latency", clients.latency_s.p99, seconds],
+    ["Longest latency", clients.latency_s.max, seconds],
+    ["Clients' lost time per hour", clients.lost_s_per_hour, seconds],
+    ["Latency that counts as lost time", clients.latency_limit_s, seconds],
     ["Start-up", cluster.startup_s, seconds],
-    ["Without a leader", cluster.leaderless_s, seconds],
+    ["Time without a leader", cluster.leaderless_s, seconds],
     ["Leaders elected", cluster.elections_won, String],
     ["Longest pause between blocks", cluster.longest_pause_s, seconds],
   ];
   for (const name of detectors) {
-    figures.push([`Mistakes of ${name}`, summary.detectors[name].mistakes, String]);
+    figures.push([`False positives of ${name}`, summary.detectors[name].mistakes, String]);
   }
   return figures.filter(([, value]) => value !== undefined && value !== null);
 }

@@ -17,7 +17,7 @@ function shortly(text) {
 
 function showRuns(place, runs) {
   const varied = variedIn(runs);
-  const head = ["Run", ...varied, "Seed", "Answers a second", "99th percentile", "Command"];
+  const head = ["Run", ...varied, "Seed", "Answers per second", "99th percentile of latency", "Command"];
   const keyOf = ({ options, seed }) => [...varied.map((name) => String(options[name])), seed];
   const sorted = [...runs].sort((a, b) => {
     const [ofA, ofB] = [keyOf(a), keyOf(b)];

@@ -69,7 +69,7 @@ class Timeline {
     }
     for (const detector of run.detectors) {
       const { mistakes: wrong, decided_by: decider, deadlines_by: deadlines = {} } = run.summary.detectors[detector];
-      const count = `${wrong} ${wrong === 1 ? "mistake" : "mistakes"}`;
+      const count = `${wrong} ${wrong === 1 ? "false positive" : "false positives"}`;
       const all = d3.sum(Object.values(deadlines));
       const role = all > 0 ? `sets ${Math.round((100 * (deadlines.forecast ?? 0)) / all)} % of the deadlines` : "decides";
       const title = `Suspected by ${detector} (${count})${decider ? `, where ${decider} ${role}` : ""}`;
@@ -89,17 +89,17 @@ class Timeline {
       if (threshold) {
         const y = d3.scaleLog([threshold / 20, threshold * 50], [44, 2]).clamp(true);
         const [name, draw] = [this.#nameThreshold, this.#drawAnomalies];
-        rows.push({ title: `Its anomaly score, by ${detector}`, height: 46, detector, threshold, y, name, draw });
+        rows.push({ title: `Anomaly score of that server, by ${detector}`, height: 46, detector, threshold, y, name, draw });
       }
     }
     if (run.operations.length > 0) {
       const height = 90;
       const y = Timeline.#heightsOf(run.operations, height);
       const [name, draw, pick] = [this.#nameTimes, this.#drawOperations, this.#pickOperation];
-      rows.push({ title: "Time to answer", height, y, name, draw, pick });
+      rows.push({ title: "Latency", height, y, name, draw, pick });
     }
     if (run.commits.length > 0) {
-      rows.push({ title: "Writes committed a second", height: 34, draw: this.#drawCommits });
+      rows.push({ title: "Writes committed per second", height: 34, draw: this.#drawCommits });
     }
     return rows;
   }
