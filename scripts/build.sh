@@ -6,9 +6,11 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 parts=()
+[ $# -gt 0 ] || parts=(simulator tools training extras tests)
 for target in "$@"; do
   case "$target" in
     programs) parts+=(simulator tools training extras) ;;
+    demo) parts+=(simulator libtorch) ;;
     watch-hosts-package) parts+=(simulator extras) ;;
     *-detector) parts+=(simulator training) ;;
     *) parts+=(simulator) ;;

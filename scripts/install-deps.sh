@@ -8,8 +8,9 @@ set -euo pipefail
 declare -A parts=(
   [simulator]="g++ cmake ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev
                libssl-dev zlib1g-dev ccache mold libgoogle-perftools-dev git"
-  [pictures]="python3-matplotlib python3-pandas"
+  [pictures]="python3-matplotlib python3-pandas python3-scipy python3-yaml"
   [tools]="python3-matplotlib python3-pandas python3-scipy python3-yaml python3-networkx python3-lxml"
+  [libtorch]="libtorch-dev libopenblas0-serial"
   [training]="libtorch-dev libopenblas0-serial libhdf5-dev"
   [extras]="node-d3 help2man dpkg-dev file libfuse3-dev fuse3 pkg-config"
   [studies]="snakemake python3-h5py python3-sklearn python3-xgboost ca-certificates"
@@ -24,7 +25,7 @@ declare -A without=(
   [libtorch-dev]="neural runs, but lstm does not, and no classifier is trained; pip and conda-forge have LibTorch"
   [python3-torch]="the tests of models from PyTorch are left out"
 )
-usual=(simulator pictures tools training extras studies tests)
+usual=(simulator pictures tools libtorch training extras studies tests)
 [ $# -gt 0 ] && [[ $1 != --* ]] || set -- "${usual[@]}" "$@"
 packages=()
 for part in "$@"; do

@@ -143,11 +143,13 @@ demo() {
 fresh_tests() {
   step fresh "scripts/test.sh" inside fresh scripts/test.sh
   tail -n 15 "$cache/fresh.log"
+  step fresh "what --all adds" inside fresh scripts/test.sh --all -L all
+  tail -n 15 "$cache/fresh.log"
 }
 
 trixie_tests() {
   install_system trixie trixie
-  step trixie "packages, build and all tests" inside trixie scripts/test.sh
+  step trixie "packages, build and all tests" inside trixie scripts/test.sh --all
   tail -n 5 "$cache/trixie.log"
 }
 

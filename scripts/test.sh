@@ -1,12 +1,24 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds, and runs all tests of what was built. Arguments go to ctest (e.g. -R raft).
+# Installs what is missing, builds, and runs the tests of what was built.
+#
+#   scripts/test.sh           the module, the programs and the tools
+#   scripts/test.sh --all     also the studies and the manual, which need Snakemake
+# Further arguments go to ctest: -R raft chooses tests by name, and --all -L all runs only what --all adds.
 set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 cd "$(dirname "$0")/.."
 
+left_out=(--label-exclude all)
+if [ "${1:-}" = --all ]; then
+  shift
+  left_out=()
+  scripts/install-deps.sh studies
+fi
 scripts/build.sh
 status=0
-ctest --test-dir build --parallel "$(nproc)" --output-on-failure --no-tests=error "$@" || status=$?
+ctest --test-dir build --parallel "$(nproc)" --output-on-failure --no-tests=error "${left_out[@]}" "$@" ||
+  status=$?
 sed -n 's/^-- \(Tests left out\)/\1/p' build/configure.log
 sed -n 's/^\(Tests left out\)/\1/p' build/Testing/Temporary/LastTest.log | sort -u
+[ ${#left_out[@]} -eq 0 ] || echo "scripts/test.sh --all also checks the studies and the manual."
 exit $status

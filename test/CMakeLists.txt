@@ -225,8 +225,16 @@ if(NC_PYTHON)
     list(JOIN names ", " names)
     message(STATUS "Tests left out, for want of ${missing}: ${names}")
   endmacro()
-  foreach(need IN ITEMS "lxml,matplotlib,networkx,pandas,scipy,yaml,h5py,sklearn,xgboost,snakemake:[a-z_]+"
-                        "torch:own_forecast|own_model")
+  # The checks of the manual, and the tests that use a study, have the label `all` (scripts/test.sh --all).
+  set(long_tests commands figures options pages pictures)
+  foreach(python_test IN LISTS python_tests)
+    file(STRINGS "${python_test}" uses REGEX "^ *(from|import) workflow|/Snakefile|workflow\\.sh|SNAKEMAKE|\"snakemake\"")
+    if(uses AND python_test MATCHES "([a-z_]+)_test.py$")
+      list(APPEND long_tests ${CMAKE_MATCH_1})
+    endif()
+  endforeach()
+  list(JOIN long_tests "|" long_tests)
+  foreach(need IN ITEMS "lxml,matplotlib,networkx,pandas,scipy,yaml:[a-z_]+" "torch:own_forecast|own_model")
     string(REGEX MATCH "(.*):(.*)" need "${need}")
     execute_process(COMMAND ${NC_PYTHON} -c
       "import importlib.util as u; print(*(m for m in '${CMAKE_MATCH_1}'.split(',') if not u.find_spec(m)), end='')"
@@ -244,6 +252,9 @@ if(NC_PYTHON)
     set(root "${CMAKE_CURRENT_SOURCE_DIR}/..")
     set_tests_properties(workflow.${name} PROPERTIES
       ENVIRONMENT "PYTHONPATH=${root}:${root}/python;NC_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+    if(name MATCHES "^(${long_tests})_test$")
+      set_tests_properties(workflow.${name} PROPERTIES LABELS all)
+    endif()
   endforeach()
   if(python_tests)
     set_tests_properties(workflow.timeouts_test workflow.figures_test PROPERTIES COST 60) # the longest begin

@@ -44,9 +44,8 @@ def class_cell(named):
 
 
 lines = [
-    "Seconds from each fault to the first suspicion (observers that noticed); for the neural detector",
-    "also to the first verdict that names the class. A suspicion of a slow or lying peer is a mistake",
-    "by definition: it answers and can be reached.",
+    "Seconds from each fault to the first suspicion (observers that noticed), and to the first report of its",
+    "class. A suspicion of a slow or lying server is a false positive, since that server still answers.",
     "",
 ]
 header = ["fault", "target", "start"] + detectors + ["classified by neural"]
@@ -61,6 +60,6 @@ for fault in summary["faults"]:
 lines += aligned([header] + body) + [""]
 for detector in detectors:
     figures = summary["detectors"][detector]
-    lines.append(f"{detector}: {figures['mistakes']} mistakes in {figures['pair_hours']:.2f} pair-hours of exposure")
+    lines.append(f"{detector}: {figures['mistakes']} false positives in {figures['pair_hours']:.2f} pair-hours")
 lines.append(note_of_runs([summary]))
 (folder / "detection.txt").write_text("\n".join(lines) + "\n")

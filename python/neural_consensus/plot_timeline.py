@@ -45,7 +45,13 @@ history = files.get("history")
 
 servers = int(summary["options"]["nodes"])
 detectors = list(summary["detectors"])
-tracks = ["fault", "leader"] + detectors + ([] if verdicts is None else ["class"])
+if verdicts is None:
+    classifiers = {}
+elif "detector" in verdicts and verdicts.detector.nunique() > 1:
+    classifiers = {f"class by {name}": own for name, own in verdicts.groupby("detector", sort=False)}
+else:
+    classifiers = {"class": verdicts}
+tracks = ["fault", "leader", *detectors, *classifiers]
 begin = seconds(summary["options"].get("warm-up", "0s"))
 end = begin + seconds(summary["options"]["duration"]) if verdicts is None else float(verdicts.time_s.max())
 
@@ -135,12 +141,12 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
         axes.fill_between(
             times, level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share, color="#d55e00", step="post", linewidth=0
         )
-    if verdicts is not None:
-        seen = verdicts[verdicts.target == server]
+    for track, own in classifiers.items():
+        seen = own[own.target == server]
         common = seen.groupby("time_s")["class"].agg(lambda votes: votes.value_counts().index[0])
         for name in CLASSES:
             at = common.index[common == name].to_numpy()
-            axes.barh([level["class"]] * len(at), [0.1] * len(at), left=at, color=CLASS_COLOURS[name], height=0.8)
+            axes.broken_barh([(time, 0.1) for time in at], (level[track] - 0.4, 0.8), color=CLASS_COLOURS[name])
     axes.set_yticks([level[track] for track in tracks], [plain(track) for track in tracks], fontsize=6)
     axes.set_ylim(-0.6, len(tracks) + 0.1)
     axes.set_ylabel(f"server {server}")
@@ -152,7 +158,7 @@ title = "faults, leaders and suspicions"
 if verdicts is None:
     shown = [name for name in CLASSES if name in {fault_class(kind) for kind in faults.kind}]
 else:
-    title += ", and the class that most observers named"
+    title += ", and the class that most observers reported"
 handles = [Patch(color=CLASS_COLOURS[name], label=name) for name in shown]
 handles += [
     Patch(color="#009e73", label="leads"),

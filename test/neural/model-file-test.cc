@@ -128,12 +128,18 @@ TEST(NeuralModelFile, IsRefusedWhereItIsTruncatedAtAnyByte)
 
 TEST(NeuralModelFile, IsRefusedWhereAnyBitIsFlipped)
 {
-    const std::string bytes = EncodeModelFile(Example());
-    for (std::size_t bit = 0; bit < 8 * bytes.size(); ++bit)
+    StoredModel small = Example();
+    small.forecast.reset();
+    // The forecast's 10,000 weights make the file long. Every 17th bit still hits each of them.
+    for (const auto& [model, step] : {std::pair(small, 1U), std::pair(Example(), 17U)})
     {
-        std::string changed = bytes;
-        changed[bit / 8] = static_cast<char>(changed[bit / 8] ^ (1 << (bit % 8)));
-        ExpectOneLineThatNamesTheFile(DecodeError(changed), "bit " + std::to_string(bit));
+        const std::string bytes = EncodeModelFile(model);
+        for (std::size_t bit = 0; bit < 8 * bytes.size(); bit += step)
+        {
+            std::string changed = bytes;
+            changed[bit / 8] = static_cast<char>(changed[bit / 8] ^ (1 << (bit % 8)));
+            ExpectOneLineThatNamesTheFile(DecodeError(changed), "bit " + std::to_string(bit));
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 """The report of a run, in a browser: what it shows is what the run's files say."""
 
 import csv
+import io
 import json
 import os
 import shlex
@@ -58,7 +59,7 @@ class Report(unittest.TestCase):
         cls.crash = simulate(cls.place / "crash", *CRASH)
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which("chromium")
-        for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync",
+        for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync", "hide-scrollbars",
                      "disable-background-networking", "disable-component-update", "window-size=1280,1400",
                      f"user-data-dir={cls.place}/browser"):
             options.add_argument(f"--{each}")
@@ -111,7 +112,27 @@ class Report(unittest.TestCase):
             self.assertIn(f"{float(fault['start_s']):.2f} s", line)
         self.assertTrue(any(line.startswith("partition 1 2 3 | 4 5") for line in told), told)
         mistakes = [row["detector"] for row in rows(self.crash / "mistakes.csv")].count("fixed-timeout")
-        self.assertIn(f"Mistakes of fixed-timeout\n{mistakes}", self.text("#numbers"))
+        self.assertIn(f"False positives of fixed-timeout\n{mistakes}", self.text("#numbers"))
+
+    def test_the_picture_in_the_manual_has_the_figures_of_its_command(self):
+        """Browsers draw differently, so the picture carries the text that it shows."""
+        from PIL import Image, PngImagePlugin
+        command = (ROOT / "doc/report.md").read_text().split("\n\n")[2].replace("\\\n", " ").split()
+        folder = simulate(self.place / "plain", *(each for each in command[1:-1] if each != "--report"))
+        self.open(folder / "report.html")
+        first = next(row for row in rows(folder / "suspicions.csv") if row["detector"] == "neural")
+        self.click("Suspected by neural", float(first["time_s"]) + 3, int(first["target"]),
+                   int(first["observer"]))
+        shown = " ".join(" ".join(map(self.text, ("#faults", "#numbers", "#details"))).split())
+        picture = ROOT / "doc/images/report.png"
+        if os.environ.get("NC_UPDATE_PICTURES"):
+            texts = PngImagePlugin.PngInfo()
+            texts.add_text("Description", shown)
+            bottom = self.browser.execute_script("return legend.getBoundingClientRect().bottom")
+            whole = Image.open(io.BytesIO(self.browser.get_screenshot_as_png()))
+            whole.crop((0, 0, whole.width, bottom + 10)).save(picture, pnginfo=texts, optimize=True)
+        with Image.open(picture) as published:
+            self.assertEqual(published.info.get("Description"), shown)
 
     def test_shows_who_leads_at_the_chosen_moment(self):
         self.open(self.crash / "report.html")
@@ -189,7 +210,7 @@ class Report(unittest.TestCase):
         self.open(Path(done.stdout.strip()))
         a, b = (json.loads((folder / "summary.json").read_text())["raft"]["leaderless_s"]
                 for folder in (self.crash, acting))
-        line = next(line for line in self.table("#numbers") if line.startswith("Without a leader"))
+        line = next(line for line in self.table("#numbers") if line.startswith("Time without a leader"))
         sign = "−" if b < a else "+"
         self.assertEqual(line, f"Without a leader {a:.2f} s {b:.2f} s {sign}{abs(b - a):.2f} s")
         self.assertFalse(self.browser.execute_script("""
@@ -205,7 +226,7 @@ class Report(unittest.TestCase):
         done = run(PROGRAMS / "run-report", self.crash, other)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.open(Path(done.stdout.strip()))
-        line = next(line for line in self.table("#numbers") if line.startswith("Median time to answer"))
+        line = next(line for line in self.table("#numbers") if line.startswith("Median latency"))
         self.assertRegex(line, " 0 (ms|s)$")
 
     def test_counts_to_the_last_mistake(self):
@@ -219,7 +240,7 @@ class Report(unittest.TestCase):
         done = run(PROGRAMS / "run-report", *folders)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.open(Path(done.stdout.strip()))
-        self.assertIn("Mistakes of phi-gaussian 47920 47921 +1", self.table("#numbers"))
+        self.assertIn("False positives of phi-gaussian 47920 47921 +1", self.table("#numbers"))
 
     def test_shows_a_sweep_and_leads_to_its_runs(self):
         sweep = self.place / "tried.yaml"
