@@ -59,9 +59,9 @@ class Report(unittest.TestCase):
         cls.crash = simulate(cls.place / "crash", *CRASH)
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which("chromium")
-        for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync", "hide-scrollbars",
+        for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync",
                      "disable-background-networking", "disable-component-update", "window-size=1280,1400",
-                     f"user-data-dir={cls.place}/browser"):
+                     "hide-scrollbars", f"user-data-dir={cls.place}/browser"):
             options.add_argument(f"--{each}")
         if os.geteuid() == 0:
             options.add_argument("--no-sandbox")  # without which it refuses to start
@@ -212,7 +212,7 @@ class Report(unittest.TestCase):
                 for folder in (self.crash, acting))
         line = next(line for line in self.table("#numbers") if line.startswith("Time without a leader"))
         sign = "−" if b < a else "+"
-        self.assertEqual(line, f"Without a leader {a:.2f} s {b:.2f} s {sign}{abs(b - a):.2f} s")
+        self.assertEqual(line, f"Time without a leader {a:.2f} s {b:.2f} s {sign}{abs(b - a):.2f} s")
         self.assertFalse(self.browser.execute_script("""
             const table = document.querySelector("#numbers .wide");
             return table.scrollHeight > table.clientHeight;"""), "the table does not fit")
