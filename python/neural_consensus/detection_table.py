@@ -14,6 +14,12 @@ from neural_consensus.texts import aligned
 folder = Path(sys.argv[1])
 summary = json.loads((folder / "live/summary.json").read_text())
 detectors = list(summary["detectors"])
+classifiers = [name for name in detectors if "classifiable" in summary["detectors"][name]]
+
+
+def named_by(fault, detector):
+    return fault["named_by"].get(detector) if "named_by" in fault else fault.get("named")
+
 
 rows = []
 for fault in summary["faults"]:
@@ -23,10 +29,10 @@ for fault in summary["faults"]:
         row[f"{detector}_first_s"] = notice["first_s"]
         row[f"{detector}_median_s"] = notice["median_s"]
         row[f"{detector}_noticed"] = f"{notice['noticed']}/{notice['observers']}"
-    if "named" in fault:
-        row["class"] = fault["named"]["class"]
-        row["class_first_s"] = fault["named"]["first_s"]
-        row["class_noticed"] = f"{fault['named']['noticed']}/{fault['named']['observers']}"
+    if named := named_by(fault, "neural"):
+        row["class"] = named["class"]
+        row["class_first_s"] = named["first_s"]
+        row["class_noticed"] = f"{named['noticed']}/{named['observers']}"
     rows.append(row)
 table = pd.DataFrame(rows)
 table.to_csv(folder / "detection.csv", index=False)
@@ -48,18 +54,17 @@ lines = [
     "class. A suspicion of a slow or lying server is a false positive, since that server still answers.",
     "",
 ]
-header = ["fault", "target", "start"] + detectors + ["classified by neural"]
+header = ["fault", "target", "start"] + detectors + [f"classified by {name}" for name in classifiers]
 body = []
 for fault in summary["faults"]:
-    named = fault.get("named")
     body.append(
         [fault["kind"], fault["target"], f"{fault['start_s']:.1f}"]
         + [cell(fault["suspected"][d]["first_s"], f"{fault['suspected'][d]['noticed']}/{fault['suspected'][d]['observers']}") for d in detectors]
-        + [class_cell(named) if named else ""]
+        + [class_cell(named) if (named := named_by(fault, name)) else "" for name in classifiers]
     )
 lines += aligned([header] + body) + [""]
 for detector in detectors:
     figures = summary["detectors"][detector]
-    lines.append(f"{detector}: {figures['mistakes']} false positives in {figures['pair_hours']:.2f} pair-hours")
+    lines.append(f"False positives of {detector}: {figures['mistakes']} in {figures['pair_hours']:.2f} pair-hours")
 lines.append(note_of_runs([summary]))
 (folder / "detection.txt").write_text("\n".join(lines) + "\n")

@@ -6,6 +6,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -107,6 +108,12 @@ class Lstm(Runs):
         sizes = [header["config"][key] for key in ("window", "hidden", "latent", "layers", "classifier")]
         self.assertEqual(sizes, [plan["window_size"], *plan["encoder"].values(),
                                  plan["classifier"]["hidden_sizes"]])
+
+    def test_the_table_of_the_demo_keeps_its_classes_apart_from_those_of_neural(self):
+        self.simulate("--detector=lstm,neural", "--duration=31s", PARTITION, out="live")
+        subprocess.run([sys.executable, "-m", "neural_consensus.detection_table", self.place], check=True)
+        self.assertRegex((self.place / "detection.txt").read_text(),
+                         r"classified by lstm +classified by neural\n.* crashed \(wrong\) .* partitioned\n")
 
     def test_its_own_outputs_decide_and_a_crash_is_an_anomaly(self):
         summary = self.simulate("--detector=lstm,neural", "--duration=20s",
