@@ -91,6 +91,8 @@ class Options(unittest.TestCase):
                 programs = [name for name in NAMES if name in code] or ([section] if section else NAMES)
                 if set(programs) <= set(BUILT):
                     known = set().union(*map(options_of, programs))
+                    if "neural-consensus compare" in text:  # adds its own to those of consensus-scenario
+                        known |= set(re.findall(r"--([a-z-]+)", said_by("neural-consensus", "compare", "-h")))
                     self.assertLessEqual(set(re.findall(r"--([a-z][a-z-]*)\b", code)), known, code)
 
     def test_defaults_are_those_of_the_help(self):
