@@ -1,4 +1,4 @@
-# The LSTM autoencoder beside the default detector and a timeout, as doc/lstm.md shows them:
+# The LSTM autoencoder beside the default detector and a timeout:
 #
 #   scripts/neural-consensus sweep configs/sweeps/lstm.yaml
 options:

@@ -11,6 +11,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import pandas as pd
+
+from neural_consensus.compare.table import page_of
 from workflow.shared.page import rows_of
 
 ROOT = Path(__file__).parents[2]
@@ -58,6 +61,10 @@ class Figures(unittest.TestCase):
     def summary_of(self, command):
         self.shell(f"{command} --out=run")
         return json.loads((self.folder / "run/summary.json").read_text())
+
+    def test_of_the_comparison_are_those_of_its_file(self):
+        figures = pd.read_csv(ROOT / "doc/tables/compare.csv")
+        self.assertIn("\n".join(page_of(figures)), (ROOT / "README.md").read_text())
 
     def test_of_gossip(self):
         printed = self.shell(block_of("detectors.md", "--out=results/gossip"))

@@ -1,5 +1,5 @@
 # What the target `detection_speed` measures: how soon detectors notice failures with one setting for
-# all networks. doc/results.md has what came out. Options on the command line, for example:
+# all networks. Options on the command line, for example:
 #   scripts/workflow.sh detection_speed --config detection_speed='{"runs": {"validation": 8, "test": 8}}'
 
 detection_speed:

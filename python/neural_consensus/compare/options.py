@@ -30,7 +30,7 @@ REFUSED["act-on"] = "each detector acts in turn, so add yours with --detector"
 def parser() -> Options:
     options = Options(HELP, AFTER)
     add = options.add_argument
-    add("--topology", action="append", metavar="NAMES", help="networks, as lan,wan or once for each")
+    add("--topology", action="append", metavar="NAMES", help="one or several, as lan,wan (default: lan)")
     add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")
     add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
     add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
@@ -67,10 +67,10 @@ def parse() -> argparse.Namespace:
     for name in ("runs", "timeout", "duration", "warm_up", "jobs"):
         if getattr(given, name) is not None and not 0 < getattr(given, name) < float("inf"):
             options.error(f"argument --{name.replace('_', '-')}: expected a value above 0")
-    own_simulator = given.program
-    given.program = own_program(own_simulator) if own_simulator else program("consensus-scenario")
+    own = given.program
+    given.program = own_program(own) if own else program("consensus-scenario")
     if not given.program:
-        stop(f"--program: expected '{own_simulator}' to be a program: build it first")
+        stop(f"--program: expected '{own}' to be a program: build it first")
 
     words = [part for word in others for part in word.split("=", 1)]
     named = [(name[2:], value) for name, value in zip(words, [*words[1:], ""]) if name.startswith("--")]
@@ -78,7 +78,7 @@ def parse() -> argparse.Namespace:
     for name, value in named + behind if "config" in dict(named) else named:  # presets have detectors
         if name in REFUSED and value not in ("", "false", "0"):
             stop(f"{name}={value}: {REFUSED[name]}")
-    usual = dict(behind).get("topology", Path(own_simulator).name if own_simulator else "lan")
+    usual = dict(behind).get("topology", Path(own).name if own else "lan")
     given.networks = networks_in(given.topology) if given.topology else {usual: []}
     given.seeds, given.others = range(given.seed, given.seed + given.runs), others
     faults = [f"--fault={text}" for text in given.fault]
@@ -91,6 +91,7 @@ def parse() -> argparse.Namespace:
 
     first = next(iter(given.networks.values()))
     no_lstm, no_acting = complaint(*first, "--detector=lstm"), complaint(*first, "--act-on=none")
+    no_acting = "there are no clients" if dict(behind + named).get("clients") == "0" else no_acting
     built_in = ["neural"] if no_lstm else ["neural", "lstm"]
     given.detector, given.acts = list(dict.fromkeys(built_in + detectors_in(given.detector))), not no_acting
     for network in given.networks.values():

@@ -13,7 +13,7 @@ from neural_consensus.compare.runs import RAFT
 from neural_consensus.plot_style import CLASSES, plain, plt, save
 
 ROWS = {"Faster, and\nmore accurate?": "detection time, s", "Which failure?": "F1",
-        "Before it\nhappens?": "crashes warned of", "What do\nclients gain?": "longest wait, s"}
+        "Before it\nhappens?": "resource crashes\nwarned of", "What do\nclients gain?": "longest wait, s"}
 INCIDENTS = {"crash_wait_s": "leader crashes", "memory_wait_s": "leader out of memory"}
 OWN_COLOURS = ["#d55e00", "#e69f00", "#cc79a7", "#009e73", "#8c510a", "#7b3294"]  # warm for the neural ones
 BASELINE_COLOURS = ["#444444", "#0072b2", "#56b4e9", "#bbbbbb"]  # the last is Raft's
@@ -21,6 +21,11 @@ BASELINE_COLOURS = ["#444444", "#0072b2", "#56b4e9", "#bbbbbb"]  # the last is R
 
 def errors(rows: Any) -> np.ndarray:
     return np.nan_to_num(np.array([rows.value - rows.low, rows.high - rows.value], float)).reshape(2, -1)
+
+
+def in_words(ratio: float) -> str:
+    factor = f"{max(ratio, 1 / max(ratio, 1e-3)):.1f}"
+    return "as fast as" if factor == "1.0" else f"{factor}× {'faster' if ratio < 1 else 'slower'} than"
 
 
 def draw_points(axes: Any, figures: pd.DataFrame, x: str, y: str, colours: dict[str, str]) -> None:
@@ -44,7 +49,7 @@ def draw_bars(axes: Any, figures: pd.DataFrame, groups: dict[str, str], colours:
         if len(groups) <= 2:
             axes.bar_label(bars, fmt="%.2f", fontsize=9, padding=2, rotation=90)
     axes.set_xticks(range(len(groups)), groups.values(), fontsize=8)
-    axes.margins(y=0.25)
+    axes.set(**({"ymargin": 0.25} if len(groups) <= 2 else {"ylim": (0, 1)}))
 
 
 def draw(figures: pd.DataFrame, healthy: pd.DataFrame, path: Path, note: str) -> None:
@@ -55,10 +60,10 @@ def draw(figures: pd.DataFrame, healthy: pd.DataFrame, path: Path, note: str) ->
     for network, (times, classes, warnings, waits) in zip(networks, grid.T):
         own = figures[figures.network == network].set_index(["detector", "figure"])
         for name, family in FAMILIES.items():
-            curve = settings_of(healthy[healthy.network == network], family).sort_values("false_positives")
-            times.step(curve.false_positives, curve.replayed_s.cummin(), colours[name], where="post")
+            curve = settings_of(healthy[healthy.network == network], family).groupby("false_positives").min()
+            times.step(curve.index, curve.replayed_s.cummin(), colours[name], where="post")
         draw_points(times, own, "false_positives", "detection_s", colours)
-        ratios = [f"{own.value[name, 'neural_over_this']:.2f} × the time of {name}" for name in names[-3:-1]]
+        ratios = [f"{in_words(own.value[name, 'neural_over_this'])} {name}" for name in names[-3:-1]]
         times.set(title="neural: " + ",\n".join(ratios), xlabel="false positives per pair-hour", yscale="log")
         times.text(0.5, 1.22, plain(network), transform=times.transAxes, ha="center", size=14, weight="bold")
         draw_bars(classes, own, {f"f1_{name}": name for name in CLASSES}, colours)
@@ -69,12 +74,12 @@ def draw(figures: pd.DataFrame, healthy: pd.DataFrame, path: Path, note: str) ->
     ticks, found = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5], figures.value[figures.figure == "detection_s"]
     grid[0, 0].set(yticks=ticks, yticklabels=ticks, ylim=(max(found.min(), 0.002) / 2, 2 * found.max()))
     grid[0, 0].minorticks_off()
-    grid[1, 0].set_ylim(0, 1)
     for axes, (question, unit) in zip(grid[:, 0], ROWS.items()):
         axes.set_ylabel(unit)
-        axes.annotate(question, (-62, 0.5), xycoords=("axes points", "axes fraction"), rotation=90,
+        axes.annotate(question, (-68, 0.5), xycoords=("axes points", "axes fraction"), rotation=90,
                       ha="center", va="center", size=11, weight="bold")
     figure.legend(handles=[Patch(color=colour, label=plain(name)) for name, colour in colours.items()],
                   loc="lower center", bbox_to_anchor=(0.5, 1), ncol=3 * min(len(networks), 2), fontsize=11)
     figure.draw_without_rendering()  # lays the panels out, so that the note comes below them
-    save(figure, path, f"{note} Curves show each baseline's fastest setting for a rate of false positives.")
+    save(figure, path, f"{note} In the top row, lower left is better. Its curves are from a replay of all "
+                       "settings, and its points from simulated crashes. Sizes only keep points apart.")

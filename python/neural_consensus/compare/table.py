@@ -8,9 +8,9 @@ import pandas as pd
 from neural_consensus.texts import aligned, markdown
 
 ENOUGH_RUNS = 20
-COLUMNS = {"detection_s": "detection time, s", "neural_over_this": "neural's time over this",
+COLUMNS = {"detection_s": "detection time, s", "neural_over_this": "time of neural / this time",
            "false_positives": "false positives per pair-hour", "mean_f1": "mean F1 of the classes",
-           "warned": "share of crashes warned of", "lead_s": "their lead time, s",
+           "warned": "resource crashes warned of", "lead_s": "their lead time, s",
            "false_warnings": "false warnings per server-hour", "crash_wait_s": "wait after a crash, s",
            "memory_wait_s": "wait when out of memory, s"}
 
@@ -20,7 +20,7 @@ def cell_of(value: float, low: float, high: float) -> str:
     digits = 0 if value >= 10 else 1 if value >= 3 else 3 if 0 < value < 0.1 else 2
     margin = max(high - value, value - low)
     spread = f" (<{high:.{digits}f})" if margin > value else f" ±{margin:.{digits}f}" if margin > 0 else ""
-    return f"{value:.{digits}f}{spread}"
+    return "<0.001" if 0 < high < 0.001 else f"{value:.{digits}f}{spread}"
 
 
 def rows_of(figures: pd.DataFrame) -> list[list[str]]:
@@ -43,9 +43,10 @@ def text_of(figures: pd.DataFrame) -> list[str]:
 
 
 def notes_of(figures: pd.DataFrame, runs: int) -> list[str]:
-    size = f"Runs of each kind: {runs}. Intervals are of 95 %."
+    size = f"{runs} runs of each kind, with 95 % intervals." if runs > 1 else "One run of each kind."
     notes = [size if runs >= ENOUGH_RUNS else f"A quick look: a claim needs --runs={ENOUGH_RUNS}. {size}",
-             "Baselines report only `crashed` or `healthy`, and warn by suspecting a server that still runs.",
+             "False positives are of healthy runs, and false warnings of runs with faults.",
+             "The F1 is over the classes that occur. Baselines know only two, and warn by a suspicion.",
              "The best are the fastest, in hindsight, whose false positives do not exceed neural's interval."]
     for network, own in figures.groupby("network", sort=False):
         settings = own[own.setting != own.detector].drop_duplicates("detector").setting
