@@ -52,7 +52,7 @@ if "snakemake" in globals():
             draw_servers(axes[0, column], folder, readings, span[1] + 1)
             draw_waits(axes[1, column], folder)
     axes[0, 0].set(title=f"A timeout of {1000 * timeout:.0f} ms replaces a leader that has paused", xlim=span)
-    axes[0, 1].set(title="The neural detector transfers leadership before the pause", ylabel="")
+    axes[0, 1].set(title="The neural detector may transfer leadership before a pause", ylabel="")
     axes[1, 1].set(ylabel="")
     figure.legend(handles=[Line2D([], [], color=LEADS, linewidth=2.2, label="leader"),
                            Patch(color=PAUSED, label="pause of a host; request that waits for over 50 ms"),
