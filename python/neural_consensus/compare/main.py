@@ -45,7 +45,6 @@ def compare(given: argparse.Namespace) -> None:
     scores = pd.concat([healthy, scores_of(runner, "Runs with faults (2 of 2)", [
         run for name, seed in cases
         for run in runs.with_faults(given, name, seed, detectors[name], servers[name])])])
-
     figures = pd.concat(figures_of(name, scores[scores.network == name], detectors[name])
                         for name in given.networks)
     notes = notes_of(figures, len(given.seeds))

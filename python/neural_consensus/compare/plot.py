@@ -49,7 +49,7 @@ def draw_bars(axes: Any, figures: pd.DataFrame, groups: dict[str, str], colours:
         if len(groups) <= 2:
             axes.bar_label(bars, fmt="%.2f", fontsize=9, padding=2, rotation=90)
     axes.set_xticks(range(len(groups)), groups.values(), fontsize=8)
-    axes.set(**({"ymargin": 0.25} if len(groups) <= 2 else {"ylim": (0, 1)}))
+    axes.margins(y=0.25)
 
 
 def draw(figures: pd.DataFrame, healthy: pd.DataFrame, path: Path, note: str) -> None:
@@ -74,6 +74,7 @@ def draw(figures: pd.DataFrame, healthy: pd.DataFrame, path: Path, note: str) ->
     ticks, found = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5], figures.value[figures.figure == "detection_s"]
     grid[0, 0].set(yticks=ticks, yticklabels=ticks, ylim=(max(found.min(), 0.002) / 2, 2 * found.max()))
     grid[0, 0].minorticks_off()
+    grid[1, 0].set_ylim(0, 1)
     for axes, (question, unit) in zip(grid[:, 0], ROWS.items()):
         axes.set_ylabel(unit)
         axes.annotate(question, (-68, 0.5), xycoords=("axes points", "axes fraction"), rotation=90,
