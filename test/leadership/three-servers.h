@@ -32,6 +32,7 @@ struct Peer
     Nanos roundTrip{1ms};
     Fitness fitness{QUICK_WRITE, QUICK_WRITE + 1ms, {}, QUICK_WRITE + 1ms};
     Nanos restartsEvery{}; //!< 0 for never
+    uint64_t lostOf40{0};  //!< replies that are lost in a row
     PeerArrival coming{host.Next()};
 };
 
@@ -89,7 +90,10 @@ struct ThreeServers
         PeerArrival reply = heartbeat;
         reply.kind = PeerArrival::Kind::REPLY;
         reply.roundTrip = peer.roundTrip;
-        estimate.OnMessage(reply);
+        if (reply.sequence % 40 >= peer.lostOf40)
+        {
+            estimate.OnMessage(reply);
+        }
     }
 };
 
