@@ -32,7 +32,6 @@ struct Peer
     Nanos roundTrip{1ms};
     Fitness fitness{QUICK_WRITE, QUICK_WRITE + 1ms, {}, QUICK_WRITE + 1ms};
     Nanos restartsEvery{}; //!< 0 for never
-    uint64_t lostOf40{0};  //!< replies that are lost in a row
     PeerArrival coming{host.Next()};
 };
 
@@ -90,10 +89,7 @@ struct ThreeServers
         PeerArrival reply = heartbeat;
         reply.kind = PeerArrival::Kind::REPLY;
         reply.roundTrip = peer.roundTrip;
-        if (reply.sequence % 40 >= peer.lostOf40)
-        {
-            estimate.OnMessage(reply);
-        }
+        estimate.OnMessage(reply);
     }
 };
 

@@ -100,28 +100,6 @@ TEST(TransferRule, FollowsTheTimeThatRequestsWouldTake)
               }));
 }
 
-TEST(TransferRule, ALeaderLeavesIfItsOwnLinksFailAgainAndAgain)
-{
-    const auto lose = [](uint64_t second, uint64_t third) {
-        return [=](ThreeServers& c) {
-            c.peers[0].lostOf40 = second;
-            c.peers[1].lostOf40 = third;
-        };
-    };
-    EXPECT_EQ(DecisionsAfter({
-                  lose(1, 1), // as on Starlink
-                  lose(4, 0), // the other peer makes a majority
-                  lose(4, 4),
-                  lose(0, 0),
-              }),
-              (Decisions{
-                  "order 2 3, stays: no peer would be a clearly better leader",
-                  "order 2 3, stays: no peer would be a clearly better leader",
-                  "order 2 3, to 2 3: requests would be clearly quicker there",
-                  "order 2 3, stays: no peer would be a clearly better leader",
-              }));
-}
-
 TEST(TransferRule, RanksSuccessorsByTheClusterWithoutTheLeaderAndByFailures)
 {
     EXPECT_EQ(DecisionsAfter({

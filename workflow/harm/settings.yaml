@@ -2,7 +2,7 @@
 
 harm:
   clusters: 300
-  first_seed: 73000000
+  first_seed: 72000000
   run_s: 300
   acting: --act-on=neural
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <utility>
+#include <vector>
 
 namespace ns3::leadership
 {
@@ -145,13 +146,12 @@ ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
         const auto roundTrip = answers ? peer->RoundTrip() : std::nullopt;
         if (m_watchesAll)
         {
-            times.push_back(roundTrip ? *roundTrip + peer->RetryWait(now) + peer->fitness.write
-                                      : NO_MAJORITY);
+            times.push_back(roundTrip ? *roundTrip + peer->fitness.write : NO_MAJORITY);
         }
         else if (roundTrip)
         {
             // A few peers say nothing of the way to a majority, only what holds this server up.
-            times.push_back(*roundTrip + peer->RetryWait(now) - peer->Distance());
+            times.push_back(*roundTrip - peer->Distance());
         }
     }
     if (times.empty())
@@ -306,8 +306,7 @@ ClusterEstimate::IsClearGain(const Loss& from, const Loss& to) const
                                     WRITES_BY_CHANCE * LossOfDelay(write),
                                     JITTERS_BY_CHANCE * LossOfDelay(jitter)});
     const double gain = from.Total() - to.Total();
-    const Nanos transfer = m_settings.changeCost + TRANSFER_ROUNDS * Round();
-    const double cost = InSeconds(transfer) / InSeconds(HORIZON);
+    const double cost = InSeconds(TransferCost()) / InSeconds(HORIZON);
     const bool hasFewerSilences =
         to.silences <= CLEARLY_BETTER * from.silences && from.silences - to.silences > cost;
     return gain > cost &&
@@ -335,6 +334,12 @@ ClusterEstimate::Round() const
         farthest = std::max(farthest, peer->RoundTrip().value_or(Nanos(0)));
     }
     return farthest + m_own.fitness.write;
+}
+
+Nanos
+ClusterEstimate::TransferCost() const
+{
+    return m_settings.changeCost + TRANSFER_ROUNDS * Round();
 }
 
 Nanos

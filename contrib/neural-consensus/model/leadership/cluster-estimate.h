@@ -111,6 +111,8 @@ class ClusterEstimate
     /** @return a round trip to the farthest peer, with a write */
     Nanos Round() const;
 
+    Nanos TransferCost() const;
+
     Nanos ElectionCost() const;
 
     /** @return whether Settings::changeInterval has passed since the last change of the leader */

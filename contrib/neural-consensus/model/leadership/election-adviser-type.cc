@@ -16,6 +16,20 @@ namespace ns3
 
 NS_OBJECT_ENSURE_REGISTERED(ElectionAdviser);
 
+namespace
+{
+
+/** @return the RetryTimeout that clients have by default in this program; 0 for never */
+Time
+DefaultRetryOfClients()
+{
+    TypeId::AttributeInformation retry;
+    RaftClientApplication::GetTypeId().LookupAttributeByName("RetryTimeout", &retry);
+    return DynamicCast<const TimeValue>(retry.initialValue)->Get();
+}
+
+} // namespace
+
 TypeId
 ElectionAdviser::GetTypeId()
 {
@@ -60,10 +74,7 @@ ElectionAdviser::MakeSettings() const
     {
         server->GetAttributeFailSafe("TakeoverTime", takeover);
     }
-    TypeId::AttributeInformation retryTimeout;
-    RaftClientApplication::GetTypeId().LookupAttributeByName("RetryTimeout", &retryTimeout);
-    const Time defaultRetry = DynamicCast<const TimeValue>(retryTimeout.initialValue)->Get();
-    const Time retry = m_clientRetry.IsZero() ? defaultRetry : m_clientRetry; // 0 for never
+    const Time retry = m_clientRetry.IsZero() ? DefaultRetryOfClients() : m_clientRetry;
     leadership::Settings settings;
     settings.period = ToNanos(m_monitor->GetInterval());
     settings.changeCost = ToNanos(m_changeCost + takeover.Get());

@@ -186,7 +186,10 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
         m_patience.emplace(*m_estimate);
     }
     m_estimate->Start(m_clock->Monotonic());
-    MarkVoters(); // also a peer that never answers counts for the majority
+    for (const uint32_t peer : m_monitor->GetWatched())
+    {
+        m_estimate->Peer(peer); // also one that never answers counts for the majority
+    }
     m_due = m_diskMoved = Simulator::Now();
     AwaitTick();
 }

@@ -21,12 +21,6 @@ constexpr Nanos AFTERMATH = std::chrono::seconds(15);
 /** A failure counts like this much downtime, since the requests that meet it wait for long. */
 constexpr Nanos FAILURE_COST = std::chrono::seconds(10);
 
-/** Healthy paths of `starlink` lose up to this share of their round trips. */
-constexpr double USUALLY_LOST = 0.03;
-
-/** An outage counts as at most so many, so that a single one stays below that share. */
-constexpr double LOST_IN_AN_OUTAGE = 4;
-
 /** The jitter is a fading mean. The limit keeps a single step, as at a fault, from raising it. */
 constexpr int HEARTBEATS_OF_JITTER = 300;
 constexpr Nanos LARGEST_JITTER = std::chrono::milliseconds(20);
@@ -43,8 +37,7 @@ ServerRecord::ServerRecord(Nanos period, std::shared_ptr<forecast::ObserverRecor
     : m_period(period),
       m_paths(paths ? std::move(paths) : std::make_shared<forecast::ObserverRecord>()),
       m_failures{MEMORY},
-      m_silences{AFTERMATH},
-      m_lostReplies{AFTERMATH}
+      m_silences{AFTERMATH}
 {
 }
 
@@ -83,10 +76,6 @@ ServerRecord::Add(const detection::PeerArrival& message)
     }
     if (isReply)
     {
-        // Replies that only change places cancel out.
-        const auto sequence = static_cast<double>(message.sequence);
-        const double skipped = sequence - std::exchange(m_answered, sequence) - 1;
-        m_lostReplies.Add(now, std::clamp(skipped, -LOST_IN_AN_OUTAGE, LOST_IN_AN_OUTAGE));
         AddRoundTrip(now, message.roundTrip);
     }
     return silence;
@@ -138,9 +127,9 @@ ServerRecord::FadingCount::At(Nanos now) const
 }
 
 void
-ServerRecord::FadingCount::Add(Nanos now, double events)
+ServerRecord::FadingCount::Add(Nanos now)
 {
-    count = std::max(At(now) + events, 0.0);
+    count = At(now) + 1;
     last = now;
 }
 
@@ -197,13 +186,6 @@ ServerRecord::RoundTrip() const
     const auto count = static_cast<std::ptrdiff_t>(std::min(m_replies, sorted.size()));
     std::nth_element(sorted.begin(), sorted.begin() + count / 2, sorted.begin() + count);
     return sorted[count / 2];
-}
-
-Nanos
-ServerRecord::RetryWait(Nanos now) const
-{
-    const double share = m_lostReplies.At(now) * InSeconds(m_period) / InSeconds(AFTERMATH);
-    return std::chrono::round<Nanos>(std::max(share - USUALLY_LOST, 0.0) * FAILOVER);
 }
 
 Nanos

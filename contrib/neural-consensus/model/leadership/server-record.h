@@ -67,9 +67,6 @@ class ServerRecord
     /** @return the median of the last round trips, without pauses; nothing before the first */
     std::optional<Nanos> RoundTrip() const;
 
-    /** @return what lost round trips of late add to the mean wait of requests */
-    Nanos RetryWait(Nanos now) const;
-
     /** @return the shortest round trip so far; 0 before the first */
     Nanos Distance() const;
 
@@ -99,7 +96,7 @@ class ServerRecord
         Nanos last{};
 
         double At(Nanos now) const;
-        void Add(Nanos now, double events = 1);
+        void Add(Nanos now);
     };
 
     bool AddHeartbeat(const detection::PeerArrival& heartbeat);
@@ -116,14 +113,12 @@ class ServerRecord
     std::optional<Nanos> m_silenceEnd;
     std::array<Nanos, 9> m_roundTrips{}; //!< ring, by count modulo size
     std::size_t m_replies{0};
-    double m_answered{0}; //!< sequence number in the last reply
-    Nanos m_distance{};   //!< at most each of m_roundTrips
+    Nanos m_distance{}; //!< at most each of m_roundTrips
     Nanos m_jitter{};
     int m_jitterSamples{0}; //!< up to the length of its fading mean
     float m_heapGrowth{0};
     FadingCount m_failures;
     FadingCount m_silences;
-    FadingCount m_lostReplies;
 };
 
 } // namespace ns3::leadership
