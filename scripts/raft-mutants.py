@@ -26,8 +26,8 @@ MUTANTS = {
         ("raft-follower.cc", "Send(message.from, reply, matched);",
          "Send(message.from, reply, 0);"),
     "applies a retry twice (6.3)":
-        ("key-value-store.cc", "if (known != session.results.end())",
-         "if (known != session.results.end() && false)"),
+        ("key-value-store.cc", "if (auto known = Recall(command))",
+         "if (auto known = Recall(command); false)"),
     "votes while it hears from a leader who holds leases (4.2.3, 6.4.1)":
         ("raft-election.cc", "request->preVote || m_config.leaderStickiness", "request->preVote"),
     "holds a lease by true time where clocks drift (6.4.1)":
@@ -37,8 +37,8 @@ MUTANTS = {
     "keeps its lease while it hands over (3.10, 6.4.1)":
         ("raft-reconfiguration.cc", "m_leaseRevoked = true;", ""),
     "votes against a suspected leader who may hold a lease (6.4.1)":
-        ("raft-election.cc", "WhyReplace(m_heardFrom) ? LeastPromise()",
-         "WhyReplace(m_heardFrom) ? Duration::zero()"),
+        ("raft-election.cc", "WhyGiveUp() ? LeastPromise()",
+         "WhyGiveUp() ? Duration::zero()"),
     "holds leases for longer than suspicious voters promise (6.4.1)":
         ("raft-quorum.cc", "LeastPromise()", "m_config.electionTimeoutMin"),
     "votes for a log that is behind (5.4.1)":

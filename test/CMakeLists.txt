@@ -226,7 +226,7 @@ if(NC_PYTHON)
     message(STATUS "Tests left out, for want of ${missing}: ${names}")
   endmacro()
   # The checks of the manual, and the tests that use a study, have the label `all` (scripts/test.sh --all).
-  set(long_tests commands figures options pages pictures)
+  set(long_tests commands figures mutants options pages pictures)
   foreach(python_test IN LISTS python_tests)
     file(STRINGS "${python_test}" uses REGEX "^ *(from|import) workflow|/Snakefile|workflow\\.sh|SNAKEMAKE|\"snakemake\"")
     if(uses AND python_test MATCHES "([a-z_]+)_test.py$")
