@@ -39,8 +39,8 @@ MUTANTS = {
     "votes against a suspected leader who may hold a lease (6.4.1)":
         ("raft-election.cc", "WhyGiveUp() ? LeastPromise()",
          "WhyGiveUp() ? Duration::zero()"),
-    "holds leases for longer than suspicious voters promise (6.4.1)":
-        ("raft-quorum.cc", "LeastPromise()", "m_config.electionTimeoutMin"),
+    "holds leases for longer than its voters promise (6.4.1)":
+        ("raft-quorum.cc", "std::clamp(promise, Duration::zero(), LeastPromise())", "LeastPromise()"),
     "votes for a log that is behind (5.4.1)":
         ("raft-election.cc", "if (!m_log.IsUpToDate(request.lastLogIndex, request.lastLogTerm))\n"
          "    {\n        return", "if (false)\n    {\n        return"),

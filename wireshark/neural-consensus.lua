@@ -445,6 +445,8 @@ declare {
     {"raft.type", "u8", "Type", names = RAFT_TYPES},
     {"raft.sealed", "flag", "Signed", mask = 1},
     {"raft.has_successors", "flag", "Has successors", mask = 2},
+    {"raft.has_promise", "flag", "Has a promise", mask = 4},
+    {"raft.promise", "u32", "Ignores candidates for (us)"},
     {"raft.term", "u64", "Term"},
     {"raft.last_log_index", "u64", "Index of the candidate's last entry"},
     {"raft.last_log_term", "u64", "Term of the candidate's last entry"},
@@ -1127,10 +1129,15 @@ local MESSAGES = {
     [0x52] = {
         owner = protocols.raft, column = "Raft", version = 3, types = RAFT, names = RAFT_TYPES,
         head = {
-            "raft.type", flags {"raft.sealed", "raft.has_successors"}, "consensus.from", "consensus.to", "raft.term",
+            "raft.type", flags {"raft.sealed", "raft.has_successors", "raft.has_promise"},
+            "consensus.from", "consensus.to", "raft.term",
             rule(function(m) return m.has_successors and m.type ~= 2 and "successors outside AppendEntries" end),
+            rule(function(m) return m.has_promise and m.type ~= 3 and m.type ~= 5 and "promise outside an answer" end),
         },
-        tail = {when(function(m) return m.sealed end, {SEAL})},
+        tail = {
+            when(function(m) return m.has_promise end, {"raft.promise"}),
+            when(function(m) return m.sealed end, {SEAL}),
+        },
     },
     [0x54] = {
         owner = protocols.tendermint, column = "Tendermint", version = 1, types = TENDERMINT,

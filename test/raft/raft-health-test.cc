@@ -110,7 +110,7 @@ TEST(RaftHealth, ALeaseRestsOnTheLeastPromiseAlone)
 {
     Config config = Minding(3);
     config.readMode = ReadMode::LEASE;
-    config.leastPromise = Ms(300);
+    config.leastPromise = config.impliedPromise = Ms(300);
     Driver leader = Driver::AsLeader(config, 1);
     leader.Receive(2, 1, Holds(1, 1)); // answers the round that was sent at 1000 ms
     leader.now = Ms(1299);

@@ -67,6 +67,75 @@ TEST(RaftPromise, OfARestartedVoterHoldsInWhateverTermItIs)
     EXPECT_TRUE(GrantsIn(voter.Receive(3, 2, RequestVote{1, 1})));
 }
 
+TEST(RaftPromise, IsNotShortenedByAPolicyThatComesWithARestart)
+{
+    Config config = Careful(1, 3);
+    config.readMode = ReadMode::LEASE;
+    config.policy = std::make_shared<SuccessorPolicy>();
+    config.leastPromise = Ms(100);
+    Driver voter(config, MakeDurable(1, NO_SERVER, {1}));
+    voter.Receive(2, 1, AppendEntries{1, 1, 0, {}, 7});
+    voter.Step(Event{Ms(50), 0, Opinion{2, Health::CRASHED}});
+    voter.now = Ms(999);
+    EXPECT_FALSE(GrantsIn(voter.Receive(3, 2, RequestVote{1, 1})));
+    voter.now = Ms(1000);
+    EXPECT_TRUE(GrantsIn(voter.Receive(3, 2, RequestVote{1, 1})));
+}
+
+TEST(RaftPromise, OfAMajorityIsAllThatALeaseRestsOn)
+{
+    const struct
+    {
+        std::optional<Duration> second;
+        std::optional<Duration> third;
+        Duration lease;
+    } cases[] = {{std::nullopt, std::nullopt, Ms(800)}, // the implied promise
+                 {Ms(500), Ms(500), Ms(500)},
+                 {Ms(200), Ms(600), Ms(600)},
+                 {Ms(9000), Ms(9000), Ms(1000)}}; // the leader's own timeout
+
+    for (const auto& c : cases)
+    {
+        Config config = Careful(1, 3);
+        config.readMode = ReadMode::LEASE;
+        config.preVote = false;
+        config.impliedPromise = Ms(800);
+        Driver leader = Driver::AsLeader(config, 1); // sends round 1 at 1000 ms
+        const AppendEntriesReply answer{true, 1, 1, 0, 0, 1};
+        leader.Step(Event{Ms(1010), 0, Receive{Message{2, 1, 1, answer, c.second}}});
+        leader.Step(Event{Ms(1010), 0, Receive{Message{3, 1, 1, answer, c.third}}});
+        EXPECT_EQ(leader.Step(Event{Ms(999) + c.lease, 0, Read{1}}).reads.size(), 1U);
+        EXPECT_TRUE(leader.Step(Event{Ms(1000) + c.lease, 0, Read{2}}).reads.empty());
+    }
+}
+
+TEST(RaftPromise, IsStatedUnlessItIsTheImpliedOne)
+{
+    const struct
+    {
+        ReadMode mode;
+        bool acts;
+        Duration implied;
+        std::optional<Duration> stated;
+    } cases[] = {{ReadMode::INDEX, true, Ms(0), std::nullopt},
+                 {ReadMode::LEASE, false, Ms(1000), std::nullopt},
+                 {ReadMode::LEASE, false, Ms(3000), Ms(1000)},
+                 {ReadMode::LEASE, true, Ms(1000), Ms(500)},
+                 {ReadMode::INDEX, false, Ms(1000), Ms(0)}};
+
+    for (const auto& c : cases)
+    {
+        Config config = Careful(1, 3);
+        config.readMode = c.mode;
+        config.policy = c.acts ? std::make_shared<SuccessorPolicy>() : nullptr;
+        config.leastPromise = Ms(500);
+        config.impliedPromise = c.implied;
+        Driver voter(config, MakeDurable(1, NO_SERVER, {1}));
+        const Update& update = voter.Receive(2, 1, AppendEntries{1, 1, 0, {}, 7});
+        EXPECT_EQ(update.messages.at(0).message.promise, c.stated);
+    }
+}
+
 TEST(RaftJoiner, ALearnerThatNeededOneSlowRoundIsPromotableInAnIdleCluster)
 {
     Driver driver = Driver::AsLeader(3, 1);

@@ -19,6 +19,7 @@ LeaseConfig(double drift = 0)
     config.checkQuorum = true;
     config.leaderStickiness = true;
     config.maxClockDrift = drift;
+    config.impliedPromise = config.electionTimeoutMin;
     return config;
 }
 

@@ -1,5 +1,6 @@
 #include "raft-torment-plan.h"
 
+#include <algorithm>
 #include <memory>
 #include <set>
 #include <sstream>
@@ -58,6 +59,20 @@ DrawPolicy(Dice& dice, Config& config)
     {
         config.leastPromise = Duration::zero();
     }
+}
+
+/** Gives a server timeouts and a policy of its own, as in the middle of a rolling upgrade. */
+void
+DrawOwnSettings(Dice& dice, Config& config)
+{
+    config.electionTimeoutMin = milliseconds(dice.Pick({100, 150, 250}));
+    config.electionTimeoutMax = config.electionTimeoutMin + milliseconds(150);
+    config.policy = nullptr;
+    if (dice.OnceIn(2))
+    {
+        DrawPolicy(dice, config);
+    }
+    config.leastPromise = std::min(config.leastPromise, config.electionTimeoutMin);
 }
 
 World
@@ -127,9 +142,16 @@ DrawPlan(Dice& dice)
     }
     plan.removedStayUp = config.leaderStickiness && dice.OnceIn(2);
     const auto joining = static_cast<ServerId>(plan.membership ? 1 + dice.Below(2) : 0);
+    plan.mixed = dice.OnceIn(2);
+    config.impliedPromise =
+        plan.clusterSeed % 2 == 0 ? config.electionTimeoutMin : Duration::zero();
     for (ServerId id = 1; id <= servers + joining; ++id)
     {
         plan.configs.push_back(config);
+        if (plan.mixed)
+        {
+            DrawOwnSettings(dice, plan.configs.back());
+        }
         plan.configs.back().id = id;
         for (ServerId other = 1; id <= servers && other <= servers; ++other)
         {
@@ -149,6 +171,7 @@ TormentPlan::Describe() const
          << (config.preVote ? ", pre-vote" : "") << (config.checkQuorum ? ", check-quorum" : "")
          << (config.leaderStickiness ? ", sticky" : "")
          << (config.readMode == ReadMode::LEASE ? ", leases" : "")
+         << (mixed ? ", mixed policies and timeouts" : "")
          << (slander ? ", slander, promise " +
                            std::to_string(config.leastPromise.count() / 1000000) + " ms"
                      : "")

@@ -34,6 +34,7 @@ struct TormentPlan
     bool membership{false};    //!< servers join and leave
     bool removedStayUp{false}; //!< a server that was removed goes on running
     bool slander{false};       //!< detectors say of servers whatever does most harm
+    bool mixed{false};         //!< each server has its own policy, or none, and its own timeouts
 
     /** @return one line */
     std::string Describe() const;

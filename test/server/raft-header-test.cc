@@ -45,6 +45,7 @@ EveryKind()
             {3, 4, large, append},
             {3, 4, 6, AppendEntries{large, large + 1, large + 2, {}, large + 3}},
             {4, 3, 6, AppendEntriesReply{true, 9, 12, 0, 0, 22}},
+            {4, 3, 6, AppendEntriesReply{true, 9, 12, 0, 0, 22}, std::chrono::milliseconds(500)},
             {4, 3, 6, AppendEntriesReply{false, 9, 0, 7, 2, large}},
             {3, 4, 7, InstallSnapshot{90, 6, Bytes(members.Encode()), 0, Bytes(""), true, 23}},
             {3,

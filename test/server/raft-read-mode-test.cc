@@ -42,13 +42,19 @@ MedianLatency(const AppCluster& cluster, Time from, Time to)
 
 /** When the old leader last answered a read after the others could not hear it any more. */
 Time
-LastStaleRead(const std::string& mode, double driftOfOthers = 0)
+LastStaleRead(const std::string& mode, double driftOfOthers = 0, bool othersAct = false)
 {
     auto options = Reading(mode);
     options.clients = 0;
     options.spareHosts = 1;
     AppCluster cluster(options);
     RawClient client(cluster, 4);
+    for (uint32_t id = 2; othersAct && id <= 3; ++id)
+    {
+        cluster.Server(id)->SetPolicy(std::make_shared<raft::SuccessorPolicy>());
+        cluster.Server(id)->SetAttribute("LeastPromise", TimeValue(MilliSeconds(500)));
+        cluster.Server(id)->SetAttribute("ElectionTimeoutMax", TimeValue(Seconds(1000))); // 1 leads
+    }
     cluster.RunUntil(Seconds(5));
     const uint32_t old = cluster.Leader();
     for (uint32_t id = 1; id <= 3; ++id)
@@ -170,6 +176,13 @@ TEST(RaftReadMode, ALeaderThatIsCutOffAnswersNoReadAfterItsLease)
 TEST(RaftReadMode, ALeaseEndsInTimeAlsoIfTheOthersClocksRunFasterByWhatIsAllowed)
 {
     EXPECT_LT(LastStaleRead("lease", 1000), Seconds(1));
+}
+
+TEST(RaftReadMode, ALeaseEndsWithTheShorterPromiseOfFollowersThatActOnADetector)
+{
+    const Time last = LastStaleRead("lease", 0, true);
+    EXPECT_GT(last, MilliSeconds(300));
+    EXPECT_LT(last, MilliSeconds(500));
 }
 
 TEST(RaftReadMode, WithoutLeasesALeaderThatIsCutOffAnswersNoReadAtAll)

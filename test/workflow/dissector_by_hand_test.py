@@ -107,6 +107,8 @@ class Captures(unittest.TestCase):
             (12, 6, 5, 9000, struct.pack(">cBBIII", b"L", 1, 1, 4, 250, 20),
              "6 → 5 probe 4, round trip 250 us"),
             (13, 5, 6, 9000, struct.pack(">cBBI", b"L", 1, 2, 4), "5 → 6 echo 4"),
+            (14, 2, 5, 9000, raft(3, 2, 5, 3, struct.pack(">BQQQQQI", 1, 16, 18, 0, 0, 9, 500000), flags=4),
+             "2 → 5 AppendEntriesReply term 3, agrees up to 18"),
         ]
         write_capture(self.file, [(at, sender, receiver, datagram(port, payload))
                                   for at, sender, receiver, port, payload, _ in timeline])
@@ -118,6 +120,7 @@ class Captures(unittest.TestCase):
             (vote, "5 asks 1 for a pre-vote, term 3, log up to 16 of term 1"),
             (b"X" + vote[1:], "[Malformed: unknown magic number]"),
             (ask(5, 1, 3, version=4), "5 → 1 [Malformed: unknown version]"),
+            (ask(5, 1, 3, flags=4), "5 → 1 RequestVote [Malformed: promise outside an answer]"),
             (ask(5, 1, 3, flags=8), "5 → 1 RequestVote [Malformed: undefined flags in 0x08]"),
             (raft(7, 5, 1, 3, b""), "5 → 1 [Malformed: Type is 7]"),
             (vote[:-1], "5 → 1 RequestVote [Malformed: ends within: flags]"),

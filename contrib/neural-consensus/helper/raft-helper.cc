@@ -14,6 +14,7 @@
 #include "ns3/node-disk.h"
 #include "ns3/raft-application.h"
 #include "ns3/raft-client-application.h"
+#include "ns3/string.h"
 #include "ns3/swim-application.h"
 #include "ns3/uinteger.h"
 
@@ -39,6 +40,17 @@ HostIds(const NodeContainer& hosts)
         ids.push_back(HostIdOf(*node));
     }
     return ids;
+}
+
+/** All servers of a helper begin alike. Those that come to differ say so in their answers. */
+Time
+PromiseAsInstalled(const RaftApplication& server)
+{
+    StringValue readMode;
+    server.GetAttribute("ReadMode", readMode);
+    TimeValue timeout;
+    server.GetAttribute("ElectionTimeoutMin", timeout);
+    return readMode.Get() == "lease" ? timeout.Get() : Time(0);
 }
 
 std::vector<detection::SuspicionSource*>
@@ -184,6 +196,7 @@ RaftHelper::InstallServers(const NodeContainer& hosts, uint32_t voters) const
         server->SetAttribute("ServerId", UintegerValue(ids[i]));
         server->SetServers(first);
         server->SetCluster(ids);
+        server->SetImpliedPromise(PromiseAsInstalled(*server));
         server->SetPolicy(m_policy);
         if (m_evidence)
         {

@@ -52,6 +52,11 @@ struct Config
     /** LEASE needs checkQuorum and leaderStickiness, and with a policy a leastPromise above 0. */
     ReadMode readMode{ReadMode::INDEX};
     double maxClockDrift{0}; //!< of any two clocks from true time, in [0, 0.5)
+    /**
+     * What an answer promises if it states nothing (Message::promise). It has to be the same on all
+     * servers. With 0, all servers that use leases state their promise.
+     */
+    Duration impliedPromise{};
 
     // Replication
     uint32_t maxBatchEntries{64};     //!< entries in one AppendEntries at most, above 0

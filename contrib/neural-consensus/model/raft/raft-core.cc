@@ -110,6 +110,7 @@ RaftCore::Step(const Event& event)
         if (m_config.readMode == ReadMode::LEASE)
         {
             m_heardAt = m_now; // maybe just before it died, by a leader who holds a lease by that
+            m_boundUntil = m_now + m_config.electionTimeoutMin; // it may have had no policy then
         }
     }
     if (const auto* receive = std::get_if<Receive>(&event.what))
@@ -306,6 +307,10 @@ RaftCore::SendInTerm(ServerId to, Term term, MessageBody body, Index durableUpTo
 {
     Outgoing& outgoing = m_update.messages.emplace_back();
     outgoing.message = Message{m_config.id, to, term, std::move(body)};
+    if (AnswersLeader(outgoing.message.body))
+    {
+        outgoing.message.promise = PromiseToState();
+    }
     outgoing.afterTicket = TicketFor(durableUpTo);
 }
 

@@ -239,7 +239,9 @@ class RaftCore
     // raft-quorum.cc: what a majority has answered
     uint64_t ReachedByQuorum(uint64_t own, uint64_t Peer::*of);
     bool HasLostQuorum() const;
-    bool HoldsLease();
+    std::optional<Duration> PromiseToState() const;
+    void NotePromise(Peer& peer, uint64_t round, Duration promise) const;
+    bool HoldsLease() const;
     void OnRead(uint64_t context);
     void AnswerReads();
     void FailReads();
@@ -306,9 +308,10 @@ class RaftCore
     TimePoint m_now{};
     bool m_clockBehind{false}; //!< this step's clock is behind m_now, which stands still
     double m_random{0};
-    TimePoint m_electionDeadline{};     //!< all but leaders
-    TimePoint m_voteRetryDeadline{};    //!< candidates of both kinds
-    TimePoint m_heartbeatDeadline{};    //!< leader
+    TimePoint m_electionDeadline{};           //!< all but leaders
+    TimePoint m_voteRetryDeadline{};          //!< candidates of both kinds
+    TimePoint m_heartbeatDeadline{};          //!< leader
+    TimePoint m_boundUntil{TimePoint::min()}; //!< by what it may have promised before it started
     std::optional<TimePoint> m_heardAt; //!< latest word from a leader; it was promised time then
     ServerId m_heardFrom{NO_SERVER};    //!< that leader, if known
     TimePoint m_standDeadline{TimePoint::max()}; //!< follower: stands against its leader

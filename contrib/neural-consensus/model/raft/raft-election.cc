@@ -207,7 +207,7 @@ RaftCore::PromisedUntil() const
 {
     // Who would replace the leader itself is bound for as long only as leases need it (6.4.1).
     const Duration span = WhyGiveUp() ? LeastPromise() : m_config.electionTimeoutMin;
-    return m_heardAt ? *m_heardAt + span : TimePoint::min();
+    return m_heardAt ? std::max(*m_heardAt + span, m_boundUntil) : TimePoint::min();
 }
 
 bool

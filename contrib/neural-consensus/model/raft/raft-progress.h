@@ -103,9 +103,10 @@ struct Peer
     Duration roundTrip{};     //!< with its write, a fading mean; 0 before its first acknowledgement
     bool spared{false};       //!< it gets new entries with heartbeats and once it has answered
     uint64_t ackedRound{0};   //!< latest round of this term that it answered
-    std::shared_ptr<const Snapshot> snapshot; //!< SNAPSHOT: what is being sent
-    uint64_t snapshotOffset{0};               //!< SNAPSHOT: bytes of it that it is known to hold
-    std::optional<TimePoint> snapshotTakenAt; //!< when it last took a part of a snapshot
+    TimePoint promisedUntil{TimePoint::min()}; //!< it ignores candidates, by the leader's clock
+    std::shared_ptr<const Snapshot> snapshot;  //!< SNAPSHOT: what is being sent
+    uint64_t snapshotOffset{0};                //!< SNAPSHOT: bytes of it that it is known to hold
+    std::optional<TimePoint> snapshotTakenAt;  //!< when it last took a part of a snapshot
 
     // Learner, at the leader (dissertation 4.2.1)
     bool caughtUp{false};     //!< one round of catching up took less than an election timeout

@@ -43,23 +43,42 @@ RaftCore::HasLostQuorum() const
     return static_cast<std::size_t>(active) < GetMembership().QuorumSize();
 }
 
+std::optional<Duration>
+RaftCore::PromiseToState() const
+{
+    // A server without leases may vote at once after a restart, so it can promise nothing.
+    const Duration promise =
+        m_config.readMode == ReadMode::LEASE ? LeastPromise() : Duration::zero();
+    return promise == m_config.impliedPromise ? std::nullopt : std::optional(promise);
+}
+
+void
+RaftCore::NotePromise(Peer& peer, uint64_t round, Duration promise) const
+{
+    if (round == 0 || m_round - round >= ROUNDS_KEPT)
+    {
+        return;
+    }
+    // The voter refuses candidates for that long on its clock. On this one the lease is shorter, so
+    // that it ends first even if one clock runs fast and the other slow (6.4.1).
+    const double share = (1 - m_config.maxClockDrift) / (1 + m_config.maxClockDrift);
+    const Duration trusted = std::clamp(promise, Duration::zero(), LeastPromise());
+    const Duration length(static_cast<int64_t>(share * static_cast<double>(trusted.count())));
+    peer.promisedUntil = std::max(peer.promisedUntil, m_roundSentAt[round % ROUNDS_KEPT] + length);
+}
+
 bool
-RaftCore::HoldsLease()
+RaftCore::HoldsLease() const
 {
     if (m_config.readMode != ReadMode::LEASE || m_leaseRevoked)
     {
         return false;
     }
-    const uint64_t round = ReachedByQuorum(m_round, &Peer::ackedRound);
-    if (round == 0 || m_round - round >= ROUNDS_KEPT)
-    {
-        return false;
-    }
-    // A voter that answered refuses candidates for at least that long on its clock. On this one the
-    // lease is shorter, so that it ends first even if one runs fast and the other slow (6.4.1).
-    const double share = (1 - m_config.maxClockDrift) / (1 + m_config.maxClockDrift);
-    const double length = share * static_cast<double>(LeastPromise().count());
-    return m_now < m_roundSentAt[round % ROUNDS_KEPT] + Duration(static_cast<int64_t>(length));
+    auto bound = std::count_if(m_peers.begin(), m_peers.end(), [this](const Peer& peer) {
+        return peer.voter && m_now < peer.promisedUntil;
+    });
+    bound += GetMembership().IsVoter(m_config.id) ? 1 : 0;
+    return static_cast<std::size_t>(bound) >= GetMembership().QuorumSize();
 }
 
 void

@@ -247,6 +247,7 @@ RaftCore::FindAnsweringPeer(const Message& message, uint64_t round)
     }
     peer->heardAt = m_now;
     peer->ackedRound = std::max(peer->ackedRound, round);
+    NotePromise(*peer, round, message.promise.value_or(m_config.impliedPromise));
     return peer;
 }
 

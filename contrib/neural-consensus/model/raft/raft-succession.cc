@@ -173,7 +173,7 @@ bool
 RaftCore::HasAgreedToElection() const
 {
     return HasOrder() && m_role != Role::LEADER && m_agreedAt &&
-           IsFresh(*m_agreedAt + m_succession.slot) &&
+           IsFresh(*m_agreedAt + m_succession.slot) && m_now >= m_boundUntil &&
            (!m_heardAt || m_now >= *m_heardAt + LeastPromise());
 }
 

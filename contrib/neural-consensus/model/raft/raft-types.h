@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -194,7 +195,20 @@ struct Message
     ServerId to{NO_SERVER};   //!< receiver
     Term term{0};             //!< the sender's term
     MessageBody body;         //!< what it says
+    /**
+     * Of an answer to a leader: how long its sender ignores candidates from now on, whatever it
+     * comes to think of the leader. Nothing stands for Config::impliedPromise.
+     */
+    std::optional<Duration> promise{};
 };
+
+/** @return whether the message answers a leader, and so may state a promise */
+inline bool
+AnswersLeader(const MessageBody& body)
+{
+    return std::holds_alternative<AppendEntriesReply>(body) ||
+           std::holds_alternative<InstallSnapshotReply>(body);
+}
 
 } // namespace ns3::raft
 

@@ -32,6 +32,12 @@ RaftApplication::RaftApplication()
 RaftApplication::~RaftApplication() = default;
 
 void
+RaftApplication::SetImpliedPromise(Time promise)
+{
+    m_impliedPromise = promise;
+}
+
+void
 RaftApplication::SetServers(std::vector<uint32_t> servers)
 {
     m_servers = std::move(servers);
@@ -141,6 +147,7 @@ RaftApplication::MakeConfig() const
     config.leaderWritesFirst = m_leaderWritesFirst;
     config.maxWriteSilence = ToNanos(m_maxWriteSilence);
     config.policy = m_policy;
+    config.impliedPromise = ToNanos(m_impliedPromise);
     config.leastPromise = ToNanos(m_leastPromise);
     if (m_policy && config.readMode == raft::ReadMode::LEASE && m_leastPromise.IsZero())
     {

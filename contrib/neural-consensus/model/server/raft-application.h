@@ -86,6 +86,9 @@ class RaftApplication : public ReplicaApplication
      */
     void SetPolicy(std::shared_ptr<const raft::ElectionPolicy> policy);
 
+    /** @param promise raft::Config::impliedPromise, the same for all servers of a cluster */
+    void SetImpliedPromise(Time promise);
+
     /** @return null for a server that acts on nothing */
     const std::shared_ptr<const raft::ElectionPolicy>& GetPolicy() const;
 
@@ -252,6 +255,7 @@ class RaftApplication : public ReplicaApplication
     bool m_leaderWritesFirst{false};
     Time m_maxWriteSilence;
     Time m_leastPromise;
+    Time m_impliedPromise;
     Time m_takeoverTime;
     bool m_silentWhileWriting{false};
     Time m_tickInterval;

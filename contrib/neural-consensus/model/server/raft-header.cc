@@ -36,6 +36,7 @@ constexpr uint8_t DISRUPT_LEADER = 4;
 // Bits of the flags in the envelope.
 constexpr uint8_t SEALED = 1;
 constexpr uint8_t SUCCESSORS = 2;
+constexpr uint8_t PROMISE = 4;
 
 void
 WriteSuccession(std::string& out, const Succession& succession)
@@ -64,6 +65,14 @@ ReadSuccession(codec::ByteReader& in)
         in.Fail();
     }
     return succession;
+}
+
+/** Rounds down, since a voter must not state more than it keeps. */
+void
+WritePromise(std::string& out, Duration promise)
+{
+    const int64_t length = std::chrono::floor<std::chrono::microseconds>(promise).count();
+    codec::WriteNumber(out, static_cast<uint32_t>(std::clamp<int64_t>(length, 0, UINT32_MAX)));
 }
 
 void
@@ -300,7 +309,10 @@ RaftHeader::Encode(const Content& content)
     codec::WriteNumber(out, static_cast<uint8_t>(message.body.index()));
     const auto* append = std::get_if<AppendEntries>(&message.body);
     const bool hasOrder = append && !append->succession.order.empty();
-    codec::WriteNumber<uint8_t>(out, (content.seal ? SEALED : 0) | (hasOrder ? SUCCESSORS : 0));
+    const bool hasPromise = message.promise && AnswersLeader(message.body);
+    codec::WriteNumber<uint8_t>(out,
+                                (content.seal ? SEALED : 0) | (hasOrder ? SUCCESSORS : 0) |
+                                    (hasPromise ? PROMISE : 0));
     codec::WriteNumber<uint32_t>(out, message.from);
     codec::WriteNumber<uint32_t>(out, message.to);
     codec::WriteNumber<uint64_t>(out, message.term);
@@ -308,6 +320,10 @@ RaftHeader::Encode(const Content& content)
     if (hasOrder)
     {
         WriteSuccession(out, append->succession);
+    }
+    if (hasPromise)
+    {
+        WritePromise(out, *message.promise);
     }
     if (content.seal)
     {
@@ -328,7 +344,9 @@ RaftHeader::Decode(std::string_view bytes, Content& content)
     message.from = in.Number<uint32_t>();
     message.to = in.Number<uint32_t>();
     message.term = in.Number<uint64_t>();
-    const uint8_t allowed = type == APPEND_ENTRIES ? SEALED | SUCCESSORS : SEALED;
+    const bool answersLeader = type == APPEND_ENTRIES_REPLY || type == INSTALL_SNAPSHOT_REPLY;
+    const uint8_t allowed =
+        SEALED | (type == APPEND_ENTRIES ? SUCCESSORS : 0) | (answersLeader ? PROMISE : 0);
     if (magic != MAGIC || version != VERSION || (flags & ~allowed) != 0 || !in.Ok())
     {
         return 0;
@@ -337,6 +355,11 @@ RaftHeader::Decode(std::string_view bytes, Content& content)
     if ((flags & SUCCESSORS) != 0)
     {
         std::get<AppendEntries>(message.body).succession = ReadSuccession(in);
+    }
+    message.promise.reset();
+    if ((flags & PROMISE) != 0)
+    {
+        message.promise = std::chrono::microseconds(in.Number<uint32_t>());
     }
     if ((flags & SEALED) != 0 && in.Ok())
     {

@@ -50,7 +50,9 @@ struct SealedRaftMessage
  * index, or 0 if its log is shorter. Fields that do not apply are 0.
  *
  * The round numbers the leader's broadcasts of heartbeats. An answer repeats it, which proves that
- * the follower still accepted the leader after that broadcast began.
+ * the follower still accepted the leader after that broadcast began. If bit 2 of the flags is set,
+ * the answer's body is followed by the time in us (4) for which the follower ignores candidates
+ * (raft::Message::promise). It is not signed.
  *
  * Nothing that arrives is trusted: every length is checked against what is left of the packet, and
  * bytes after the message make it malformed.
