@@ -55,7 +55,7 @@ ConsensusTopology::Adopt(const NodeContainer& servers, const NodeContainer& clie
     topology.m_name = "adopted";
     topology.m_isAdopted = true;
     topology.m_hasKnownDelay = false;
-    topology.m_pathLatency = MilliSeconds(10);
+    topology.m_pathLatency = topology.m_usualLatency = MilliSeconds(10);
     topology.m_jitter = MilliSeconds(1);
     topology.m_servers = servers;
     topology.m_clients = clients;
@@ -91,7 +91,14 @@ ConsensusTopology::SetWarmUp(Time warmUp)
 void
 ConsensusTopology::SetDelay(Time pathLatency, Time jitter)
 {
+    SetDelay(pathLatency, jitter, pathLatency);
+}
+
+void
+ConsensusTopology::SetDelay(Time pathLatency, Time jitter, Time usualLatency)
+{
     m_pathLatency = pathLatency;
+    m_usualLatency = usualLatency;
     m_jitter = jitter;
     m_hasKnownDelay = true;
 }

@@ -287,6 +287,13 @@ ConsensusTopologyBuilder::Describe(uint32_t host, const std::string& what)
 void
 ConsensusTopologyBuilder::NotePathLatency(Time latency)
 {
+    NotePathLatency(latency, latency);
+}
+
+void
+ConsensusTopologyBuilder::NotePathLatency(Time latency, Time usual)
+{
+    m_topology.m_usualLatency = std::max(m_topology.m_usualLatency, usual);
     m_topology.m_pathLatency = std::max(m_topology.m_pathLatency, latency);
 }
 

@@ -105,6 +105,9 @@ class ConsensusTopologyBuilder
      * impairments; the longest counts. */
     void NotePathLatency(Time latency);
 
+    /** The same for a path that stalls, and has a shorter `usual` latency in between. */
+    void NotePathLatency(Time latency, Time usual);
+
     /** Takes note of a way on which the delay has this standard deviation, apart from impairments;
      * the largest counts. */
     void NoteJitter(Time deviation);

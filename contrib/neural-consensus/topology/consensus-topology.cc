@@ -197,6 +197,7 @@ ConsensusTopology::NoteImpairment(const NetemParameters& impairment)
 {
     // A log-normal delay with a mean equal to its deviation exceeds five deviations once in 100.
     m_pathLatency += impairment.delay + 5 * impairment.jitter;
+    m_usualLatency += impairment.delay + 5 * impairment.jitter;
     m_jitter =
         Max(m_jitter, Seconds(std::hypot(m_jitter.GetSeconds(), impairment.jitter.GetSeconds())));
     const double impaired = std::min(1.0, impairment.loss + impairment.burstLoss.meanLoss);
@@ -269,6 +270,12 @@ Time
 ConsensusTopology::PathLatency() const
 {
     return m_pathLatency;
+}
+
+Time
+ConsensusTopology::UsualLatency() const
+{
+    return m_usualLatency;
 }
 
 Time

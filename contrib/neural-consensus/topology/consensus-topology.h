@@ -85,6 +85,9 @@ class ConsensusTopology
      */
     void SetDelay(Time pathLatency, Time jitter);
 
+    /** The same for a network that stalls, whose UsualLatency() is shorter. */
+    void SetDelay(Time pathLatency, Time jitter, Time usualLatency);
+
     /** @return whether PathLatency() and Jitter() are more than defaults */
     bool HasKnownDelay() const;
 
@@ -126,6 +129,12 @@ class ConsensusTopology
      *         link does.
      */
     Time PathLatency() const;
+
+    /**
+     * @return PathLatency() without stalls, in which packets wait many times as long as the median.
+     *         Grace periods and the clients' latency limit follow it.
+     */
+    Time UsualLatency() const;
 
     /**
      * @return the standard deviation of the one-way delay between the two hosts where it is
@@ -177,6 +186,7 @@ class ConsensusTopology
     NetDeviceContainer m_otherDevices;         //!< of the infrastructure
     Time m_warmUp;
     Time m_pathLatency;
+    Time m_usualLatency;
     Time m_jitter;
     double m_loss{0.0};
     std::vector<std::function<int64_t(int64_t)>> m_random; //!< parts that draw, by AssignStreams()

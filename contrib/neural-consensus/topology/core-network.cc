@@ -1,5 +1,7 @@
 #include "core-network.h"
 
+#include "usual-delay.h"
+
 #include "ns3/ipv4-static-routing-helper.h"
 #include "ns3/ipv4.h"
 #include "ns3/point-to-point-net-device.h"
@@ -104,13 +106,16 @@ CoreNetwork::SetWay(uint32_t from,
         arriving *= 1.0 - process->Loss();
         delaying += process->Bound(0.01).IsStrictlyPositive();
     }
-    Time bound = delay;
-    for (const auto& process : processes)
-    {
-        // Where no part exceeds its bound the sum does not, and one does in at most 1 % of all.
-        bound += delaying > 0 ? process->Bound(0.01 / delaying) : Time(0);
-    }
-    m_builder.NotePathLatency(bound);
+    const auto exceededBy = [&](double share) {
+        Time bound = delay;
+        for (const auto& process : processes)
+        {
+            // The sum exceeds its bound only if a part does, so the parts divide the share.
+            bound += delaying > 0 ? process->Bound(share / delaying) : Time(0);
+        }
+        return bound;
+    };
+    m_builder.NotePathLatency(exceededBy(0.01), UsualDelay(exceededBy));
     m_builder.NoteJitter(Seconds(std::sqrt(variance)));
     m_builder.NoteLoss(1.0 - arriving);
 }

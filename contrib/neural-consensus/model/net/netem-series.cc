@@ -165,7 +165,7 @@ NetemSeries::Deviation() const
 Time
 NetemSeries::Bound(double share) const
 {
-    if (share != m_boundShare)
+    if (m_bounds.count(share) == 0)
     {
         std::vector<Part> parts = Arriving();
         std::sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) {
@@ -177,10 +177,9 @@ NetemSeries::Bound(double share) const
                 within += part.share;
                 return m_arriving <= 0.0 || 1.0 - within / m_arriving <= share;
             });
-        m_boundShare = share;
-        m_bound = Time(last->delay);
+        m_bounds[share] = Time(last->delay);
     }
-    return m_bound;
+    return m_bounds.at(share);
 }
 
 double

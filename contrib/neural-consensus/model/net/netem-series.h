@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -98,8 +99,7 @@ class NetemSeries : public NetemProcess
     int64_t m_constant;
     double m_arriving{0.0}; //!< share of packets
     Time m_deviation;
-    mutable double m_boundShare{-1.0}; //!< that Bound() was asked for last,
-    mutable Time m_bound;              //!< and its answer
+    mutable std::map<double, Time> m_bounds; //!< what Bound() has found, by share
     Ptr<UniformRandomVariable> m_loss;
 };
 

@@ -3,6 +3,7 @@
 
 #include "model/host/nanos.h"
 #include "model/net/host-id.h"
+#include "topology/usual-delay.h"
 
 #include "ns3/simulator.h"
 
@@ -63,6 +64,7 @@ DelayMeter::Describe(ConsensusTopology& topology)
 {
     detection::Nanos slowest{};
     detection::Nanos spread{};
+    Time usual;
     for (auto& entry : m_roundTrips)
     {
         std::vector<detection::Nanos>& times = entry.second;
@@ -75,6 +77,10 @@ DelayMeter::Describe(ConsensusTopology& topology)
             return times[(times.size() - 1) * p / 100];
         };
         slowest = std::max(slowest, percentile(99));
+        const auto exceededBy = [&percentile](double share) {
+            return ToTime(percentile(std::lround(100 * (1 - share))) / 2);
+        };
+        usual = Max(usual, UsualDelay(exceededBy));
         // The deviation of a normal distribution, which a rare search for a route does not inflate.
         spread = std::max(spread, (percentile(84) - percentile(16)) / 2);
     }
@@ -82,7 +88,8 @@ DelayMeter::Describe(ConsensusTopology& topology)
     {
         // The variances of both directions add up.
         topology.SetDelay(ToTime(slowest / 2),
-                          NanoSeconds(std::llround(spread.count() / std::sqrt(2.0))));
+                          NanoSeconds(std::llround(spread.count() / std::sqrt(2.0))),
+                          usual);
     }
 }
 

@@ -38,7 +38,7 @@ LabelSettings(const ConsensusTopology& topology, const ClusterObservation& obser
     faults::LabelOptions settings;
     settings.servers = topology.Servers().GetN();
     settings.heartbeatPeriod = ToNanos(observation.Period());
-    settings.pathLatency = ToNanos(topology.PathLatency());
+    settings.pathLatency = ToNanos(topology.UsualLatency());
     settings.delayNoise = ToNanos(observation.PairNoise(topology.Jitter()));
     return settings;
 }
@@ -240,7 +240,7 @@ RunResults::Recording::Finish()
         m_meter->Describe(m_topology);
     }
     const faults::FaultLog log = CompleteLog();
-    const Time latency = m_topology.PathLatency();
+    const Time latency = m_topology.UsualLatency();
     const Time period = m_observation.Period();
     const RunRecord& record = m_recorder->GetRecord();
     const Time ready = Max(m_topology.WarmUp(), m_options.warmUp);

@@ -57,8 +57,8 @@ SettingOf(const ScenarioOptions& options,
 {
     RunSetting setting;
     setting.roundTrip = 2 * topology.PathLatency();
-    setting.latencyLimit =
-        options.latencyLimit.value_or(DefaultLatencyLimit(options, setting.roundTrip, cluster));
+    setting.latencyLimit = options.latencyLimit.value_or(
+        DefaultLatencyLimit(options, 2 * topology.UsualLatency(), cluster));
     setting.electionTimeoutMin = TimeOf(cluster.Servers(), "ElectionTimeoutMin");
     setting.electionTimeoutMax = TimeOf(cluster.Servers(), "ElectionTimeoutMax");
     if (setting.electionTimeoutMax)

@@ -46,6 +46,7 @@ DescribeNetwork(const ConsensusTopology& network)
             {"hosts", hosts},
             {"gaps", network.Gaps()},
             {"path_latency_s", SecondsOf(std::optional(network.PathLatency()))},
+            {"usual_latency_s", SecondsOf(std::optional(network.UsualLatency()))},
             {"jitter_s", SecondsOf(std::optional(network.Jitter()))}};
 }
 

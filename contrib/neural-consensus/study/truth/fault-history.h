@@ -17,7 +17,7 @@ struct LabelOptions
 {
     uint32_t servers{0};                                   //!< ids 1..servers
     Nanos heartbeatPeriod{std::chrono::milliseconds(100)}; //!< of the monitors
-    Nanos pathLatency{std::chrono::milliseconds(1)};       //!< one-way latency at most, 0 or more
+    Nanos pathLatency{std::chrono::milliseconds(1)};       //!< one way, without stalls, 0 or more
     Nanos memory{std::chrono::seconds(5)};                 //!< how long a deviation counts
     Nanos horizon{std::chrono::seconds(5)};                //!< how early a crash is pre-failure
     Nanos window{std::chrono::seconds(2)};                 //!< that a verdict looks at
