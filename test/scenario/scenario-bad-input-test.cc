@@ -110,6 +110,7 @@ const std::vector<BadInput> BAD_INPUTS = {
     {"--operation=transfer@5s:node=leader", "leader"},
     {"--operation=transfer@5s:to=2", "to=2"},
     {"--ns3::RaftApplication::ReadMode=guess", "guess"},
+    {"--warm-up=100000d", "'100000d' is too long: expected at most 10000d"},
     {"--ns3::RaftApplication::ReadMode=lease --ns3::RaftApplication::CheckQuorum=false",
      "checkQuorum"},
     {"--ns3::RaftApplication::MaxClockDrift=0.7", "MaxClockDrift"},

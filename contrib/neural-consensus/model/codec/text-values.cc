@@ -23,10 +23,14 @@ ParseNumber(std::string_view text)
     return value && std::isfinite(*value) ? value : std::nullopt;
 }
 
-std::optional<std::chrono::nanoseconds>
-ParseTime(std::string_view text)
+namespace
 {
-    constexpr double LONGEST = 1e4 * 86400e9;
+
+constexpr double MOST_NANOSECONDS = 1e4 * 86400e9;
+
+std::optional<double>
+ParseNanoseconds(std::string_view text)
+{
     static constexpr std::array<std::pair<std::string_view, double>, 8> units{{{"min", 60e9},
                                                                                {"ms", 1e6},
                                                                                {"us", 1e3},
@@ -40,14 +44,29 @@ ParseTime(std::string_view text)
         if (text.size() >= unit.size() && text.substr(text.size() - unit.size()) == unit)
         {
             const auto number = ParseNumber(text.substr(0, text.size() - unit.size()));
-            if (!number || std::abs(*number * nanoseconds) > LONGEST)
-            {
-                return std::nullopt;
-            }
-            return std::chrono::nanoseconds(std::llround(*number * nanoseconds));
+            return number ? std::optional(*number * nanoseconds) : std::nullopt;
         }
     }
     return std::nullopt;
+}
+
+} // namespace
+
+std::optional<std::chrono::nanoseconds>
+ParseTime(std::string_view text)
+{
+    const std::optional<double> nanoseconds = ParseNanoseconds(text);
+    if (!nanoseconds || std::abs(*nanoseconds) > MOST_NANOSECONDS)
+    {
+        return std::nullopt;
+    }
+    return std::chrono::nanoseconds(std::llround(*nanoseconds));
+}
+
+bool
+IsTooLongATime(std::string_view text)
+{
+    return ParseNanoseconds(text).value_or(0) > MOST_NANOSECONDS;
 }
 
 std::string

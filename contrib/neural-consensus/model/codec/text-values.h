@@ -45,6 +45,9 @@ ShortestText(Number value)
  */
 std::optional<std::chrono::nanoseconds> ParseTime(std::string_view text);
 
+/** @return whether ParseTime() refuses the text only because it is beyond 10,000 days */
+bool IsTooLongATime(std::string_view text);
+
 /**
  * @param number in decimals, without an exponent
  * @param places to the right, or to the left where below 0

@@ -22,6 +22,11 @@ RefuseValue(const std::string& option, const std::string& value, const std::stri
 Time
 ReadTimeValue(const std::string& option, const std::string& text)
 {
+    if (codec::IsTooLongATime(text))
+    {
+        throw std::invalid_argument("option --" + option + ": '" + text +
+                                    "' is too long: expected at most 10000d");
+    }
     const auto time = codec::ParseTime(text);
     if (!time || time->count() < 0)
     {
