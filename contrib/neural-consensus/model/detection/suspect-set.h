@@ -34,7 +34,12 @@ class SuspectSet
 
     bool IsEmpty() const
     {
-        return *this == SuspectSet();
+        uint64_t any = 0;
+        for (const uint64_t word : m_words)
+        {
+            any |= word;
+        }
+        return any == 0;
     }
 
     /** @return those that are in both */

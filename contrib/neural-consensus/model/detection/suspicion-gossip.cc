@@ -131,6 +131,10 @@ SuspicionGossip::Adopt(uint32_t voter, Opinion& opinion, const Suspicions& told)
     const bool accused = std::exchange(opinion.accuses, false);
     for (std::size_t detector = 0; detector < m_quorums.size(); ++detector)
     {
+        if (told[detector].IsEmpty() && opinion.suspicions[detector].IsEmpty())
+        {
+            continue; // nearly always, and a replay has hundreds of detectors
+        }
         SuspectSet suspects = told[detector] & m_watched;
         suspects.Set(voter, false);
         opinion.accuses = opinion.accuses || !suspects.IsEmpty();

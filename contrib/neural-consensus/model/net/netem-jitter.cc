@@ -82,7 +82,8 @@ NetemJitter::Begin(Time arrival, double distance)
 Time
 NetemJitter::Delay(double distance) const
 {
-    return Seconds(m_deviation.GetSeconds() * std::exp(MODE + distance));
+    // In time steps: converting from and to seconds would take half of a simulation's time.
+    return Time(std::llround(m_deviation.GetDouble() * std::exp(MODE + distance)));
 }
 
 } // namespace ns3

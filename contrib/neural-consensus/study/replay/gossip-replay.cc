@@ -96,6 +96,7 @@ GossipReplay::AddPeer(uint32_t observer, uint32_t target, Nanos period)
     Peer& peer = host.peers[target];
     peer.period = period;
     peer.tracks.resize(m_settings.detectors.size());
+    peer.deadlines.resize(peer.tracks.size(), Nanos::max());
     for (std::size_t i = 0; i < peer.tracks.size(); ++i)
     {
         const DetectorSpec& spec = m_settings.detectors[i];
@@ -106,6 +107,20 @@ GossipReplay::AddPeer(uint32_t observer, uint32_t target, Nanos period)
             },
             period);
     }
+}
+
+void
+GossipReplay::Peer::NoteDeadline(std::size_t detector)
+{
+    const DetectorReplay& alone = *tracks[detector].alone;
+    deadlines[detector] =
+        alone.Suspected() ? Nanos::max() : alone.Standing().value_or(Nanos::max());
+}
+
+void
+GossipReplay::Peer::FindEarliest()
+{
+    earliest = std::min_element(deadlines.begin(), deadlines.end()) - deadlines.begin();
 }
 
 /** Takes what an observer thinks by itself from now on. */
@@ -214,11 +229,12 @@ void
 GossipReplay::Crash(uint32_t observer, uint32_t target, const Peer& peer, Nanos until)
 {
     const uint64_t heartbeat = peer.sent - 1;
-    if (heartbeat >= m_settings.warmUp)
+    if (heartbeat >= m_settings.warmUp && heartbeat % m_settings.crashEvery == 0)
     {
-        m_crashes.AddCrash(observer,
-                           target,
-                           CrashTime(m_settings.phase, heartbeat, peer.sentAt, until));
+        m_crashes.AddCrash(
+            observer,
+            target,
+            CrashTime(m_settings.phase, heartbeat / m_settings.crashEvery, peer.sentAt, until));
     }
 }
 
@@ -310,18 +326,14 @@ GossipReplay::Wake(Observer& observer, uint32_t id, Nanos now)
 {
     while (observer.wake <= now)
     {
-        DetectorReplay* first = nullptr;
+        Peer* first = nullptr;
         Nanos due = observer.gossip->Deadline().value_or(Nanos::max());
-        for (const auto& [target, peer] : observer.peers)
+        for (auto& [target, peer] : observer.peers)
         {
-            for (const Track& track : peer.tracks)
+            if (!peer.deadlines.empty() && peer.deadlines[peer.earliest] < due)
             {
-                const std::optional<Nanos> standing = track.alone->Standing();
-                if (!track.alone->Suspected() && standing && *standing < due)
-                {
-                    first = track.alone.get();
-                    due = *standing;
-                }
+                first = &peer;
+                due = peer.deadlines[peer.earliest];
             }
         }
         observer.wake = due;
@@ -335,7 +347,9 @@ GossipReplay::Wake(Observer& observer, uint32_t id, Nanos now)
         }
         if (first)
         {
-            first->AdvanceTo(due);
+            first->tracks[first->earliest].alone->AdvanceTo(due);
+            first->NoteDeadline(first->earliest);
+            first->FindEarliest();
         }
         else
         {
@@ -357,15 +371,14 @@ GossipReplay::Take(const Flight& flight)
         Track& track = peer.tracks[i];
         track.alone->OnArrival(arrival);
         m_standings[i] = track.alone->Standing();
-        if (!track.alone->Suspected())
-        {
-            observer.wake = std::min(observer.wake, m_standings[i].value_or(Nanos::max()));
-        }
+        peer.NoteDeadline(i);
+        observer.wake = std::min(observer.wake, peer.deadlines[i]);
         if (flight.counts && !track.meter.Begun())
         {
             track.meter.Begin(arrival.arrived, track.suspected);
         }
     }
+    peer.FindEarliest();
     m_crashes.OnHandled(arrival.peer, flight.observer, arrival.peerClock, m_standings);
 }
 

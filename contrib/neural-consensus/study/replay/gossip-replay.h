@@ -35,6 +35,7 @@ struct GossipReplaySettings
     Nanos voteLife{};                      //!< as of SuspicionGossip
     CrashPhase phase{CrashPhase::UNIFORM}; //!< of crashes
     uint64_t warmUp{0};                    //!< heartbeats of each pair that do not count
+    uint64_t crashEvery{1};                //!< heartbeats from one assumed crash to the next
 };
 
 /**
@@ -129,6 +130,11 @@ class GossipReplay
         Nanos sentAt{};                   //!< when that was
         std::optional<Nanos> lastArrival; //!< of all
         std::optional<Nanos> arrives;     //!< when the latest one does; nothing if it is lost
+        std::vector<Nanos> deadlines;     //!< by detector; the maximum while it suspects the peer
+        std::size_t earliest{0};          //!< the detector with the first of them
+
+        void NoteDeadline(std::size_t detector);
+        void FindEarliest();
     };
 
     /** An observer. */

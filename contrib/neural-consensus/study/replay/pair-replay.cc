@@ -137,7 +137,8 @@ PairReplay::SetCrash(Nanos until)
 {
     const uint64_t last = m_next - 1;
     Open& open = At(last);
-    open.crash = CrashTime(m_settings.phase, last, open.sent, until) + m_settings.skew;
+    open.crash = CrashTime(m_settings.phase, last / m_settings.crashEvery, open.sent, until) +
+                 m_settings.skew;
     open.crashKnown = true;
 }
 
@@ -152,6 +153,8 @@ PairReplay::Settle()
             return;
         }
         m_heard = m_heard || open.state == Open::ARRIVED;
+        const bool crashes =
+            m_heard && m_first >= m_settings.warmUp && m_first % m_settings.crashEvery == 0;
         for (std::size_t i = 0; i < m_tracks.size(); ++i)
         {
             Track& track = *m_tracks[i];
@@ -159,7 +162,7 @@ PairReplay::Settle()
             {
                 track.standing = StandingAt(m_first, i);
             }
-            if (!m_heard || m_first < m_settings.warmUp)
+            if (!crashes)
             {
                 continue;
             }

@@ -64,6 +64,7 @@ RecordingReplay::AddPair(const HeartbeatSurvey::Pair& known,
     detection::PairReplaySettings settings;
     settings.phase = m_setup.crashPhase;
     settings.warmUp = m_setup.warmUp;
+    settings.crashEvery = m_setup.crashEvery;
     settings.period = known.period;
     // An arrival before its sending proves that the clocks differ by that much at least.
     settings.skew = std::min(known.least, Nanos(0));
@@ -136,6 +137,7 @@ RecordingReplay::AddGossip(const HeartbeatSurvey& survey)
     settings.voteLife = detection::SuspicionGossip::VOTE_LIFE_PERIODS * period;
     settings.phase = m_setup.crashPhase;
     settings.warmUp = m_setup.warmUp;
+    settings.crashEvery = m_setup.crashEvery;
     m_slack = Nanos(0); // nothing is handled before all that was sent until then
     m_gossip = std::make_unique<detection::GossipReplay>(
         std::move(settings),

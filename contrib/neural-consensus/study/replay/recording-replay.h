@@ -22,6 +22,7 @@ struct ReplaySetup
     std::vector<detection::DetectorSpec> detectors;                   //!< each with one value a key
     detection::CrashPhase crashPhase{detection::CrashPhase::UNIFORM}; //!< of T_D
     uint64_t warmUp{0};                                               //!< heartbeats of each pair
+    uint64_t crashEvery{1};           //!< heartbeats from one assumed crash to the next
     std::vector<detection::Nanos> at; //!< when to look at levels, in order
     //! Makes one more detector for each pair, which only listens; may be empty
     std::function<std::unique_ptr<detection::FailureDetector>(const HeartbeatSurvey::Pair&)>

@@ -36,7 +36,7 @@ constexpr std::size_t MOST_DETECTORS = 10000;
 /** The options as text, before they are read. */
 struct RawOptions
 {
-    std::string config, crashPhase, warmUp, at, equalRates;
+    std::string config, crashPhase, crashEvery, warmUp, at, equalRates;
     std::vector<std::string> detectors;
 };
 
@@ -70,6 +70,9 @@ Describe(RawOptions& raw, ReplayOptions& options)
         Text(raw.crashPhase, "WHEN", "uniform"),
         "when the assumed crash follows a heartbeat: uniform (at any time until the next one) or "
         "after-send");
+    add("crash-every",
+        Text(raw.crashEvery, "N", "1"),
+        "assume a crash only after every Nth heartbeat, which is faster with many settings");
     add("warmup",
         Text(raw.warmUp, "N", "0"),
         "first heartbeats of each pair, which detectors receive but are not scored on");
@@ -257,6 +260,7 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
     }
     options.setup.crashPhase = raw.crashPhase == "uniform" ? detection::CrashPhase::UNIFORM
                                                            : detection::CrashPhase::AFTER_SEND;
+    options.setup.crashEvery = ReadCountValue("crash-every", raw.crashEvery, 1, 1000000);
     options.setup.warmUp =
         ReadCountValue("warmup", raw.warmUp, 0, std::numeric_limits<uint32_t>::max());
     if (raw.at.empty() != options.levels.empty())
