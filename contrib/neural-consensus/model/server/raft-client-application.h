@@ -89,6 +89,9 @@ class RaftClientApplication : public Application
     /** The same, and stops the load. */
     void Finish();
 
+    /** Begins one more operation of its load now, unless the client does not run. */
+    void StartOperation();
+
     /**
      * Fixes the random streams of arrivals, of keys and kinds, and of shifts of the load.
      * @param stream first stream number
@@ -126,7 +129,6 @@ class RaftClientApplication : public Application
 
     void ScheduleArrival();
     void ScheduleShift();
-    void StartOperation();
     void Begin(Pending pending);
     uint32_t FindSlot() const;
     void Register();

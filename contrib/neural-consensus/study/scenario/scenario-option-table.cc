@@ -191,6 +191,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"load-shift",
           Text(raw.loadShift, "TIME", "0s"),
           "mean time between shifts of each client's rate by a random factor; 0 for none"},
+         {"request-at-faults",
+          Switch(options.requestAtFaults),
+          "each client sends one more request at the start of each fault, so that it meets even "
+          "the shortest outage"},
          {"node-spread",
           Text(raw.nodeSpread, "X", "0"),
           "how servers differ: standard deviation of the logarithm of message costs and disk "

@@ -240,6 +240,7 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
         {"warm-up", !options.warmUp.IsZero()},
         {"load-start", !options.loadStart.IsZero()},
         {"load-shift", !options.loadShift.IsZero()},
+        {"request-at-faults", options.requestAtFaults},
     };
     for (const auto& [name, given] : foreign)
     {

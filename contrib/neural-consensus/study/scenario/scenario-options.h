@@ -63,6 +63,7 @@ struct ScenarioOptions
     std::vector<std::string> inputs;  //!< files that the run reads
     bool evidence{true};              //!< servers sign, and look for proofs against each other
     bool checkInvariants{false};      //!< check the protocol's safety after every step
+    bool requestAtFaults{false};      //!< clients send a request at the start of each fault
     bool quiet{false};                //!< no progress and no table
     bool help{false};                 //!< only print `helpText`
     std::string helpText;             //!< all options, as help or as an INI file

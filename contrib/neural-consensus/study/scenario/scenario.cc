@@ -14,11 +14,13 @@
 #include "simulate-warm-up.h"
 #include "soon-first-scheduler.h"
 
+#include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/fault-injector-helper.h"
 #include "ns3/global-value.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/object-factory.h"
+#include "ns3/raft-client-application.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/type-id.h"
@@ -61,6 +63,7 @@ class Scenario
     void RefuseSharedPort() const;
     faults::RandomPlanOptions RandomPlanSettings() const;
     void BuildFaults();
+    void RequestAtFaults();
     void DriveElections();
 
     const ScenarioOptions& m_options;
@@ -83,6 +86,10 @@ Scenario::Scenario(RunResults& results)
     m_observation = std::make_unique<ClusterObservation>(m_topology.Servers());
     RefuseSharedPort();
     BuildFaults();
+    if (m_options.requestAtFaults)
+    {
+        RequestAtFaults();
+    }
     DriveElections();
     if (m_options.setUp)
     {
@@ -158,6 +165,30 @@ Scenario::BuildFaults()
     faults.SetAttribute("TimeCompression", DoubleValue(m_options.timeCompression));
     faults.SetAttribute("StartJitter", TimeValue(m_observation->Period()));
     m_injector = faults.Install(m_topology.Servers(), std::move(plan), FAULT_STREAMS);
+}
+
+void
+Scenario::RequestAtFaults()
+{
+    const ApplicationContainer& clients = m_cluster->Clients();
+    for (auto each = clients.Begin(); each != clients.End(); ++each)
+    {
+        const auto client = DynamicCast<RaftClientApplication>(*each);
+        BooleanValue isClosedLoop;
+        client->GetAttribute("ClosedLoop", isClosedLoop);
+        if (isClosedLoop.Get())
+        {
+            continue; // one more operation would stay in its loop for good
+        }
+        const auto request = [client](const faults::FaultRecord&) {
+            Simulator::ScheduleWithContext(client->GetNode()->GetId(),
+                                           Time(0),
+                                           &RaftClientApplication::StartOperation,
+                                           client);
+        };
+        m_injector->TraceConnectWithoutContext("FaultStart",
+                                               Callback<void, const faults::FaultRecord&>(request));
+    }
 }
 
 void
