@@ -23,7 +23,8 @@ if(TARGET neural-consensus-hdf5)
 endif()
 install(DIRECTORY models configs python/neural_consensus/systems wireshark
         DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus PATTERN __pycache__ EXCLUDE)
-install(FILES python/neural_consensus/model_host.py DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus)
+install(FILES python/neural_consensus/model_host.py python/neural_consensus/model_inputs.py
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus)
 install(DIRECTORY contrib/neural-consensus/study/report/page/
         DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus/report)
 # Programs find the data of the examples as they find models.

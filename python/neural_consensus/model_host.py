@@ -19,6 +19,8 @@ import traceback
 import types
 from typing import Any, BinaryIO, Set
 
+import model_inputs
+
 SOCKET = 3
 LENGTH = struct.Struct("I")
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
@@ -136,6 +138,8 @@ def serve(path: str, requests: BinaryIO, answers: BinaryIO) -> None:
 
 def main(path: str) -> None:
     watchdog = start_watchdog()
+    model_inputs.record()
+    del sys.modules["model_inputs"]  # the model may have a module of that name
     try:
         serve(path, open(SOCKET, "rb", closefd=False), open(SOCKET, "wb", closefd=False))
     except OSError:

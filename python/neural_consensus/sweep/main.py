@@ -1,7 +1,6 @@
 """The tool sweep: makes the runs that are missing, then writes table and picture."""
 
 import argparse
-import codecs
 import json
 import os
 import re
@@ -94,9 +93,7 @@ def read(path: Path, shown: Path) -> plan.Sweep:
     if not re.fullmatch(r"[\w-][\w.-]*", path.stem, re.ASCII):
         stop(f"{shown}: expected a name of letters, digits, '.', '-' and '_', since the results get it")
     try:
-        data = path.read_bytes()
-        is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-        sweep = plan.read(data.decode("utf-16" if is_utf16 else "utf-8"))
+        sweep = plan.read(plan.text_of_file(path))
         simulator = simulator_of(sweep)
         plan.check(sweep, plan.complaint_of(simulator), shipped_with(simulator))
     except OSError as error:

@@ -1,10 +1,13 @@
 """The file of a sweep: which runs it asks for, and what the picture shows."""
 
+import codecs
 import hashlib
 import itertools
 import json
 import math
+import os
 import re
+import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
@@ -219,8 +222,14 @@ def plot_of(node: yaml.Node | None, options: dict[str, list[Value]]) -> Plot:
     return Plot(places["x"], figures, places["panels"])
 
 
-def read(text: str) -> Sweep:
-    """Raises a Mistake with the line."""
+def text_of_file(path: Path) -> str:
+    """YAML is in UTF-8 or UTF-16."""
+    data = path.read_bytes()
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    return data.decode("utf-16" if is_utf16 else "utf-8")
+
+
+def root_of(text: str, expected: str) -> yaml.Node:
     try:
         root = yaml.compose(text, Loader=yaml.SafeLoader)
     except yaml.MarkedYAMLError as error:
@@ -229,7 +238,13 @@ def read(text: str) -> Sweep:
     except yaml.YAMLError as error:
         raise Mistake(f"1: {str(error).splitlines()[0]}") from None
     if root is None:
-        raise Mistake(f"1: the file is empty, expected {', '.join(KEYS)}")
+        raise Mistake(f"1: the file is empty, expected {expected}")
+    return root
+
+
+def read(text: str) -> Sweep:
+    """Raises a Mistake with the line."""
+    root = root_of(text, ", ".join(KEYS))
     given = entries(root, "sweep", KEYS)
     if "options" not in given:
         raise mistake(root, "expected 'options' with those of consensus-scenario")
@@ -329,5 +344,8 @@ def digest_of(path: str) -> str:
 def folder_of(options: list[str], build: str, shipped: Sequence[Path] = ()) -> str:
     """The name of a run's folder: another one for other options, programs, or contents of files that the
     options or their INI files name."""
-    files = [digest_of(file) for file in files_of(options, shipped)]
+    named = files_of(options, shipped)
+    files = [digest_of(file) for file in named]
+    if any(file.endswith(".py") for file in named):  # these decide what a model finds
+        files += [shutil.which("python3") or "", os.environ.get("PYTHONPATH", ""), os.getcwd()]
     return hashlib.sha256(json.dumps([build, options, files]).encode()).hexdigest()[:16]

@@ -16,12 +16,14 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import IO, NamedTuple
 
-from neural_consensus.importers.program import stop
+from neural_consensus import model_inputs
+from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import folder_of_programs, with_package
 from neural_consensus.progress import show
 from neural_consensus.sweep import plan
 
 HERE = Path(__file__).parent
+MOST_WARNINGS = 10  # of a run
 
 
 class Job(NamedTuple):
@@ -41,6 +43,25 @@ def own_program(name: str) -> str | None:
 
 def has_other_results(folder: Path) -> bool:
     return folder.exists() and any(folder.iterdir()) and not (folder / ".lock").exists()
+
+
+def warnings_of(place: Path) -> list[str]:
+    """What a complete run has printed. A model's own output may be long, so only the first lines count."""
+    path = place / "warnings.txt"
+    lines = path.read_text(errors="replace").splitlines() if path.exists() else []
+    warnings = [line.strip().removeprefix("consensus-scenario: ") for line in lines if line.strip()]
+    return list(dict.fromkeys(warnings))[:MOST_WARNINGS]
+
+
+def forget_if_model_changed(place: Path) -> None:
+    """A run is made again unless all that its model in Python has read is known to be unchanged."""
+    record = place / "model-inputs.ndjson"
+    if not record.exists() or not (place / "summary.json").exists():
+        return
+    for kind, name in model_inputs.changes_since(str(record)):
+        if kind == model_inputs.UNSEEN:
+            note(f"the model's runs are made again, since it may read files through {name}")
+        (place / "summary.json").unlink(missing_ok=True)
 
 
 def installations_of(simulator: str) -> list[Path]:
@@ -175,6 +196,8 @@ class Runner:
         def missing() -> list[Job]:
             return [run for run in runs if not (run.place / "summary.json").exists()]
 
+        for run in runs:
+            forget_if_model_changed(run.place)
         to_do = missing()
         print(f"{label}: {len(runs)} runs, {len(to_do)} to do", flush=True)
         commands = [["bash", str(HERE / "run.sh"), str(run.place), shlex.join(run.then), self.simulator,
