@@ -3,7 +3,7 @@
 # The detectors then watch five servers in five regions, while one fault follows the other. Last comes a quick
 # look at whether the neural detectors beat timeouts, on lan and internet.
 #
-#   scripts/demo.sh           results/demo/timeline.png, and results/demo/compare/compare.png
+#   scripts/demo.sh           results/demo/timeline.png, and results/demo/compare/summary.png
 #   scripts/demo.sh --train   also runs the research plan, as scripts/workflow.sh plan does
 #   scripts/demo.sh --smoke   all of it in small, to check that everything runs: results/smoke/
 # Interrupted, it goes on where it was when called again.

@@ -42,6 +42,20 @@ def rate_interval(count, hours):
     return float(low / hours), float(stats.chi2.ppf(0.975, 2 * count + 2) / 2 / hours)
 
 
+def clustered_rate_interval(count: float, squares: float, hours: float, size: float) -> tuple[float, float]:
+    """Of a rate of errors that come in independent clusters, by the gamma method of Fay and Feuer (1997).
+    `squares` is the sum of the clusters' squared sizes. The upper end allows for one more cluster: a typical
+    one of those seen, and at least one of this `size`."""
+    def quantile(share: float, mean: float, variance: float) -> float:
+        return float(stats.gamma.ppf(share, mean ** 2 / variance, scale=variance / mean)) / hours
+
+    if count == 0:
+        return 0.0, quantile(0.975, size, size ** 2)
+    squares = max(squares, count)
+    unseen = max(size, squares / count)
+    return quantile(0.025, count, squares), quantile(0.975, count + unseen, squares + unseen ** 2)
+
+
 def mean_interval(values):
     """Of a mean over independent runs, by Student's t; nothing from a single run."""
     values = np.asarray(values, float)

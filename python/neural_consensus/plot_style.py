@@ -7,6 +7,7 @@ import matplotlib
 
 matplotlib.use("Agg")
 import matplotlib.pyplot as plt  # noqa: E402  (after the backend is chosen)
+from matplotlib import font_manager  # noqa: E402
 
 # Okabe & Ito (2008), and a grey.
 COLOURS = ["#000000", "#e69f00", "#56b4e9", "#009e73", "#0072b2", "#d55e00", "#cc79a7", "#999999"]
@@ -34,10 +35,27 @@ plt.rcParams.update(
 )
 
 
+def drawable(text: str) -> str:
+    """Letters that the font lacks come from another installed one. If none has them, they are written as
+    their codes, since empty boxes would make all such names look alike."""
+    def has(path: str, letter: str) -> bool:
+        return os.path.exists(path) and font_manager.get_font(path).get_char_index(ord(letter)) != 0
+
+    usual = font_manager.findfont("DejaVu Sans")
+    can_fall_back = matplotlib.__version_info__ >= (3, 6)
+    others = [font for font in font_manager.fontManager.ttflist if can_fall_back and "Last Resort" not in font.name]
+    for letter in sorted({letter for letter in text if not letter.isascii() and not has(usual, letter)}):
+        if families := sorted(font.name for font in others if has(font.fname, letter)):
+            plt.rcParams["font.family"] = list(dict.fromkeys([*plt.rcParams["font.family"], families[0]]))
+        else:
+            text = text.replace(letter, f"\\u{ord(letter):04x}")
+    return text
+
+
 def plain(name: object) -> str:
     """A name that a user gave, as it is: matplotlib reads $...$ as mathematics, and leaves entries that begin
     with _ out of legends, so a blank without width comes first."""
-    text = str(name).replace("$", r"\$")
+    text = drawable(str(name)).replace("$", r"\$")
     return f"\u200b{text}" if text.startswith("_") else text
 
 

@@ -1,6 +1,7 @@
 """Texts in options and files of runs, and tables written as text."""
 
 import re
+import unicodedata
 
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0, "d": 86400.0}
 
@@ -28,10 +29,22 @@ def labels_of(specifications):
     return labels
 
 
+def width_of(text: str) -> int:
+    """In columns of a terminal."""
+    return sum(2 if unicodedata.east_asian_width(letter) in "WF" else 1 for letter in text)
+
+
 def aligned(rows):
     """Lines in which the cells of each column stand below each other."""
-    widths = [max(len(str(cell)) for cell in column) for column in zip(*rows)]
-    return ["  ".join(str(cell).ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows]
+    rows = [[str(cell) for cell in row] for row in rows]
+    widths = [max(map(width_of, column)) for column in zip(*rows)]
+    return ["  ".join(cell + " " * (width - width_of(cell)) for cell, width in zip(row, widths)).rstrip()
+            for row in rows]
+
+
+def without_markup(text: str) -> str:
+    """For Markdown to show it as it is, whatever a user has put into a name."""
+    return re.sub(r"[\\`*_$~&\[\]]|<(?!\d)", r"\\\g<0>", text)
 
 
 def cell(value: object) -> str:

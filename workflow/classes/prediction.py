@@ -15,7 +15,8 @@ import numpy as np
 import pandas as pd
 from sklearn.metrics import precision_recall_curve
 
-from neural_consensus.compare.classes import LEAST_S, MOST_S, REFRACTORY_S, spaced
+from neural_consensus.compare.scoring.crash_warnings import LEAST_S, MOST_S, REFRACTORY_S
+from neural_consensus.compare.scoring.score import spaced
 from neural_consensus.intervals import draws_of, ratio_interval, upper_rate, wilson
 from neural_consensus.texts import markdown
 from workflow.classes import pictures

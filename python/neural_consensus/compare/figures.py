@@ -1,62 +1,162 @@
 # SPDX-License-Identifier: MIT
-"""Pools the scores of all runs on a network: chooses the baselines, and gives figures with intervals."""
+"""Pools the scores of all runs of a case to figures with intervals of 95 %."""
+
+import math
+from collections.abc import Iterable, Iterator
+from enum import Enum, auto
+from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.runs import RAFT
-from neural_consensus.intervals import jackknife_interval, rate_interval, wilson
+from neural_consensus.compare.scoring.outages import SAMPLE
+from neural_consensus.compare.scoring.truth import CLASSES
+from neural_consensus.intervals import clustered_rate_interval, jackknife_interval, wilson
 
-FAMILIES = {"best timeout": "fixed-timeout", "best phi": "phi-gaussian"}
-# Events are rare, so that all runs may agree by chance. Their interval is at least that of independent ones.
-COUNTED = {"false_positives": rate_interval, "false_warnings": rate_interval, "warned": wilson}
-
-
-def estimate(figure: str, parts: pd.DataFrame, wholes: pd.DataFrame) -> tuple[float, ...]:
-    """The mean over the columns of each one's ratio, and its interval. Rows are runs."""
-    value, low, high = jackknife_interval(parts.to_numpy(float), wholes.to_numpy(float))
-    if figure in COUNTED:
-        least, most = COUNTED[figure](parts.to_numpy().sum(), wholes.to_numpy().sum())
-        low, high = np.fmin(low, least), np.fmax(high, most)
-    is_share = figure == "warned" or "f1" in figure
-    return value, *np.clip([low, high], 0, 1 if is_share else None)
+LOWER, UPPER = "lower", "upper"  # the value is such a bound, since a run has capped it
+NO_VALUE = math.nan
 
 
-def settings_of(scores: pd.DataFrame, family: str) -> pd.DataFrame:
-    """The figures of each replayed setting."""
-    sums = scores[scores.detector.str.startswith(f"{family}:")].groupby(["detector", "figure"])
-    return (sums.part.sum() / sums.whole.sum()).unstack().dropna()
+class Kind(Enum):
+    """Decides on the interval."""
+
+    TIME = auto()
+    RATE = auto()  # of rare errors
+    SHARE = auto()  # of moments
+    HITS = auto()  # a share of few events
 
 
-def baselines_of(scores: pd.DataFrame, timeout: float) -> dict[str, str]:
-    """The setting of each baseline by its name. The one timeout has the quorum of `neural`. The best settings
-    are the fastest whose false positives do not exceed the interval of `neural`, or else exceed it least."""
-    neural = scores[(scores.detector == "neural") & (scores.figure == "false_positives")]
-    *_, limit = estimate("false_positives", neural[["part"]], neural[["whole"]])
-    given = [text for text in settings_of(scores, "fixed-timeout").index if text.endswith(f"={timeout:.4g}")]
-    found = {f"timeout {1000 * timeout:g} ms": max(given, key=lambda text: (len(text), text))}  # most gossip
-    for name, family in FAMILIES.items():
-        settings = settings_of(scores, family)
-        settings["excess"] = (settings.false_positives - limit).clip(lower=0)
-        found[name] = settings.sort_values(["excess", "replayed_s"]).index[0]
-    return found
+# By question, the figures that are a ratio of sums.
+FIGURES = {
+    "speed": {"detection_s": Kind.TIME, "detected": Kind.SHARE, "trusted_again_s": Kind.TIME,
+              "false_positives": Kind.RATE, "p_a": Kind.SHARE, "by_forecast": Kind.SHARE},
+    "classes": {**{f"f1_{name}": Kind.SHARE for name in CLASSES}, "faults_named": Kind.HITS,
+                "wrong_reports": Kind.RATE, "healthy_wrong_reports": Kind.RATE,
+                "healthy_called_faulty": Kind.SHARE},
+    "warnings": {"warned": Kind.HITS, "precision": Kind.HITS, "lead_s": Kind.TIME,
+                 "false_warnings": Kind.RATE},
+    "waits": {"crash_wait_s": Kind.TIME, "memory_wait_s": Kind.TIME},
+}
 
 
-def figures_of(network: str, scores: pd.DataFrame, detectors: dict[str, str]) -> pd.DataFrame:
-    """A row for each detector and figure. `detectors` has the settings by their names."""
-    named = detectors | {RAFT: RAFT}
-    classes = scores.figure[(scores.detector == "truth") & (scores.part > 0)].unique()
-    scores = scores[scores.detector.isin(named.values()) & (scores.figure != "replayed_s")]
-    parts, wholes = (scores.pivot_table(column, "seed", ["detector", "figure"], "sum", fill_value=0)
-                     for column in ("part", "whole"))
-    rows = []
-    for name, text in ((name, text) for name, text in named.items() if text in parts):
-        part, whole = parts[text], wholes[text]
-        ratios = {figure: (part[[figure]], whole[[figure]]) for figure in part if whole[figure].sum() > 0}
-        if text != RAFT:
-            ratios["mean_f1"] = part[classes], whole[classes]
-        if text not in (RAFT, "neural"):
-            ratios["neural_over_this"] = parts["neural"][["detection_s"]], part[["detection_s"]]
-        rows += [(network, name, text, figure, *estimate(figure, *sums), sums[1].to_numpy().sum())
-                 for figure, sums in ratios.items()]
-    return pd.DataFrame(rows, columns="network detector setting figure value low high out_of".split())
+class Estimate(NamedTuple):
+    value: float
+    low: float
+    high: float
+    out_of: float  # the sum of the wholes: hours, crashes or moments
+    bound: str = ""
+
+
+class Figure(NamedTuple):
+    """A row of compare.csv."""
+
+    network: str
+    detector: str
+    setting: str
+    figure: str
+    estimate: Estimate
+
+
+class Figures:
+    """Looks figures up, in the order in which they were made."""
+
+    def __init__(self, rows: Iterable[Figure]) -> None:
+        self.rows = list(rows)
+        self.cases = list(dict.fromkeys(row.network for row in self.rows))
+        self._estimates = {(row.network, row.detector, row.figure): row.estimate for row in self.rows}
+
+    @classmethod
+    def from_table(cls, table: pd.DataFrame) -> "Figures":
+        rows = []
+        for row in table.fillna({"bound": ""}).itertuples():
+            estimate = Estimate(row.value, row.low, row.high, row.out_of, row.bound)
+            rows.append(Figure(row.network, row.detector, row.setting, row.figure, estimate))
+        return cls(rows)
+
+    def to_table(self) -> pd.DataFrame:
+        cells = [(row.network, row.detector, row.setting, row.figure, *row.estimate) for row in self.rows]
+        return pd.DataFrame(cells, columns=["network", "detector", "setting", "figure", *Estimate._fields])
+
+    def get(self, case: str, detector: str, figure: str) -> Estimate | None:
+        return self._estimates.get((case, detector, figure))
+
+    def by_case(self, detector: str, figure: str) -> dict[str, Estimate]:
+        return {case: estimate for case in self.cases if (estimate := self.get(case, detector, figure))}
+
+    def detectors_with(self, *figures: str) -> list[str]:
+        return list(dict.fromkeys(row.detector for row in self.rows if row.figure in figures))
+
+
+def by_run(scores: pd.DataFrame, column: str) -> np.ndarray:
+    """A row for each seed, and a column for each figure."""
+    return scores.groupby(["seed", "figure"])[column].sum().unstack(fill_value=0).to_numpy(float)
+
+
+def estimate_of(scores: pd.DataFrame, kind: Kind, observers: int = 0) -> Estimate:
+    """Of one figure, or the mean of several. Few runs may agree on rare events by chance, so their interval
+    is at least that of the independent events."""
+    value, low, high = jackknife_interval(by_run(scores, "part"), by_run(scores, "whole"))
+    part, whole = scores.part.sum(), scores.whole.sum()
+    if scores.is_capped.any():
+        return Estimate(value, NO_VALUE, NO_VALUE, whole, LOWER)
+    least, most = NO_VALUE, NO_VALUE
+    if kind is Kind.RATE:
+        # A server whose link fails is blamed by all of its observers, and blames as many peers.
+        errors_of_an_event = max(2 * observers, 1)
+        least, most = clustered_rate_interval(part, scores.squares.sum(), whole, errors_of_an_event)
+    elif kind is Kind.HITS:
+        least, most = wilson(part, whole)
+    ceiling = 1 if kind in (Kind.SHARE, Kind.HITS) else math.inf
+    low, high = np.clip([np.fmin(low, least), np.fmax(high, most)], 0, ceiling)
+    if low == high:  # all runs agree, which proves nothing
+        return Estimate(value, NO_VALUE, NO_VALUE, whole)
+    return Estimate(value, low, high, whole)
+
+
+def ratio_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
+    """Of two times that were measured on the same faults. Two lower bounds have no ratio."""
+    is_ours_capped, is_theirs_capped = ours.is_capped.any(), theirs.is_capped.any()
+    if ours.empty or theirs.part.sum() == 0 or (is_ours_capped and is_theirs_capped):
+        return None
+    value, low, high = jackknife_interval(by_run(ours, "part"), by_run(theirs, "part"))
+    if is_ours_capped or is_theirs_capped:
+        return Estimate(value, NO_VALUE, NO_VALUE, theirs.part.sum(), LOWER if is_ours_capped else UPPER)
+    return Estimate(value, np.maximum(low, 0), high, theirs.part.sum())
+
+
+def percentile_99(samples: pd.DataFrame) -> Estimate | None:
+    if samples.empty:
+        return None
+    sample = samples.sort_values("part").iloc[math.ceil(0.99 * len(samples)) - 1]
+    return Estimate(sample.part, NO_VALUE, NO_VALUE, len(samples), LOWER if sample.is_capped else "")
+
+
+def mean_f1(scores: pd.DataFrame) -> Estimate | None:
+    """Over the classes that occur. It would mean nothing if only one did."""
+    moments = scores.groupby("figure").part.sum()
+    occurring = [f"f1_{name}" for name in CLASSES if moments.get(f"moments_{name}", 0) > 0]
+    return estimate_of(scores[scores.figure.isin(occurring)], Kind.SHARE) if len(occurring) > 1 else None
+
+
+def with_replay(scores: pd.DataFrame) -> pd.DataFrame:
+    """A baseline takes part in no healthy run, and has its accuracy from the replay of these runs."""
+    if (scores.figure == "false_positives").any():
+        return scores
+    return scores.replace({"figure": {"replayed_false_positives": "false_positives", "replayed_p_a": "p_a"}})
+
+
+def estimates_of(question: str, scores: pd.DataFrame, reference: pd.DataFrame | None,
+                 observers: int) -> Iterator[tuple[str, Estimate | None]]:
+    """All figures of one detector for a question. `reference` has the scores of the reference detector."""
+    for figure, own in with_replay(scores).groupby("figure"):
+        kind = FIGURES[question].get(figure.partition(":")[0])
+        if kind and own.whole.sum() > 0:
+            is_merged = question == "warnings"  # over the observers
+            yield figure, estimate_of(own, kind, 0 if is_merged else observers)
+    if question == "classes":
+        yield "mean_f1", mean_f1(scores)
+    if question == "speed":
+        yield "detection_p99_s", percentile_99(scores[scores.figure == SAMPLE])
+        if reference is not None:
+            yield "neural_over_this", ratio_of(reference[reference.figure == "detection_s"],
+                                               scores[scores.figure == "detection_s"])

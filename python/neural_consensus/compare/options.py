@@ -2,35 +2,51 @@
 """The options of compare. The simulator checks those that are its own before the first run."""
 
 import argparse
+import dataclasses
 import re
 from pathlib import Path
 
+from neural_consensus.compare import cases
+from neural_consensus.compare.comparison import QUESTIONS, Case, Comparison
+from neural_consensus.compare.runs import observing
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import program
 from neural_consensus.sweep import plan
-from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.sweep.runner import own_program, shipped_with
 from neural_consensus.texts import seconds
 
 HELP = """\
-Compares the neural detectors with timeouts and phi accrual on simulated networks. It prints how fast and
-how accurate they are, how well they classify failures and warn of crashes, and how long clients wait.
+Compares the neural detectors with timeouts and phi accrual on simulated networks. It asks four questions:
+
+  speed     How soon is a crash detected, and with how many false positives?
+  classes   Is the kind of a failure named rightly?
+  warnings  Is a crash announced when a resource runs out?
+  waits     How long do clients wait when their leader crashes?
+
 doc/evaluation.md has the method. For example:
 
-  neural-consensus compare --topology=lan,internet --nodes=7 --loss=0.01"""
+  neural-consensus compare --topology=lan,internet --nodes=7 --loss=0.01
+  neural-consensus compare --cases=standard --question=speed"""
 AFTER = """\
-All other options are those of consensus-scenario, except --act-on: each detector acts in turn. The options
-above override those of --config. Complete runs are kept, so call it again after an interruption.
+All other options are those of consensus-scenario, except --act-on: each detector acts in turn. The command
+line overrides --cases and --config. Complete runs are kept, so call it again after an interruption.
 Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an interruption."""
-REFUSED = dict.fromkeys(["fault", "fault-file", "random-faults", "detector"], "expected on the command line")
-REFUSED["act-on"] = "each detector acts in turn, so add yours with --detector"
+NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
+OFF = (None, "", "false", "0")
+LONGEST = "10000d"  # of the simulator's times
 
 
 def parser() -> Options:
     options = Options(HELP, AFTER)
     add = options.add_argument
-    add("--topology", action="append", metavar="NAMES", help="one or several, as lan,wan (default: lan)")
+    add("--topology", action="append", default=[], metavar="NAMES",
+        help="one or several, as lan,wan (default: lan)")
+    add("--cases", action="append", default=[], metavar="FILE",
+        help="networks with options of their own, in lines such as 'lossy: {topology: wan, loss: 0.01}'; "
+             "'standard' for the eight of configs/cases/standard.yaml")
+    add("--question", action="append", default=[], metavar="NAMES",
+        help=f"only these, of {', '.join(QUESTIONS)} (default: all)")
     add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")
     add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
     add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
@@ -54,50 +70,115 @@ def detectors_in(texts: list[str]) -> list[str]:
     return [each for text in texts for each in re.split(r",(?![^,:]*=)", text)]
 
 
-def networks_in(texts: list[str]) -> dict[str, list[str]]:
-    """The option of each network by its name. Commas also occur in wan:REGION,... and in names of files."""
-    names = [each for text in texts for each in ([text] if Path(text).is_file() else
-                                                 re.findall(r"[^,:]*:.*|[^,]+", text) or [text])]
-    return {name: [f"--topology={name}"] for name in names}
+def joined(words: list[str]) -> list[str]:
+    """Makes `--nodes=3` of `--nodes 3`."""
+    options: list[str] = []
+    for word in words:
+        if options and "=" not in options[-1] and not word.startswith("--"):
+            options[-1] += f"={word}"
+        else:
+            options.append(word)
+    return options
 
 
 def parse() -> argparse.Namespace:
+    """Adds `simulator`, and `others` with the options that are meant for it."""
     options = parser()
     given, others = options.parse_known_args()
-    for name in ("runs", "timeout", "duration", "warm_up", "jobs"):
-        if getattr(given, name) is not None and not 0 < getattr(given, name) < float("inf"):
-            options.error(f"argument --{name.replace('_', '-')}: expected a value above 0")
-    own = given.program
-    given.program = own_program(own) if own else program("consensus-scenario")
-    if not given.program:
-        stop(f"--program: expected '{own}' to be a program: build it first")
-
-    words = [part for word in others for part in word.split("=", 1)]
-    named = [(name[2:], value) for name, value in zip(words, [*words[1:], ""]) if name.startswith("--")]
-    behind = [each for option in named for each in options_behind(option, shipped_with(given.program))]
-    for name, value in named + behind if "config" in dict(named) else named:  # presets have detectors
-        if name in REFUSED and value not in ("", "false", "0"):
-            stop(f"{name}={value}: {REFUSED[name]}")
-    usual = dict(behind).get("topology", Path(own).name if own else "lan")
-    given.networks = networks_in(given.topology) if given.topology else {usual: []}
-    given.seeds, given.others = range(given.seed, given.seed + given.runs), others
-    faults = [f"--fault={text}" for text in given.fault]
-    faults += [f"--fault-file={given.fault_file}"] if given.fault_file else []
-    given.faults = [*faults, f"--fault-gap={given.fault_gap}"]
-    given.faults += ["--random-faults"] if given.random_faults or not faults else []
-
-    def complaint(*more: str) -> str:
-        return plan.complaint_of(given.program)([*others, "--warm-up=1ns", f"--seed={given.seed}", *more])
-
-    first = next(iter(given.networks.values()))
-    no_lstm, no_acting = complaint(*first, "--detector=lstm"), complaint(*first, "--act-on=none")
-    no_acting = "there are no clients" if dict(behind + named).get("clients") == "0" else no_acting
-    built_in = ["neural"] if no_lstm else ["neural", "lstm"]
-    given.detector, given.acts = list(dict.fromkeys(built_in + detectors_in(given.detector))), not no_acting
-    for network in given.networks.values():
-        if said := complaint(*network, *given.faults, f"--detector={','.join(given.detector)}"):
-            stop(said)
-    for left_out, cause in (("lstm", no_lstm), ("the clients' waits", no_acting)):
-        if cause:
-            note(f"without {left_out}: {cause}")
+    given.others = joined(others)
+    times = {"timeout": given.timeout, "duration": given.duration, "warm-up": given.warm_up}
+    for name, time_s in times.items():
+        if not 0 < time_s <= seconds(LONGEST):
+            options.error(f"argument --{name}: expected a time above 0, and at most {LONGEST}")
+    if not 1 <= given.runs <= plan.MOST_SEEDS:
+        options.error(f"argument --runs: expected 1 to {plan.MOST_SEEDS}")
+    if given.jobs is not None and given.jobs < 1:
+        options.error("argument --jobs: expected at least 1")
+    if given.seed < 0:
+        options.error("argument --seed: expected at least 0")
+    given.simulator = own_program(given.program) if given.program else program("consensus-scenario")
+    if not given.simulator:
+        stop(f"--program: expected '{given.program}' to be a program: build it first")
     return given
+
+
+def questions_of(given: argparse.Namespace) -> tuple[str, ...]:
+    asked = [name for text in given.question for name in text.lower().split(",")]
+    for name in asked:
+        if name not in QUESTIONS:
+            stop(f"--question: '{name}' is not one of {', '.join(QUESTIONS)}")
+    return tuple(name for name in QUESTIONS if name in asked or not asked)
+
+
+def faults_of(given: argparse.Namespace) -> tuple[str, ...]:
+    faults = [f"--fault={text}" for text in given.fault]
+    if given.fault_file:
+        faults.append(f"--fault-file={given.fault_file}")
+    if given.random_faults or not faults:
+        faults.append("--random-faults")
+    return *faults, f"--fault-gap={given.fault_gap}"
+
+
+def cases_of(given: argparse.Namespace) -> list[Case]:
+    named = [case for file in given.cases for case in cases.of_file(file)]
+    named += cases.of_topologies(given.topology)
+    names = [case.name for case in named]
+    for name in names:
+        if names.count(name) > 1:
+            stop(f"two cases have the name {name}")
+    folders = shipped_with(given.simulator)
+    if named:
+        return [cases.with_options(case, given.others, folders) for case in named]
+    case = cases.with_options(Case("", ()), given.others, folders)
+    usual = Path(given.program).name if given.program else "lan"
+    return [dataclasses.replace(case, name=case.value_of("topology") or usual)]
+
+
+def complaint_about(case: Case, given: argparse.Namespace, *more: str) -> str:
+    """What the simulator refuses, or nothing."""
+    options = [*case.options, "--warm-up=1ns", f"--seed={case.rng_run(given.seed)}", *more]
+    return plan.complaint_of(given.simulator)(options)
+
+
+def check(case: Case, given: argparse.Namespace, detectors: list[str]) -> None:
+    where = f"case {case.name}: " if given.cases else ""
+    if case.value_of("act-on") not in OFF:
+        stop(f"{where}act-on={case.value_of('act-on')}: each detector acts in turn, so add yours with "
+             "--detector")
+    if case.value_of("config"):
+        for name in NOT_IN_CONFIG:
+            if case.value_of(name) not in OFF:
+                stop(f"{where}{name}={case.value_of(name)}: expected on the command line")
+    if complaint := complaint_about(case, given, *faults_of(given), *observing(detectors)):
+        stop(where + complaint)
+
+
+def why_no_waits(case: Case, given: argparse.Namespace) -> str:
+    if case.value_of("clients") == "0":
+        return "there are no clients"
+    return complaint_about(case, given, "--act-on=none")
+
+
+def comparison_of(given: argparse.Namespace) -> Comparison:
+    questions = questions_of(given)
+    found = cases_of(given)
+    own = detectors_in(given.detector)
+    for case in found:
+        check(case, given, list(dict.fromkeys(["neural", *own])))
+
+    if "waits" in questions:
+        causes = [why_no_waits(case, given) for case in found]
+        if questions == ("waits",) and all(causes):
+            stop(f"--question=waits: {causes[0]}")
+        for cause in filter(None, causes):
+            note(f"without the clients' waits: {cause}")
+        found = [dataclasses.replace(case, has_waits=not cause) for case, cause in zip(found, causes)]
+
+    built_in = ["neural", "lstm"]
+    if cause := complaint_about(found[0], given, "--detector=lstm"):
+        note(f"without lstm: {cause}")
+        built_in.remove("lstm")
+    return Comparison(cases=tuple(found), detectors={text: text for text in built_in + own},
+                      seeds=range(given.seed, given.seed + given.runs), questions=questions,
+                      timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
+                      faults=faults_of(given))

@@ -1,47 +1,112 @@
 # SPDX-License-Identifier: MIT
-"""The runs that a comparison consists of, for each network and seed."""
+"""The runs that a comparison makes for each case and seed."""
 
-import argparse
-import functools
-from typing import NamedTuple
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
 
-CRASH_S = 10  # how long a server stays down, in the runs that measure the detection time
-MOST_CRASHES = 10  # of such a run
+from neural_consensus.compare.comparison import Case, Comparison
+from neural_consensus.compare.scoring.outages import RECOVERY_S
+
+DOWN_S = 10  # how long a crashed server stays down
+MOST_OUTAGES = 10  # of a run
 CYCLE_S = 15  # Starlink changes satellites so often, and faults have to meet all phases of this
-RAFT = "Raft alone"  # no detector acts
-# The leader crashes, and later its successor's heap fills. The run outlasts the wait of the last request.
-INCIDENTS = ["--fault=host-crash@3s+6s:node=leader", "--duration=55s",
-             "--fault=degrade@15s+30s:node=leader,resource=heap,outcome=crash,down=6s"]
+OUTAGE_GAP_S = CYCLE_S + 3
+GOLDEN_RATIO = 0.618
+CLIENT = "ns3::RaftClientApplication"
+# No figure reads them, and they take a third of the LSTM's time.
+NO_ANOMALY_SCORES = "--ns3::NeuralFailureDetector::AnomalyScores=false"
+# The leader crashes, and later its successor's heap fills.
+INCIDENTS = (f"--fault=host-crash@3s+{DOWN_S}s:node=leader",
+             f"--fault=degrade@20s+30s:node=leader,resource=heap,outcome=crash,down={DOWN_S}s")
+INCIDENTS_S = 61
 
 
-class Run(NamedTuple):
-    network: str
+@dataclass(frozen=True)
+class Run:
+    case: Case
     seed: int
-    kind: str  # a function of scores.py
-    scored: list[str]  # its arguments
-    options: list[str]
+    options: list[str]  # of the simulator
+    scorer: str  # a module of scoring/
+    arguments: dict[str, Any]  # of its function scores_of()
 
 
-def run_of(given: argparse.Namespace, network: str, seed: int, kind: str, scored: list[str],
-           options: list[str]) -> Run:
-    warm_up = given.warm_up + seed * 0.618 % 1 * CYCLE_S  # the golden ratio spreads seeds evenly
-    common = [*given.networks[network], *given.others, f"--warm-up={warm_up:.1f}s", f"--RngRun={seed}"]
-    return Run(network, seed, kind, scored, [*common, *options])
+def observing(detectors: Iterable[str]) -> list[str]:
+    return [f"--detector={text}" for text in detectors]
 
 
-def healthy(given: argparse.Namespace, network: str, seed: int) -> Run:
-    """It counts false positives, and its heartbeats tune the baselines."""
-    options = [f"--detector={','.join(given.detector)}", f"--duration={given.duration}s", "--heartbeat-trace"]
-    return run_of(given, network, seed, "healthy", [str(given.timeout), *given.detector], options)
+@dataclass(frozen=True)
+class Sample:
+    """One seed of one case. Its methods describe the runs."""
+
+    comparison: Comparison
+    case: Case
+    seed: int
+
+    @property
+    def phase(self) -> float:
+        """From 0 to 1, evenly spread over any number of seeds in a row."""
+        return self.seed * GOLDEN_RATIO % 1
+
+    @property
+    def warm_up_s(self) -> float:
+        least = self.comparison.warm_up_s
+        return round(least + self.phase * CYCLE_S, 1) if least > 0 else 0
+
+    @property
+    def detectors(self) -> list[str]:
+        return list(dict.fromkeys(self.comparison.detectors.values()))
+
+    def healthy(self, tunes: bool = True) -> Run:
+        """Counts false positives. If it `tunes`, its heartbeats are replayed to all classical settings."""
+        options = [*observing(self.detectors), NO_ANOMALY_SCORES, "--heartbeat-trace"]
+        return self._run(options, self.comparison.duration_s, "healthy", detectors=self.detectors,
+                         timeout_s=self.comparison.timeout_s if tunes else None)
+
+    def outages_in_turn(self, kind: str, servers: int, baselines: Sequence[str]) -> Run:
+        starts = [1 + OUTAGE_GAP_S * turn for turn in range(min(servers, MOST_OUTAGES))]
+        return self.outages(kind, dict(enumerate(starts, 1)), baselines)
+
+    def outages(self, kind: str, starts: dict[int, float], baselines: Sequence[str] = ()) -> Run:
+        """All detectors observe the same outages. `starts` has their times by server."""
+        detectors = list(dict.fromkeys([*self.detectors, *baselines]))
+        faults = [f"--fault={kind}@{start:g}s+{DOWN_S}s:node={server}" for server, start in starts.items()]
+        options = [*observing(detectors), NO_ANOMALY_SCORES, *faults]
+        duration_s = max(starts.values()) + DOWN_S + RECOVERY_S + 1  # a fault starts up to a period late
+        return self._run(options, duration_s, "outages", detectors=detectors)
+
+    def faults(self) -> Run:
+        """Also scores the oracle, and the operator's rule on the readings that the detectors get."""
+        options = [*observing(self.detectors), NO_ANOMALY_SCORES, *self.comparison.faults,
+                   "--oracle", "--observations"]
+        if self.case.value_of("profile") is None:
+            options.append("--profile=vitals")
+        return self._run(options, self.comparison.duration_s, "faults", detectors=self.detectors,
+                         with_references=True)
+
+    def faults_of_baselines(self, baselines: Sequence[str]) -> Run:
+        """The same faults in another run, so that the choice of baselines changes no classifier's score."""
+        options = [*observing(baselines), *self.comparison.faults]
+        return self._run(options, self.comparison.duration_s, "faults", detectors=baselines,
+                         with_references=False)
+
+    def waits(self, detector: str, acting: Sequence[str]) -> Run:
+        """Clients ask often, and at the moment of each crash. They never give up, which would cap a wait."""
+        options = [*acting, *INCIDENTS, f"--{CLIENT}::Timeout=1h"]
+        if detector in self.detectors:
+            options.append(NO_ANOMALY_SCORES)
+        if self.case.value_of("request-at-faults") is None:
+            options.append("--request-at-faults")
+        if self.case.value_of("request-rate") is None and self.case.value_of(f"{CLIENT}::Rate") is None:
+            options.append("--request-rate=100")
+        return self._run(options, INCIDENTS_S, "waits", detector=detector, down_s=DOWN_S,
+                         end_s=self.warm_up_s + INCIDENTS_S)
+
+    def _run(self, options: list[str], duration_s: float, scorer: str, **arguments: Any) -> Run:
+        common = [f"--warm-up={self.warm_up_s:.1f}s", f"--duration={float(duration_s)}s",
+                  f"--RngRun={self.case.rng_run(self.seed)}"]
+        return Run(self.case, self.seed, [*self.case.options, *common, *options], scorer, arguments)
 
 
-def with_faults(given: argparse.Namespace, network: str, seed: int, settings: dict[str, str],
-                servers: int) -> list[Run]:
-    """All detectors observe the same random faults and the same crashes. Then each acts by itself."""
-    run, detectors = functools.partial(run_of, given, network, seed), list(dict.fromkeys(settings.values()))
-    observing, turns, gap = f"--detector={','.join(detectors)}", min(servers, MOST_CRASHES), CYCLE_S + 3
-    crashes = [f"--fault=host-crash@{1 + gap * turn}s+{CRASH_S}s:node={turn + 1}" for turn in range(turns)]
-    acting = [(text, [f"--act-on={text}"]) for text in detectors] + [(RAFT, [])]
-    return [run("faults", detectors, [observing, *given.faults, f"--duration={given.duration}s"]),
-            run("crashes", detectors, [observing, *crashes, f"--duration={gap * turns}s"]),
-            *(run("waits", [text], [*acts, *INCIDENTS]) for text, acts in acting if given.acts)]
+def samples_of(comparison: Comparison) -> list[Sample]:
+    return [Sample(comparison, case, seed) for seed in comparison.seeds for case in comparison.cases]

@@ -1,0 +1,132 @@
+# SPDX-License-Identifier: MIT
+"""Chooses the classical settings that the neural detectors have to beat. All studies choose here."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+import numpy as np
+import pandas as pd
+
+from neural_consensus.compare.scoring.operator_rule import RULE
+from neural_consensus.compare.scoring.score import CLUSTER
+from neural_consensus.compare.settings import PHI, TIMEOUT, Cluster, Setting, grid_of
+
+BEST_TIMEOUT, BEST_PHI, BEST_SINGLE = "best timeout", "best phi", "best single setting"
+FAMILIES = {BEST_TIMEOUT: TIMEOUT, BEST_PHI: PHI}
+SLOW_SIDE = ", slow side"  # after the name of a baseline that sits on a cliff
+# A cliff: allowing 1.5 times the false positives saves a fifth of the detection time.
+CLIFF_RATE = 1.5
+CLIFF_TIME = 0.8
+
+
+@dataclass(frozen=True)
+class Trial:
+    """What a setting achieves in a replay."""
+
+    setting: Setting
+    false_positives: float
+    detection_s: float
+
+
+@dataclass(frozen=True)
+class Choice:
+    best: Trial  # on a cliff its fast side, which is the harder one to beat
+    slow_side: Trial | None = None
+
+
+@dataclass(frozen=True)
+class Tuning:
+    """All that the healthy runs of a case say about the classical settings."""
+
+    cluster: Cluster
+    limit: float  # false positives per pair-hour that a baseline may have
+    trials: list[Trial]
+
+    def of_family(self, family: str) -> list[Trial]:
+        return [trial for trial in self.trials if trial.setting.family == family]
+
+
+def fastest_within(limit: float, rates: Sequence[float], times: Sequence[float]) -> int:
+    """The place of the fastest setting whose false positives keep to the limit, or else exceed it least."""
+    excess = np.maximum(np.asarray(rates, float) - limit, 0)
+    return int(np.lexsort((np.asarray(times, float), excess))[0])
+
+
+def least_time(limit: float, rates: np.ndarray, times: np.ndarray) -> float:
+    """The least mean detection time at exactly this rate, or NaN if no setting keeps to it. Taking turns with
+    the next faster setting uses up the rest of the limit, so a cliff costs the baseline little."""
+    if not (rates <= limit).any():
+        return float("nan")
+    best = fastest_within(limit, rates.tolist(), times.tolist())
+    is_faster = times < times[best]
+    if not is_faster.any():
+        return float(times[best])
+    return float(np.interp(limit, [rates[best], rates[is_faster].min()],
+                           [times[best], times[is_faster].max()]))
+
+
+def choose(trials: Sequence[Trial], limit: float) -> Choice:
+    rates = [trial.false_positives for trial in trials]
+    times = [trial.detection_s for trial in trials]
+    stricter = trials[fastest_within(limit / CLIFF_RATE, rates, times)]
+    at_limit = trials[fastest_within(limit, rates, times)]
+    looser = trials[fastest_within(limit * CLIFF_RATE, rates, times)]
+    for fast, slow in ((looser, at_limit), (at_limit, stricter)):
+        if fast.detection_s < CLIFF_TIME * slow.detection_s:
+            return Choice(fast, slow)
+    return Choice(at_limit)
+
+
+def choose_single(tunings: Sequence[Tuning]) -> Choice | None:
+    """One setting for all cases: it keeps to the limit of each, and has the least geometric mean of times.
+    Cases with different periods of heartbeats have no settings in common."""
+    if len({tuning.cluster.period_s for tuning in tunings}) > 1:
+        return None
+    by_case = [{trial.setting: trial for trial in tuning.trials} for tuning in tunings]
+    overall = []
+    for setting in by_case[0]:
+        if all(setting in trials for trials in by_case):
+            own = [trials[setting] for trials in by_case]
+            share_of_limit = max(trial.false_positives / tuning.limit for trial, tuning in zip(own, tunings))
+            mean_s = np.exp(np.mean([np.log(trial.detection_s) for trial in own]))
+            overall.append(Trial(setting, share_of_limit, float(mean_s)))
+    return choose(overall, 1) if overall else None
+
+
+def tuning_of(scores: pd.DataFrame, reference: str, target: float, timeout_s: float) -> Tuning:
+    """From the healthy runs of a case. Baselines may use the target, or the reference's rate if higher."""
+    groups = scores.groupby(["detector", "figure"])
+    pooled = (groups.part.sum() / groups.whole.sum()).dropna().to_dict()
+    runs = groups.size().to_dict()
+    facts = scores[scores.detector == CLUSTER].groupby("figure").part.first()
+    cluster = Cluster(int(facts.servers), int(facts.observers), float(facts.period_s))
+    trials = []
+    for setting in grid_of(cluster, timeout_s):
+        rate, time = (setting.text, "replayed_false_positives"), (setting.text, "replayed_s")
+        if rate in pooled and time in pooled and runs[rate] == runs[CLUSTER, "servers"]:
+            trials.append(Trial(setting, pooled[rate], pooled[time]))
+    return Tuning(cluster, max(target, pooled.get((reference, "false_positives"), 0)), trials)
+
+
+def choices_of(tunings: Mapping[str, Tuning]) -> dict[str, dict[str, Choice]]:
+    """By case, and by the name of the baseline."""
+    single = choose_single(list(tunings.values())) if len(tunings) > 1 else None
+    choices: dict[str, dict[str, Choice]] = {case: {} for case in tunings}
+    for case, tuning in tunings.items():
+        for name, family in FAMILIES.items():
+            if trials := tuning.of_family(family):
+                choices[case][name] = choose(trials, tuning.limit)
+        if single:
+            choices[case][BEST_SINGLE] = single
+    return choices
+
+
+def best_rule(scores: pd.DataFrame) -> str | None:
+    """The setting of the operator's rule whose warnings have the best F1 over all cases, in hindsight."""
+    tried = scores[scores.detector.str.startswith(f"{RULE}:")]
+    if tried.empty:
+        return None
+    crashes = tried[tried.figure == "warned"].groupby("detector")[["part", "whole"]].sum()
+    warnings = tried[tried.figure == "precision"].groupby("detector").whole.sum()
+    f1 = (2 * crashes.part / (crashes.whole + warnings)).fillna(0)
+    return str(min(f1.index, key=lambda setting: (-f1[setting], warnings[setting])))

@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: MIT
+"""Reads the cases of a comparison from --topology, and from a file such as configs/cases/standard.yaml."""
+
+import dataclasses
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+from neural_consensus.compare.comparison import Case
+from neural_consensus.importers.program import stop
+from neural_consensus.programs import shipped
+from neural_consensus.sweep import plan
+from neural_consensus.sweep.inputs import options_behind
+
+# Options of compare itself, which are the same for all cases.
+COMMON = ("runs", "timeout", "detector", "program", "warm-up", "duration", "fault", "fault-file",
+          "random-faults", "fault-gap", "seed", "RngRun", "out", "quiet", "question")
+
+
+def of_topologies(texts: Sequence[str]) -> list[Case]:
+    """Commas separate networks, but also occur in wan:REGION,... and in names of files. The faults of a
+    file follow from its place in the list, so renaming it changes no result."""
+    names = []
+    for text in texts:
+        parts = re.findall(r"[^,:]*:.*|[^,]+", text)
+        names += parts if parts and not Path(text).is_file() else [text]
+    files = [name for name in names if Path(name).is_file()]
+    cases = []
+    for name in dict.fromkeys(names):
+        seed_key = f"file {files.index(name)}" if name in files else ""
+        cases.append(Case(name, (f"--topology={name}",), seed_key=seed_key))
+    return cases
+
+
+def parse(text: str) -> list[Case]:
+    """Raises a plan.Mistake with the line."""
+    cases = []
+    for name, node in plan.entries(plan.root_of(text, "lines NAME: {OPTION: VALUE}"), "cases").items():
+        for option, value in plan.entries(node, name).items():
+            if option in COMMON:
+                raise plan.mistake(value, f"{name}: {option} is the same for all cases: expected it on the "
+                                          "command line")
+        options = plan.arguments({name: plan.value_of(name, name, node)})
+        cases.append(Case(name, tuple(options)))
+    if not cases:
+        raise plan.Mistake("1: expected at least one case")
+    return cases
+
+
+def of_file(name: str) -> list[Case]:
+    """`standard` is short for the shipped file."""
+    is_short = name == "standard" and not Path(name).is_file()
+    path = shipped(Path("configs/cases/standard.yaml" if is_short else name))
+    try:
+        return parse(plan.text_of_file(path))
+    except UnicodeDecodeError:
+        stop(f"{name}: expected a text in UTF-8 or UTF-16")
+    except plan.Mistake as mistake:
+        stop(f"{name}:{mistake}")
+
+
+def with_options(case: Case, common: Sequence[str], shipped_folders: Sequence[Path]) -> Case:
+    """The command line overrides the case, as it does any file."""
+    overridden = {option.partition("=")[0] for option in common}
+    options = [option for option in case.options if option.partition("=")[0] not in overridden]
+    options += common
+    from_files: dict[str, str] = {}
+    for option in options:
+        name, _, value = option.removeprefix("--").partition("=")
+        from_files.update(options_behind((name, value), shipped_folders))
+    return dataclasses.replace(case, options=tuple(options), from_files=from_files)

@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: MIT
+"""What a comparison consists of: cases, detectors, questions and sizes."""
+
+import zlib
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+QUESTIONS = ("speed", "classes", "warnings", "waits")
+DEFAULT_TARGET = 3.0  # of the neural detector, in false positives per pair-hour
+SEEDS_OF_CASE = 1_000_000
+FIRST_BLOCK = 1000  # of seeds; the training data use lower ones
+
+
+@dataclass(frozen=True)
+class Case:
+    """A network, with the cluster on it."""
+
+    name: str
+    options: tuple[str, ...]  # of consensus-scenario, as --name=value
+    from_files: Mapping[str, str] = field(default_factory=dict)  # the options behind --config and --preset
+    has_waits: bool = True  # whether it has clients, and servers that can act on a detector
+    seed_key: str = ""  # chooses its faults in place of the name
+
+    def value_of(self, option: str) -> str | None:
+        """What the user has set, or None."""
+        for text in reversed(self.options):
+            name, _, value = text.removeprefix("--").partition("=")
+            if name == option:
+                return value
+        return self.from_files.get(option.lower())
+
+    @property
+    def target(self) -> float:
+        """The false positives per pair-hour that the neural detector aims at."""
+        return float(self.value_of("ns3::NeuralFailureDetector::Mistakes") or DEFAULT_TARGET)
+
+    def rng_run(self, seed: int) -> int:
+        """Each case has faults of its own, which do not depend on the cases beside it."""
+        key = (self.seed_key or self.name).encode(errors="replace")
+        block = FIRST_BLOCK + zlib.crc32(key) % 1_000_000
+        return block * SEEDS_OF_CASE + seed
+
+
+@dataclass(frozen=True)
+class Comparison:
+    cases: tuple[Case, ...]
+    detectors: Mapping[str, str]  # by name, the text of --detector; the first one is the reference
+    seeds: range
+    questions: tuple[str, ...] = QUESTIONS
+    timeout_s: float = 0.5  # the baseline that is not tuned
+    warm_up_s: float = 600
+    duration_s: float = 300  # of the healthy runs, and of those with `faults`
+    faults: tuple[str, ...] = ("--random-faults", "--fault-gap=5s")  # to classify and to warn of
+    outages: tuple[str, ...] = ("host-crash",)  # kinds of faults whose detection is timed
+
+    @property
+    def reference(self) -> str:
+        """The name of the detector that the baselines are tuned for, and that ratios refer to."""
+        return next(iter(self.detectors))
+
+    def asks(self, *questions: str) -> bool:
+        """Whether it asks any of these."""
+        return any(question in self.questions for question in questions)

@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: MIT
+"""Carries out a comparison. The tool compare and the studies call Engine.compare(), or its steps."""
+
+import json
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.compare import baselines
+from neural_consensus.compare.baselines import SLOW_SIDE, Tuning
+from neural_consensus.compare.comparison import Comparison
+from neural_consensus.compare.figures import Figure, Figures, estimates_of
+from neural_consensus.compare.runs import Run, Sample, samples_of
+from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score
+from neural_consensus.compare.settings import untuned_timeout
+from neural_consensus.sweep.plan import digest_of
+from neural_consensus.sweep.runner import Job, Runner
+
+RAFT = "Raft alone"  # no detector acts
+OPERATOR = "operator's rule"
+HERE = Path(__file__).parent
+SCORING = [HERE / "settings.py", *sorted(HERE.glob("scoring/*.py"))]  # a change makes kept scores stale
+
+Lineups = Mapping[str, Mapping[str, str]]  # by case and by name, the text of each detector
+
+
+@dataclass(frozen=True)
+class Result:
+    comparison: Comparison
+    tunings: dict[str, Tuning]  # by case
+    baselines: Lineups
+    figures: Figures
+
+
+def untuned_name(comparison: Comparison) -> str:
+    return f"timeout {1000 * comparison.timeout_s:g} ms"
+
+
+def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
+    lineups: dict[str, dict[str, str]] = {case.name: {} for case in comparison.cases}
+    for case, choices in baselines.choices_of(tunings).items():
+        untuned = untuned_timeout(tunings[case].cluster, comparison.timeout_s)
+        lineups[case][untuned_name(comparison)] = untuned.text
+        for name, choice in choices.items():
+            lineups[case][name] = choice.best.setting.text
+            if choice.slow_side:
+                lineups[case][name + SLOW_SIDE] = choice.slow_side.setting.text
+    return lineups
+
+
+def first_runs(sample: Sample) -> Iterator[Run]:
+    """These need no baselines, and the healthy one tunes them."""
+    if sample.comparison.asks("speed", "classes", "waits"):
+        yield sample.healthy()
+    if sample.comparison.asks("classes", "warnings"):
+        yield sample.faults()
+
+
+def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tuning) -> Iterator[Run]:
+    """The slow side of a cliff takes part only in the question of speed."""
+    comparison = sample.comparison
+    claimed = [text for name, text in lineup.items() if not name.endswith(SLOW_SIDE)]
+    classical = [text for text in dict.fromkeys(claimed) if text not in sample.detectors]
+    if comparison.asks("classes", "warnings") and classical:
+        yield sample.faults_of_baselines(classical)
+    if comparison.asks("speed"):
+        for kind in comparison.outages:
+            yield sample.outages_in_turn(kind, tuning.cluster.servers, list(lineup.values()))
+    if comparison.asks("waits") and sample.case.has_waits:
+        for text in [*sample.detectors, *classical]:
+            yield sample.waits(text, [f"--act-on={text}"])
+        yield sample.waits(RAFT, [])
+
+
+def figures_of(comparison: Comparison, case: str, scores: pd.DataFrame,
+               detectors: Mapping[str, str]) -> Iterator[Figure]:
+    reference = scores[scores.detector == comparison.detectors[comparison.reference]]
+    facts = scores[scores.detector == CLUSTER]
+    observers = int(max(facts.part[facts.figure == "observers"], default=1))
+    for name, text in detectors.items():
+        own = scores[scores.detector == text]
+        against = None if name == comparison.reference else reference
+        for question in comparison.questions:
+            if question != "speed" and name.endswith(SLOW_SIDE):
+                continue
+            for figure, estimate in estimates_of(question, own, against, observers):
+                if estimate:
+                    yield Figure(case, name, text, figure, estimate)
+
+
+class Engine:
+    """Collects the scores of the runs of one comparison."""
+
+    def __init__(self, comparison: Comparison, runner: Runner) -> None:
+        self.comparison = comparison
+        self.runner = runner
+        self.samples = samples_of(comparison)
+        self.made: list[tuple[Run, Path]] = []  # each run, and the folder with its summary
+        self.scores = pd.DataFrame(columns=[*Score._fields, "network", "seed"])
+        self._tables: list[pd.DataFrame] = []
+
+    def compare(self) -> Result:
+        runs = [run for sample in self.samples for run in first_runs(sample)]
+        if self.comparison.questions == ("warnings",):
+            self.simulate("Runs with faults", runs)
+            return Result(self.comparison, {}, {}, self.pool({}))
+        self.simulate("Neural detectors (1 of 2)", runs)
+        tunings = self.tune()
+        lineups = baselines_of(self.comparison, tunings)
+        runs = [run for sample in self.samples
+                for run in runs_with_baselines(sample, lineups[sample.case.name], tunings[sample.case.name])]
+        self.simulate("Beside the baselines (2 of 2)", runs)
+        return Result(self.comparison, tunings, lineups, self.pool(lineups))
+
+    def tune(self) -> dict[str, Tuning]:
+        """By case, from the healthy runs so far."""
+        reference = self.comparison.detectors[self.comparison.reference]
+        timeout_s = self.comparison.timeout_s
+        tunings = {}
+        for case in self.comparison.cases:
+            scores = self.scores[self.scores.network == case.name]
+            tunings[case.name] = baselines.tuning_of(scores, reference, case.target, timeout_s)
+        return tunings
+
+    def simulate(self, label: str, runs: Sequence[Run]) -> None:
+        """Makes the runs that are missing, and adds the scores of all. A failed run ends the program."""
+        jobs = [self._job_of(run) for run in runs]
+        if self.runner.complete(label, jobs):
+            sys.exit(1)
+        for run, job in zip(runs, jobs):
+            self.made.append((run, job.place))
+            table = pd.read_csv(job.place / "scores.csv")
+            if not table.empty:
+                self._tables.append(table.assign(network=run.case.name, seed=run.seed))
+        if self._tables:
+            self.scores = pd.concat(self._tables, ignore_index=True)
+
+    def pool(self, lineups: Lineups) -> Figures:
+        """The figures of all runs so far, for the comparison's own detectors and for those of `lineups`."""
+        rule = baselines.best_rule(self.scores)
+        references = {**({OPERATOR: rule} if rule else {}), ORACLE: ORACLE, RAFT: RAFT}
+        rows: list[Figure] = []
+        for case in self.comparison.cases:
+            detectors = {**self.comparison.detectors, **lineups.get(case.name, {}), **references}
+            scores = self.scores[self.scores.network == case.name]
+            rows += figures_of(self.comparison, case.name, scores, detectors)
+        return Figures(rows)
+
+    def _job_of(self, run: Run) -> Job:
+        scoring = [run.scorer, json.dumps(run.arguments)]
+        version = [digest_of(str(file)) for file in SCORING]
+        place = self.runner.place_of(run.options, " ".join([*version, *scoring]))
+        scorer = [sys.executable, "-m", "neural_consensus.compare.scoring", *scoring]
+        return Job(f"{run.case.name}, seed {run.seed}, {run.scorer}", run.options, place, scorer)

@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: MIT
+"""Answers each question in words, for the reference detector. Without the figures, the answer is empty."""
+
+from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
+from neural_consensus.compare.engine import OPERATOR, RAFT
+from neural_consensus.compare.figures import LOWER, UPPER, Estimate, Figures
+from neural_consensus.compare.report.words import listed, short_names, span
+from neural_consensus.compare.scoring.score import ORACLE
+
+TIE = 0.05  # ratios that are closer to 1 make no claim
+
+
+def span_of(figures: Figures, detector: str, figure: str) -> str:
+    estimates = list(figures.by_case(detector, figure).values())
+    return span(estimates) if estimates else ""
+
+
+def percent_of(figures: Figures, detector: str, figure: str) -> str:
+    """A share over all cases together."""
+    estimates = figures.by_case(detector, figure).values()
+    whole = sum(estimate.out_of for estimate in estimates)
+    part = sum(estimate.value * estimate.out_of for estimate in estimates)
+    return f"{100 * part / whole:.0f}\N{NO-BREAK SPACE}%" if whole else "none"
+
+
+def verdict_of(ratio: Estimate) -> str:
+    if abs(ratio.value - 1) < TIE or ratio.low <= 1 <= ratio.high:
+        return "not clearly different"
+    if ratio.value < 1:
+        return "undecided" if ratio.bound == LOWER else "faster"
+    return "undecided" if ratio.bound == UPPER else "slower"
+
+
+def speed(figures: Figures, reference: str) -> str:
+    ratios = figures.by_case(BEST_TIMEOUT, "neural_over_this")
+    if not ratios:
+        return ""
+    names = short_names(figures.cases)
+    cases: dict[str, list[str]] = {}
+    for case, ratio in ratios.items():
+        cases.setdefault(verdict_of(ratio), []).append(names[case])
+    verdicts = "; ".join(f"{verdict} on {listed(cases[verdict])}" for verdict in sorted(cases))
+    answer = f"{reference} needs {span(list(ratios.values()))} times as long as the best timeout: {verdicts}."
+    if single := span_of(figures, BEST_SINGLE, "neural_over_this"):
+        answer += f" It needs {single} times as long as the best single setting for all cases."
+    return answer
+
+
+def classes(figures: Figures, reference: str) -> str:
+    if not figures.by_case(reference, "mean_f1"):
+        return "No fault was scored, so there was nothing to name."
+    return (f"{reference} names {percent_of(figures, reference, 'faults_named')} of the faults rightly, and "
+            f"the oracle {percent_of(figures, ORACLE, 'faults_named')}. It calls healthy servers faulty for "
+            f"{percent_of(figures, reference, 'healthy_called_faulty')} of the time.")
+
+
+def warnings(figures: Figures, reference: str) -> str:
+    crashes = sum(estimate.out_of for estimate in figures.by_case(reference, "warned").values())
+    if not crashes:
+        return "No resource ran out, so there was no crash to warn of."
+    answer = (f"{reference} warns of {percent_of(figures, reference, 'warned')} of the resource crashes "
+              f"({crashes:.0f} in all), and {percent_of(figures, reference, 'precision')} of its warnings "
+              "are true.")
+    if figures.by_case(OPERATOR, "warned"):
+        answer += (f" The {OPERATOR} warns of {percent_of(figures, OPERATOR, 'warned')}, and "
+                   f"{percent_of(figures, OPERATOR, 'precision')} of its warnings are true.")
+    return answer
+
+
+def waits(figures: Figures, reference: str) -> str:
+    parts = []
+    for detector, name in ((reference, reference), (BEST_TIMEOUT, f"the {BEST_TIMEOUT}"), (RAFT, RAFT)):
+        if wait := span_of(figures, detector, "crash_wait_s"):
+            parts.append(f"{wait} s with {name}")
+    return f"A request at the worst moment waits {listed(parts)}." if parts else ""

@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: MIT
+"""Writes the results of a comparison to its folder."""
+
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.compare.baselines import Tuning
+from neural_consensus.compare.engine import Result
+from neural_consensus.compare.figures import Figures
+from neural_consensus.compare.report import detailed_picture, summary_picture
+from neural_consensus.compare.report.notes import size_of
+from neural_consensus.compare.report.tables import Rows, full_table, sections_of
+from neural_consensus.sweep.means import save
+from neural_consensus.texts import markdown, without_markup
+
+
+def marked_table(name: str, rows: Rows, numbers_from: int = 1) -> str:
+    """The mark lets workflow.shared.page put the table into the manual."""
+    cells = [[without_markup(cell) for cell in row] for row in rows]
+    return "\n".join([f"<!-- {name} -->", *markdown(cells, numbers_from)])
+
+
+def page_of(figures: Figures, own: list[str], notes: list[str]) -> str:
+    paragraphs = []
+    for section in sections_of(figures, own):
+        paragraphs += [f"## {section.title}", without_markup(section.answer)]
+        if section.legend:
+            paragraphs.append(f"Cells: {section.legend}")
+        paragraphs.append(marked_table(f"compare-{section.question}", section.rows))
+    paragraphs += ["## All detectors", marked_table("compare", full_table(figures), numbers_from=2)]
+    paragraphs.append("\n".join(f"- {without_markup(note)}" for note in notes))
+    return "\n\n".join(filter(None, paragraphs)) + "\n"
+
+
+def tried_settings(tunings: dict[str, Tuning]) -> pd.DataFrame:
+    rows = [(case, trial.setting.text, trial.setting.quorum, trial.false_positives, trial.detection_s)
+            for case, tuning in tunings.items() for trial in tuning.trials]
+    return pd.DataFrame(rows, columns=["network", "setting", "quorum", "false_positives", "detection_s"])
+
+
+def write(result: Result, notes: list[str], folder: Path) -> None:
+    own = list(result.comparison.detectors)
+    page = page_of(result.figures, own, notes)
+    (folder / "compare.md").write_text(page, encoding="utf-8")
+    save(result.figures.to_table(), folder / "compare.csv")
+    save(tried_settings(result.tunings), folder / "settings.csv")
+    summary_picture.draw(result.figures, own, folder / "summary.png", size_of(result))
+    detailed_picture.draw(result, folder / "compare.png", size_of(result))

@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: MIT
+"""What a reader has to know beside the figures: their size, cliffs, bounds, and what the runs have said."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
+from neural_consensus.compare.engine import Result
+from neural_consensus.compare.report.words import listed, number, short_cell, short_names
+from neural_consensus.compare.runs import DOWN_S, Run
+from neural_consensus.compare.scoring.score import summary_of
+from neural_consensus.sweep.figures import notes_of as notes_in_summaries
+from neural_consensus.sweep.runner import warnings_of
+
+ENOUGH_RUNS = 20
+# These notes are about figures that a comparison does not use, or repeat a warning.
+NEEDLESS = ("Clients retry after", "Gaps between requests", "Requests went unanswered",
+            "The run or its servers ended before")
+
+
+def size_of(result: Result) -> str:
+    runs = len(result.comparison.seeds)
+    size = f"{runs} runs of each kind; intervals are of 95 %." if runs > 1 else "One run of each kind."
+    return size if runs >= ENOUGH_RUNS else f"A quick look: a claim needs --runs={ENOUGH_RUNS}. {size}"
+
+
+def side_of(result: Result, case: str, name: str) -> str:
+    time = short_cell(result.figures.get(case, name, "detection_s"))
+    rate = short_cell(result.figures.get(case, name, "false_positives"))
+    return f"{time} s at {rate} false positives"
+
+
+def of_baselines(result: Result) -> Iterator[str]:
+    if not result.tunings:
+        return
+    yield ("The best settings are the fastest, in hindsight, that keep to the false-positive target, or to "
+           f"the rate of {result.comparison.reference} if that is higher. compare.csv has their keys.")
+    names = short_names(list(result.tunings))
+    for case, tuning in result.tunings.items():
+        if result.figures.get(case, BEST_TIMEOUT + SLOW_SIDE, "detection_s"):
+            fast, slow = side_of(result, case, BEST_TIMEOUT), side_of(result, case, BEST_TIMEOUT + SLOW_SIDE)
+            yield f"{names[case]}: the best timeout sits on a cliff: {fast}, or {slow}. The first counts."
+        if all(trial.false_positives > tuning.limit for trial in tuning.trials):
+            yield (f"{names[case]}: no tried setting keeps to {number(tuning.limit)} false positives per "
+                   "pair-hour, so the best ones are those with the fewest.")
+    lineup = next(iter(result.baselines.values()))
+    if BEST_SINGLE + SLOW_SIDE in lineup:
+        yield (f"The best single setting sits on a cliff: {lineup[BEST_SINGLE]} counts, and "
+               f"{lineup[BEST_SINGLE + SLOW_SIDE]} has fewer false positives.")
+    if len(result.tunings) > 1 and BEST_SINGLE not in lineup:
+        yield "The cases have no best single setting, since their heartbeats have different periods."
+
+
+def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
+    """Each note once, with the cases that it concerns. Runs of one case may differ in its numbers."""
+    names = short_names(list(dict.fromkeys(run.case.name for run, _ in made)))
+    first_of_shape: dict[tuple[str, str], str] = {}
+    for run, place in made:
+        for note in [*warnings_of(place), *notes_in_summaries([summary_of(place)])]:
+            if not note.startswith(NEEDLESS):
+                first_of_shape.setdefault((run.case.name, re.sub(r"[\d.]+", "", note)), note)
+    cases_of_note: dict[str, list[str]] = {}
+    for (case, _), note in first_of_shape.items():
+        cases_of_note.setdefault(note, []).append(names[case])
+    for note, cases in cases_of_note.items():
+        yield f"{listed(cases)}: {note}"
+
+
+def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
+    notes = [size_of(result), *of_baselines(result)]
+    if any(row.estimate.bound for row in result.figures.rows):
+        notes.append(f"A value after > is a lower bound: a crashed server was back after {DOWN_S} s, before "
+                     "it was detected or replaced. A ratio to it is an upper bound.")
+    return [*notes, *of_runs(made)]

@@ -1,0 +1,114 @@
+# SPDX-License-Identifier: MIT
+"""A small table for each question, and one with the main figures of all."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
+from neural_consensus.compare.engine import OPERATOR, RAFT
+from neural_consensus.compare.figures import Figures
+from neural_consensus.compare.report import answers
+from neural_consensus.compare.report.words import cell, short_cell, short_names
+from neural_consensus.compare.scoring.score import ORACLE
+
+Rows = list[list[str]]  # the first is the head
+
+HEADS = {
+    "detection_s": "detection time, s",
+    "neural_over_this": "time of neural / this time",
+    "false_positives": "false positives per pair-hour",
+    "mean_f1": "mean F1 of the classes",
+    "faults_named": "faults named rightly",
+    "wrong_reports": "wrong reports per observer-hour",
+    "healthy_called_faulty": "healthy time called faulty",
+    "warned": "resource crashes warned of",
+    "precision": "precision",
+    "lead_s": "their lead time, s",
+    "false_warnings": "false warnings per server-hour",
+    "crash_wait_s": "wait after a crash, s",
+    "memory_wait_s": "wait when out of memory, s",
+}
+OF_FULL_TABLE = ("detection_s", "neural_over_this", "false_positives", "mean_f1", "warned", "lead_s",
+                 "false_warnings", "crash_wait_s", "memory_wait_s")
+
+
+@dataclass(frozen=True)
+class Question:
+    title: str
+    gain: str  # the main figure
+    beside: str  # the figure that must be read with it
+    further: tuple[str, ...]  # for which only a single case leaves room
+    baselines: tuple[str, ...] | None  # that are worth showing; None for all
+    answer: Callable[[Figures, str], str]
+
+
+QUESTIONS = {
+    "speed": Question("How soon is a crash detected?", "detection_s", "false_positives",
+                      ("neural_over_this",), None, answers.speed),
+    "classes": Question("Is the failure named rightly?", "mean_f1", "wrong_reports",
+                        ("faults_named", "healthy_called_faulty"), (BEST_TIMEOUT, ORACLE), answers.classes),
+    "warnings": Question("Is a crash announced?", "warned", "precision", ("lead_s", "false_warnings"),
+                         (BEST_TIMEOUT, OPERATOR, ORACLE), answers.warnings),
+    "waits": Question("How long do clients wait?", "crash_wait_s", "memory_wait_s", (),
+                      (BEST_TIMEOUT, BEST_SINGLE, RAFT), answers.waits),
+}
+
+
+@dataclass(frozen=True)
+class Section:
+    question: str
+    title: str
+    legend: str  # what the cells hold, if the head does not say it
+    rows: Rows
+    answer: str
+
+
+def of_one_case(figures: Figures, detectors: list[str], columns: list[str]) -> Rows:
+    (case,) = figures.cases
+    rows = [["detector", *(HEADS[figure] for figure in columns)]]
+    for detector in detectors:
+        rows.append([detector, *(cell(figures.get(case, detector, figure)) for figure in columns)])
+    return rows
+
+
+def of_several_cases(figures: Figures, detectors: list[str], question: Question) -> Rows:
+    shown = [name for name in detectors if name != BEST_PHI and not name.endswith(SLOW_SIDE)]
+    rows = [["case", *shown]]
+    for case, name in short_names(figures.cases).items():
+        row = [name]
+        for detector in shown:
+            gain = short_cell(figures.get(case, detector, question.gain))
+            beside = short_cell(figures.get(case, detector, question.beside))
+            row.append(f"{gain} ({beside})")
+        rows.append(row)
+    return rows
+
+
+def sections_of(figures: Figures, own: list[str]) -> list[Section]:
+    """For each question that has figures. `own` names the detectors under test, the reference first."""
+    sections = []
+    for name, question in QUESTIONS.items():
+        columns = [question.gain, question.beside, *question.further]
+        detectors = figures.detectors_with(*columns)
+        if question.baselines is not None:
+            detectors = [detector for detector in detectors if detector in (*own, *question.baselines)]
+        if not detectors:
+            continue
+        if len(figures.cases) == 1:
+            legend = ""
+            rows = of_one_case(figures, detectors, columns)
+        else:
+            legend = f"{HEADS[question.gain]} ({HEADS[question.beside]})"
+            rows = of_several_cases(figures, detectors, question)
+        sections.append(Section(name, question.title, legend, rows, question.answer(figures, own[0])))
+    return sections
+
+
+def full_table(figures: Figures) -> Rows:
+    rows = [["network", "detector", *(HEADS[figure] for figure in OF_FULL_TABLE)]]
+    for case in figures.cases:
+        detectors = dict.fromkeys(row.detector for row in figures.rows if row.network == case)
+        for place, detector in enumerate(detectors):
+            cells = [cell(figures.get(case, detector, figure)) for figure in OF_FULL_TABLE]
+            rows.append(["" if place else case, detector, *cells])
+    return rows

@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: MIT
+"""Numbers and names, as tables and sentences show them."""
+
+import math
+from collections.abc import Sequence
+from pathlib import PurePath
+
+from neural_consensus.compare.figures import LOWER, UPPER, Estimate
+
+SIGNS = {LOWER: ">", UPPER: "<", "": ""}
+
+
+def digits_of(value: float) -> int:
+    if value >= 3:
+        return 0 if value >= 9.95 else 1
+    if 0 < value < 0.1:
+        return 3 if value >= 0.001 else 4
+    return 2
+
+
+def number(value: float) -> str:
+    return f"{value:.{digits_of(value)}f}"
+
+
+def short_cell(estimate: Estimate | None) -> str:
+    return SIGNS[estimate.bound] + number(estimate.value) if estimate else "-"
+
+
+def cell(estimate: Estimate | None) -> str:
+    """With the longer side of the interval, or with its upper end where that side exceeds the value."""
+    if not estimate or math.isnan(estimate.high) or estimate.high == estimate.low:
+        return short_cell(estimate)
+    margin = max(estimate.high - estimate.value, estimate.value - estimate.low)
+    if margin > estimate.value:
+        return f"{short_cell(estimate)} (<{number(estimate.high)})"
+    return f"{short_cell(estimate)} ±{margin:.{digits_of(estimate.value)}f}"
+
+
+def span(estimates: Sequence[Estimate]) -> str:
+    """From the least to the greatest."""
+    ordered = sorted(estimates, key=lambda estimate: estimate.value)
+    return " to ".join(dict.fromkeys([short_cell(ordered[0]), short_cell(ordered[-1])]))
+
+
+def listed(names: Sequence[str]) -> str:
+    return f"{', '.join(names[:-1])} and {names[-1]}" if len(names) > 1 else "".join(names)
+
+
+def short_names(cases: Sequence[str]) -> dict[str, str]:
+    """Of the path of a file, only as much of the end as tells it from the others."""
+    shortened = {case: case for case in cases}
+    for case in cases:
+        parts = PurePath(case).parts
+        if not PurePath(case).suffix[1:].isalpha():
+            continue
+        for count in range(1, len(parts)):
+            if not any(PurePath(other).parts[-count:] == parts[-count:] for other in cases if other != case):
+                shortened[case] = "/".join(parts[-count:])
+                break
+    return shortened

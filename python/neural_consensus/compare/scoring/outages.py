@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: MIT
+"""Scores a run in which one server after the other falls silent: how soon is it suspected?"""
+
+import csv
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from neural_consensus.compare.scoring.score import Score, summary_of
+from neural_consensus.texts import labels_of
+
+CRASH = "host-crash"
+RECOVERY_S = 4  # that a run lasts at least after an outage
+SAMPLE = "observer_detection_s"  # one observer and one crash, for percentiles
+
+
+def of_kind(figure: str, kind: str) -> str:
+    """The name of a figure that was measured with this kind of fault."""
+    return figure if kind == CRASH else f"{figure}:{kind}"
+
+
+def observers_times(changes: list[dict[str, str]], crash: dict[str, Any]) -> list[float]:
+    """When the suspicions began that last until the end of the crash."""
+    latest = {}
+    for change in changes:
+        if change["target"] == crash["target"] and float(change["time_s"]) < crash["end_s"]:
+            latest[change["observer"]] = change
+    begins = [float(change["time_s"]) for change in latest.values() if change["suspected"] == "1"]
+    return [max(begin - crash["start_s"], 0) for begin in begins]
+
+
+def median_scores(fault: dict[str, Any], label: str, text: str) -> Iterator[Score]:
+    """An outage that most observers miss counts with its length, which is a lower bound."""
+    notice = fault["suspected"][label]
+    is_missed = 2 * notice["noticed"] < max(notice["observers"], 1)
+    time_s = fault["end_s"] - fault["start_s"] if is_missed else notice["median_s"]
+    yield Score(text, of_kind("detection_s", fault["kind"]), time_s, is_capped=is_missed)
+    yield Score(text, of_kind("detected", fault["kind"]), notice["noticed"], notice["observers"])
+    trust = (fault["trusted_again"] or {}).get(label)
+    if trust and trust["observers"] > 0:
+        is_late = 2 * trust["noticed"] < trust["observers"]
+        time_s = RECOVERY_S if is_late else trust["median_s"]
+        yield Score(text, of_kind("trusted_again_s", fault["kind"]), time_s, is_capped=is_late)
+
+
+def samples(crash: dict[str, Any], label: str, text: str, changes: list[dict[str, str]]) -> Iterator[Score]:
+    times = observers_times([change for change in changes if change["detector"] == label], crash)
+    for time_s in times:
+        yield Score(text, SAMPLE, time_s)
+    for _ in range(crash["suspected"][label]["observers"] - len(times)):
+        yield Score(text, SAMPLE, crash["end_s"] - crash["start_s"], is_capped=True)
+
+
+def scores_of(run: Path, detectors: list[str]) -> Iterator[Score]:
+    with (run / "suspicions.csv").open(newline="", encoding="utf-8") as file:
+        changes = list(csv.DictReader(file))
+    ended = [fault for fault in summary_of(run)["faults"] if fault["end_s"] is not None]
+    for label, text in labels_of(detectors).items():
+        for fault in ended:
+            yield from median_scores(fault, label, text)
+            if fault["kind"] == CRASH:
+                yield from samples(fault, label, text, changes)

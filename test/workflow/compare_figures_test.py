@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: MIT
+"""How compare chooses baselines, and pools scores to figures with intervals."""
+
+import unittest
+
+import numpy as np
+import pandas as pd
+
+from neural_consensus.compare import baselines
+from neural_consensus.compare.baselines import Trial, Tuning
+from neural_consensus.compare.figures import Kind, estimate_of, percentile_99, ratio_of
+from neural_consensus.compare.report.words import cell
+from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
+from neural_consensus.compare.settings import TIMEOUT, Cluster, Setting, untuned_timeout
+from neural_consensus.intervals import mean_interval
+
+FIVE = Cluster(servers=5, observers=4, period_s=0.1)
+
+
+def trials(rates):
+    """From the false positives by timeout, which is also the detection time."""
+    return [Trial(Setting(TIMEOUT, timeout), rate, timeout) for timeout, rate in rates.items()]
+
+
+def runs_of(scores):
+    return pd.DataFrame(scores).assign(seed=range(len(scores)))
+
+
+class Baselines(unittest.TestCase):
+    def test_the_best_is_the_fastest_within_the_limit_or_the_fast_side_of_a_cliff(self):
+        for rates, best, slow_side in [({0.19: 4, 0.2: 3, 0.21: 1, 0.9: 0}, 0.2, None),
+                                       ({0.2: 9, 0.27: 4, 0.74: 3, 0.9: 0}, 0.27, 0.74),
+                                       ({0.2: 9, 0.27: 2.9, 0.74: 1}, 0.27, 0.74),
+                                       ({0.27: 5, 0.74: 1}, 0.74, None),
+                                       ({0.2: 90, 0.5: 20, 0.9: 20}, 0.5, None)]:
+            with self.subTest(rates):
+                choice = baselines.choose(trials(rates), 3)
+                self.assertEqual(choice.best.setting.limit, best)
+                self.assertEqual(choice.slow_side and choice.slow_side.setting.limit, slow_side)
+
+    def test_the_limit_is_the_target_or_the_rate_of_neural(self):
+        facts = [Score(CLUSTER, name, value) for name, value in vars(FIVE).items()]
+        for rate, limit in [(0, 3), (7, 7)]:
+            scores = pd.DataFrame([*facts, Score("neural", "false_positives", 2 * rate, 2)])
+            self.assertEqual(baselines.tuning_of(scores, "neural", 3, 0.5).limit, limit)
+
+    def test_the_single_setting_keeps_to_the_limit_of_each_case(self):
+        calm = Tuning(FIVE, 3, trials({0.1: 0, 0.2: 0, 0.3: 0, 0.31: 0}))
+        rough = Tuning(FIVE, 9, trials({0.2: 50, 0.3: 8, 0.31: 0}))
+        chosen = baselines.choices_of({"calm": calm, "rough": rough})["calm"]
+        self.assertEqual({name: choice.best.setting.limit for name, choice in chosen.items()},
+                         {"best timeout": 0.1, "best single setting": 0.3})
+        self.assertEqual(list(baselines.choices_of({"calm": calm})["calm"]), ["best timeout"])
+
+    def test_the_untuned_timeout_has_the_quorum_of_neural(self):
+        quorums = {servers: untuned_timeout(Cluster(servers, servers - 1, 0.1), 0.5).quorum
+                   for servers in (2, 3, 4, 5, 7, 15)}
+        self.assertEqual(quorums, {2: 0, 3: 2, 4: 2, 5: 3, 7: 4, 15: 10})
+
+    def test_the_operators_rule_gets_its_best_f1(self):
+        scores = []
+        for name, true, warnings in [("eager", 9, 90), ("sound", 5, 8), ("shy", 1, 1)]:
+            scores += [Score(f"predict-linear:{name}", "warned", true, 10),
+                       Score(f"predict-linear:{name}", "precision", true, warnings)]
+        self.assertEqual(baselines.best_rule(pd.DataFrame(scores)), "predict-linear:sound")
+
+
+class Intervals(unittest.TestCase):
+    def test_that_of_a_mean_is_that_of_student(self):
+        found = estimate_of(runs_of([Score("a", "time", time) for time in (11, 12, 16)]), Kind.TIME)
+        np.testing.assert_allclose(found[:3], [13, *mean_interval([11, 12, 16])])
+
+    def test_that_of_false_positives_covers_the_true_rate_if_outages_mislead_many_observers(self):
+        random, repeats = np.random.default_rng(1), 200
+        for runs, events_a_run, sizes in [(1, 2, [4]), (3, 0.4, [4]), (3, 2, [1, 4, 8]), (20, 0.06, [4]),
+                                          (20, 1, [1, 1, 4, 20])]:
+            covered = 0
+            for _ in range(repeats):
+                scores = []
+                for events in random.poisson(events_a_run, runs):
+                    times = np.repeat(random.uniform(0, 300, events), random.choice(sizes, events))
+                    scores.append(Score("a", "false_positives", len(times), 1, squares_of(times)))
+                found = estimate_of(runs_of(scores), Kind.RATE, observers=4)
+                covered += found.low <= events_a_run * np.mean(sizes) <= found.high
+            self.assertGreaterEqual(covered / repeats, 0.95, (runs, events_a_run, sizes))
+
+    def test_it_is_that_of_the_count_of_outages(self):
+        found = estimate_of(runs_of([Score("a", "false_positives", 80, 8, 10 * 8 ** 2)]), Kind.RATE, 4)
+        np.testing.assert_allclose(found[:3], [10, 4.795, 18.39], rtol=1e-3)  # Poisson's limits for 10
+
+    def test_a_cap_makes_a_bound_of_all_that_it_enters(self):
+        measured = runs_of([Score("a", "time", 1), Score("a", "time", 1)])
+        capped = runs_of([Score("b", "time", 6), Score("b", "time", 10, is_capped=True)])
+        found = [estimate_of(capped, Kind.TIME), percentile_99(capped), ratio_of(capped, measured),
+                 ratio_of(measured, capped), ratio_of(capped, capped)]
+        self.assertEqual(list(map(cell, found)), [">8.0", ">10", ">8.0", "<0.12", "-"])
+
+
+if __name__ == "__main__":
+    unittest.main()
