@@ -45,7 +45,7 @@ plan:
     few: 6 # in the other network, to adapt to
     healthy: 2 # likewise, without faults and without labels
 
-  # Live runs. Nothing counts before `warmup_s`, in which detectors learn their network.
-  detection_speed: {warmup_s: 300, healthy_s: 300, validation_runs: 1, healthy_runs: 2, fault_runs: 3, rounds: 3}
-  false_positives: {warmup_s: 40, healthy_s: 200, runs: 1, jitter: [5ms, 20ms, 50ms], blackouts: 10}
-  end_to_end: {warmup_s: 130, runs: 4, crashes: 5}
+  # Presets of compare. Nothing counts before `warmup_s`, in which detectors learn their network.
+  detection_speed: {warmup_s: 600, healthy_s: 300, healthy_runs: 3, fault_runs: 3} # the larger counts for both
+  false_positives: {warmup_s: 600, healthy_s: 200, runs: 1, jitter: [5ms, 20ms, 50ms]}
+  end_to_end: {warmup_s: 600, runs: 4}

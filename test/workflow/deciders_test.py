@@ -8,7 +8,6 @@ from pathlib import Path
 
 from replaying import PROGRAMS, ROOT, run
 
-from workflow.detection_speed.plan import neural_names
 from workflow.end_to_end.plan import with_own_decisions
 from workflow.shared import deciders
 from workflow.shared.keys import Refusal
@@ -84,9 +83,9 @@ class Deciders(unittest.TestCase):
                          {"mine": {"act_on": f"neural:model={self.lstm},avoid=,threshold=0.5"}, "etcd": {}})
 
     def test_a_model_never_gets_the_name_of_a_shipped_one(self):
-        models = {"core": "results/core.ncm", "witness": "models/witness.ncm", "mine": "results/vitals.ncm"}
-        names = neural_names({"neural": {name: {"model": model} for name, model in models.items()}})
-        self.assertEqual(list(names.values()), ["neural results/core.ncm", "neural witness", "neural mine"])
+        models = {"core": self.lstm, "witness": "models/witness.ncm", "mine": self.forecast}
+        found = deciders.neural_detectors({name: PROMISE | {"model": file} for name, file in models.items()})
+        self.assertEqual(list(found), [f"neural {self.lstm}", "neural witness", "neural mine"])
 
     def test_one_sentence_names_all(self):
         note = deciders.note_of({"a": "neural", "b": "neural:model=models/witness.ncm", "c": "fixed-timeout",

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.end_to_end.choose import choose
+from workflow.end_to_end.crashes import parts_of
 from workflow.end_to_end.incidents import led_at
-from workflow.end_to_end.measure import after_crash, agreements, elections_in, longest_pause, measure, spurious
+from workflow.end_to_end.measure import elections_in, longest_pause, measure
 from workflow.end_to_end.named import wait_for_writes
-from workflow.end_to_end.plan import candidates_of, live_in, options_of, policy_options
+from workflow.end_to_end.plan import candidates_of, options_of, policy_options
 from workflow.end_to_end.table import courses_in, incidents_page, named_page, slow_page
 from workflow.end_to_end.timeline import draw, named_in, reigns
 from workflow.end_to_end.tune import tune
@@ -21,39 +21,19 @@ def roles(*rows):
     return [dict(zip(("time_s", "server", "role", "term"), map(str, row))) for row in rows]
 
 
-def suspicions(*rows):
-    return [dict(zip(("time_s", "observer", "target", "detector", "suspected"), map(str, row))) for row in rows]
-
-
 class Measure(unittest.TestCase):
-    def test_a_majority_agrees_from_the_third_suspicion_until_one_is_taken_back(self):
-        found = agreements(suspicions(
-            (1.0, 2, 1, "phi", 1), (1.1, 3, 1, "phi", 1), (1.2, 4, 1, "phi", 1), (1.3, 5, 1, "phi", 1),
-            (1.4, 2, 1, "phi", 0), (1.5, 3, 1, "phi", 0), (1.6, 2, 3, "phi", 1),
-        ))
-        self.assertEqual(found["phi", 1], [(1.2, 1.5)])
-        self.assertEqual(found["phi", 3], [])
-
-    def test_an_election_is_spurious_unless_the_leader_crashed(self):
+    def test_an_election_counts_once(self):
         elections = elections_in(roles((1, 2, "leader", 1), (1.5, 2, "leader", 1), (10.3, 4, "leader", 2), (20, 1, "leader", 3)))
         self.assertEqual(elections, [(1, 2, 1), (10.3, 4, 2), (20, 1, 3)])
-        self.assertEqual(spurious(elections, [(10, 15, 2)]), [(20, 1, 3)])
 
     def test_a_pause_begins_with_the_last_answer_before_it_and_may_have_no_end(self):
         self.assertEqual(longest_pause([9.9, 10.01, 10.5, 10.6], 10, 11), (10.01, 10.5))
         self.assertEqual(longest_pause([9.9], 10, 11), (9.9, 11))
 
     def test_the_parts_of_a_recovery_follow_each_other(self):
-        elections = [(1, 2, 1), (10.4, 4, 3)]
-        row = after_crash(
-            (10, 15, 2), 20,
-            roles((1, 2, "leader", 1), (10.2, 3, "pre-candidate", 1), (10.25, 4, "pre-candidate", 1),
-                  (10.3, 4, "candidate", 3), (10.4, 4, "leader", 3)),
-            elections, {2: [(10.1, 15)]}, [9.99, *(10.5 + 0.1 * place for place in range(95))],
-        )
-        self.assertEqual([round(row[part], 3) for part in ("suspected_s", "stood_s", "elected_s", "answered_s")], [0.1, 0.25, 0.4, 0.5])
-        self.assertAlmostEqual(row["pause_s"], 10.5 - 9.99)
-        self.assertEqual((row["led"], row["terms"]), (1, 2))
+        crash = {"detection_s": 0.25, "failover_s": 0.4, "suspected": {"phi": {"noticed": 4, "median_s": 0.1}}}
+        self.assertEqual(list(parts_of(crash, 0.5).values()), [0.1, 0.25, 0.4, 0.5])
+        self.assertEqual(parts_of(crash | {"suspected": {}}, 0.5)["suspected_s"], 0.25)
 
 
 def write_run(folder, duration):
@@ -73,7 +53,7 @@ class Durations(unittest.TestCase):
             with self.subTest(duration), tempfile.TemporaryDirectory() as name:
                 folder = Path(name)
                 write_run(folder, duration)
-                self.assertEqual(measure(folder, 5)[0]["seconds"], end - 5)
+                self.assertEqual(measure(folder, 5)["seconds"], end - 5)
                 self.assertEqual(wait_for_writes(folder)["pause_s"], end - 12)
                 draw([folder], ["etcd"], f"{name}/timeline.png")
                 self.assertTrue((folder / "timeline.png").exists())
@@ -159,39 +139,21 @@ class Plan(unittest.TestCase):
         settings = {
             "catalogue": {"lan": {"network": "--topology=lan"}}, "options": "--nodes=5", "patience_s": {"lan": 0.1},
             "policies": {"etcd": {}, "silence": {"from_s": 620}},
-            "crash": {"from_s": 12, "crashes": 2, "gap_s": 10, "down_s": 4},
+            "quiet": {"from_s": 12, "healthy_s": 20, "options": ""},
         }
-        for policy, start, end in (("etcd", 12, 32), ("silence", 620, 640)):
-            options = options_of(settings, "lan", "crash", policy)
+        for policy, end in (("etcd", 32), ("silence", 640)):
+            options = options_of(settings, "lan", "quiet", policy)
             self.assertIn(f"--duration={end}s", options)
-            self.assertIn(f"--fault=host-crash@{start}s+4s:node=random", options)
-
-    def test_all_detectors_that_a_policy_acts_on_watch_side_by_side(self):
-        self.assertEqual(live_in(self.settings, self.chosen), ["swim", "neural:threshold=0.9,model=m"])
 
     def test_settings_are_spelled_as_options(self):
         candidates = {"neural core": {"key": "threshold", "values": [0.5, 0.9], "more": "model=m"}}
-        self.assertEqual(candidates_of({"candidates": candidates}), {"neural core": ["neural:threshold=0.5,model=m", "neural:threshold=0.9,model=m"]})
+        self.assertEqual(candidates_of({"candidates": candidates}), {"neural core": "neural:threshold=0.5,model=m"})
 
 
 class Choice(unittest.TestCase):
     def test_the_shortest_timeout_without_an_election_is_tuned(self):
         self.assertEqual(tune([0.3, 0.1, 0.2], {0.1: 4, 0.2: 0, 0.3: 0}.get), {"timeout_s": 0.2, "elections": {0.1: 4, 0.2: 0}})
         self.assertEqual(tune([0.1, 0.2], {0.1: 4, 0.2: 1}.get)["timeout_s"], 0.2)
-
-    def test_one_setting_never_errs_anywhere(self):
-        rows = [
-            (family, detector, text, wrong, 10, 10, mean)
-            for family, detector, text, wrong, mean in (
-                ("lan", "fixed-timeout", "fixed-timeout:timeout=0.2", 0, 0.2), ("wan", "fixed-timeout", "fixed-timeout:timeout=0.2", 3, 0.3),
-                ("lan", "fixed-timeout", "fixed-timeout:timeout=0.5", 0, 0.5), ("wan", "fixed-timeout", "fixed-timeout:timeout=0.5", 0, 0.6),
-                ("lan", "neural core", "neural:threshold=0.9", 0, 0.1), ("wan", "neural core", "neural:threshold=0.9", 0, 0.1),
-            )
-        ]
-        tried = pd.DataFrame(rows, columns=["family", "detector", "text", "wrong", "crashes", "noticed", "mean_s"])
-        chosen = choose(tried).set_index(["family", "detector"]).text
-        self.assertEqual(chosen["lan", "fixed-timeout"], "fixed-timeout:timeout=0.5")
-        self.assertEqual(chosen["lan", "classical"], "fixed-timeout:timeout=0.5")
 
 
 if __name__ == "__main__":

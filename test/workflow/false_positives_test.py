@@ -1,34 +1,23 @@
-"""Healthy peers that are accused: conditions, what counts as a class named wrongly, rates."""
+"""Healthy peers that are accused: conditions, and what counts as a class named wrongly."""
 
 import unittest
 
 import pandas as pd
 
-from workflow.false_positives.named import named_in
-from workflow.false_positives.plan import texts_of, with_conditions
-from workflow.false_positives.table import rate_of, rate_text
+from workflow.false_positives.preset import conditions_of, with_each_limit
+from workflow.shared.named import named_in
 
 
 class Plan(unittest.TestCase):
-    def test_a_condition_keeps_its_number_when_others_are_left_out(self):
-        def numbers(networks):
-            settings = {"sweeps": {"jitter": {"networks": networks, "levels": {"low": "--jitter=1ms", "high": "--jitter=9ms"}}}}
-            catalogue = with_conditions(settings)["catalogue"]
-            return {name: condition["network"] for name, condition in catalogue.items()}
+    def test_a_condition_is_a_network_at_a_level_unless_one_of_them_is_null(self):
+        sweep = {"networks": {"lan": None, "wan": "--topology=wan"}, "levels": {"low": "--jitter=1ms", "high": None}}
+        (case,) = conditions_of({"options": "--nodes=3", "sweeps": {"jitter": sweep}}).case
+        self.assertEqual((case.name, case.options), ("wan, jitter low", ("--topology=wan", "--jitter=1ms", "--nodes=3")))
 
-        every = numbers({"lan": "--topology=lan", "wan": "--topology=wan"})
-        self.assertEqual(len(every), 4)
-        some = numbers({"lan": None, "wan": "--topology=wan"})
-        self.assertEqual(some, {name: every[name] for name in ("jitter-3", "jitter-4")})
-
-    def test_the_neural_detector_runs_with_each_promise(self):
-        chosen = pd.DataFrame(
-            {"detector": ["swim", "neural core"], "tuning": "one", "text": ["swim", "neural:model=core.ncm"]}
-        )
-        texts = texts_of(chosen, {"detectors": ["neural core", "swim"], "false_alarms": [1, 10]})
+    def test_the_neural_detector_runs_with_each_limit(self):
         self.assertEqual(
-            texts,
-            {"neural core": [f"neural:model=core.ncm,false-alarms={rate}" for rate in (1, 10)], "swim": ["swim"]},
+            with_each_limit({"core": "neural:model=m"}, [1, 10]),
+            {"core": "neural:model=m,false-alarms=1", "core, limit 10": "neural:model=m,false-alarms=10"},
         )
 
 
@@ -39,10 +28,6 @@ class Named(unittest.TestCase):
         other = verdicts.assign(target=3)
         found = named_in(pd.concat([verdicts, other]), 1).set_index("class")["count"]
         self.assertEqual(dict(found), {"slow": 2, "crashed": 2})
-
-    def test_a_rate_without_events_says_what_it_rules_out(self):
-        self.assertEqual(rate_text(rate_of(3, 2)), "1.50")
-        self.assertEqual(rate_text(rate_of(0, 2)), "< 1.5")
 
 
 if __name__ == "__main__":

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: MIT
 """Settings that no study reads are refused, and those of the plan reach its programs."""
 
+import contextlib
 import copy
+import io
 import subprocess
 import unittest
 from pathlib import Path
@@ -10,6 +12,7 @@ import yaml
 
 from workflow.plan import settings as plan
 from workflow.shared.keys import Refusal, check_keys, known_keys
+from workflow.shared.retired import without_retired
 from workflow.shared.settings import overlaid
 
 ROOT = Path(__file__).parents[2]
@@ -38,6 +41,18 @@ class Keys(unittest.TestCase):
             "plan_smoke: {neural_detector: {window_size: 5}}",
         ):
             check_keys(yaml.safe_load(text), KNOWN)
+
+    def test_earlier_settings_still_work_or_get_a_warning(self):
+        for text, today, warnings in (
+            ("detection_speed: {runs: {validation: 8, test: 8}}", "detection_speed: {runs: {test: 8}}", 1),
+            ("plan: {end_to_end: {runs: 4, crashes: 5}}", "plan: {end_to_end: {runs: 4}}", 1),
+            ("demo: {sizes: {smoke: {duration: 9}}}", "demo: {sizes: {smoke: {}}}", 1),
+            ("frontier: {families: [lan, lte]}", "frontier: {families: [lossy-lan, lte]}", 0),
+        ):
+            with contextlib.redirect_stderr(io.StringIO()) as said:
+                settings = without_retired(yaml.safe_load(text))
+            check_keys(settings, KNOWN)
+            self.assertEqual((settings, said.getvalue().count("\n")), (yaml.safe_load(today), warnings))
 
     def test_a_misspelt_key_is_refused_with_the_right_one(self):
         for text, refusal in {
@@ -75,10 +90,6 @@ class Plan(unittest.TestCase):
         changed = self.plan_with("neural_detector: {encoder: {hidden_size: '48'}}")
         for model in plan.MODELS:
             self.assertIn("--hidden=48", plan.training_of(changed, model, from_few=False))
-
-    def test_rates_of_a_server_count_its_peers(self):
-        self.assertEqual([plan.peers_in(each) for each in ("", "--nodes=7", "--nodes=9 --watch=3")],
-                         [4, 6, 3])
 
     def test_no_two_sets_share_a_seed(self):
         larger = self.plan_with("plan: {runs: {train: 1005, test: 200}}")

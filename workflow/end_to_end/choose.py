@@ -1,55 +1,36 @@
-"""The setting of each detector that is the quickest to convince a majority of a crash, of those that
-never convince one of a crash that was none: one for all networks."""
+# SPDX-License-Identifier: MIT
+"""The settings that policies name as `chosen`. The classical ones are compare's."""
 
-import json
 from pathlib import Path
 
 import pandas as pd
 
-from neural_consensus.texts import labels_of
+from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, FAMILIES
+from neural_consensus.compare.comparison import Comparison
+from neural_consensus.compare.engine import baselines_of
+from neural_consensus.compare.report.files import tried_settings
 from workflow.end_to_end.plan import candidates_of
+from workflow.shared import presets
+from workflow.shared.programs import SUSPICIONS_ALONE
+from workflow.shared.settings import network_of
 
 
-def tried_in(family, runs, candidates):
-    """A row for each setting."""
-    names = {text: name for name, texts in candidates.items() for text in texts}
+def main(settings: presets.Settings, folder: Path, cores: int) -> None:
+    run = settings["choice"]
+    cases = [presets.case_of(name, network_of(settings, name), settings["options"], SUSPICIONS_ALONE)
+             for name in settings["families"]]
+    comparison = Comparison(tuple(cases), {"neural": "neural"}, presets.seeds_of(settings, run["runs"]),
+                            warm_up_s=run["from_s"], duration_s=run["healthy_s"])
+    tunings = presets.tunings_of(comparison, folder / "choice", cores)
     rows = []
-    for label, text in labels_of(names).items():
-        found = [run["detectors"][label] for run in runs]
-        times = [time for each in found for time in each["times"]]
-        noticed = [time for time in times if time is not None]
-        rows.append({
-            "family": family, "detector": names[text], "text": text, "hours": sum(run["hours"] for run in runs),
-            "wrong": sum(each["wrong"] for each in found), "crashes": len(times), "noticed": len(noticed),
-            "mean_s": sum(noticed) / len(noticed) if noticed else float("nan"),
-        })
-    return pd.DataFrame(rows)
+    for family, baselines in baselines_of(comparison, tunings).items():
+        chosen = candidates_of(settings)
+        chosen["classical"] = baselines.get(BEST_SINGLE, baselines[BEST_TIMEOUT])
+        chosen |= {detector: baselines[name] for name, detector in FAMILIES.items()}
+        rows += [(family, name, text) for name, text in chosen.items()]
+    presets.write_tables(folder, {"tried.csv": tried_settings(tunings).rename(columns=presets.STUDY_COLUMNS),
+                                  "chosen.csv": pd.DataFrame(rows, columns=["family", "detector", "text"])})
 
 
-def best_of(tried):
-    """The quickest setting without a mistake that misses nothing, or the one that comes closest."""
-    over_all = tried.groupby(["detector", "text"], sort=False).agg(
-        wrong=("wrong", "sum"), missed=("missed", "sum"), mean_s=("mean_s", "mean")
-    )
-    return over_all.sort_values(["wrong", "missed", "mean_s"], kind="stable").reset_index()
-
-
-def choose(tried):
-    """By family and detector the setting that is the best in all families; `classical` is the best
-    detector that is not neural."""
-    tried = tried.assign(missed=tried.crashes - tried.noticed)
-    chosen = best_of(tried).groupby("detector", sort=False).head(1)
-    classical = chosen[~chosen.detector.str.startswith("neural")].head(1).assign(detector="classical")
-    one = pd.concat([chosen, classical])
-    return pd.concat([one.assign(family=family) for family in dict.fromkeys(tried.family)])
-
-
-if "snakemake" in globals():
-    candidates = candidates_of(snakemake.params.settings)  # noqa: F821
-    tried = pd.concat(
-        tried_in(family, json.loads(Path(path).read_text()), candidates)
-        for family, path in zip(snakemake.params.families, snakemake.input)  # noqa: F821
-    )
-    tried.to_csv(snakemake.output.tried, index=False, float_format="%.6g")  # noqa: F821
-    columns = ["family", "detector", "text", "wrong", "missed", "mean_s"]
-    choose(tried)[columns].to_csv(snakemake.output.chosen, index=False, float_format="%.6g")  # noqa: F821
+if __name__ == "__main__":
+    main(snakemake.params.settings, Path(snakemake.output[0]).parent, snakemake.threads)

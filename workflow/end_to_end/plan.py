@@ -1,34 +1,20 @@
 """Who drives elections, in which networks and runs: follows from the settings, and from the choice
 of detectors where a policy waits for it."""
 
-from workflow.shared.deciders import THRESHOLD, by_own_decisions, keys_of, note_of
-from workflow.shared.programs import SUSPICIONS_ALONE
+from neural_consensus.compare.comparison import Case
+from workflow.shared.deciders import THRESHOLD, by_own_decisions, models_in, note_of
+from workflow.shared.settings import network_of
 
-KINDS = ["choice", "crash", "quiet", "watch", "timeouts", "slow", "incidents"]
-# Seeds of a family and a kind of runs never meet those of another.
-SEEDS_OF_FAMILY = 100_000
-SEEDS_OF_KIND = 10_000
+KINDS = ["crash", "quiet", "timeouts", "slow", "incidents"]
+SEEDS_OF_KIND = 10_000  # so that those of one kind of runs never meet those of another
 # While a detector learns its network, clients would only take processor time.
 LOAD_BEFORE_S = 20
 
 
 def seeds_of(settings, family, kind):
     """The same for all policies."""
-    family_number = settings["catalogue"][family]["number"]
-    first = settings["first_seed"] + family_number * SEEDS_OF_FAMILY + KINDS.index(kind) * SEEDS_OF_KIND + 1
+    first = Case(family, ()).rng_run(settings["first_seed"] + KINDS.index(kind) * SEEDS_OF_KIND + 1)
     return range(first, first + settings[kind]["runs"])
-
-
-def faults_of(run):
-    """Crashes one after the other: of the leader, or where no client is there to mind, of anybody."""
-    victim = "leader" if "options" in run else "random"
-    first = run["from_s"] + run.get("healthy_s", 0)
-    starts = [first + place * run["gap_s"] for place in range(run.get("crashes", 0))]
-    return [f"--fault=host-crash@{start:g}s+{run['down_s']:g}s:node={victim}" for start in starts]
-
-
-def duration_of(run):
-    return run["from_s"] + run.get("healthy_s", 0) + run.get("crashes", 0) * run.get("gap_s", 0)
 
 
 def run_of(settings, kind, policy=None):
@@ -37,26 +23,32 @@ def run_of(settings, kind, policy=None):
     return {**run, "from_s": max(run["from_s"], settings["policies"].get(policy, {}).get("from_s", 0))}
 
 
+def cluster_of(settings: dict, family: str, kind: str) -> list[str]:
+    """The options for the network, the servers and the client."""
+    return [
+        *network_of(settings, family).split(),
+        *settings["options"].split(),
+        *settings[kind]["options"].split(),
+        f"--ns3::RaftClientApplication::RetryTimeout={settings['patience_s'][family]:g}s",
+    ]
+
+
 def options_of(settings, family, kind, policy=None):
     """What consensus-scenario is told for all runs of a kind, but for the seed."""
     run = run_of(settings, kind, policy)
     return [
-        *settings["catalogue"][family]["network"].split(),
-        *settings["options"].split(),
-        *run.get("options", "--clients=0").split(),
-        f"--duration={duration_of(run):g}s",
+        *cluster_of(settings, family, kind),
+        f"--duration={run['from_s'] + run['healthy_s']:g}s",
         f"--load-start={max(run['from_s'] - LOAD_BEFORE_S, 0):g}s",
-        f"--ns3::RaftClientApplication::RetryTimeout={settings['patience_s'][family]:g}s",
-        *faults_of(run),
     ]
 
 
 def candidates_of(settings):
-    """All settings that are tried, by detector, the quickest first."""
+    """The text of each, by its name."""
     texts = {}
-    for name, tried in settings["candidates"].items():
-        more = f",{tried['more']}" if "more" in tried else ""
-        texts[name] = [f"{name.partition(' ')[0]}:{tried['key']}={value:g}{more}" for value in tried["values"]]
+    for name, own in settings["candidates"].items():
+        more = f",{own['more']}" if "more" in own else ""
+        texts[name] = f"{name.partition(' ')[0]}:{own['key']}={own['values'][0]:g}{more}"
     return texts
 
 
@@ -86,7 +78,7 @@ def models_of(settings: dict) -> list[str]:
     """The files that candidates and policies name."""
     texts = [f"neural:{tried.get('more', '')}" for tried in settings["candidates"].values()]
     texts += [policy.get("act_on", "") for policy in settings["policies"].values()]
-    return sorted({file for text in texts for key, file in keys_of(text).items() if key in ("model", "forecast")})
+    return models_in(texts)
 
 
 def detector_in(act_on: str) -> str:
@@ -101,18 +93,6 @@ def deciders_in(policies: dict, chosen: dict[str, str]) -> str:
     texts = {policy.get("chosen", policy["name"]): chosen.get(policy.get("chosen"), policy.get("act_on", ""))
              for policy in policies.values()}
     return note_of({name: detector_in(text) for name, text in texts.items()})
-
-
-def detectors_in(texts):
-    """Detectors that watch side by side, and what they need."""
-    return ["--profile=vitals", SUSPICIONS_ALONE, *(f"--detector={text}" for text in texts)]
-
-
-def live_in(settings, chosen):
-    """Those that any policy acts on, each once. An oracle has nothing to show."""
-    policies = settings["policies"].values()
-    texts = [chosen.get(policy.get("chosen"), policy.get("act_on", "none")) for policy in policies]
-    return list(dict.fromkeys(text for text in texts if text.partition(":")[0] not in ("none", "oracle")))
 
 
 def timeout_options(least_s, delay_s):

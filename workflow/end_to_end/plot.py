@@ -1,10 +1,8 @@
-"""Four pictures: what one crash of a leader is like for a client, and how long the pause is in each
-network, by what drives elections; where that time goes; what clients get from a slow leader; and how long
+"""Four pictures: how long clients wait after the crash of a leader in each network,
+by what drives elections; where that time goes; what clients get from a slow leader; and how long
 they wait in scenarios that people know."""
 
 import itertools
-import json
-from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -16,8 +14,8 @@ from workflow.end_to_end.slow import BIN_S
 
 PARTS = {
     "suspected_s": ("until the silence is noticed", "#0072b2"),
-    "stood_s": ("until the winner stands", "#56b4e9"),
-    "elected_s": ("until it is elected", "#e69f00"),
+    "stood_s": ("until a server asks for votes", "#56b4e9"),
+    "elected_s": ("until the new leader commits", "#e69f00"),
     "answered_s": ("until the client is answered", "#bbbbbb"),
 }
 LOOKS = {
@@ -31,34 +29,23 @@ LOOKS = {
     "oracle": {"color": "#009e73", "linestyle": ":"},
 }
 SHOWN = ["lan", "wan", "internet"]  # networks whose time is taken apart
-BEFORE_S, AFTER_S = 0.2, 1.5  # a crash, as one client sees it
 
 
-def draw_pauses(table, names, first, path):
-    """A row for each policy: left the answers around the same crash, right the medians."""
+def draw_pauses(table, names, path):
+    """A row for each policy, and a column for each network."""
     families = list(dict.fromkeys(table.family))
     pauses = table.pivot(index="policy", columns="family", values="pause_s").reindex(index=names, columns=families)
-    figure, (strip, cells) = plt.subplots(
-        1, 2, figsize=(6 + 0.9 * len(families), 0.42 * len(names) + 1.2), width_ratios=[4, 0.9 * len(families)]
-    )
-    answers = [[answer for answer in first[name] if -BEFORE_S <= answer <= AFTER_S] for name in names]
-    strip.eventplot(answers, lineoffsets=range(len(names)), linelengths=0.6, linewidths=0.7, colors="#0072b2")
-    strip.axvline(0, color="#d55e00", linewidth=1.2)
-    strip.set_xlim(-BEFORE_S, AFTER_S)
-    strip.set_ylim(len(names) - 0.5, -0.5)
-    strip.set_yticks(range(len(names)), names.values())
-    strip.tick_params(axis="y", length=0)
-    strip.spines["left"].set_visible(False)
-    strip.set_xlabel("s after the crash")
-    strip.set_title(f"one crash in {families[0]}: each line is an answer")
+    figure, cells = plt.subplots(figsize=(3.5 + 0.9 * len(families), 0.36 * len(names) + 0.8))
     cells.imshow(pauses, norm=LogNorm(0.08, 4), cmap="YlOrRd", aspect="auto")
-    for (row, column), pause in np.ndenumerate(pauses.to_numpy()):
-        cells.text(column, row, f"{1000 * pause:.0f}", ha="center", va="center", color="#ffffff" if pause > 0.9 else "#000000")
+    for row in table.itertuples():
+        text = f"{'>' if row.bound == 'lower' else ''}{1000 * row.pause_s:.0f}"
+        colour = "#ffffff" if row.pause_s > 0.9 else "#000000"
+        cells.text(families.index(row.family), list(names).index(row.policy), text, ha="center", va="center", color=colour)
     cells.set_xticks(range(len(families)), families)
-    cells.set_yticks([])
+    cells.set_yticks(range(len(names)), names.values())
     cells.tick_params(length=0)
     cells.spines[:].set_visible(False)
-    cells.set_title("median time without an answer, ms")
+    cells.set_title("wait after the leader's crash, ms")
     figure.tight_layout()
     save(figure, path, note)
 
@@ -131,9 +118,8 @@ table = pd.read_csv(snakemake.input.table)  # noqa: F821
 chosen = pd.read_csv(snakemake.input.chosen)  # noqa: F821
 note = deciders_in(snakemake.params.settings["policies"], dict(zip(chosen.detector, chosen.text)))  # noqa: F821
 names = {name: policy["name"] for name, policy in snakemake.params.settings["policies"].items()}  # noqa: F821
-first = {name: json.loads(Path(path).read_text())[0]["around_s"] for name, path in snakemake.params.first.items()}  # noqa: F821
-crashed = {name: names[name] for name in first}
-draw_pauses(table, crashed, first, snakemake.output.picture)  # noqa: F821
+crashed = {name: names[name] for name in table.policy}
+draw_pauses(table, crashed, snakemake.output.picture)  # noqa: F821
 draw_parts(table, crashed, snakemake.output.times)  # noqa: F821
 draw_slow(pd.read_csv(snakemake.input.courses), names, snakemake.output.slow)  # noqa: F821
 draw_named(pd.read_csv(snakemake.input.named), names, snakemake.output.named)  # noqa: F821

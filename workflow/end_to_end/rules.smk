@@ -7,8 +7,7 @@ from workflow.end_to_end import plan as end_plan
 configfile: "workflow/end_to_end/settings.yaml"
 
 
-ENDS = sizes_of(config, "end_to_end")
-ENDS |= {f"{name}/end_to_end": plan_settings.end_to_end_of(name, plan, ENDS["end_to_end"]) for name, plan in PLANS.items()}
+ENDS = sizes_of(without_retired(config, warns=False), "end_to_end")
 with refusing():
     ENDS = {
         size: end_plan.with_own_decisions(settings) | {"catalogue": SPEEDS["detection_speed"]["catalogue"]}
@@ -18,7 +17,7 @@ with refusing():
 
 wildcard_constraints:
     end="|".join(ENDS),
-    end_kind="crash|quiet",
+    place="|".join({name: None for settings in ENDS.values() for name in settings["patience_s"]}),
     end_faults="slow|incidents",
     policy="|".join({name: None for settings in ENDS.values() for name in settings["policies"]}),
 
@@ -27,13 +26,19 @@ def end_settings(wildcards):
     return ENDS[wildcards.end]
 
 
+def end_keys(*keys):
+    """The settings that a preset reads, so that a change of others does not repeat it."""
+    common = ("families", "catalogue", "first_seed", "options")
+    return lambda wildcards: {key: end_settings(wildcards)[key] for key in (*common, *keys)}
+
+
 def end_files(kind):
     """By family, and by policy where it matters, what was measured."""
 
     def files(wildcards):
         settings = end_settings(wildcards)
-        families = settings[kind].get("families", families_of(settings))
-        if kind in ("choice", "watch", "timeouts"):
+        families = settings[kind].get("families", settings["families"])
+        if kind == "timeouts":
             return {family: f"results/{wildcards.end}/{kind}/{family}.json" for family in families}
         return {
             family: {
@@ -58,21 +63,11 @@ def end_named_files(wildcards):
     return {policy: f"results/{wildcards.end}/named/{policy}.json" for policy in policies}
 
 
-def end_watched(kind):
-    """The stretch in which nothing is wrong."""
-
-    def stretch(wildcards):
-        run = end_settings(wildcards)[kind]
-        return [run["from_s"], run["from_s"] + run["healthy_s"]]
-
-    return stretch
-
-
 def end_setting(wildcards):
     """What a policy waits for."""
     if "timeout" in end_settings(wildcards)["policies"][wildcards.policy]:
         return f"results/{wildcards.end}/timeouts/{wildcards.place}.json"
-    return end_settings(wildcards).get("chosen", f"results/{wildcards.end}/chosen.csv")
+    return f"results/{wildcards.end}/chosen.csv"
 
 
 def results_of_end(end):
@@ -90,33 +85,16 @@ rule end_to_end_smoke:
         results_of_end("end_to_end_smoke"),
 
 
-# All settings that are tried watch the same servers.
-rule end_try:
-    input:
-        lambda wildcards: [file for file in end_plan.models_of(end_settings(wildcards)) if file not in SHIPPED_MODELS],
-    output:
-        "results/{end}/choice/{place}.json",
-    params:
-        build=BUILD,
-        models=lambda wildcards: speed_plan.digests_of(SPEEDS["detection_speed"]),
-        program=f"{PROGRAMS}/consensus-scenario",
-        seeds=lambda wildcards: list(end_plan.seeds_of(end_settings(wildcards), wildcards.place, "choice")),
-        options=lambda wildcards: end_plan.options_of(end_settings(wildcards), wildcards.place, "choice")
-        + end_plan.detectors_in(sum(end_plan.candidates_of(end_settings(wildcards)).values(), [])),
-        healthy=end_watched("choice"),
-    script:
-        "simulate.py"
-
-
 rule end_choose:
     input:
-        lambda wildcards: list(end_files("choice")(wildcards).values()),
+        lambda wildcards: end_plan.models_of(end_settings(wildcards)),
     output:
-        tried="results/{end}/tried.csv",
-        chosen="results/{end}/chosen.csv",
+        "results/{end}/tried.csv",
+        "results/{end}/chosen.csv",
     params:
-        families=lambda wildcards: list(end_files("choice")(wildcards)),
-        settings=lambda wildcards: {"candidates": end_settings(wildcards)["candidates"]},
+        build=BUILD,
+        settings=end_keys("choice", "candidates"),
+    threads: CORES
     script:
         "choose.py"
 
@@ -136,38 +114,35 @@ rule end_tune:
         "tune.py"
 
 
-# The chosen ones, on other runs.
-rule end_watch:
+rule end_crashes:
     input:
-        chosen="results/{end}/chosen.csv",
+        "results/{end}/chosen.csv",
+        lambda wildcards: list(end_files("timeouts")(wildcards).values()),
     output:
-        "results/{end}/watch/{place}.json",
+        expand("results/{{end}}/{name}.csv", name=["compare", "end_to_end", "crashes", "ratios"]),
     params:
         build=BUILD,
-        program=f"{PROGRAMS}/consensus-scenario",
-        seeds=lambda wildcards: list(end_plan.seeds_of(end_settings(wildcards), wildcards.place, "watch")),
-        options=lambda wildcards: end_plan.options_of(end_settings(wildcards), wildcards.place, "watch"),
-        settings=lambda wildcards: {"policies": end_settings(wildcards)["policies"]},
-        healthy=end_watched("watch"),
+        settings=end_keys("crash", "policies", "delay_s", "patience_s"),
+    threads: CORES
     script:
-        "simulate.py"
+        "crashes.py"
 
 
-rule end_run:
+rule end_quiet:
     input:
         setting=end_setting,
     output:
-        "results/{end}/{end_kind}/{place}-{policy}.json",
+        "results/{end}/quiet/{place}-{policy}.json",
     params:
         build=BUILD,
         program=f"{PROGRAMS}/consensus-scenario",
-        seeds=lambda wildcards: list(end_plan.seeds_of(end_settings(wildcards), wildcards.place, wildcards.end_kind)),
+        seeds=lambda wildcards: list(end_plan.seeds_of(end_settings(wildcards), wildcards.place, "quiet")),
         options=lambda wildcards: end_plan.options_of(
-            end_settings(wildcards), wildcards.place, wildcards.end_kind, wildcards.policy
+            end_settings(wildcards), wildcards.place, "quiet", wildcards.policy
         ),
         policy=lambda wildcards: end_settings(wildcards)["policies"][wildcards.policy],
         settings=lambda wildcards: {"delay_s": end_settings(wildcards)["delay_s"]},
-        begin=lambda wildcards: end_plan.run_of(end_settings(wildcards), wildcards.end_kind, wildcards.policy)["from_s"] - 1,
+        begin=lambda wildcards: end_plan.run_of(end_settings(wildcards), "quiet", wildcards.policy)["from_s"] - 1,
     priority: 1
     script:
         "simulate.py"
@@ -231,19 +206,16 @@ rule end_table:
     input:
         lambda wildcards: [
             path
-            for kind in ("crash", "quiet", "slow", "incidents")
+            for kind in ("quiet", "slow", "incidents")
             for paths in end_files(kind)(wildcards).values()
             for path in paths.values()
         ]
-        + list(end_files("watch")(wildcards).values())
         + list(end_named_files(wildcards).values()),
         chosen="results/{end}/chosen.csv",
-        tried="results/{end}/tried.csv",
+        waits="results/{end}/compare.csv",
+        crashes="results/{end}/crashes.csv",
         timeouts=lambda wildcards: list(end_files("timeouts")(wildcards).values()),
     output:
-        table="results/{end}/end_to_end.csv",
-        crashes="results/{end}/crashes.csv",
-        ratios="results/{end}/ratios.csv",
         costs="results/{end}/costs.csv",
         courses="results/{end}/slow_leaders.csv",
         incidents="results/{end}/incidents.csv",
@@ -252,11 +224,9 @@ rule end_table:
     params:
         settings=end_settings,
         timeouts=end_files("timeouts"),
-        crash=end_files("crash"),
         quiet=end_files("quiet"),
         slow=end_files("slow"),
         incidents=end_files("incidents"),
-        watch=end_files("watch"),
         named=end_named_files,
     script:
         "table.py"
@@ -275,6 +245,5 @@ rule plot_end:
         named="results/{end}/named.png",
     params:
         settings=end_settings,
-        first=lambda wildcards: next(iter(end_files("crash")(wildcards).values())),
     script:
         "plot.py"

@@ -3,10 +3,9 @@
 #   scripts/workflow.sh end_to_end --config end_to_end='{"crash": {"runs": 30}}'
 
 end_to_end:
-  families: [lan, multi-az, wan, internet, starlink, lte, shifting]
+  families: [lan, wan, internet, starlink]
   first_seed: 7000000 # added to all seeds
   options: --nodes=5
-  replicates: 2000 # of the bootstrap over runs
 
   # The client leaves a silent server after three round trips of the network, at least 100 ms.
   patience_s: {lan: 0.1, multi-az: 0.1, wan: 0.5, internet: 0.4, starlink: 0.1, lte: 0.15, shifting: 0.15}
@@ -15,7 +14,7 @@ end_to_end:
   # tuned, else `timeout_s`. All others keep etcd's minimum of 1 s as the hard timeout, with a range of
   # `delay_s`. With `act_on` or `chosen`, leaders name successors and tell the client. Leaders send
   # heartbeats while their disk hangs, as those of hashicorp/raft; with `silent` they do not, as those of
-  # etcd. Runs of a policy that has to learn begin at its `from_s`.
+  # etcd. Quiet runs of a policy that has to learn begin at its `from_s`.
   delay_s: 0.1
   policies:
     etcd: {name: "etcd's timeout", delay_s: 1}
@@ -27,7 +26,7 @@ end_to_end:
     tuned: {name: timeout tuned to the network, timeout: tuned, act_on: none}
     dynatune: {name: Dynatune, act_on: dynatune}
     silence: {name: 1.3 times the longest silence, act_on: longest-silence, from_s: 620}
-    classical: {name: best classical detector, chosen: classical}
+    classical: {name: best single setting, chosen: classical}
     adr: {name: "ADR's rule", act_on: "adr:timeout=450ms"}
     swim: {name: SWIM, act_on: swim}
     core: {name: neural core, from_s: 130, chosen: neural core, keys: "replace=crashed+partitioned,avoid=", options: &inference --ns3::NeuralFailureDetector::InferenceCost=28us}
@@ -36,13 +35,9 @@ end_to_end:
     actions_waits: {name: "neural vitals, all actions, client waits for 1 s", from_s: 130, chosen: neural vitals, profile: vitals, options: --ns3::RaftClientApplication::RetryTimeout=1s --ns3::NeuralFailureDetector::InferenceCost=28us}
     oracle: {name: oracle, act_on: oracle, delay_s: 0.2}
 
-  # Settings are chosen on these runs: the quickest to convince three servers of a crash, of those that
-  # never convince three of a crash that was none, in any network. Neural detectors have their default.
-  choice: {runs: 1, from_s: 130, healthy_s: 1500, crashes: 5, gap_s: 6, down_s: 3}
-  candidates:
-    fixed-timeout: {key: timeout, values: [0.15, 0.2, 0.3, 0.45, 0.7]}
-    chen-nfd-e: {key: alpha, values: [0.05, 0.1, 0.2, 0.35, 0.6], more: "window=10"}
-    phi-gaussian: {key: threshold, values: [4, 8, 16, 64, 256], more: "min-std=0.01,window=1000"}
+  # `classical` is compare's best single setting for all networks, from these healthy runs.
+  choice: {runs: 3, from_s: 600, healthy_s: 300}
+  candidates: # with their first value
     neural core: {key: mistakes, values: [3], more: "model=models/core.ncm"}
     neural witness: {key: mistakes, values: [3], more: "model=models/witness.ncm"}
     neural vitals: {key: mistakes, values: [3], more: "model=models/vitals.ncm"}
@@ -55,18 +50,12 @@ end_to_end:
     options: --clients=1 --request-rate=10 --act-on=none:change-cost=1h # no transfers, which would count
     values: [0.15, 0.2, 0.3, 0.45, 0.7, 1]
 
-  # The chosen ones, on other runs in which nothing is wrong.
-  watch: {runs: 1, from_s: 20, healthy_s: 2400}
-
-  # Leaders crash, one after the other, each back after a while.
+  # Compare's runs for the clients' waits, after a warm-up until `from_s`.
   crash:
-    policies: [etcd, waits, rank, first, tuned, dynatune, silence, classical, swim, core, witness, actions, actions_waits, oracle]
+    policies: [etcd, rank, first, tuned, dynatune, silence, classical, swim, core, actions, oracle]
     runs: 6
-    crashes: 5
-    from_s: 12
-    gap_s: 10
-    down_s: 4
-    options: --clients=1 --request-rate=100
+    from_s: 600
+    options: --clients=1
 
   # Nothing is wrong, the same server leads in all runs of a seed, and the client waits for answers
   # before it asks again.
@@ -134,17 +123,11 @@ end_to_end:
 # Checks that every step works, far too little to say anything.
 end_to_end_smoke:
   families: [lan, shifting]
-  replicates: 100
   policies: {silence: &early {from_s: 6}, core: *early, witness: *early, actions: *early, actions_waits: *early}
-  choice: {healthy_s: 10, from_s: 10, crashes: 1}
+  choice: {healthy_s: 10, from_s: 10, runs: 1}
   timeouts: {healthy_s: 10, values: [0.3, 0.6]}
-  watch: {runs: 1, healthy_s: 10, from_s: 10}
-  crash: {runs: 2, crashes: 1, from_s: 6, gap_s: 6}
+  crash: {runs: 1, from_s: 6}
   quiet: {runs: 2, healthy_s: 5, from_s: 6}
   slow: {families: [lan], runs: 1, from_s: 8, healthy_s: 4, within_s: 2}
   incidents: {families: [lan], runs: 1, from_s: 7, healthy_s: 10}
   named: {policies: [etcd, oracle], runs: 1, stories: [leader-crash]}
-  candidates:
-    fixed-timeout: {values: [0.2, 0.4]}
-    chen-nfd-e: {values: [0.1, 0.3]}
-    phi-gaussian: {values: [4, 16]}

@@ -6,28 +6,12 @@ import tempfile
 from pathlib import Path
 
 from neural_consensus.programs import IN_BULK
-from workflow.end_to_end.measure import agreements, crashes_in, measure, rows_of
-from workflow.end_to_end.plan import detectors_in, live_in, policy_options
+from workflow.end_to_end.measure import measure, rows_of
+from workflow.end_to_end.plan import policy_options
 
 
 def run(program, options, seed, folder):
     subprocess.run([program, *IN_BULK, *options, f"--RngRun={seed}", f"--out={folder}"], check=True)
-
-
-def watched(folder, begin, end):
-    """By detector: how often a majority suspected a server that was healthy, of those that might have
-    led, and the times from a crash to a majority's suspicion, with nothing where there was none."""
-    summary = json.loads((Path(folder) / "summary.json").read_text())
-    crashes = crashes_in(rows_of(f"{folder}/faults.csv"))
-    found = {name: {"wrong": 0, "times": []} for name in summary["detectors"]}
-    agreed = agreements(rows_of(f"{folder}/suspicions.csv"))
-    for (detector, _), stretches in agreed.items():
-        found[detector]["wrong"] += sum(start < end and until > begin for start, until in stretches)
-    for detector, figures in found.items():
-        for start, over, victim in crashes:
-            times = [begin - start for begin, _ in agreed.get((detector, victim), []) if start <= begin < over]
-            figures["times"].append(times[0] if times else None)
-    return {"hours": int(summary["options"]["nodes"]) * (end - begin) / 3600, "detectors": found}
 
 
 def chosen_in(path, family):
@@ -60,21 +44,11 @@ def each_fault(snakemake, look):
 
 
 def main(snakemake):
-    params, options = snakemake.params, snakemake.params.options
-    if "policy" in params.keys():
-        options = options + policy_in(snakemake)
-    elif "chosen" in snakemake.input.keys():
-        chosen = chosen_in(snakemake.input.chosen, snakemake.wildcards.place)
-        options = options + detectors_in(live_in(params.settings, chosen))
-    results = []
+    params, results = snakemake.params, []
     for seed in params.seeds:
         with tempfile.TemporaryDirectory(prefix="end-to-end-") as folder:
-            run(params.program, options, seed, folder)
-            if "healthy" in params.keys():
-                results.append({"seed": seed, **watched(folder, *params.healthy)})
-            else:
-                figures, crashes = measure(folder, params.begin)
-                results.append({"seed": seed, **figures, "crashes": crashes})
+            run(params.program, params.options + policy_in(snakemake), seed, folder)
+            results.append({"seed": seed, **measure(folder, params.begin)})
     Path(snakemake.output[0]).write_text(json.dumps(results, indent=1))
 
 

@@ -4,55 +4,23 @@ while nothing is wrong."""
 import json
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 
-from neural_consensus.intervals import draws_of, upper_rate
-from neural_consensus.texts import labels_of, markdown
-from workflow.end_to_end.plan import deciders_in, live_in
+from neural_consensus.compare.figures import Figures
+from neural_consensus.compare.report.words import cell
+from neural_consensus.texts import markdown
+from workflow.end_to_end.plan import deciders_in
 from workflow.end_to_end.slow import BIN_S
-from workflow.shared.times import statistics
-
-PARTS = ["suspected_s", "stood_s", "elected_s", "answered_s"]  # from the crash, one after the other
 
 
 def read(found):
-    """A row for each run, and one for each crash, of all families and policies."""
-    runs, crashes = [], []
-    for family, policies in found.items():
-        for policy, path in policies.items():
-            for place, run in enumerate(json.loads(Path(path).read_text())):
-                named = {"family": family, "policy": policy, "run": place}
-                crashes += [{**named, **crash} for crash in run.pop("crashes")]
-                runs.append({**named, **run})
-    return pd.DataFrame(runs), pd.DataFrame(crashes)
-
-
-def median_of(crashes, draws):
-    """Median pause, and that of each draw of runs."""
-    pauses = crashes.pause_s.to_numpy(float)
-    drawn = draws[:, crashes.run.to_numpy()]
-    return statistics(pauses, np.ones((1, len(pauses))))["p50"][0], statistics(pauses, drawn[drawn.sum(axis=1) > 0])["p50"]
-
-
-def interval(drawn):
-    return np.percentile(drawn, [2.5, 97.5]) if len(drawn) else (np.nan, np.nan)
-
-
-def pauses_in(crashes, replicates):
-    """By family and policy the median pause and its ratio to that of each other policy, on the same
-    seeds."""
-    draws = draws_of(crashes.run.max() + 1, replicates)
-    medians = {key: median_of(group, draws) for key, group in crashes.groupby(["family", "policy"], sort=False)}
-    pauses, ratios = [], []
-    for (family, policy), (median, drawn) in medians.items():
-        low, high = interval(drawn)
-        pauses.append({"family": family, "policy": policy, "pause_s": median, "pause_low_s": low, "pause_high_s": high})
-        for (there, other), (reference, others) in medians.items():
-            if there == family and other != policy:
-                low, high = interval(drawn / others)
-                ratios.append({"family": family, "policy": policy, "to": other, "ratio": median / reference, "low": low, "high": high})
-    return pd.DataFrame(pauses), pd.DataFrame(ratios)
+    """A row for each run of all families and policies."""
+    return pd.DataFrame(
+        {"family": family, "policy": policy, "run": place, **run}
+        for family, policies in found.items()
+        for policy, path in policies.items()
+        for place, run in enumerate(json.loads(Path(path).read_text()))
+    )
 
 
 def quiet_in(runs):
@@ -65,36 +33,11 @@ def quiet_in(runs):
         rates = (group.answered / reference.answered).to_numpy(float)
         tails = (group.p99_s / reference.p99_s).to_numpy(float)
         rows.append({
-            "policy": policy, "throughput": rates.mean(), "throughput_worst": rates.min(),
+            "policy": policy, "hours": group.seconds.sum() / 3600, "spurious": group.spurious.sum(),
+            "throughput": rates.mean(), "throughput_worst": rates.min(),
             "p99": tails.mean(), "p99_worst": tails.max(),
         })
     return pd.DataFrame(rows)
-
-
-def text_of(policy, chosen):
-    """The detector whose opinion a policy follows."""
-    return chosen.get(policy.get("chosen"), policy.get("act_on"))
-
-
-def watched_in(found, policies, chosen):
-    """By policy how often three servers suspected a healthy one, in the hours of all that might have
-    led."""
-    rows = []
-    for family, path in found.items():
-        mine = chosen[chosen.family == family].set_index("detector").text.to_dict()
-        labels = {text: label for label, text in labels_of(live_in({"policies": policies}, mine)).items()}
-        runs = json.loads(Path(path).read_text())
-        for name, policy in policies.items():
-            if text_of(policy, mine) in labels:
-                found_wrong = [run["detectors"][labels[text_of(policy, mine)]]["wrong"] for run in runs]
-                rows.append({"policy": name, "watched_hours": sum(run["hours"] for run in runs), "agreed": sum(found_wrong)})
-    return pd.DataFrame(rows).groupby("policy", sort=False).sum().reset_index()
-
-
-def parts_in(crashes):
-    """By family and policy where the time goes on average, from the crash to the next answer."""
-    means = crashes.groupby(["family", "policy"], sort=False)[PARTS].mean()
-    return means.diff(axis=1).fillna(means[PARTS[:1]]).reset_index()
 
 
 def courses_in(found):
@@ -168,34 +111,21 @@ def named_page(named, names):
     return markdown([["scenario", *(names[policy] for policy in policies)], *rows])
 
 
-def noticed_page(tried, chosen):
-    """How soon a majority suspects who crashed, in all networks, and how often it does so wrongly."""
-    mine = tried.merge(chosen[["family", "detector", "text"]], on=["family", "detector", "text"])
-    families = list(dict.fromkeys(mine.family))
-    rows = []
-    for detector, group in mine.groupby("detector", sort=False):
-        cells = [f"{1000 * row.mean_s:.0f}" + (f" ({row.wrong})" if row.wrong else "") for row in group.itertuples()]
-        rows.append([f"`{group.text.iloc[0]}`", *cells])
-    return markdown([["detector", *families], *rows])
-
-
 def change(ratio):
     return "-" if pd.isna(ratio) else f"{round(100 * ratio - 100, 1) + 0.0:+.1f} %"  # no -0.0
 
 
-def pages_of(table, ratios, costs, chosen, timeouts, policies):
+def pages_of(waits, crashes, costs, chosen, timeouts, policies):
     """The tables of the page, by name."""
-    families, names = list(dict.fromkeys(table.family)), {name: policy["name"] for name, policy in policies.items()}
+    names = {name: policy["name"] for name, policy in policies.items()}
     pages = {}
-    pauses = table.pivot(index="policy", columns="family", values="pause_s").loc[list(dict.fromkeys(table.policy)), families]
-    rows = [[names[row.Index], *(f"{1000 * pause:.0f}" for pause in row[1:])] for row in pauses.itertuples()]
-    pages["end-pauses"] = markdown([["elections by", *families], *rows])
-    rows = []
-    for row in costs.itertuples():
-        watched = [f"{row.agreed:.0f}", f"{24 * upper_rate(row.agreed, row.watched_hours):.0f}"] if row.watched_hours > 0 else ["-", "-"]
-        rows.append([names[row.policy], row.spurious, *watched, change(row.throughput), change(row.p99)])
-    head = ["elections by", "needless elections", "needless majorities", "a day at most", "throughput", "p99"]
-    pages["end-costs"] = markdown([head, *rows])
+    rows = [
+        [names[policy], *(cell(waits.get(case, policy, "crash_wait_s")) for case in waits.cases), f"{elections:.1f}"]
+        for policy, elections in crashes.groupby("policy", sort=False).elections.mean().items()
+    ]
+    pages["end-pauses"] = markdown([["elections by", *waits.cases, "elections in a run"], *rows])
+    rows = [[names[row.policy], row.spurious, change(row.throughput), change(row.p99)] for row in costs.itertuples()]
+    pages["end-costs"] = markdown([["elections by", "needless elections", "throughput", "p99"], *rows])
     one = chosen.drop_duplicates("detector").set_index("detector").text
     rows = [[names[name], f"`{one[policy['chosen']]}`"] for name, policy in policies.items() if "chosen" in policy]
     rows.append([names["tuned"], ", ".join(f"{timeout:g} s in `{family}`" for family, timeout in timeouts.items())])
@@ -206,26 +136,14 @@ def pages_of(table, ratios, costs, chosen, timeouts, policies):
 def main(snakemake):
     settings, found = snakemake.params.settings, snakemake.params
     chosen = pd.read_csv(snakemake.input.chosen)
-    runs, crashes = read(found.crash)
-    quiet, _ = read(found.quiet)
-    pauses, ratios = pauses_in(crashes, settings["replicates"])
-    table = pauses.merge(parts_in(crashes), on=["family", "policy"])
-    latencies = runs.groupby(["family", "policy"], sort=False)[["p50_s", "p99_s", "p999_s"]].mean().reset_index()
-    table = table.merge(latencies, on=["family", "policy"])
-    costs = pd.concat([runs, quiet]).groupby("policy", sort=False).agg(hours=("seconds", "sum"), spurious=("spurious", "sum"))
-    costs = costs.assign(hours=costs.hours / 3600).reset_index()
-    for more in (quiet_in(quiet), watched_in(found.watch, settings["policies"], chosen)):
-        costs = costs.merge(more, on="policy", how="left")
+    waits = Figures.from_table(pd.read_csv(snakemake.input.waits))
+    costs = quiet_in(read(found.quiet))
     courses = courses_in(found.slow)
     incidents, named = incidents_in(found.incidents), named_in(found.named)
-    for frame, path in (
-        (table, "table"), (crashes, "crashes"), (ratios, "ratios"), (costs, "costs"), (courses, "courses"), (incidents, "incidents"),
-        (named, "named"),
-    ):
+    for frame, path in ((costs, "costs"), (courses, "courses"), (incidents, "incidents"), (named, "named")):
         frame.to_csv(snakemake.output[path], index=False, float_format="%.6g")
     timeouts = {family: json.loads(Path(path).read_text())["timeout_s"] for family, path in found.timeouts.items()}
-    pages = pages_of(table, ratios, costs, chosen, timeouts, settings["policies"])
-    pages["end-noticed"] = noticed_page(pd.read_csv(snakemake.input.tried), chosen)
+    pages = pages_of(waits, pd.read_csv(snakemake.input.crashes), costs, chosen, timeouts, settings["policies"])
     names = {name: policy["name"] for name, policy in settings["policies"].items()}
     pages["end-slow"] = slow_page(courses, names, settings["slow"]["within_s"])
     pages["end-incidents"] = incidents_page(incidents, names)

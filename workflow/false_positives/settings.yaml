@@ -1,17 +1,12 @@
-# What the target `false_positives` measures: how often detectors suspect or accuse healthy peers, with
-# the settings that `detection_speed` chose for them. doc/results.md has what came out.
+# The target `false_positives` makes compare's healthy runs under jitter and load, with the neural detectors
+# of `detection_speed`. The baselines keep the setting that is best in the first condition.
 
 false_positives:
-  first_seed: 16000000 # added to all seeds
+  first_seed: 0 # added to all seeds
   options: --nodes=5 --profile=vitals
-  peers: 4 # that each node watches
-  period_s: 0.1
-  replicates: 2000 # of the bootstrap over runs
-
-  # Fault-free runs of each condition.
-  run_s: 400
   runs: {test: 1}
-  warmup: 400 # heartbeats of each pair before anything counts
+  run_s: 700 # of a healthy run, with its warm-up
+  warmup: 3000 # heartbeats of 100 ms
 
   # Conditions: each network with each level.
   sweeps:
@@ -23,30 +18,20 @@ false_positives:
       levels:
         20/s: --request-rate=20
         200/s, shifting: --request-rate=200 --load-shift=30s
-    # Runs with faults, for the time that suspicions outlive them.
+    # Runs with blackouts, for the time that suspicions outlive them.
     blackout:
       networks: {lan: --topology=lan, wan: --topology=wan, internet: --topology=internet}
-      levels: {5 s: ""}
+      levels: {10 s: ""}
 
-  detectors: [fixed-timeout, chen-nfd-e, phi-gaussian, fixed-timeout gossip, chen-nfd-e gossip, phi-gaussian gossip, swim, neural core, neural witness, neural vitals]
-  # Rates that the neural detector is to promise, for classes named wrongly, per hour of a node.
+  # Limits of the neural detectors for wrong reports of a class, per observer-hour.
   false_alarms: [1, 10, 100]
-
-  times:
-    runs: 1
-    rounds: 15
-    gap_s: 10 # from the start of a fault to that of the next
-    first_s: 40
-    kinds: # and how long they last
-      blackout: blackout@{start}s+5s:node=random
 
 # Checks that every step works.
 false_positives_smoke:
   run_s: 30
   warmup: 100
-  replicates: 200
+  false_alarms: [1, 10]
   sweeps:
     jitter: {networks: {wan: null}, levels: {5 ms: null, 50 ms: null}}
     load: {levels: {20/s: null}}
     blackout: {networks: {wan: null, internet: null}}
-  times: {runs: 1, rounds: 2, first_s: 15}

@@ -2,20 +2,19 @@
 # doc/results.md has what came out.
 
 first_minutes:
-  first_seed: 72000000
+  first_seed: 0 # added to all seeds
   options: --clients=0 --evidence=0
   servers: 5
   topologies: [lan, wan, internet, lte, starlink, lte-driving]
   # constant is the control: core with a forecast that always expects the next heartbeat on time.
-  profiles: [core, vitals, constant]
+  profiles: [vitals, core, constant] # the picture shows the first
   target: 3 # the detector's default, false positives per pair-hour
 
-  # In each run, one server crashes at a random time of the span, and all other pairs count for the
-  # false positives. So the figures include what an early fault does to the other peers.
+  # Each seed has a healthy run, and one with crashes that are spread over the span.
   spans:
     first minute: {from_s: 0, to_s: 60, seeds: 20}
-    first 5 minutes: {from_s: 0, to_s: 300, seeds: 20}
-    minutes 15 to 30: {from_s: 900, to_s: 1800, seeds: 4}
+    first 5 minutes: {from_s: 0, to_s: 300, seeds: 6}
+    minutes 15 to 30: {from_s: 900, to_s: 1800, seeds: 3}
 
 first_minutes_smoke:
   topologies: [lan, lte]

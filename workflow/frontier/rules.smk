@@ -8,7 +8,7 @@ from workflow.shared.settings import families_of, sizes_of
 configfile: "workflow/frontier/settings.yaml"
 
 
-FRONTIERS = sizes_of(config, "frontier")
+FRONTIERS = sizes_of(without_retired(config, warns=False), "frontier")
 
 
 wildcard_constraints:

@@ -32,15 +32,15 @@ frontier:
         --ns3::HeartbeatMonitor::IntervalJitter=0s
       margins_s: [0.005, 1]
       law: {jitter_s: 0.002, constant_s: 0.001012, loss: 0.01}
-    lan:
+    lossy-lan:
       number: 2
       network: --topology=lan --jitter=50us --loss=0.00001
       margins_s: [0.0005, 0.5]
-    multi-az:
+    lossy-multi-az:
       number: 3
       network: --topology=multi-az --loss=0.0001
       margins_s: [0.0005, 0.5]
-    wan:
+    bursty-wan:
       number: 4
       network: --topology=wan --jitter=1ms --burst-loss=0.003:4
       margins_s: [0.001, 1]
@@ -134,7 +134,7 @@ frontier:
 
 # A minute or so: checks that every step works, far too little to say anything.
 frontier_smoke:
-  families: [independent, wan]
+  families: [independent, bursty-wan]
   run_s: 60
   runs: {validation: 1, test: 2}
   warmup: 100

@@ -1,19 +1,19 @@
 # SPDX-License-Identifier: MIT
 """The four pictures of the plan."""
 
+from pathlib import Path
 from typing import Any
 
 import numpy as np
 
-from neural_consensus.intervals import rate_interval
+from neural_consensus.compare.report import summary_picture
 from neural_consensus.plot_style import plt, save
-from workflow.plan.measured import DETECTORS, NAMES, Measured, f1_of, sizes_of
-from workflow.plan.settings import MODELS
+from workflow.plan.measured import Measured, f1_of, sizes_of
+from workflow.plan.settings import MODELS, NAMES
 from workflow.plan.tables import interval, ways_of
 from workflow.shared.confusion import draw_matrix
 
-COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00", "core": "#009e73",
-           "fixed-timeout": "#0072b2", "phi-gaussian": "#56b4e9"}
+COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00"}
 TRAINING, VALIDATION = "#0072b2", "#d55e00"
 
 
@@ -66,29 +66,8 @@ def draw_confusion(measured: Measured, path: str) -> None:
 
 
 def draw_latency(measured: Measured, path: str) -> None:
-    networks = measured.settings["networks"]
-    figure, grid = plt.subplots(2, 2, figsize=(10.5, 5.2), sharex="col", sharey=True)
-    colours = [COLOURS[detector] for detector in DETECTORS]
-    for (role, network), (times, mistakes) in zip(networks.items(), grid):
-        crashes = measured.times[(measured.times.family == network) & (measured.times.kind == "crash")]
-        means = crashes.reindex(columns=["t_d_s_mean", "t_d_s_mean_low", "t_d_s_mean_high"])
-        bars(times, list(means.itertuples(index=False)), colours, ".2f")
-        wrong = measured.mistakes[measured.mistakes.family == network]
-        rates = [(row.mistakes / row.pair_hours, *rate_interval(row.mistakes, row.pair_hours))
-                 for row in wrong.itertuples()]
-        bars(mistakes, rates, colours, ".1f")
-        times.set_yticks(range(len(DETECTORS)), [NAMES[detector] for detector in DETECTORS])
-        where = "the network of the training" if role == "training" else "to which no model was adapted"
-        times.set_title(f"{network}, {where}", loc="left", fontweight="bold")
-    grid[-1, 0].set_xlabel("mean detection time, s")
-    grid[-1, 1].set_xlabel("false positives per pair-hour")
-    if grid[-1, 1].get_xlim()[1] > 100:
-        grid[-1, 1].set_xscale("symlog", linthresh=10)
-    grid[-1, 1].xaxis.set_major_formatter("{x:g}")
-    grid[-1, 0].set_xlim(0, 1.12 * grid[-1, 0].get_xlim()[1])
-    grid[-1, 1].set_xlim(0, 1.12 * grid[-1, 1].get_xlim()[1])
-    figure.tight_layout()
-    save(figure, path, f"Lines are 95 % intervals. {measured.deciders}")
+    note = f"No model was adapted. Lines are 95 % intervals. {measured.deciders}"
+    summary_picture.draw(measured.speed, list(NAMES.values()), Path(path), note)
 
 
 def draw_transfer(measured: Measured, path: str) -> None:

@@ -1,8 +1,7 @@
 # The research plan from data to pictures: scripts/workflow.sh plan (doc/plan.md). It trains, adapts and scores by
-# the rules of `models` and `transfer`. Its live experiments are small sizes of `detection_speed`,
-# `false_positives` and `end_to_end`, whose rules.smk ask plan_settings for them.
+# the rules of `models` and `transfer`. Its live experiments are presets of compare.
 
-PLAN_NETWORKS = SPEEDS["detection_speed"]["catalogue"]
+PLAN_EXPERIMENTS = ["detection_speed", "false_positives", "end_to_end"]
 PLAN_PICTURES = ["training_history.png", "confusion_matrix.png", "detection_latency.png", "transfer_performance.png"]
 
 
@@ -43,7 +42,7 @@ rule plan_simulate:
         folder=directory("results/{plan}/runs/{plan_set}/{plan_step}"),
     params:
         build=BUILD,
-        options=lambda wildcards: plan_settings.options_of(PLANS[wildcards.plan], wildcards.plan_set, PLAN_NETWORKS),
+        options=lambda wildcards: plan_settings.options_of(PLANS[wildcards.plan], wildcards.plan_set),
         seeds=lambda wildcards: plan_settings.steps_of(PLANS[wildcards.plan], wildcards.plan_set)[int(wildcards.plan_step)],
     shell:
         "for seed in {params.seeds}; do"
@@ -111,26 +110,31 @@ def plan_scores(wildcards):
     }
 
 
-def plan_crashes(wildcards):
-    return end_files("crash")(types.SimpleNamespace(end=f"{wildcards.plan}/end_to_end"))
+rule plan_experiments:
+    input:
+        plan_settings.SHIPPED,
+        expand("results/{{plan}}/models/{model}.ncm", model=plan_settings.MODELS),
+    output:
+        expand("results/{{plan}}/{name}/compare.csv", name=PLAN_EXPERIMENTS),
+    params:
+        build=BUILD,
+        settings=lambda wildcards: PLANS[wildcards.plan],
+        detectors=lambda wildcards: plan_settings.detectors_of(wildcards.plan, PLANS[wildcards.plan]),
+    threads: CORES
+    script:
+        "experiments.py"
 
 
 rule plan_report:
     input:
         lambda wildcards: [path for paths in plan_scores(wildcards).values() for path in paths.values()],
-        lambda wildcards: [path for paths in plan_crashes(wildcards).values() for path in paths.values()],
         histories=expand("results/{{plan}}/models/{model}.csv", model=plan_settings.MODELS),
-        times="results/{plan}/detection_speed/detection_latency.csv",
-        mistakes="results/{plan}/detection_speed/mistakes.csv",
-        false_positives="results/{plan}/false_positives/false_positives.csv",
-        named="results/{plan}/false_positives/named.csv",
-        blackout="results/{plan}/false_positives/blackout.csv",
+        experiments=rules.plan_experiments.output,
     output:
         **{name.partition(".")[0]: f"results/{{plan}}/{name}" for name in (*PLAN_PICTURES, "tables.md")},
     params:
         settings=lambda wildcards: PLANS[wildcards.plan],
         scores=plan_scores,
-        crashes=plan_crashes,
     script:
         "report.py"
 

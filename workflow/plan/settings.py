@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""From configs/default.yaml to the options of the programs, and to the settings of the studies that the plan
-runs."""
+"""From configs/default.yaml to the options of the programs."""
 
 from typing import Any
 
@@ -22,8 +21,8 @@ ADAPTED = {
     "fine-tuned": "--known=labels",
 }
 WAYS = ("unchanged", *ADAPTED, "scratch")
-RIVALS = ("fixed-timeout", "phi-gaussian")
-PERIOD_S = 0.1
+NAMES = {"lstm": "LSTM autoencoder", "streaming": "streaming network", "core": "shipped core"}
+NETWORKS = ("lan", "multi-az", "wan", "internet", "starlink", "lte", "shifting")
 
 
 def _keys(names: str, **inner: Settings) -> Settings:
@@ -44,9 +43,9 @@ KEYS = {
         "first_seed training_seed options faults run_s",
         networks=_keys("training other"),
         runs=_keys("train test few healthy"),
-        detection_speed=_keys("warmup_s healthy_s validation_runs healthy_runs fault_runs rounds"),
-        false_positives=_keys("warmup_s healthy_s runs jitter blackouts"),
-        end_to_end=_keys("warmup_s runs crashes"),
+        detection_speed=_keys("warmup_s healthy_s healthy_runs fault_runs"),
+        false_positives=_keys("warmup_s healthy_s runs jitter"),
+        end_to_end=_keys("warmup_s runs"),
     ),
 }
 
@@ -64,18 +63,13 @@ def plans_of(config: Settings) -> dict[str, Settings]:
                       "labels")
     if plan["networks"]["training"] == plan["networks"]["other"]:
         raise Refusal("plan.networks: expected two different ones")
+    for role, name in plan["networks"].items():
+        if name not in NETWORKS:
+            raise Refusal(f"plan.networks.{role} is {name}: expected one of {', '.join(NETWORKS)}")
     for name, least in {"train": 2, "test": 1, "few": 2, "healthy": 1}.items():
         if not isinstance(plan["runs"][name], int) or plan["runs"][name] < least:
             raise Refusal(f"plan.runs.{name}: expected a whole number, at least {least}")
     return plans
-
-
-def network_of(plan: Settings, role: str, catalogue: Settings) -> str:
-    """The options of the network of the training, or of the other one."""
-    name = plan["networks"][role]
-    if name not in catalogue:
-        raise Refusal(f"plan.networks.{role} is {name}: expected one of {', '.join(catalogue)}")
-    return str(catalogue[name]["network"])
 
 
 def steps_of(plan: Settings, runs: str) -> list[list[int]]:
@@ -85,10 +79,11 @@ def steps_of(plan: Settings, runs: str) -> list[list[int]]:
     return [seeds[start:start + RUNS_OF_STEP] for start in range(0, len(seeds), RUNS_OF_STEP)]
 
 
-def options_of(plan: Settings, runs: str, catalogue: Settings) -> str:
+def options_of(plan: Settings, runs: str) -> str:
     """What consensus-scenario is told for each run of a set."""
     faults = "" if runs == "healthy" else plan["faults"]
-    return f"{network_of(plan, SETS[runs], catalogue)} {plan['options']} {faults} --duration={plan['run_s']}s"
+    network = plan["networks"][SETS[runs]]
+    return f"--topology={network} {plan['options']} {faults} --duration={plan['run_s']}s"
 
 
 def training_of(plan: Settings, model: str, from_few: bool) -> str:
@@ -127,67 +122,9 @@ def adaptation_of(plan: Settings, model: str, way: str) -> str:
             f"--seed={plan['training_seed']}")
 
 
-def _live(plan: Settings, place: int) -> Settings:
-    """What all live experiments share; each has seeds of its own."""
-    return {"first_seed": plan["first_seed"] + place * 2_000_000, "options": plan["options"],
-            "families": list(plan["networks"].values())}
-
-
-def detection_speed_of(name: str, plan: Settings, study: Settings) -> Settings:
-    own = plan["detection_speed"]
-    threshold: Settings = {"key": "threshold", "values": [plan["neural_detector"]["threshold"]]}
-    trained: Settings = {model: {"model": f"results/{name}/models/{model}.ncm", **threshold}
-                         for model in MODELS}
-    return study | _live(plan, 1) | {
-        "run_s": own["warmup_s"] + own["healthy_s"],
-        "warmup": round(own["warmup_s"] / PERIOD_S),
-        "runs": {"validation": own["validation_runs"], "test": own["healthy_runs"]},
-        "alone": {rival: study["alone"][rival] for rival in RIVALS},
-        "witnesses": {},
-        "neural": {**trained, "core": {"model": SHIPPED, "key": "mistakes", "values": [3]}},
-        "times": study["times"] | {"runs": own["fault_runs"], "rounds": own["rounds"],
-                                   "first_s": own["warmup_s"]},
-    }
-
-
-def peers_in(options: str) -> int:
-    """How many each server watches."""
-    given = {name: value for name, _, value in (option.partition("=") for option in options.split())}
-    return int(given["--watch"]) if given.get("--watch", "all") != "all" else int(given.get("--nodes", 5)) - 1
-
-
-def false_positives_of(plan: Settings, study: Settings, catalogue: Settings) -> Settings:
-    own = plan["false_positives"]
-    networks = {name: network_of(plan, role, catalogue) for role, name in plan["networks"].items()}
-    home = plan["networks"]["training"]
-    calm = " ".join(option for option in networks[home].split() if not option.startswith("--jitter"))
-    return study | _live(plan, 2) | {
-        "run_s": own["warmup_s"] + own["healthy_s"],
-        "warmup": round(own["warmup_s"] / PERIOD_S),
-        "runs": {"test": own["runs"]},
-        "sweeps": {
-            "usual": {"networks": networks, "levels": {"": ""}},
-            "jitter": {"networks": {home: calm},
-                       "levels": {each: f"--jitter={each}" for each in own["jitter"]}},
-            "blackout": study["sweeps"]["blackout"] | {"networks": {home: networks[home]}},
-        },
-        "detectors": [*RIVALS, *(f"neural {model}" for model in (*MODELS, "core"))],
-        "false_alarms": [1],
-        "peers": peers_in(plan["options"]),
-        "times": study["times"]
-        | {"runs": own["runs"], "rounds": own["blackouts"], "first_s": own["warmup_s"]},
-    }
-
-
-def end_to_end_of(name: str, plan: Settings, study: Settings) -> Settings:
-    own = plan["end_to_end"]
-    policies = {"etcd": study["policies"]["etcd"]} | {rival: {"chosen": rival} for rival in RIVALS} | {
-        model: {"chosen": f"neural {model}", "keys": study["policies"]["core"]["keys"]}
-        for model in (*MODELS, "core")
-    }
-    return study | _live(plan, 3) | {
-        "chosen": f"results/{name}/detection_speed/chosen.csv",
-        "policies": policies,
-        "crash": study["crash"] | {"policies": list(policies), "runs": own["runs"], "crashes": own["crashes"],
-                                   "from_s": own["warmup_s"]},
-    }
+def detectors_of(name: str, plan: Settings) -> dict[str, str]:
+    """Of the live experiments. The shipped detector comes first, since the baselines are tuned for it."""
+    threshold = plan["neural_detector"]["threshold"]
+    trained = {NAMES[model]: f"neural:model=results/{name}/models/{model}.ncm,threshold={threshold}"
+               for model in MODELS}
+    return {NAMES["core"]: f"neural:model={SHIPPED}", **trained}

@@ -10,6 +10,6 @@ plan_smoke:
   plan:
     run_s: 40
     runs: {train: 3, test: 2, few: 2, healthy: 1}
-    detection_speed: {warmup_s: 10, healthy_s: 10, healthy_runs: 1, fault_runs: 2, rounds: 1}
-    false_positives: {warmup_s: 10, healthy_s: 10, jitter: [20ms], blackouts: 1}
-    end_to_end: {warmup_s: 6, runs: 2, crashes: 1}
+    detection_speed: {warmup_s: 10, healthy_s: 10, healthy_runs: 1, fault_runs: 1}
+    false_positives: {warmup_s: 10, healthy_s: 10, jitter: [20ms]}
+    end_to_end: {warmup_s: 6, runs: 1}

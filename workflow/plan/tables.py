@@ -3,12 +3,14 @@
 
 import pandas as pd
 
-from neural_consensus.intervals import rate_interval
+from neural_consensus.compare.report.words import cell
+from neural_consensus.compare.scoring.outages import of_kind
 from neural_consensus.plot_style import CLASSES
 from neural_consensus.texts import markdown
-from workflow.false_positives.table import rate_text
-from workflow.plan.measured import DETECTORS, NAMES, Measured, f1_of, sizes_of
-from workflow.plan.settings import MODELS
+from workflow.false_positives.measure import TRUSTED_AGAIN
+from workflow.plan.measured import Measured, f1_of, sizes_of
+from workflow.plan.settings import MODELS, NAMES
+from workflow.shared.presets import cases_by_detectors
 
 Rows = list[list[str]]
 
@@ -32,45 +34,22 @@ def interval(value: float, low: float, high: float, form: str = ".2f") -> str:
     return f"{value:{form}}" + ("" if pd.isna(low) else f" ({low:{form}} to {high:{form}})")
 
 
-def rate(count: int, hours: float) -> str:
-    low, high = rate_interval(count, hours)
-    return interval(count / hours, low, high, ".1f" if high < 100 else ".0f")
-
-
 def speed(measured: Measured) -> Rows:
-    rows = [["network", "detector", "crash, s", "partition, s", "crashes noticed",
-             "false positives per pair-hour"]]
-    times = measured.times.set_index(["family", "detector", "kind"]).sort_index()
-    wrong = measured.mistakes.set_index(["family", "detector"])
-    for network in measured.settings["networks"].values():
-        for detector in DETECTORS:
-            own, quiet = times.loc[network, detector], wrong.loc[network, detector]
-            means = own.reindex(columns=["t_d_s_mean", "t_d_s_mean_low", "t_d_s_mean_high"])
-            rows.append([
-                f"`{network}`", NAMES[detector],
-                *(interval(*means.loc[kind]) for kind in ("crash", "partition")),
-                f"{100 * own.noticed_share['crash']:.0f} %", rate(quiet.mistakes, quiet.pair_hours),
-            ])
+    heads = {"detection_s": "crash, s", of_kind("detection_s", "partition"): "partition, s",
+             "detected": "crashes noticed", "false_positives": "false positives per pair-hour"}
+    rows = [["network", "detector", *heads.values()]]
+    for network, detector in dict.fromkeys((row.network, row.detector) for row in measured.speed.rows):
+        cells = [cell(measured.speed.get(network, detector, figure)) for figure in heads]
+        rows.append([network, detector, *cells])
     return rows
 
 
 def false_positives(measured: Measured) -> Rows:
-    rows = [["network", *(NAMES[detector] for detector in DETECTORS)]]
-    table, home = measured.false_positives, measured.settings["networks"]["training"]
-    for (network, level), own in table.groupby(["topology", "level"], sort=False):
-        cells = [rate(row.count, row.node_hours) for row in own.itertuples()]
-        rows.append([f"`{network}`" + (f", jitter {level}" if level else ""), *cells])
-    again = measured.blackout.reindex(columns=["trust_s_mean", "trust_s_mean_low", "trust_s_mean_high"])
-    return [*rows,
-            [f"`{home}`: trust again after a blackout, s", *(interval(*row) for row in again.to_numpy())]]
-
-
-def wrong_classes(measured: Measured) -> Rows:
-    rows = [["network", *(NAMES[model] for model in measured.named.detector.unique())]]
-    for (network, level), own in measured.named.groupby(["topology", "level"], sort=False):
-        cells = [rate_text(row) for row in own.to_dict("records")]
-        rows.append([f"`{network}`" + (f", jitter {level}" if level else ""), *cells])
-    return rows
+    figures = measured.false_positives
+    head, *rows = cases_by_detectors(figures, "false_positives")
+    blackouts = figures.cases[-1]
+    trusted_again = [cell(figures.get(blackouts, detector, TRUSTED_AGAIN)) for detector in head[1:]]
+    return [head, *rows, [blackouts, *trusted_again]]
 
 
 def classification(measured: Measured) -> Rows:
@@ -99,15 +78,6 @@ def transfer(measured: Measured) -> Rows:
     return [*rows, ["share of the loss that all weights win back", *won, "-"]]
 
 
-def end_to_end(measured: Measured) -> Rows:
-    networks = list(measured.settings["networks"].values())
-    rows = [["elections by", *(f"`{name}`, s" for name in networks), "needless elections"]]
-    for policy, own in measured.pauses.groupby("policy", sort=False):
-        cells = [interval(row.pause_s, row.pause_low_s, row.pause_high_s) for row in own.itertuples()]
-        rows.append([NAMES[policy], *cells, f"{own.spurious.sum()} in {own.seconds.sum():.0f} s"])
-    return rows
-
-
 def page_of(measured: Measured) -> str:
     """Markdown. The marks above the tables let workflow.shared.page put them into the manual."""
     plan, deciders = measured.settings, measured.deciders
@@ -118,9 +88,7 @@ def page_of(measured: Measured) -> str:
     return "\n\n".join([
         "# Results of the research plan",
         f"Both networks learned from {plan['runs']['train']} runs of {plan['run_s']} s in "
-        f"`{plan['networks']['training']}`, with {sizes_of(plan)}. Brackets hold 95 % intervals. Those of "
-        "times "
-        "and of F1 are drawn over runs, and those of rates take events as independent.",
+        f"`{plan['networks']['training']}`, with {sizes_of(plan)}. Intervals are of 95 %.",
         "![Loss and scores by epoch](training_history.png)",
         "## 1. Detection speed",
         "The mean time from a fault to its suspicion. The classical detectors are tuned for each network. "
@@ -128,14 +96,12 @@ def page_of(measured: Measured) -> str:
         table("speed", speed(measured), 2),
         "![Detection time and false positives](detection_latency.png)",
         "## 2. False positives",
-        "False positives an hour of a server, which watches all others. Each detector has one setting for "
-        "both "
-        f"networks, and is judged from its first minute on, while the shipped one still learns. {deciders}",
+        "False positives per pair-hour. Like the trained models, the best settings come from the network of "
+        f"the training. {deciders}",
         table("false", false_positives(measured)),
-        "Wrong reports of a class in the same runs, an hour of a server. One is promised. A report counts "
-        "once, "
-        "even if it never ends.",
-        table("wrong-classes", wrong_classes(measured)),
+        "Wrong reports of a class in the same runs, per observer-hour. The target is one. A report counts "
+        "once, even if it never ends.",
+        table("wrong-classes", cases_by_detectors(measured.false_positives, "healthy_wrong_reports")),
         "## 3. Classification",
         f"F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. All columns but the "
         "first leave out the moments at which the inputs cannot tell the class. "
@@ -147,8 +113,7 @@ def page_of(measured: Measured) -> str:
         table("transfer", transfer(measured)),
         "![F1 in the other network](transfer_performance.png)",
         "## 5. End to end",
-        "The median time in which a client gets no answer after its leader has crashed. The classical "
-        "detectors "
-        f"are tuned for each network. {deciders}",
-        table("end", end_to_end(measured)),
+        "The seconds that a request at the worst moment waits when the leader crashes. The classical "
+        f"detectors are tuned for each network. {deciders}",
+        table("end", cases_by_detectors(measured.waits, "crash_wait_s")),
     ]) + "\n"

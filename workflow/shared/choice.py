@@ -3,6 +3,8 @@
 import numpy as np
 import pandas as pd
 
+from neural_consensus.compare.baselines import fastest_within
+
 
 def stretches_of(settings, family):
     """Ends of the stretches of T_D that get a point each."""
@@ -21,17 +23,16 @@ def frontier(table, ends):
     return sorted(ranked.groupby(["detector", "stretch"], sort=False).head(1).index)
 
 
-def keeps_to(table, target):
-    """Which rows keep to so many mistakes per hour by their 95 % bound; where the exposure is too
-    short for any bound that low, which made no mistake."""
-    enough = 3 / table.pair_hours <= target
-    return np.where(enough, table.upper_per_hour <= target, table.mistakes == 0)
-
-
 def quickest(table, target):
-    """Of each detector the index of the quickest row that keeps to so many mistakes per hour."""
-    ranked = table[keeps_to(table, target)].sort_values("t_d_mean_s", kind="stable")
-    return {row.detector: index for index, row in ranked.groupby("detector", sort=False).head(1).iterrows()}
+    """Of each detector the index of the quickest row that keeps to so many mistakes per hour by its 95 %
+    bound. Where the exposure is too short for any bound that low, the row must have no mistake."""
+    rates = table.upper_per_hour.where(table.mistakes > 0, 0)
+    found = {}
+    for detector, rows in table.groupby("detector", sort=False):
+        best = rows.index[fastest_within(target, rates[rows.index], rows.t_d_mean_s)]
+        if rates[best] <= target:
+            found[detector] = best
+    return found
 
 
 def choose(table, settings, family):

@@ -59,6 +59,29 @@ def by_own_decisions(setting: Mapping[str, Any], keys: str) -> dict[str, Any]:
     return {**setting, "key": "threshold", "values": [THRESHOLD]}
 
 
+def neural_detectors(settings: Mapping[str, Any]) -> dict[str, str]:
+    """By name the text of each, from a study's table of models. What is null is left out, and a user's model
+    never gets the name of a shipped one."""
+    detectors = {}
+    for name, given in settings.items():
+        if not given:
+            continue
+        model, shipped = given["model"], f"models/{name}.ncm"
+        shown = model if shipped in SHIPPED_MODELS and model != shipped else name
+        own = by_own_decisions(given, f"model={model}")
+        for place, value in enumerate(own["values"]):
+            key = f"{own['key']}={value}"
+            label = f"neural {shown}, {key}" if place else f"neural {shown}"
+            detectors[label] = f"neural:model={model},{key}"
+    return detectors
+
+
+def models_in(texts: Iterable[str]) -> list[str]:
+    """The files that these detectors name."""
+    keys = [keys_of(text) for text in texts]
+    return sorted({own[key] for own in keys for key in ("model", "forecast") if key in own})
+
+
 def note_of(texts: Mapping[str, str]) -> str:
     """The same from the text of each detector, neural or not."""
     neural = {name: text for name, text in texts.items() if text.partition(":")[0] == "neural"}

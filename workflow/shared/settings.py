@@ -2,6 +2,8 @@
 
 import copy
 
+PERIOD_S = 0.1  # of heartbeats, in which some studies count their warm-up
+
 
 def sizes_of(config, study):
     """The settings of a study, and of STUDY_smoke: the same with some of them changed."""
@@ -33,6 +35,11 @@ def numbers_in(settings):
         except ValueError:
             pass
     return settings
+
+
+def network_of(settings: dict, name: str) -> str:
+    """The options of a built-in topology, unless the user's catalogue has a network of that name."""
+    return settings["catalogue"].get(name, {}).get("network", f"--topology={name}")
 
 
 def families_of(settings):

@@ -14,6 +14,8 @@ import sys
 import numpy as np
 import pandas as pd
 
+from neural_consensus.compare.baselines import least_time
+
 LEARNED = "neural"
 CONTROL = "neural without weights"
 CONSTANT = "fixed-timeout"
@@ -42,21 +44,8 @@ def settings(paths: list[str]) -> pd.DataFrame:
     return pooled.drop(columns=["detection", "heartbeats"])
 
 
-def least_time(rate: float, rates: np.ndarray, times: np.ndarray) -> float:
-    """The least mean time at a rate of mistakes, from the rate and time of each setting. Between two settings
-    it is that of taking turns with both, which can really be had."""
-    order = np.argsort(times, kind="stable")
-    # A setting is no better than a quicker one that is wrong as rarely.
-    wrong = np.minimum.accumulate(rates[order])
-    if not (wrong <= rate).any():
-        return float("nan")
-    first = int(np.argmax(wrong <= rate))
-    pair = slice(max(first - 1, 0), first + 1)
-    return float(np.interp(-rate, -wrong[pair], times[order][pair]))
-
-
 def time_at(rate: float, curve: pd.DataFrame) -> float:
-    """The same from rows of settings()."""
+    """The least mean time at a rate of mistakes, from rows of settings()."""
     return least_time(rate, curve.mistakes_per_hour.to_numpy(), curve.detection_s.to_numpy())
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import numpy as np
 import pandas as pd
 
-from workflow.silences.judge import least_time
+from neural_consensus.compare.baselines import least_time
 
 KEY = ["detector", "parameters"]
 DRAWS = 2000

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from workflow.false_positives.named import named_in
+from workflow.shared.named import named_in
 from workflow.slow_peers.rules import delays_of, evidence_of, peaks
 
 KEPT = 50  # of the highest

@@ -8,6 +8,7 @@ import numpy as np
 import pandas as pd
 
 from workflow.shared.deciders import note_of_models
+from neural_consensus.compare.baselines import fastest_within
 from neural_consensus.intervals import SEED
 from neural_consensus.texts import markdown
 from workflow.stalls.plan import ALONE, ETCD, HEAP_RULE, ON_WAN, RECORDED, WITH_HEAP
@@ -35,7 +36,7 @@ def beside_timeouts(runs: pd.DataFrame) -> pd.DataFrame:
                                                                      errors="ignore"))
         # Where every timeout elects more often, the rival is the one that elects least.
         most = max(own.elections_per_hour, timeouts.elections_per_hour.min())
-        rival = timeouts[timeouts.elections_per_hour <= most].lost_s_per_hour.idxmin()
+        rival = timeouts.index[fastest_within(most, timeouts.elections_per_hour, timeouts.lost_s_per_hour)]
         rows.append({"host": host, "policy": policy, **own, "rival": rival,
                      "rival_lost_s_per_hour": timeouts.lost_s_per_hour[rival],
                      "rival_elections_per_hour": timeouts.elections_per_hour[rival],

@@ -9,7 +9,7 @@ import pandas as pd
 
 from neural_consensus.programs import IN_BULK
 from neural_consensus.texts import labels_of
-from workflow.false_positives.named import named_in
+from workflow.shared.named import named_in
 
 settings = snakemake.params.settings  # noqa: F821
 models = {(Path(path).stem, adapted): path for path in snakemake.input for adapted, path in ((0, f"models/{Path(path).name}"), (1, path))}  # noqa: F821

@@ -1,9 +1,4 @@
-"""How often neural detectors named a class in a run without faults, where every peer is healthy:
-
-python3 -m workflow.false_positives.named VERDICTS BEGIN_S OUT
-"""
-
-import sys
+"""How often neural detectors named a class in a run without faults, where every peer is healthy."""
 
 import pandas as pd
 
@@ -16,8 +11,3 @@ def named_in(verdicts, begin):
     before = verdicts.groupby(PAIR, sort=False)["class"].shift(fill_value="healthy")
     changed = verdicts[(verdicts["class"] != before) & (verdicts["class"] != "healthy")]
     return changed.groupby(["detector", "class"]).size().rename("count").reset_index()
-
-
-if __name__ == "__main__":
-    path, begin, out = sys.argv[1:]
-    named_in(pd.read_csv(path, usecols=["time_s", "class", *PAIR]), float(begin)).to_csv(out, index=False)
