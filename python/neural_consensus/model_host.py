@@ -10,6 +10,8 @@ its answer the probabilities.
 import array
 import builtins
 import importlib.machinery
+import importlib.util
+import numbers
 import os
 import random
 import signal
@@ -19,16 +21,33 @@ import traceback
 import types
 from typing import Any, BinaryIO, Set
 
-import model_inputs
-
 SOCKET = 3
 LENGTH = struct.Struct("I")
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
 MODULE = "own_model"
+PATH_VARIABLE = "NC_MODEL_FILE"  # tells the workers of a process pool where the module is
 
 
 class Refusal(Exception):
     """The model does not offer what is asked of it."""
+
+
+class ModelFinder:
+    """Lets a worker that was not forked import the model, when it gets one of its functions."""
+
+    @staticmethod
+    def find_spec(name: str, *_: Any) -> Any:
+        if name != MODULE:
+            return None
+        return importlib.util.spec_from_file_location(name, os.environ[PATH_VARIABLE])
+
+
+def record_inputs() -> None:
+    """The recorder is loaded by its path, since the search path is the model's."""
+    recorder = types.ModuleType("model_inputs")
+    recorder.__file__ = os.path.join(os.path.dirname(os.path.abspath(__file__)), "model_inputs.py")
+    importlib.machinery.SourceFileLoader(recorder.__name__, recorder.__file__).exec_module(recorder)
+    recorder.record()
 
 
 def start_watchdog() -> int:
@@ -59,7 +78,7 @@ def import_seeded(path: str) -> types.ModuleType:
 
     random.seed(0)
     os.environ.setdefault("OMP_NUM_THREADS", "1")  # sums then keep their order
-    sys.path[0], sys.argv = os.path.dirname(os.path.abspath(path)), [path]
+    sys.path[0], sys.argv = os.path.dirname(os.path.realpath(path)), [path]
     module = sys.modules[MODULE] = types.ModuleType(MODULE)
     module.__file__ = os.path.abspath(path)
     # Objects that the file has pickled as a script name their classes in __main__.
@@ -83,19 +102,34 @@ def describe(model: Any) -> str:
     if isinstance(features, str) or not all(str(name).isidentifier() for name in features):
         raise Refusal("expected an attribute features, a list of columns of observations.csv")
     timeout, window = getattr(model, "timeout", 60), getattr(model, "window", 1)
-    if not isinstance(window, int) or not 1 <= window <= 1000:
+    if not isinstance(window, numbers.Integral) or not 1 <= int(window) <= 1000:
         raise Refusal(f"window is {window!r}: expected a whole number of ticks, 1 to 1000")
-    if not isinstance(timeout, (int, float)) or not 0 < timeout <= 1e6:
+    if not isinstance(timeout, numbers.Real) or not 0 < float(timeout) <= 1e6:
         raise Refusal(f"timeout is {timeout!r}: expected seconds, above 0 and up to 1000000")
     return " ".join([str(timeout), str(window), *map(str, features)])
 
 
+def in_order_of_classes(frame: Any) -> Any:
+    """The rows of a data frame. Columns that are named after classes may have any order, and be missing."""
+    names = [str(name).lower().replace("_", "-") for name in frame.columns]
+    rows = frame.to_numpy()
+    if names == [str(number) for number in range(len(names))]:
+        return rows
+    if not set(names) <= set(CLASSES) or len(set(names)) < len(names):
+        raise Refusal(f"score() returned the columns {', '.join(map(str, frame.columns))}: expected some of "
+                      f"{', '.join(CLASSES)}, each once")
+    return [[row[names.index(name)] if name in names else 0 for name in CLASSES] for row in rows]
+
+
 def score(model: Any, request: bytes, numpy: Any) -> bytes:
     """The probabilities of a batch. Without NumPy, the model gets nested lists."""
-    row = [model.window, len(model.features)] if hasattr(model, "window") else [len(model.features)]
-    peers = len(request) // (4 * getattr(model, "window", 1) * len(model.features))
+    window = int(getattr(model, "window", 1))
+    row = [window, len(model.features)] if hasattr(model, "window") else [len(model.features)]
+    peers = len(request) // (4 * window * len(model.features))
     rows = memoryview(request).cast("f", [peers, *row])
     answer = model.score(numpy.array(rows) if numpy else rows.tolist())
+    if hasattr(answer, "columns"):
+        answer = in_order_of_classes(answer)
     table = answer.tolist() if hasattr(answer, "tolist") else answer
     try:
         if len(table) == peers and all(len(each) == len(CLASSES) for each in table):
@@ -138,8 +172,9 @@ def serve(path: str, requests: BinaryIO, answers: BinaryIO) -> None:
 
 def main(path: str) -> None:
     watchdog = start_watchdog()
-    model_inputs.record()
-    del sys.modules["model_inputs"]  # the model may have a module of that name
+    signal.signal(signal.SIGTTOU, signal.SIG_IGN)  # or `stty tostop` would stop a model that prints
+    os.environ[PATH_VARIABLE] = os.path.abspath(path)
+    record_inputs()
     try:
         serve(path, open(SOCKET, "rb", closefd=False), open(SOCKET, "wb", closefd=False))
     except OSError:
@@ -150,3 +185,6 @@ def main(path: str) -> None:
 
 if __name__ == "__main__":
     main(sys.argv[1])
+elif __name__ == "__mp_main__":
+    record_inputs()
+    sys.meta_path.append(ModelFinder)

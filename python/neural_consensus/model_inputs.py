@@ -88,6 +88,12 @@ class Recorder:
         if path and not is_standard(path) and package_of(path) not in TRANSPARENT:
             self.add(UNSEEN, f"native code of {package_of(path) or os.path.basename(path)}")
 
+    def find_spec(self, name: str, folders: Any = None, _: Any = None) -> None:
+        """As the last finder, it hears of the modules that are missing, and that may be there next time."""
+        for folder in folders or sys.path:
+            for ending in ("", ".py"):
+                self.add_path(FILE, os.path.join(folder, name.rpartition(".")[2] + ending))
+
     def on_event(self, event: str, arguments: Tuple[Any, ...]) -> None:
         """The hook for Python's audit events."""
         if event == "open":
@@ -95,7 +101,7 @@ class Recorder:
             if not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
                 self.add_path(FILE, path)
         elif event == "sqlite3.connect":
-            self.add_path(FILE, arguments[0])
+            self.add(UNSEEN, "a database")
         elif event in ("os.listdir", "os.scandir") and is_users_call():
             self.add_path(LISTING, arguments[0] or ".")
         elif event == "import":
@@ -112,6 +118,7 @@ def record() -> None:
         return
     recorder = Recorder(os.environ[VARIABLE])
     sys.addaudithook(recorder.on_event)
+    sys.meta_path.append(recorder)
     environment = type(os.environ)
     plain_variable = environment.__getitem__
 

@@ -16,7 +16,7 @@ from neural_consensus.programs import program
 from neural_consensus.sweep.runner import Job, Runner
 
 MODEL = """
-import glob, os, subprocess
+import glob, importlib.util, os, subprocess
 os.chdir(os.path.dirname(__file__))
 class Model:
     features = ["time_since_last_message"]
@@ -53,6 +53,7 @@ class ModelInputs(unittest.TestCase):
         for limit, name, text in [("open('1.txt').read()", "1.txt", "1.1"),
                                   ("__import__('helper').LIMIT", "helper.py", "LIMIT = 1.15"),
                                   ("open(max(glob.glob('*.txt'))).read()", "2.txt", "1.1"),
+                                  ("1.1 if importlib.util.find_spec('new') else 0.2", "new.py", ""),
                                   ("1.1 if os.path.exists('tuned') else 0.2", "tuned", "")]:
             with self.subTest(limit):
                 self.prepare(limit)

@@ -3,8 +3,11 @@
 and no process stays behind."""
 
 import csv
+import importlib.util
 import json
 import os
+import pty
+import re
 import subprocess
 import sys
 import tempfile
@@ -16,6 +19,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 PROGRAMS = Path(os.environ.get("NC_PROGRAMS", ROOT / "build/bin"))
 HEALTHY, CRASHED, SLOW = "[1, 0, 0, 0, 0, 0]", "[0, 0, 1, 0, 0, 0]", "[0, 0, 0, 0, 0, 1]"
+ONE_ROW = f"def one(row): return {CRASHED} if row[0] > 0.3 else {HEALTHY}"
 
 
 def model(body, members='features = ["time_since_last_message"]', head=""):
@@ -84,6 +88,52 @@ class PythonModel(unittest.TestCase):
         self.file.write_text(source)
         subprocess.run([sys.executable, self.file], cwd=self.place, check=True)
         self.assertEqual(self.run_with(source), (0, ""))
+
+    def assert_names_a_crash(self, source):
+        self.assertEqual(self.run_with(source, "--fault=host-crash@4s+3s:node=3"), (0, ""))
+        self.assertEqual(self.summary()["faults"][0]["named"]["reported"], "crashed")
+
+    def test_it_may_use_a_pool_of_processes(self):
+        for method in ("fork", "spawn", "forkserver"):
+            source = model("return self.pool.map(one, rows)", head=f"import multiprocessing\n{ONE_ROW}")
+            source += f"    def __init__(self): self.pool = multiprocessing.get_context('{method}').Pool(1)\n"
+            with self.subTest(method):
+                self.assert_names_a_crash(source)
+
+    def test_it_may_use_numpys_numbers_and_return_a_data_frame(self):
+        members = 'features, window, timeout = ["time_since_last_message"], np.int64(5), np.float32(30)'
+        self.assert_names_a_crash(model("return pd.DataFrame([one(row[-1]) for row in rows])", members,
+                                        head=f"import numpy as np, pandas as pd\n{ONE_ROW}"))
+
+    def test_columns_that_are_no_classes_are_refused(self):
+        status, errors = self.run_with(model("return pd.DataFrame(rows, columns=['up'])",
+                                             head="import pandas as pd"))
+        self.assertEqual(status, 2)
+        self.assertIn("the columns up: expected some of healthy", errors)
+
+    @unittest.skipUnless(importlib.util.find_spec("sklearn"), "needs scikit-learn")
+    def test_the_manuals_recipe_for_scikit_learn_works(self):
+        (recipe,) = re.findall("`(return pandas.*?)`", (ROOT / "doc/own-model.md").read_text())
+        head = ("import pandas\nfrom sklearn.tree import DecisionTreeClassifier\n"
+                "model = DecisionTreeClassifier().fit([[0.1], [0.5]], ['healthy', 'crashed'])")
+        self.assert_names_a_crash(model(recipe, head=head))
+
+    def test_a_link_finds_the_modules_beside_its_target(self):
+        (self.place / "v2").mkdir()
+        (self.place / "v2/helper.py").write_text(ONE_ROW)
+        self.file.symlink_to("v2/model.py")
+        self.assert_names_a_crash(model("return list(map(one, rows))", head="from helper import one"))
+
+    def test_it_may_print_to_a_terminal_that_stops_writers_in_the_background(self):
+        self.file.write_text(model(f"print('x')\nreturn [{HEALTHY}] * len(rows)",
+                                   'features, timeout = ["drop_rate"], 20'))
+        ours, terminal = pty.openpty()
+        self.addCleanup(os.close, ours)
+        self.addCleanup(os.close, terminal)
+        done = subprocess.run(["setsid", "--ctty", "--wait", "sh", "-c", 'stty tostop; exec "$@"', "sh",
+                               PROGRAMS / "consensus-scenario", "--quiet", "--duration=1s",
+                               f"--detector=neural:model={self.file}"], stdin=terminal, stderr=terminal)
+        self.assertEqual(done.returncode, 0)
 
     def test_a_wrong_class_is_shown(self):
         source = model(f"return [{SLOW} if row[0] > 0.3 else {HEALTHY} for row in rows]")
