@@ -5,8 +5,8 @@ from argparse import Namespace
 from collections.abc import Callable
 from typing import Protocol, TextIO
 
-from neural_consensus.importers import (atlas, brite, mtr, ndnsim, network_graphs, ping, prometheus, repetita,
-                                        sndlib, topology_read, web_tables)
+from neural_consensus.importers import (atlas, brite, mtr, ndnsim, nested_json, network_graphs, ping,
+                                        prometheus, repetita, sndlib, topology_read, web_tables)
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
 from neural_consensus.importers.options import Parser
@@ -37,7 +37,7 @@ forms, with an example each for neural-consensus; all print to stdout, so add > 
                                            --kind=rtt pairs.csv
   a row for each time, a column for
     each host, as Grafana exports them   import-network --source=Paris --kind=rtt grafana.csv
-  matrix, as CSV                         import-network --unit=ms --kind=rtt matrix.csv
+  matrix, as CSV or nested JSON          import-network --unit=ms --kind=rtt matrix.csv
   table of a web page, Markdown or HTML  import-network --kind=rtt page.html
   list of pings from one host, as CSV    import-network --source=Paris --kind=rtt pings.csv
   output of ping (any system) or fping   import-network --source=Paris ping.log
@@ -86,6 +86,7 @@ FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] =
     (atlas.is_atlas, atlas.read_atlas),
     (network_graphs.is_gml, network_graphs.read_gml),
     (network_graphs.is_node_link, network_graphs.read_node_link),
+    (nested_json.is_nested, nested_json.read_nested),
     (sndlib.is_native, sndlib.read_native),
     (brite.is_brite, brite.read_brite),
     (repetita.is_repetita, repetita.read_repetita),

@@ -99,7 +99,7 @@ class Columns(Importing):
         self.check("name,time,host,url,average_response_ms\nping,1717156800000000000,east,hill,9\n"
                    "ping,1717156860000000000,east,hill,8\n", "--source=me --kind=rtt",
                    ["time,from,to,rtt,loss", "1717156800,me,hill,9ms,", "1717156860,me,hill,8ms,"],
-                   ["read from 'average_response_ms'", "ns since 1970"])
+                   ["read from 'average_response_ms'", "left out: name, host", "ns since 1970"])
         done = run(self.program, "_time,_value,_field,host,url\n1717156800,9,average_response_ms,east,hill\n"
                    "1717156800,64,ttl,east,hill\n", "--from=host", "--to=url", "--latency=_value",
                    "--unit=ms", "--kind=rtt")

@@ -96,10 +96,13 @@ class Columns(Network):
         for header, rest in [("pop_ping_latency_ms,downlinkThroughputBps", ",9000"), ("rtt_ms,snr", ",9"),
                              ("server_latency_ms,cpu", ",9"), ("rtt_avg_ms,rtt_max_ms", ",99")]:
             with self.subTest(header):
-                self.check(DISH.format(header, f"38{rest}", f"45.5{rest}"),
-                           "--source=dish --to=pop --kind=rtt",
-                           [TRACE, "1746518400,dish,pop,38ms,", "1746518405,dish,pop,45.5ms,"],
-                           [f"latencies are read from {header.split(',')[0]!r}"] * ("snr" not in header))
+                done = run(self.program, DISH.format(header, f"38{rest}", f"45.5{rest}"), "--source=dish",
+                           "--to=pop", "--kind=rtt")
+                self.assertEqual(done.lines,
+                                 [TRACE, "1746518400,dish,pop,38ms,", "1746518405,dish,pop,45.5ms,"])
+                latency, other = header.split(",")
+                self.assertEqual(f"latencies are read from {latency!r}" in done.said, other != "snr")
+                self.assertRegex(done.said, f"out:? {other}")
         text = DISH.format("pop_ping_latency_ms,downlinkThroughputBps", "38,9000", "45.5,9000")
         self.assertEqual(run(self.program, text, "--unit=ms", "--kind=rtt").lines[1:],
                          ["1746518400,here,there,38ms,", "1746518405,here,there,45.5ms,"])
@@ -139,14 +142,16 @@ class Columns(Network):
         self.assertIn("one path, without", done.said)
 
     def test_the_average_of_another_measure_is_no_latency(self):
-        self.assertEqual(self.column("from,to,avg_jitter,rtt_ms\na,b,1,9\n", "", 2), ["9", ""])
+        self.assertEqual(self.column("from,to,avg_jitter,rtt_ms\na,b,1,9\n", "", 2, "left out: avg_jitter"),
+                         ["9", ""])
         self.column("from,to,uptime_s\na,b,9\n", "--kind=rtt", 2, "latencies are read from 'uptime_s'")
 
     def test_a_column_that_the_user_names_has_no_other_role(self):
         for name in ("time", "time_to_reply", "speed"):
             rows = "n1,n2,64,88.0\nn1,n2,64,88.2\nn1,n2,64,88.1\nn1,n3,64,270.1\nn2,n3,64,196.1\n"
             self.check(f"source,dest,size,{name}\n{rows}", f"--latency={name} --unit=ms --kind=rtt",
-                       ["ms,rtt,n1,n2,n3", "n1,,88.1,270.1", "n2,,,196.1", "n3,,,"], ["the median counts"])
+                       ["ms,rtt,n1,n2,n3", "n1,,88.1,270.1", "n2,,,196.1", "n3,,,"],
+                       ["left out: size", "the median counts"])
         done = run("import-recording", "rx_peer,rx_own\n1,2\n", "--sent=rx_peer", "--unit=s")
         self.assertEqual(done.lines, ["seq,sent_s,arrived_s", "0,1,2"], done.said)
 

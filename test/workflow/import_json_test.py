@@ -23,6 +23,19 @@ class Network(Importing):
             with self.subTest(text):
                 self.check(text, "", MATRIX)
 
+    def test_nested_objects(self):
+        plain = {"hill": {"lake": 5.25, "pond": 7}, "lake": {"pond": 9, "hill": None}}
+        named = {start: {end: {"rtt_ms": time} for end, time in row.items()} for start, row in plain.items()}
+        self.check(json.dumps({"data": plain}, indent=1), "--unit=ms --kind=rtt", MATRIX)
+        self.check(json.dumps({"v": 2, "data": named}), "", MATRIX, ["read from 'data'"])
+        self.refuses(json.dumps({"p50": plain, "p99": plain}), "the tables p50, p99, expected only one")
+
+    def test_no_column_is_left_out_in_silence(self):
+        text = json.dumps([{**pair, "bitrate_bps": 2000000} for pair in PAIRS])
+        self.check(text, "", MATRIX, ["left out: bitrate_bps"])
+        done = run(self.program, text, "--rate=bitrate_bps")
+        self.assertEqual((done.lines[1], done.said), ("hill,lake,2.625ms,2Mbps,", ""))
+
     def test_what_is_no_table_is_refused(self):
         self.refuses('{"from": "hill", "to": "lake", "rtt_ms": 5}\n{"from": "hill", "rtt": 5}\n',
                      "FILE:2: 'rtt', expected only the names of the first object: from, to, rtt_ms")

@@ -158,6 +158,8 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
                for name in header]
     kept = [column for column, name in enumerate(header)
             if not is_rate[column] or name in (options.loss, options.latency)]
+    if rates := [name for column, name in enumerate(header) if column not in kept]:
+        note(f"a trace has no rates, so it leaves out {listed(rates)}")
     ends = [source_in(options), options.end or "there"]
     return [(line, [*(ends if cells is not header else ("from", "to")), *(cells[column] for column in kept)])
             for line, cells in rows]

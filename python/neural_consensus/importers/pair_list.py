@@ -48,6 +48,10 @@ class PairList:
         if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
             note("min, avg, max and mdev are those of ping: round trips in ms")
             options = Namespace(unit="ms", kind=options.kind or "rtt")
+        unread = [name for name in self._without(names, found) if name]
+        if unread:
+            note(f"columns that are left out: {listed(unread)}; --latency, --loss, --rate and --time of "
+                 "import-network name those to read")
         example = first_latency(self._rows, slice(found, found + 1))
         self._unit, self._kind = unit_and_kind(names[found], *example, options)
 
@@ -75,6 +79,8 @@ class PairList:
         self._times.judge()
         name_misspelt({pair: len(measured) for pair, measured in samples.items()}, self._time is not None)
         if self._time is not None and any(len(measured) > 1 for measured in samples.values()):
+            if self._rate is not None:
+                note(f"a trace has no rates, so it leaves out {self._header[self._rate]}")
             if not self._is_own:
                 _lose_zeros(samples)
             _refuse_days([sample.time for measured in samples.values() for sample in measured])
