@@ -9,6 +9,8 @@ matplotlib.use("Agg")
 import matplotlib.pyplot as plt  # noqa: E402  (after the backend is chosen)
 from matplotlib import font_manager  # noqa: E402
 
+from neural_consensus.importers import program  # noqa: E402
+
 # Okabe & Ito (2008), and a grey.
 COLOURS = ["#000000", "#e69f00", "#56b4e9", "#009e73", "#0072b2", "#d55e00", "#cc79a7", "#999999"]
 
@@ -48,6 +50,7 @@ def drawable(text: str) -> str:
         if families := sorted(font.name for font in others if has(font.fname, letter)):
             plt.rcParams["font.family"] = list(dict.fromkeys([*plt.rcParams["font.family"], families[0]]))
         else:
+            program.note("no installed font has the letter {}, so pictures show its code", letter)
             text = text.replace(letter, f"\\u{ord(letter):04x}")
     return text
 

@@ -109,6 +109,13 @@ class Outages(unittest.TestCase):
                 self.assertEqual(found[outages.SAMPLE],
                                  [(0.25, False)] * noticed + [(10, True)] * (4 - noticed))
 
+    def test_a_cut_off_server_need_not_detect_its_peers_and_flapping_has_no_bound(self):
+        for kind, noticed, times in [("partition", 3, [0.25]), ("partition", 1, [10]), ("flapping", 1, [])]:
+            fault = {"kind": kind, "start_s": 1, "end_s": 11, "trusted_again": None,
+                     "suspected": {"a": {"observers": 8, "noticed": noticed, "median_s": 0.25}}}
+            found = outages.median_scores(fault, "a", "a")
+            self.assertEqual([score.part for score in found if score.figure == f"detection_s:{kind}"], times)
+
 
 class Waits(unittest.TestCase):
     """A request every 10 ms takes 1 ms. Leaders crash at 10 s and at 40 s, and the second resigns at 33 s."""

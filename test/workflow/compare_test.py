@@ -59,7 +59,8 @@ class Command(unittest.TestCase):
 
     def test_what_cannot_be_compared_is_refused_in_one_line_before_any_run(self):
         for name, text in {"twice": "a: {}\na: {}", "typo": "a: {}\nb: {los: 1}", "list": "- lan",
-                           "common": "a:\n  warm-up: 1s"}.items():
+                           "common": "a:\n  warm-up: 1s", "commas": "a: {topology: wan:dublin,paris}",
+                           "several": "a: {loss: [0, 0.1]}"}.items():
             (self.folder / name).write_text(text)
         for option, cause in [("--runs=0", "--runs"), ("--timeout=soon", "--timeout"), ("--nodez=3", "nodez"),
                               ("--runs=1000000000", "1 to 10000"), ("--warm-up=100000d", "at most 10000d"),
@@ -68,6 +69,7 @@ class Command(unittest.TestCase):
                               ("--config=configs/scenarios/single-crash.ini", "on the command line"),
                               ("--question=why", "speed, classes"), ("--cases=missing", "missing: No such"),
                               ("--cases=twice", "twice:2"), ("--cases=typo", "case b: "),
+                              ("--cases=commas", "in quotes"), ("--cases=several", "a case for each"),
                               ("--cases=list", "list:1"), ("--cases=common", "common:2: a: warm-up")]:
             with self.subTest(option=option):
                 done = subprocess.run([*TOOL, option], cwd=self.folder, capture_output=True, text=True)
@@ -83,6 +85,7 @@ class Command(unittest.TestCase):
             files.append({path.name: path.read_bytes() for path in self.results.glob("*.*")
                           if path.suffix in (".csv", ".md", ".png")})
         self.assertIn("A quick look", printed[0])
+        self.assertIn("undecided on lan", printed[0])
         self.assertEqual([text.count(" 0 to do") for text in printed], [0, 2])
         self.assertEqual(files[0], files[1])
 

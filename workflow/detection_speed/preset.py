@@ -10,7 +10,7 @@ from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine, Result
 from neural_consensus.compare.figures import ratio_of
 from neural_consensus.compare.report import files, summary_picture
-from neural_consensus.compare.report.notes import notes_of, size_of
+from neural_consensus.compare.report.notes import of_baselines
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.outages import CRASH, of_kind
 from workflow.shared import presets
@@ -78,9 +78,8 @@ def main(settings: presets.Settings, detectors: dict[str, str], folder: Path, co
         "ratios.csv": with_tuning(ratios_of(engine, result), "rival"),
     })
     deciders = note_of(detectors)
-    summary_picture.draw(result.figures, list(detectors), folder / "detection_latency.png",
-                         f"{size_of(result)} {deciders}")
-    presets.write_page(folder, {"speed-kinds": table_of(result)}, [deciders, *notes_of(result, engine.made)])
+    summary_picture.draw(result.figures, list(detectors), folder / "detection_latency.png", deciders)
+    presets.write_page(folder, {"speed-kinds": table_of(result)}, [deciders, *of_baselines(result)])
 
 
 if __name__ == "__main__":

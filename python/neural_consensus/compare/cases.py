@@ -6,6 +6,8 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
+import yaml  # type: ignore
+
 from neural_consensus.compare.comparison import Case
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import shipped
@@ -15,6 +17,8 @@ from neural_consensus.sweep.inputs import options_behind
 # Options of compare itself, which are the same for all cases.
 COMMON = ("runs", "timeout", "detector", "program", "warm-up", "duration", "fault", "fault-file",
           "random-faults", "fault-gap", "seed", "RngRun", "out", "quiet", "question")
+REPEATABLE = ("host-stalls", "operation")
+FORM = "a line for each case, such as 'lossy: {topology: wan, loss: 0.01}'"
 
 
 def of_topologies(texts: Sequence[str]) -> list[Case]:
@@ -32,18 +36,33 @@ def of_topologies(texts: Sequence[str]) -> list[Case]:
     return cases
 
 
+def check_options(name: str, node: yaml.Node) -> None:
+    if not isinstance(node, yaml.MappingNode):
+        raise plan.mistake(node, f"{name}: expected {FORM}")
+    for option, value in plan.entries(node, name).items():
+        if option in COMMON:
+            expected = "it on the command line, since it is the same for all cases"
+        elif not option[0].isalpha():
+            expected = "the name of an option, without dashes"
+        elif value.value == "":
+            expected = "a value; put one that has commas in quotes"
+        elif not isinstance(value, yaml.ScalarNode) and option not in REPEATABLE:
+            expected = "a single value, so write a case for each"
+        else:
+            continue
+        raise plan.mistake(value, f"{name}: {option}: expected {expected}")
+
+
 def parse(text: str) -> list[Case]:
     """Raises a plan.Mistake with the line."""
+    root = plan.root_of(text, FORM)
+    if not isinstance(root, yaml.MappingNode) or not root.value:
+        raise plan.mistake(root, f"expected {FORM}")
     cases = []
-    for name, node in plan.entries(plan.root_of(text, "lines NAME: {OPTION: VALUE}"), "cases").items():
-        for option, value in plan.entries(node, name).items():
-            if option in COMMON:
-                raise plan.mistake(value, f"{name}: {option} is the same for all cases: expected it on the "
-                                          "command line")
+    for name, node in plan.entries(root, "cases").items():
+        check_options(name, node)
         options = plan.arguments({name: plan.value_of(name, name, node)})
         cases.append(Case(name, tuple(options)))
-    if not cases:
-        raise plan.Mistake("1: expected at least one case")
     return cases
 
 

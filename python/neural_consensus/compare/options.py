@@ -29,8 +29,8 @@ doc/evaluation.md has the method. For example:
   neural-consensus compare --topology=lan,internet --nodes=7 --loss=0.01
   neural-consensus compare --cases=standard --question=speed"""
 AFTER = """\
-All other options are those of consensus-scenario, except --act-on: each detector acts in turn. The command
-line overrides --cases and --config. Complete runs are kept, so call it again after an interruption.
+All other options are those of consensus-scenario, except --act-on: each detector acts in turn. They
+override those of --cases and --config. Complete runs are kept, so call it again after an interruption.
 Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an interruption."""
 NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
 OFF = (None, "", "false", "0")
@@ -41,7 +41,7 @@ def parser() -> Options:
     options = Options(HELP, AFTER)
     add = options.add_argument
     add("--topology", action="append", default=[], metavar="NAMES",
-        help="one or several, as lan,wan (default: lan)")
+        help="one or several, as lan,wan, beside those of --cases (default: lan)")
     add("--cases", action="append", default=[], metavar="FILE",
         help="networks with options of their own, in lines such as 'lossy: {topology: wan, loss: 0.01}'; "
              "'standard' for the eight of configs/cases/standard.yaml")
@@ -149,14 +149,15 @@ def check(case: Case, given: argparse.Namespace, detectors: list[str]) -> None:
         for name in NOT_IN_CONFIG:
             if case.value_of(name) not in OFF:
                 stop(f"{where}{name}={case.value_of(name)}: expected on the command line")
-    if complaint := complaint_about(case, given, *faults_of(given), *observing(detectors)):
+    faults = faults_of(given) if {"classes", "warnings"} & set(questions_of(given)) else ()
+    if complaint := complaint_about(case, given, *faults, *observing(detectors)):
         stop(where + complaint)
 
 
 def why_no_waits(case: Case, given: argparse.Namespace) -> str:
     if case.value_of("clients") == "0":
         return "there are no clients"
-    return complaint_about(case, given, "--act-on=none")
+    return "these servers cannot act on a detector" if complaint_about(case, given, "--act-on=none") else ""
 
 
 def comparison_of(given: argparse.Namespace) -> Comparison:
@@ -165,6 +166,9 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
     own = detectors_in(given.detector)
     for case in found:
         check(case, given, list(dict.fromkeys(["neural", *own])))
+    for case in found:
+        if given.cases and not given.program and case.value_of("topology") is None:
+            note(f"the case {case.name} has no option topology, so it runs on lan")
 
     if "waits" in questions:
         causes = [why_no_waits(case, given) for case in found]

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 """Answers each question in words, for the reference detector. Without the figures, the answer is empty."""
 
+import math
+
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, RAFT
 from neural_consensus.compare.figures import LOWER, UPPER, Estimate, Figures
@@ -24,6 +26,8 @@ def percent_of(figures: Figures, detector: str, figure: str) -> str:
 
 
 def verdict_of(ratio: Estimate) -> str:
+    if not ratio.bound and math.isnan(ratio.high):  # a single run has no interval
+        return "undecided"
     if abs(ratio.value - 1) < TIE or ratio.low <= 1 <= ratio.high:
         return "not clearly different"
     if ratio.value < 1:

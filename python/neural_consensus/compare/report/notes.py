@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
-from neural_consensus.compare.engine import Result
+from neural_consensus.compare.engine import OPERATOR, Result
 from neural_consensus.compare.report.words import listed, number, short_cell, short_names
 from neural_consensus.compare.runs import DOWN_S, Run
 from neural_consensus.compare.scoring.score import summary_of
@@ -68,7 +68,13 @@ def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
 
 
 def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
-    notes = [size_of(result), *of_baselines(result)]
+    """The first one is the size."""
+    notes = [size_of(result), "In a table with intervals, (<x) is the upper end of one."]
+    if len(result.comparison.cases) > 1:
+        notes[1] = "Each case has its own faults. compare.md has the intervals, where (<x) is an upper end."
+    notes += of_baselines(result)
+    if result.comparison.asks("warnings") and OPERATOR not in result.figures.detectors_with("false_warnings"):
+        notes.append(f"The {OPERATOR} is left out, since it needs the readings of --profile=vitals.")
     if any(row.estimate.bound for row in result.figures.rows):
         notes.append(f"A value after > is a lower bound: a crashed server was back after {DOWN_S} s, before "
                      "it was detected or replaced. A ratio to it is an upper bound.")

@@ -31,6 +31,8 @@ def cell(estimate: Estimate | None) -> str:
     if not estimate or math.isnan(estimate.high) or estimate.high == estimate.low:
         return short_cell(estimate)
     margin = max(estimate.high - estimate.value, estimate.value - estimate.low)
+    if estimate.high == estimate.value:  # a share of 1
+        return f"{short_cell(estimate)} (>{number(estimate.low)})"
     if margin > estimate.value:
         return f"{short_cell(estimate)} (<{number(estimate.high)})"
     return f"{short_cell(estimate)} ±{margin:.{digits_of(estimate.value)}f}"

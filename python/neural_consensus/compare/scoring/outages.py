@@ -10,6 +10,7 @@ from neural_consensus.compare.scoring.score import Score, summary_of
 from neural_consensus.texts import labels_of
 
 CRASH = "host-crash"
+CUTS = ("partition", "flapping")
 RECOVERY_S = 4  # that a run lasts at least after an outage
 SAMPLE = "observer_detection_s"  # one observer and one crash, for percentiles
 
@@ -30,11 +31,16 @@ def observers_times(changes: list[dict[str, str]], crash: dict[str, Any]) -> lis
 
 
 def median_scores(fault: dict[str, Any], label: str, text: str) -> Iterator[Score]:
-    """An outage that most observers miss counts with its length, which is a lower bound."""
+    """An outage that most observers of its server miss counts with its length, which is a lower bound.
+    A flapping link has many short outages, so it has no such bound."""
     notice = fault["suspected"][label]
-    is_missed = 2 * notice["noticed"] < max(notice["observers"], 1)
-    time_s = fault["end_s"] - fault["start_s"] if is_missed else notice["median_s"]
-    yield Score(text, of_kind("detection_s", fault["kind"]), time_s, is_capped=is_missed)
+    # For a cut, the summary also counts the cut-off server as an observer of each peer.
+    observers = notice["observers"] // 2 if fault["kind"] in CUTS else notice["observers"]
+    figure = of_kind("detection_s", fault["kind"])
+    if 2 * notice["noticed"] >= max(observers, 1):
+        yield Score(text, figure, notice["median_s"])
+    elif fault["kind"] != "flapping":
+        yield Score(text, figure, fault["end_s"] - fault["start_s"], is_capped=True)
     yield Score(text, of_kind("detected", fault["kind"]), notice["noticed"], notice["observers"])
     trust = (fault["trusted_again"] or {}).get(label)
     if trust and trust["observers"] > 0:
