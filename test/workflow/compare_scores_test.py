@@ -170,6 +170,18 @@ class FalsePositives(unittest.TestCase):
         self.assertEqual(time.whole, 200)
         self.assertAlmostEqual(time.part / time.whole, 0.5 + 0.01 - 0.05, delta=0.001)
 
+    def test_a_host_that_stalls_at_the_start_misleads_both_observers_in_one_event(self):
+        pairs = [(observer, target) for observer in (1, 2, 3) for target in (1, 2, 3) if observer != target]
+        beats = []
+        for observer, target in pairs:
+            times = [tick / 10 for tick in range(200) if target != 2 or not 5 < tick < 15]
+            beats += [(observer, target, seq, time, time + 0.01) for seq, time in enumerate(times)]
+        labels = [(0.0, *pair, "healthy") for pair in pairs]
+        with run_with(heartbeats=("observer,target,seq,sent_s,arrived_s", beats),
+                      labels=("time_s,observer,target,label", labels)) as run:
+            found = self.replayed(run)["fixed-timeout:gossip=2,timeout=0.5", "replayed_false_positives"]
+        self.assertEqual((found.part, found.squares), (2, 4))
+
     def replayed(self, run):
         found = replay.scores_of(replay.recording_of(run), hours=1, timeout_s=0.5)
         return {(score.detector, score.figure): score for score in found}

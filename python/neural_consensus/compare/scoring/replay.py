@@ -2,6 +2,7 @@
 """Tries many settings of timeouts and phi accrual on the heartbeats that the neural detectors have seen."""
 
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -67,14 +68,15 @@ def replay(recording: Recording, settings: list[Setting], *files: str) -> list[p
     crash_every = max(heartbeats_of_a_pair(recording.scored) // CRASHES, 1)
     parts: dict[str, list[pd.DataFrame]] = {file: [] for file in files}
     with tempfile.TemporaryDirectory() as folder:
-        beats = pd.concat([recording.warm_up, recording.scored])
+        beats = pd.concat([recording.warm_up, recording.scored]).sort_values("sent_s", kind="stable")
         beats.to_csv(f"{folder}/recording.csv", index=False, float_format="%.9f")
         command = [program("replay-detectors"), "--quiet", f"--recording={folder}/recording.csv",
                    f"--warmup={heartbeats_of_a_pair(recording.warm_up)}", f"--crash-every={crash_every}"]
         command += [f"--{file}={folder}/{file}.csv" for file in files]
         for first in range(0, len(settings), BATCH):
             batch = [f"--detector={setting.text}" for setting in settings[first:first + BATCH]]
-            subprocess.run([*command, *batch], check=True)
+            if status := subprocess.run([*command, *batch]).returncode:
+                sys.exit(status)  # it has said why
             for file in files:
                 parts[file].append(pd.read_csv(f"{folder}/{file}.csv"))
     tables = [pd.concat(parts[file], ignore_index=True).infer_objects() for file in files]
