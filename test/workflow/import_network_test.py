@@ -184,7 +184,8 @@ class Tables(Case):
                  "y,z,9,10,11,1\n", ""),
                 ("time,from,to,rtt,loss\n0,x,y,9ms,\n0,y,x,9.5ms,\n0,x,z,14.5ms,\n0,y,z,10ms,\n", "")]:
             with self.subTest(text):
-                self.check(text, options, matrix, ["those of ping", "left out: min, max, mdev"] if "mdev" in text else [])
+                notes = ["those of ping", "left out: min, max, mdev"] if "mdev" in text else []
+                self.check(text, options, matrix, notes)
 
     def test_a_list_without_some_pairs_becomes_links(self):
         self.check("from,to,rtt_us\na,b,9000\nb,c,4000\n", "", [EDGES, "a,b,4.5ms,,", "b,c,2ms,,"],

@@ -19,11 +19,11 @@ namespace ns3
 inline Time
 UsualDelay(const std::function<Time(double share)>& exceededBy)
 {
-    const Time median = exceededBy(0.5);
+    Time median = exceededBy(0.5);
     const Time stall = median + Min(4 * median + MilliSeconds(100), MilliSeconds(500));
     for (const double share : {0.01, 0.1})
     {
-        if (const Time delay = exceededBy(share); delay < stall)
+        if (Time delay = exceededBy(share); delay < stall)
         {
             return delay;
         }
