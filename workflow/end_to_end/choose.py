@@ -1,18 +1,26 @@
 # SPDX-License-Identifier: MIT
 """The settings that policies name as `chosen`. The classical ones are compare's."""
 
+import dataclasses
 from pathlib import Path
 
 import pandas as pd
 
-from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, FAMILIES
+from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, FAMILIES, Tuning
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import baselines_of
 from neural_consensus.compare.report.files import tried_settings
+from neural_consensus.compare.settings import ALONE
 from workflow.end_to_end.plan import candidates_of
 from workflow.shared import presets
 from workflow.shared.programs import SUSPICIONS_ALONE
 from workflow.shared.settings import network_of
+
+
+def without_gossip(tuning: Tuning) -> Tuning:
+    """A quorum would not fit the named scenarios, which have other sizes and partial partitions."""
+    alone = [trial for trial in tuning.trials if trial.setting.quorum == ALONE]
+    return dataclasses.replace(tuning, trials=alone)
 
 
 def main(settings: presets.Settings, folder: Path, cores: int) -> None:
@@ -22,6 +30,7 @@ def main(settings: presets.Settings, folder: Path, cores: int) -> None:
     comparison = Comparison(tuple(cases), {"neural": "neural"}, presets.seeds_of(settings, run["runs"]),
                             warm_up_s=run["from_s"], duration_s=run["healthy_s"])
     tunings = presets.tunings_of(comparison, folder / "choice", cores)
+    tunings = {family: without_gossip(tuning) for family, tuning in tunings.items()}
     rows = []
     for family, baselines in baselines_of(comparison, tunings).items():
         chosen = candidates_of(settings)

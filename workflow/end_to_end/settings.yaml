@@ -26,7 +26,7 @@ end_to_end:
     tuned: {name: timeout tuned to the network, timeout: tuned, act_on: none}
     dynatune: {name: Dynatune, act_on: dynatune}
     silence: {name: 1.3 times the longest silence, act_on: longest-silence, from_s: 620}
-    classical: {name: best single setting, chosen: classical}
+    classical: {name: best lone detector, chosen: classical}
     adr: {name: "ADR's rule", act_on: "adr:timeout=450ms"}
     swim: {name: SWIM, act_on: swim}
     core: {name: neural core, from_s: 130, chosen: neural core, keys: "replace=crashed+partitioned,avoid=", options: &inference --ns3::NeuralFailureDetector::InferenceCost=28us}
@@ -35,7 +35,7 @@ end_to_end:
     actions_waits: {name: "neural vitals, all actions, client waits for 1 s", from_s: 130, chosen: neural vitals, profile: vitals, options: --ns3::RaftClientApplication::RetryTimeout=1s --ns3::NeuralFailureDetector::InferenceCost=28us}
     oracle: {name: oracle, act_on: oracle, delay_s: 0.2}
 
-  # `classical` is compare's best single setting for all networks, from these healthy runs.
+  # `classical` is compare's best single setting without gossip, from these healthy runs.
   choice: {runs: 3, from_s: 600, healthy_s: 300}
   candidates: # with their first value
     neural core: {key: mistakes, values: [3], more: "model=models/core.ncm"}
@@ -130,4 +130,4 @@ end_to_end_smoke:
   quiet: {runs: 2, healthy_s: 5, from_s: 6}
   slow: {families: [lan], runs: 1, from_s: 8, healthy_s: 4, within_s: 2}
   incidents: {families: [lan], runs: 1, from_s: 7, healthy_s: 10}
-  named: {policies: [etcd, oracle], runs: 1, stories: [leader-crash]}
+  named: {policies: [etcd, classical, oracle], runs: 1, stories: [leader-crash, cloudflare-2020-11-02]}
