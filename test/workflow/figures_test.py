@@ -13,8 +13,9 @@ from pathlib import Path
 
 import pandas as pd
 
-from neural_consensus.compare.table import page_of
-from workflow.shared.page import rows_of
+from neural_consensus.compare.figures import Figures as ComparedFigures
+from neural_consensus.compare.report.files import page_of
+from workflow.shared.page import rows_of, tables_in
 
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
@@ -63,8 +64,13 @@ class Figures(unittest.TestCase):
         return json.loads((self.folder / "run/summary.json").read_text())
 
     def test_of_the_comparison_are_those_of_its_file(self):
-        figures = pd.read_csv(ROOT / "doc/tables/compare.csv")
-        self.assertIn("\n".join(page_of(figures)), (ROOT / "README.md").read_text())
+        for question, page, file in [("speed", "README.md", "compare"),
+                                     ("classes", "doc/results.md", "compare"),
+                                     ("warnings", "doc/results.md", "compare"),
+                                     ("waits", "doc/results.md", "standard-waits")]:
+            figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
+            tables = tables_in(page_of(figures, ["neural", "lstm"], notes=[]))
+            self.assertIn(tables[f"compare-{question}"], (ROOT / page).read_text())
 
     def test_of_gossip(self):
         printed = self.shell(block_of("detectors.md", "--out=results/gossip"))

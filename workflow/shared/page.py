@@ -21,11 +21,11 @@ def tables_in(text):
 
 def put_into(page, tables):
     """The page with those tables that it has a place for."""
+    if not any(f"<!-- {name} -->" in page or f"(tables/{name}.csv)" in page for name in tables):
+        raise ValueError(f"page: expected a place for the table {' or '.join(tables)}")
     for name, table in tables.items():
         place = rf"(?<=<!-- {name} -->\n).*?(?=<!-- /{name} -->)"
-        page, found = re.subn(place, lambda _: table + "\n", page, count=1, flags=re.DOTALL)
-        if not found and f"(tables/{name}.csv)" not in page:
-            raise ValueError(f"page: expected a place for the table {name}")
+        page = re.sub(place, lambda _: table + "\n", page, count=1, flags=re.DOTALL)
     return page
 
 
