@@ -35,8 +35,9 @@ class Texts(unittest.TestCase):
         self.assertEqual(put_into(page, {"two": tables["two"]}), "text\n<!-- two -->\n| x |\n<!-- /two -->\nmore\n")
         empty = page.replace("old\n", "")
         self.assertEqual(put_into(empty, {"two": tables["two"]}), put_into(page, {"two": tables["two"]}))
+        self.assertEqual(put_into(page, tables), put_into(page, {"two": tables["two"]}))
         with self.assertRaisesRegex(ValueError, "one"):
-            put_into(page, tables)
+            put_into(page, {"one": tables["one"]})
 
     def test_a_table_that_a_page_links_to_is_a_file(self):
         tables = {"long": "\n".join(markdown([["who", "s"], ["`a`", "**1**, 2"], ["a|b\nc|", ""]]))}
