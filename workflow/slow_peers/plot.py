@@ -5,10 +5,9 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.plot_style import plt, save
-from workflow.shared.look import NEURAL
 
 LOOK = {
-    "neural witness": NEURAL["neural witness"],
+    "neural witness": {"colour": "#d62728", "marker": "D"},
     "CUSUM": {"colour": "#0072b2", "marker": "o"},
     "quantile": {"colour": "#e69f00", "marker": "^"},
 }
