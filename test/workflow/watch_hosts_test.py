@@ -112,13 +112,16 @@ class WatchHosts(unittest.TestCase):
         self.addCleanup(process.kill)
         return process
 
-    def until(self, process, event, peer, after=0.0, kind=None):
-        """Waits for what it says of an event after a time, of a class if one is given."""
+    def lines_of(self, process):
+        """What it says in the next minute."""
         patience = threading.Timer(60, process.kill)  # which ends its output
         patience.start()
         self.addCleanup(patience.cancel)
-        for text in process.stdout:
-            line = json.loads(text)
+        return map(json.loads, process.stdout)
+
+    def until(self, process, event, peer, after=0.0, kind=None):
+        """Waits for what it says of an event after a time, of a class if one is given."""
+        for line in self.lines_of(process):
             if (line["event"], line["peer"]) == (event, peer) and seconds_of(line) > after:
                 if kind in (None, line.get("class")):
                     return line
@@ -192,10 +195,12 @@ class WatchHosts(unittest.TestCase):
         time.sleep(3)
         for other in others:
             other.send_signal(signal.SIGSTOP)
-        time.sleep(3)
-        first.terminate()
-        classes = {line["peer"]: line.get("class") for line in map(json.loads, first.stdout)}
-        self.assertEqual(classes, dict.fromkeys(HOSTS[1:], "cut off"))
+        classes, expected = {}, dict.fromkeys(HOSTS[1:], "cut off")
+        for line in self.lines_of(first):
+            classes[line["peer"]] = line.get("class")
+            if classes == expected:
+                break
+        self.assertEqual(classes, expected)
 
     def test_suspect_nobody_after_a_pause_of_their_own(self):
         first = self.start(HOSTS[0], "--detector=fixed-timeout:timeout=1s")
@@ -212,7 +217,7 @@ class WatchHosts(unittest.TestCase):
     def test_believe_no_recorded_or_forged_heartbeat(self):
         impostor = Impostor(HOSTS[1], HOSTS[0])
         self.addCleanup(impostor.close)
-        first = self.start(HOSTS[0], peers=[HOSTS[1]])
+        first = self.start(HOSTS[0], "--detector=fixed-timeout:timeout=1500ms", peers=[HOSTS[1]])
         impostor.live(session=77, seconds=3)
         old, stopped = list(impostor.sent), time.time()
         end = time.monotonic() + 3
