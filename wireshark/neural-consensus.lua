@@ -426,7 +426,7 @@ local RAFT_TYPES = {
     "InstallSnapshotReply", "TimeoutNow",
 }
 local TENDERMINT_TYPES = {[0] = "votes", "part", "proposal", "commit", "want"}
-local HEARTBEAT_TYPES = {"heartbeat", "reply", "news"}
+local HEARTBEAT_TYPES = {"heartbeat", "reply", "news", "probe", "probe reply"}
 local LOCATOR_TYPES = {[0] = "announcement", "probe", "echo"}
 local VOTE_TYPES = {[1] = "prevote", [2] = "precommit"}
 local SWIM_TYPES = {"ping", "ping-req", "ack", "nack"}
@@ -599,6 +599,11 @@ declare {
     {"heartbeat.vitals.processor", "u8", "Remaining processor time (%)", most = 100},
     {"heartbeat.vitals.link", "u8", "Remaining margin of the link (%)", most = 100},
     {"heartbeat.vitals.disk", "u8", "Remaining disk (%)", most = 100},
+    {"heartbeat.doubt.format", "u8", "Format"},
+    {"heartbeat.doubt.detector", "u8", "Neural detector, from 0"},
+    {"heartbeat.doubt.peer", "u16", "Peer"},
+    {"heartbeat.doubt.surprise", "u8", "Surprise (nats)"},
+    {"heartbeat.doubt.last_sent", "i64", "Peer's clock in its last heartbeat (ns)"},
     {"heartbeat.heap.young", "u16", "Young heap in use (of 10,000)", most = 10000},
     {"heartbeat.heap.old", "u16", "Old heap in use (of 10,000)", most = 10000},
     {"heartbeat.fitness.write", "u32", "Time of a write (us)"},
@@ -983,6 +988,20 @@ local SUSPICIONS = {
     }),
 }
 
+local SURPRISES = {
+    "heartbeat.doubt.format",
+    list({as = "doubts", title = "Peer {doubt_peer}: surprise {doubt_surprise}"}, {
+        "heartbeat.doubt.detector", "heartbeat.doubt.peer", "heartbeat.doubt.surprise",
+        "heartbeat.doubt.last_sent",
+    }),
+}
+format(SURPRISES)
+
+-- Older captures have votes here, whose first byte is never 0.
+local DOUBTS = {function(r, tree, m)
+    read(byte(r.raw, r.at + 1) == 0 and SURPRISES or SUSPICIONS, r, tree, m)
+end}
+
 local WITNESS = {
     "heartbeat.witness.waiting", "heartbeat.witness.longest_silence",
     list({as = "peers", title = "Peer {witness_peer}"}, {
@@ -1018,7 +1037,7 @@ local SECTIONS = list({as = "sections", title = "{section}"}, {
     "heartbeat.section.id", ascending("section_id"), "heartbeat.section.length",
     -- A receiver drops a section that makes no sense, and uses the rest.
     within("heartbeat.section.length", {choose("heartbeat.section.id", {
-        DIGEST, SUSPICIONS, WITNESS, VITALS, SUSPICIONS, HEAP, FITNESS, UNKNOWN,
+        DIGEST, SUSPICIONS, WITNESS, VITALS, DOUBTS, HEAP, FITNESS, UNKNOWN,
     })}, true),
 })
 
@@ -1053,6 +1072,10 @@ WORDS.suspicions = function(m)
         for _, detector in ipairs(section.gossip or {}) do
             text = text .. (#detector.suspects > 0 and fill(", " .. verb .. " {suspects}", detector) or "")
         end
+        for _, doubt in ipairs(section.doubts or {}) do
+            text = text .. fill(doubt.doubt_surprise > 0 and ", doubts {doubt_peer} by {doubt_surprise} nats"
+                                or ", hears {doubt_peer} again", doubt)
+        end
     end
     return text
 end
@@ -1061,6 +1084,8 @@ local HEARTBEAT = {
     {body = {SECTIONS}, info = "heartbeat {sequence}, {status}{suspicions}", asks = "heartbeat {sequence}"},
     {body = {}, info = "reply {sequence}, {status}", answers = "heartbeat {sequence}"},
     {body = {SECTIONS}, info = "news{suspicions}"},
+    {body = {}, info = "probe {sequence}", asks = "heartbeat probe {sequence}"},
+    {body = {}, info = "reply to probe {sequence}", answers = "heartbeat probe {sequence}"},
 }
 
 -- SWIM

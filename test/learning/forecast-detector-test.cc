@@ -33,21 +33,17 @@ Learned()
     return weights;
 }
 
-std::shared_ptr<SharedForecast>
-SharedAt(double mistakes)
-{
-    auto shared = std::make_shared<SharedForecast>();
-    shared->fresh.emplace(mistakes, PERIOD);
-    return shared;
-}
-
 std::unique_ptr<ForecastDetector>
-MakeDetector(const LatenessNetwork::Weights& weights, std::optional<Nanos> longest = std::nullopt)
+MakeDetector(const LatenessNetwork::Weights& weights,
+             std::optional<Nanos> timeout = std::nullopt,
+             double falsePositives = 1)
 {
-    return std::make_unique<ForecastDetector>(std::make_shared<Forecaster>(weights),
-                                              SharedAt(1),
-                                              PERIOD,
-                                              longest);
+    SuspicionCore::Config config;
+    config.period = PERIOD;
+    config.falsePositives = falsePositives;
+    config.timeout = timeout;
+    return std::make_unique<ForecastDetector>(
+        std::make_shared<SuspicionCore>(config, std::make_shared<Forecaster>(weights)));
 }
 
 /** @return the silence that it tolerates after heartbeats that took `delay`, every tenth `late` */
@@ -109,11 +105,7 @@ TEST(ForecastDetector, NeverWaitsMuchLongerThanTheLongestSilence)
     fearful.scale.fill(1);
     fearful.lastBias.fill(4); // expects heartbeats to be some 50 periods late
     const auto tolerated = [&](Nanos late) {
-        const auto hardlyEverWrong = SharedAt(1e-9);
-        ForecastDetector detector(std::make_shared<Forecaster>(fearful),
-                                  hardlyEverWrong,
-                                  PERIOD,
-                                  {});
+        ForecastDetector detector = *MakeDetector(fearful, std::nullopt, 1e-9);
         constexpr int LAST = 6100; // the path is no longer young
         for (int i = 1; i <= LAST; ++i)
         {

@@ -103,7 +103,7 @@ TEST(HeartbeatHeader, IsRefusedWithBytesBehindIt)
 TEST(HeartbeatHeader, IsRefusedWithAnyOtherMagicVersionTypeOrFlags)
 {
     const std::vector<uint8_t> whole = BytesOf(Example());
-    const std::vector<std::set<int>> good{{0x4e}, {4}, {1, 2, 3}, {0, 1}};
+    const std::vector<std::set<int>> good{{0x4e}, {4}, {1, 2, 3, 4, 5}, {0, 1}};
     for (std::size_t at = 0; at < good.size(); ++at)
     {
         for (int value = 0; value < 256; ++value)

@@ -219,6 +219,21 @@ class Captures(unittest.TestCase):
             self.assertIn(line, text)
         self.assertNotIn("Frames with errors", text)  # 255 means that the sender does not know
 
+    def test_show_doubts_and_probes_and_the_votes_of_older_captures(self):
+        def news(content):
+            return heartbeat(5, 7, kind=3, sections=struct.pack(">BH", 5, len(content)) + content)
+
+        timeline = [
+            (news(struct.pack(">BBHBq", 0, 0, 2, 9, 100)), "news, doubts 2 by 9 nats"),
+            (news(struct.pack(">BBHBq", 0, 0, 2, 0, 200)), "news, hears 2 again"),
+            (news(bytes([1, 1, 2])), "news, doubts 2"),
+            (heartbeat(5, 7, kind=4), "probe 7"),
+            (heartbeat(5, 7, kind=5), "reply to probe 7"),
+        ]
+        self.write_datagrams([payload for payload, _ in timeline])
+        for line, (_, end) in zip(lines_of(self.file), timeline, strict=True):
+            self.assertTrue(line.endswith(end), line)
+
     def test_survive_any_bytes(self):
         block = struct.pack(">QIIIB", 7, 0, 5, 0, 1)
         part = struct.pack(">QII", 1, len(block), 0) + block

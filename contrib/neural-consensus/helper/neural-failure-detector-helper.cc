@@ -1,15 +1,14 @@
 #include "neural-failure-detector-helper.h"
 
 #include "heartbeat-monitor-helper.h"
-#include "model/host/nanos.h"
 #include "model/net/host-id.h"
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-config.h"
 #include "model/neural/scorer-factory.h"
 #include "model/neural/shipped-file.h"
+#include "model/watch/doubt-section.h"
 #include "model/watch/heap-section.h"
 #include "model/watch/observer-sections.h"
-#include "model/watch/suspicion-section.h"
 
 #include "ns3/boolean.h"
 #include "ns3/consensus-server.h"
@@ -56,17 +55,9 @@ AttachWitnessSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObser
         [vitals = HostVitals::Of(node)]() { return vitals->Read().lateness.GetSeconds(); });
     const Ptr<ConsensusServer> server = ConsensusServer::Of(node);
     monitor.AddSection(std::make_shared<WitnessSection>(observer, server));
-    const Ptr<FailureDetectorBank> votes = CreateObject<FailureDetectorBank>();
-    votes->Setup(observer->GetObserver(),
-                 observer->GetClock(),
-                 NodeCpu::Of(node),
-                 observer->GetWatched(),
-                 ToNanos(observer->GetHeartbeatInterval()));
-    monitor.TraceConnectWithoutContext("Arrival",
-                                       MakeCallback(&FailureDetectorBank::OnArrival, votes));
-    monitor.AddSection(std::make_shared<SuspicionSection>(votes, HeartbeatSection::DOUBTS));
-    votes->SetNewsListener([&monitor] { monitor.TellNow(HeartbeatSection::DOUBTS); });
-    observer->SetVotes(votes);
+    const auto doubts = std::make_shared<DoubtSection>(monitor);
+    monitor.AddSection(doubts);
+    observer->SetDoubtSection(doubts);
     if (server)
     {
         server->TraceConnectWithoutContext("Proof", MakeBoundCallback(&ForwardProof, observer));
@@ -82,7 +73,7 @@ GrowTo(neural::Profile profile, Ptr<Node> node, Ptr<NeuralObserver> observer)
         observer->Extend(profile);
     }
     HeartbeatMonitor& monitor = *HeartbeatMonitorHelper::MonitorOf(node);
-    if (profile >= neural::Profile::WITNESS && !observer->GetVotes())
+    if (profile >= neural::Profile::WITNESS && !observer->GetDoubtSection())
     {
         AttachWitnessSections(node, monitor, observer);
     }

@@ -44,10 +44,7 @@ class FailureDetector
     {
     }
 
-    /**
-     * The peer was suspected, and is heard again. Only detectors that gossip are told.
-     * @param agreed whether meanwhile enough observers suspected it
-     */
+    /** Is never called. It stays so that detectors which override it still compile. */
     virtual void OnRefuted([[maybe_unused]] bool agreed)
     {
     }

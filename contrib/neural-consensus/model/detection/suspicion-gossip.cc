@@ -34,19 +34,18 @@ SuspicionGossip::SuspicionGossip(const std::vector<uint32_t>& watched,
         throw std::invalid_argument("gossip: expected a vote life and quorums above 0");
     }
     m_votes.resize((highest + 1) * m_quorums.size());
-    m_agreed.resize(m_votes.size());
 }
 
-std::optional<SuspicionGossip::OwnChange>
+bool
 SuspicionGossip::SetOwn(std::size_t detector, uint32_t target, bool suspected)
 {
     if (!m_watched.Has(target) || m_own[detector].Has(target) == suspected)
     {
-        return std::nullopt;
+        return false;
     }
     m_own[detector].Set(target, suspected);
     Count(detector, target, suspected);
-    return OwnChange{!suspected && std::exchange(m_agreed[PlaceOf(detector, target)], 0) != 0};
+    return true;
 }
 
 const Suspicions&
@@ -154,14 +153,8 @@ bool
 SuspicionGossip::Count(std::size_t detector, uint32_t target, bool suspected)
 {
     const bool before = Suspects(detector, target);
-    const std::size_t place = PlaceOf(detector, target);
-    m_votes[place] += suspected ? 1 : -1;
-    const bool after = Suspects(detector, target);
-    if (after && m_own[detector].Has(target))
-    {
-        m_agreed[place] = 1;
-    }
-    return after != before;
+    m_votes[PlaceOf(detector, target)] += suspected ? 1 : -1;
+    return Suspects(detector, target) != before;
 }
 
 const std::vector<SuspicionGossip::Change>&

@@ -48,12 +48,6 @@ class SuspicionGossip
         }
     };
 
-    /** This observer has changed its own opinion. */
-    struct OwnChange
-    {
-        bool agreed{false}; //!< whether a suspicion ends that enough observers had shared
-    };
-
     /**
      * @param watched peers that this observer watches, 1..SuspectSet::MAX_SERVER; votes on others
      *        are ignored
@@ -69,9 +63,9 @@ class SuspicionGossip
      * @param detector from 0, below the number of quorums
      * @param target one of those watched
      * @param suspected what it thinks from now on
-     * @return what has changed, if anything
+     * @return whether that is a change
      */
-    std::optional<OwnChange> SetOwn(std::size_t detector, uint32_t target, bool suspected);
+    bool SetOwn(std::size_t detector, uint32_t target, bool suspected);
 
     /** @return this observer's own opinions: what it tells the others */
     const Suspicions& GetOwn() const;
@@ -121,7 +115,6 @@ class SuspicionGossip
     std::vector<Opinion> m_opinions; //!< of others, by id
     std::size_t m_accusers{0};       //!< others that suspect somebody
     std::vector<uint32_t> m_votes;   //!< by target, then detector
-    std::vector<char> m_agreed;      //!< likewise, whether enough shared the own suspicion
     std::vector<Change> m_changes;   //!< by the last call
 };
 

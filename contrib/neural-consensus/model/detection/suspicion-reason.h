@@ -17,7 +17,7 @@ enum class Reason : uint8_t
     CLASSIFIER,      //!< the probabilities of the classes
     LONGEST_WAIT,    //!< the hand-written safeguard
     TIMEOUT,         //!< that the user has set
-    OTHER_OBSERVERS, //!< most of them doubt the peer
+    OTHER_OBSERVERS, //!< the sum of the observers' surprise
 };
 
 constexpr std::size_t REASON_COUNT = 6;

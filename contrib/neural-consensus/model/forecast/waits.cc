@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "waits.h"
 
+#include "model/codec/quick-exp.h"
+#include "model/codec/quick-log.h"
 #include "model/codec/wide-vectors.h"
 
 #include <algorithm>
@@ -137,6 +139,34 @@ Outlook::Find(double cost) const
     Waits waits = m_waits;
     waits.chosen = AllChoices().lateness[FindCheapest(AllChoices().lateness, m_chances, cost, 0)];
     return waits;
+}
+
+const Waits&
+Outlook::GetWaits() const
+{
+    return m_waits;
+}
+
+double
+Outlook::LatenessAt(int surprise) const
+{
+    const float chance = codec::QuickExp(static_cast<float>(-surprise));
+    const auto surpriseAt = [this](std::size_t i) -> double {
+        return -codec::QuickLog(std::max(m_chances[i], 1e-30F));
+    };
+    const std::size_t cheapest = FindCheapest(Moments(), m_chances, 1 / chance, 0);
+    for (std::size_t i = 0; i <= cheapest; ++i)
+    {
+        if (m_chances[i] <= chance)
+        {
+            // Between two moments, the surprise follows a straight line.
+            const double from = i > 0 ? Moments()[i - 1] : 0;
+            const double before = i > 0 ? surpriseAt(i - 1) : 0;
+            const double share = (surprise - before) / std::max(surpriseAt(i) - before, 1e-9);
+            return from + std::clamp(share, 0.0, 1.0) * (Moments()[i] - from);
+        }
+    }
+    return Moments()[cheapest];
 }
 
 double

@@ -53,6 +53,19 @@ class Outlook
     /** @param cost of a mistake, in periods */
     Waits Find(double cost) const;
 
+    /** @return as Find(), without a chosen wait */
+    const Waits& GetWaits() const;
+
+    /**
+     * The surprise at a silence is -ln P(the heartbeat is later). In a long, flat tail it is
+     * higher: -ln of the probability that each further period of waiting brings the heartbeat, at
+     * best.
+     *
+     * @param surprise in nats, above 0
+     * @return the lateness that reaches it, in periods
+     */
+    double LatenessAt(int surprise) const;
+
     /** @return how much of the time between two latenesses is expected to be spent waiting */
     double ExpectedWait(double from, double to) const;
 

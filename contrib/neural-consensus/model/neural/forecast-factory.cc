@@ -6,6 +6,7 @@
 #include "model-file.h"
 #include "model/detection/detector-parameter-reader.h"
 #include "model/detection/own-detectors.h"
+#include "model/forecast/control-forecasts.h"
 #include "model/forecast/forecast-detector.h"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ namespace
 
 using forecast::ForecastDetector;
 using forecast::Forecaster;
-using forecast::SharedForecast;
+using forecast::SuspicionCore;
 
 constexpr const char* USUAL_MODEL = "models/core.ncm";
 
@@ -58,25 +59,24 @@ MakeNeural(detection::DetectorParameterReader& keys,
            detection::ObserverMemory& memory)
 {
     const std::string model = ForecastFileIn(keys);
-    const double mistakes = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
-    const detection::Nanos longest = keys.Duration("timeout", detection::Nanos(0), false);
-    const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
-    const std::shared_ptr<Forecaster> forecaster = ForecasterOf(model);
-    if (!memory.kept)
+    SuspicionCore::Config config;
+    config.period = period;
+    config.falsePositives = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
+    const detection::Nanos timeout = keys.Duration("timeout", detection::Nanos(0), false);
+    if (timeout > detection::Nanos(0))
     {
-        memory.kept = std::make_shared<SharedForecast>();
+        config.timeout = timeout;
     }
-    const auto shared = std::static_pointer_cast<SharedForecast>(memory.kept);
-    shared->fresh.emplace(mistakes, period, keys.Has("gossip"));
+    const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
     if (cost < HUGE_VAL)
     {
-        shared->fresh->Fix(cost);
+        config.fixedCost = cost;
     }
-    return std::make_unique<ForecastDetector>(forecaster,
-                                              shared,
-                                              period,
-                                              longest > detection::Nanos(0) ? std::optional(longest)
-                                                                            : std::nullopt);
+    if (!memory.kept)
+    {
+        memory.kept = std::make_shared<SuspicionCore>(config, ForecasterOf(model));
+    }
+    return std::make_unique<ForecastDetector>(std::static_pointer_cast<SuspicionCore>(memory.kept));
 }
 
 /** Before main(), as ns-3 registers its types. */
@@ -92,6 +92,10 @@ ForecasterOf(const std::string& path)
 {
     static std::map<std::string, std::weak_ptr<Forecaster>> known;
     std::shared_ptr<Forecaster> forecaster = known[path].lock();
+    if (!forecaster)
+    {
+        forecaster = forecast::MakeControlForecast(path);
+    }
     if (!forecaster && Foreign())
     {
         forecaster = Foreign()(path);

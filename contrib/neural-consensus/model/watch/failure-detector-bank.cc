@@ -85,9 +85,7 @@ FailureDetectorBank::Setup(uint32_t observer,
 }
 
 void
-FailureDetectorBank::AddDetector(const std::string& label,
-                                 const detection::DetectorSpec& spec,
-                                 std::shared_ptr<void> kept)
+FailureDetectorBank::AddDetector(const std::string& label, const detection::DetectorSpec& spec)
 {
     NS_ABORT_MSG_IF(m_up, "detectors are added to a bank before it starts");
     for (const auto& kind : m_kinds)
@@ -101,7 +99,6 @@ FailureDetectorBank::AddDetector(const std::string& label,
                                    spec.parameters,
                                    m_period); // throws now rather than later
     auto made = std::make_unique<Kind>(*this, label, spec);
-    made->kept = std::move(kept);
     if (made->quorum > 0)
     {
         made->place = m_gossiping.size();
@@ -237,12 +234,6 @@ FailureDetectorBank::HearSuspicions(const detection::PeerArrival& heartbeat,
     }
 }
 
-detection::Reason
-FailureDetectorBank::DeadlineReason(uint32_t target) const
-{
-    return m_watches.at(FirstWatchOf(target)).detector->DeadlineReason();
-}
-
 const detection::DetectorSpec&
 FailureDetectorBank::GetSpec(std::size_t index) const
 {
@@ -284,17 +275,9 @@ FailureDetectorBank::Revise(std::size_t index, Basis basis)
         return;
     }
     watch.own = suspects;
-    if (kind.quorum > 0)
+    if (kind.quorum > 0 && m_gossip->SetOwn(kind.place, watch.target, watch.own) && m_onNews)
     {
-        const auto changed = m_gossip->SetOwn(kind.place, watch.target, watch.own);
-        if (changed && !watch.own)
-        {
-            watch.detector->OnRefuted(changed->agreed);
-        }
-        if (changed && m_onNews)
-        {
-            m_onNews();
-        }
+        m_onNews();
     }
     Report(index, basis);
     if (watch.own)

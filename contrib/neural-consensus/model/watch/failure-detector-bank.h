@@ -67,13 +67,10 @@ class FailureDetectorBank : public Object
      * Adds a detector, before the start.
      * @param label its name in traces
      * @param spec what to run
-     * @param kept its ObserverMemory::kept from the start, of the type that this detector uses
      * @throws std::invalid_argument as MakeFailureDetector(), or where the label is taken or too
      *         many detectors gossip
      */
-    void AddDetector(const std::string& label,
-                     const detection::DetectorSpec& spec,
-                     std::shared_ptr<void> kept = nullptr);
+    void AddDetector(const std::string& label, const detection::DetectorSpec& spec);
 
     /** The observing process starts, or dies. Down at first. */
     void SetUp(bool up);
@@ -99,9 +96,6 @@ class FailureDetectorBank : public Object
 
     /** @return the detectors, in the order of AddDetector(); they live as long as the bank */
     std::vector<detection::SuspicionSource*> GetSources() const;
-
-    /** @return what has set the deadline of the first detector for a watched peer, while up */
-    detection::Reason DeadlineReason(uint32_t target) const;
 
     /** @return what the detector at this index of GetSources() is */
     const detection::DetectorSpec& GetSpec(std::size_t index) const;

@@ -255,14 +255,14 @@ HeartbeatHeader::Decode(std::string_view message)
     }
     m_status.coordinator = (flags & FLAG_COORDINATOR) != 0;
 
-    const bool knownType = type >= HEARTBEAT && type <= NEWS;
+    const bool knownType = type >= HEARTBEAT && type <= PROBE_REPLY;
     if (knownType)
     {
         m_type = static_cast<Type>(type);
     }
     ClearSections();
     std::size_t last = 0;
-    while (m_type != REPLY && in.Ok() && in.Remaining() > 0)
+    while ((m_type == HEARTBEAT || m_type == NEWS) && in.Ok() && in.Remaining() > 0)
     {
         const std::size_t id = in.Number<uint8_t>();
         const std::string_view bytes = in.Bytes(in.Number<uint16_t>());
@@ -282,12 +282,11 @@ HeartbeatHeader::Decode(std::string_view message)
 void
 HeartbeatHeader::Print(std::ostream& os) const
 {
-    os << (m_type == REPLY  ? "reply"
-           : m_type == NEWS ? "news"
-                            : "heartbeat")
-       << " from=" << m_sender << " seq=" << m_sequence << " sent=" << m_sentAt.count()
-       << "ns attempt=" << m_status.attempt << " progress=" << m_status.progress
-       << " settled=" << m_status.settled << (m_status.coordinator ? " coordinator" : "");
+    constexpr std::array NAMES{"heartbeat", "reply", "news", "probe", "probe reply"};
+    os << NAMES.at(m_type - HEARTBEAT) << " from=" << m_sender << " seq=" << m_sequence
+       << " sent=" << m_sentAt.count() << "ns attempt=" << m_status.attempt
+       << " progress=" << m_status.progress << " settled=" << m_status.settled
+       << (m_status.coordinator ? " coordinator" : "");
     for (std::size_t i = 0; i < MAX_SECTIONS; ++i)
     {
         if (!m_sections[i].empty())

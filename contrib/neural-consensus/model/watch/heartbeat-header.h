@@ -24,11 +24,11 @@ class Packet;
  * |---:|---:|---|
  * | 0 | 1 | magic, 0x4e |
  * | 1 | 1 | version, 4 |
- * | 2 | 1 | type: 1 heartbeat, 2 reply, 3 news |
+ * | 2 | 1 | type: 1 heartbeat, 2 reply, 3 news, 4 probe, 5 reply to a probe |
  * | 3 | 1 | flags: bit 0 the sender is coordinator; the others 0 |
  * | 4 | 4 | sender, 1..n |
  * | 8 | 8 | sequence: of this heartbeat, per receiver, from 1; in a reply of the one answered, in
- * news of the latest one |
+ * news and probes of the latest one |
  * | 16 | 8 | the sender's clock at sending, ns, signed |
  * | 24 | 8 | in a reply the clock of the heartbeat answered, ns, signed; otherwise 0 |
  * | 32 | 8 | the sender's attempt (Raft: term) |
@@ -46,9 +46,11 @@ class HeartbeatHeader : public Header
     /** Type of message, as on the wire. */
     enum Type : uint8_t
     {
-        HEARTBEAT = 1, //!< sent on the sender's own schedule
-        REPLY = 2,     //!< answers a heartbeat
-        NEWS = 3       //!< sections that cannot wait for the next heartbeat
+        HEARTBEAT = 1,  //!< sent on the sender's own schedule
+        REPLY = 2,      //!< answers a heartbeat
+        NEWS = 3,       //!< sections that cannot wait for the next heartbeat
+        PROBE = 4,      //!< asks for a sign of life at once
+        PROBE_REPLY = 5 //!< answers a probe
     };
 
     static constexpr uint32_t SIZE = 56;                //!< bytes on the wire without sections
@@ -94,7 +96,7 @@ class HeartbeatHeader : public Header
     const detection::PeerStatus& GetStatus() const;
 
     /**
-     * @param id of a section, from 1 to MAX_SECTIONS; a reply has none
+     * @param id of a section, from 1 to MAX_SECTIONS; replies and probes have none
      * @return its bytes, none where it is left out
      */
     const std::string& GetSection(uint8_t id) const;

@@ -48,7 +48,11 @@ HeartbeatMonitor::GetTypeId()
             .AddTraceSource("Arrival",
                             "A message from a watched peer was handled",
                             MakeTraceSourceAccessor(&HeartbeatMonitor::m_arrivalTrace),
-                            "ns3::HeartbeatMonitor::ArrivalCallback");
+                            "ns3::HeartbeatMonitor::ArrivalCallback")
+            .AddTraceSource("ProbeReply",
+                            "A peer has answered a probe",
+                            MakeTraceSourceAccessor(&HeartbeatMonitor::m_probeReplyTrace),
+                            "ns3::HeartbeatMonitor::ProbeReplyCallback");
     return tid;
 }
 
@@ -109,6 +113,17 @@ HeartbeatMonitor::TellNow(HeartbeatSection::Id id)
     {
         // After all else that changes at this moment.
         m_newsTimer = Simulator::ScheduleNow([this] { Execute([this] { SendNews(); }); });
+    }
+}
+
+void
+HeartbeatMonitor::Probe(uint32_t host)
+{
+    if (const Peer* peer = FindPeer(host); peer && IsUp())
+    {
+        const uint64_t latest = std::max<uint64_t>(1, peer->nextSequence - 1);
+        SendUnchanged(MakeHeader(HeartbeatHeader::PROBE, latest),
+                      m_network->SocketAddressOf(host, m_port));
     }
 }
 
@@ -242,11 +257,7 @@ HeartbeatMonitor::SendHeartbeat(std::size_t index)
 void
 HeartbeatMonitor::SendNews()
 {
-    HeartbeatHeader header;
-    header.SetType(HeartbeatHeader::NEWS);
-    header.SetSender(m_network->GetHostId());
-    header.SetSentAt(m_clock->Now());
-    header.SetStatus(GetStatus());
+    HeartbeatHeader header = MakeHeader(HeartbeatHeader::NEWS, 1);
     for (const Peer& peer : m_peers)
     {
         if (peer.nextSequence == 1)
@@ -262,10 +273,10 @@ HeartbeatMonitor::SendNews()
                 section->Write(peer.host, header.GetSection(section->GetId()));
             }
         }
-        // Past the interceptors: liars do not lie about suspicions.
-        Ptr<Packet> packet = Create<Packet>();
-        packet->AddHeader(header);
-        SendTo(packet, m_network->SocketAddressOf(peer.host, m_port));
+        if (header.GetSerializedSize() > HeartbeatHeader::SIZE)
+        {
+            SendUnchanged(header, m_network->SocketAddressOf(peer.host, m_port));
+        }
     }
     m_news.clear();
 }
@@ -314,6 +325,16 @@ HeartbeatMonitor::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
     arrival.status = header->GetStatus();
     Peer* peer = FindPeer(host);
 
+    if (header->GetType() == HeartbeatHeader::PROBE)
+    {
+        Answer(*header, source);
+        return;
+    }
+    if (header->GetType() == HeartbeatHeader::PROBE_REPLY)
+    {
+        m_probeReplyTrace(host);
+        return;
+    }
     if (header->GetType() == HeartbeatHeader::NEWS)
     {
         ReadSections(*header, arrival);
@@ -352,16 +373,31 @@ HeartbeatMonitor::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
 }
 
 void
-HeartbeatMonitor::Answer(const HeartbeatHeader& heartbeat, const Address& source)
+HeartbeatMonitor::Answer(const HeartbeatHeader& request, const Address& source)
 {
-    HeartbeatHeader reply;
-    reply.SetType(HeartbeatHeader::REPLY);
-    reply.SetSender(m_network->GetHostId());
-    reply.SetSequence(heartbeat.GetSequence());
-    reply.SetSentAt(m_clock->Now());
-    reply.SetEchoedAt(heartbeat.GetSentAt());
-    reply.SetStatus(GetStatus());
-    Transmit(reply, heartbeat.GetSender(), source);
+    HeartbeatHeader reply = MakeHeader(HeartbeatHeader::REPLY, request.GetSequence());
+    reply.SetEchoedAt(request.GetSentAt());
+    if (request.GetType() == HeartbeatHeader::PROBE)
+    {
+        reply.SetType(HeartbeatHeader::PROBE_REPLY);
+        SendUnchanged(reply, source);
+    }
+    else
+    {
+        Transmit(reply, request.GetSender(), source);
+    }
+}
+
+HeartbeatHeader
+HeartbeatMonitor::MakeHeader(HeartbeatHeader::Type type, uint64_t sequence) const
+{
+    HeartbeatHeader header;
+    header.SetType(type);
+    header.SetSender(m_network->GetHostId());
+    header.SetSequence(sequence);
+    header.SetSentAt(m_clock->Now());
+    header.SetStatus(GetStatus());
+    return header;
 }
 
 bool
@@ -371,10 +407,17 @@ HeartbeatMonitor::Transmit(HeartbeatHeader& header, uint32_t host, const Address
     {
         return false;
     }
+    SendUnchanged(header, destination);
+    return true;
+}
+
+/** News and probes pass no interceptor, so that detectors do not change a byzantine fault. */
+void
+HeartbeatMonitor::SendUnchanged(const HeartbeatHeader& header, const Address& destination)
+{
     Ptr<Packet> packet = Create<Packet>();
     packet->AddHeader(header);
     SendTo(packet, destination);
-    return true;
 }
 
 HeartbeatMonitor::Peer*

@@ -37,9 +37,9 @@ namespace ns3
  * answers no heartbeat of the last 64 that is still unanswered.
  *
  * What cannot wait for the next heartbeat is told at once (TellNow()), which is no sign of life for
- * detectors and is not answered.
+ * detectors and is not answered. A Probe() is answered, but neither message is an Arrival.
  *
- * Attributes: Port, Interval, IntervalJitter. Traces: Tx, Arrival, Malformed, Liveness.
+ * Attributes: Port, Interval, IntervalJitter. Traces: Tx, Arrival, ProbeReply, Malformed, Liveness.
  */
 class HeartbeatMonitor : public DatagramProcess
 {
@@ -68,6 +68,9 @@ class HeartbeatMonitor : public DatagramProcess
     /** Has all peers told a section that was added, as soon as the processor gets to it. */
     void TellNow(HeartbeatSection::Id id);
 
+    /** Asks a watched peer for a reply at once, which the trace source ProbeReply reports. */
+    void Probe(uint32_t host);
+
     /** @return how far the server on this host is */
     detection::PeerStatus GetStatus() const;
 
@@ -87,6 +90,9 @@ class HeartbeatMonitor : public DatagramProcess
 
     /** A message from a watched peer was handled. */
     typedef void (*ArrivalCallback)(const detection::PeerArrival& arrival);
+
+    /** A peer has answered a Probe(). */
+    typedef void (*ProbeReplyCallback)(uint32_t peer);
 
   protected:
     void DoDispose() override;
@@ -121,7 +127,9 @@ class HeartbeatMonitor : public DatagramProcess
     void SendHeartbeat(std::size_t peer);
     void SendNews();
     void ReadSections(const HeartbeatHeader& header, detection::PeerArrival& arrival);
-    void Answer(const HeartbeatHeader& heartbeat, const Address& source);
+    void Answer(const HeartbeatHeader& request, const Address& source);
+    void SendUnchanged(const HeartbeatHeader& header, const Address& destination);
+    HeartbeatHeader MakeHeader(HeartbeatHeader::Type type, uint64_t sequence) const;
     bool Transmit(HeartbeatHeader& header, uint32_t host, const Address& destination);
     Peer* FindPeer(uint32_t host);
 
@@ -138,6 +146,7 @@ class HeartbeatMonitor : public DatagramProcess
     std::vector<Peer> m_peers;                                 //!< watched and audience, by id
     TracedCallback<uint32_t, uint32_t, uint64_t> m_txTrace;    //!< Tx
     TracedCallback<const detection::PeerArrival&> m_arrivalTrace; //!< Arrival
+    TracedCallback<uint32_t> m_probeReplyTrace;                   //!< ProbeReply
 };
 
 } // namespace ns3

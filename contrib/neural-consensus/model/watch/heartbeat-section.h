@@ -26,7 +26,7 @@ class HeartbeatSection
         SUSPICIONS = 2, //!< whom the sender suspects, by detector (detection::Suspicions)
         WITNESS = 3,    //!< what it hears of others (detection::WitnessReports)
         VITALS = 4,     //!< how its own resources are (detection::VitalSigns)
-        DOUBTS = 5,     //!< whom its neural detectors suspect by themselves, as SUSPICIONS
+        DOUBTS = 5,     //!< which heartbeats its neural detectors miss (forecast::Doubt)
         HEAP = 6,       //!< how full its heap is (detection::HeapReading)
         FITNESS = 7     //!< how well it would lead (leadership::Fitness)
     };

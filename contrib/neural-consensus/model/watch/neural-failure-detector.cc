@@ -204,7 +204,7 @@ NeuralFailureDetector::MakeRule()
 {
     if (HasDecidingForecast())
     {
-        return std::make_unique<ForecastRule>(*this, m_forecast);
+        return MakeForecastRule();
     }
     return m_mistakes > 0 ? MakeSilenceRule() : std::make_unique<ClassifierRule>(*this);
 }

@@ -65,9 +65,9 @@ struct NeuralVerdict
  * slow where its first late message gives it away (neural::DelayAlarm); not in the profile core.
  *
  * Suspicion. A model file from version 5 on holds a forecast of how late the next heartbeat of a
- * healthy peer may be. A peer is suspected when its heartbeat is later than is worth waiting for,
- * so that healthy ones are suspected as often as Mistakes promises (forecast::ForecastDetector).
- * Classes have no part in it.
+ * healthy peer may be. From it, forecast::SuspicionCore decides on suspicions for the
+ * false-positive target Mistakes. Beyond the profile core, it adds up the evidence of several
+ * observers. Classes have no part in it.
  *
  * Without a forecast, or where SuspicionThreshold is set, the classifier decides (ClassifierRule).
  * That is so for `lstm` and for a model of one's own.
@@ -187,8 +187,8 @@ class NeuralFailureDetector : public Object,
 
   private:
     class Rule;           // neural-suspicion-rule.h
-    class ForecastRule;   // likewise
     class ClassifierRule; // likewise
+    class ForecastRule;   // neural-forecast-rule.cc
     class SilenceRule;    // legacy/neural-silence-rule.cc
 
     /** What is thought of one watched peer. */
@@ -212,6 +212,7 @@ class NeuralFailureDetector : public Object,
     void OnArrival(const detection::PeerArrival& arrival);
     bool HasDecidingForecast() const;
     std::unique_ptr<Rule> MakeRule();
+    std::unique_ptr<Rule> MakeForecastRule();
     std::unique_ptr<Rule> MakeSilenceRule();
     void OnScores(const Request& request, const neural::Scores& scores) override;
     void Submit(const Target& target, bool provisional, const std::vector<float>& row);

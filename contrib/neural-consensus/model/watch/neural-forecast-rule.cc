@@ -1,128 +1,217 @@
 // SPDX-License-Identifier: MIT
-#include "model/forecast/forecast-detector.h"
+#include "doubt-section.h"
+#include "model/host/nanos.h"
 #include "model/neural/forecast-factory.h"
 #include "neural-suspicion-rule.h"
 
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
+#include "ns3/simulator.h"
 
-#include <algorithm>
-#include <sstream>
+#include <utility>
 
 namespace ns3
 {
 
-namespace
+/** Gives a forecast::SuspicionCore its messages and timers, and carries out what it decides. */
+class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::Member
 {
-
-std::string
-ToText(double number)
-{
-    std::ostringstream text;
-    text.precision(17);
-    text << number;
-    return text.str();
-}
-
-/** @return how many of those who watch a peer have to doubt it: most, so that no liar decides */
-std::size_t
-QuorumOf(std::size_t watchers)
-{
-    return std::max<std::size_t>(2, (3 * watchers + 1) / 4);
-}
-
-} // namespace
-
-NeuralFailureDetector::ForecastRule::ForecastRule(NeuralFailureDetector& detector,
-                                                  const std::string& model)
-    : m_detector(detector),
-      m_bank(CreateObject<FailureDetectorBank>())
-{
-    const NeuralObserver& observer = *detector.m_observer;
-    // As many servers watch a peer as it watches itself.
-    const std::size_t watchers = observer.GetWatched().size();
-    if (detector.m_service->GetProfile() != neural::Profile::CORE && watchers > 1)
+  public:
+    /** @param doubts null if the detector decides alone */
+    ForecastRule(NeuralFailureDetector& detector,
+                 forecast::SuspicionCore core,
+                 std::shared_ptr<DoubtSection> doubts)
+        : m_detector(detector),
+          m_clock(detector.m_observer->GetClock()),
+          m_core(std::move(core)),
+          m_doubts(std::move(doubts)),
+          m_timers(detector.m_targets.size())
     {
-        m_votes = observer.GetVotes();
+        if (m_doubts)
+        {
+            m_doubts->Join(*this);
+        }
     }
-    const double mistakes = detector.m_mistakes > 0 ? detector.m_mistakes : neural::USUAL_MISTAKES;
-    detection::DetectorSpec spec{"neural", {{"model", model}}};
-    spec.parameters["mistakes"] = ToText(m_votes ? mistakes / 2 : mistakes);
-    if (!detector.m_hardTimeout.IsZero())
-    {
-        spec.parameters["timeout"] = ToText(detector.m_hardTimeout.GetSeconds());
-    }
-    m_bank->Setup(observer.GetObserver(),
-                  observer.GetClock(),
-                  detector.m_cpu,
-                  observer.GetWatched(),
-                  detection::Nanos(observer.GetHeartbeatInterval().GetNanoSeconds()));
-    m_sources.push_back(AddTo(*m_bank, spec));
-    if (m_votes)
-    {
-        m_votes->SetUp(false); // another detector of the node may have started it
-        spec.parameters["gossip"] = std::to_string(QuorumOf(watchers));
-        m_sources.push_back(AddTo(*m_votes, spec));
-    }
-}
 
-NeuralFailureDetector::ForecastRule::~ForecastRule()
-{
-    m_bank->Dispose();
-}
-
-detection::SuspicionSource*
-NeuralFailureDetector::ForecastRule::AddTo(FailureDetectorBank& bank,
-                                           const detection::DetectorSpec& spec)
-{
-    const auto shared = std::make_shared<forecast::SharedForecast>();
-    shared->record = m_detector.m_paths;
-    bank.AddDetector(m_detector.Label(), spec, shared);
-    detection::SuspicionSource* source = bank.GetSources().back();
-    source->Listen([this](uint32_t target, const detection::Opinion&) { Revise(target); });
-    return source;
-}
-
-void
-NeuralFailureDetector::ForecastRule::SetUp(bool up)
-{
-    m_bank->SetUp(up);
-    if (m_votes)
+    ~ForecastRule() override
     {
-        m_votes->SetUp(up);
+        if (m_doubts)
+        {
+            m_doubts->Leave(*this);
+        }
     }
-}
 
-void
-NeuralFailureDetector::ForecastRule::OnArrival(std::size_t /* index */,
-                                               const detection::PeerArrival& arrival)
-{
-    m_bank->OnArrival(arrival);
-    if (arrival.kind == detection::PeerArrival::Kind::HEARTBEAT)
+    void SetUp(bool up) override
     {
-        m_detector.m_deadlineTrace(arrival.peer, m_bank->DeadlineReason(arrival.peer));
+        for (std::size_t index = 0; index < m_timers.size(); ++index)
+        {
+            m_timers[index].event.Cancel();
+            m_timers[index] = {};
+            if (up)
+            {
+                CarryOut(index, m_core.Watch(HostOf(index), m_clock->Monotonic()));
+            }
+        }
     }
-}
 
-void
-NeuralFailureDetector::ForecastRule::Revise(uint32_t host)
+    void OnArrival(std::size_t index, const detection::PeerArrival& arrival) override
+    {
+        if (arrival.kind == detection::PeerArrival::Kind::REPLY)
+        {
+            m_core.OnReply(arrival);
+            return;
+        }
+        if (m_timers[index].due == Simulator::Now())
+        {
+            DecideAfterReading(index); // a deadline at this very moment comes first, as in a replay
+        }
+        CarryOut(index, m_core.OnHeartbeat(arrival));
+        m_detector.m_deadlineTrace(arrival.peer, m_core.DeadlineOf(arrival.peer).reason);
+    }
+
+  private:
+    /** Deadlines mostly move back. So a timer stays and waits on, which saves cancelling it. */
+    struct Timer
+    {
+        EventId event;
+        Time fires{Time::Max()};
+        Time due{Time::Max()}; //!< of the next decision
+        bool isQueued{false};  //!< whether a decision waits for the processor
+    };
+
+    std::vector<forecast::Doubt> GetDoubts() const override
+    {
+        return m_core.GetDoubts();
+    }
+
+    void OnDoubt(uint32_t observer, const forecast::Doubt& doubt) override
+    {
+        if (m_detector.m_up && m_core.OnDoubt(observer, doubt, m_clock->Monotonic()))
+        {
+            DecideAfterReading(m_detector.IndexOf(doubt.peer));
+        }
+    }
+
+    void OnProbeReply(uint32_t peer) override
+    {
+        m_core.OnProbeReply(peer);
+    }
+
+    void OnTimer(std::size_t index)
+    {
+        m_timers[index].fires = Time::Max();
+        if (m_timers[index].due > Simulator::Now())
+        {
+            Arm(index);
+        }
+        else
+        {
+            Queue(index);
+        }
+    }
+
+    /** Messages that wait for the processor may refute a suspicion, so they come first. */
+    void DecideAfterReading(std::size_t index)
+    {
+        if (m_detector.m_cpu->GetBacklog() > 0)
+        {
+            Queue(index);
+        }
+        else
+        {
+            Decide(index);
+        }
+    }
+
+    void Queue(std::size_t index)
+    {
+        if (std::exchange(m_timers[index].isQueued, true))
+        {
+            return;
+        }
+        const NeuralFailureDetector* detector = &m_detector; // outlives this rule
+        m_detector.m_cpu->ExecuteLast([this, index, detector, life = detector->m_life] {
+            if (life == detector->m_life)
+            {
+                m_timers[index].isQueued = false;
+                Decide(index);
+            }
+        });
+    }
+
+    void Decide(std::size_t index)
+    {
+        CarryOut(index, m_core.Decide(HostOf(index), m_clock->Monotonic()));
+    }
+
+    void CarryOut(std::size_t index, const forecast::SuspicionCore::Update& update)
+    {
+        m_timers[index].due =
+            update.next ? Simulator::Now() + m_clock->UntilMonotonic(*update.next) : Time::Max();
+        Arm(index);
+        if (update.sendProbe)
+        {
+            m_doubts->SendProbe(HostOf(index));
+        }
+        if (update.sendNews)
+        {
+            m_doubts->SendNews();
+        }
+        if (update.suspicion == detection::Reason::NONE)
+        {
+            m_detector.Trust(m_detector.m_targets[index]);
+        }
+        else
+        {
+            m_detector.Suspect(m_detector.m_targets[index], update.suspicion, 1);
+        }
+    }
+
+    void Arm(std::size_t index)
+    {
+        Timer& timer = m_timers[index];
+        if (timer.due < timer.fires)
+        {
+            timer.event.Cancel();
+            timer.fires = timer.due;
+            timer.event = Simulator::Schedule(timer.due - Simulator::Now(),
+                                              &ForecastRule::OnTimer,
+                                              this,
+                                              index);
+        }
+    }
+
+    uint32_t HostOf(std::size_t index) const
+    {
+        return m_detector.m_targets[index].host;
+    }
+
+    NeuralFailureDetector& m_detector;
+    Ptr<NodeClock> m_clock;
+    forecast::SuspicionCore m_core;
+    std::shared_ptr<DoubtSection> m_doubts;
+    std::vector<Timer> m_timers; //!< by index
+};
+
+std::unique_ptr<NeuralFailureDetector::Rule>
+NeuralFailureDetector::MakeForecastRule()
 {
-    const bool suspected = std::any_of(m_sources.begin(), m_sources.end(), [host](auto* source) {
-        return source->OpinionOf(host).suspected;
-    });
-    const detection::Opinion own = m_sources.front()->OpinionOf(host);
-    Target& target = m_detector.m_targets[m_detector.IndexOf(host)];
-    if (suspected)
+    forecast::SuspicionCore::Config config;
+    config.period = ToNanos(m_observer->GetHeartbeatInterval());
+    config.falsePositives = m_mistakes > 0 ? m_mistakes : neural::USUAL_MISTAKES;
+    if (!m_hardTimeout.IsZero())
     {
-        m_detector.Suspect(target,
-                           own.suspected ? m_bank->DeadlineReason(host)
-                                         : detection::Reason::OTHER_OBSERVERS,
-                           1);
+        config.timeout = ToNanos(m_hardTimeout);
     }
-    else
+    const bool isAlone = m_service->GetProfile() == neural::Profile::CORE;
+    const std::shared_ptr<DoubtSection> doubts = isAlone ? nullptr : m_observer->GetDoubtSection();
+    if (doubts)
     {
-        m_detector.Trust(target, std::min(own.level, 1.0));
+        config.self = m_observer->GetObserver();
+        config.cluster = m_observer->GetWatched();
     }
+    forecast::SuspicionCore core(config, neural::ForecasterOf(m_forecast), m_paths);
+    return std::make_unique<ForecastRule>(*this, std::move(core), doubts);
 }
 
 } // namespace ns3

@@ -7,7 +7,6 @@
 #include "model/neural/silence-watch.h"
 
 #include "ns3/abort.h"
-#include "ns3/failure-detector-bank.h"
 #include "ns3/node-clock.h"
 #include "ns3/simulator.h"
 
@@ -380,11 +379,7 @@ NeuralObserver::DoDispose()
         detector->Dispose();
     }
     m_adopted.clear();
-    if (m_votes)
-    {
-        m_votes->Dispose();
-        m_votes = nullptr;
-    }
+    m_doubts = nullptr;
     m_status = nullptr;
     m_lateness = nullptr;
     m_clock = nullptr;
@@ -393,15 +388,15 @@ NeuralObserver::DoDispose()
 }
 
 void
-NeuralObserver::SetVotes(Ptr<FailureDetectorBank> votes)
+NeuralObserver::SetDoubtSection(std::shared_ptr<DoubtSection> doubts)
 {
-    m_votes = votes;
+    m_doubts = std::move(doubts);
 }
 
-Ptr<FailureDetectorBank>
-NeuralObserver::GetVotes() const
+std::shared_ptr<DoubtSection>
+NeuralObserver::GetDoubtSection() const
 {
-    return m_votes;
+    return m_doubts;
 }
 
 void

@@ -33,7 +33,7 @@ struct Silence;
 class SilenceWatch;
 } // namespace neural
 
-class FailureDetectorBank;
+class DoubtSection;
 class NodeClock;
 
 /**
@@ -145,13 +145,10 @@ class NeuralObserver : public Object
     detection::PeerStatus GetStatus() const;
     const std::vector<uint32_t>& GetWatched() const;
     Ptr<NodeClock> GetClock() const;
-    /**
-     * @param votes bank for the neural detectors of this node that vote with those of others; gets
-     *        the same messages as this
-     */
-    void SetVotes(Ptr<FailureDetectorBank> votes);
-    /** @return that bank; null where nobody votes, as in the profile CORE */
-    Ptr<FailureDetectorBank> GetVotes() const;
+    /** @param doubts by which the neural detectors of this node talk to those of others */
+    void SetDoubtSection(std::shared_ptr<DoubtSection> doubts);
+    /** @return that section; null in the profile CORE */
+    std::shared_ptr<DoubtSection> GetDoubtSection() const;
     /** Keeps a detector alive that judges by these rows, and disposes of it at the end. */
     void Adopt(Ptr<Object> detector);
     /** @return those detectors */
@@ -272,7 +269,7 @@ class NeuralObserver : public Object
     Time m_skipUntil;                                //!< without rows
     EventId m_tick;                                  //!< the next one
     std::vector<Ptr<Object>> m_adopted;              //!< detectors that judge by these rows
-    Ptr<FailureDetectorBank> m_votes; //!< of detectors, with those of others; may be null
+    std::shared_ptr<DoubtSection> m_doubts;          //!< may be null
     //! Observation; also takes callbacks with the features of the profile CORE alone
     DualTrace<void(Time, uint32_t, uint32_t, const std::vector<float>&),
               void(Time, uint32_t, uint32_t, const neural::FeatureRow&)>

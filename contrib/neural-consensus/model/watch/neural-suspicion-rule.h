@@ -5,11 +5,8 @@
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
 
-#include "ns3/failure-detector-bank.h"
-
 #include <chrono>
 #include <cstdint>
-#include <string>
 #include <vector>
 
 namespace ns3
@@ -36,36 +33,6 @@ class NeuralFailureDetector::Rule
     virtual void OnScores(std::size_t /* index */, const Request&, const neural::Scores&)
     {
     }
-};
-
-/**
- * Suspects a peer when its forecast says so (forecast::ForecastDetector). Beyond the profile CORE
- * also when most observers doubt, each by a forecast that waits less; with half of the promise
- * each.
- */
-class NeuralFailureDetector::ForecastRule : public Rule
-{
-  public:
-    /**
-     * @param detector that asks, set up
-     * @param model file with the forecast
-     */
-    ForecastRule(NeuralFailureDetector& detector, const std::string& model);
-    ~ForecastRule() override;
-
-    void SetUp(bool up) override;
-    void OnArrival(std::size_t index, const detection::PeerArrival& arrival) override;
-
-  private:
-    detection::SuspicionSource* AddTo(FailureDetectorBank& bank,
-                                      const detection::DetectorSpec& spec);
-    void Revise(uint32_t target);
-
-    NeuralFailureDetector& m_detector;
-    Ptr<FailureDetectorBank> m_bank; //!< decides alone
-    Ptr<FailureDetectorBank>
-        m_votes; //!< decides with others, for all detectors of the node; or null
-    std::vector<detection::SuspicionSource*> m_sources; //!< what each of them says
 };
 
 /**

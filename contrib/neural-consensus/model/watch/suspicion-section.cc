@@ -56,16 +56,15 @@ ReadSuspicions(std::string_view bytes)
     return in.AtEnd() ? std::optional(std::move(suspicions)) : std::nullopt;
 }
 
-SuspicionSection::SuspicionSection(Ptr<FailureDetectorBank> bank, Id id)
-    : m_bank(bank),
-      m_id(id)
+SuspicionSection::SuspicionSection(Ptr<FailureDetectorBank> bank)
+    : m_bank(bank)
 {
 }
 
 HeartbeatSection::Id
 SuspicionSection::GetId() const
 {
-    return m_id;
+    return SUSPICIONS;
 }
 
 void

@@ -25,11 +25,8 @@ std::optional<detection::Suspicions> ReadSuspicions(std::string_view bytes);
 class SuspicionSection : public HeartbeatSection
 {
   public:
-    /**
-     * @param bank whose detectors they are
-     * @param id under which they are told
-     */
-    explicit SuspicionSection(Ptr<FailureDetectorBank> bank, Id id = SUSPICIONS);
+    /** @param bank whose detectors they are */
+    explicit SuspicionSection(Ptr<FailureDetectorBank> bank);
 
     Id GetId() const override;
     void Write(uint32_t to, std::string& out) override;
@@ -37,7 +34,6 @@ class SuspicionSection : public HeartbeatSection
 
   private:
     Ptr<FailureDetectorBank> m_bank;
-    Id m_id;
     detection::Suspicions m_suspicions; //!< keeps the memory of the last ones
 };
 

@@ -32,12 +32,6 @@ DetectorReplay::OnArrival(const PeerArrival& arrival)
 }
 
 void
-DetectorReplay::OnRefuted(bool agreed)
-{
-    m_detector->OnRefuted(agreed);
-}
-
-void
 DetectorReplay::AdvanceTo(Nanos now)
 {
     if (!m_suspected && m_standing && *m_standing <= now)

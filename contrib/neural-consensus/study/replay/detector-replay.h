@@ -43,9 +43,6 @@ class DetectorReplay
     /** Takes the next message, in order of arrival. */
     void OnArrival(const PeerArrival& arrival);
 
-    /** @copydoc FailureDetector::OnRefuted() */
-    void OnRefuted(bool agreed);
-
     /** Lets time pass up to `now`, which is not before the last arrival. */
     void AdvanceTo(Nanos now);
 

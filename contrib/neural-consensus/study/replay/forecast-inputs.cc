@@ -78,7 +78,7 @@ ForecastInputNames()
     return names;
 }
 
-/** Keeps the record as forecast::ForecastDetector does, and suspects no peer. */
+/** Keeps the record as forecast::SuspicionCore does, and suspects no peer. */
 class ForecastInputsFile::Listener : public detection::FailureDetector
 {
   public:

@@ -128,11 +128,7 @@ void
 GossipReplay::Vote(uint32_t observer, uint32_t target, std::size_t detector, bool own, Nanos now)
 {
     Observer& host = m_observers.at(observer);
-    const auto changed = host.gossip->SetOwn(detector, target, own);
-    if (changed && !own)
-    {
-        host.peers.at(target).tracks[detector].alone->OnRefuted(changed->agreed);
-    }
+    host.gossip->SetOwn(detector, target, own);
     Report(observer, target, detector, now);
     host.news = now;
 }

@@ -1,7 +1,7 @@
 #include "run-summary.h"
 
 #include "model/faults/fault-kind.h"
-#include "model/forecast/promise.h"
+#include "model/forecast/false-positive-cost.h"
 #include "model/host/nanos.h"
 #include "run-notes.h"
 #include "study/truth/fault-history.h"
@@ -128,7 +128,7 @@ RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) c
         NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
     notes.insert(notes.begin(), m_setting.notes.begin(), m_setting.notes.end());
     const bool isEarly =
-        !m_faults.empty() && m_faults.front().fault.span.start < forecast::Promise::YOUTH;
+        !m_faults.empty() && m_faults.front().fault.span.start < forecast::FalsePositiveCost::YOUTH;
     const auto learns = [](const auto& each) { return each.second.isAdaptive; };
     if (isEarly && !m_setting.warmUpHint.empty() &&
         std::any_of(m_models.begin(), m_models.end(), learns))

@@ -1,5 +1,5 @@
 #include "model/codec/draws.h"
-#include "model/forecast/promise.h"
+#include "model/forecast/false-positive-cost.h"
 
 #include <cmath>
 #include <gtest/gtest.h>
@@ -27,22 +27,22 @@ HeldUp(double median, double width)
 
 /** @return mistakes an hour in the second of two days, of heartbeats each 100 ms */
 double
-MistakesMade(double promised, const Distribution& forecast, double median, double width)
+MistakesMade(double target, const Distribution& forecast, double median, double width)
 {
     constexpr int HEARTBEATS = 2 * 864000;
     codec::Draws draws(1);
-    Promise promise(promised, 100ms);
-    Waits waits = Outlook(forecast).Find(promise.Cost(Outlook(forecast)));
+    FalsePositiveCost cost(target, 100ms);
+    Waits waits = Outlook(forecast).Find(cost.For(Outlook(forecast)));
     int mistakes = 0;
     for (int i = 0; i < HEARTBEATS; ++i)
     {
         const double share = draws.Share();
         const double lateness = median * std::pow(share / (1 - share), width);
         mistakes += i >= HEARTBEATS / 2 && lateness > waits.chosen ? 1 : 0;
-        promise.Add(i * 100ms, 1, waits, lateness);
+        cost.Add(i * 100ms, 1, waits, lateness);
         if (i % 100 == 0) // it changes slowly
         {
-            waits = Outlook(forecast).Find(promise.Cost(Outlook(forecast)));
+            waits = Outlook(forecast).Find(cost.For(Outlook(forecast)));
         }
     }
     return mistakes / 24.0;
@@ -62,17 +62,17 @@ TEST(Outlook, WaitsLongerWhereAMistakeCostsMore)
     EXPECT_GT(waits.lateness.back(), 10 * waits.lateness.front());
 }
 
-TEST(Promise, IsKeptWhereForecastsAreRight)
+TEST(FalsePositiveCost, MeetsTheTargetWhereForecastsAreRight)
 {
-    for (const double promised : {1.0, 10.0, 100.0})
+    for (const double target : {1.0, 10.0, 100.0})
     {
-        const double made = MistakesMade(promised, HeldUp(0.01, 0.5), 0.01, 0.5);
-        EXPECT_GT(made, 0.5 * promised);
-        EXPECT_LT(made, 1.5 * promised);
+        const double made = MistakesMade(target, HeldUp(0.01, 0.5), 0.01, 0.5);
+        EXPECT_GT(made, 0.5 * target);
+        EXPECT_LT(made, 1.5 * target);
     }
 }
 
-TEST(Promise, IsKeptWhereForecastsAreWrong)
+TEST(FalsePositiveCost, MeetsTheTargetWhereForecastsAreWrong)
 {
     // Heartbeats are five times as late as the forecast says, or a fifth.
     for (const double factor : {5.0, 0.2})
@@ -83,29 +83,9 @@ TEST(Promise, IsKeptWhereForecastsAreWrong)
     }
 }
 
-TEST(Promise, IsNotUsedUpWhereThatSavesNoTime)
+TEST(FalsePositiveCost, StaysBelowTheTargetWhereMoreWouldSaveNoTime)
 {
     EXPECT_LT(MistakesMade(10, HeldUp(0.002, 0.3), 0.002, 0.3), 4) << "it waits 3 ms";
-}
-
-TEST(Promise, AllowsMoreMistakesWhereOthersDoNotAgree)
-{
-    const auto costAfter = [](int refuted, int agreed) {
-        Promise promise(1, 100ms, true);
-        const Waits waits = Outlook(HeldUp(0.1, 0.7)).Find(LEAST_COST);
-        for (int i = 0; i < 36000; ++i)
-        {
-            promise.Add(i * 100ms, 1, waits, i % 500 == 0 ? 400 : 0.01);
-        }
-        for (int i = 0; i < refuted; ++i)
-        {
-            promise.OnRefuted(i < agreed);
-        }
-        return promise.Cost(Outlook(HeldUp(0.1, 0.7)));
-    };
-    const double lonely = costAfter(40, 0);
-    EXPECT_GT(costAfter(0, 0), lonely);
-    EXPECT_GT(costAfter(40, 40), 2 * lonely);
 }
 
 } // namespace ns3::forecast
