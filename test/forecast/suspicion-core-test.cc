@@ -81,7 +81,10 @@ class FirstServer
         message.arrived = m_now;
         message.peerClock = m_now + peersClockError;
         message.roundTrip = 2ms;
-        core.OnReply(message);
+        if (getsReplies)
+        {
+            core.OnReply(message);
+        }
         CarryOut(peer, core.OnHeartbeat(message));
         return *this;
     }
@@ -112,6 +115,7 @@ class FirstServer
     SuspicionCore core;
     std::map<uint32_t, uint64_t> sequences;
     Nanos peersClockError{};
+    bool getsReplies{true};
     bool showsNews{false};
     int news{0}; //!< of peer 2
 
@@ -199,6 +203,32 @@ TEST(SuspicionCore, BelievesOneObserverOnlyIfAProbeStaysUnanswered)
               Transcript{"20 probes"});
 }
 
+TEST(SuspicionCore, SendsNoProbeOnAPathThatIsCut)
+{
+    FirstServer server;
+    server.getsReplies = false;
+    server.Live(1s);
+    EXPECT_EQ(server.At(20).Told(3, 16).Until(99), Transcript{});
+}
+
+TEST(SuspicionCore, IgnoresASurpriseThatNoHonestObserverWouldTell)
+{
+    EXPECT_EQ(FirstServer().At(20).Told(3, 2).Told(4, 5).Until(99), Transcript{});
+}
+
+TEST(RoundTripRecord, TellsOvertakenRepliesFromLostOnes)
+{
+    RoundTripRecord reordered;
+    RoundTripRecord lossy;
+    for (uint64_t i = 2; i < 2000; ++i)
+    {
+        reordered.Add(i ^ 1, 2ms);
+        lossy.Add(i + i / 100, 2ms);
+    }
+    EXPECT_EQ(reordered.HighestSurprise(), 7);
+    EXPECT_EQ(lossy.HighestSurprise(), 4);
+}
+
 TEST(SuspicionCore, IgnoresDoubtsOfAPeerAboutItself)
 {
     EXPECT_EQ(FirstServer().At(20).Told(2, 9).Until(99), Transcript{});
@@ -261,8 +291,9 @@ TEST(SuspicionCore, KeepsItsThresholdButNoHearsayOverARestart)
 {
     FirstServer server;
     server.At(10).Told(3, 3).Restart();
-    EXPECT_EQ(server.At(20).Told(4, 3).At(30).Told(5, 3).Until(99),
-              Transcript{"30 suspects: other observers"});
+    server.At(20).Told(4, 16).Told(5, 16); // before the peer has had its turn
+    EXPECT_EQ(server.At(220).Told(4, 3).At(230).Told(5, 3).Until(900),
+              Transcript{"230 suspects: other observers"});
 }
 
 TEST(SuspicionCore, DropsADoubtOnceALaterHeartbeatHasComeEvenIfItsWithdrawalIsLost)
@@ -278,7 +309,7 @@ TEST(SuspicionCore, IgnoresNewsThatWereOvertaken)
 
 TEST(SuspicionCore, CopesWithAStepOfThePeersClock)
 {
-    for (const Nanos step : {-1h, 1h})
+    for (const Nanos step : {-3600000ms, -800ms, 3600000ms})
     {
         FirstServer server;
         server.At(40).Told(3, 5).peersClockError = step;

@@ -43,7 +43,7 @@ class Cluster:
 
     @property
     def usual_quorum(self) -> int:
-        """About three quarters of the observers, as `neural` needs: 2 of 2 or 3, 3 of 4, 4 of 5 or 6."""
+        """About three quarters of the observers: 2 of 2 or 3, 3 of 4, 4 of 5 or 6."""
         return max(2, (3 * self.observers + 1) // 4) if self.can_gossip else ALONE
 
     @property

@@ -4,6 +4,7 @@
 #include "model/codec/quick-exp.h"
 
 #include <chrono>
+#include <utility>
 
 namespace ns3::forecast
 {
@@ -24,9 +25,16 @@ constexpr Nanos QUEUEING = std::chrono::microseconds(200);
 void
 RoundTripRecord::Add(uint64_t sequence, Nanos roundTrip)
 {
-    const bool hasGap = sequence > m_sequence && sequence - m_sequence <= OUTAGE && m_total > 0;
-    const float lost = hasGap ? static_cast<float>(sequence - m_sequence - 1) : 0;
-    m_sequence = sequence;
+    float lost = 0;
+    if (sequence < m_sequence && m_sequence - sequence < OUTAGE)
+    {
+        lost = -std::min(m_lost, 1.0F); // it was overtaken, and counted as lost
+    }
+    else if (const uint64_t step = sequence - std::exchange(m_sequence, sequence);
+             step > 0 && step <= OUTAGE && m_total > 0)
+    {
+        lost = static_cast<float>(step - 1);
+    }
     const float nats = codec::QuickLog(std::max(1.0F, Ratio(roundTrip, SHORTEST_ROUND_TRIP)));
     m_counts[std::min(BINS - 1, static_cast<std::size_t>(nats * BINS_A_NAT))] += 1;
     m_lost += lost;

@@ -34,6 +34,9 @@ constexpr int LEAST_SURPRISE = 3;      //!< in a small cluster: one heartbeat in
 constexpr int HIGHEST_SURPRISE = 16;   //!< no forecast has seen enough data to say more
 constexpr double HEARSAY_PERIODS = 10; //!< for which a doubt counts unless it is repeated
 
+/** A peer that lives and is reached sends a heartbeat and a reply within so many periods. */
+constexpr double RECENT_PERIODS = 2;
+
 // A doubt of s nats should be wrong once in e^s periods. A wrong one is held against its observer
 // for a share of that time, and an observer with too long a record is not believed.
 constexpr double REFUTATION_SHARE = 0.1;
@@ -52,7 +55,7 @@ LeastSurpriseAmong(std::size_t peers)
     return LEAST_SURPRISE + static_cast<int>(std::log(std::max(1.0, peers / 4.0)));
 }
 
-/** The sum leaves out the lowest quarter, so that a crashed or mute observer delays nothing. */
+/** The sum leaves out the lowest quarter, so that one of four observers may be down or mute. */
 std::size_t
 TermsAmong(std::size_t observers)
 {
@@ -126,6 +129,11 @@ SuspicionCore::OnHeartbeat(const PeerArrival& heartbeat)
         }
     }
 
+    if (heartbeat.peerClock < state.own.lastSent)
+    {
+        state.hearsay.clear(); // the peer's clock was set back, so the times in doubts mislead
+    }
+
     // Forecast the next one.
     state.outlook = m_forecaster->Ask(m_paths->Describe(heartbeat.peer));
     state.due = delivered.arrived + path.UntilDue();
@@ -184,7 +192,8 @@ SuspicionCore::OnDoubt(uint32_t observer, const Doubt& doubt, Nanos now)
     }
     State& state = peer->second.state;
     Hearsay heard{observer, doubt, now + Span(HEARSAY_PERIODS)};
-    heard.doubt.surprise = std::clamp(doubt.surprise, 0, HIGHEST_SURPRISE);
+    heard.doubt.surprise =
+        doubt.surprise < m_leastSurprise ? 0 : std::min(doubt.surprise, HIGHEST_SURPRISE);
     if (!IsCurrent(state, heard, now))
     {
         return false;
@@ -209,7 +218,9 @@ SuspicionCore::OnReply(const PeerArrival& reply)
 {
     if (IsTogether())
     {
-        m_peers.at(reply.peer).roundTrips.Add(reply.sequence, reply.roundTrip - reply.waited);
+        Peer& peer = m_peers.at(reply.peer);
+        peer.roundTrips.Add(reply.sequence, reply.roundTrip - reply.waited);
+        peer.state.reachedUntil = reply.arrived + Span(RECENT_PERIODS);
     }
 }
 
@@ -316,12 +327,20 @@ SuspicionCore::NextSurprise(const State& state) const
 bool
 SuspicionCore::IsCurrent(const State& state, const Hearsay& hearsay, Nanos now) const
 {
+    if (now >= hearsay.expires)
+    {
+        return false;
+    }
+    if (!state.wasHeard)
+    {
+        return now >= state.deadline.since + Span(RECENT_PERIODS); // a living peer comes first
+    }
     // In floating point, since a liar may name any time.
     using Duration = std::chrono::duration<long double, std::nano>;
     const Duration ahead = Duration(hearsay.doubt.lastSent) - Duration(state.own.lastSent);
     const bool isVoid = ahead <= -Span(1 + TIMER_SLACK) ||
                         ahead > now - state.deadline.since + Span(HEARSAY_PERIODS);
-    return now < hearsay.expires && !(state.wasHeard && isVoid);
+    return !isVoid;
 }
 
 /** A heartbeat that did not surprise this observer refutes the doubts of the others. */
@@ -330,7 +349,7 @@ SuspicionCore::NoteRefuted(Peer& peer, Nanos now) const
 {
     for (Hearsay& each : peer.state.hearsay)
     {
-        const int surprise = std::exchange(each.peak, each.doubt.surprise);
+        const int surprise = std::max(std::exchange(each.peak, 0), each.doubt.surprise);
         if (surprise > 0 && peer.state.own.surprise == 0)
         {
             const double periods =
@@ -388,7 +407,10 @@ SuspicionCore::ConvincesAt(const Peer& peer, const Evidence& evidence)
     return std::nullopt;
 }
 
-/** Notes the peak of the evidence, and plans the probe and the next decision. */
+/**
+ * Notes the peak of the evidence, and plans the probe and the next decision. The peak ignores
+ * replies to probes. So a liar gets only few tries, and probes never lower the threshold.
+ */
 SuspicionCore::Update
 SuspicionCore::Conclude(Peer& peer, const Evidence& evidence, Nanos now)
 {
@@ -402,7 +424,11 @@ SuspicionCore::Conclude(Peer& peer, const Evidence& evidence, Nanos now)
     Nanos next = state.nextSurprise;
     if (state.suspicion == Reason::NONE)
     {
-        if (ifUnanswered >= peer.threshold.Get() && std::exchange(state.mayProbe, false))
+        // A probe proves nothing if the path to the peer is cut, or if all servers send one at
+        // once.
+        const bool canProve = peer.isReported && now < state.reachedUntil;
+        if (canProve && ifUnanswered >= peer.threshold.Get() &&
+            std::exchange(state.mayProbe, false))
         {
             state.probed = now;
             update.sendProbe = true;

@@ -32,7 +32,7 @@ struct Doubt
 /**
  * Decides when one observer suspects its peers. Pure: time comes with the calls, on the observer's
  * monotonic clock. After each heartbeat, the forecast gives the distribution of the next one's
- * lateness. A suspicion then begins in one of two ways, and lasts until the next heartbeat.
+ * lateness. A suspicion then begins in one of two ways, and lasts until a heartbeat refutes it.
  *
  * - **Alone:** the silence passes the deadline that meets the false-positive target on this path.
  *   No message of another observer moves this deadline.
@@ -140,9 +140,10 @@ class SuspicionCore
         Nanos nextSurprise{Nanos::max()}; //!< when own.surprise rises
         bool withdraws{false};            //!< whether the last heartbeat has ended a doubt
         std::vector<Hearsay> hearsay;
-        std::optional<Nanos> probed; //!< when the unanswered probe was sent
-        bool mayProbe{true};         //!< once between two heartbeats
-        int peak{0};                 //!< of the evidence, had no probe been answered
+        std::optional<Nanos> probed;      //!< when the unanswered probe was sent
+        Nanos reachedUntil{Nanos::min()}; //!< for how long its last reply shows that probes arrive
+        bool mayProbe{true};              //!< once between two heartbeats
+        int peak{0};                      //!< of the evidence, had no probe been answered
         detection::Reason suspicion{detection::Reason::NONE};
     };
 

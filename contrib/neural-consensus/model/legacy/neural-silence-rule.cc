@@ -51,6 +51,7 @@ class NeuralFailureDetector::SilenceRule : public ClassifierRule
 std::unique_ptr<NeuralFailureDetector::Rule>
 NeuralFailureDetector::MakeSilenceRule()
 {
+    m_observer->KeepSilences();
     return std::make_unique<SilenceRule>(*this);
 }
 

@@ -226,6 +226,10 @@ NeuralObserver::OnReports(const detection::PeerArrival& heartbeat,
     if (m_up && m_panel)
     {
         m_panel->OnReports(heartbeat, reports);
+        if (!NeedsSilences())
+        {
+            return;
+        }
         for (const detection::WitnessReport& report : reports.peers)
         {
             const Target* target = Find(report.peer);
@@ -266,9 +270,22 @@ NeuralObserver::TellPeer(uint32_t to, detection::WitnessReports& reports) const
 }
 
 void
+NeuralObserver::KeepSilences()
+{
+    m_keepsSilences = true;
+}
+
+/** Their record takes a tenth of the time in a large cluster, and the shipped models need none. */
+bool
+NeuralObserver::NeedsSilences() const
+{
+    return m_hasFeatures && (m_keepsSilences || !m_silenceTrace.IsEmpty());
+}
+
+void
 NeuralObserver::Hear(std::size_t index, SilenceScope scope, detection::Nanos alive)
 {
-    if (!m_hasFeatures)
+    if (!NeedsSilences())
     {
         return;
     }

@@ -175,6 +175,9 @@ class NeuralObserver : public Object
 
     using Hearing = SilenceScope; //!< its name in older programs
 
+    /** Records what GetSilences() returns from now on. A callback on Silence does so, too. */
+    void KeepSilences();
+
     /** @return how long each watched peer has given no sign of life, by its place in GetWatched()
      */
     const neural::SilenceWatch& GetSilences(SilenceScope scope) const;
@@ -234,6 +237,7 @@ class NeuralObserver : public Object
 
     neural::FeatureSettings Settings() const;
     void AddPanel();
+    bool NeedsSilences() const;
     void Hear(std::size_t index, SilenceScope scope, detection::Nanos alive);
     void ScheduleTick();
     void Tick();
@@ -257,6 +261,7 @@ class NeuralObserver : public Object
     std::vector<uint32_t> m_watched;                  //!< peers, by id
     std::vector<Target> m_targets;                    //!< in the same order
     std::unique_ptr<neural::PeerPanel> m_panel;       //!< beyond the profile CORE
+    bool m_keepsSilences{false};
     //! By SilenceScope; of one alone in the profile CORE
     std::vector<neural::SilenceWatch> m_silences;
     std::function<detection::PeerStatus()> m_status; //!< own status, may be empty
