@@ -20,7 +20,7 @@ option(NC_BENCHMARKS "Build the benchmarks where Google Benchmark is found" OFF)
 option(NC_FUZZERS "Build the fuzz targets; needs clang" OFF)
 set(NC_SANITIZE "" CACHE STRING "Sanitizers to compile with, e.g. address,undefined")
 
-set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE) # for a project that takes this one as a part
+set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE) # for a project that takes this one as a part; from CMake 3.24 on
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 find_package(ns3 3.37 REQUIRED
   COMPONENTS core network stats internet bridge point-to-point csma traffic-control flow-monitor
@@ -93,13 +93,6 @@ endif()
 add_subdirectory(contrib/neural-consensus)
 if(NOT PROJECT_IS_TOP_LEVEL)
   return() # another project takes the module alone
-endif()
-# conda-forge's LibTorch needs the newer C++ library beside it, so programs have to load that one.
-get_filename_component(torch_folder "${TORCH_LIBRARY}" DIRECTORY)
-if(TORCH_LIBRARY AND EXISTS "${torch_folder}/libstdc++.so.6"
-   AND NOT torch_folder IN_LIST CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES)
-  list(APPEND CMAKE_BUILD_RPATH "${torch_folder}")
-  list(APPEND CMAKE_INSTALL_RPATH "${torch_folder}")
 endif()
 add_subdirectory(scratch)
 add_subdirectory(examples)

@@ -1,7 +1,6 @@
 # Google Benchmark programs, one a file: bench/<name>.cc becomes nc-bench-<name>. Those that begin
 # with neural-torch- include LibTorch, to stand beside it.
 find_package(benchmark REQUIRED)
-find_package(Torch QUIET)
 file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*.cc")
 if(NOT TARGET neural-consensus-torch)
   list(FILTER sources EXCLUDE REGEX "/neural-torch-")
@@ -11,7 +10,6 @@ foreach(source IN LISTS sources)
   add_executable(nc-bench-${name} ${source})
   target_link_libraries(nc-bench-${name} PRIVATE neural-consensus-study nc-options benchmark::benchmark_main)
   if(name MATCHES "^neural-torch-")
-    target_include_directories(nc-bench-${name} SYSTEM PRIVATE ${TORCH_INCLUDE_DIRS})
-    target_link_libraries(nc-bench-${name} PRIVATE neural-consensus-torch ${TORCH_LIBRARIES})
+    target_link_libraries(nc-bench-${name} PRIVATE neural-consensus-torch neural-consensus::libtorch)
   endif()
 endforeach()

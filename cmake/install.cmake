@@ -84,7 +84,8 @@ write_basic_package_version_file("${version_file}" COMPATIBILITY SameMinorVersio
 set(config_file "${PROJECT_BINARY_DIR}/neural-consensus-config.cmake")
 configure_package_config_file(cmake/neural-consensus-config.cmake.in "${config_file}"
                               INSTALL_DESTINATION ${package} NO_SET_AND_CHECK_MACRO)
-install(FILES "${config_file}" cmake/Findns3.cmake "${version_file}" DESTINATION ${package})
+install(FILES "${config_file}" cmake/Findns3.cmake "${version_file}"
+              contrib/neural-consensus/libtorch/libtorch-target.cmake DESTINATION ${package})
 install(EXPORT neural-consensus-targets DESTINATION ${package})
 install(EXPORT neural-consensus-study-targets DESTINATION ${package})
 

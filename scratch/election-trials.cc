@@ -7,6 +7,7 @@
 #include "study/elections/election-trials.h"
 
 #include "study/elections/election-trials-report.h"
+#include "study/options/attribute-watch.h"
 #include "study/options/program.h"
 
 #include <iostream>
@@ -23,7 +24,9 @@ main(int argc, char* argv[])
             std::cout << options.helpText;
             return 0;
         }
+        const AttributeWatch attributes;
         const auto trials = RunElectionTrials(options);
+        attributes.Warn("election-trials");
         if (!options.quiet)
         {
             PrintElectionTrials(trials, std::cout);

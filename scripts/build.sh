@@ -35,4 +35,7 @@ cmake --preset "$preset" >build/configure.log 2>&1 || {
   echo "build.sh:${cause:0:300}- all of it is in build/configure.log" >&2
   exit 2
 }
+if [[ " ${parts[*]} " =~ \ (training|libtorch)\  ]]; then
+  sed -n 's/^-- \(LibTorch is left out\)/build.sh: \1/p' build/configure.log >&2
+fi
 cmake --build --preset "$preset" --parallel "$(nproc)" ${1:+--target "$@"}

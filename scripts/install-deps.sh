@@ -22,7 +22,7 @@ declare -A parts=(
 )
 declare -A without=(
   [libns3-dev]="nothing builds unless CMAKE_PREFIX_PATH names ns-3 3.37 or later"
-  [libtorch-dev]="neural runs, but lstm does not, and no classifier is trained; pip and conda-forge have LibTorch"
+  [libtorch-dev]="neural runs, but lstm does not, and no classifier is trained; conda-forge has LibTorch"
   [python3-torch]="the tests of models from PyTorch are left out"
 )
 usual=(simulator pictures tools libtorch training extras studies tests)
@@ -66,6 +66,7 @@ is_offered() {
   local version least=0
   version=$(version_of "$1")
   [ "$1" != libns3-dev ] || least=3.37
+  [ "$1" != libtorch-dev ] && [ "$1" != python3-torch ] || least=1.13
   [ -n "$version" ] && dpkg --compare-versions "$version" ge "$least~"
 }
 # The lists are fetched anew unless they are there, and have none of what is missing.

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 // The files of a run for a program of one's own: by the helper, or by a registered topology.
 #include "adopted-fixture.h"
+#include "study/scenario/resuming-synchronizer.h"
 #include "study/scenario/scenario-streams.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/global-value.h"
+#include "ns3/udp-client-server-helper.h"
 
 #include <nlohmann/json.hpp>
 
@@ -79,6 +81,29 @@ TEST_F(Results, AProgramWarmsUpInOneLineAndFiguresBeginWhenTheNetworkIsReady)
         TearDown();
         SetUp();
     }
+}
+
+TEST_F(Results, AWarmUpNamesTheUsersTrafficThatItUsesUp)
+{
+    const NodeContainer hosts = BuildUserNetwork("star", 3);
+    const std::array<int, 3> stops{10, 0, 50};
+    for (uint32_t i = 0; i < stops.size(); ++i)
+    {
+        UdpServerHelper(9).Install(hosts.Get(i)).Stop(Seconds(stops[i]));
+    }
+    testing::internal::CaptureStderr();
+    SimulateWarmUp(Seconds(20), true);
+    EXPECT_EQ(testing::internal::GetCapturedStderr(),
+              "SimulateWarmUp(): ns3::UdpServer on node " + std::to_string(hosts.Get(0)->GetId()) +
+                  " may end within the warm-up: add 20 s to its start and stop, or install it "
+                  "after this call\n");
+}
+
+TEST_F(Results, RealTimeGoesOnFromTheEndOfAWarmUp)
+{
+    const auto synchronizer = CreateObject<ResumingSynchronizer>();
+    synchronizer->SetOrigin(Hours(1).GetTimeStep());
+    EXPECT_GE(Time(synchronizer->GetCurrentRealtime()), Hours(1));
 }
 
 TEST_P(Results, EachNetworkHasCommitsLabelsScoresCapturesAndAReport)

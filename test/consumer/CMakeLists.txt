@@ -27,10 +27,10 @@ if(NOT NC_SOURCE) # which would compile the programs once more
   add_executable(own-detector ../../examples/a-detector-of-your-own.cc)
   target_link_libraries(own-detector PRIVATE neural-consensus-study) # the name of earlier versions
   add_dependencies(consumer own-detector)
-  find_package(Torch QUIET)
-  if(Torch_FOUND) # as doc/own-model.md has it
+  find_package(neural-consensus QUIET COMPONENTS study libtorch)
+  if(neural-consensus_FOUND) # as doc/own-model.md has it
     add_executable(own-model ../../examples/a-model-in-libtorch.cc)
-    target_link_libraries(own-model PRIVATE neural-consensus::neural-consensus-study ${TORCH_LIBRARIES})
+    target_link_libraries(own-model PRIVATE neural-consensus::neural-consensus-study neural-consensus::libtorch)
     add_dependencies(consumer own-model)
   endif()
   find_package(neural-consensus QUIET COMPONENTS study lte) # a module of ns-3

@@ -61,11 +61,12 @@ DropFramesFor(Mac48Address receiver, const WifiMac* sender)
 void
 BlockAckLimit::ListenToNeighbours()
 {
-    if (!DynamicCast<WifiNetDevice>(m_device))
+    const auto radio = DynamicCast<WifiNetDevice>(m_device);
+    if (!radio)
     {
         return;
     }
-    const Mac48Address silent = Mac48Address::ConvertFrom(m_device->GetAddress());
+    const WifiMac* silent = PeekPointer(radio->GetMac());
     for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
     {
         for (uint32_t i = 0; i < (*node)->GetNDevices(); ++i)
@@ -79,10 +80,16 @@ BlockAckLimit::ListenToNeighbours()
             const auto onTimeout = [silent, mac, isDown = m_isDown](uint8_t /* reason */,
                                                                     Ptr<const WifiPsdu> frames,
                                                                     const WifiTxVector&) {
-                if (*isDown && frames->GetAddr1() == silent)
+                // With several links, a frame has the address of one. Its sender queues it under
+                // that of the whole device, unless the sender itself has only one link.
+                const Mac48Address link = frames->GetAddr1();
+                if (*isDown && (link == silent->GetAddress() || silent->GetLinkIdByAddress(link)))
                 {
                     // After the MAC has handled the timeout itself.
-                    Simulator::ScheduleNow(&DropFramesFor, silent, mac);
+                    Simulator::ScheduleNow([link, device = silent->GetAddress(), mac] {
+                        DropFramesFor(link, mac);
+                        DropFramesFor(device, mac);
+                    });
                 }
             };
             mac->TraceConnectWithoutContext(

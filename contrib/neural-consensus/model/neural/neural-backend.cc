@@ -19,7 +19,15 @@ namespace fs = std::filesystem;
 namespace
 {
 
-constexpr const char* LIBRARY_NAME = "libneural-consensus-torch.so";
+/**
+ * ns-3's Python bindings take each string in a module that looks like "lib*.so" for a dependency,
+ * and fail if it is missing. So the string here begins with something else.
+ */
+fs::path
+LibraryName()
+{
+    return fs::path("./libneural-consensus-torch.so").filename();
+}
 
 /** The reference BLAS makes LibTorch 8 to 10 times slower, and nothing else would tell. */
 void
@@ -48,10 +56,10 @@ OpenLibrary()
 {
     const std::string self = FileOf(reinterpret_cast<const void*>(&LoadBackend));
     const fs::path folder = fs::path(self).parent_path();
-    fs::path file = LIBRARY_NAME;
+    fs::path file = LibraryName();
     std::error_code error;
     for (const fs::path& place :
-         {folder / LIBRARY_NAME, folder / "neural-consensus" / LIBRARY_NAME})
+         {folder / LibraryName(), folder / "neural-consensus" / LibraryName()})
     {
         if (!self.empty() && fs::exists(place, error))
         {
@@ -66,8 +74,9 @@ OpenLibrary()
     if (library == nullptr)
     {
         const char* reason = dlerror();
-        const std::string remedy = "scripts/build.sh programs installs LibTorch and builds with it "
-                                   "(doc/install.md); --detector=neural works without";
+        const std::string remedy =
+            "scripts/build.sh programs builds with LibTorch, or says how to get it "
+            "(doc/install.md); --detector=neural works without";
         throw std::runtime_error(file.has_parent_path()
                                      ? "LibTorch cannot be loaded (" +
                                            std::string(reason ? reason : file.c_str()) +
@@ -87,7 +96,7 @@ OpenBackend()
     {
         const std::string found = abi == nullptr ? "none" : std::to_string(abi());
         dlclose(library);
-        throw std::runtime_error(std::string(LIBRARY_NAME) + " has interface version " + found +
+        throw std::runtime_error(LibraryName().string() + " has interface version " + found +
                                  ": expected " + std::to_string(BACKEND_ABI) +
                                  ", built together with this program");
     }

@@ -11,10 +11,13 @@
 #include "ns3/ipv6.h"
 #include "ns3/point-to-point-helper.h"
 #include "ns3/point-to-point-net-device.h"
+#include "ns3/pointer.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-helper.h"
 #ifdef NC_HAVE_WIFI
 #include "ns3/wifi-net-device.h"
+#include "ns3/wifi-phy-state-helper.h"
+#include "ns3/wifi-phy.h"
 #include "ns3/yans-wifi-helper.h"
 #endif
 
@@ -139,6 +142,24 @@ CapturePcap(Ptr<NetDevice> device, const std::string& file)
     }
 }
 
+bool
+HasErrorModel(Ptr<Object> receiver, const char* attribute = "ReceiveErrorModel")
+{
+    PointerValue model;
+    return receiver->GetAttributeFailSafe(attribute, model) && model.GetObject();
+}
+
+/** Of ns-3's helpers, only that of point-to-point links prints what an error model drops. */
+template <typename... Details>
+void
+PrintDrops(Ptr<Object> source, const char* trace, Ptr<OutputStreamWrapper> file)
+{
+    const auto print = [file](Ptr<const Packet> packet, Details...) {
+        AsciiTraceHelper::DefaultDropSinkWithoutContext(file, packet);
+    };
+    source->TraceConnectWithoutContext(trace, Callback<void, Ptr<const Packet>, Details...>(print));
+}
+
 void
 PrintAscii(Ptr<NetDevice> device, const std::string& file)
 {
@@ -149,16 +170,33 @@ PrintAscii(Ptr<NetDevice> device, const std::string& file)
         link->TraceConnectWithoutContext(
             "Frame",
             MakeBoundCallback(&PrintFrame, stream, Ptr<const NetDevice>(device)));
+        if (HasErrorModel(device))
+        {
+            PrintDrops(device, "PhyRxDrop", stream);
+        }
     }
     else if (DynamicCast<PointToPointNetDevice>(device))
     {
         PointToPointHelper().EnableAscii(file, device, true);
+    }
+    else if (DynamicCast<CsmaNetDevice>(device) && HasErrorModel(device))
+    {
+        const auto stream = AsciiTraceHelper().CreateFileStream(file);
+        CsmaHelper().EnableAscii(stream, device);
+        PrintDrops(device, "PhyRxDrop", stream);
     }
     else if (DynamicCast<CsmaNetDevice>(device))
     {
         CsmaHelper().EnableAscii(file, device, true);
     }
 #ifdef NC_HAVE_WIFI
+    else if (const auto radio = DynamicCast<WifiNetDevice>(device);
+             radio && HasErrorModel(radio->GetPhy(), "PostReceptionErrorModel"))
+    {
+        const auto stream = AsciiTraceHelper().CreateFileStream(file);
+        YansWifiPhyHelper().EnableAscii(stream, device);
+        PrintDrops<double>(radio->GetPhy()->GetState(), "RxError", stream);
+    }
     else if (DynamicCast<WifiNetDevice>(device))
     {
         YansWifiPhyHelper().EnableAscii(file, device, true);

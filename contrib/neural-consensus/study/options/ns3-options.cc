@@ -1,21 +1,20 @@
 #include "ns3-options.h"
 
+#include "attribute-values.h"
+#include "attribute-watch.h"
 #include "nearest-option.h"
 
 #include "ns3/attribute.h"
 #include "ns3/command-line.h"
 #include "ns3/config.h"
 #include "ns3/global-value.h"
-#include "ns3/string.h"
+#include "ns3/pointer.h"
 #include "ns3/type-id.h"
 
 #include <algorithm>
-#include <cmath>
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
-#include <sstream>
 #include <stdexcept>
 
 namespace ns3
@@ -24,76 +23,11 @@ namespace ns3
 namespace
 {
 
-constexpr const char* NUMERIC = "+-0123456789.eE";
-
-/** @return the number that a stream takes all of the text for, which is how ns-3 reads it */
-template <typename Number>
-std::optional<Number>
-ReadNumber(const std::string& text)
-{
-    std::istringstream in(text);
-    Number number{};
-    const bool isNumber =
-        text.find_first_not_of(NUMERIC) == std::string::npos && in >> number && in.eof();
-    return isNumber ? std::make_optional(number) : std::nullopt;
-}
-
-/** @return whether ns-3 reads the text as a time that it can hold; it writes them as +1.5e+08ns */
-bool
-IsTime(const std::string& text)
-{
-    static const std::map<std::string, double> units = {{"fs", 1e-15},
-                                                        {"ps", 1e-12},
-                                                        {"ns", 1e-9},
-                                                        {"us", 1e-6},
-                                                        {"ms", 1e-3},
-                                                        {"", 1},
-                                                        {"s", 1},
-                                                        {"min", 60},
-                                                        {"h", 3600},
-                                                        {"d", 86400},
-                                                        {"y", 365 * 86400}};
-    constexpr double LONGEST = 1e4 * 86400;
-    const auto end = std::min(text.find_first_not_of(NUMERIC), text.size());
-    const auto number = ReadNumber<double>(text.substr(0, end));
-    const auto unit = units.find(text.substr(end));
-    return unit != units.end() && number && std::abs(*number) * unit->second <= LONGEST;
-}
-
-/**
- * What a value of a type has to look like where ns-3 would abort instead of refusing.
- * @return nothing wrong, or what was expected
- */
+/** @return NAME of --NAME or --NAME=VALUE */
 std::string
-WhatIsWrong(const std::string& type, const std::string& value)
+NameIn(const std::string& argument)
 {
-    static const std::set<std::string> truths = {"true", "false", "1", "0", "t", "f"};
-    if (type == "ns3::TimeValue" && !IsTime(value))
-    {
-        return "a time such as 150ms";
-    }
-    if (type == "ns3::UintegerValue" && (value[0] == '-' || !ReadNumber<uint64_t>(value)))
-    {
-        return "a whole number from 0 to 18446744073709551615";
-    }
-    if (type == "ns3::IntegerValue" && !ReadNumber<int64_t>(value))
-    {
-        return "a whole number";
-    }
-    if (type == "ns3::DoubleValue" && !ReadNumber<double>(value))
-    {
-        return "a number";
-    }
-    if (type == "BooleanValue" && !truths.count(value))
-    {
-        return "true or false";
-    }
-    TypeId ignored;
-    if (type == "TypeIdValue" && !TypeId::LookupByNameFailSafe(value, &ignored))
-    {
-        return "the name of a class of ns-3";
-    }
-    return "";
+    return argument.substr(0, argument.find('=')).substr(2);
 }
 
 /** @return the checker of an attribute or global value, null if there is none of the name */
@@ -201,7 +135,7 @@ CheckArgument(const std::string& argument, const std::vector<std::string>& own)
                                     "', expected options only: see --help");
     }
     const auto equals = argument.find('=');
-    const std::string name = argument.substr(2, equals == std::string::npos ? equals : equals - 2);
+    const std::string name = NameIn(argument);
     if (name.rfind("Print", 0) == 0)
     {
         CheckPrint(name, equals == std::string::npos ? "" : argument.substr(equals + 1));
@@ -221,19 +155,41 @@ CheckArgument(const std::string& argument, const std::vector<std::string>& own)
         throw std::invalid_argument("option --" + name + ": expected --" + name + "=VALUE");
     }
     const std::string value = argument.substr(equals + 1);
-    std::string expected = WhatIsWrong(checker->GetValueTypeName(), value);
-    if (expected.empty())
+    try
     {
-        expected = WhatIsWrongGlobally(name, value);
+        ReadAttributeValue(*checker, value);
     }
-    if (expected.empty() && !checker->CreateValidValue(StringValue(value)))
+    catch (const std::invalid_argument& wrong)
     {
-        expected = "a value of " + checker->GetUnderlyingTypeInformation();
+        throw std::invalid_argument("option --" + name + ": " + wrong.what());
     }
-    if (!expected.empty())
+    if (const std::string expected = WhatIsWrongGlobally(name, value); !expected.empty())
     {
         throw std::invalid_argument("option --" + name + ": '" + value + "' is not " + expected);
     }
+}
+
+/** @param argument --TYPE::ATTRIBUTE=VALUE, which CheckArgument() has passed */
+void
+SetDefaultOf(const std::string& argument)
+{
+    const std::string name = NameIn(argument);
+    const auto checker = FindChecker(name);
+    if (!Config::SetDefaultFailSafe(
+            name,
+            *ReadAttributeValue(*checker, argument.substr(name.size() + 3))))
+    {
+        const std::string attribute = name.substr(name.rfind("::"));
+        TypeId owner = TypeId::LookupByName(name.substr(0, name.rfind("::")));
+        while (owner.HasParent() && FindChecker(owner.GetParent().GetName() + attribute))
+        {
+            owner = owner.GetParent();
+        }
+        throw std::invalid_argument("option --" + name +
+                                    ": the attribute is inherited, expected --" + owner.GetName() +
+                                    attribute);
+    }
+    AttributeWatch::Expect(name);
 }
 
 } // namespace
@@ -261,6 +217,7 @@ PassToNs3(const std::vector<std::string>& arguments,
 {
     const std::string seed = "--seed";
     std::vector<std::string> all{program};
+    std::vector<std::string> attributes;
     for (auto at = arguments.begin(); at != arguments.end(); ++at)
     {
         std::string argument = *at;
@@ -269,10 +226,35 @@ PassToNs3(const std::vector<std::string>& arguments,
             argument += "=" + *++at;
         }
         CheckArgument(argument, own);
+        if (NameIn(argument).find("::") != std::string::npos)
+        {
+            attributes.push_back(argument);
+            continue;
+        }
         all.push_back(argument.rfind(seed + "=", 0) == 0 ? "--RngRun" + argument.substr(seed.size())
                                                          : argument);
     }
+    // An object takes the seed and the defaults of the moment at which it is made, so objects come
+    // last. Random variables are the first of them, since other objects hold some.
+    const auto stageOf = [](const std::string& argument) {
+        const auto pointer = DynamicCast<const PointerChecker>(FindChecker(NameIn(argument)));
+        return !pointer                                                               ? 0
+               : pointer->GetPointeeTypeId().GetName() == "ns3::RandomVariableStream" ? 1
+                                                                                      : 2;
+    };
+    const auto setStage = [&](int stage) {
+        for (const std::string& argument : attributes)
+        {
+            if (stageOf(argument) == stage)
+            {
+                SetDefaultOf(argument);
+            }
+        }
+    };
+    setStage(0);
     CommandLine(program).Parse(all);
+    setStage(1);
+    setStage(2);
 }
 
 } // namespace ns3

@@ -164,6 +164,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.burstLoss, "SHARE[:TIME|:PACKETS]", "0"),
           "packets lost in bursts (Gilbert-Elliott) of this mean time or number of packets, 4 "
           "packets by default"},
+         {"error-model",
+          Text(options.errorModel, "TYPE[...]"),
+          "an ErrorModel of ns-3 for each receiving device, as "
+          "'ns3::BurstErrorModel[ErrorRate=0.01]'; | separates attributes"},
          {"duplicate", Text(raw.duplicate, "SHARE", "0"), "packets sent twice, 0 to 1"},
          {"reorder", Text(raw.reorder, "SHARE", "0"), "packets overtaken by later ones, 0 to 1"}});
     AddGroup(

@@ -1,6 +1,7 @@
 #include "scenario-options.h"
 
 #include "election-timeout-option.h"
+#include "error-models.h"
 #include "model/codec/input-file.h"
 #include "model/codec/missing-file.h"
 #include "model/codec/text-values.h"
@@ -355,6 +356,10 @@ WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
             return std::string("--") + file.option;
         }
     }
+    if (!options.errorModel.empty())
+    {
+        return "--error-model";
+    }
     return options.areReal              ? "--servers=" + raw.servers
            : options.transport != "udp" ? "--transport=" + options.transport
                                         : "";
@@ -461,6 +466,7 @@ ParseScenarioOptions(int argc, char* argv[])
     RefuseOwnAttributes(unknown, OwnAttributes(), "in a scenario");
     PassToNs3(unknown, argv[0], NamesOf(description));
     ReadTopology(raw, values, options);
+    CheckErrorModel(options.errorModel);
     options.duration = ReadTimeValue("duration", raw.duration);
     if (!options.duration.IsStrictlyPositive())
     {

@@ -57,16 +57,17 @@ struct ScenarioOptions
     Time loadStart;                   //!< when clients begin
     Time loadShift;                   //!< mean time between shifts of the load, 0 for none
     double nodeSpread{0};             //!< of what servers cost and take, see SpreadNodes()
-    std::vector<StallSource> stalls;  //!< pauses of healthy hosts
-    std::string out;                  //!< output folder, empty for none
-    std::set<std::string> files;      //!< to write there, by the names in RunFiles()
-    std::vector<std::string> inputs;  //!< files that the run reads
-    bool evidence{true};              //!< servers sign, and look for proofs against each other
-    bool checkInvariants{false};      //!< check the protocol's safety after every step
-    bool requestAtFaults{false};      //!< clients send a request at the start of each fault
-    bool quiet{false};                //!< no progress and no table
-    bool help{false};                 //!< only print `helpText`
-    std::string helpText;             //!< all options, as help or as an INI file
+    std::string errorModel;          //!< of each receiving device, as ns-3 writes objects; or empty
+    std::vector<StallSource> stalls; //!< pauses of healthy hosts
+    std::string out;                 //!< output folder, empty for none
+    std::set<std::string> files;     //!< to write there, by the names in RunFiles()
+    std::vector<std::string> inputs; //!< files that the run reads
+    bool evidence{true};             //!< servers sign, and look for proofs against each other
+    bool checkInvariants{false};     //!< check the protocol's safety after every step
+    bool requestAtFaults{false};     //!< clients send a request at the start of each fault
+    bool quiet{false};               //!< no progress and no table
+    bool help{false};                //!< only print `helpText`
+    std::string helpText;            //!< all options, as help or as an INI file
     /** Adds what is the user's to the servers, once they are installed; may be empty. */
     std::function<void(const ApplicationContainer& servers)> setUp;
 

@@ -13,6 +13,7 @@ namespace ns3
 
 constexpr int64_t NETWORK_STREAMS = 0;             //!< delays and losses
 constexpr int64_t ADOPTED_STREAMS = 50000000;      //!< the same, apart from the user's own
+constexpr int64_t ERROR_MODEL_STREAMS = 90000000;  //!< --error-model
 constexpr int64_t PROTOCOL_STREAMS = 100000000;    //!< Raft servers
 constexpr int64_t LOAD_STREAMS = 200000000;        //!< clients
 constexpr int64_t OBSERVATION_STREAMS = 300000000; //!< heartbeats

@@ -2,6 +2,7 @@
 
 #include "cluster-observation.h"
 #include "election-drivers.h"
+#include "error-models.h"
 #include "live-oracle.h"
 #include "model/faults/random-plan.h"
 #include "model/host/nanos.h"
@@ -13,6 +14,7 @@
 #include "scenario-streams.h"
 #include "simulate-warm-up.h"
 #include "soon-first-scheduler.h"
+#include "study/options/attribute-watch.h"
 
 #include "ns3/boolean.h"
 #include "ns3/double.h"
@@ -79,6 +81,7 @@ Scenario::Scenario(RunResults& results)
       m_topology(BuildTopology(m_options.topology))
 {
     m_topology.AssignStreams(m_topology.IsAdopted() ? ADOPTED_STREAMS : NETWORK_STREAMS);
+    InstallErrorModels(m_options.errorModel, ERROR_MODEL_STREAMS);
     SpreadNodes(m_topology.Servers(), m_options.nodeSpread, NODE_STREAM);
     m_cluster = ScenarioCluster::Install(m_options, m_topology);
     InstallStalls(m_options.stalls, m_topology.Servers(), m_options.End());
@@ -246,8 +249,10 @@ RunScenario(const ScenarioOptions& options)
     }
     ChooseScheduler();
     {
+        const AttributeWatch attributes;
         Scenario scenario(results);
         scenario.Run();
+        attributes.Warn("consensus-scenario");
         results.Finish();
     }
     if (!options.out.empty())

@@ -2,6 +2,7 @@
 #include "simulate-warm-up.h"
 
 #include "model/host/warm-up-end.h"
+#include "resuming-synchronizer.h"
 #include "run-progress.h"
 
 #include "ns3/consensus-server.h"
@@ -10,7 +11,10 @@
 #include "ns3/node-list.h"
 #include "ns3/raft-client-application.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
+#include <iostream>
+#include <map>
 #include <memory>
 #include <stdexcept>
 
@@ -76,6 +80,46 @@ PrepareNode(Ptr<Node> node, Time end)
     }
 }
 
+/** @return whether an application of the user stops before `end`, or may finish by then */
+bool
+IsUsedUp(const Application& application, Time end)
+{
+    TimeValue start;
+    TimeValue stop;
+    UintegerValue amount(0);
+    application.GetAttribute("StartTime", start);
+    application.GetAttribute("StopTime", stop);
+    const bool isLimited = (application.GetAttributeFailSafe("MaxBytes", amount) ||
+                            application.GetAttributeFailSafe("MaxPackets", amount)) &&
+                           amount.Get() > 0;
+    const bool stopsEarly = !stop.Get().IsZero() && stop.Get() <= end;
+    return application.GetInstanceTypeId().GetGroupName() != "NeuralConsensus" &&
+           start.Get() < end && (stopsEarly || isLimited);
+}
+
+void
+WarnOfUsedUpTraffic(Time end)
+{
+    std::map<std::string, std::string> nodesByType;
+    for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
+    {
+        for (uint32_t i = 0; i < (*node)->GetNApplications(); ++i)
+        {
+            if (const auto application = (*node)->GetApplication(i); IsUsedUp(*application, end))
+            {
+                std::string& nodes = nodesByType[application->GetInstanceTypeId().GetName()];
+                nodes += (nodes.empty() ? "" : ", ") + std::to_string((*node)->GetId());
+            }
+        }
+    }
+    for (const auto& [type, nodes] : nodesByType)
+    {
+        std::cerr << "SimulateWarmUp(): " << type << " on node " << nodes
+                  << " may end within the warm-up: add " << end.GetSeconds()
+                  << " s to its start and stop, or install it after this call" << std::endl;
+    }
+}
+
 } // namespace
 
 void
@@ -91,6 +135,8 @@ SimulateWarmUp(Time length, bool quiet)
             "SimulateWarmUp(): expected a time above 0, once, and before Simulator::Run()");
     }
     SetWarmUpEnd(length);
+    WarnOfUsedUpTraffic(length);
+    ResumingSynchronizer::InstallIfRealTime();
     for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
     {
         PrepareNode(*node, length);

@@ -18,6 +18,7 @@ namespace ns3
  * The times of faults and clients, and the stop of servers, count from its end. So does all that
  * the program schedules after the call, since ns-3's clock has advanced. ConsensusResultsHelper
  * leaves the warm-up out. Clients read in its last seconds, and classifiers begin shortly before.
+ * Other applications keep their times, and a note names those that may end within the warm-up.
  *
  * ConsensusTopology::SetWarmUp() is something else: it says when the network is ready.
  *

@@ -14,6 +14,7 @@ from neural_consensus.sweep.figures import notes_of as notes_in_summaries
 from neural_consensus.sweep.runner import warnings_of
 
 ENOUGH_RUNS = 20
+UNUSED_TYPE = "has no effect: the run has no"  # only some runs have neural detectors, or act on them
 # These notes are about figures that a comparison does not use, or repeat a warning.
 NEEDLESS = ("Clients retry after", "Gaps between requests", "Requests went unanswered",
             "The run or its servers ended before")
@@ -56,8 +57,14 @@ def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
     """Each note once, with the cases that it concerns. Runs of one case may differ in its numbers."""
     names = short_names(list(dict.fromkeys(run.case.name for run, _ in made)))
     first_of_shape: dict[tuple[str, str], str] = {}
+    in_all_runs: dict[str, set[str]] = {}
+    for run, place in made:
+        warnings = set(warnings_of(place))
+        in_all_runs[run.case.name] = warnings & in_all_runs.get(run.case.name, warnings)
     for run, place in made:
         for note in [*warnings_of(place), *notes_in_summaries([summary_of(place)])]:
+            if UNUSED_TYPE in note and note not in in_all_runs[run.case.name]:
+                continue
             if not note.startswith(NEEDLESS):
                 first_of_shape.setdefault((run.case.name, re.sub(r"[\d.]+", "", note)), note)
     cases_of_note: dict[str, list[str]] = {}

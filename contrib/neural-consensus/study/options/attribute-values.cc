@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: MIT
+#include "attribute-values.h"
+
+#include "nearest-option.h"
+
+#include "ns3/object-factory.h"
+#include "ns3/pointer.h"
+#include "ns3/string.h"
+
+#include <algorithm>
+#include <boost/algorithm/string/erase.hpp>
+#include <boost/algorithm/string/trim.hpp>
+#include <cmath>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <sstream>
+#include <stdexcept>
+#include <vector>
+
+namespace ns3
+{
+
+namespace
+{
+
+constexpr const char* NUMERIC = "+-0123456789.eE";
+
+/** @return the number that a stream takes all of the text for, which is how ns-3 reads it */
+template <typename Number>
+std::optional<Number>
+ReadNumber(const std::string& text)
+{
+    std::istringstream in(text);
+    Number number{};
+    const bool isNumber =
+        text.find_first_not_of(NUMERIC) == std::string::npos && in >> number && in.eof();
+    return isNumber ? std::make_optional(number) : std::nullopt;
+}
+
+/** @return whether ns-3 reads the text as a time that it can hold; it writes them as +1.5e+08ns */
+bool
+IsTime(const std::string& text)
+{
+    static const std::map<std::string, double> units = {{"fs", 1e-15},
+                                                        {"ps", 1e-12},
+                                                        {"ns", 1e-9},
+                                                        {"us", 1e-6},
+                                                        {"ms", 1e-3},
+                                                        {"", 1},
+                                                        {"s", 1},
+                                                        {"min", 60},
+                                                        {"h", 3600},
+                                                        {"d", 86400},
+                                                        {"y", 365 * 86400}};
+    constexpr double LONGEST = 1e4 * 86400;
+    const auto end = std::min(text.find_first_not_of(NUMERIC), text.size());
+    const auto number = ReadNumber<double>(text.substr(0, end));
+    const auto unit = units.find(text.substr(end));
+    return unit != units.end() && number && std::abs(*number) * unit->second <= LONGEST;
+}
+
+/**
+ * What a value of a type has to look like where ns-3 would abort instead of refusing.
+ * @return nothing wrong, or what was expected
+ */
+std::string
+WhatIsWrong(const std::string& type, const std::string& value)
+{
+    static const std::set<std::string> truths = {"true", "false", "1", "0", "t", "f"};
+    if (type == "ns3::TimeValue" && !IsTime(value))
+    {
+        return "a time such as 150ms";
+    }
+    if (type == "ns3::UintegerValue" && (value[0] == '-' || !ReadNumber<uint64_t>(value)))
+    {
+        return "a whole number from 0 to 18446744073709551615";
+    }
+    if (type == "ns3::IntegerValue" && !ReadNumber<int64_t>(value))
+    {
+        return "a whole number";
+    }
+    if (type == "ns3::DoubleValue" && !ReadNumber<double>(value))
+    {
+        return "a number";
+    }
+    if (type == "BooleanValue" && !truths.count(value))
+    {
+        return "true or false";
+    }
+    TypeId ignored;
+    if (type == "TypeIdValue" && !TypeId::LookupByNameFailSafe(value, &ignored))
+    {
+        return "the name of a class of ns-3";
+    }
+    return "";
+}
+
+/** @return whether an attribute takes the value, if it is an enumeration; ns-3 does not check */
+bool
+FitsEnumeration(const AttributeChecker& checker, const std::string& value)
+{
+    if (checker.GetValueTypeName().find("EnumValue") == std::string::npos)
+    {
+        return true;
+    }
+    const std::string names = "|" + checker.GetUnderlyingTypeInformation() + "|";
+    return value.find('|') == std::string::npos &&
+           names.find("|" + value + "|") != std::string::npos;
+}
+
+TypeId
+FindType(const std::string& name, TypeId base)
+{
+    std::vector<std::string> names;
+    for (uint16_t i = 0; i < TypeId::GetRegisteredN(); ++i)
+    {
+        const TypeId type = TypeId::GetRegistered(i);
+        if ((type == base || type.IsChildOf(base)) && type.HasConstructor())
+        {
+            names.push_back(type.GetName());
+        }
+    }
+    TypeId type;
+    if (!TypeId::LookupByNameFailSafe(name, &type) ||
+        std::count(names.begin(), names.end(), type.GetName()) == 0)
+    {
+        const std::string whole = name.rfind("ns3::", 0) == 0 ? name : "ns3::" + name;
+        throw std::invalid_argument("'" + name + "' is no kind of " + base.GetName() + ": " +
+                                    boost::erase_first_copy(SuggestOption(whole, names), "--") +
+                                    "--PrintTypeIds lists all types");
+    }
+    return type;
+}
+
+/** @return the parts between the outer brackets of TYPE[NAME=VALUE|...]; values may have brackets
+ */
+std::vector<std::string>
+SettingsIn(const std::string& text)
+{
+    std::vector<std::string> settings;
+    int depth = 0;
+    for (std::size_t at = std::min(text.find('['), text.size()); at < text.size(); ++at)
+    {
+        depth += text[at] == '[' ? 1 : text[at] == ']' ? -1 : 0;
+        if ((depth == 0) != (at + 1 == text.size()))
+        {
+            throw std::invalid_argument("'" + text + "' is not TYPE[NAME=VALUE|NAME=VALUE]");
+        }
+        if (depth == 1 && (text[at] == '[' || text[at] == '|'))
+        {
+            settings.emplace_back();
+        }
+        else if (depth > 0)
+        {
+            settings.back() += text[at];
+        }
+    }
+    settings.erase(std::remove(settings.begin(), settings.end(), ""), settings.end());
+    return settings;
+}
+
+ObjectFactory
+ReadFactory(const std::string& text, TypeId base)
+{
+    const TypeId type = FindType(boost::trim_copy(text.substr(0, text.find('['))), base);
+    ObjectFactory factory(type.GetName());
+    for (const std::string& setting : SettingsIn(boost::trim_copy(text)))
+    {
+        const auto equals = setting.find('=');
+        const std::string name = boost::trim_copy(setting.substr(0, equals));
+        TypeId::AttributeInformation attribute;
+        if (equals == std::string::npos || !type.LookupAttributeByName(name, &attribute) ||
+            (attribute.flags & TypeId::ATTR_CONSTRUCT) == 0)
+        {
+            throw std::invalid_argument("'" + setting + "' sets no attribute of " + type.GetName() +
+                                        ": see --PrintAttributes=" + type.GetName());
+        }
+        const std::string value = boost::trim_copy(setting.substr(equals + 1));
+        factory.Set(name, *ReadAttributeValue(*attribute.checker, value));
+    }
+    return factory;
+}
+
+} // namespace
+
+Ptr<Object>
+ReadObject(const std::string& text, TypeId base)
+{
+    return ReadFactory(text, base).Create();
+}
+
+Ptr<AttributeValue>
+ReadAttributeValue(const AttributeChecker& checker, const std::string& text)
+{
+    if (const auto* pointer = dynamic_cast<const PointerChecker*>(&checker))
+    {
+        return Create<PointerValue>(ReadObject(text, pointer->GetPointeeTypeId()));
+    }
+    if (dynamic_cast<const ObjectFactoryChecker*>(&checker))
+    {
+        return Create<ObjectFactoryValue>(ReadFactory(text, Object::GetTypeId()));
+    }
+    const std::string expected = WhatIsWrong(checker.GetValueTypeName(), text);
+    if (!expected.empty())
+    {
+        throw std::invalid_argument("'" + text + "' is not " + expected);
+    }
+    if (FitsEnumeration(checker, text))
+    {
+        if (Ptr<AttributeValue> value = checker.CreateValidValue(StringValue(text)))
+        {
+            return value;
+        }
+    }
+    throw std::invalid_argument("'" + text + "' is not a value of " +
+                                checker.GetUnderlyingTypeInformation());
+}
+
+} // namespace ns3

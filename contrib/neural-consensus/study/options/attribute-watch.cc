@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: MIT
+#include "attribute-watch.h"
+
+#include "ns3/boolean.h"
+#include "ns3/object.h"
+#include "ns3/pointer.h"
+#include "ns3/simulator-impl.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <fnmatch.h>
+#include <iostream>
+#include <set>
+#include <utility>
+
+namespace ns3
+{
+
+namespace
+{
+
+constexpr int MOST_CHECKED_OBJECTS = 1000;
+
+/** By a pattern of TYPE::ATTRIBUTE; the first that matches counts. */
+using Remedies = std::initializer_list<std::pair<const char*, const char*>>;
+
+const Remedies OPTIONS_FOR_VALUES{
+    {"*::GilbertElliottErrorModel::*", "use --burst-loss or --error-model"},
+    {"*ErrorModel*", "use --error-model"},
+    {"*Channel::Delay", "use --link-delay, or a file as --topology"},
+    {"*::DataRate", "use --link-rate"},
+    {"*::BackgroundTraffic::*", "use --background-load"},
+    {"*::NeuralObserver::HeartbeatInterval", "use --ns3::HeartbeatMonitor::Interval"}};
+
+const Remedies OPTIONS_FOR_TYPES{{"*::Tcp*", "it needs --transport=tcp"},
+                                 {"*::Neural*", "it needs --detector=neural"},
+                                 {"*::Swim*", "it needs --detector=swim"},
+                                 {"*::HeartbeatMonitor::*", "it needs a --detector"},
+                                 {"*::ElectionAdviser::*", "it needs --act-on"},
+                                 {"*::Tendermint*", "it needs --protocol=tendermint"},
+                                 {"*::RaftApplication::*", "it needs --protocol=raft"},
+                                 {"*::RaftClient*", "it needs --clients"},
+                                 {"*::Csma*", "it needs --topology=csma"},
+                                 {"*Wifi*", "it needs --topology=wifi"},
+                                 {"*::Simple*", "it needs --topology=lan"},
+                                 {"*::PointToPoint*", "it needs a --topology such as star"}};
+
+const Remedies KEYS_FOR_VALUES{{"*::NeuralFailureDetector::*", "see the keys of --detector"},
+                               {"*::ElectionAdviser::*", "see the keys of --act-on"},
+                               {"*", "no option sets it, but a program of your own can"}};
+
+/** --node-spread and --warm-up change these on purpose, starting from the user's value. */
+bool
+IsVaried(const std::string& name)
+{
+    return name == "ns3::NodeCpu::MessageCost" || name == "ns3::NodeDisk::MedianLatency" ||
+           name == "ns3::RaftClientApplication::WriteRatio" ||
+           name.rfind("ns3::NodeClock::", 0) == 0;
+}
+
+std::string
+RemedyFor(const std::string& name, const Remedies& otherwise)
+{
+    for (const Remedies* remedies : {&OPTIONS_FOR_VALUES, &otherwise})
+    {
+        for (const auto& [pattern, remedy] : *remedies)
+        {
+            if (fnmatch(pattern, name.c_str(), 0) == 0)
+            {
+                return std::string("; ") + remedy;
+            }
+        }
+    }
+    return "";
+}
+
+std::set<std::string>&
+ExpectedAttributes()
+{
+    static std::set<std::string> names;
+    return names;
+}
+
+} // namespace
+
+/** What has become of one attribute. */
+struct AttributeWatch::Usage
+{
+    bool IsOfType(Ptr<Object> object) const
+    {
+        return object &&
+               (object->GetInstanceTypeId() == type || object->GetInstanceTypeId().IsChildOf(type));
+    }
+
+    void Check(const Object& object)
+    {
+        const Ptr<AttributeValue> value = attribute.checker->Create();
+        if (!IsVaried(name) && attribute.accessor->HasGetter() &&
+            attribute.accessor->Get(&object, *value) &&
+            value->SerializeToString(attribute.checker) !=
+                attribute.initialValue->SerializeToString(attribute.checker))
+        {
+            ++overwritten;
+        }
+    }
+
+    std::string name;
+    TypeId type;
+    TypeId::AttributeInformation attribute;
+    int objects{0};
+    int overwritten{0};
+};
+
+/** ns-3 reports no new objects. But it sets all attributes of each, so this poses as one more. */
+class AttributeWatch::ConstructionHook : public AttributeAccessor
+{
+  public:
+    explicit ConstructionHook(std::weak_ptr<Usage> usage)
+        : m_usage(std::move(usage))
+    {
+    }
+
+    bool Set(ObjectBase* created, const AttributeValue& /* value */) const override
+    {
+        const std::shared_ptr<Usage> usage = m_usage.lock();
+        if (usage && usage->objects < MOST_CHECKED_OBJECTS)
+        {
+            ++usage->objects;
+            if (const Ptr<Object> object = dynamic_cast<Object*>(created))
+            {
+                // Once its creator has configured it.
+                Simulator::ScheduleNow([usage, object] { usage->Check(*object); });
+            }
+        }
+        return true;
+    }
+
+    bool Get(const ObjectBase* /* object */, AttributeValue& /* value */) const override
+    {
+        return false;
+    }
+
+    bool HasGetter() const override
+    {
+        return false;
+    }
+
+    bool HasSetter() const override
+    {
+        return true;
+    }
+
+  private:
+    std::weak_ptr<Usage> m_usage;
+};
+
+void
+AttributeWatch::Expect(const std::string& name)
+{
+    ExpectedAttributes().insert(name);
+}
+
+AttributeWatch::AttributeWatch()
+{
+    static int hooks = 0;
+    std::vector<Ptr<Object>> existing; // the values of other attributes
+    for (const std::string& name : std::exchange(ExpectedAttributes(), {}))
+    {
+        const auto usage = m_usages.emplace_back(std::make_shared<Usage>());
+        const auto split = name.rfind("::");
+        usage->name = name;
+        usage->type = TypeId::LookupByName(name.substr(0, split));
+        usage->type.LookupAttributeByName(name.substr(split + 2), &usage->attribute);
+        if (const auto pointer = DynamicCast<const PointerValue>(usage->attribute.initialValue))
+        {
+            existing.push_back(pointer->GetObject());
+        }
+        if (usage->type.IsChildOf(SimulatorImpl::GetTypeId()))
+        {
+            existing.emplace_back(Simulator::GetImplementation());
+        }
+        else if (usage->type.IsChildOf(TypeId::LookupByName("ns3::Scheduler")))
+        {
+            m_usages.pop_back(); // no event can be scheduled while a scheduler is made
+        }
+        else
+        {
+            usage->type.AddAttribute("Watch" + std::to_string(++hooks),
+                                     "Reports new objects",
+                                     TypeId::ATTR_CONSTRUCT,
+                                     BooleanValue(),
+                                     Create<ConstructionHook>(usage),
+                                     MakeBooleanChecker());
+        }
+    }
+    for (const auto& usage : m_usages)
+    {
+        for (const Ptr<Object>& object : existing)
+        {
+            if (usage->IsOfType(object))
+            {
+                ++usage->objects;
+                usage->Check(*object);
+            }
+        }
+    }
+}
+
+void
+AttributeWatch::Warn(const std::string& program) const
+{
+    for (const auto& usage : m_usages)
+    {
+        const std::string start = program + ": --" + usage->name + " has no effect";
+        if (usage->objects == 0)
+        {
+            std::cerr << start << ": the run has no " << usage->type.GetName()
+                      << RemedyFor(usage->name, OPTIONS_FOR_TYPES) << std::endl;
+        }
+        else if (usage->overwritten > 0)
+        {
+            const std::string some = " on " + std::to_string(usage->overwritten) + " of " +
+                                     std::to_string(usage->objects) + " objects";
+            std::cerr << start << (usage->overwritten < usage->objects ? some : "")
+                      << ": the scenario sets its own value"
+                      << RemedyFor(usage->name, KEYS_FOR_VALUES) << std::endl;
+        }
+    }
+}
+
+} // namespace ns3

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#ifndef ATTRIBUTE_WATCH_H
+#define ATTRIBUTE_WATCH_H
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+
+/**
+ * Finds the attributes of the command line that have no effect: the run creates no object of their
+ * type, or gives its objects other values. It sees the objects that are created while it lives.
+ */
+class AttributeWatch
+{
+  public:
+    /** @param name TYPE::ATTRIBUTE, whose default the user has set; the next watch takes it */
+    static void Expect(const std::string& name);
+
+    /** The type of the simulator has to be chosen by now. */
+    AttributeWatch();
+
+    /** Prints a line for each such attribute, with the option that sets its value. */
+    void Warn(const std::string& program) const;
+
+  private:
+    struct Usage;
+    class ConstructionHook;
+
+    std::vector<std::shared_ptr<Usage>> m_usages;
+};
+
+} // namespace ns3
+
+#endif /* ATTRIBUTE_WATCH_H */

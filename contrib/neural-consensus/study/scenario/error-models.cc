@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: MIT
+#include "error-models.h"
+
+#include "study/options/attribute-values.h"
+
+#include "ns3/error-model.h"
+#include "ns3/gilbert-elliott-error-model.h"
+#include "ns3/net-device.h"
+#include "ns3/node-list.h"
+#include "ns3/node.h"
+#include "ns3/packet.h"
+#include "ns3/pointer.h"
+#include "ns3/random-variable-stream.h"
+
+#include <stdexcept>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** Drops what either of two models drops. Both see each packet. */
+class ErrorModelPair : public ErrorModel
+{
+  public:
+    ErrorModelPair(Ptr<ErrorModel> first, Ptr<ErrorModel> second)
+        : m_first(first),
+          m_second(second)
+    {
+    }
+
+  private:
+    bool DoCorrupt(Ptr<Packet> packet) override
+    {
+        const bool isCorrupt = m_first->IsCorrupt(packet);
+        return m_second->IsCorrupt(packet) || isCorrupt;
+    }
+
+    void DoReset() override
+    {
+        m_first->Reset();
+        m_second->Reset();
+    }
+
+    Ptr<ErrorModel> m_first;
+    Ptr<ErrorModel> m_second;
+};
+
+Ptr<ErrorModel>
+MakeErrorModel(const std::string& text)
+{
+    try
+    {
+        return DynamicCast<ErrorModel>(ReadObject(text, ErrorModel::GetTypeId()));
+    }
+    catch (const std::invalid_argument& wrong)
+    {
+        throw std::invalid_argument(std::string("option --error-model: ") + wrong.what());
+    }
+}
+
+/**
+ * ErrorModel has no AssignStreams(), so this looks for random variables among the attributes.
+ * Others keep the streams that ns-3 has given them.
+ * @return the number of streams used
+ */
+int64_t
+AssignErrorStreams(Ptr<ErrorModel> model, int64_t stream)
+{
+    if (const auto bursts = DynamicCast<GilbertElliottErrorModel>(model))
+    {
+        return bursts->AssignStreams(stream);
+    }
+    int64_t used = 0;
+    for (TypeId type = model->GetInstanceTypeId(); type.IsChildOf(ErrorModel::GetTypeId());
+         type = type.GetParent())
+    {
+        for (std::size_t i = 0; i < type.GetAttributeN(); ++i)
+        {
+            PointerValue value;
+            if (model->GetAttributeFailSafe(type.GetAttribute(i).name, value) &&
+                value.Get<RandomVariableStream>())
+            {
+                value.Get<RandomVariableStream>()->SetStream(stream + used++);
+            }
+        }
+    }
+    return used;
+}
+
+} // namespace
+
+void
+CheckErrorModel(const std::string& text)
+{
+    if (!text.empty())
+    {
+        MakeErrorModel(text);
+    }
+}
+
+void
+InstallErrorModels(const std::string& text, int64_t stream)
+{
+    if (text.empty())
+    {
+        return;
+    }
+    bool isInstalled = false;
+    for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
+    {
+        for (uint32_t i = 0; i < (*node)->GetNDevices(); ++i)
+        {
+            Ptr<Object> receiver = (*node)->GetDevice(i);
+            const char* attribute = "ReceiveErrorModel";
+            if (PointerValue phy; receiver->GetAttributeFailSafe("Phy", phy) && phy.GetObject())
+            {
+                receiver = phy.GetObject();
+                attribute = "PostReceptionErrorModel";
+            }
+            PointerValue earlier;
+            if (!receiver->GetAttributeFailSafe(attribute, earlier))
+            {
+                continue; // a loopback or a bridge
+            }
+            Ptr<ErrorModel> model = MakeErrorModel(text);
+            stream += AssignErrorStreams(model, stream);
+            if (earlier.GetObject())
+            {
+                model = CreateObject<ErrorModelPair>(earlier.Get<ErrorModel>(), model);
+            }
+            receiver->SetAttribute(attribute, PointerValue(model));
+            isInstalled = true;
+        }
+    }
+    if (!isInstalled)
+    {
+        throw std::invalid_argument(
+            "option --error-model: no device of this network takes one; --loss works on all");
+    }
+}
+
+} // namespace ns3

@@ -1,0 +1,128 @@
+# SPDX-License-Identifier: MIT
+"""ns-3's error models and attributes on the command line take effect, or the run says why not."""
+
+import json
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAMS = Path(os.environ.get("NC_PROGRAMS", "build/bin"))
+TOPOLOGIES = ("lan star mesh dumbbell wan multi-az internet starlink lte lte-driving anything shifting "
+              "leaf-spine wifi csma").split()
+ON_LAN = "--ns3::SimpleNetDevice::ReceiveErrorModel"
+BURSTS = "ns3::BurstErrorModel[ErrorRate=0.05]"
+
+
+class Attributes(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def scenario(self, *options, status=0):
+        """What it has printed as errors."""
+        done = subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--nodes=3", "--duration=3s",
+                               "--heartbeat-trace", f"--out={self.folder}/run", *options],
+                              capture_output=True, text=True)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done.stderr
+
+    def on(self, topology):
+        return [f"--topology={topology}", *(["--background-load=0"] if topology == "leaf-spine" else [])]
+
+    def heartbeats(self):
+        return (self.folder / "run/heartbeats.csv").read_text()
+
+    def events(self, kind, server=1):
+        traces = (self.folder / "run/ascii").glob(f"server-{server}-*.tr")
+        return [line for trace in traces for line in trace.read_text().splitlines() if line.startswith(kind)]
+
+    def test_an_error_model_drops_packets_on_every_topology_and_traces_show_them(self):
+        for topology in TOPOLOGIES:
+            with self.subTest(topology):
+                self.scenario(*self.on(topology), "--stack=auto", "--ascii", f"--error-model={BURSTS}")
+                self.assertGreater(sum(len(self.events("d ", server)) for server in (1, 2, 3)), 10)
+
+    def test_each_device_has_a_model_and_a_stream_of_its_own(self):
+        nested = "ns3::BurstErrorModel[ErrorRate=0.1|BurstSize=ns3::ConstantRandomVariable[Constant=1]]"
+        self.scenario("--topology=star", "--ascii", f"--error-model={nested}")
+        fates = {"".join(line[0] for line in self.events(("r", "d"), server))[:60] for server in (1, 2, 3)}
+        self.assertEqual(len(fates), 3)
+
+    def test_bit_errors_hit_long_packets_more_often(self):
+        self.scenario("--topology=star", "--ascii", "--request-rate=300", "--election-timeout=300ms",
+                      "--ns3::RaftClientApplication::ValueSize=1200",
+                      "--error-model=ns3::RateErrorModel[ErrorRate=2e-5|ErrorUnit=ERROR_UNIT_BIT]")
+
+        def mean_length(kind):
+            lines = [line for server in (1, 2, 3) for line in self.events(kind, server)]
+            return sum(int(line.split("length: ")[1].split()[0]) for line in lines) / len(lines)
+
+        self.assertGreater(mean_length("d"), 2 * mean_length("r"))
+
+    def test_a_model_from_an_ini_file_takes_the_ip_stack_and_keeps_the_loss_of_a_link(self):
+        (self.folder / "net.csv").write_text("from,to,delay,loss\n1,2,1ms,0.3\n2,3,1ms,0\nclient-4,2,1ms,0\n")
+        (self.folder / "a.ini").write_text("stack = auto\nerror-model = ns3::RateErrorModel[ErrorRate=0]\n")
+        self.scenario(f"--topology={self.folder}/net.csv")
+        without = self.heartbeats()
+        self.scenario(f"--topology={self.folder}/net.csv", f"--config={self.folder}/a.ini")
+        self.assertEqual(self.heartbeats(), without)
+        summary = json.loads((self.folder / "run/summary.json").read_text())
+        self.assertIn("RateErrorModel", json.dumps(summary))
+        refusal = self.scenario("--stack=direct", f"--error-model={BURSTS}", status=2)
+        self.assertIn("--error-model needs ns-3's own stack", refusal)
+
+    def test_the_order_of_options_does_not_matter(self):
+        options = [f"{ON_LAN}=ns3::BurstErrorModel", "--ns3::BurstErrorModel::ErrorRate=0.05", "--seed=2"]
+        results = []
+        for order in (options, options[::-1], options[2:]):
+            self.assertEqual(self.scenario(*order), "")
+            results.append(self.heartbeats())
+        self.assertEqual(results[0], results[1])
+        self.assertNotEqual(results[0], results[2])
+
+    def test_on_every_topology_an_attribute_changes_the_run_or_is_named_with_its_option(self):
+        ignored = {"PointToPointChannel::Delay=50ms": "--link-delay", "CsmaChannel::Delay=9ms": "--link-delay",
+                   "PointToPointNetDevice::DataRate=1Mbps": "--link-rate",
+                   "SimpleNetDevice::DataRate=1Mbps": "--link-rate",
+                   "TcpSocket::SegmentSize=999": "--transport=tcp"}
+        for topology in TOPOLOGIES:
+            with self.subTest(topology):
+                self.scenario(*self.on(topology))
+                plain = self.heartbeats()
+                notes = self.scenario(*self.on(topology), *(f"--ns3::{each}" for each in ignored))
+                self.assertEqual(self.heartbeats(), plain)
+                for attribute, option in ignored.items():
+                    self.assertRegex(notes, f"{attribute.split('=')[0]} has no effect: .*{option}")
+                notes = self.scenario(*self.on(topology),
+                                      f"--ns3::PointToPointNetDevice::ReceiveErrorModel={BURSTS}")
+                self.assertEqual("use --error-model" in notes, self.heartbeats() == plain)
+
+    def test_an_attribute_that_works_gets_no_note(self):
+        self.assertEqual(self.scenario("--transport=tcp", "--ns3::TcpSocket::SegmentSize=999", "--warm-up=6s",
+                                       "--node-spread=1", "--ns3::NodeDisk::MedianLatency=1ms",
+                                       "--ns3::RaftClientApplication::WriteRatio=1"), "")
+
+    def test_a_wrong_part_of_a_value_gets_one_line(self):
+        for value, named in [
+            ("ns3::RateErorModel", "did you mean ns3::RateErrorModel?"),
+            ("ns3::Node", "no kind of ns3::ErrorModel"),
+            ("ns3::ErrorModel", "no kind of ns3::ErrorModel"),
+            ("ns3::RateErrorModel[Rate=1]", "'Rate=1' sets no attribute"),
+            ("ns3::RateErrorModel[ErrorRate=often]", "'often' is not a number"),
+            ("ns3::RateErrorModel[ErrorUnit=packet]", "ERROR_UNIT_PACKET"),
+            ("ns3::RateErrorModel[ErrorRate=0.1", "is not TYPE["),
+            ("ns3::RateErrorModel[RanVar=ns3::Dice]", "'ns3::Dice'"),
+        ]:
+            for option in ("--error-model", ON_LAN):
+                with self.subTest(option=option, value=value):
+                    (line,) = self.scenario(f"{option}={value}", status=2).splitlines()
+                    self.assertIn(named, line)
+        self.assertIn("expected --ns3::ErrorModel::IsEnabled",
+                      self.scenario("--ns3::RateErrorModel::IsEnabled=0", status=2))
+
+
+if __name__ == "__main__":
+    unittest.main()
