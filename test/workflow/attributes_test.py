@@ -23,7 +23,8 @@ class Attributes(unittest.TestCase):
 
     def scenario(self, *options, status=0):
         """What it has printed as errors."""
-        done = subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--nodes=3", "--duration=3s",
+        duration = [] if any(each.startswith("--duration") for each in options) else ["--duration=3s"]
+        done = subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--nodes=3", *duration,
                                "--heartbeat-trace", f"--out={self.folder}/run", *options],
                               capture_output=True, text=True)
         self.assertEqual(done.returncode, status, done.stderr)
@@ -52,9 +53,9 @@ class Attributes(unittest.TestCase):
         self.assertEqual(len(fates), 3)
 
     def test_bit_errors_hit_long_packets_more_often(self):
-        self.scenario("--topology=star", "--ascii", "--request-rate=300", "--election-timeout=300ms",
+        self.scenario("--topology=star", "--ascii", "--duration=20s", "--election-timeout=300ms",
                       "--ns3::RaftClientApplication::ValueSize=1200",
-                      "--error-model=ns3::RateErrorModel[ErrorRate=2e-5|ErrorUnit=ERROR_UNIT_BIT]")
+                      "--error-model=ns3::RateErrorModel[ErrorRate=4e-6|ErrorUnit=ERROR_UNIT_BIT]")
 
         def mean_length(kind):
             lines = [line for server in (1, 2, 3) for line in self.events(kind, server)]

@@ -28,7 +28,7 @@ def means_of(table: pd.DataFrame) -> pd.DataFrame:
 def save(table: pd.DataFrame, path: Path) -> None:
     """Writes a table that people open in spreadsheets; without_mark() gives back what as_text() marked."""
     names = {name: table[name].map(as_text) for name in table.select_dtypes(exclude=["number", "bool"])}
-    table.assign(**names).to_csv(path, index=False, lineterminator="\n")
+    table.assign(**names).to_csv(path, index=False)
 
 
 def page_of(means: pd.DataFrame) -> list[str]:

@@ -47,6 +47,33 @@ class ErrorModelPair : public ErrorModel
     Ptr<ErrorModel> m_second;
 };
 
+/**
+ * Spares the short frames by which Wi-Fi stations acknowledge and negotiate. ns-3 3.37 crashes if
+ * the acknowledgement of a block-ack agreement is lost.
+ */
+class LongFramesErrorModel : public ErrorModel
+{
+  public:
+    explicit LongFramesErrorModel(Ptr<ErrorModel> model)
+        : m_model(model)
+    {
+    }
+
+  private:
+    bool DoCorrupt(Ptr<Packet> frame) override
+    {
+        constexpr uint32_t SHORTEST_IP_FRAME = 64;
+        return frame->GetSize() >= SHORTEST_IP_FRAME && m_model->IsCorrupt(frame);
+    }
+
+    void DoReset() override
+    {
+        m_model->Reset();
+    }
+
+    Ptr<ErrorModel> m_model;
+};
+
 Ptr<ErrorModel>
 MakeErrorModel(const std::string& text)
 {
@@ -126,6 +153,10 @@ InstallErrorModels(const std::string& text, int64_t stream)
             }
             Ptr<ErrorModel> model = MakeErrorModel(text);
             stream += AssignErrorStreams(model, stream);
+            if ((*node)->GetDevice(i)->GetInstanceTypeId().GetName() == "ns3::WifiNetDevice")
+            {
+                model = CreateObject<LongFramesErrorModel>(model);
+            }
             if (earlier.GetObject())
             {
                 model = CreateObject<ErrorModelPair>(earlier.Get<ErrorModel>(), model);
