@@ -1,25 +1,31 @@
 # SPDX-License-Identifier: MIT
 """How the search for harm draws its clusters and judges their runs."""
 
+import tempfile
 import unittest
 from pathlib import Path
 
 import pandas as pd
 import yaml
 
-from workflow.harm.clusters import draw_cluster
+from workflow.harm.clusters import draw_cluster, registered_faults
 from workflow.harm.compare import harms, mean_latency_ms
 
 SETTINGS = yaml.safe_load((Path(__file__).parents[2] / "workflow/harm/settings.yaml").read_text())["harm"]
 
 
 class Harm(unittest.TestCase):
-    def test_a_cluster_depends_on_its_number_alone_and_has_a_fault(self):
-        clusters = [draw_cluster(SETTINGS, number) for number in range(50)]
-        self.assertEqual(clusters[7], draw_cluster(SETTINGS, 7))
-        self.assertEqual(len(set(map(tuple, clusters))), 50)
-        for options in clusters:
-            self.assertTrue(any(option.startswith("--fault=") for option in options), options)
+    def test_a_cluster_depends_on_its_number_alone_and_all_kinds_of_trouble_occur(self):
+        with tempfile.TemporaryDirectory() as folder:
+            clusters = [draw_cluster(SETTINGS, number, Path(folder)) for number in range(300)]
+            self.assertEqual(clusters[7], draw_cluster(SETTINGS, 7, Path(folder)))
+            networks = "".join(file.read_text() for file in Path(folder).iterdir())
+        self.assertEqual(len(set(map(tuple, clusters))), 300)
+        self.assertIn("byzantine-twin", registered_faults())
+        for part in [*(f"--fault={kind}@" for kind in registered_faults()), "bout=", "--operation=remove"]:
+            self.assertTrue(any(part in option for options in clusters for option in options), part)
+        for link in (r",\d+bps,", r",0.02\n", r"client-\d+,\d,.*,1\n"):
+            self.assertRegex(networks, link)
 
     def test_a_request_without_an_answer_counts_with_its_wait(self):
         requests = [{"call": 10, "ret": 10.5}, {"call": 20, "ret": -1}, {"call": 59.5, "ret": -1}]

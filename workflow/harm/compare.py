@@ -63,10 +63,10 @@ def harms(pairs: pd.DataFrame, name: str, tolerated: float) -> bool:
     return ratio_of(pairs, name) > tolerated and bool(least > 0)
 
 
-def judge(settings: dict[str, Any], number: int) -> dict[str, Any]:
+def judge(settings: dict[str, Any], number: int, networks: Path) -> dict[str, Any]:
     """One seed clears most clusters. The others are judged by further seeds alone, since the first one was
     picked for its bad result."""
-    options = draw_cluster(settings, number)
+    options = draw_cluster(settings, number, networks)
     seed = settings["first_seed"] + SEEDS_A_CLUSTER * number
     pairs = run_pairs(settings, options, range(seed, seed + 1))
     first = {f"first_{name}_ratio": ratio_of(pairs, name) for name in MEASURES}
@@ -81,5 +81,6 @@ def judge(settings: dict[str, Any], number: int) -> dict[str, Any]:
 
 
 if "snakemake" in globals():
-    rows = [judge(snakemake.params.settings, number) for number in snakemake.params.numbers]
+    folder = Path(snakemake.output.table).parents[1] / "networks"
+    rows = [judge(snakemake.params.settings, number, folder) for number in snakemake.params.numbers]
     pd.DataFrame(rows).to_csv(snakemake.output.table, index=False, float_format="%.5g")

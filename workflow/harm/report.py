@@ -18,6 +18,7 @@ def worst_ratio(clusters: pd.DataFrame) -> pd.Series:
 
 def summary(clusters: pd.DataFrame, tolerated: float) -> list[str]:
     first = clusters[[f"first_{name}_ratio" for name in TITLES]]
+    more_lost = clusters.acting_lost_s_per_hour - clusters.default_lost_s_per_hour
     counts = {
         "all": len(clusters),
         "better by over a tenth with the first seed, and not worse":
@@ -27,6 +28,8 @@ def summary(clusters: pd.DataFrame, tolerated: float) -> list[str]:
             ((clusters.seeds > 1) & (worst_ratio(clusters) > tolerated)).sum(),
         "of these, *harmed*: worse beyond chance": clusters.harmed.sum(),
         "of these, harmed twofold": (clusters.harmed & (worst_ratio(clusters) >= 2)).sum(),
+        "of the harmed, those that lose over 60 s an hour more":
+            (clusters.harmed & (more_lost > 60)).sum(),
     }
     return markdown([["clusters", "number"], *([what, str(count)] for what, count in counts.items())])
 
@@ -37,7 +40,7 @@ def means(clusters: pd.DataFrame) -> list[str]:
         ratios = (stats.gmean(some[f"first_{measure}_ratio"]) for measure in TITLES)
         return [name, str(len(some)), *(f"{ratio:.2f}" for ratio in ratios)]
 
-    topologies = clusters.groupby(clusters.options.str.extract(r"--topology=(\S+)")[0])
+    topologies = clusters.groupby(clusters.options.str.extract(r"--topology=(?:\S*/)?(uneven|\S+)")[0])
     head = ["topology", "clusters", "mean latency over the default's", "lost time over the default's"]
     return markdown([head, *(row(f"`{name}`", some) for name, some in topologies), row("all", clusters)])
 
@@ -68,7 +71,7 @@ def draw(clusters: pd.DataFrame, acting: str, path: str) -> None:
         panel.set(xscale="log", yscale="log", xlim=ends, ylim=ends, title=title,
                   xlabel="with Raft's default timeout", ylabel=f"with {acting}")
     panels[0].legend(loc="lower right")
-    save(figure, path, f"Each dot is one of {len(clusters)} random clusters with one or two faults. "
+    save(figure, path, f"Each dot is one of {len(clusters)} random clusters. "
                        "Where the first seed was worse, it shows the mean of further seeds.")
 
 
