@@ -329,7 +329,7 @@ end
 local function when(condition, steps)
     format(steps)
     return function(r, tree, m)
-        if condition(m) then
+        if condition(m, r) then
             read(steps, r, tree, m)
         end
     end
@@ -512,6 +512,7 @@ declare {
     {"client.term", "u64", "Term of the new leader"},
     {"client.probe", "u32", "Number of the probe"},
     {"client.round_trip", "u32", "Round trip to the receiver, with retries (us)"},
+    {"client.late", "u32", "Requests that have become late"},
     {"client.requests", "u32", "Requests since the last probe"},
 
     {"tendermint.type", "u8", "Type", names = TENDERMINT_TYPES},
@@ -611,6 +612,9 @@ declare {
     {"heartbeat.fitness.report", "u8", "Class of the receiver", names = FAILURE_CLASSES},
     {"heartbeat.fitness.commit_as_successor", "u32", "Time of a commit without the present leader (us)"},
     {"heartbeat.fitness.clients", "u32", "Round trip of clients (us)"},
+    {"heartbeat.fitness.fresh_clients", "u16", "Clients whose latest probe has arrived"},
+    {"heartbeat.fitness.heard_clients", "u16", "Clients heard in the last seconds"},
+    {"heartbeat.fitness.chosen", "u8", "The operator has chosen the receiver"},
 
     {"swim.type", "u8", "Type", names = SWIM_TYPES},
     {"swim.statements", "u8", "Number of statements"},
@@ -1025,6 +1029,9 @@ local FITNESS = {
     when(function(m) return m.section_length > 9 end, { -- older captures end here
         "heartbeat.fitness.commit_as_successor", "heartbeat.fitness.clients",
     }),
+    when(function(m) return m.section_length > 17 end, { -- or here
+        "heartbeat.fitness.fresh_clients", "heartbeat.fitness.heard_clients", "heartbeat.fitness.chosen",
+    }),
 }
 
 WORDS.section = function(item)
@@ -1144,7 +1151,8 @@ local REPLY = {
 local LOCATOR = {
     [0] = {body = {"client.term"}, info = "announces that it leads term {term}"},
     {
-        body = {"client.probe", "client.round_trip", "client.requests"},
+        body = {"client.probe", "client.round_trip", "client.requests",
+                when(function(_, r) return r.at < r.stop end, {"client.late"})},
         info = "probe {probe}, round trip {round_trip} us", asks = "probe {probe}",
     },
     {body = {"client.probe"}, info = "echo {probe}", answers = "probe {probe}"},

@@ -25,11 +25,12 @@ class LeaderChoice : public ::testing::Test
         }
     }
 
+    /** Transfers only place the first leader here, so they do not hold. */
     nlohmann::json Run(const std::string& options)
     {
         const nctest::ProgramResult result = nctest::RunProgramLine(
             "consensus-scenario --quiet --stack=direct --evidence=0 --out=" + (m_folder / "run") +
-            " " + options);
+            " --ns3::ElectionAdviser::OperatorHold=0s " + options);
         EXPECT_EQ(result.status, 0) << result.errors;
         return nlohmann::json::parse(nctest::ReadAll(m_folder / "run/summary.json"));
     }

@@ -109,4 +109,5 @@ def policy_options(settings, policy, chosen, timeout_s=1):
     text = chosen[policy["chosen"]] if "chosen" in policy else policy.get("act_on")
     if text and "keys" in policy:
         text += ("," if ":" in text else ":") + policy["keys"]
-    return options + ([f"--act-on={text}"] if text else [])
+    # Transfers only place the first leader here.
+    return options + ([f"--act-on={text}", "--ns3::ElectionAdviser::OperatorHold=0s"] if text else [])

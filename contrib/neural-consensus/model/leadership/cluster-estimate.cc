@@ -49,6 +49,20 @@ constexpr Nanos HANGING_WRITE = std::chrono::seconds(1);
 /** The time of a commit for a server that reaches no majority. */
 constexpr Nanos NO_MAJORITY = FAILOVER;
 
+// A new leader has failed if most requests are late in its last reports, and its whole record is by
+// this share worse than that of another.
+constexpr Nanos TRIAL = std::chrono::seconds(20);
+constexpr int JUDGED_REPORTS = 2;
+constexpr double MOST_REQUESTS = 0.5;
+constexpr double FAILED_EXCESS = 0.01;
+
+/** A request that is very late counts up to so many times (ServerProbes). */
+constexpr uint64_t MOST_COUNTS_OF_A_REQUEST = 3;
+
+/** Clients report once in about this time. */
+constexpr Nanos REPORT_PERIOD = std::chrono::seconds(1);
+constexpr Nanos BACKLOG_LASTS = 3 * REPORT_PERIOD;
+
 } // namespace
 
 ClusterEstimate::ClusterEstimate(const Settings& settings,
@@ -69,6 +83,8 @@ ClusterEstimate::Start(Nanos now)
         m_own.AddFailure(now);
     }
     m_own.Restart();
+    m_outcomeAt = now;
+    m_requests = m_late = 0;
     m_own.fitness.commit = m_own.fitness.commitAsSuccessor = NO_MAJORITY;
     for (auto& [id, peer] : m_peers)
     {
@@ -95,8 +111,65 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.commit = readings.wait + CommitTime(now, readings.write, true);
     m_own.fitness.commitAsSuccessor = readings.wait + CommitTime(now, readings.write, false);
     m_own.fitness.clients = readings.clients;
+    m_own.fitness.freshClients = readings.freshClients;
+    m_own.fitness.heardClients = readings.heardClients;
     m_own.report = ReportOfMajority();
+    CountClients(now);
+    RecordOutcome(now, readings);
     return silence;
+}
+
+/** Takes the second highest count, so that no single server can make all others look deaf. */
+void
+ClusterEstimate::CountClients(Nanos now)
+{
+    uint16_t highest = m_own.fitness.freshClients;
+    m_clients = 0;
+    for (const auto& [id, peer] : m_peers)
+    {
+        const uint16_t count = peer.IsAwake(now) ? peer.fitness.freshClients : 0;
+        m_clients = std::max(m_clients, std::min(highest, count));
+        highest = std::max(highest, count);
+    }
+}
+
+/** Adds what clients have reported to the record of the server that led then. */
+void
+ClusterEstimate::RecordOutcome(Nanos now, const OwnReadings& readings)
+{
+    if (now - m_outcomeAt < REPORT_PERIOD)
+    {
+        return;
+    }
+    const uint64_t late = readings.late - std::min(readings.late, m_late);
+    const uint64_t begun = readings.requests - std::min(readings.requests, m_requests);
+    const uint64_t requests = std::max(begun, late / MOST_COUNTS_OF_A_REQUEST);
+    m_late = readings.late;
+    m_requests = readings.requests;
+    if (requests == 0 || !m_leader)
+    {
+        return;
+    }
+    m_outcomeAt = now;
+    const auto recordOf = [this](uint32_t id) -> ServerRecord& {
+        return id == OWN ? m_own : Peer(id);
+    };
+    // The first report after a change is mostly about earlier requests. A backlog lasts longer.
+    const bool hadBacklog = recordOf(m_previous).asLeader.LostInLast(1) > MOST_REQUESTS;
+    const bool isEarlier =
+        m_changed && now - *m_changed < (hadBacklog ? BACKLOG_LASTS : REPORT_PERIOD);
+    ServerRecord& record = recordOf(isEarlier ? m_previous : *m_leader);
+    if (isEarlier || record.Leads()) // otherwise a server leads that this one does not watch
+    {
+        record.asLeader.Add(now, static_cast<double>(late) / static_cast<double>(requests));
+    }
+}
+
+double
+ClusterEstimate::UnheardShare(const ServerRecord& server) const
+{
+    const double heard = server.fitness.heardClients;
+    return heard < m_clients ? 1 - heard / m_clients : 0;
 }
 
 void
@@ -110,8 +183,13 @@ ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArr
 {
     if (message.status.coordinator && message.status.attempt >= m_term)
     {
-        m_changed = m_leader && m_leader != id ? message.arrived : m_changed;
+        if (m_leader && m_leader != id)
+        {
+            m_changed = message.arrived;
+            m_previous = *m_leader;
+        }
         m_leader = id;
+        m_termSince = message.status.attempt > m_term ? message.arrived : m_termSince;
         m_term = message.status.attempt;
     }
     return server.Add(message);
@@ -220,7 +298,8 @@ Loss
 ClusterEstimate::OwnLoss(Nanos now) const
 {
     Loss loss = LastingLoss(m_own, now);
-    loss.slowness += LossOfDelay(m_own.fitness.clients);
+    loss.slowness +=
+        LossOfDelay(m_own.fitness.clients) + LOSS_OF_LATE_REQUESTS * UnheardShare(m_own);
     loss.silences += m_own.FailureLoss(now);
     // The forecast distrusts any heap that fills, but a host that has never paused keeps leading.
     loss.silences += m_own.SilencesInHorizon(now) ? SilenceLoss(m_own, now) : 0;
@@ -242,6 +321,7 @@ ClusterEstimate::LeastLossUnder(const ServerRecord& peer, Nanos now) const
         // In the worst case, the clients or the majority are beside this server.
         loss.slowness += LossOfDelay(peer.Distance());
     }
+    loss.slowness += LOSS_OF_LATE_REQUESTS * UnheardShare(peer);
     loss.silences += peer.FailureLoss(now);
     return loss;
 }
@@ -290,6 +370,25 @@ ClusterEstimate::IsStuckLeader(const ServerRecord& peer, Nanos now) const
 {
     return peer.Leads() && peer.fitness.write >= HANGING_WRITE && MayChange(now) &&
            LossOfDelay(m_own.fitness.write) <= CLEARLY_BETTER * LossOfDelay(peer.fitness.write);
+}
+
+bool
+ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
+{
+    const bool isOnTrial =
+        m_changed && now - *m_changed < TRIAL && now - m_termSince > JUDGED_REPORTS * REPORT_PERIOD;
+    if (!peer.Leads() || !isOnTrial || !MayChange(now) ||
+        peer.asLeader.LostInLast(JUDGED_REPORTS) < JUDGED_REPORTS * MOST_REQUESTS)
+    {
+        return false;
+    }
+    const auto didBetter = [&](const ServerRecord* other) {
+        return other->IsAwake(now) && other->asLeader.IsKnown(now) &&
+               peer.asLeader.ExcessOver(other->asLeader, now) > FAILED_EXCESS &&
+               LastingLoss(*other, now).Total() < LastingLoss(peer, now).Total() + CLEARLY_LESS;
+    };
+    const std::vector<const ServerRecord*> voters = VotingPeers();
+    return didBetter(&m_own) || std::any_of(voters.begin(), voters.end(), didBetter);
 }
 
 bool

@@ -34,6 +34,10 @@ struct OwnReadings
     Nanos wait{};    //!< of requests for its processor
     Nanos clients{}; //!< as in Fitness
     std::optional<detection::HeapReading> heap{};
+    uint16_t freshClients{0}; //!< as in Fitness
+    uint16_t heardClients{0}; //!< likewise
+    uint64_t requests{0};     //!< that clients have reported since the server's start
+    uint64_t late{0};         //!< those of them that were answered late, or not at all
 };
 
 /**
@@ -93,6 +97,9 @@ class ClusterEstimate
     /** @return the part of a server's loss that reports and the time of a commit cause */
     Loss LastingLoss(const ServerRecord& server, Nanos now) const;
 
+    /** @return the share of the clients that a server does not hear, though two others do */
+    double UnheardShare(const ServerRecord& server) const;
+
     /** @return whether a peer would be a clearly worse leader than the median one */
     bool StandsOut(const ServerRecord& peer, Nanos now) const;
 
@@ -101,6 +108,12 @@ class ClusterEstimate
      *         transferred leadership. It cannot if it sends entries only after it has written them.
      */
     bool IsStuckLeader(const ServerRecord& peer, Nanos now) const;
+
+    /**
+     * @return whether a peer is a new leader, and most requests are late as they were not under an
+     * earlier leader that is still fit. An overloaded leader cannot undo that move by itself.
+     */
+    bool IsFailedLeader(const ServerRecord& peer, Nanos now) const;
 
     /** @return whether one loss is so far below another that a change of the leader is worth it */
     bool IsClearGain(const Loss& from, const Loss& to) const;
@@ -122,6 +135,8 @@ class ClusterEstimate
     static constexpr uint32_t OWN = 0; //!< no peer has this id
 
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
+    void CountClients(Nanos now);
+    void RecordOutcome(Nanos now, const OwnReadings& readings);
     std::vector<const ServerRecord*> VotingPeers() const;
     Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
     detection::FailureClass ReportOfMajority() const;
@@ -135,7 +150,13 @@ class ClusterEstimate
     uint64_t m_timers{0};             //!< so far; numbers the own heartbeats
     std::optional<uint32_t> m_leader; //!< the latest one that was seen
     uint64_t m_term{0};               //!< of that leader
-    std::optional<Nanos> m_changed;   //!< when it followed another one
+    Nanos m_termSince{};
+    std::optional<Nanos> m_changed; //!< when it followed another one
+    uint32_t m_previous{OWN};       //!< that other one
+    uint16_t m_clients{0};          //!< that at least two servers hear
+    Nanos m_outcomeAt{};            //!< when the clients' reports were last recorded
+    uint64_t m_requests{0};         //!< as in OwnReadings, by then
+    uint64_t m_late{0};             //!< likewise
 };
 
 } // namespace ns3::leadership

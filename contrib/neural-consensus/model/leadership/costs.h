@@ -14,7 +14,8 @@
  * A heartbeat passes through this folder in this order:
  * 1. ElectionAdviser takes it from the host's HeartbeatMonitor, with the sender's Fitness.
  * 2. ServerRecord adds it to what is known of the sender.
- * 3. ClusterEstimate turns these records into the loss under each server as leader.
+ * 3. ClusterEstimate turns these records into the loss under each server as leader. What clients
+ *    really got under a server, its TrackRecord, outweighs that estimate.
  * 4. On the leader, RankSuccessors() orders the peers and AdviseTransfer() names a better one. On a
  *    follower, PatienceRule says how long to wait for a silent leader.
  * 5. The server's core gets this advice, and decides (raft-health.cc, raft-succession.cc).
@@ -29,8 +30,9 @@ struct Settings
 {
     Nanos period{std::chrono::milliseconds(100)}; //!< of the heartbeats
     Nanos changeCost{
-        std::chrono::milliseconds(5)}; //!< of a change of the leader, beside its messages
-    Nanos changeInterval{};            //!< least time between two changes
+        std::chrono::milliseconds(5)};           //!< of a change of the leader, beside its messages
+    Nanos changeInterval{};                      //!< least time between two changes
+    Nanos operatorHold{std::chrono::minutes(5)}; //!< for which a transfer by the operator holds
     Nanos clientRetry{}; //!< until clients ask another server; 0 where a new leader tells them
     bool namesSuccessors{true}; //!< otherwise any server may win an election
     float heapLimit{0.7F};      //!< of AdviseByHeap()
@@ -44,6 +46,9 @@ constexpr Nanos AS_BAD_AS_DOWNTIME = std::chrono::milliseconds(100);
 
 /** No silence costs more than this: by then Raft's default timeout has replaced the leader. */
 constexpr Nanos FAILOVER = std::chrono::milliseconds(1500);
+
+/** The loss if all requests are late or unanswered: 3 % of them outweigh 90 ms of each request. */
+constexpr double LOSS_OF_LATE_REQUESTS = 30;
 
 /** Estimates are for the next seconds. Raft lets a new leader stay at least this long. */
 constexpr Nanos HORIZON = std::chrono::seconds(2);

@@ -57,6 +57,12 @@ ElectionAdviser::GetTypeId()
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&ElectionAdviser::m_clientRetry),
                           MakeTimeChecker(Time(0)))
+            .AddAttribute("OperatorHold",
+                          "Time for which a leader that the operator has chosen stays, unless it "
+                          "fails or clients lose requests under it",
+                          TimeValue(ToTime(leadership::Settings().operatorHold)),
+                          MakeTimeAccessor(&ElectionAdviser::m_operatorHold),
+                          MakeTimeChecker(Time(0)))
             .AddAttribute("HeapLimit",
                           "Without a detector: share of the young heap from which a leader "
                           "transfers leadership",
@@ -79,6 +85,7 @@ ElectionAdviser::MakeSettings() const
     settings.period = ToNanos(m_monitor->GetInterval());
     settings.changeCost = ToNanos(m_changeCost + takeover.Get());
     settings.changeInterval = ToNanos(m_changeInterval);
+    settings.operatorHold = ToNanos(m_operatorHold);
     const auto raft = FindRaft();
     if (!raft || !raft->TellsClients())
     {

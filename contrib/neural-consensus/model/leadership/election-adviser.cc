@@ -39,6 +39,9 @@ constexpr int WRITES_IN_THE_MEAN = 8;
 /** A ranking asks the forecast of each peer, so it is not made in each period. */
 constexpr Nanos RANKING_LASTS = std::chrono::seconds(1);
 
+/** So many heartbeats tell a peer that the operator has chosen it, since some may be lost. */
+constexpr int PERIODS_OF_A_CHOICE = 8;
+
 /** @return the parts of an opinion that a server acts on */
 auto
 ActedOn(const detection::Opinion& opinion)
@@ -79,6 +82,7 @@ class ElectionAdviser::Section : public HeartbeatSection
             {
                 estimate.NoteUnwatchedPeer();
             }
+            fitness.isChosen = m_adviser.OperatorsChoice() == to;
             fitness.Write(out);
         }
     }
@@ -89,6 +93,10 @@ class ElectionAdviser::Section : public HeartbeatSection
         if (fitness && m_adviser.m_up && m_adviser.Watches(heartbeat.peer))
         {
             m_adviser.m_estimate->Peer(heartbeat.peer).SetFitness(*fitness);
+        }
+        if (fitness && m_adviser.m_up && fitness->isChosen)
+        {
+            m_adviser.m_hold.Begin(heartbeat.arrived);
         }
         return fitness.has_value();
     }
@@ -172,6 +180,7 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
         wait.timer.Cancel();
     }
     m_rankedAt.reset();
+    m_hold = {};
     m_waits.clear(); // the server forgets its opinions in a crash, too
     if (!up)
     {
@@ -250,22 +259,27 @@ ElectionAdviser::AwaitPatience(uint32_t peer)
 void
 ElectionAdviser::Review(uint32_t peer)
 {
-    if (!m_up || !m_detector)
+    if (!m_up)
     {
         return;
     }
-    m_estimate->Peer(peer).report =
-        m_detector->OpinionOf(peer).failureClass.value_or(FailureClass::HEALTHY);
+    if (m_detector)
+    {
+        m_estimate->Peer(peer).report =
+            m_detector->OpinionOf(peer).failureClass.value_or(FailureClass::HEALTHY);
+    }
     const detection::Opinion opinion = OpinionOf(peer);
     if (ActedOn(opinion) != ActedOn(std::exchange(m_waits[peer].announced, opinion)))
     {
-        NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server "
-                               << m_monitor->GetHostId() << " tells Raft of server " << peer << ": "
-                               << (opinion.suspected ? "it is suspected"
-                                   : opinion.overdue ? "an election costs less than waiting for it"
-                                                     : "it is not suspected, or may only pause")
-                               << ", class "
-                               << detection::FailureClassName(m_estimate->Peer(peer).report));
+        NS_LOG_INFO("At time "
+                    << Simulator::Now().As(Time::S) << " server " << m_monitor->GetHostId()
+                    << " tells Raft of server " << peer << ": "
+                    << (opinion.suspected ? "it is suspected"
+                        : m_estimate->IsFailedLeader(m_estimate->Peer(peer), m_clock->Monotonic())
+                            ? "clients lose far more under it than under an earlier leader"
+                        : opinion.overdue ? "an election costs less than waiting for it"
+                                          : "it is not suspected, or may only pause")
+                    << ", class " << detection::FailureClassName(m_estimate->Peer(peer).report));
         Announce(peer, opinion);
     }
 }
@@ -287,6 +301,8 @@ ElectionAdviser::OpinionOf(uint32_t server) const
     }
     const auto wait = m_waits.find(server);
     const auto record = estimate.Peers().find(server);
+    opinion.overdue = record != estimate.Peers().end() &&
+                      estimate.IsFailedLeader(record->second, m_clock->Monotonic());
     if (!m_detector || wait == m_waits.end() || record == estimate.Peers().end())
     {
         return opinion;
@@ -298,7 +314,8 @@ ElectionAdviser::OpinionOf(uint32_t server) const
         opinion.standsOut = !peer.Leads() && estimate.StandsOut(peer, m_clock->Monotonic());
     }
     opinion.suspected = opinion.suspected && !wait->second.isTolerated;
-    opinion.overdue = wait->second.isOverdue || estimate.IsStuckLeader(peer, m_clock->Monotonic());
+    opinion.overdue = opinion.overdue || wait->second.isOverdue ||
+                      estimate.IsStuckLeader(peer, m_clock->Monotonic());
     if (opinion.overdue || (opinion.suspected && wait->second.patience.toleratedUntil))
     {
         opinion.round = estimate.Round(); // the wait has been long enough already
@@ -333,6 +350,7 @@ ElectionAdviser::OnTick()
     const Nanos now = m_clock->Monotonic();
     m_patience->OnPause(now, m_estimate->OnTimer(now, ReadOwnHost()));
     ReviewSuccessors(now);
+    ReviewHold(now);
     if (m_estimate->Own().Leads() && m_transfer)
     {
         ConsiderTransfer(now);
@@ -353,8 +371,14 @@ ElectionAdviser::ReadOwnHost()
     readings.heap = m_stalls ? m_stalls->ReadHeap() : std::nullopt;
     if (const auto server = FindRaft(); server && server->GetClients())
     {
-        readings.wait = server->GetClients()->Wait();
-        readings.clients = server->GetClients()->RoundTrip(m_clock->Monotonic()).value_or(Nanos(0));
+        const ClientTable& clients = *server->GetClients();
+        const Nanos now = m_clock->Monotonic();
+        readings.wait = clients.Wait();
+        readings.clients = clients.RoundTrip(now).value_or(Nanos(0));
+        readings.freshClients = clients.CountFresh(now);
+        readings.heardClients = clients.CountHeard(now);
+        readings.requests = clients.GetReported().requests;
+        readings.late = clients.GetReported().late;
     }
     return readings;
 }
@@ -406,13 +430,38 @@ ElectionAdviser::WriteTime()
     return std::max(m_write, Simulator::Now() - m_diskMoved - m_monitor->GetInterval());
 }
 
+/** @return the server that the operator has asked this one to transfer to in the last periods, or 0
+ */
+uint32_t
+ElectionAdviser::OperatorsChoice() const
+{
+    const auto server = FindRaft();
+    return server ? server->GetOperatorsChoice(PERIODS_OF_A_CHOICE * m_monitor->GetInterval()) : 0;
+}
+
+void
+ElectionAdviser::ReviewHold(Nanos now)
+{
+    if (OperatorsChoice() == m_monitor->GetHostId())
+    {
+        m_hold.Begin(now);
+    }
+    if (const char* end = m_hold.Review(*m_estimate, now); end && !m_operatorHold.IsZero())
+    {
+        NS_LOG_INFO("At time " << Simulator::Now().As(Time::S)
+                               << " the operator's choice of server " << m_monitor->GetHostId()
+                               << " ends: " << end);
+    }
+}
+
 void
 ElectionAdviser::ConsiderTransfer(Nanos now)
 {
     const leadership::ClusterEstimate& estimate = *m_estimate;
-    const leadership::Advice advice = m_basis == Basis::HEAP
-                                          ? leadership::AdviseByHeap(estimate, now)
-                                          : leadership::AdviseTransfer(estimate, now);
+    const leadership::Advice advice =
+        m_hold.Holds()           ? leadership::Advice{{}, "the operator has chosen this leader"}
+        : m_basis == Basis::HEAP ? leadership::AdviseByHeap(estimate, now)
+                                 : leadership::AdviseTransfer(estimate, now);
     if (std::exchange(m_loggedReason, advice.reason) != advice.reason)
     {
         NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server "

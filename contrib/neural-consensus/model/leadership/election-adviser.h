@@ -2,6 +2,7 @@
 #ifndef ELECTION_ADVISER_H
 #define ELECTION_ADVISER_H
 
+#include "operator-hold.h"
 #include "patience-rule.h"
 #include "transfer-rule.h"
 
@@ -32,7 +33,7 @@ class RaftApplication;
  * server, and advises transfers of leadership. It also stands between a neural detector and the
  * server, and passes on only what is worth a change of the leader.
  *
- * Attributes: ChangeCost, ChangeInterval, ClientRetry, HeapLimit.
+ * Attributes: ChangeCost, ChangeInterval, ClientRetry, HeapLimit, OperatorHold.
  */
 class ElectionAdviser : public Object, public detection::SuspicionSource
 {
@@ -91,11 +92,14 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     leadership::OwnReadings ReadOwnHost();
     void ReviewSuccessors(leadership::Nanos now);
     Time WriteTime();
+    uint32_t OperatorsChoice() const;
+    void ReviewHold(leadership::Nanos now);
     void ConsiderTransfer(leadership::Nanos now);
 
     Time m_changeCost;     //!< attribute ChangeCost
     Time m_changeInterval; //!< attribute ChangeInterval
     Time m_clientRetry;    //!< attribute ClientRetry
+    Time m_operatorHold;   //!< attribute OperatorHold
     double m_heapLimit{0}; //!< attribute HeapLimit
 
     NeuralFailureDetector* m_detector{nullptr}; //!< lives as long as the node
@@ -108,6 +112,7 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     //! Made at the start, since attributes may be set until then. Both survive a crash.
     std::optional<leadership::ClusterEstimate> m_estimate;
     std::optional<leadership::PatienceRule> m_patience;
+    leadership::OperatorHold m_hold;
     Transfer m_transfer;
     std::map<uint32_t, Wait> m_waits;            //!< by peer
     std::vector<uint32_t> m_ranking;             //!< of the successors, as the server was told last

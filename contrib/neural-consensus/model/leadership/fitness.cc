@@ -22,6 +22,9 @@ Fitness::Write(std::string& out) const
     codec::WriteNumber(out, static_cast<uint8_t>(report));
     add(commitAsSuccessor);
     add(clients);
+    codec::WriteNumber(out, freshClients);
+    codec::WriteNumber(out, heardClients);
+    codec::WriteNumber(out, static_cast<uint8_t>(isChosen));
 }
 
 std::optional<Fitness>
@@ -33,7 +36,10 @@ Fitness::Read(std::string_view bytes)
                           time(),
                           detection::FailureClass{in.Number<uint8_t>()},
                           time(),
-                          time()};
+                          time(),
+                          in.Number<uint16_t>(),
+                          in.Number<uint16_t>(),
+                          in.Number<uint8_t>() != 0};
     const bool isValid =
         in.AtEnd() && static_cast<std::size_t>(fitness.report) < detection::CLASS_COUNT;
     return isValid ? std::optional(fitness) : std::nullopt;

@@ -5,6 +5,7 @@
 #include "ns3/failure-class.h"
 #include "ns3/peer-arrival.h"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,6 +24,9 @@ struct Fitness
     detection::FailureClass report{detection::FailureClass::HEALTHY};
     Nanos commitAsSuccessor{}; //!< as `commit`, if the present leader is gone
     Nanos clients{};           //!< round trip of a mean request to it; 0 where clients report none
+    uint16_t freshClients{0};  //!< whose latest probe it has got
+    uint16_t heardClients{0};  //!< that it has heard in the last seconds
+    bool isChosen{false};      //!< whether the operator has just asked the receiver to lead
 
     /** Appends the bytes of doc/wire-formats.md. */
     void Write(std::string& out) const;

@@ -5,6 +5,7 @@
 #include "costs.h"
 #include "fitness.h"
 #include "model/forecast/observer-record.h"
+#include "track-record.h"
 
 #include "ns3/heartbeat-order.h"
 
@@ -83,7 +84,8 @@ class ServerRecord
     double FailureLoss(Nanos now) const;
 
     bool votes{true}; //!< false for a learner, or a server that was removed
-    Fitness fitness;  //!< as it told last
+    TrackRecord asLeader;
+    Fitness fitness; //!< as it told last
     //! What the observer's detector reports of it
     detection::FailureClass report{detection::FailureClass::HEALTHY};
 

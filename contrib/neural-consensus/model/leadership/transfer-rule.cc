@@ -27,6 +27,14 @@ InOrder(std::vector<std::pair<double, uint32_t>> ranked)
     return ids;
 }
 
+/** @return an estimate, with what clients have really lost under its server beyond another one */
+Loss
+WithRecord(Loss estimated, const ServerRecord& server, const ServerRecord& other, Nanos now)
+{
+    estimated.silences += LOSS_OF_LATE_REQUESTS * server.asLeader.ExcessOver(other.asLeader, now);
+    return estimated;
+}
+
 } // namespace
 
 Advice
@@ -38,23 +46,35 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
     }
     const Loss own = estimate.OwnLoss(now);
     std::vector<std::pair<double, uint32_t>> better;
+    const char* whyStay = "no peer would be a clearly better leader";
+    const char* whyLeave = estimate.UnheardShare(estimate.Own()) > 0
+                               ? "some clients do not reach this server"
+                           : own.slowness > own.silences ? "requests would be clearly quicker there"
+                                                         : "a pause or a failure is likelier here";
     for (const auto& [id, peer] : estimate.Peers())
     {
-        Loss loss = estimate.LeastLossUnder(peer, now);
-        if (!peer.votes || !peer.IsAwake(now) || !estimate.IsClearGain(own, loss))
+        // A bad record is a reason to go back, but none to try a server that has never led.
+        const Loss here =
+            peer.asLeader.IsKnown(now) ? WithRecord(own, estimate.Own(), peer, now) : own;
+        Loss estimated = estimate.LeastLossUnder(peer, now);
+        if (!peer.votes || !peer.IsAwake(now) || !estimate.IsClearGain(here, estimated))
         {
             continue;
         }
-        loss.silences += estimate.SilenceLoss(peer, now);
-        if (estimate.IsClearGain(own, loss))
+        estimated.silences += estimate.SilenceLoss(peer, now);
+        const Loss there = WithRecord(estimated, peer, estimate.Own(), now);
+        const bool seemsBetter = estimate.IsClearGain(own, estimated);
+        if (estimate.IsClearGain(here, there))
         {
-            better.emplace_back(loss.Total(), id);
+            better.emplace_back(there.Total() - here.Total(), id);
+            whyLeave = seemsBetter ? whyLeave : "clients have lost less under an earlier leader";
+        }
+        else if (seemsBetter)
+        {
+            whyStay = "a peer seems better, but clients have lost more under it";
         }
     }
-    const char* reason = better.empty()                ? "no peer would be a clearly better leader"
-                         : own.slowness > own.silences ? "requests would be clearly quicker there"
-                                                       : "a pause or a failure is likelier here";
-    return {InOrder(std::move(better)), reason};
+    return {InOrder(better), better.empty() ? whyStay : whyLeave};
 }
 
 Advice
@@ -69,7 +89,9 @@ AdviseByHeap(const ClusterEstimate& estimate, Nanos now)
         std::vector<std::pair<double, uint32_t>> emptier;
         for (const auto& [id, peer] : estimate.Peers())
         {
-            if (const auto heap = heapOf(peer); peer.IsAwake(now) && heap && heap->young < limit)
+            if (const auto heap = heapOf(peer);
+                peer.IsAwake(now) && heap && heap->young < limit &&
+                estimate.UnheardShare(peer) <= estimate.UnheardShare(estimate.Own()))
             {
                 emptier.emplace_back(heap->young, id);
             }
@@ -94,9 +116,10 @@ RankSuccessors(const ClusterEstimate& estimate, const std::vector<uint32_t>& bef
     std::vector<std::pair<double, uint32_t>> ranked;
     for (const auto& [id, peer] : estimate.Peers())
     {
-        const double loss = estimate.LeastLossUnder(peer, now).Total() +
-                            estimate.SilenceLoss(peer, now) +
-                            LossOfDelay(peer.fitness.commitAsSuccessor - peer.fitness.commit);
+        const double loss =
+            WithRecord(estimate.LeastLossUnder(peer, now), peer, estimate.Own(), now).Total() +
+            estimate.SilenceLoss(peer, now) +
+            LossOfDelay(peer.fitness.commitAsSuccessor - peer.fitness.commit);
         const auto place =
             static_cast<double>(std::find(before.begin(), before.end(), id) - before.begin());
         if (peer.LastHeartbeat())

@@ -66,6 +66,10 @@ class RaftCore
     bool HasCaughtUp(ServerId learner) const;
     /** @return whether this server leads and is handing over */
     bool IsTransferring() const;
+    /** @return the server to which it transfers leadership, while it does */
+    ServerId GetTransferee() const;
+    /** @return whether it has a policy, and its detector finds a server crashed or cut off */
+    bool Suspects(ServerId id) const;
 
     /**
      * @return what is thought of a server, this one included; healthy unless told otherwise, and

@@ -51,6 +51,12 @@ RaftCore::HealthOf(ServerId id) const
 }
 
 bool
+RaftCore::Suspects(ServerId id) const
+{
+    return HealthOf(id) == Health::CRASHED || HealthOf(id) == Health::PARTITIONED;
+}
+
+bool
 RaftCore::IsBehind() const
 {
     return m_log.GetLastIndex() < m_heardCommitIndex;

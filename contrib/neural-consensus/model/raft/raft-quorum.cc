@@ -37,7 +37,11 @@ RaftCore::HasLostQuorum() const
                                   ? m_config.quorumTimeout
                                   : m_config.electionTimeoutMin;
     auto active = std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
-        return peer.voter && m_now - peer.heardAt < patience;
+        // Successors take over at once from a leader that steps down, so a suspicion is enough.
+        const Duration silence = m_now - peer.heardAt;
+        const bool isGone = NamesSuccessors() && Suspects(peer.id) && WhyReplace(peer.id) &&
+                            silence > 2 * m_config.heartbeatInterval + peer.roundTrip;
+        return peer.voter && silence < patience && !isGone;
     });
     active += GetMembership().IsVoter(m_config.id) ? 1 : 0;
     return static_cast<std::size_t>(active) < GetMembership().QuorumSize();

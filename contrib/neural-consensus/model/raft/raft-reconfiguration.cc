@@ -204,7 +204,18 @@ RaftCore::WhyNoTransfer(ServerId target) const
         return "leadership is being handed over already (3.10)";
     }
     const Peer* peer = FindPeer(target);
-    return peer && peer->voter ? nullptr : "the server to hand over to is no other voter";
+    if (!peer || !peer->voter)
+    {
+        return "the server to hand over to is no other voter";
+    }
+    return Suspects(target) && !HasDissented(*peer) ? "the server to hand over to is suspected"
+                                                    : nullptr;
+}
+
+ServerId
+RaftCore::GetTransferee() const
+{
+    return m_transferee;
 }
 
 const Peer*

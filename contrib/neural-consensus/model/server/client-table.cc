@@ -13,6 +13,8 @@ namespace
 {
 
 constexpr raft::Duration REPORT_LASTS = 5 * ServerProbes::PERIOD;
+constexpr raft::Duration FRESH_FOR = ServerProbes::PERIOD * 6 / 5;
+constexpr raft::Duration HEARD_FOR = FRESH_FOR + 2 * ServerProbes::PERIOD;
 constexpr raft::Duration CLIENT_LASTS = std::chrono::minutes(5);
 
 constexpr double PROBES_IN_THE_MEAN = 16;
@@ -31,7 +33,9 @@ void
 ClientTable::OnProbe(uint32_t client, const LocatorMessage& probe, raft::TimePoint now)
 {
     Client& known = m_clients[client];
-    known.contactAt = now;
+    known.contactAt = known.heardAt = now;
+    m_reported.requests += probe.requests;
+    m_reported.late += probe.late;
     known.roundTrip = probe.roundTrip;
     known.requests += (probe.requests - known.requests) / PROBES_IN_THE_MEAN;
 }
@@ -40,11 +44,12 @@ bool
 ClientTable::OnRequest(uint32_t client, raft::TimePoint now)
 {
     const auto [known, isNew] = m_clients.try_emplace(client);
+    known->second.heardAt = now;
     if (!isNew && now - known->second.contactAt < REPORT_LASTS)
     {
         return false;
     }
-    known->second = {now};
+    known->second = {now, {}, 0, now};
     return true;
 }
 
@@ -95,6 +100,29 @@ ClientTable::RoundTrip(raft::TimePoint now) const
     }
     return weights > 0 ? std::optional(std::chrono::round<raft::Duration>(sum / weights))
                        : std::nullopt;
+}
+
+uint16_t
+ClientTable::CountFresh(raft::TimePoint now) const
+{
+    return std::count_if(m_clients.begin(), m_clients.end(), [now](const auto& each) {
+        return each.second.roundTrip > raft::Duration::zero() &&
+               now - each.second.contactAt < FRESH_FOR;
+    });
+}
+
+uint16_t
+ClientTable::CountHeard(raft::TimePoint now) const
+{
+    return std::count_if(m_clients.begin(), m_clients.end(), [now](const auto& each) {
+        return now - each.second.heardAt < HEARD_FOR;
+    });
+}
+
+const ClientTable::Reported&
+ClientTable::GetReported() const
+{
+    return m_reported;
 }
 
 raft::Duration

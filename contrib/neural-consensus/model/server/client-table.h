@@ -44,14 +44,31 @@ class ClientTable
      * don't count */
     raft::Duration Wait() const;
 
+    /** @return how many clients' latest probes have arrived */
+    uint16_t CountFresh(raft::TimePoint now) const;
+
+    /** @return how many clients were heard within three of their probes */
+    uint16_t CountHeard(raft::TimePoint now) const;
+
+    /** Sums over all probes. */
+    struct Reported
+    {
+        uint64_t requests{0};
+        uint64_t late{0};
+    };
+
+    const Reported& GetReported() const;
+
   private:
     struct Client
     {
         raft::TimePoint contactAt{}; //!< its last probe, or the last announcement that it was due
         raft::Duration roundTrip{};  //!< as in its last probe, 0 for unknown
         double requests{0};          //!< between two probes, a fading mean
+        raft::TimePoint heardAt{};   //!< its last probe or request
     };
 
+    Reported m_reported;
     std::map<uint32_t, Client> m_clients;
     std::deque<raft::Duration> m_meanWaits; //!< of the last batches, the oldest first
     raft::TimePoint m_batchSince{};         //!< the first wait of the open batch

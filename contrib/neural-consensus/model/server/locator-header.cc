@@ -47,6 +47,7 @@ LocatorHeader::Encode(const LocatorMessage& message)
     {
         codec::WriteNumber<uint32_t>(out, std::min<int64_t>(message.roundTrip.count(), UINT32_MAX));
         codec::WriteNumber<uint32_t>(out, message.requests);
+        codec::WriteNumber<uint32_t>(out, message.late);
     }
     return out;
 }
@@ -75,6 +76,7 @@ LocatorHeader::Decode(std::string_view bytes, LocatorMessage& message)
     {
         message.roundTrip = std::chrono::microseconds(in.Number<uint32_t>());
         message.requests = in.Number<uint32_t>();
+        message.late = in.Number<uint32_t>();
     }
     return in.Ok() ? in.Position() : 0;
 }

@@ -218,7 +218,20 @@ RaftApplication::ChangeMembership(const raft::ChangeMembership& change)
 bool
 RaftApplication::HandOver(uint32_t to)
 {
-    return Transfer({to});
+    const bool stays = m_core && m_core->GetRole() == raft::Role::LEADER && to == GetServerId();
+    const bool hasBegun = !stays && Transfer({to});
+    if (stays || hasBegun)
+    {
+        m_operatorsChoice = stays ? to : m_core->GetTransferee();
+        m_chosenAt = Simulator::Now();
+    }
+    return hasBegun;
+}
+
+uint32_t
+RaftApplication::GetOperatorsChoice(Time within) const
+{
+    return Simulator::Now() - m_chosenAt < within ? m_operatorsChoice : 0;
 }
 
 bool

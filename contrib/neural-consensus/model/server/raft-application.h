@@ -61,6 +61,13 @@ class RaftApplication : public ReplicaApplication
      */
     raft::ProposalResult ChangeMembership(const raft::ChangeMembership& change);
 
+    /**
+     * @param within how long ago the call may have been
+     * @return the target of the last HandOver() that has begun, or this server if it was asked to
+     *         hand over to itself; otherwise 0
+     */
+    uint32_t GetOperatorsChoice(Time within) const;
+
     /** HandOver() by its name in older programs. */
     bool TransferLeadership(uint32_t target)
     {
@@ -272,6 +279,8 @@ class RaftApplication : public ReplicaApplication
 
     // Lost in a crash
     std::unique_ptr<raft::RaftCore> m_core;
+    uint32_t m_operatorsChoice{0}; //!< of a leader
+    Time m_chosenAt;
     std::unique_ptr<ClientTable> m_clients; //!< null unless it tells clients
     raft::Term m_committedTerm{0}; //!< the last one in which it has committed as the leader
     std::deque<Work> m_work;       //!< not yet stepped

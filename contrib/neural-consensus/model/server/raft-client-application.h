@@ -127,22 +127,31 @@ class RaftClientApplication : public Application
     void StartApplication() override;
     void StopApplication() override;
 
+    uint32_t FindSlot() const;
+    void Complain(const char* reason);
+
+    // raft-client-application-load.cc
     void ScheduleArrival();
     void ScheduleShift();
-    void Begin(Pending pending);
-    uint32_t FindSlot() const;
+
+    // raft-client-application-session.cc
     void Register();
     void HandleRegistration(uint32_t from, const ClientReply& reply);
+    void HandleExpiry(Pending& pending);
+
+    // raft-client-application-requests.cc
+    void Begin(Pending pending);
     void Ask(uint64_t request);
     void Transmit(uint32_t server, const store::Command& command);
-    void Complain(const char* reason);
     void HandleReply(uint32_t from, Ptr<Packet> packet);
     void HandleRefusal(Pending& pending, const ClientReply& reply);
-    void HandleExpiry(Pending& pending);
     void HandleSilence(uint64_t request);
     void HandleTimeout(uint64_t request);
     void End(uint64_t request);
+
+    // raft-client-application-probes.cc
     void HandleLocator(uint32_t from, const LocatorMessage& message);
+    void NoteWait(const ClientOperation& operation);
     void ProbeServers();
 
     // Attributes

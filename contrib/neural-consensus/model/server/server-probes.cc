@@ -16,8 +16,10 @@ ServerProbes::ServerProbes(raft::Duration retry)
 void
 ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
 {
+    m_lateAfter = FindLateAfter();
     m_rounds[++m_number % KEPT] = {now, {}};
     m_newRequests = static_cast<uint32_t>(requests - std::exchange(m_requests, requests));
+    m_newLate = std::exchange(m_late, 0);
     m_lost.clear();
     const auto earlier = static_cast<int>(std::min(m_number, KEPT)) - 1;
     for (const Round& round : m_rounds)
@@ -37,6 +39,38 @@ ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
     m_medianLost = counts.empty() ? 0 : counts[(counts.size() - 1) / 2];
 }
 
+void
+ServerProbes::NoteWait(raft::TimePoint begunAt, raft::TimePoint now)
+{
+    for (const int factor : {1, 4, 16})
+    {
+        const bool wasCounted =
+            (m_rounds[m_number % KEPT].sentAt - begunAt) / factor >= m_lateAfter;
+        m_late += (now - begunAt) / factor >= m_lateAfter && !wasCounted ? 1 : 0;
+    }
+}
+
+raft::Duration
+ServerProbes::FindLateAfter() const
+{
+    constexpr raft::Duration UNNOTICED = std::chrono::milliseconds(50);
+    constexpr int ROUND_TRIPS_OF_A_READ = 3; // to the leader, the round under way, and its own
+    const auto& echoes = m_rounds[m_number % KEPT].roundTrips;
+    raft::Duration farthest{};
+    std::vector<raft::Duration> latest;
+    for (const auto& [server, distance] : m_distances)
+    {
+        farthest = std::max(farthest, distance);
+        latest.push_back(echoes.count(server) > 0 ? echoes.at(server) : PERIOD);
+    }
+    if (latest.empty())
+    {
+        return raft::Duration::max();
+    }
+    std::sort(latest.begin(), latest.end());
+    return UNNOTICED + ROUND_TRIPS_OF_A_READ * std::max(farthest, latest[(latest.size() - 1) / 2]);
+}
+
 LocatorMessage
 ServerProbes::ProbeFor(uint32_t server) const
 {
@@ -47,7 +81,7 @@ ServerProbes::ProbeFor(uint32_t server) const
         const auto echo = roundTrips.find(server);
         shortest = echo != roundTrips.end() ? std::min(shortest, echo->second) : shortest;
     }
-    LocatorMessage probe{LocatorMessage::Type::PROBE, 0, m_number, {}, m_newRequests};
+    LocatorMessage probe{LocatorMessage::Type::PROBE, 0, m_number, {}, m_newRequests, m_newLate};
     if (shortest != raft::Duration::max())
     {
         const auto lost = m_lost.find(server);
@@ -68,6 +102,9 @@ ServerProbes::OnEcho(uint32_t server, uint32_t probe, raft::TimePoint now)
     {
         Round& round = m_rounds[probe % KEPT];
         round.roundTrips.try_emplace(server, now - round.sentAt);
+        raft::Duration& distance =
+            m_distances.try_emplace(server, raft::Duration::max()).first->second;
+        distance = std::min(distance, now - round.sentAt);
     }
 }
 

@@ -18,6 +18,11 @@ namespace ns3
  * Where far more probes get no echo than at the median server, it adds what the retries of requests
  * would cost.
  *
+ * Probes also count the requests that are *late*: they have waited 50 ms plus three round trips to
+ * the farthest server. While most servers answer probes more slowly, that round trip counts, since
+ * no leader would have avoided it. A request counts again after 4 and 16 times as long, so that
+ * leaders differ even where all requests are late.
+ *
  * Pure: time comes with the calls.
  */
 class ServerProbes
@@ -31,6 +36,9 @@ class ServerProbes
 
     /** Begins a round, in which each server gets one probe. `requests` are all so far. */
     void BeginRound(raft::TimePoint now, uint64_t requests);
+
+    /** Takes a request when it ends, and each one that still waits before BeginRound(). */
+    void NoteWait(raft::TimePoint begunAt, raft::TimePoint now);
 
     /** @return the probe of this round for a server */
     LocatorMessage ProbeFor(uint32_t server) const;
@@ -49,13 +57,19 @@ class ServerProbes
         std::map<uint32_t, raft::Duration> roundTrips; //!< by server
     };
 
+    raft::Duration FindLateAfter() const;
+
     raft::Duration m_retry;
     std::map<uint32_t, int> m_lost; //!< of the kept probes, by server that has answered any
     int m_medianLost{0};
-    std::array<Round, KEPT> m_rounds; //!< by number modulo KEPT
-    uint32_t m_number{0};             //!< of the last round, from 1 on
-    uint64_t m_requests{0};           //!< before that round
-    uint32_t m_newRequests{0};        //!< between the last two rounds
+    std::array<Round, KEPT> m_rounds;                  //!< by number modulo KEPT
+    uint32_t m_number{0};                              //!< of the last round, from 1 on
+    uint64_t m_requests{0};                            //!< before that round
+    uint32_t m_newRequests{0};                         //!< between the last two rounds
+    uint32_t m_late{0};                                //!< since the last round
+    uint32_t m_newLate{0};                             //!< between the last two rounds
+    std::map<uint32_t, raft::Duration> m_distances;    //!< shortest round trips, by server
+    raft::Duration m_lateAfter{raft::Duration::max()}; //!< in this round
 };
 
 } // namespace ns3

@@ -192,6 +192,7 @@ RaftOperator::TryTransfer(RaftApplication& leader, RaftOperationOutcome& outcome
     const bool moved = m_handedOverBy != 0 && core.GetTerm() > m_handedOverIn;
     if (id == target || (target == 0 && moved && id != m_handedOverBy))
     {
+        leader.HandOver(id); // so it knows that it was chosen, even if it has led before
         return Progress::DONE;
     }
     if (moved)
@@ -210,7 +211,9 @@ RaftOperator::TryTransfer(RaftApplication& leader, RaftOperationOutcome& outcome
     }
     if (!leader.HandOver(target))
     {
-        outcome.failure = "there is no such voter besides the leader";
+        outcome.failure = core.Suspects(target)
+                              ? "the leader suspects server " + std::to_string(target)
+                              : "there is no such voter besides the leader";
         return Progress::GIVEN_UP;
     }
     m_handedOverBy = id;

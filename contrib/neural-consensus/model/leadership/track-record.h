@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#ifndef TRACK_RECORD_H
+#define TRACK_RECORD_H
+
+#include "costs.h"
+
+#include <cstddef>
+#include <deque>
+
+namespace ns3::leadership
+{
+
+/**
+ * What clients really got in the last two minutes in which one server led. Clients report to all
+ * servers, so each keeps such a record of each, and a change of the leader loses none.
+ *
+ * A bad record expires after a back-off, so that the server gets another chance. The back-off grows
+ * with the time that clients lost, and doubles with each chance that ends badly.
+ */
+class TrackRecord
+{
+  public:
+    /** Takes about a second under this server, with the share of its requests that were late. */
+    void Add(Nanos now, double lateShare);
+
+    /**
+     * @return the share of the time that clients lost under this server, beyond what chance and the
+     *         record of another one explain; a record that is not known counts as clean
+     */
+    double ExcessOver(const TrackRecord& other, Nanos now) const;
+
+    /** @return the seconds that clients lost in the last so many under this server */
+    double LostInLast(std::size_t seconds) const;
+
+    /** @return whether the server has led, and its record has not expired */
+    bool IsKnown(Nanos now) const;
+
+  private:
+    bool IsBad() const;
+
+    std::deque<double> m_lateShares; //!< by second, the oldest first
+    double m_lost{0};                //!< their sum without the worst, which any election may cause
+    Nanos m_ledAt{};
+    int m_badChances{0}; //!< in a row
+};
+
+} // namespace ns3::leadership
+
+#endif /* TRACK_RECORD_H */

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: MIT
+"""Acting checks what clients get under a leader, and does what operators expect."""
+
+import csv
+import json
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(os.environ.get("NC_PROGRAMS", "build/bin")) / "consensus-scenario"
+NO_HOLD = "--ns3::ElectionAdviser::OperatorHold=0s"
+# The client is beside server 1.
+NEAR_ONE = "ms,rtt,1,2,3,client-4\n1,0.2,20,20,1\n2,20,0.2,20,80\n3,20,20,0.2,80\nclient-4,1,80,80,0.2\n"
+OFFICE = ("from,to,delay,rate,loss\n1,office,0.1ms,{rate},\nclient-4,office,0.1ms,,\n"
+          "office,2,40ms,,\noffice,3,40ms,,\n")
+
+
+class Acting(unittest.TestCase):
+    def act(self, network, *options, detector="neural:classes=0"):
+        """The operator makes server 2 the leader at 10 s, when the warm-up ends."""
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "network.csv").write_text(network)
+            done = subprocess.run(
+                [PROGRAM, "--stack=direct", "--nodes=3", f"--topology={folder}/network.csv", "--warm-up=10s",
+                 "--operation=transfer@0s:node=2", f"--act-on={detector}", "--check-invariants",
+                 f"--out={folder}/run", *options],
+                capture_output=True, text=True)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.output = done.stdout
+            self.summary = json.loads(Path(folder, "run/summary.json").read_text())
+            roles = csv.DictReader(Path(folder, "run/roles.csv").read_text().splitlines())
+        leaders = [(int(row["server"]), float(row["time_s"])) for row in roles if row["role"] == "leader"]
+        return leaders[[server for server, _ in leaders].index(2) + 1:]
+
+    def test_a_move_to_a_server_with_a_thin_link_is_undone_and_not_tried_again(self):
+        for detector in ("neural:classes=0", "fixed-timeout"):
+            (tried, since), (back, until) = self.act(
+                OFFICE.format(rate="2Mbps"), NO_HOLD, "--duration=60s",
+                "--request-rate=200", "--ns3::RaftClientApplication::ValueSize=1000", detector=detector)
+            self.assertEqual(tried, 1)
+            self.assertNotEqual(back, 1)
+            self.assertLess(until - since, 7)
+
+    def test_a_server_whose_disk_is_slow_in_bouts_gets_few_chances(self):
+        changes = self.act(NEAR_ONE, NO_HOLD, "--duration=200s",
+                           "--fault=slow-disk@1s:node=1,bout=2s,gap=4s,factor=1000",
+                           "--ns3::RaftApplication::LeaderWritesFirst=true")
+        self.assertIn(len(changes), (2, 4, 6))
+
+    def test_leadership_does_not_move_to_a_server_that_a_client_cannot_reach(self):
+        network = OFFICE.format(rate="") + "client-5,office,0.1ms,,\n"
+        options = (NO_HOLD, "--duration=30s", "--clients=2")
+        self.assertEqual([server for server, _ in self.act(network, *options)], [1])
+        self.assertEqual(self.act(network + "client-5,1,0.15ms,,1\n", *options), [])
+
+    def test_a_leader_that_has_lost_its_clients_gives_way_though_the_operator_chose_it(self):
+        pairs = ["1,2", "1,3", "2,3", "1,client-4", "2,client-4", "3,client-4"]
+        rows = [*(f"0,{pair},2ms," for pair in pairs), "20,2,client-4,,1", "100,2,client-4,,1"]
+        ((_, moved),) = self.act("\n".join(["time,from,to,rtt,loss", *rows]), "--duration=30s")
+        self.assertTrue(20 < moved < 24, moved)
+
+    def test_a_transfer_holds_for_its_time_or_until_clients_lose_requests(self):
+        self.assertEqual(self.act(NEAR_ONE, "--duration=60s"), [])
+        for option, earliest, latest in [(NO_HOLD, 12, 13),
+                                         ("--ns3::ElectionAdviser::OperatorHold=20s", 30, 32),
+                                         ("--fault=slow-link@10s:node=2,delay=150ms,jitter=0s", 20, 25),
+                                         ("--fault=host-crash@10s:node=2", 20, 21)]:
+            _, moved = self.act(NEAR_ONE, "--duration=30s", option)[0]
+            self.assertTrue(earliest < moved < latest, (option, moved))
+
+    def test_a_leader_that_hears_no_majority_gives_way_long_before_the_election_timeout(self):
+        self.act(NEAR_ONE, "--duration=12s", "--election-timeout=4s",
+                 "--fault=partition@5s:node=2,direction=in")
+        self.assertLess(self.summary["faults"][0]["failover_s"], 1)
+
+    def test_a_transfer_to_a_suspected_server_fails_at_once(self):
+        self.act(NEAR_ONE, "--duration=10s", "--fault=host-crash@3s:node=3", "--operation=transfer@6s:node=3")
+        self.assertIn("the leader suspects server 3", self.output)
+        self.assertLess(self.summary["clients"]["latency_s"]["max"], 0.4)
+
+
+if __name__ == "__main__":
+    unittest.main()
