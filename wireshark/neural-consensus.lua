@@ -512,6 +512,8 @@ declare {
     {"client.term", "u64", "Term of the new leader"},
     {"client.probe", "u32", "Number of the probe"},
     {"client.round_trip", "u32", "Round trip to the receiver, with retries (us)"},
+    {"client.leaders", "u8", "Number of leaders"},
+    {"client.under", "u32", "Leader"},
     {"client.late", "u32", "Requests that have become late"},
     {"client.requests", "u32", "Requests since the last probe"},
 
@@ -1152,7 +1154,10 @@ local LOCATOR = {
     [0] = {body = {"client.term"}, info = "announces that it leads term {term}"},
     {
         body = {"client.probe", "client.round_trip", "client.requests",
-                when(function(_, r) return r.at < r.stop end, {"client.late"})},
+                when(function(_, r) return r.at < r.stop end, { -- older captures end before
+                    "client.leaders",
+                    list({as = "outcomes", count = "client.leaders"}, {"client.under", "client.late"}),
+                })},
         info = "probe {probe}, round trip {round_trip} us", asks = "probe {probe}",
     },
     {body = {"client.probe"}, info = "echo {probe}", answers = "probe {probe}"},

@@ -159,24 +159,24 @@ TEST(ServerProbes, CountALateRequestOnceUnlessAllServersAreAsSlow)
     ServerProbes probes(1s);
     const auto round = [&](raft::TimePoint now, raft::Duration roundTrip) {
         probes.BeginRound(now, 0);
-        const LocatorMessage probe = probes.ProbeFor(1);
+        LocatorMessage probe = probes.ProbeFor(1);
         for (const uint32_t server : {1, 2, 3})
         {
             probes.OnEcho(server, probe.probe, now + roundTrip);
         }
-        return probe.late;
+        return probe.late[2];
     };
     round(0s, 10ms);
     round(1s, 10ms);
-    probes.NoteWait(1100ms, 1179ms);
-    probes.NoteWait(1100ms, 1181ms);
-    probes.NoteWait(1900ms, 2s); // still waits
+    probes.NoteWait(2, 1100ms, 1179ms);
+    probes.NoteWait(2, 1100ms, 1181ms);
+    probes.NoteWait(2, 1900ms, 2s); // still waits
     EXPECT_EQ(round(2s, 200ms), 2U);
-    probes.NoteWait(1900ms, 2100ms);
+    probes.NoteWait(2, 1900ms, 2100ms);
     EXPECT_EQ(round(3s, 200ms), 0U);
-    probes.NoteWait(3100ms, 3500ms);
+    probes.NoteWait(2, 3100ms, 3500ms);
     EXPECT_EQ(round(4s, 200ms), 0U);
-    probes.NoteWait(2100ms, 4900ms);
+    probes.NoteWait(2, 2100ms, 4900ms);
     EXPECT_EQ(round(5s, 200ms), 1U) << "again at four times the limit";
 }
 

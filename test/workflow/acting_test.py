@@ -36,11 +36,11 @@ class Acting(unittest.TestCase):
 
     def test_a_move_to_a_server_with_a_thin_link_is_undone_and_not_tried_again(self):
         for detector in ("neural:classes=0", "fixed-timeout"):
-            (tried, since), (back, until) = self.act(
+            (tried, since), (back, until), *later = self.act(
                 OFFICE.format(rate="2Mbps"), NO_HOLD, "--duration=60s",
                 "--request-rate=200", "--ns3::RaftClientApplication::ValueSize=1000", detector=detector)
             self.assertEqual(tried, 1)
-            self.assertNotEqual(back, 1)
+            self.assertNotIn(1, [back, *(server for server, _ in later)])
             self.assertLess(until - since, 7)
 
     def test_a_server_whose_disk_is_slow_in_bouts_gets_few_chances(self):

@@ -9,6 +9,7 @@ import unittest
 from pathlib import Path
 
 PROGRAMS = Path(os.environ.get("NC_PROGRAMS", "build/bin"))
+COMMAND = Path(__file__).resolve().parents[2] / "scripts/neural-consensus"
 TOPOLOGIES = ("lan star mesh dumbbell wan multi-az internet starlink lte lte-driving anything shifting "
               "leaf-spine wifi csma").split()
 ON_LAN = "--ns3::SimpleNetDevice::ReceiveErrorModel"
@@ -85,7 +86,8 @@ class Attributes(unittest.TestCase):
         self.assertNotEqual(results[0], results[2])
 
     def test_on_every_topology_an_attribute_changes_the_run_or_is_named_with_its_option(self):
-        ignored = {"PointToPointChannel::Delay=50ms": "--link-delay", "CsmaChannel::Delay=9ms": "--link-delay",
+        ignored = {"PointToPointChannel::Delay=50ms": "--link-delay",
+                   "CsmaChannel::Delay=9ms": "--link-delay",
                    "PointToPointNetDevice::DataRate=1Mbps": "--link-rate",
                    "SimpleNetDevice::DataRate=1Mbps": "--link-rate",
                    "TcpSocket::SegmentSize=999": "--transport=tcp"}
@@ -105,6 +107,16 @@ class Attributes(unittest.TestCase):
         self.assertEqual(self.scenario("--transport=tcp", "--ns3::TcpSocket::SegmentSize=999", "--warm-up=6s",
                                        "--node-spread=1", "--ns3::NodeDisk::MedianLatency=1ms",
                                        "--ns3::RaftClientApplication::WriteRatio=1"), "")
+        self.assertEqual(self.scenario(f"{ON_LAN}={BURSTS}", f"--error-model={BURSTS}"), "")
+
+    def test_a_sweep_varies_an_error_model_and_passes_the_note_on(self):
+        (self.folder / "a.yaml").write_text(
+            "seeds: 1\noptions: {duration: 3s, topology: star, 'ns3::PointToPointChannel::Delay': 50ms, "
+            f"error-model: ['ns3::BurstErrorModel', '{BURSTS}']}}\n")
+        done = subprocess.run([COMMAND, "sweep", "a.yaml"],
+                              cwd=self.folder, capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual((done.stdout + done.stderr).count("has no effect"), 1)
 
     def test_a_wrong_part_of_a_value_gets_one_line(self):
         for value, named in [
@@ -121,6 +133,8 @@ class Attributes(unittest.TestCase):
                 with self.subTest(option=option, value=value):
                     (line,) = self.scenario(f"{option}={value}", status=2).splitlines()
                     self.assertIn(named, line)
+        self.assertIn("0 to 1", self.scenario("--error-model=ns3::RateErrorModel[ErrorRate=5]", status=2))
+        self.assertIn("5Mbps", self.scenario("--ns3::SimpleNetDevice::DataRate=5 Mbps", status=2))
         self.assertIn("expected --ns3::ErrorModel::IsEnabled",
                       self.scenario("--ns3::RateErrorModel::IsEnabled=0", status=2))
 

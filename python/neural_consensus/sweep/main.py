@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import sys
+from collections import Counter
 from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
@@ -15,7 +16,7 @@ from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import program, shipped
 from neural_consensus.sweep import plan
-from neural_consensus.sweep.runner import Job, Runner, has_other_results, own_program, shipped_with
+from neural_consensus.sweep.runner import Job, Runner, has_other_results, own_program, shipped_with, warnings_of
 
 HELP = """\
 Simulates all combinations of options and seeds that a file lists, and plots the results.
@@ -142,7 +143,9 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
         return (json.loads((place / "summary.json").read_text()) for _, _, place in runs)
 
     deciders, cut_off = note_of_runs(summaries()), unfinished(summaries())
+    ignored = Counter(line for _, _, place in runs for line in warnings_of(place) if "has no effect" in line)
     notes = list(filter(None, [*notes_of(summaries()), cut_off]))
+    notes += [f"In {count} of {len(runs)} runs, {line}" for line, count in ignored.items()]
     table = tidy(runs)
     means = means_of(table)
     save(table, folder / "runs.csv")

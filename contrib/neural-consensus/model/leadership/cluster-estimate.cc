@@ -56,13 +56,6 @@ constexpr int JUDGED_REPORTS = 2;
 constexpr double MOST_REQUESTS = 0.5;
 constexpr double FAILED_EXCESS = 0.01;
 
-/** A request that is very late counts up to so many times (ServerProbes). */
-constexpr uint64_t MOST_COUNTS_OF_A_REQUEST = 3;
-
-/** Clients report once in about this time. */
-constexpr Nanos REPORT_PERIOD = std::chrono::seconds(1);
-constexpr Nanos BACKLOG_LASTS = 3 * REPORT_PERIOD;
-
 } // namespace
 
 ClusterEstimate::ClusterEstimate(const Settings& settings,
@@ -83,8 +76,6 @@ ClusterEstimate::Start(Nanos now)
         m_own.AddFailure(now);
     }
     m_own.Restart();
-    m_outcomeAt = now;
-    m_requests = m_late = 0;
     m_own.fitness.commit = m_own.fitness.commitAsSuccessor = NO_MAJORITY;
     for (auto& [id, peer] : m_peers)
     {
@@ -114,14 +105,13 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.freshClients = readings.freshClients;
     m_own.fitness.heardClients = readings.heardClients;
     m_own.report = ReportOfMajority();
-    CountClients(now);
-    RecordOutcome(now, readings);
+    CountClients(now, readings.knownClients);
     return silence;
 }
 
-/** Takes the second highest count, so that no single server can make all others look deaf. */
+/** A count needs a second server, or clients that this one has known: a liar cannot invent any. */
 void
-ClusterEstimate::CountClients(Nanos now)
+ClusterEstimate::CountClients(Nanos now, uint16_t known)
 {
     uint16_t highest = m_own.fitness.freshClients;
     m_clients = 0;
@@ -131,38 +121,7 @@ ClusterEstimate::CountClients(Nanos now)
         m_clients = std::max(m_clients, std::min(highest, count));
         highest = std::max(highest, count);
     }
-}
-
-/** Adds what clients have reported to the record of the server that led then. */
-void
-ClusterEstimate::RecordOutcome(Nanos now, const OwnReadings& readings)
-{
-    if (now - m_outcomeAt < REPORT_PERIOD)
-    {
-        return;
-    }
-    const uint64_t late = readings.late - std::min(readings.late, m_late);
-    const uint64_t begun = readings.requests - std::min(readings.requests, m_requests);
-    const uint64_t requests = std::max(begun, late / MOST_COUNTS_OF_A_REQUEST);
-    m_late = readings.late;
-    m_requests = readings.requests;
-    if (requests == 0 || !m_leader)
-    {
-        return;
-    }
-    m_outcomeAt = now;
-    const auto recordOf = [this](uint32_t id) -> ServerRecord& {
-        return id == OWN ? m_own : Peer(id);
-    };
-    // The first report after a change is mostly about earlier requests. A backlog lasts longer.
-    const bool hadBacklog = recordOf(m_previous).asLeader.LostInLast(1) > MOST_REQUESTS;
-    const bool isEarlier =
-        m_changed && now - *m_changed < (hadBacklog ? BACKLOG_LASTS : REPORT_PERIOD);
-    ServerRecord& record = recordOf(isEarlier ? m_previous : *m_leader);
-    if (isEarlier || record.Leads()) // otherwise a server leads that this one does not watch
-    {
-        record.asLeader.Add(now, static_cast<double>(late) / static_cast<double>(requests));
-    }
+    m_clients = std::max(m_clients, std::min(highest, known));
 }
 
 double
@@ -186,7 +145,6 @@ ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArr
         if (m_leader && m_leader != id)
         {
             m_changed = message.arrived;
-            m_previous = *m_leader;
         }
         m_leader = id;
         m_termSince = message.status.attempt > m_term ? message.arrived : m_termSince;
@@ -269,6 +227,12 @@ ClusterEstimate::GetSettings() const
 
 const ServerRecord&
 ClusterEstimate::Own() const
+{
+    return m_own;
+}
+
+ServerRecord&
+ClusterEstimate::Own()
 {
     return m_own;
 }
@@ -375,8 +339,8 @@ ClusterEstimate::IsStuckLeader(const ServerRecord& peer, Nanos now) const
 bool
 ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
 {
-    const bool isOnTrial =
-        m_changed && now - *m_changed < TRIAL && now - m_termSince > JUDGED_REPORTS * REPORT_PERIOD;
+    const bool isOnTrial = m_changed && now - *m_changed < TRIAL &&
+                           now - m_termSince > JUDGED_REPORTS * TrackRecord::STEP;
     if (!peer.Leads() || !isOnTrial || !MayChange(now) ||
         peer.asLeader.LostInLast(JUDGED_REPORTS) < JUDGED_REPORTS * MOST_REQUESTS)
     {

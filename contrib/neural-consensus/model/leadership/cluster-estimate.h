@@ -36,8 +36,7 @@ struct OwnReadings
     std::optional<detection::HeapReading> heap{};
     uint16_t freshClients{0}; //!< as in Fitness
     uint16_t heardClients{0}; //!< likewise
-    uint64_t requests{0};     //!< that clients have reported since the server's start
-    uint64_t late{0};         //!< those of them that were answered late, or not at all
+    uint16_t knownClients{0}; //!< that it has heard in the last minutes
 };
 
 /**
@@ -80,6 +79,7 @@ class ClusterEstimate
 
     /** @return the record of the own host; its fitness is what peers are told */
     const ServerRecord& Own() const;
+    ServerRecord& Own();
 
     /** @return the record of a peer, which is empty at first */
     ServerRecord& Peer(uint32_t id);
@@ -97,7 +97,7 @@ class ClusterEstimate
     /** @return the part of a server's loss that reports and the time of a commit cause */
     Loss LastingLoss(const ServerRecord& server, Nanos now) const;
 
-    /** @return the share of the clients that a server does not hear, though two others do */
+    /** @return the share of the clients that a server does not hear, though others do */
     double UnheardShare(const ServerRecord& server) const;
 
     /** @return whether a peer would be a clearly worse leader than the median one */
@@ -135,8 +135,7 @@ class ClusterEstimate
     static constexpr uint32_t OWN = 0; //!< no peer has this id
 
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
-    void CountClients(Nanos now);
-    void RecordOutcome(Nanos now, const OwnReadings& readings);
+    void CountClients(Nanos now, uint16_t known);
     std::vector<const ServerRecord*> VotingPeers() const;
     Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
     detection::FailureClass ReportOfMajority() const;
@@ -152,11 +151,7 @@ class ClusterEstimate
     uint64_t m_term{0};               //!< of that leader
     Nanos m_termSince{};
     std::optional<Nanos> m_changed; //!< when it followed another one
-    uint32_t m_previous{OWN};       //!< that other one
-    uint16_t m_clients{0};          //!< that at least two servers hear
-    Nanos m_outcomeAt{};            //!< when the clients' reports were last recorded
-    uint64_t m_requests{0};         //!< as in OwnReadings, by then
-    uint64_t m_late{0};             //!< likewise
+    uint16_t m_clients{0};          //!< that a leader should hear
 };
 
 } // namespace ns3::leadership

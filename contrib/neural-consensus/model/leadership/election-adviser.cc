@@ -349,6 +349,7 @@ ElectionAdviser::OnTick()
     MarkVoters();
     const Nanos now = m_clock->Monotonic();
     m_patience->OnPause(now, m_estimate->OnTimer(now, ReadOwnHost()));
+    RecordOutcomes(now);
     ReviewSuccessors(now);
     ReviewHold(now);
     if (m_estimate->Own().Leads() && m_transfer)
@@ -377,10 +378,27 @@ ElectionAdviser::ReadOwnHost()
         readings.clients = clients.RoundTrip(now).value_or(Nanos(0));
         readings.freshClients = clients.CountFresh(now);
         readings.heardClients = clients.CountHeard(now);
-        readings.requests = clients.GetReported().requests;
-        readings.late = clients.GetReported().late;
+        readings.knownClients = static_cast<uint16_t>(clients.Clients(now).size());
     }
     return readings;
+}
+
+void
+ElectionAdviser::RecordOutcomes(Nanos now)
+{
+    const auto server = FindRaft();
+    if (!server || !server->GetClients())
+    {
+        return;
+    }
+    for (const auto& [leader, outcome] : server->GetClients()->GetOutcomes())
+    {
+        if (Watches(leader) || leader == m_monitor->GetHostId())
+        {
+            auto& record = Watches(leader) ? m_estimate->Peer(leader) : m_estimate->Own();
+            record.asLeader.TakeReports(now, outcome.requests, outcome.late);
+        }
+    }
 }
 
 void

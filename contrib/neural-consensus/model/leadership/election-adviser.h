@@ -90,6 +90,7 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     Ptr<RaftApplication> FindRaft() const;
     void MarkVoters();
     leadership::OwnReadings ReadOwnHost();
+    void RecordOutcomes(leadership::Nanos now);
     void ReviewSuccessors(leadership::Nanos now);
     Time WriteTime();
     uint32_t OperatorsChoice() const;

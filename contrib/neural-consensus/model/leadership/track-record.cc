@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <utility>
 
 namespace ns3::leadership
 {
@@ -28,6 +29,24 @@ constexpr int MOST_BACK_OFF_DOUBLINGS = 6;
 } // namespace
 
 void
+TrackRecord::TakeReports(Nanos now, uint64_t requests, uint64_t late)
+{
+    constexpr double MOST_COUNTS = 3; // of one request that is very late (ServerProbes)
+    if (requests < m_requests || late < m_late)
+    {
+        m_requests = m_late = 0; // the observer has restarted
+    }
+    const bool isDue = m_lateShares.empty() || now - m_ledAt >= STEP;
+    if (isDue && (requests > m_requests || late > m_late))
+    {
+        const auto newRequests =
+            static_cast<double>(requests - std::exchange(m_requests, requests));
+        const auto newLate = static_cast<double>(late - std::exchange(m_late, late));
+        Add(now, std::min(newLate / std::max(newRequests, 1.0), MOST_COUNTS));
+    }
+}
+
+void
 TrackRecord::Add(Nanos now, double lateShare)
 {
     const auto worst = [this] {
@@ -45,7 +64,7 @@ TrackRecord::Add(Nanos now, double lateShare)
         m_lateShares.pop_front();
         m_badChances = IsBad() ? m_badChances : 0;
     }
-    m_lost = LostInLast(SECONDS_KEPT) - worst();
+    m_lost = std::accumulate(m_lateShares.begin(), m_lateShares.end(), 0.0) - worst();
 }
 
 double
@@ -68,7 +87,16 @@ double
 TrackRecord::LostInLast(std::size_t seconds) const
 {
     const auto count = static_cast<std::ptrdiff_t>(std::min(seconds, m_lateShares.size()));
-    return std::accumulate(m_lateShares.end() - count, m_lateShares.end(), 0.0);
+    return std::accumulate(m_lateShares.end() - count,
+                           m_lateShares.end(),
+                           0.0,
+                           [](double sum, double share) { return sum + std::min(share, 1.0); });
+}
+
+bool
+TrackRecord::IsShort() const
+{
+    return m_lateShares.size() < SECONDS_KEPT / 10;
 }
 
 bool

@@ -5,6 +5,7 @@
 #include "costs.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 
 namespace ns3::leadership
@@ -20,6 +21,12 @@ namespace ns3::leadership
 class TrackRecord
 {
   public:
+    /** Clients report once in about this time. */
+    static constexpr Nanos STEP = std::chrono::seconds(1);
+
+    /** Takes the sums of the clients' reports since the observer's start, and adds what is new. */
+    void TakeReports(Nanos now, uint64_t requests, uint64_t late);
+
     /** Takes about a second under this server, with the share of its requests that were late. */
     void Add(Nanos now, double lateShare);
 
@@ -35,13 +42,18 @@ class TrackRecord
     /** @return whether the server has led, and its record has not expired */
     bool IsKnown(Nanos now) const;
 
+    /** @return whether the server has led for only a few seconds */
+    bool IsShort() const;
+
   private:
     bool IsBad() const;
 
     std::deque<double> m_lateShares; //!< by second, the oldest first
     double m_lost{0};                //!< their sum without the worst, which any election may cause
     Nanos m_ledAt{};
-    int m_badChances{0}; //!< in a row
+    uint64_t m_requests{0}; //!< of the reports that were added
+    uint64_t m_late{0};     //!< likewise
+    int m_badChances{0};    //!< in a row
 };
 
 } // namespace ns3::leadership

@@ -27,11 +27,30 @@ InOrder(std::vector<std::pair<double, uint32_t>> ranked)
     return ids;
 }
 
-/** @return an estimate, with what clients have really lost under its server beyond another one */
+/** A bad record keeps leadership away sooner than it moves it, since a move has risks of its own.
+ */
+constexpr double WEIGHT_AGAINST_A_MOVE = 3;
+
+/**
+ * @return the estimate for the leader, with what clients have really lost under it beyond a peer. A
+ *         bad record is a reason to go back, but none to try a server that has never led.
+ */
 Loss
-WithRecord(Loss estimated, const ServerRecord& server, const ServerRecord& other, Nanos now)
+LossOfStaying(Loss estimated, const TrackRecord& leader, const TrackRecord& peer, Nanos now)
 {
-    estimated.silences += LOSS_OF_LATE_REQUESTS * server.asLeader.ExcessOver(other.asLeader, now);
+    estimated.silences +=
+        peer.IsKnown(now) ? LOSS_OF_LATE_REQUESTS * leader.ExcessOver(peer, now) : 0;
+    return estimated;
+}
+
+/** @return the same for the peer. A leader's first seconds excuse nothing, as it inherits a
+ * backlog. */
+Loss
+LossOfMoving(Loss estimated, const TrackRecord& leader, const TrackRecord& peer, Nanos now)
+{
+    static const TrackRecord clean;
+    const double excess = peer.ExcessOver(leader.IsShort() ? clean : leader, now);
+    estimated.silences += WEIGHT_AGAINST_A_MOVE * LOSS_OF_LATE_REQUESTS * excess;
     return estimated;
 }
 
@@ -53,16 +72,14 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
                                                          : "a pause or a failure is likelier here";
     for (const auto& [id, peer] : estimate.Peers())
     {
-        // A bad record is a reason to go back, but none to try a server that has never led.
-        const Loss here =
-            peer.asLeader.IsKnown(now) ? WithRecord(own, estimate.Own(), peer, now) : own;
+        const Loss here = LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
         Loss estimated = estimate.LeastLossUnder(peer, now);
         if (!peer.votes || !peer.IsAwake(now) || !estimate.IsClearGain(here, estimated))
         {
             continue;
         }
         estimated.silences += estimate.SilenceLoss(peer, now);
-        const Loss there = WithRecord(estimated, peer, estimate.Own(), now);
+        const Loss there = LossOfMoving(estimated, estimate.Own().asLeader, peer.asLeader, now);
         const bool seemsBetter = estimate.IsClearGain(own, estimated);
         if (estimate.IsClearGain(here, there))
         {
@@ -116,10 +133,13 @@ RankSuccessors(const ClusterEstimate& estimate, const std::vector<uint32_t>& bef
     std::vector<std::pair<double, uint32_t>> ranked;
     for (const auto& [id, peer] : estimate.Peers())
     {
-        const double loss =
-            WithRecord(estimate.LeastLossUnder(peer, now), peer, estimate.Own(), now).Total() +
-            estimate.SilenceLoss(peer, now) +
-            LossOfDelay(peer.fitness.commitAsSuccessor - peer.fitness.commit);
+        const double loss = LossOfMoving(estimate.LeastLossUnder(peer, now),
+                                         estimate.Own().asLeader,
+                                         peer.asLeader,
+                                         now)
+                                .Total() +
+                            estimate.SilenceLoss(peer, now) +
+                            LossOfDelay(peer.fitness.commitAsSuccessor - peer.fitness.commit);
         const auto place =
             static_cast<double>(std::find(before.begin(), before.end(), id) - before.begin());
         if (peer.LastHeartbeat())

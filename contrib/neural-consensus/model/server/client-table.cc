@@ -34,8 +34,11 @@ ClientTable::OnProbe(uint32_t client, const LocatorMessage& probe, raft::TimePoi
 {
     Client& known = m_clients[client];
     known.contactAt = known.heardAt = now;
-    m_reported.requests += probe.requests;
-    m_reported.late += probe.late;
+    for (const auto& [leader, late] : probe.late)
+    {
+        m_outcomes[leader].requests += probe.requests;
+        m_outcomes[leader].late += late;
+    }
     known.roundTrip = probe.roundTrip;
     known.requests += (probe.requests - known.requests) / PROBES_IN_THE_MEAN;
 }
@@ -119,10 +122,10 @@ ClientTable::CountHeard(raft::TimePoint now) const
     });
 }
 
-const ClientTable::Reported&
-ClientTable::GetReported() const
+const std::map<uint32_t, ClientTable::Outcome>&
+ClientTable::GetOutcomes() const
 {
-    return m_reported;
+    return m_outcomes;
 }
 
 raft::Duration

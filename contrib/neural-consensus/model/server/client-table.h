@@ -50,14 +50,15 @@ class ClientTable
     /** @return how many clients were heard within three of their probes */
     uint16_t CountHeard(raft::TimePoint now) const;
 
-    /** Sums over all probes. */
-    struct Reported
+    /** Sums over all probes that name a leader. */
+    struct Outcome
     {
-        uint64_t requests{0};
-        uint64_t late{0};
+        uint64_t requests{0}; //!< under any leader
+        uint64_t late{0};     //!< under this one
     };
 
-    const Reported& GetReported() const;
+    /** @return by leader */
+    const std::map<uint32_t, Outcome>& GetOutcomes() const;
 
   private:
     struct Client
@@ -68,7 +69,7 @@ class ClientTable
         raft::TimePoint heardAt{};   //!< its last probe or request
     };
 
-    Reported m_reported;
+    std::map<uint32_t, Outcome> m_outcomes;
     std::map<uint32_t, Client> m_clients;
     std::deque<raft::Duration> m_meanWaits; //!< of the last batches, the oldest first
     raft::TimePoint m_batchSince{};         //!< the first wait of the open batch

@@ -20,6 +20,12 @@ LeaderFinder::Leader() const
     return m_leader;
 }
 
+uint32_t
+LeaderFinder::ConfirmedLeader() const
+{
+    return m_confirmed;
+}
+
 bool
 LeaderFinder::IsTold() const
 {
@@ -58,6 +64,7 @@ LeaderFinder::OnAnnouncement(uint32_t server, raft::Term term)
         return "it has not answered since its last announcement";
     }
     TurnTo(server);
+    m_confirmed = server;
     m_term = term;
     return nullptr;
 }
@@ -71,6 +78,7 @@ LeaderFinder::OnAnswer(uint32_t server, uint32_t asked, raft::TimePoint now)
         return; // a late answer of a former leader
     }
     TurnTo(server);
+    m_confirmed = server;
     m_hasAnswered = true;
     m_answeredAt = now;
 }

@@ -30,6 +30,10 @@ class LeaderFinder
     /** @return the server to ask */
     uint32_t Leader() const;
 
+    /** @return the last Leader() that has announced itself or answered, and so was no guess; or 0
+     */
+    uint32_t ConfirmedLeader() const;
+
     /** @return whether any server has announced itself */
     bool IsTold() const;
 
@@ -57,6 +61,7 @@ class LeaderFinder
     std::vector<uint32_t> m_servers;
     bool m_followsRedirects;
     uint32_t m_leader; //!< one of m_servers, or a server that has answered
+    uint32_t m_confirmed{0};
     bool m_isTold{false};
     raft::Term m_term{0};           //!< that m_leader has announced; 0 if it was found otherwise
     bool m_hasAnswered{false};      //!< m_leader, since the client turned to it

@@ -47,7 +47,12 @@ LocatorHeader::Encode(const LocatorMessage& message)
     {
         codec::WriteNumber<uint32_t>(out, std::min<int64_t>(message.roundTrip.count(), UINT32_MAX));
         codec::WriteNumber<uint32_t>(out, message.requests);
-        codec::WriteNumber<uint32_t>(out, message.late);
+        codec::WriteNumber<uint8_t>(out, message.late.size());
+        for (const auto& [leader, late] : message.late)
+        {
+            codec::WriteNumber(out, leader);
+            codec::WriteNumber(out, late);
+        }
     }
     return out;
 }
@@ -76,7 +81,16 @@ LocatorHeader::Decode(std::string_view bytes, LocatorMessage& message)
     {
         message.roundTrip = std::chrono::microseconds(in.Number<uint32_t>());
         message.requests = in.Number<uint32_t>();
-        message.late = in.Number<uint32_t>();
+        message.late.clear();
+        for (int left = in.Number<uint8_t>(); left > 0 && in.Ok(); --left)
+        {
+            const auto leader = in.Number<uint32_t>();
+            if (!message.late.empty() && leader <= message.late.rbegin()->first)
+            {
+                return 0;
+            }
+            message.late[leader] = in.Number<uint32_t>();
+        }
     }
     return in.Ok() ? in.Position() : 0;
 }

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <string>
 
 namespace ns3
@@ -27,13 +28,15 @@ struct LocatorMessage
     uint32_t probe{0};                      //!< number of a probe, which its echo repeats
     std::chrono::microseconds roundTrip{0}; //!< of a probe, with retries; 0 while it is not known
     uint32_t requests{0};                   //!< of a probe: those begun since the last one
-    uint32_t late{0}; //!< of a probe: requests that have become late since the last one
+    //! Of a probe: requests that have become late since the last one, by the leader at their start
+    std::map<uint32_t, uint32_t> late{};
 };
 
 /**
  * A LocatorMessage in network byte order: magic 'L', version, type (1 byte each). An announcement
  * goes on with the term (8). A probe has its number (4), the round trip in us (4), the requests
- * (4) and the late ones (4), and an echo that number (4).
+ * (4) and a count (1) of leaders, each with its id (4) and late requests (4). An echo has that
+ * number (4).
  */
 class LocatorHeader : public MessageHeader<LocatorHeader, LocatorMessage>
 {

@@ -60,11 +60,13 @@ RaftClientApplication::HandleLocator(uint32_t from, const LocatorMessage& messag
 }
 
 void
-RaftClientApplication::NoteWait(const ClientOperation& operation)
+RaftClientApplication::NoteWait(const Pending& pending)
 {
     if (m_probes)
     {
-        m_probes->NoteWait(ToNanos(operation.call), ToNanos(Simulator::Now()));
+        m_probes->NoteWait(pending.leader,
+                           ToNanos(pending.operation.call),
+                           ToNanos(Simulator::Now()));
     }
 }
 
@@ -73,7 +75,7 @@ RaftClientApplication::ProbeServers()
 {
     for (const auto& [request, pending] : m_pending)
     {
-        NoteWait(pending.operation);
+        NoteWait(pending);
     }
     m_probes->BeginRound(ToNanos(Simulator::Now()), m_lastRequest);
     for (const uint32_t server : m_servers)

@@ -23,6 +23,7 @@ RaftClientApplication::Begin(Pending pending)
     pending.operation.request = request;
     pending.operation.call = Simulator::Now();
     pending.server = m_finder->Leader();
+    pending.leader = m_finder->ConfirmedLeader();
     pending.timeout =
         Simulator::Schedule(m_timeout, &RaftClientApplication::HandleTimeout, this, request);
     m_pending.emplace(request, std::move(pending));
@@ -178,13 +179,13 @@ void
 RaftClientApplication::End(uint64_t request)
 {
     auto at = m_pending.find(request);
+    NoteWait(at->second);
     at->second.timeout.Cancel();
     at->second.retry.Cancel();
     const ClientOperation operation = std::move(at->second.operation);
     const bool isProposal = at->second.isProposal;
     const ResultCallback done = std::move(at->second.done);
     m_pending.erase(at);
-    NoteWait(operation);
     if (isProposal)
     {
         if (done)

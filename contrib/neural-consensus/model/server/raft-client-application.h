@@ -115,6 +115,7 @@ class RaftClientApplication : public Application
         bool isProposal{false};
         ResultCallback done; //!< of a proposal
         uint64_t session{0}; //!< in which it was asked, 0 while it was not
+        uint32_t leader{0};  //!< as far as the client knew when the operation began
         uint32_t first{0};   //!< server that was asked first
         Time begunAt;        //!< when that was
         uint32_t server{0};  //!< asked last
@@ -151,7 +152,7 @@ class RaftClientApplication : public Application
 
     // raft-client-application-probes.cc
     void HandleLocator(uint32_t from, const LocatorMessage& message);
-    void NoteWait(const ClientOperation& operation);
+    void NoteWait(const Pending& pending);
     void ProbeServers();
 
     // Attributes

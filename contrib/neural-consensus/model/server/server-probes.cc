@@ -19,7 +19,7 @@ ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
     m_lateAfter = FindLateAfter();
     m_rounds[++m_number % KEPT] = {now, {}};
     m_newRequests = static_cast<uint32_t>(requests - std::exchange(m_requests, requests));
-    m_newLate = std::exchange(m_late, 0);
+    m_newLate = std::exchange(m_late, {});
     m_lost.clear();
     const auto earlier = static_cast<int>(std::min(m_number, KEPT)) - 1;
     for (const Round& round : m_rounds)
@@ -40,13 +40,13 @@ ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
 }
 
 void
-ServerProbes::NoteWait(raft::TimePoint begunAt, raft::TimePoint now)
+ServerProbes::NoteWait(uint32_t leader, raft::TimePoint begunAt, raft::TimePoint now)
 {
     for (const int factor : {1, 4, 16})
     {
         const bool wasCounted =
             (m_rounds[m_number % KEPT].sentAt - begunAt) / factor >= m_lateAfter;
-        m_late += (now - begunAt) / factor >= m_lateAfter && !wasCounted ? 1 : 0;
+        m_late[leader] += (now - begunAt) / factor >= m_lateAfter && !wasCounted ? 1 : 0;
     }
 }
 

@@ -38,7 +38,7 @@ class ServerProbes
     void BeginRound(raft::TimePoint now, uint64_t requests);
 
     /** Takes a request when it ends, and each one that still waits before BeginRound(). */
-    void NoteWait(raft::TimePoint begunAt, raft::TimePoint now);
+    void NoteWait(uint32_t leader, raft::TimePoint begunAt, raft::TimePoint now);
 
     /** @return the probe of this round for a server */
     LocatorMessage ProbeFor(uint32_t server) const;
@@ -66,8 +66,8 @@ class ServerProbes
     uint32_t m_number{0};                              //!< of the last round, from 1 on
     uint64_t m_requests{0};                            //!< before that round
     uint32_t m_newRequests{0};                         //!< between the last two rounds
-    uint32_t m_late{0};                                //!< since the last round
-    uint32_t m_newLate{0};                             //!< between the last two rounds
+    std::map<uint32_t, uint32_t> m_late;               //!< by leader, since the last round
+    std::map<uint32_t, uint32_t> m_newLate;            //!< between the last two rounds
     std::map<uint32_t, raft::Duration> m_distances;    //!< shortest round trips, by server
     raft::Duration m_lateAfter{raft::Duration::max()}; //!< in this round
 };

@@ -89,6 +89,11 @@ WhatIsWrong(const std::string& type, const std::string& value)
     {
         return "true or false";
     }
+    if (type.find("DataRateValue") != std::string::npos &&
+        value.find_first_of(" \t") != std::string::npos)
+    {
+        return "a rate such as 5Mbps";
+    }
     TypeId ignored;
     if (type == "TypeIdValue" && !TypeId::LookupByNameFailSafe(value, &ignored))
     {
@@ -130,6 +135,10 @@ FindType(const std::string& name, TypeId base)
         throw std::invalid_argument("'" + name + "' is no kind of " + base.GetName() + ": " +
                                     boost::erase_first_copy(SuggestOption(whole, names), "--") +
                                     "--PrintTypeIds lists all types");
+    }
+    if (name == "ns3::DeterministicRandomVariable" || name == "ns3::EmpiricalRandomVariable")
+    {
+        throw std::invalid_argument(name + " needs values that only a program can give it");
     }
     return type;
 }

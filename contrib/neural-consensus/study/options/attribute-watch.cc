@@ -100,7 +100,12 @@ struct AttributeWatch::Usage
             value->SerializeToString(attribute.checker) !=
                 attribute.initialValue->SerializeToString(attribute.checker))
         {
-            ++overwritten;
+            // --error-model wraps a model that a device has into one without a type of its own.
+            const auto pointer = DynamicCast<PointerValue>(value);
+            const bool isWrapped =
+                pointer && pointer->GetObject() &&
+                pointer->GetObject()->GetInstanceTypeId().GetName() == "ns3::ErrorModel";
+            overwritten += isWrapped ? 0 : 1;
         }
     }
 

@@ -3,6 +3,7 @@
 
 #include "study/options/attribute-values.h"
 
+#include "ns3/double.h"
 #include "ns3/error-model.h"
 #include "ns3/gilbert-elliott-error-model.h"
 #include "ns3/net-device.h"
@@ -121,9 +122,11 @@ AssignErrorStreams(Ptr<ErrorModel> model, int64_t stream)
 void
 CheckErrorModel(const std::string& text)
 {
-    if (!text.empty())
+    DoubleValue rate(0);
+    if (!text.empty() && MakeErrorModel(text)->GetAttributeFailSafe("ErrorRate", rate) &&
+        (rate.Get() < 0 || rate.Get() > 1))
     {
-        MakeErrorModel(text);
+        throw std::invalid_argument("option --error-model: expected an ErrorRate from 0 to 1");
     }
 }
 
