@@ -20,9 +20,13 @@ Usage: scripts/test-matrix.sh NAME...
   tree          inside the source tree of Debian 12's ns-3, as a clone there, with wifi, LibTorch and
                 GoogleTest: ./test.py passes, the scenario writes the same bytes
   tree-minimal  the same without these three, with a link to the module's folder
+  oldest        with the oldest CMake, Python and Python libraries that doc/install.md names, it
+                builds, lstm and a program with LibTorch run, and the tests of the tools pass
+  newest        the same with the latest ones of conda-forge, and with its LibTorch
 
-All but syntax need root and debootstrap, and take up to an hour at their first call. Their
-systems, source trees and logs are kept in $cache; remove it to start anew.
+The last two need micromamba. The others but syntax need root and debootstrap, and take up to an
+hour at their first call. Systems, source trees and logs are kept in
+$cache; remove it to start anew.
 END
 }
 
@@ -177,11 +181,31 @@ in_tree() {
   compare "$name"
 }
 
+# with_packages NAME PACKAGES...: these come from conda-forge, and all else from this system.
+with_packages() {
+  local name=$1 prefix=$cache/$1 build=$PWD/build-$1
+  [ -e "$prefix/bin/cmake" ] || step "$name" "packages" micromamba create -y -p "$prefix" -c conda-forge "${@:2}"
+  step "$name" "configure" "$prefix/bin/cmake" --preset release -B "$build" -DNC_TESTS=OFF \
+    -DTorch_ROOT="$prefix"
+  step "$name" "build" "$prefix/bin/cmake" --build "$build" --target consensus-scenario a-model-in-libtorch
+  step "$name" "lstm" "$build/bin/consensus-scenario" --detector=lstm --duration=10s
+  step "$name" "a program with LibTorch" "$build/bin/a-model-in-libtorch"
+  step host "build" scripts/build.sh programs
+  for test in compare compare_figures compare_scores import_network import_guesses advice_inputs; do
+    step "$name" "${test}_test" env PYTHONPATH="$PWD:$PWD/python" NC_PROGRAMS="$PWD/build/bin" \
+      "$prefix/bin/python" test/workflow/run_tests.py "${test}_test"
+  done
+}
+
 [ $# -gt 0 ] || { usage >&2; exit 2; }
 for name in "$@"; do
   case "$name" in
     -h | --help) usage; exit ;;
     syntax) ;;
+    oldest | newest)
+      command -v micromamba >/dev/null || fail "$name needs micromamba"
+      mkdir -p "$cache"
+      ;;
     demo | fresh | no-torch | trixie | trixie-tests | tree | tree-minimal)
       [ "$(id -u)" = 0 ] || fail "$name needs root"
       command -v debootstrap >/dev/null || fail "$name needs Debian's package debootstrap"
@@ -193,6 +217,13 @@ done
 for name in "$@"; do
   case "$name" in
     syntax) syntax ;;
+    oldest)
+      with_packages oldest cmake=3.21 python=3.10 pandas=1.3.5 matplotlib-base=3.5.1 numpy=1.21 scipy=1.8 \
+        pyyaml=5.4 networkx=2.4 lxml=4.8
+      ;;
+    newest)
+      with_packages newest cmake python pandas matplotlib-base scipy pyyaml networkx lxml 'libtorch=*=cpu*'
+      ;;
     demo) demo ;;
     fresh) demo && fresh_tests ;;
     no-torch)
