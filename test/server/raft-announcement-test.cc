@@ -156,6 +156,7 @@ TEST(ServerProbes, ReportTheShortestRoundTripAndWhatManyLossesCost)
 
 TEST(ServerProbes, CountALateRequestOnceUnlessAllServersAreAsSlow)
 {
+    using namespace std::chrono_literals;
     ServerProbes probes(1s);
     const auto round = [&](raft::TimePoint now, raft::Duration roundTrip) {
         probes.BeginRound(now, 0);

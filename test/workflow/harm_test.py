@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: MIT
 """How the search for harm draws its clusters and judges their runs."""
 
+import os
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import pandas as pd
 import yaml
@@ -15,6 +17,7 @@ SETTINGS = yaml.safe_load((Path(__file__).parents[2] / "workflow/harm/settings.y
 
 
 class Harm(unittest.TestCase):
+    @mock.patch("workflow.harm.clusters.PROGRAMS", os.environ.get("NC_PROGRAMS", "build/bin"))
     def test_a_cluster_depends_on_its_number_alone_and_all_kinds_of_trouble_occur(self):
         with tempfile.TemporaryDirectory() as folder:
             clusters = [draw_cluster(SETTINGS, number, Path(folder)) for number in range(300)]

@@ -110,4 +110,4 @@ def policy_options(settings, policy, chosen, timeout_s=1):
     if text and "keys" in policy:
         text += ("," if ":" in text else ":") + policy["keys"]
     # Transfers only place the first leader here.
-    return options + ([f"--act-on={text}", "--ns3::ElectionAdviser::OperatorHold=0s"] if text else [])
+    return options + (["--ns3::ElectionAdviser::OperatorHold=0s", f"--act-on={text}"] if text else [])

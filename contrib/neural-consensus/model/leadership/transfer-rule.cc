@@ -14,6 +14,11 @@ namespace
 constexpr double SHARE_OF_A_PLACE = 0.02;
 constexpr double LOSS_OF_A_PLACE = 0.002;
 
+/** A record counts less in the order, or a failing server that has never led would come first. */
+constexpr double LOSS_OF_RECORD_IN_ORDER = LOSS_OF_LATE_REQUESTS / 10;
+
+constexpr int SILENT_PERIODS = 8;
+
 constexpr const char* TOO_SOON = "the last change of the leader was less than ChangeInterval ago";
 
 std::vector<uint32_t>
@@ -133,13 +138,14 @@ RankSuccessors(const ClusterEstimate& estimate, const std::vector<uint32_t>& bef
     std::vector<std::pair<double, uint32_t>> ranked;
     for (const auto& [id, peer] : estimate.Peers())
     {
-        const double loss = LossOfMoving(estimate.LeastLossUnder(peer, now),
-                                         estimate.Own().asLeader,
-                                         peer.asLeader,
-                                         now)
-                                .Total() +
-                            estimate.SilenceLoss(peer, now) +
-                            LossOfDelay(peer.fitness.commitAsSuccessor - peer.fitness.commit);
+        // Without a silent peer, the others may lack a majority. Its own last word is no better.
+        const bool isSilent =
+            now - peer.LastMessage().value_or(now) > SILENT_PERIODS * estimate.GetSettings().period;
+        const Nanos commit = isSilent ? FAILOVER : peer.fitness.commitAsSuccessor;
+        const double loss =
+            estimate.LeastLossUnder(peer, now).Total() + estimate.SilenceLoss(peer, now) +
+            LossOfDelay(commit - peer.fitness.commit) +
+            LOSS_OF_RECORD_IN_ORDER * peer.asLeader.ExcessOver(estimate.Own().asLeader, now);
         const auto place =
             static_cast<double>(std::find(before.begin(), before.end(), id) - before.begin());
         if (peer.LastHeartbeat())
