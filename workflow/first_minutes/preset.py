@@ -5,11 +5,12 @@ from pathlib import Path
 
 import numpy as np
 
+from neural_consensus.compare.cases import of_file
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report.drawing import error_bar
 from neural_consensus.compare.report.tables import HEADS
-from neural_consensus.compare.report.words import cell
+from neural_consensus.compare.report.words import cell, short_cell
 from neural_consensus.compare.runs import Sample
 from neural_consensus.compare.scoring.outages import CRASH
 from neural_consensus.plot_style import COLOURS, plt, save
@@ -17,13 +18,13 @@ from workflow.shared import presets
 
 ALL_HEARD_S = 2  # no crash comes before all observers have heard the server
 CRASH_GAP_S = 100  # at least, so that few observers have just restarted
+CONTROLS = ("histogram", "constant")  # forecasts without a neural network
 FIGURES = ("false_positives", "detection_s")
 
 
-def detector_of(profile: str, constant: str) -> str:
-    """The profile `constant` is the control: `core` with the forecast of that file."""
-    if profile == "constant":
-        return f"neural:classes=0,model=models/core.ncm,forecast={constant}"
+def detector_of(profile: str) -> str:
+    if profile in CONTROLS:
+        return f"neural:classes=0,forecast={profile},model=models/vitals.ncm"
     return f"neural:classes=0,model=models/{profile}.ncm"
 
 
@@ -36,11 +37,13 @@ def crash_times(sample: Sample, servers: int) -> dict[int, float]:
             for turn in range(crashes)}
 
 
-def measure(settings: presets.Settings, name: str, constant: str, folder: Path, cores: int) -> Figures:
+def measure(settings: presets.Settings, name: str, folder: Path, cores: int) -> Figures:
     span, servers = settings["spans"][name], settings["servers"]
-    cases = [presets.case_of(topology, f"--topology={topology} --nodes={servers}", settings["options"])
+    standard = {case.name: " ".join(case.options) for case in of_file("standard")}
+    cases = [presets.case_of(topology, standard.get(topology, f"--topology={topology}"), f"--nodes={servers}",
+                             settings["options"])
              for topology in settings["topologies"]]
-    detectors = {profile: detector_of(profile, constant) for profile in settings["profiles"]}
+    detectors = {profile: detector_of(profile) for profile in settings["profiles"]}
     comparison = Comparison(tuple(cases), detectors, presets.seeds_of(settings, span["seeds"]),
                             questions=("speed",), warm_up_s=span["from_s"],
                             duration_s=span["to_s"] - span["from_s"])
@@ -63,9 +66,20 @@ def table_of(spans: dict[str, Figures], settings: presets.Settings) -> list[list
     return rows
 
 
+def profiles_of(figures: Figures, settings: presets.Settings) -> list[list[str]]:
+    """The detection time of each profile, with its false positives in brackets."""
+    def both(case: str, profile: str) -> str:
+        rate, time = (short_cell(figures.get(case, profile, figure)) for figure in FIGURES)
+        return f"{time} ({rate})"
+
+    profiles = settings["profiles"]
+    return [["case", *profiles],
+            *([case, *(both(case, profile) for profile in profiles)] for case in settings["topologies"])]
+
+
 def draw(spans: dict[str, Figures], settings: presets.Settings, path: Path) -> None:
     cases, profile = settings["topologies"], settings["profiles"][0]
-    picture, panels = plt.subplots(1, 2, figsize=(10, 3.8), sharey=True)
+    picture, panels = plt.subplots(1, 2, figsize=(10, 4.6), sharey=True)
     height = 0.8 / len(spans)
     for panel, figure in zip(panels, FIGURES):
         for place, (span, figures) in enumerate(spans.items()):
@@ -85,13 +99,13 @@ def draw(spans: dict[str, Figures], settings: presets.Settings, path: Path) -> N
     save(picture, path, f"The profile is {profile}, and lines are 95 % intervals.")
 
 
-def main(settings: presets.Settings, constant: str, folder: Path, cores: int) -> None:
-    spans = {name: measure(settings, name, constant, folder, cores)
+def main(settings: presets.Settings, folder: Path, cores: int) -> None:
+    spans = {name: measure(settings, name, folder, cores)
              for name, span in settings["spans"].items() if span}
-    presets.write_page(folder, {"first-minutes": table_of(spans, settings)})
+    presets.write_page(folder, {"first-minutes": table_of(spans, settings),
+                                "first-controls": profiles_of(list(spans.values())[-1], settings)})
     draw(spans, settings, folder / "first_minutes.png")
 
 
 if __name__ == "__main__":
-    main(snakemake.params.settings, snakemake.input.constant, Path(snakemake.output[0]).parent,
-         snakemake.threads)
+    main(snakemake.params.settings, Path(snakemake.output[0]).parent, snakemake.threads)

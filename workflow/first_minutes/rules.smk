@@ -22,18 +22,7 @@ rule first_minutes_smoke:
         "results/first_minutes_smoke/first_minutes.png",
 
 
-rule constant_forecast:
-    output:
-        model="results/{first_minutes}/constant.ncm",
-    params:
-        build=BUILD,
-    shell:
-        "{PROGRAMS}/train-forecast --constant --model=models/core.ncm --out={output.model}"
-
-
 rule compare_first_minutes:
-    input:
-        constant="results/{first_minutes}/constant.ncm",
     output:
         "results/{first_minutes}/tables.md",
         "results/{first_minutes}/first_minutes.png",

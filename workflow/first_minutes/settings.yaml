@@ -5,15 +5,15 @@ first_minutes:
   first_seed: 0 # added to all seeds
   options: --clients=0 --evidence=0
   servers: 5
-  topologies: [lan, wan, internet, lte, starlink, lte-driving]
-  # constant is the control: core with a forecast that always expects the next heartbeat on time.
-  profiles: [vitals, core, constant] # the picture shows the first
+  topologies: [lan, wan, internet, lte, starlink, shifting, lan-jitter, lan-pauses, lte-driving] # or standard cases
+  # core, witness, vitals, or the controls histogram and constant: vitals with a forecast that is no neural network.
+  profiles: [vitals, histogram, constant] # the picture shows the first
   target: 3 # the detector's default, false positives per pair-hour
 
   # Each seed has a healthy run, and one with crashes that are spread over the span.
   spans:
     first minute: {from_s: 0, to_s: 60, seeds: 20}
-    first 5 minutes: {from_s: 0, to_s: 300, seeds: 6}
+    first 5 minutes: {from_s: 0, to_s: 300, seeds: 3}
     minutes 15 to 30: {from_s: 900, to_s: 1800, seeds: 3}
 
 first_minutes_smoke:
