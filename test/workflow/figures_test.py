@@ -65,8 +65,8 @@ class Figures(unittest.TestCase):
 
     def test_of_the_comparison_are_those_of_its_file(self):
         for question, page, file in [("speed", "README.md", "compare"),
-                                     ("classes", "doc/results.md", "compare"),
-                                     ("warnings", "doc/results.md", "compare"),
+                                     ("classes", "doc/results.md", "standard-classes"),
+                                     ("warnings", "doc/results.md", "standard-classes"),
                                      ("waits", "doc/results.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
             tables = tables_in(page_of(figures, ["neural", "lstm"], notes=[]))

@@ -16,7 +16,9 @@ from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import program, shipped
 from neural_consensus.sweep import plan
-from neural_consensus.sweep.runner import Job, Runner, has_other_results, own_program, shipped_with, warnings_of
+from neural_consensus.sweep.runner import (
+    Job, Runner, has_other_results, own_program, shipped_with, warnings_of,
+)
 
 HELP = """\
 Simulates all combinations of options and seeds that a file lists, and plots the results.
