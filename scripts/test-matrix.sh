@@ -187,7 +187,7 @@ with_packages() {
   [ -e "$prefix/bin/cmake" ] || step "$name" "packages" micromamba create -y -p "$prefix" -c conda-forge "${@:2}"
   step "$name" "configure" "$prefix/bin/cmake" --preset release -B "$build" -DNC_TESTS=OFF \
     -DTorch_ROOT="$prefix"
-  step "$name" "build" "$prefix/bin/cmake" --build "$build" --target consensus-scenario a-model-in-libtorch
+  step "$name" "build" "$prefix/bin/cmake" --build "$build" --target demo a-model-in-libtorch
   step "$name" "lstm" "$build/bin/consensus-scenario" --detector=lstm --duration=10s
   step "$name" "a program with LibTorch" "$build/bin/a-model-in-libtorch"
   step host "build" scripts/build.sh programs

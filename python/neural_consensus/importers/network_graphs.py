@@ -89,7 +89,7 @@ def read_graphml(text: str, options: Namespace) -> Graph:
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # keys without a type
-            graph = networkx.parse_graphml(text, force_multigraph=True)
+            graph = networkx.parse_graphml(text)  # a multigraph if it has parallel edges
     except ParseError as error:
         raise Refusal(f"{error}, expected a graph in GraphML", error.position[0]) from None
     except (networkx.NetworkXError, KeyError, ValueError) as error:

@@ -161,8 +161,10 @@ def position(latitude: str, longitude: str) -> tuple[float, float] | None:
 @lru_cache(maxsize=1024)
 def _moment(day: str, time: str, zone: str) -> int | None:
     padded = re.sub(r"(?<!\d)\d(?!\d)", r"0\g<0>", f"{day.replace('/', '-')}T{time}")
+    offset = re.sub("Z|UTC|GMT", "+00", zone.upper()).replace(":", "").ljust(5, "0")
     try:
-        return int(datetime.fromisoformat(padded + re.sub("Z|UTC|GMT", "+00", zone.upper())).timestamp())
+        # Python 3.10 takes an offset only as +HH:MM.
+        return int(datetime.fromisoformat(f"{padded}{offset[:3]}:{offset[3:]}").timestamp())
     except ValueError:
         return None
 
