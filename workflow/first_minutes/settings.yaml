@@ -12,8 +12,8 @@ first_minutes:
 
   # Each seed has a healthy run, and one with crashes that are spread over the span.
   spans:
-    first minute: {from_s: 0, to_s: 60, seeds: 20}
-    first 5 minutes: {from_s: 0, to_s: 300, seeds: 3}
+    first minute: {from_s: 0, to_s: 60, seeds: 12}
+    first 5 minutes: {from_s: 0, to_s: 300, seeds: 2}
     minutes 15 to 30: {from_s: 900, to_s: 1800, seeds: 3}
 
 first_minutes_smoke:

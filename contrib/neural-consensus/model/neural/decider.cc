@@ -3,6 +3,7 @@
 
 #include "forecast-factory.h"
 #include "model-file.h"
+#include "model/forecast/control-forecasts.h"
 #include "scorer-factory.h"
 #include "shipped-file.h"
 
@@ -17,7 +18,8 @@ namespace
 Shipped
 WhenForecastShipped(const std::string& path)
 {
-    const auto forecast = IsModelFile(path) ? ReadModelFile(path).forecast : std::nullopt;
+    const bool isFile = !forecast::MakeControlForecast(path) && IsModelFile(path);
+    const auto forecast = isFile ? ReadModelFile(path).forecast : std::nullopt;
     return forecast ? WhenShipped(*forecast) : Shipped::NEVER;
 }
 
@@ -26,6 +28,10 @@ WhenForecastShipped(const std::string& path)
 std::string
 NameForecast(const std::string& path)
 {
+    if (forecast::MakeControlForecast(path))
+    {
+        return "a " + path + " in place of the forecast";
+    }
     const Shipped shipped = WhenForecastShipped(path);
     return shipped == Shipped::NOW       ? "the shipped forecast"
            : shipped == Shipped::EARLIER ? "an earlier shipped forecast"

@@ -53,6 +53,13 @@ Read(const std::string& path)
                : ReadModelFile(path);
 }
 
+/** What the detectors of one observer share. In a recording, each peer has its own period. */
+struct LoneObserver
+{
+    std::shared_ptr<forecast::ObserverRecord> paths{std::make_shared<forecast::ObserverRecord>()};
+    std::map<detection::Nanos, std::shared_ptr<SuspicionCore>> cores; //!< by period
+};
+
 std::unique_ptr<detection::FailureDetector>
 MakeNeural(detection::DetectorParameterReader& keys,
            detection::Nanos period,
@@ -74,9 +81,15 @@ MakeNeural(detection::DetectorParameterReader& keys,
     }
     if (!memory.kept)
     {
-        memory.kept = std::make_shared<SuspicionCore>(config, ForecasterOf(model));
+        memory.kept = std::make_shared<LoneObserver>();
     }
-    return std::make_unique<ForecastDetector>(std::static_pointer_cast<SuspicionCore>(memory.kept));
+    LoneObserver& observer = *std::static_pointer_cast<LoneObserver>(memory.kept);
+    std::shared_ptr<SuspicionCore>& core = observer.cores[period];
+    if (!core)
+    {
+        core = std::make_shared<SuspicionCore>(config, ForecasterOf(model), observer.paths);
+    }
+    return std::make_unique<ForecastDetector>(core);
 }
 
 /** Before main(), as ns-3 registers its types. */

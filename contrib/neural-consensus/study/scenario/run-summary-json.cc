@@ -2,6 +2,7 @@
 // A run's summary for programs: summary.json.
 
 #include "cluster-figures.h"
+#include "model/forecast/control-forecasts.h"
 #include "model/host/nanos.h"
 #include "model/neural/shipped-file.h"
 #include "real-time-summary.h"
@@ -211,7 +212,9 @@ RunSummary::WriteJson(std::ostream& out,
     {
         for (const auto& [key, file] : detector.spec.parameters)
         {
-            if (detector.kind == DetectorKind::NEURAL && (key == "model" || key == "forecast"))
+            const bool isFile =
+                key == "model" || (key == "forecast" && !forecast::MakeControlForecast(file));
+            if (detector.kind == DetectorKind::NEURAL && isFile)
             {
                 models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
             }
