@@ -17,7 +17,7 @@ namespace ns3
 class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::Member
 {
   public:
-    /** @param doubts null if the detector decides alone */
+    /** Without `doubts`, the detector decides alone. */
     ForecastRule(NeuralFailureDetector& detector,
                  forecast::SuspicionCore core,
                  std::shared_ptr<DoubtSection> doubts)
