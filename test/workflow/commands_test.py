@@ -16,7 +16,7 @@ OWN = {"my-detector": "a-detector-of-your-own"}  # a copy that a reader of getti
 def commands_in(page):
     """Those that call a program or draw its run. Other scripts install, build and test: CI calls them."""
     text = (ROOT / page).read_text().replace("\\\n", " ")
-    found = re.findall(r"^    ((?:build/bin/|scripts/neural-consensus timeline)\S.*)$", text, re.MULTILINE)
+    found = re.findall(r"^    ((?:build/bin/|grep |scripts/neural-consensus timeline)\S.*)$", text, re.M)
     commands = [re.sub(r" +", " ", command) for command in found]
     for copy, example in OWN.items():
         commands = [command.replace(f"build/bin/{copy} ", f"build/bin/{example} ") for command in commands]
@@ -26,7 +26,7 @@ def commands_in(page):
 def output_in(page):
     """The indented lines that are no commands, which the page shows as what they print."""
     text = (ROOT / page).read_text().replace("\\\n", " ")
-    return re.findall(r"^    (?!build/|scripts/|cp |cmp )(\S.*)$", text, re.MULTILINE)
+    return re.findall(r"^    (?!build/|scripts/|cp |cmp |grep )(\S.*)$", text, re.MULTILINE)
 
 
 @unittest.skipUnless((PROGRAMS / "consensus-scenario").exists(), "the programs are not built")
