@@ -69,8 +69,8 @@ def draw(clusters: pd.DataFrame, acting: str, path: str) -> None:
                           label=f"{label}: {len(some)}")
         panel.text(0.04, 0.95, "acting is worse", transform=panel.transAxes, color=COLOURS[5], va="top")
         panel.set(xscale="log", yscale="log", xlim=ends, ylim=ends, title=title,
-                  xlabel="with Raft's default timeout", ylabel=f"with {acting}")
-    panels[0].legend(loc="lower right")
+                  xlabel="with Raft's default timeout", ylabel=f"with {acting.split()[0]}")
+    panels[0].legend(loc="upper left", bbox_to_anchor=(0, 0.9))
     save(figure, path, f"Each dot is one of {len(clusters)} random clusters. "
                        "Where the first seed was worse, it shows the mean of further seeds.")
 
