@@ -200,6 +200,12 @@ function KINDS.flag(row, name, key, label)
     return proto_field, {proto_field = proto_field, key = key, mask = row.mask}
 end
 
+-- The remaining high bits of such a byte, as a number. `mask` is the lowest of them.
+function KINDS.high_bits(row, name, key, label)
+    local proto_field = ProtoField.uint8(name, label, base.DEC, nil, 256 - row.mask)
+    return proto_field, {proto_field = proto_field, key = key, mask = row.mask, is_number = true}
+end
+
 -- A number that is not in the bytes of the message, or in other words there.
 function KINDS.derived(row, name, key, label)
     local proto_field = ProtoField.uint64(name, label, base.DEC)
@@ -301,9 +307,9 @@ local function flags(names)
         local value = byte(r.raw, at + 1)
         local undefined = value
         for _, flag in ipairs(known) do
-            local is_set = math.floor(value / flag.mask) % 2 == 1
-            m[flag.key] = is_set
-            undefined = undefined - (is_set and flag.mask or 0)
+            local bits = math.floor(value / flag.mask) % (flag.is_number and 256 or 2)
+            m[flag.key] = flag.is_number and bits or bits == 1
+            undefined = undefined - bits * flag.mask
             show(r, tree, flag.proto_field, at, 1)
         end
         if undefined ~= 0 then
@@ -590,6 +596,7 @@ declare {
      unit = "ms"},
     {"heartbeat.witness.coordinator", "flag", "Says that it is the coordinator", mask = 1},
     {"heartbeat.witness.guilty", "flag", "Proven to lie", mask = 2},
+    {"heartbeat.witness.delay", "high_bits", "Grade of its delay", mask = 4},
     {"heartbeat.witness.attempt", "i8", "Its attempt minus the sender's"},
     {"heartbeat.witness.progress", "i16", "Its progress minus the sender's"},
     {"heartbeat.witness.settled", "i16", "Its settled minus the sender's"},
@@ -1013,7 +1020,8 @@ local WITNESS = {
     list({as = "peers", title = "Peer {witness_peer}"}, {
         "heartbeat.witness.peer", ascending("witness_peer"), "heartbeat.witness.silence",
         "heartbeat.witness.lost", "heartbeat.witness.hears_receiver",
-        flags {"heartbeat.witness.coordinator", "heartbeat.witness.guilty"},
+        flags {"heartbeat.witness.coordinator", "heartbeat.witness.guilty",
+               "heartbeat.witness.delay"},
         "heartbeat.witness.attempt", "heartbeat.witness.progress", "heartbeat.witness.settled",
     }),
 }

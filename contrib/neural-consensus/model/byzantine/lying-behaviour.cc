@@ -72,6 +72,7 @@ class LyingBehaviour : public ByzantineBehaviour
                 const bool isSilent = detection::LogCode::Decode(report.heard, 1) > SECOND;
                 report.heard = report.hearsYou = isSilent ? 0 : longAgo;
                 report.lost = isSilent ? 0 : 32;
+                report.delay = detection::WitnessReport::WORST_DELAY - report.delay;
             }
             reports->waiting = 0;
             witness.clear();

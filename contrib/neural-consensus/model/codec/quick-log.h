@@ -2,6 +2,8 @@
 #ifndef QUICK_LOG_H
 #define QUICK_LOG_H
 
+#include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <cstring>
 
@@ -28,6 +30,14 @@ QuickLog(float x)
     const float square = z * z;
     return static_cast<float>(octaves) * 0.693147181F +
            2 * z * (1 + square * (1.0F / 3 + square * (1.0F / 5 + square * (1.0F / 7))));
+}
+
+/** asinh(x), as exact and as quick as QuickLog(). Beyond 1e18 it no longer grows. */
+inline float
+QuickAsinh(float x)
+{
+    const float size = std::min(std::abs(x), 1e18F);
+    return std::copysign(QuickLog(size + std::sqrt(size * size + 1)), x);
 }
 
 } // namespace ns3::codec

@@ -16,6 +16,7 @@ constexpr uint8_t LARGEST = LogCode::NONE - 1;
 constexpr uint8_t HEARTBEATS = 32; //!< that WitnessReport::lost is of
 constexpr uint8_t COORDINATOR = 1;
 constexpr uint8_t GUILTY = 2;
+constexpr unsigned DELAY_SHIFT = 2; //!< the delay has the other bits of the flags' byte
 constexpr uint8_t HUNDREDTHS = 100;
 
 constexpr double WRITE_UNIT = 1e-5; // s
@@ -51,7 +52,8 @@ WitnessReports::Write(std::string& out) const
         codec::WriteNumber(out, report.hearsYou);
         codec::WriteNumber(out,
                            static_cast<uint8_t>((report.coordinator ? COORDINATOR : 0) |
-                                                (report.guilty ? GUILTY : 0)));
+                                                (report.guilty ? GUILTY : 0) |
+                                                report.delay << DELAY_SHIFT));
         codec::WriteNumber(out, static_cast<uint8_t>(report.attempt));
         codec::WriteNumber(out, static_cast<uint16_t>(report.progress));
         codec::WriteNumber(out, static_cast<uint16_t>(report.settled));
@@ -76,11 +78,12 @@ WitnessReports::Read(std::string_view bytes)
         const auto flags = in.Number<uint8_t>();
         report.coordinator = (flags & COORDINATOR) != 0;
         report.guilty = (flags & GUILTY) != 0;
+        report.delay = flags >> DELAY_SHIFT;
         report.attempt = in.Number<int8_t>();
         report.progress = in.Number<int16_t>();
         report.settled = in.Number<int16_t>();
         // In order, so that nobody is spoken of twice.
-        if (report.peer <= before || report.lost > HEARTBEATS || flags > (COORDINATOR | GUILTY))
+        if (report.peer <= before || report.lost > HEARTBEATS)
         {
             in.Fail();
         }

@@ -41,6 +41,10 @@ struct WitnessReport
     int8_t attempt{0};               //!< what it claims, less what the sender says of itself...
     int16_t progress{0};             //!< ...at least -32768 and at most 32767
     int16_t settled{0};              //!< likewise
+    /** How much later it answers than usual and than others: 6 asinh(deviations), from 0. */
+    uint8_t delay{0};
+
+    static constexpr uint8_t WORST_DELAY = 63;
 };
 
 /** The section that a heartbeat carries for them. */

@@ -1,5 +1,7 @@
 #include "feature-columns.h"
 
+#include "panel-columns.h"
+
 #include <algorithm>
 #include <stdexcept>
 
@@ -35,8 +37,10 @@ const std::vector<std::string>&
 LaterFeatures()
 {
     static const std::vector<std::string> names = [] {
-        const std::vector<std::string>& all = FeatureNames(Profile::WITNESS);
-        return std::vector(std::find(all.begin(), all.end(), "silence_vs_longest"), all.end());
+        const auto all = FeatureNames(Profile::VITALS).begin();
+        std::vector<std::string> later(all + SILENCE_VS_LONGEST, all + WITNESS_FEATURES);
+        later.insert(later.end(), all + DELAY_EXCESS, all + VITALS_FEATURES);
+        return later;
     }();
     return names;
 }

@@ -1,6 +1,7 @@
 #include "neural-types.h"
 
 #include <algorithm>
+#include <map>
 #include <stdexcept>
 
 namespace ns3::neural
@@ -104,6 +105,47 @@ const std::vector<std::string> VITAL_NAMES{
     "disk_left_change",
 };
 
+// In the order of SymptomColumn in panel-columns.h.
+const std::vector<std::string> SYMPTOM_NAMES{
+    "delay_excess",
+    "delay_beyond_others",
+    "delay_beyond_others_ms",
+    "delay_inbound",
+    "delay_slope",
+    "delay_age",
+    "loss_excess",
+    "unanswered_excess",
+    "write_time_excess",
+    "timer_lateness_excess",
+    "queue_length_excess",
+    "timer_lateness_slope",
+    "memory_used",
+    "memory_slope",
+    "memory_urgency",
+    "quota_used",
+    "quota_slope",
+    "quota_urgency",
+    "link_used",
+    "link_slope",
+    "link_urgency",
+    "disk_used",
+    "disk_slope",
+    "disk_urgency",
+    "witness_delay",
+    "witness_drop_least",
+    "own_delay",
+    "drops_mine",
+    "answer_silence",
+    "recent_contradiction",
+    "recent_retraction",
+    "recent_repeat",
+    "recent_term_ahead",
+    "recent_log_ahead",
+    "recent_loss",
+    "recent_silence",
+    "recent_restart",
+};
+
 std::vector<std::string>
 Join(std::vector<std::string> names, const std::vector<std::string>& more)
 {
@@ -136,7 +178,7 @@ const std::vector<std::string>&
 FeatureNames(Profile profile)
 {
     static const std::vector<std::string> witness = Join(CORE_NAMES, WITNESS_NAMES);
-    static const std::vector<std::string> vitals = Join(witness, VITAL_NAMES);
+    static const std::vector<std::string> vitals = Join(Join(witness, VITAL_NAMES), SYMPTOM_NAMES);
     return profile == Profile::CORE ? CORE_NAMES : profile == Profile::WITNESS ? witness : vitals;
 }
 
@@ -156,6 +198,40 @@ ProfileOf(const std::vector<std::string>& features)
         }
     }
     return std::nullopt;
+}
+
+const std::string&
+FailureCauseName(FailureCause cause)
+{
+    static const std::vector<std::string> names{"", "processor", "memory", "disk", "link"};
+    return names.at(static_cast<std::size_t>(cause));
+}
+
+FailureCause
+CauseOfSubtype(const std::string& subtype)
+{
+    static const std::map<std::string, FailureCause> causes{{"cpu", FailureCause::PROCESSOR},
+                                                            {"queue", FailureCause::PROCESSOR},
+                                                            {"heap", FailureCause::MEMORY},
+                                                            {"disk", FailureCause::DISK},
+                                                            {"link", FailureCause::LINK},
+                                                            {"nic", FailureCause::LINK},
+                                                            {"omission", FailureCause::LINK}};
+    const auto found = causes.find(subtype);
+    return found == causes.end() ? FailureCause::NONE : found->second;
+}
+
+FailureCause
+LikeliestCause(const float* logits)
+{
+    return static_cast<FailureCause>(1 + (std::max_element(logits, logits + CAUSE_COUNT) - logits));
+}
+
+const std::string&
+ReportReasonName(ReportReason reason)
+{
+    static const std::vector<std::string> names{"", "classifier", "suspicion", "alarm"};
+    return names.at(static_cast<std::size_t>(reason));
 }
 
 } // namespace ns3::neural

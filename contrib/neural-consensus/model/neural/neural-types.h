@@ -64,11 +64,52 @@ constexpr std::size_t FEATURE_COUNT = CORE_FEATURES; //!< its name in older prog
 /** The features of one peer at one tick that come from the peer's own messages. */
 using FeatureRow = std::array<float, CORE_FEATURES>;
 
+/** Which resource makes a peer slow, or is about to crash it. */
+enum class FailureCause : uint8_t
+{
+    NONE, //!< the class has no cause, or the model names none
+    PROCESSOR,
+    MEMORY,
+    DISK,
+    LINK
+};
+
+constexpr std::size_t CAUSE_COUNT = 4; //!< without NONE
+
+/** @return processor, memory, disk or link, as in files; empty for NONE */
+const std::string& FailureCauseName(FailureCause cause);
+
+/** @return the cause behind a subtype of `slow` or `pre-failure` in labels.csv */
+FailureCause CauseOfSubtype(const std::string& subtype);
+
+/** @return the cause with the highest of CAUSE_COUNT logits */
+FailureCause LikeliestCause(const float* logits);
+
+/** @return whether the class is `slow` or `pre-failure` */
+constexpr bool
+HasCause(FailureClass failureClass)
+{
+    return failureClass == FailureClass::SLOW || failureClass == FailureClass::PRE_FAILURE;
+}
+
+/** Why a peer is reported as faulty. */
+enum class ReportReason : uint8_t
+{
+    NONE,       //!< it is reported as healthy
+    CLASSIFIER, //!< the classifier's evidence has added up
+    SUSPICION,  //!< the forecast has suspected it for long
+    DELAY_ALARM //!< the fixed rule of the attribute SlownessAlarm
+};
+
+/** @return classifier, suspicion or alarm, as in files; empty for NONE */
+const std::string& ReportReasonName(ReportReason reason);
+
 /** What the network says of one window. */
 struct Scores
 {
     float anomaly{0};                             //!< reconstruction error, above or equal to 0
     std::array<float, CLASS_COUNT> probability{}; //!< sums to 1
+    FailureCause cause{FailureCause::NONE};       //!< if the peer should be slow
 };
 
 } // namespace ns3::neural

@@ -69,12 +69,13 @@ PairPast::TakeHeartbeat(const detection::PeerArrival& heartbeat)
     {
         const uint64_t back = m_newest - std::min(m_newest, heartbeat.sequence);
         const uint32_t bit = back < LOSS_WINDOW ? 1U << back : 0;
-        if (bit == 0 || (m_arrived & bit) != 0)
+        const bool isRepeat = bit == 0 || (m_arrived & bit) != 0;
+        if (isRepeat)
         {
             m_repeats.Add(heartbeat.arrived);
         }
         m_arrived |= bit;
-        return Step::LATE;
+        return isRepeat ? Step::REPEAT : Step::LATE;
     }
     const uint64_t numbers = heartbeat.sequence - m_newest;
     const Nanos gap = heartbeat.arrived - m_newestAt;

@@ -26,7 +26,8 @@ class PairPast
         FIRST,     //!< of a life of the peer
         NEXT,      //!< with the next number
         AFTER_GAP, //!< with a higher one
-        LATE       //!< overtaken, or a copy
+        LATE,      //!< overtaken
+        REPEAT     //!< a copy, or very old
     };
 
     explicit PairPast(const FeatureSettings& settings);
@@ -42,6 +43,7 @@ class PairPast
 
     /** @return how many of the last 32 heartbeats are missing */
     uint32_t CountLost() const;
+    float LostShare() const;
 
     /** @return the column latency_vs_5_minutes */
     float LatencyAboveUsual(const FeatureRow& core) const;
@@ -81,8 +83,6 @@ class PairPast
         SlidingMaximum of5s{std::chrono::seconds(5)};
         SlidingMaximum of60s{std::chrono::seconds(60)};
     };
-
-    float LostShare() const;
 
     Nanos m_period; //!< of heartbeats
     detection::HeartbeatOrder m_order;

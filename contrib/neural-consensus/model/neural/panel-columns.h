@@ -139,7 +139,72 @@ enum VitalColumn : std::size_t
     LINK_LEFT,
     LINK_LEFT_CHANGE,
     DISK_LEFT,
-    DISK_LEFT_CHANGE,
+    DISK_LEFT_CHANGE
+};
+
+/**
+ * Columns behind those of VitalColumn, also in the profile VITALS. An *excess* is the distance
+ * from a Baseline. *Beyond others* takes off the low excess of the other peers. A delay is the
+ * median of five messages, and z(x) is asinh(x / usual deviation of round trips). A slope is the
+ * rise in a second, over some 4 s. Without data a column is 0.
+ *
+ * - delay_excess, delay_beyond_others: z(excess of round trips), and the same beyond others
+ * - delay_beyond_others_ms: asinh of that excess in ms
+ * - delay_inbound: z(the part of the excess that the path from the peer has got in the last minute)
+ * - delay_slope: slope of the excess, as a share of it (-1..1)
+ * - delay_age: log2(1 + s for which it has been three deviations beyond others), up to 30 s
+ * - loss_excess, unanswered_excess: of drop_32 and of 1 - response_rate, beyond others (-2..1)
+ * - write_time_excess, timer_lateness_excess, queue_length_excess: beyond others, in octaves
+ * - timer_lateness_slope: in octaves
+ * - ..._used, ..._slope: the share that is gone of what is usually left, and its slope (-1..1)
+ * - ..._urgency: log2(1 + 10 s / time to exhaustion at that slope) (0..8)
+ * - witness_delay, own_delay: low WitnessReport::delay on the peer, and on the observer (0..63)
+ * - witness_drop_least: as witness_drop_low, of the one witness that misses the fewest (0..1)
+ * - drops_mine: share of the observer's heartbeats that the peer misses (0..1)
+ * - answer_silence: octaves(time since the peer's last reply) (0..10)
+ * - recent_...: falls from 1 to 0 in the 10 s after an event. The events are a claim to a witness
+ *   that contradicts those to the observer, a claim that went back, a repeated heartbeat, a term or
+ *   a log ahead of all others, a lost heartbeat, a silence of 10 I, and a restart.
+ */
+enum SymptomColumn : std::size_t
+{
+    DELAY_EXCESS = DISK_LEFT_CHANGE + 1,
+    DELAY_BEYOND_OTHERS,
+    DELAY_BEYOND_OTHERS_MS,
+    DELAY_INBOUND,
+    DELAY_SLOPE,
+    DELAY_AGE,
+    LOSS_EXCESS,
+    UNANSWERED_EXCESS,
+    WRITE_TIME_EXCESS,
+    TIMER_LATENESS_EXCESS,
+    QUEUE_LENGTH_EXCESS,
+    TIMER_LATENESS_SLOPE,
+    MEMORY_USED,
+    MEMORY_SLOPE,
+    MEMORY_URGENCY,
+    QUOTA_USED,
+    QUOTA_SLOPE,
+    QUOTA_URGENCY,
+    LINK_USED,
+    LINK_SLOPE,
+    LINK_URGENCY,
+    DISK_USED,
+    DISK_SLOPE,
+    DISK_URGENCY,
+    WITNESS_DELAY,
+    WITNESS_DROP_LEAST,
+    OWN_DELAY,
+    DROPS_MINE,
+    ANSWER_SILENCE,
+    RECENT_CONTRADICTION,
+    RECENT_RETRACTION,
+    RECENT_REPEAT,
+    RECENT_TERM_AHEAD,
+    RECENT_LOG_AHEAD,
+    RECENT_LOSS,
+    RECENT_SILENCE,
+    RECENT_RESTART,
     VITALS_FEATURES
 };
 

@@ -15,6 +15,7 @@ constexpr double MILLISECOND = 1e-3;
 constexpr double SMALLEST_SECONDS = 1e-4; //!< below, a ratio of times says nothing
 constexpr int FRESH_PERIODS = 10;         //!< what a peer tells counts so long
 constexpr int HEARD_PERIODS = 3;          //!< who heard a peer within them hears it
+constexpr float CLEARLY_APART = 0.2F;     //!< of two claims: more than four entries, or a term
 constexpr uint32_t LOSS_WINDOW = 32; //!< heartbeats of which those are counted that are missing
 
 /** @return seconds, rounded as in the data that models were trained on */

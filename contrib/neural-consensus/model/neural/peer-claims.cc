@@ -30,19 +30,22 @@ Outside(uint64_t x, uint64_t low, uint64_t high)
 
 } // namespace
 
-void
+bool
 PeerClaims::TakeStatus(const detection::PeerArrival& heartbeat, bool isFirst)
 {
     const PeerStatus& status = heartbeat.status;
     const PeerStatus* before = isFirst ? nullptr : Last();
     // Only a new leader makes a log shorter.
-    if (before && (status.attempt < before->attempt || status.settled < before->settled ||
-                   (status.attempt == before->attempt && status.progress < before->progress)))
+    const bool goesBack =
+        before && (status.attempt < before->attempt || status.settled < before->settled ||
+                   (status.attempt == before->attempt && status.progress < before->progress));
+    if (goesBack)
     {
         m_wentBack.Add(heartbeat.arrived);
     }
     m_claims[m_count++ % m_claims.size()] = status;
     m_lastAt = heartbeat.arrived;
+    return goesBack;
 }
 
 void
@@ -63,7 +66,7 @@ PeerClaims::TakeWaiting(const detection::PeerArrival& heartbeat, uint16_t waitin
     }
 }
 
-void
+bool
 PeerClaims::TakeTick(Nanos now, const Testimonies& testimonies)
 {
     const Gaps gaps = Compare(now, testimonies);
@@ -71,6 +74,7 @@ PeerClaims::TakeTick(Nanos now, const Testimonies& testimonies)
     const DiskLag lag = Lag(now);
     m_highEntries.Add(now, lag.entries);
     m_highTime.Add(now, lag.time);
+    return std::max(gaps.term, gaps.log) > CLEARLY_APART;
 }
 
 DiskLag

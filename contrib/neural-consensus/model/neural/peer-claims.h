@@ -36,14 +36,18 @@ class PeerClaims
     /**
      * @param heartbeat the newest one of the peer
      * @param isFirst of a life of the peer
+     * @return whether it takes back an earlier claim
      */
-    void TakeStatus(const detection::PeerArrival& heartbeat, bool isFirst);
+    bool TakeStatus(const detection::PeerArrival& heartbeat, bool isFirst);
 
     /** Takes how many of the entries that a heartbeat claims are not durable. */
     void TakeWaiting(const detection::PeerArrival& heartbeat, uint16_t waiting);
 
-    /** A tick: remembers how far claims are apart. */
-    void TakeTick(Nanos now, const Testimonies& testimonies);
+    /**
+     * A tick: remembers how far claims are apart.
+     * @return whether those to witnesses contradict those to the observer
+     */
+    bool TakeTick(Nanos now, const Testimonies& testimonies);
 
     /** @return the lag that this peer's disk has now, or rarely exceeded of late if that is more */
     DiskLag HighLag(Nanos now) const;

@@ -97,6 +97,7 @@ PeerPanel::PeerPanel(const FeatureSettings& settings,
       m_self(self),
       m_watched(watched),
       m_witnessed(ChooseWitnessed(self, watched)),
+      m_symptoms(watched.size(), PeerSymptoms(settings)),
       m_alarm(watched.size()),
       m_aboutMe(settings.interval)
 {
@@ -141,25 +142,53 @@ PeerPanel::OnArrival(std::size_t index, const detection::PeerArrival& arrival)
         peer.longest.Add(now, seconds);
         m_longest.Add(now, seconds);
     }
-    if (arrival.kind != detection::PeerArrival::Kind::HEARTBEAT)
+    if (silence > FRESH_PERIODS * m_settings.interval)
     {
-        peer.past.TakeAnswer(arrival);
-        const DelayCusum& answers = peer.past.Answers();
-        const bool isSlower = answers.Above() > LEAST_SLOWNESS;
-        m_alarm.TakeAnswer(index,
-                           now,
-                           isSlower ? answers.Octaves() : 0,
-                           isSlower ? static_cast<float>(answers.Deviations()) : 0);
+        peer.events.Note(RECENT_SILENCE, now);
+    }
+    m_symptoms[index].TakeArrival(arrival);
+    if (arrival.kind == detection::PeerArrival::Kind::HEARTBEAT)
+    {
+        TakeHeartbeat(index, arrival);
         return;
     }
-    const PairPast::Step step = peer.past.TakeHeartbeat(arrival);
-    if (step == PairPast::Step::NEXT)
+    peer.lastAnswer = now;
+    peer.past.TakeAnswer(arrival);
+    const DelayCusum& answers = peer.past.Answers();
+    const bool isSlower = answers.Above() > LEAST_SLOWNESS;
+    m_alarm.TakeAnswer(index,
+                       now,
+                       isSlower ? answers.Octaves() : 0,
+                       isSlower ? static_cast<float>(answers.Deviations()) : 0);
+}
+
+void
+PeerPanel::TakeHeartbeat(std::size_t index, const detection::PeerArrival& heartbeat)
+{
+    Peer& peer = m_peers[index];
+    const Nanos now = heartbeat.arrived;
+    const PairPast::Step step = peer.past.TakeHeartbeat(heartbeat);
+    switch (step)
     {
+    case PairPast::Step::LATE:
+        return;
+    case PairPast::Step::REPEAT:
+        peer.events.Note(RECENT_REPEAT, now);
+        return;
+    case PairPast::Step::FIRST:
+        peer.events.Note(RECENT_RESTART, now);
+        peer.lastAnswer = now;
+        break;
+    case PairPast::Step::NEXT:
         m_alarm.TakeHeartbeat(index, now, peer.past.Intervals().Octaves());
+        break;
+    case PairPast::Step::AFTER_GAP:
+        peer.events.Note(RECENT_LOSS, now);
+        break;
     }
-    if (step != PairPast::Step::LATE)
+    if (peer.claims.TakeStatus(heartbeat, step == PairPast::Step::FIRST))
     {
-        peer.claims.TakeStatus(arrival, step == PairPast::Step::FIRST);
+        peer.events.Note(RECENT_RETRACTION, now);
     }
 }
 
@@ -203,6 +232,7 @@ void
 PeerPanel::OnVitals(std::size_t index, const detection::VitalSigns& signs)
 {
     m_peers[index].vitals.Take(signs);
+    m_symptoms[index].TakeVitals(signs);
 }
 
 void
@@ -223,25 +253,27 @@ PeerPanel::Tell(uint32_t to,
     const std::size_t receiver = IndexOf(to);
     for (const std::size_t index : m_witnessed)
     {
-        reports.peers.push_back(ReportOn(m_peers[index], receiver, now, own));
+        reports.peers.push_back(ReportOn(index, receiver, now, own));
     }
     const auto place = std::lower_bound(m_witnessed.begin(), m_witnessed.end(), receiver);
     if (receiver < m_peers.size() && (place == m_witnessed.end() || *place != receiver))
     {
         reports.peers.insert(reports.peers.begin() + (place - m_witnessed.begin()),
-                             ReportOn(m_peers[receiver], receiver, now, own));
+                             ReportOn(receiver, receiver, now, own));
     }
 }
 
 detection::WitnessReport
-PeerPanel::ReportOn(const Peer& peer,
+PeerPanel::ReportOn(std::size_t index,
                     std::size_t receiver,
                     Nanos now,
                     const detection::PeerStatus& own) const
 {
+    const Peer& peer = m_peers[index];
     detection::WitnessReport report;
     report.peer = peer.host;
     report.guilty = peer.guilty;
+    report.delay = m_symptoms[index].DelayGrade();
     if (peer.lastArrival)
     {
         report.heard = LogCode::Encode(SecondsIn(now - *peer.lastArrival), MILLISECOND);
@@ -269,7 +301,20 @@ PeerPanel::Add(std::size_t index, Nanos now, const FeatureRow& core)
 {
     Peer& peer = m_peers[index];
     peer.past.TakeRow(now, core);
-    peer.claims.TakeTick(now, peer.testimonies);
+    m_tickAt = now;
+    m_symptoms[index].Offer(index, core, peer.past.LostShare(), m_nextCommon.symptoms);
+    if (peer.claims.TakeTick(now, peer.testimonies))
+    {
+        peer.events.Note(RECENT_CONTRADICTION, now);
+    }
+    if (core[TERM_FRESHNESS] > CLEARLY_APART)
+    {
+        peer.events.Note(RECENT_TERM_AHEAD, now);
+    }
+    if (core[LOG_PROGRESS] > CLEARLY_APART && core[LEADER_STATUS] == 0)
+    {
+        peer.events.Note(RECENT_LOG_AHEAD, now);
+    }
     m_lags.push_back(peer.claims.HighLag(now));
     peer.vitals.TakeTick(now);
     if (core[MESSAGE_RATE] > 0)
@@ -288,6 +333,10 @@ PeerPanel::Finish()
     m_common = std::exchange(m_nextCommon, {});
     m_usualLag = {MedianLag(m_lags, &DiskLag::entries), MedianLag(m_lags, &DiskLag::time)};
     m_lags.clear();
+    for (std::size_t i = 0; i < m_peers.size(); ++i)
+    {
+        m_symptoms[i].Compare(i, m_common.symptoms, m_peers[i].testimonies.LowDelay(m_tickAt));
+    }
 }
 
 void
@@ -318,7 +367,22 @@ PeerPanel::Fill(std::size_t index,
     if (profile == Profile::VITALS)
     {
         peer.vitals.Fill(row);
+        FillSymptoms(index, now, row);
     }
+}
+
+void
+PeerPanel::FillSymptoms(std::size_t index, Nanos now, float* row) const
+{
+    const Peer& peer = m_peers[index];
+    m_symptoms[index].Fill(row);
+    peer.events.Fill(now, row);
+    row[WITNESS_DELAY] = peer.testimonies.LowDelay(now).value_or(0);
+    row[WITNESS_DROP_LEAST] = peer.testimonies.LeastLost(now);
+    row[OWN_DELAY] = m_aboutMe.LowDelay(now, peer.host).value_or(0);
+    const Testimony* aboutMe = m_aboutMe.Of(peer.host);
+    row[DROPS_MINE] = aboutMe ? static_cast<float>(aboutMe->report.lost) / LOSS_WINDOW : 0;
+    row[ANSWER_SILENCE] = InPeriods(now - peer.lastAnswer.value_or(now), m_settings.interval);
 }
 
 void

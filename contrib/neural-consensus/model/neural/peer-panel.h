@@ -5,8 +5,10 @@
 #include "pair-past.h"
 #include "panel-columns.h"
 #include "peer-claims.h"
+#include "peer-symptoms.h"
 #include "peer-vitals.h"
 #include "ranking.h"
+#include "recent-events.h"
 #include "testimonies.h"
 
 #include <cstddef>
@@ -20,9 +22,9 @@ namespace ns3::neural
 
 /**
  * What an observer knows of its peers beside each pair's messages of the last second: how the pair
- * has been for minutes (PairPast), what others tell of a peer (Testimonies), and what it tells of
- * itself (PeerClaims, PeerVitals). Each of these fills its own columns (panel-columns.h); the panel
- * fills those that compare peers with each other.
+ * has been for minutes (PairPast, PeerSymptoms), what others tell of a peer (Testimonies), and what
+ * it tells of itself (PeerClaims, PeerVitals). Each of these fills its own columns
+ * (panel-columns.h); the panel fills those that compare peers with each other.
  *
  * Of three witnesses and more the second best and the second worst count, so that the size of the
  * cluster doesn't matter and a single liar steers nothing; of two the better and the worse, of
@@ -45,7 +47,7 @@ class PeerPanel
      */
     PeerPanel(const FeatureSettings& settings, uint32_t self, const std::vector<uint32_t>& watched);
 
-    /** Forgets everything; the observation begins now. */
+    /** Forgets everything but the baselines of symptoms; the observation begins now. */
     void Start(Nanos now);
 
     /** Takes a message from a watched peer, in order of arrival. */
@@ -121,12 +123,14 @@ class PeerPanel
 
         uint32_t host;
         std::optional<Nanos> lastArrival;
+        std::optional<Nanos> lastAnswer;
         SlidingMaximum longest{SILENCE_MEMORY}; //!< silence, s
         bool guilty{false};
         PairPast past;
         PeerClaims claims;
         Testimonies testimonies;
         PeerVitals vitals;
+        RecentEvents events;
     };
 
     /** The longest silence that another observer met. */
@@ -143,14 +147,17 @@ class PeerPanel
         LowRanking drop;
         LowRanking silence;
         LowRanking unanswered;
+        PeerSymptoms::Rankings symptoms;
     };
 
     /** @return the place of a peer, their number where it is not watched */
     std::size_t IndexOf(uint32_t host) const;
-    detection::WitnessReport ReportOn(const Peer& peer,
+    detection::WitnessReport ReportOn(std::size_t index,
                                       std::size_t receiver,
                                       Nanos now,
                                       const detection::PeerStatus& own) const;
+    void TakeHeartbeat(std::size_t index, const detection::PeerArrival& heartbeat);
+    void FillSymptoms(std::size_t index, Nanos now, float* row) const;
     void FillSilences(const Peer& peer, Nanos now, float ownSilence, float* row) const;
     float SilentTogether(const Peer& peer, Nanos now) const;
 
@@ -159,6 +166,8 @@ class PeerPanel
     std::vector<uint32_t> m_watched;      //!< ids of m_peers, close together for searching
     std::vector<std::size_t> m_witnessed; //!< indices of the peers that this server tells of
     std::vector<Peer> m_peers;
+    std::vector<PeerSymptoms> m_symptoms; //!< by peer
+    Nanos m_tickAt{};
     DelayAlarm m_alarm;
     Testimonies m_aboutMe;                          //!< what peers say of this observer
     SlidingMaximum m_longest{SILENCE_MEMORY};       //!< silence of any peer, s

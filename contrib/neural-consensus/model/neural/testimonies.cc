@@ -111,6 +111,32 @@ Testimonies::LastHeard() const
     return latest.Count() > 0 ? std::optional(latest.Credible()) : std::nullopt;
 }
 
+std::optional<float>
+Testimonies::LowDelay(Nanos now, uint32_t except) const
+{
+    LowRanking delays;
+    ForEachFresh(now, [&](const Testimony& each) {
+        if (each.HasHeard() && each.witness != except)
+        {
+            delays.Offer(each.report.delay);
+        }
+    });
+    return delays.Count() > 0 ? std::optional(delays.Credible()) : std::nullopt;
+}
+
+float
+Testimonies::LeastLost(Nanos now) const
+{
+    LowRanking lost;
+    ForEachFresh(now, [&lost](const Testimony& each) {
+        if (each.HasHeard())
+        {
+            lost.Offer(each.report.lost);
+        }
+    });
+    return lost.Best() / LOSS_WINDOW;
+}
+
 void
 Testimonies::FillOfPeer(Nanos now, float ownSilence, float* row) const
 {

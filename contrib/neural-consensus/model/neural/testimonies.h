@@ -76,6 +76,12 @@ class Testimonies
     /** @return as PeerPanel::HeardByOthers() */
     std::optional<Nanos> LastHeard() const;
 
+    /** @return the low WitnessReport::delay of all witnesses but one, if there are any */
+    std::optional<float> LowDelay(Nanos now, uint32_t except = 0) const;
+
+    /** @return the least share of the server's heartbeats that any witness misses, or 0 */
+    float LeastLost(Nanos now) const;
+
     /** Of a peer that has been silent for so many seconds: fills the columns on its witnesses. */
     void FillOfPeer(Nanos now, float ownSilence, float* row) const;
 
