@@ -4,6 +4,7 @@ import hashlib
 import json
 import random
 
+from workflow.corpus.lasting import lasting_faults
 from workflow.shared.settings import families_of
 
 SPLITS = ["train", "validation", "test"]
@@ -55,6 +56,8 @@ def runs_of(settings):
                     if part != "fault-free":
                         options.append(settings["fault_lanes"][turn % len(settings["fault_lanes"])])
                     duration = family.get("run_s", settings["run_s"])
+                    if part == "faults":
+                        options += lasting_faults(family.get("lasting", 0), duration, seed)
                     options.append(f"--duration={duration}s --RngRun={seed}")
                     runs.append(
                         {

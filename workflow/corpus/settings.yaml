@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 7          # of this configuration: raise it whenever a corpus made by it would change
+  version: 8          # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -102,7 +102,8 @@ corpus_smoke:
 # well. It is a corpus of its own, since the one above is frozen, and no result is measured on it.
 corpus_varied:
   first_seed: 40000000
-  families: [lan, multi-az, wan, paced-lan, paced-wan, paced-internet, paced-lte, chain-lan, chain-wan, chain-internet]
+  families: [lan, multi-az, wan, paced-lan, paced-wan, paced-internet, paced-lte, chain-lan, chain-wan, chain-internet,
+             lasting-lan, lasting-wan, lasting-starlink, warm-lan, pausing-lan]
   run_s: 300
   parts:
     faults:
@@ -124,6 +125,14 @@ corpus_varied:
     chain-wan: {number: 17, like: wan, network: --topology=wan --random-network --protocol=tendermint, fault_gap: 12s, clusters: *validators}
     chain-internet: {number: 18, like: internet, network: --topology=internet --random-network --protocol=tendermint, fault_gap: 12s, clusters: *validators}
     paced-lte: {number: 15, like: lte, network: --topology=lte --random-network, fault_gap: 18s, draws: *paced}
+    # Faults that last for minutes, beside fewer short ones. `lasting` says how many each run has.
+    lasting-lan: {number: 19, like: lan, network: --topology=lan --random-network, <<: &lasting {fault_gap: 40s, run_s: 600, lasting: 2, share: 0.8}}
+    lasting-wan: {number: 20, like: wan, network: --topology=wan --random-network, <<: *lasting}
+    lasting-starlink: {number: 21, like: starlink, network: --topology=starlink --random-network, <<: *lasting}
+    # An idle cluster whose clients begin all at once.
+    warm-lan: {number: 22, like: lan, network: --topology=lan --random-network --warm-up=300s, fault_gap: 20s, run_s: 120, share: 1.5}
+    # Healthy hosts that pause.
+    pausing-lan: {number: 23, like: lan, network: --topology=lan --random-network --host-stalls=random, fault_gap: 15s}
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:
