@@ -40,6 +40,8 @@ struct Options
     std::string out;
     std::string history;
     std::string forecast{"models/core.ncm"};
+    bool forecastDecides{false};
+    bool allWindows{false};
     bool quiet{false};
     std::size_t observers{2};
     ModelConfig model;
@@ -68,6 +70,12 @@ Real(double& field)
     std::ostringstream shown;
     shown << field;
     return po::value<double>(&field)->value_name("X")->default_value(field, shown.str());
+}
+
+po::typed_value<bool>*
+Flag(bool& field)
+{
+    return po::value(&field)->value_name("0|1")->default_value(field);
 }
 
 std::vector<std::string>
@@ -130,6 +138,9 @@ Describe(Options& options)
         po::value(&options.forecast)->value_name("FILE")->default_value(options.forecast),
         "a model file whose forecast, which decides on suspicions, becomes part of the new one "
         "(train-forecast trains one)");
+    addFiles("forecast-decides",
+             Flag(options.forecastDecides),
+             "the forecast decides on suspicions with --detector=lstm, too");
     addFiles("quiet", po::bool_switch(&options.quiet), "no progress; only the summary at the end");
     po::options_description network("Network", 100);
     auto addNetwork = network.add_options();
@@ -160,6 +171,7 @@ Describe(Options& options)
                po::value<std::string>()->value_name("N,N,...")->default_value("64,32")->notifier(
                    [&model](const std::string& text) { model.classifier = ParseLayers(text); }),
                "units of the classifier's hidden layers, at most 8 of 1 to 4096");
+    addNetwork("causes", Flag(model.hasCauses), "also name the cause of slow and pre-failure");
     addNetwork("dropout", Real(model.dropout), "share of units dropped in training, 0 to 0.9");
     po::options_description course("Training", 100);
     auto addCourse = course.add_options();
@@ -190,6 +202,12 @@ Describe(Options& options)
     addCourse("schedule-patience",
               Count(training.schedulePatience),
               "epochs without a better validation loss before that, 0 to 100000");
+    addCourse("cosine",
+              Flag(training.cosine),
+              "lower the learning rate to 0 over all epochs instead, as streaming always does");
+    addCourse("all-windows",
+              Flag(options.allWindows),
+              "also train on faults that are not identifiable, and late in crashes and cuts");
     addCourse("validation-share",
               Real(training.validationShare),
               "share of the runs to validate on, 0.01 to 0.99; a corpus has runs for that");
@@ -199,9 +217,7 @@ Describe(Options& options)
     addCourse("observers",
               Count(options.observers),
               "observers of each peer to train on in a run, 1 to 100; their data are much alike");
-    addCourse("balanced",
-              po::value(&training.balanced)->value_name("0|1")->default_value(training.balanced),
-              "draw every class equally often");
+    addCourse("balanced", Flag(training.balanced), "draw every class equally often");
     addCourse("seed", Count(training.seed), "of initial weights, dropout, split and drawing");
     addCourse("threads", Count(training.threads), "of LibTorch, 1 to 64; only 1 is deterministic");
     addCourse("device",
@@ -293,8 +309,10 @@ Train(int argc, char* argv[])
     const WindowDataset dataset = ReadData(options);
     // Recordings of earlier versions lack some of the profile.
     options.model.features = dataset.FeaturesOfRows();
-    const TrainingData data =
-        SplitByRun(dataset, options.training.validationShare, options.training.seed);
+    const TrainingData data = SplitByRun(dataset,
+                                         options.training.validationShare,
+                                         options.training.seed,
+                                         options.allWindows);
 
     const auto observer = options.quiet
                               ? std::make_unique<TrainingObserver>()
@@ -304,6 +322,7 @@ Train(int argc, char* argv[])
         LoadBackend().Train(options.model, options.training, data, trained, *observer);
     StoredModel model = DecodeModelFile(trained.str(), options.out);
     model.forecast = forecast;
+    model.forecastDecides = forecast && options.forecastDecides;
     out.Stream() << EncodeModelFile(model);
     if (history)
     {
@@ -322,7 +341,7 @@ Train(int argc, char* argv[])
     {
         std::cout << "Its suspicions are decided by " << NameForecast(options.forecast)
                   << ". The trained classifier decides with --detector="
-                  << (options.model.type == ModelType::STREAMING
+                  << (options.model.type == ModelType::STREAMING || model.forecastDecides
                           ? "neural:model=" + options.out + ",threshold=0.5"
                           : "lstm:model=" + options.out)
                   << std::endl;

@@ -1,4 +1,4 @@
-"""When each detector noticed each fault of the live scenario: detection.csv and detection.txt.
+"""When each detector noticed each fault of the live scenario, and its diagnosis: detection.csv and detection.txt.
 
 python3 -m neural_consensus.detection_table FOLDER, which has the run in FOLDER/live"""
 
@@ -14,7 +14,6 @@ from neural_consensus.texts import aligned
 folder = Path(sys.argv[1])
 summary = json.loads((folder / "live/summary.json").read_text())
 detectors = list(summary["detectors"])
-classifiers = [name for name in detectors if "classifiable" in summary["detectors"][name]]
 
 
 def named_by(fault, detector):
@@ -42,29 +41,26 @@ def cell(seconds, noticed):
     return "-" if seconds is None else f"{seconds:.2f} ({noticed})"
 
 
-def class_cell(named):
-    reported = named.get("reported", named["class"])
-    if reported != named["class"]:
-        return f"{reported} (wrong)"
-    return cell(named["first_s"], f"{named['noticed']}/{named['observers']}") + " " + reported
-
-
 lines = [
-    "Seconds from each fault to the first suspicion (observers that noticed), and to the first report of its",
-    "class. A suspicion of a slow or lying server is a false positive, since that server still answers.",
+    "Seconds from each fault to the first suspicion (observers that noticed). A suspicion of a slow or lying",
+    "server is a false positive, since that server still answers.",
     "",
 ]
-header = ["fault", "target", "start"] + detectors + [f"classified by {name}" for name in classifiers]
+header = ["fault", "target", "start"] + detectors
 body = []
 for fault in summary["faults"]:
     body.append(
         [fault["kind"], fault["target"], f"{fault['start_s']:.1f}"]
         + [cell(fault["suspected"][d]["first_s"], f"{fault['suspected'][d]['noticed']}/{fault['suspected'][d]['observers']}") for d in detectors]
-        + [class_cell(named) if (named := named_by(fault, name)) else "" for name in classifiers]
     )
 lines += aligned([header] + body) + [""]
 for detector in detectors:
     figures = summary["detectors"][detector]
     lines.append(f"False positives of {detector}: {figures['mistakes']} in {figures['pair_hours']:.2f} pair-hours")
 lines.append(note_of_runs([summary]))
+if (folder / "live/incidents.csv").exists():
+    incidents = pd.read_csv(folder / "live/incidents.csv").fillna({"diagnosis": "-"})
+    for detector, own in incidents.groupby("detector", sort=False):
+        body = [[f"{row.start_s:.1f}-{row.end_s:.1f}", row.diagnosis, row.truth] for row in own.itertuples()]
+        lines += ["", *aligned([["time, s", f"diagnosis by {detector}", "truth"], *body])]
 (folder / "detection.txt").write_text("\n".join(lines) + "\n")

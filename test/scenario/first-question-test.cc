@@ -151,7 +151,7 @@ TEST_F(FirstQuestion, WhatWasProbablyNotMeantIsSaid)
 TEST_F(FirstQuestion, AClassThatWasNotReportedIsNotPrinted)
 {
     Run("--duration=5s --detector=neural --fault=host-crash@4.8s:node=2");
-    EXPECT_PRED_FORMAT2(IsSubstring, "classified", m_said);
+    EXPECT_PRED_FORMAT2(IsSubstring, "Diagnosis by neural", m_said);
     EXPECT_PRED_FORMAT2(IsNotSubstring, "crashed", m_said);
 }
 

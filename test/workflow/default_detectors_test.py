@@ -56,8 +56,8 @@ class Neural(Runs):
             self.assertEqual(summary["faults"][-1]["named"]["reported"], "crashed", cluster)
 
     def test_a_wrong_class_is_printed(self):
-        self.simulate("--detector=neural", "--profile=core", "--duration=31s", PARTITION)
-        self.assertIn("crashed (wrong)", self.printed)
+        self.simulate("--detector=neural", "--duration=31s", "--fault=pause@20s+5s:node=2")
+        self.assertIn("2 crashed wrong: 2 slow", self.printed)
 
     def test_a_proven_liar_that_crashes_or_is_cut_off_is_reported_as_such(self):
         summary = self.simulate("--detector=neural", "--fault=byzantine-lying@5s:node=2", "--duration=55s",
@@ -109,14 +109,27 @@ class Lstm(Runs):
         self.assertEqual(sizes, [plan["window_size"], *plan["encoder"].values(),
                                  plan["classifier"]["hidden_sizes"]])
 
-    def test_the_table_of_the_demo_keeps_its_classes_apart_from_those_of_neural(self):
-        self.simulate("--detector=lstm,neural", "--duration=31s", PARTITION, out="live")
+    def test_both_models_name_the_partition_in_the_table_of_the_demo(self):
+        summary = self.simulate("--detector=lstm,neural", "--duration=31s", PARTITION, out="live")
         subprocess.run([sys.executable, "-m", "neural_consensus.detection_table", self.place], check=True)
-        self.assertRegex((self.place / "detection.txt").read_text(),
-                         r"classified by lstm +classified by neural\n.* crashed \(wrong\) .* partitioned\n")
+        for name in ("lstm", "neural"):
+            self.assertEqual(summary["faults"][0]["named_by"][name]["reported"], "partitioned")
+            self.assertRegex((self.place / "detection.txt").read_text(),
+                             rf"diagnosis by {name} +truth\n.* 1, 2 cut off from 3, 4, 5 +right")
 
-    def test_its_own_outputs_decide_and_a_crash_is_an_anomaly(self):
-        summary = self.simulate("--detector=lstm,neural", "--duration=20s",
+    def test_it_follows_the_profile_and_keeps_the_16_observations(self):
+        alone = "the classifier of models/lstm.ncm (lstm-autoencoder)"
+        for options, decider in {"--detector=lstm": "the shipped forecast",
+                                 "--detector=lstm:mistakes=30": "the shipped forecast",
+                                 "--detector=lstm --profile=core": alone,
+                                 "--detector=lstm:threshold=0.5": alone,
+                                 "--detector=lstm:model=models/lstm.ncm": alone}.items():
+            summary = self.simulate(*options.split(), "--observations", "--duration=3s")
+            self.assertEqual(summary["detectors"]["lstm"]["decided_by"], decider, options)
+            self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + 16, options)
+
+    def test_with_a_threshold_its_own_outputs_decide_and_a_crash_is_an_anomaly(self):
+        summary = self.simulate("--detector=lstm:threshold=0.5,neural", "--duration=20s",
                                 "--fault=host-crash@10s+5s:node=3")
         lstm, crash = summary["detectors"]["lstm"], summary["faults"][0]
         self.assertEqual(lstm["decided_by"], "the classifier of models/lstm.ncm (lstm-autoencoder)")
@@ -139,7 +152,7 @@ class Lstm(Runs):
         summary = self.simulate("--detector=lstm:model=mine.ncm", "--duration=3s")
         self.assertIn("classifier of mine.ncm", summary["detectors"]["lstm"]["decided_by"])
         for text, cause in {"lstm:model=models/core.ncm": "expected the type lstm-autoencoder",
-                            "lstm:mistakes=3": "its classifier decides",
+                            "lstm:model=mine.ncm,mistakes=3": "its classifier decides",
                             "neural:model=lstm": "the detector lstm"}.items():
             refused = self.call(f"--detector={text}")
             self.assertEqual((refused.returncode, refused.stderr.count("\n")), (2, 1), text)

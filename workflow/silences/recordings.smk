@@ -88,6 +88,7 @@ rule forecast:
         witness="results/forecast/witness.ncm",
         vitals="results/forecast/vitals.ncm",
         lstm="results/forecast/lstm.ncm",
+        lstm_vitals="results/forecast/lstm-vitals.ncm",
     params:
         options=forecast_options,
         recordings=lambda wildcards, input: [f"--recording={path}" for path in input.recordings],
@@ -95,3 +96,4 @@ rule forecast:
         "{PROGRAMS}/train-forecast --go-on {params.options} {params.recordings}"
         " --model={input.model} --out={output.core} --model=models/witness.ncm --out={output.witness}"
         " --model=models/vitals.ncm --out={output.vitals} --model=models/lstm.ncm --out={output.lstm}"
+        " --model=models/lstm-vitals.ncm --out={output.lstm_vitals}"

@@ -3,7 +3,7 @@
 #include "heartbeat-monitor-helper.h"
 #include "model/net/host-id.h"
 #include "model/neural/forecast-factory.h"
-#include "model/neural/model-config.h"
+#include "model/neural/model-file.h"
 #include "model/neural/scorer-factory.h"
 #include "model/neural/shipped-file.h"
 #include "model/watch/doubt-section.h"
@@ -215,9 +215,9 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      const std::string& model,
                                      const std::string& device) const
 {
-    if (const auto lstm = neural::LstmFileIn(model))
+    if (neural::LstmFileIn(model))
     {
-        return InstallLstm(nodes, *lstm, device);
+        return InstallLstm(nodes, model, device);
     }
     const std::string file =
         model.empty() ? neural::ShippedFile("models/" + NameOf(DefaultProfile(nodes)) + ".ncm")
@@ -240,13 +240,27 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
 
 std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::InstallLstm(const NodeContainer& nodes,
-                                         const std::string& file,
+                                         const std::string& model,
                                          const std::string& device) const
 {
-    NeuralFailureDetectorHelper withoutForecast = *this;
-    withoutForecast.SetDetectorAttribute("Forecast", StringValue(""));
-    withoutForecast.SetDetectorAttribute("Mistakes", DoubleValue(0));
-    auto detectors = withoutForecast.Install(nodes, neural::LoadLstm(file, device));
+    DoubleValue threshold;
+    m_detectorFactory.Create()->GetAttribute("SuspicionThreshold", threshold);
+    // A threshold asks for the LSTM that was trained to decide by itself.
+    const std::string file =
+        neural::LstmFileIn(model,
+                           threshold.Get() > 0 ? neural::Profile::CORE : DefaultProfile(nodes))
+            .value();
+    auto scorer = neural::LoadLstm(file, device);
+    const neural::Profile traced =
+        model == "lstm" ? neural::Profile::CORE : scorer->Config().profile;
+    const bool forecastDecides = neural::ReadModelFile(file).forecastDecides;
+    NeuralFailureDetectorHelper own = *this;
+    if (!forecastDecides)
+    {
+        own.SetDetectorAttribute("Forecast", StringValue(""));
+        own.SetDetectorAttribute("Mistakes", DoubleValue(0));
+    }
+    auto detectors = own.Install(nodes, std::move(scorer), forecastDecides ? file : "", traced);
     for (const auto& detector : detectors)
     {
         detector->SetModelFile(file);

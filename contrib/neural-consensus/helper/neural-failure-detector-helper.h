@@ -58,8 +58,8 @@ class NeuralFailureDetectorHelper
      * @param nodes as above
      * @param model empty for the shipped model of the profile, which is VITALS unless one was named
      *        or the nodes watch others than themselves. Or a model file, or a Python file
-     *        (doc/own-model.md). Or "lstm" for the shipped LSTM autoencoder, and "lstm:model=FILE"
-     *        for another one: LibTorch runs it, and its classifier decides on suspicions.
+     *        (doc/own-model.md). Or "lstm" for the shipped LSTM autoencoder of that profile,
+     *        and "lstm:model=FILE" for another one (doc/lstm.md). LibTorch runs these.
      * @param device "cpu" or "cuda"
      * @throws std::runtime_error in one line where the model cannot be loaded
      * @throws std::invalid_argument where it sees more than the profile that was named
@@ -78,7 +78,7 @@ class NeuralFailureDetectorHelper
 
   private:
     std::vector<Ptr<NeuralFailureDetector>> InstallLstm(const NodeContainer& nodes,
-                                                        const std::string& file,
+                                                        const std::string& model,
                                                         const std::string& device) const;
     /** New observers trace `traced`. @param forecast file whose forecast decides, or empty */
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,

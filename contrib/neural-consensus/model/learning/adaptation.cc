@@ -51,6 +51,7 @@ WindowsToAdaptTo(const WindowDataset& dataset)
         throw std::invalid_argument("the data has no window to adapt to: expected runs of " +
                                     std::to_string(dataset.WindowLength()) + " ticks at least");
     }
+    data.validation = data.training;
     return data;
 }
 
@@ -76,6 +77,7 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
     const auto isLeftOut = [&](uint32_t index) { return kept.count(episodes[index]) == 0; };
     data.training.erase(std::remove_if(data.training.begin(), data.training.end(), isLeftOut),
                         data.training.end());
+    data.validation = data.training;
 }
 
 std::vector<Stage>

@@ -28,8 +28,7 @@ class TorchModel : public Model
         : m_stored(std::move(stored)),
           m_device(device),
           m_network(m_stored.config, m_device),
-          m_offsets(
-              torch::tensor(at::ArrayRef<float>(m_stored.calibration.classOffsets)).to(m_device))
+          m_offsets(torch::tensor(at::ArrayRef<float>(m_stored.calibration.classOffsets)))
     {
         RestoreParameters(m_network.Modules(), m_stored.tensors);
         m_stored.tensors.clear();
@@ -84,13 +83,15 @@ class TorchModel : public Model
         const c10::InferenceMode inference;
         const auto batch = MakeBatch(m_windows, WindowLength(), m_stored.normaliser, m_device);
         const auto latent = m_network.Encode(batch);
-        const auto probabilities =
-            (m_network.Classify(latent) + m_offsets).softmax(1).cpu().contiguous();
+        const auto logits = m_network.Classify(latent).cpu().contiguous();
+        const auto probabilities = (ClassesOf(logits) + m_offsets).softmax(1).contiguous();
         const float* probability = probabilities.data_ptr<float>();
         for (std::size_t i = 0; i < m_windows.size(); ++i)
         {
             std::copy_n(probability + i * CLASS_COUNT, CLASS_COUNT, scores[i].probability.begin());
             scores[i].anomaly = 0;
+            const float* causes = logits.data_ptr<float>() + i * Config().Outputs() + CLASS_COUNT;
+            scores[i].cause = Config().hasCauses ? LikeliestCause(causes) : FailureCause::NONE;
         }
         if (withAnomaly)
         {
@@ -204,12 +205,11 @@ class TorchBackend : public Backend
     void Adapt(StoredModel stored,
                Known known,
                const TrainingConfig& training,
-               TrainingData data,
+               const TrainingData& data,
                std::ostream& out,
                TrainingObserver& observer) override
     {
         training.Validate();
-        data.validation = data.training; // of few runs none can be spared
         WithTorchErrors([&] {
             stored = LearnOn(std::move(stored), known, training, data, observer);
             StoredModel bare = stored;

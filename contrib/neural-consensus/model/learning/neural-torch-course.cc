@@ -1,7 +1,9 @@
 #include "neural-torch-course.h"
 
 #include "model/neural/neural-torch-network.h"
+#include "window-dataset.h"
 
+#include <algorithm>
 #include <cmath>
 #include <stdexcept>
 #include <torch/torch.h>
@@ -58,6 +60,51 @@ TrainingCourse::SetLearningRate(double rate)
     {
         static_cast<torch::optim::AdamWOptions&>(group.options()).lr(rate);
     }
+}
+
+void
+TrainingCourse::FollowCosine(EpochReport& report, std::size_t batch, std::size_t batches)
+{
+    const double done = (static_cast<double>(report.epoch - 1) +
+                         static_cast<double>(batch) / static_cast<double>(batches)) /
+                        static_cast<double>(m_config.epochs);
+    report.learningRate = m_config.learningRate * (1 + std::cos(M_PI * done)) / 2;
+    SetLearningRate(report.learningRate);
+}
+
+void
+TrainingCourse::WriteTruth(const LabelledWindow* window, float* truth)
+{
+    constexpr float CAUSE_WEIGHT = 0.3F;
+    std::fill_n(truth, TRUTH_WIDTH, 0.0F);
+    if (window == nullptr)
+    {
+        return;
+    }
+    const auto chances = TruthOf(*window);
+    std::transform(chances.begin(), chances.end(), truth, [window](float chance) {
+        return chance * window->weight;
+    });
+    if (window->cause != FailureCause::NONE)
+    {
+        truth[CLASS_COUNT + static_cast<std::size_t>(window->cause) - 1] =
+            CAUSE_WEIGHT * window->weight;
+    }
+}
+
+torch::Tensor
+TrainingCourse::CrossEntropy(const torch::Tensor& logits,
+                             const torch::Tensor& truth,
+                             const torch::Tensor& classWeights)
+{
+    torch::Tensor sum =
+        -(ClassesOf(logits).log_softmax(-1) * ClassesOf(truth) * classWeights).sum();
+    if (logits.size(-1) == TRUTH_WIDTH)
+    {
+        const torch::Tensor causes = logits.slice(-1, CLASS_COUNT).log_softmax(-1);
+        sum = sum - (causes * truth.slice(-1, CLASS_COUNT)).sum();
+    }
+    return sum;
 }
 
 void

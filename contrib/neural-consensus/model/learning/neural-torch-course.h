@@ -43,7 +43,22 @@ class TrainingCourse
      */
     void Run(StoredModel& model, TrainingObserver& observer, TrainingReport& report);
 
+    /** Numbers that WriteTruth() writes. */
+    static constexpr int64_t TRUTH_WIDTH = CLASS_COUNT + CAUSE_COUNT;
+
+    /** Writes the chances of a window's classes and causes, times its weight; zeros for null. */
+    static void WriteTruth(const LabelledWindow* window, float* truth);
+
   protected:
+    /** @return the sum over all windows: of the classes, and of the causes if the logits have any
+     */
+    static at::Tensor CrossEntropy(const at::Tensor& logits,
+                                   const at::Tensor& truth,
+                                   const at::Tensor& classWeights);
+
+    /** Lowers the learning rate to 0 along half a cosine (Loshchilov & Hutter 2017). */
+    void FollowCosine(EpochReport& report, std::size_t batch, std::size_t batches);
+
     virtual torch::nn::Module& Modules() = 0;
 
     /** Learns for an epoch, by calls of Learn(); fills in the part of the report on training. */

@@ -59,7 +59,7 @@ struct Chunk
         : lanes(pairs),
           rows(torch::empty({STEPS, static_cast<int64_t>(pairs), static_cast<int64_t>(features)})),
           fresh(torch::empty({STEPS, static_cast<int64_t>(pairs)}, torch::kByte)),
-          truth(torch::empty({STEPS, static_cast<int64_t>(pairs), CLASS_COUNT})),
+          truth(torch::empty({STEPS, static_cast<int64_t>(pairs), TrainingCourse::TRUTH_WIDTH})),
           windows(STEPS * pairs)
     {
     }
@@ -77,7 +77,6 @@ struct Chunk
             for (const LaneRow& row : tick)
             {
                 float* to = rows.data_ptr<float>() + at * width;
-                float* classes = truth.data_ptr<float>() + at * CLASS_COUNT;
                 if (row.features)
                 {
                     std::copy_n(row.features, width, to);
@@ -88,14 +87,9 @@ struct Chunk
                 }
                 fresh.data_ptr<uint8_t>()[at] = row.fresh ? 1 : 0;
                 windows[at] = chosen.Take(row.window);
-                std::fill_n(classes, CLASS_COUNT, 0.0F);
-                if (windows[at])
-                {
-                    const auto chances = TruthOf(*row.window);
-                    std::transform(chances.begin(), chances.end(), classes, [&](float chance) {
-                        return chance * row.window->weight;
-                    });
-                }
+                TrainingCourse::WriteTruth(windows[at],
+                                           truth.data_ptr<float>() +
+                                               at * TrainingCourse::TRUTH_WIDTH);
                 ++at;
             }
         }
@@ -119,7 +113,7 @@ struct Chunk
     std::size_t lanes;
     torch::Tensor rows;                         //!< features, [steps, lanes, features]
     torch::Tensor fresh;                        //!< [steps, lanes]
-    torch::Tensor truth;                        //!< chances times weight, [steps, lanes, classes]
+    torch::Tensor truth;                        //!< of WriteTruth(), [steps, lanes, its width]
     std::vector<const LabelledWindow*> windows; //!< those that count, else null
 };
 
@@ -237,16 +231,11 @@ StreamingTrainer::RunEpoch(EpochReport& report, TrainingObserver& observer)
     double weight = 0;
     for (std::size_t i = 0; i < batches; ++i)
     {
-        // Down to 0 along half a cosine (Loshchilov & Hutter 2017): few epochs are all it gets.
-        const double done = (static_cast<double>(report.epoch - 1) +
-                             static_cast<double>(i) / static_cast<double>(batches)) /
-                            static_cast<double>(m_config.epochs);
-        report.learningRate = m_config.learningRate * (1 + std::cos(M_PI * done)) / 2;
-        SetLearningRate(report.learningRate);
+        FollowCosine(report, i, batches);
         m_chunk.Fill(m_lanes, m_chosen);
-        const torch::Tensor truth = m_chunk.truth * m_classWeights;
-        const torch::Tensor loss = -(Forward(m_chunk, m_state).log_softmax(2) * truth).sum();
-        const double count = truth.sum().item<double>();
+        const torch::Tensor loss =
+            CrossEntropy(Forward(m_chunk, m_state), m_chunk.truth, m_classWeights);
+        const auto count = (ClassesOf(m_chunk.truth) * m_classWeights).sum().item<double>();
         if (count > 0)
         {
             Learn(loss / count);
@@ -276,10 +265,9 @@ StreamingTrainer::Validate(EpochReport& report)
     while (chunk.Fill(lanes, m_chosen))
     {
         const torch::Tensor logits = Forward(chunk, state);
-        const torch::Tensor truth = chunk.truth * m_classWeights;
-        sum -= (logits.log_softmax(2) * truth).sum().item<double>();
-        weight += truth.sum().item<double>();
-        const torch::Tensor named = (logits - frequency).argmax(2).contiguous();
+        sum += CrossEntropy(logits, chunk.truth, m_classWeights).item<double>();
+        weight += (ClassesOf(chunk.truth) * m_classWeights).sum().item<double>();
+        const torch::Tensor named = (ClassesOf(logits) - frequency).argmax(2).contiguous();
         for (std::size_t i = 0; i < chunk.windows.size(); ++i)
         {
             if (const LabelledWindow* window = chunk.windows[i])

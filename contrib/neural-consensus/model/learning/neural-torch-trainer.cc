@@ -94,7 +94,7 @@ class Trainer : public TrainingCourse
     struct Batch
     {
         torch::Tensor windows;
-        torch::Tensor labels;
+        torch::Tensor truth;          //!< of WriteTruth()
         torch::Tensor weights;        //!< windows that each stands for
         std::vector<int64_t> healthy; //!< positions of the windows to reconstruct
         std::size_t first;            //!< position in the list the batch was cut from
@@ -204,13 +204,13 @@ Trainer::Gather(const std::vector<uint32_t>& indices, std::size_t first, std::si
     batch.first = first;
     batch.count = std::min(size, indices.size() - first);
     std::vector<const float*> features;
-    std::vector<int64_t> labels;
+    std::vector<float> truth(batch.count * TRUTH_WIDTH);
     std::vector<float> weights;
     for (std::size_t i = 0; i < batch.count; ++i)
     {
         const LabelledWindow& window = m_dataset.Windows()[indices[first + i]];
         features.push_back(m_dataset.Features(window));
-        labels.push_back(static_cast<int64_t>(window.label));
+        WriteTruth(&window, &truth[i * TRUTH_WIDTH]);
         weights.push_back(window.weight);
         if (window.IsHealthy())
         {
@@ -218,7 +218,7 @@ Trainer::Gather(const std::vector<uint32_t>& indices, std::size_t first, std::si
         }
     }
     batch.windows = MakeBatch(features, m_dataset.WindowLength(), m_normaliser, m_device);
-    batch.labels = torch::tensor(labels).to(m_device);
+    batch.truth = torch::tensor(truth).view({-1, TRUTH_WIDTH}).to(m_device);
     batch.weights = torch::tensor(weights).to(m_device);
     return batch;
 }
@@ -226,18 +226,13 @@ Trainer::Gather(const std::vector<uint32_t>& indices, std::size_t first, std::si
 Trainer::Output
 Trainer::Forward(const Batch& batch)
 {
-    namespace F = torch::nn::functional;
     Output output;
     const torch::Tensor latent = m_network->Encode(batch.windows);
     output.logits = m_network->Classify(latent);
-    const torch::Tensor weights = m_classWeights.index_select(0, batch.labels) * batch.weights;
-    const auto weight = weights.sum().item<double>();
+    const auto weight = (ClassesOf(batch.truth) * m_classWeights).sum().item<double>();
     // A validation run may hold a class that the training runs lack, and nothing else.
     const double divisor = std::max(weight, 1e-12);
-    const auto each = F::cross_entropy(output.logits,
-                                       batch.labels,
-                                       F::CrossEntropyFuncOptions().reduction(torch::kNone));
-    const auto sum = (each * weights).sum();
+    const auto sum = CrossEntropy(output.logits, batch.truth, m_classWeights);
     output.loss = sum * (m_config.classificationWeight / divisor);
     output.parts.classification = {sum.item<double>(), weight};
     if (!batch.healthy.empty())
@@ -262,6 +257,10 @@ Trainer::RunEpoch(EpochReport& report, TrainingObserver& observer)
     LossParts sum;
     for (std::size_t i = 0; i < batches; ++i)
     {
+        if (m_config.cosine)
+        {
+            FollowCosine(report, i, batches);
+        }
         const Output output = Forward(Gather(indices, i * m_config.batchSize, m_config.batchSize));
         Learn(output.loss);
         sum.Add(output.parts);
@@ -285,7 +284,7 @@ Trainer::Validate(EpochReport& report)
         const Batch batch = Gather(m_validation, first, VALIDATION_BATCH);
         const Output output = Forward(batch);
         sum.Add(output.parts);
-        const torch::Tensor predicted = output.logits.argmax(1).cpu();
+        const torch::Tensor predicted = ClassesOf(output.logits).argmax(1).cpu();
         const auto* classes = predicted.data_ptr<int64_t>();
         for (std::size_t i = 0; i < batch.count; ++i)
         {

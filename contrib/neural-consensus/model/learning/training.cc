@@ -44,8 +44,19 @@ TrainingConfig::Validate() const
     }
 }
 
+void
+TrainingData::Add(uint32_t index, bool isHeldOut, bool allWindows)
+{
+    const LabelledWindow& window = dataset->Windows()[index];
+    const bool isFurther = isHeldOut ? window.IsScored() : !window.grace;
+    if (window.IsForTraining() || (allWindows && isFurther))
+    {
+        (isHeldOut ? validation : training).push_back(index);
+    }
+}
+
 TrainingData
-SplitByRun(const WindowDataset& dataset, double share, uint64_t seed)
+SplitByRun(const WindowDataset& dataset, double share, uint64_t seed, bool allWindows)
 {
     const std::size_t runs = dataset.RunCount();
     if (runs < 2)
@@ -77,11 +88,7 @@ SplitByRun(const WindowDataset& dataset, double share, uint64_t seed)
     const auto& windows = dataset.Windows();
     for (std::size_t i = 0; i < windows.size(); ++i)
     {
-        if (windows[i].IsForTraining())
-        {
-            auto& side = isHeld[windows[i].run] ? data.validation : data.training;
-            side.push_back(static_cast<uint32_t>(i));
-        }
+        data.Add(static_cast<uint32_t>(i), isHeld[windows[i].run], allWindows);
     }
     if (data.training.empty() || data.validation.empty())
     {

@@ -37,6 +37,7 @@ struct TrainingConfig
     uint64_t seed{1};                    //!< of initial weights, dropout, the split and the drawing
     int threads{1};                      //!< of LibTorch, 1..64; only 1 gives the same bytes again
     std::string device{"cpu"};           //!< cpu or cuda
+    bool cosine{false}; //!< whether an LSTM lowers its learning rate as a streaming model does
     bool freezeEncoder{false}; //!< whether an adaptation leaves the recurrent layers alone
 
     /** @throws std::invalid_argument naming the first value out of its range, and the range */
@@ -49,6 +50,9 @@ struct TrainingData
     const WindowDataset* dataset{nullptr};
     std::vector<uint32_t> training;
     std::vector<uint32_t> validation;
+
+    /** Adds a window to one side, if it counts there; see SplitByRun(). */
+    void Add(uint32_t index, bool isHeldOut, bool allWindows);
 };
 
 /**
@@ -59,9 +63,13 @@ struct TrainingData
  * @param dataset outlives the result
  * @param share of the runs for validation
  * @param seed of the draw
+ * @param allWindows also takes those that are not identifiable, and trains on those past the cap
  * @throws std::invalid_argument where there are fewer than two runs, or a side has no window
  */
-TrainingData SplitByRun(const WindowDataset& dataset, double share, uint64_t seed);
+TrainingData SplitByRun(const WindowDataset& dataset,
+                        double share,
+                        uint64_t seed,
+                        bool allWindows = false);
 
 /**
  * @param dataset of the windows

@@ -233,6 +233,10 @@ WindowDataset::AddWindows(const CorpusRun& added, const std::vector<uint32_t>& o
         window.run = run;
         window.lastRow = static_cast<uint32_t>(i);
         window.subtype = subtypes.at(row.subtype);
+        if (HasCause(window.label))
+        {
+            window.cause = CauseOfSubtype(added.subtypes[row.subtype]);
+        }
         window.steady = alike >= m_options.window;
         m_windows.push_back(window);
     }

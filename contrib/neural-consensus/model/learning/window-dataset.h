@@ -24,7 +24,7 @@ struct DatasetOptions
     std::size_t window{20};                             //!< rows of a window, 1..1000
     std::chrono::nanoseconds tick{100'000'000};         //!< time between the rows of a pair
     std::chrono::nanoseconds stretchCap{5'000'000'000}; //!< of one crash or partition
-    std::size_t maxRows{15'000'000};                    //!< of all runs; bounds memory to 4 GB
+    std::size_t maxRows{20'000'000};                    //!< of all runs; bounds memory to 11 GB
     /** Otherwise labels are neither needed nor read, and every peer counts as healthy. */
     bool labelled{true};
     /** Of each peer of a run, at most; those of one peer see much the same. */
@@ -40,6 +40,7 @@ struct LabelledWindow
     uint32_t observer{0};
     uint32_t target{0};
     FailureClass label{FailureClass::HEALTHY};
+    FailureCause cause{FailureCause::NONE};
     uint16_t subtype{0};           //!< index into WindowDataset::Subtypes()
     bool identifiable{false};      //!< for who sees the features of the dataset
     Identifiable identifiableBy{}; //!< the same by each rule
@@ -69,7 +70,8 @@ struct LabelledWindow
         return !grace && !pastCap;
     }
 
-    /** @return whether it is learnt from: scored, and some observer could tell its class. */
+    /** @return whether it is learnt from by default: scored, and some observer could tell its
+     * class. */
     bool IsForTraining() const
     {
         return IsScored() && identifiable;

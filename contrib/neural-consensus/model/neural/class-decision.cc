@@ -10,7 +10,6 @@ namespace
 {
 
 constexpr auto HEALTHY = static_cast<std::size_t>(FailureClass::HEALTHY);
-constexpr auto BYZANTINE = static_cast<std::size_t>(FailureClass::BYZANTINE);
 
 /** No tick says more than this: a network that is sure of itself may be wrong all the same. */
 constexpr double MOST_OF_A_TICK = 4;
@@ -21,13 +20,8 @@ constexpr double MOST_OF_A_TICK = 4;
  */
 constexpr double MOST_THRESHOLD = 5 * MOST_OF_A_TICK;
 
-/** Evidence beyond the threshold is forgotten, so that a class is given up within a few ticks. */
-constexpr double MARGIN = MOST_OF_A_TICK;
+} // namespace
 
-/** Evidence of one class over another that is already named: odds of 50 to 1. */
-constexpr double LEAD_TO_RENAME = 4;
-
-/** @return the logarithm of the odds of one class against another, as far as a tick counts */
 double
 LogOdds(const Probabilities& probability, std::size_t one, std::size_t other)
 {
@@ -36,15 +30,6 @@ LogOdds(const Probabilities& probability, std::size_t one, std::size_t other)
         std::log(std::max(probability[one], LEAST)) - std::log(std::max(probability[other], LEAST));
     return std::clamp(odds, -MOST_OF_A_TICK, MOST_OF_A_TICK);
 }
-
-bool
-IsUnreachable(std::size_t failureClass)
-{
-    const auto named = static_cast<FailureClass>(failureClass);
-    return named == FailureClass::CRASHED || named == FailureClass::PARTITIONED;
-}
-
-} // namespace
 
 void
 ClassEvidence::Add(const Probabilities& probability, double ticks)
@@ -144,44 +129,6 @@ AlarmCensus::Fit(double ticksPerHour) const
         rates[i].intercept = std::log(std::max(count, NONE_SEEN) / hours) + from / excess;
     }
     return rates;
-}
-
-ClassDecision::ClassDecision(const std::array<double, CLASS_COUNT>& thresholds,
-                             const ClassOffsets& offsets)
-    : m_thresholds(thresholds),
-      m_offsets(offsets)
-{
-}
-
-FailureClass
-ClassDecision::Take(const Probabilities& probability, bool proven)
-{
-    m_evidence.Add(probability);
-    const Probabilities weights = Weigh(probability, m_offsets);
-    std::size_t best = HEALTHY;
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-    {
-        const double evidence = m_evidence.Of(i);
-        m_raised[i] = i != HEALTHY && evidence > 0 && (m_raised[i] || evidence >= m_thresholds[i]);
-        m_evidence.Limit(i, m_thresholds[i] + MARGIN);
-        if (m_raised[i] && (best == HEALTHY || weights[i] > weights[best]))
-        {
-            best = i;
-        }
-    }
-    if (proven && !IsUnreachable(best))
-    {
-        best = BYZANTINE;
-        m_raised[BYZANTINE] = true;
-    }
-    m_lead = best == m_named ? 0 : m_lead + LogOdds(weights, best, m_named);
-    if ((proven && !IsUnreachable(m_named) && best == BYZANTINE) || !m_raised[m_named] ||
-        m_lead >= LEAD_TO_RENAME)
-    {
-        m_named = best;
-        m_lead = 0;
-    }
-    return static_cast<FailureClass>(m_named);
 }
 
 } // namespace ns3::neural

@@ -10,13 +10,15 @@
 
 /**
  * @file
- * From the probabilities of each tick to the class that a peer is said to be in: late enough not to
- * flicker, and at a rate of false alarms that is promised beforehand.
+ * The evidence by which a ClassReporter decides, and how often healthy peers reach a threshold.
  */
 namespace ns3::neural
 {
 
 using Probabilities = std::array<float, CLASS_COUNT>;
+
+/** @return the logarithm of the odds of one class against another, as far as a tick counts */
+double LogOdds(const Probabilities& probability, std::size_t one, std::size_t other);
 
 /**
  * What speaks for each class and against health: a sequential test for each (CUSUM, Page 1954) on
@@ -107,37 +109,6 @@ class AlarmCensus
 
     std::array<std::vector<Excursion>, CLASS_COUNT> m_excursions;
     double m_ticks{0};
-};
-
-/** Names the class of one peer. */
-class ClassDecision
-{
-  public:
-    /**
-     * @param thresholds of the evidence, by class
-     * @param offsets by which classes are weighed against each other, as in NameClass()
-     */
-    explicit ClassDecision(const std::array<double, CLASS_COUNT>& thresholds,
-                           const ClassOffsets& offsets = {});
-
-    /**
-     * A class is named when its evidence reaches its threshold, and until nothing speaks for it any
-     * more. Where that is so of several, the one is named for which the most speaks with the
-     * offsets; another takes its place once more has spoken for it for long enough.
-     * @param probability of each class at this tick
-     * @param proven whether the peer is proven to lie: then it is byzantine, unless it has
-     *        crashed or is cut off
-     * @return the class
-     */
-    FailureClass Take(const Probabilities& probability, bool proven);
-
-  private:
-    std::array<double, CLASS_COUNT> m_thresholds;
-    ClassOffsets m_offsets;
-    ClassEvidence m_evidence;
-    std::array<bool, CLASS_COUNT> m_raised{}; //!< over its threshold, and not back at 0 yet
-    std::size_t m_named{0};
-    double m_lead{0}; //!< of the class for which the most speaks over the one named, summed up
 };
 
 } // namespace ns3::neural

@@ -56,7 +56,7 @@ BorrowsForecast(const std::string& path)
         return name == "models/" + profile + ".ncm";
     };
     return std::none_of(ProfileNames().begin(), ProfileNames().end(), isModel) &&
-           WhenForecastShipped(path) != Shipped::NEVER;
+           !isModel("lstm-vitals") && WhenForecastShipped(path) != Shipped::NEVER;
 }
 
 } // namespace ns3::neural

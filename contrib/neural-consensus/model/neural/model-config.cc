@@ -73,7 +73,8 @@ operator==(const ModelConfig& a, const ModelConfig& b)
                         c.layers,
                         c.latent,
                         c.classifier,
-                        c.dropout);
+                        c.dropout,
+                        c.hasCauses);
     };
     return tie(a) == tie(b);
 }

@@ -27,9 +27,7 @@ const std::vector<std::string>& ModelTypeNames();
 /** @throws std::invalid_argument naming the text and the types that there are */
 ModelType ParseModelType(const std::string& name);
 
-/**
- * Type and sizes of a network. Inputs are features of a profile, outputs CLASS_COUNT classes.
- */
+/** Type and sizes of a network, whose inputs are features of a profile. */
 struct ModelConfig
 {
     ModelType type{ModelType::LSTM_AUTOENCODER};
@@ -41,6 +39,13 @@ struct ModelConfig
     std::size_t latent{32};                      //!< size of the latent vector, 1..1024
     std::vector<std::size_t> classifier{64, 32}; //!< hidden layers, at most 8, of 1..4096 units
     double dropout{0.2};                         //!< share dropped in training, 0..0.9
+    bool hasCauses{false};                       //!< whether it also names a FailureCause
+
+    /** @return how many logits it has: those of the classes, and then any of the causes */
+    std::size_t Outputs() const
+    {
+        return CLASS_COUNT + (hasCauses ? CAUSE_COUNT : 0);
+    }
 
     /** @return the names of the features that the model sees, in the order of its input */
     const std::vector<std::string>& Inputs() const;

@@ -111,6 +111,17 @@ CalibrationOf(const json& header)
 }
 
 json
+CausesOf(const ModelConfig& config)
+{
+    json names = json::array();
+    for (std::size_t i = 1; config.hasCauses && i <= CAUSE_COUNT; ++i)
+    {
+        names.push_back(FailureCauseName(static_cast<FailureCause>(i)));
+    }
+    return names;
+}
+
+json
 HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
 {
     json tensors = json::array();
@@ -134,6 +145,8 @@ HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
         {"config", sizes},
         {"features", config.Inputs()},
         {"classes", FailureClassNames()},
+        {"causes", CausesOf(config)},
+        {"forecast_decides", model.forecastDecides},
         {"normaliser", {{"mean", model.normaliser.Mean()}, {"scale", model.normaliser.Scale()}}},
         {"class_shares", model.calibration.classShares},
         {"class_offsets", model.calibration.classOffsets},
@@ -157,6 +170,13 @@ ModelOf(const json& header)
     {
         throw std::invalid_argument("expected the features and classes of this version");
     }
+    const json causes = header.value("causes", json::array());
+    model.config.hasCauses = !causes.empty();
+    if (causes != CausesOf(model.config))
+    {
+        throw std::invalid_argument("expected the causes of this version, or none");
+    }
+    model.forecastDecides = header.value("forecast_decides", false);
     model.config.profile = *profile;
     if (model.config.features == FeatureNames(*profile))
     {

@@ -36,10 +36,12 @@ struct StoredModel
     std::vector<StoredTensor> tensors;
     //! Of the detector that decides on suspicions; nothing in files of version 4 and earlier.
     std::optional<forecast::LatenessNetwork::Weights> forecast;
+    //! Whether the forecast decides for the detector `lstm`, too, and not only for `neural`
+    bool forecastDecides{false};
 };
 
 /** Version of the format written here, and the earliest that is read. */
-constexpr uint32_t MODEL_FILE_VERSION = 7;
+constexpr uint32_t MODEL_FILE_VERSION = 8;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
 /** @return the bytes of a model file, as doc/training.md describes them; the same for the

@@ -108,7 +108,7 @@ class Backend
      * @param stored a model of either type
      * @param known what is known of the runs
      * @param training how to learn
-     * @param data its training windows are taken
+     * @param data its validation windows choose the epoch, and calibrate the model
      * @param out takes the bytes of the file, once, at the end; binary
      * @param observer told of the progress of learning
      * @throws std::runtime_error or std::invalid_argument in one line
@@ -116,13 +116,13 @@ class Backend
     virtual void Adapt(StoredModel stored,
                        Known known,
                        const TrainingConfig& training,
-                       TrainingData data,
+                       const TrainingData& data,
                        std::ostream& out,
                        TrainingObserver& observer) = 0;
 };
 
 /** Changes whenever Backend, Model or what they pass changes; both libraries must agree. */
-constexpr uint32_t BACKEND_ABI = 10;
+constexpr uint32_t BACKEND_ABI = 11;
 
 /** What the library neural-consensus-torch exports, with C linkage. */
 using BackendAbiFunction = uint32_t (*)();

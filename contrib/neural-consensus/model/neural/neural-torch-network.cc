@@ -45,7 +45,7 @@ MakeClassifier(std::size_t inputs, const ModelConfig& config)
         classifier->push_back(torch::nn::Dropout(config.dropout));
         inputs = units;
     }
-    classifier->push_back(MakeLinear(inputs, CLASS_COUNT));
+    classifier->push_back(MakeLinear(inputs, config.Outputs()));
     return classifier;
 }
 
@@ -118,6 +118,12 @@ torch::nn::Module&
 Network::Modules()
 {
     return *m_layers;
+}
+
+torch::Tensor
+ClassesOf(const torch::Tensor& outputs)
+{
+    return outputs.slice(-1, 0, CLASS_COUNT);
 }
 
 torch::Tensor

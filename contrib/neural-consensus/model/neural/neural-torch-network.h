@@ -45,7 +45,7 @@ class Network
     /** @return latent vectors, [windows, latent], of normalised windows. */
     at::Tensor Encode(const at::Tensor& windows);
 
-    /** @return logits, [windows, classes]. */
+    /** @return logits, [windows, ModelConfig::Outputs()]. */
     at::Tensor Classify(const at::Tensor& latent);
 
     /** @return windows as reconstructed, [rows, windows, features]. */
@@ -59,10 +59,13 @@ class Network
     std::shared_ptr<Layers> m_layers; //!< shared, as LibTorch wants its modules
 };
 
-/** @return hidden layers of the sizes in `config` and one output a class, for vectors of `inputs`
+/** @return hidden layers of the sizes in `config` and its outputs, for vectors of `inputs`
  */
 std::shared_ptr<torch::nn::SequentialImpl> MakeClassifier(std::size_t inputs,
                                                           const ModelConfig& config);
+
+/** @return of [..., classes and any causes] the classes */
+at::Tensor ClassesOf(const at::Tensor& outputs);
 
 /** @return mean squared difference of each window, [windows]. */
 at::Tensor ReconstructionError(const at::Tensor& windows, const at::Tensor& reconstructed);

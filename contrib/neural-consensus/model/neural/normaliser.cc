@@ -1,5 +1,9 @@
 #include "normaliser.h"
 
+#include "model/codec/quick-exp.h"
+#include "model/codec/quick-log.h"
+#include "model/codec/wide-vectors.h"
+
 #include <algorithm>
 #include <cmath>
 #include <stdexcept>
@@ -8,6 +12,34 @@
 
 namespace ns3::neural
 {
+
+namespace
+{
+
+/** asinh(x) is log(x + sqrt(x^2 + 1)). The loops would not be vectorised with std::sqrt(). */
+NC_WIDE_VECTORS void
+NormaliseRow(const float* raw,
+             const std::vector<float>& mean,
+             const std::vector<float>& scale,
+             float* row)
+{
+    constexpr float BEYOND_CLIP = 1e6F;
+    for (std::size_t i = 0; i < mean.size(); ++i)
+    {
+        row[i] = std::clamp((raw[i] - mean[i]) / scale[i], -BEYOND_CLIP, BEYOND_CLIP);
+    }
+    for (std::size_t i = 0; i < mean.size(); ++i)
+    {
+        const float root = codec::QuickExp(codec::QuickLog(row[i] * row[i] + 1) / 2);
+        row[i] = std::copysign(codec::QuickLog(std::abs(row[i]) + root), row[i]);
+    }
+    for (std::size_t i = 0; i < mean.size(); ++i)
+    {
+        row[i] = std::clamp(row[i], -Normaliser::CLIP, Normaliser::CLIP);
+    }
+}
+
+} // namespace
 
 Normaliser::Normaliser(std::size_t features)
     : m_mean(features, 0.0F),
@@ -37,14 +69,9 @@ void
 Normaliser::Apply(const float* raw, float* normalised, std::size_t rows) const
 {
     const std::size_t features = m_mean.size();
-    for (std::size_t row = 0; row < rows; ++row)
+    for (std::size_t at = 0; at < rows * features; at += features)
     {
-        for (std::size_t i = 0; i < features; ++i)
-        {
-            const std::size_t at = row * features + i;
-            const float value = std::asinh((raw[at] - m_mean[i]) / m_scale[i]);
-            normalised[at] = std::clamp(value, -CLIP, CLIP);
-        }
+        NormaliseRow(raw + at, m_mean, m_scale, normalised + at);
     }
 }
 

@@ -88,8 +88,14 @@ LoadLstm(const std::string& path, const std::string& device)
     return LoadScorer(path, device);
 }
 
+std::string
+ShippedLstm(Profile profile)
+{
+    return ShippedFile(profile == Profile::VITALS ? "models/lstm-vitals.ncm" : "models/lstm.ncm");
+}
+
 std::optional<std::string>
-LstmFileIn(const std::string& text)
+LstmFileIn(const std::string& text, Profile profile)
 {
     const std::string prefix = "lstm:model=";
     if (text.rfind(prefix, 0) == 0)
@@ -98,7 +104,7 @@ LstmFileIn(const std::string& text)
     }
     std::error_code error; // a user's own file of that name is meant first
     return text == "lstm" && !std::filesystem::is_regular_file(text, error)
-               ? std::optional(ShippedFile("models/lstm.ncm"))
+               ? std::optional(ShippedLstm(profile))
                : std::nullopt;
 }
 

@@ -40,7 +40,10 @@ std::unique_ptr<PeerScorer> LoadScorer(const std::string& path, const std::strin
 std::unique_ptr<PeerScorer> LoadLstm(const std::string& path, const std::string& device);
 
 /** @return the file that "lstm" or "lstm:model=FILE" stands for; nothing for other texts */
-std::optional<std::string> LstmFileIn(const std::string& text);
+std::optional<std::string> LstmFileIn(const std::string& text, Profile profile = Profile::VITALS);
+
+/** @return the file of the shipped LSTM autoencoder that serves a profile */
+std::string ShippedLstm(Profile profile);
 
 } // namespace ns3::neural
 

@@ -108,9 +108,9 @@ class Dense
 
     void Shift(const ClassOffsets& offsets)
     {
-        std::transform(m_bias.begin(),
-                       m_bias.end(),
-                       offsets.begin(),
+        std::transform(offsets.begin(),
+                       offsets.end(),
+                       m_bias.begin(),
                        m_bias.begin(),
                        std::plus<>());
     }
@@ -155,7 +155,7 @@ class StreamingScorer : public PeerScorer
     {
         std::size_t inputs = m_hidden;
         std::vector<std::size_t> sizes = m_stored.config.classifier;
-        sizes.push_back(CLASS_COUNT);
+        sizes.push_back(m_stored.config.Outputs());
         for (std::size_t layer = 0; layer < sizes.size(); ++layer)
         {
             // In training, a hidden layer is three modules: linear, ReLU, dropout.
@@ -277,6 +277,8 @@ class StreamingScorer : public PeerScorer
             }
             values = outputs.data();
         }
+        scores.cause =
+            m_stored.config.hasCauses ? LikeliestCause(values + CLASS_COUNT) : FailureCause::NONE;
         const float most = *std::max_element(values, values + CLASS_COUNT);
         float sum = 0;
         for (std::size_t i = 0; i < CLASS_COUNT; ++i)

@@ -2,7 +2,7 @@
 // Which class the neural failure detector reports of each peer.
 
 #include "model/neural/calibration.h"
-#include "model/neural/class-decision.h"
+#include "model/neural/class-reporter.h"
 #include "model/neural/unfamiliarity.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
@@ -21,27 +21,14 @@ using neural::FailureClass;
 void
 NeuralFailureDetector::StartClasses()
 {
-    const neural::Calibration& calibration = m_service->GetCalibration();
-    // Shared out evenly between the peers and the classes beside `healthy`.
-    const std::size_t shares = m_targets.size() * (neural::CLASS_COUNT - 1);
-    const double each = m_falseAlarms / static_cast<double>(std::max<std::size_t>(shares, 1));
-    std::array<double, neural::CLASS_COUNT> thresholds{};
-    for (std::size_t i = 0; i < neural::CLASS_COUNT; ++i)
-    {
-        thresholds[i] = calibration.alarmRates[i].ThresholdFor(each);
-    }
-    m_decisions.assign(m_targets.size(),
-                       neural::ClassDecision(thresholds, calibration.namingOffsets));
+    const auto peers = static_cast<double>(std::max<std::size_t>(m_targets.size(), 1));
+    m_reporters.assign(m_targets.size(),
+                       neural::ClassReporter(m_service->GetCalibration(), m_falseAlarms / peers));
     m_unfamiliarity = std::make_unique<neural::Unfamiliarity>(m_targets.size());
     for (Target& target : m_targets)
     {
         target.verdict.reset();
     }
-    // Of what the model sees: an observer may see more.
-    const std::vector<std::string>& features = neural::FeatureNames(m_service->GetProfile());
-    const auto proof = std::find(features.begin(), features.end(), "guilty");
-    m_proof =
-        proof == features.end() ? SIZE_MAX : static_cast<std::size_t>(proof - features.begin());
 }
 
 void
@@ -55,40 +42,46 @@ NeuralFailureDetector::ReportTick(std::size_t index, Time tick, const neural::Sc
     verdict.scores = scores;
     verdict.tickClass =
         neural::NameClass(scores.probability, m_service->GetCalibration().namingOffsets);
-    verdict.failureClass = m_decisions[index].Take(scores.probability, target.proven);
-    // Where no other observer is left to confirm a silence, the classifier may go on doubting it.
-    constexpr std::chrono::seconds LONG_SUSPICION{1};
-    if (verdict.failureClass == FailureClass::HEALTHY && HasDecidingForecast() &&
-        target.suspected && m_observer->GetClock()->Monotonic() - target.since >= LONG_SUSPICION)
-    {
-        verdict.failureClass = FailureClass::CRASHED;
-    }
-    if (verdict.failureClass == FailureClass::HEALTHY && IsSuddenlySlow(target))
-    {
-        verdict.failureClass = FailureClass::SLOW;
-    }
-    Report(target, verdict);
+    m_reporters[index].Take(scores);
+    Report(target, Decided(index, verdict));
 }
 
 /** Between two ticks, when a message arrives. */
 void
-NeuralFailureDetector::ReportSuddenSlowness(Target& target)
+NeuralFailureDetector::ReportSuddenSlowness(std::size_t index)
 {
-    if (target.verdict && target.verdict->failureClass == FailureClass::HEALTHY &&
-        IsSuddenlySlow(target))
+    Target& target = m_targets[index];
+    if (!m_slownessAlarm || !target.verdict ||
+        target.verdict->failureClass != FailureClass::HEALTHY)
     {
-        NeuralVerdict verdict = *target.verdict;
+        return;
+    }
+    NeuralVerdict verdict = Decided(index, *target.verdict);
+    if (verdict.reason == neural::ReportReason::DELAY_ALARM)
+    {
         verdict.time = Simulator::Now();
-        verdict.failureClass = FailureClass::SLOW;
         Report(target, verdict);
     }
 }
 
-bool
-NeuralFailureDetector::IsSuddenlySlow(const Target& target) const
+/** @return the verdict with the report that stands now */
+NeuralVerdict
+NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
 {
-    return m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
-           m_observer->IsSlow(target.host);
+    const Target& target = m_targets[index];
+    neural::ClassReporter::Signs signs;
+    if (HasDecidingForecast() && target.suspected)
+    {
+        signs.suspectedFor = m_observer->GetClock()->Monotonic() - target.since;
+    }
+    signs.hasDelayAlarm = m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
+                          m_observer->IsSlow(target.host);
+    const neural::ClassReporter::Report report = m_reporters[index].Decide(signs);
+    verdict.failureClass = report.failureClass;
+    verdict.cause = report.cause;
+    verdict.reason = report.reason;
+    verdict.isProvenLiar = target.proven;
+    return verdict;
 }
 
 void
@@ -106,8 +99,7 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
     {
         return;
     }
-    const bool isWeak = verdict.failureClass == FailureClass::SLOW ||
-                        verdict.failureClass == FailureClass::PRE_FAILURE;
+    const bool isWeak = neural::HasCause(verdict.failureClass);
     const bool wasUnfamiliar = m_unfamiliarity->IsUnfamiliar();
     m_unfamiliarity->Take(IndexOf(target.host), isWeak, m_observer->GetClock()->Monotonic());
     if (m_unfamiliarity->IsUnfamiliar() && !wasUnfamiliar)

@@ -3,7 +3,8 @@
 #include "neural-failure-detector.h"
 
 #include "model/forecast/observer-record.h"
-#include "model/neural/class-decision.h"
+#include "model/neural/class-reporter.h"
+#include "model/neural/panel-columns.h"
 #include "model/neural/unfamiliarity.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
@@ -175,7 +176,8 @@ NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::v
         const std::vector<float>& row = m_observer->GetRow(host); // the trace may show less
         const std::size_t index = IndexOf(host);
         Target& target = m_targets[index];
-        target.proven = m_proof < row.size() && row[m_proof] >= 1;
+        const bool seesProofs = m_service->GetProfile() != neural::Profile::CORE;
+        target.proven = target.proven || (seesProofs && row[neural::GUILTY] >= 1);
         Submit(target, false, row);
         m_rule->OnRow(index);
     }
@@ -188,7 +190,7 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
     {
         const std::size_t index = IndexOf(arrival.peer);
         ++m_targets[index].arrivals;
-        ReportSuddenSlowness(m_targets[index]);
+        ReportSuddenSlowness(index);
         m_rule->OnArrival(index, arrival);
     }
 }

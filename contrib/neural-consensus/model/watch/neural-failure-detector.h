@@ -34,7 +34,7 @@ class ObserverRecord;
 
 namespace neural
 {
-class ClassDecision;
+class ClassReporter;
 class Unfamiliarity;
 } // namespace neural
 
@@ -48,6 +48,9 @@ struct NeuralVerdict
     double confidence{0};                                             //!< its probability
     neural::Scores scores;                                            //!< all the network says
     neural::FailureClass tickClass{neural::FailureClass::HEALTHY};    //!< by this tick alone
+    neural::FailureCause cause{neural::FailureCause::NONE};           //!< of slow and pre-failure
+    neural::ReportReason reason{neural::ReportReason::NONE};          //!< why the class is reported
+    bool isProvenLiar{false}; //!< whether the peer has ever provably lied, whatever its class
 };
 
 /**
@@ -55,8 +58,8 @@ struct NeuralVerdict
  * is revised when something happens rather than when a tick comes.
  *
  * The class that a verdict names is not that of one tick: it takes evidence that healthy peers give
- * at the rate of FalseAlarms at most, and lasts until nothing speaks for it any more. A peer that
- * is proven to lie is byzantine, unless it has crashed or is cut off (neural::ClassDecision).
+ * at the rate of FalseAlarms at most, and lasts until nothing speaks for it any more
+ * (neural::ClassReporter). The proof of a lie is a lasting flag beside the class.
  *
  * The row of every tick is scored (by the NeuralInferenceService all nodes share) and becomes a
  * Verdict, InferenceDelay later.
@@ -70,7 +73,7 @@ struct NeuralVerdict
  * observers. Classes have no part in it.
  *
  * Without a forecast, or where SuspicionThreshold is set, the classifier decides (ClassifierRule).
- * That is so for `lstm` and for a model of one's own.
+ * That is so for the LSTM with 16 features, and for a model of one's own.
  *
  * While the host's CPU is paused the detector changes its mind about nobody. A process that is down
  * neither judges nor suspects; after a restart all peers are trusted and the model begins anew.
@@ -200,7 +203,7 @@ class NeuralFailureDetector : public Object,
         double level{0};                      //!< last level of the network
         std::chrono::nanoseconds since{};     //!< own clock when `suspected` last changed
         uint64_t arrivals{0};                 //!< messages in this life
-        bool proven{false};                   //!< to lie, as of the last tick
+        bool proven{false};                   //!< to have lied, in any life
         std::optional<NeuralVerdict> verdict; //!< the last one
     };
 
@@ -225,33 +228,32 @@ class NeuralFailureDetector : public Object,
     // neural-failure-detector-classes.cc
     void StartClasses();
     void ReportTick(std::size_t index, Time tick, const neural::Scores& scores);
-    void ReportSuddenSlowness(Target& target);
-    bool IsSuddenlySlow(const Target& target) const;
+    void ReportSuddenSlowness(std::size_t index);
+    NeuralVerdict Decided(std::size_t index, NeuralVerdict verdict) const;
     void Report(Target& target, NeuralVerdict verdict);
 
-    bool m_classes{true};                              //!< attribute Classes
-    bool m_anomalyScores{true};                        //!< attribute AnomalyScores
-    double m_falseAlarms{1};                           //!< attribute FalseAlarms
-    bool m_slownessAlarm{false};                       //!< attribute SlownessAlarm
-    double m_mistakes{0};                              //!< attribute Mistakes
-    double m_threshold{0};                             //!< attribute SuspicionThreshold
-    std::array<bool, neural::CLASS_COUNT> m_suspect{}; //!< attribute SuspectClasses
-    Time m_hardTimeout;                                //!< attribute HardTimeout
-    double m_overdueFactor{1.5};                       //!< attribute OverdueFactor
-    double m_overdueDeviations{4};                     //!< attribute OverdueDeviations
-    Time m_overdueRepeat;                              //!< attribute OverdueRepeat
-    Time m_inferenceCost;                              //!< attribute InferenceCost
-    Ptr<NeuralObserver> m_observer;                    //!< sees
-    Ptr<NodeCpu> m_cpu;                                //!< works
-    Ptr<NeuralInferenceService> m_service;             //!< scores
-    std::vector<Target> m_targets;                     //!< by id
-    std::vector<neural::ClassDecision> m_decisions;    //!< what each is said to be, in this life
+    bool m_classes{true};                                   //!< attribute Classes
+    bool m_anomalyScores{true};                             //!< attribute AnomalyScores
+    double m_falseAlarms{1};                                //!< attribute FalseAlarms
+    bool m_slownessAlarm{false};                            //!< attribute SlownessAlarm
+    double m_mistakes{0};                                   //!< attribute Mistakes
+    double m_threshold{0};                                  //!< attribute SuspicionThreshold
+    std::array<bool, neural::CLASS_COUNT> m_suspect{};      //!< attribute SuspectClasses
+    Time m_hardTimeout;                                     //!< attribute HardTimeout
+    double m_overdueFactor{1.5};                            //!< attribute OverdueFactor
+    double m_overdueDeviations{4};                          //!< attribute OverdueDeviations
+    Time m_overdueRepeat;                                   //!< attribute OverdueRepeat
+    Time m_inferenceCost;                                   //!< attribute InferenceCost
+    Ptr<NeuralObserver> m_observer;                         //!< sees
+    Ptr<NodeCpu> m_cpu;                                     //!< works
+    Ptr<NeuralInferenceService> m_service;                  //!< scores
+    std::vector<Target> m_targets;                          //!< by id
+    std::vector<neural::ClassReporter> m_reporters;         //!< of each, in this life
     std::unique_ptr<neural::Unfamiliarity> m_unfamiliarity; //!< in this life
     std::shared_ptr<forecast::ObserverRecord> m_paths;
     std::string m_modelFile;
     std::string m_forecast;       //!< model file with one, or empty
     std::unique_ptr<Rule> m_rule; //!< decides on suspicions; made at the start
-    std::size_t m_proof{0};       //!< column of proofs, beyond any row if there is none
     uint32_t m_firstPeer{0};      //!< number of the first one, for m_service
     uint64_t m_life{0};           //!< work of earlier lives is void
     bool m_up{false};             //!< whether the process runs

@@ -34,7 +34,7 @@ VerdictHeader()
         std::replace(name.begin(), name.end(), '-', '_');
         header += ",p_" + name;
     }
-    return header + ",detector,tick_class";
+    return header + ",detector,tick_class,cause,reason,proven_liar";
 }
 
 std::string
@@ -94,6 +94,11 @@ NeuralFiles::AddVerdict(const std::string& detector, const NeuralVerdict& verdic
     m_row += FormatFileText(detector);
     m_row += ',';
     m_row += detection::FailureClassName(verdict.tickClass);
+    m_row += ',';
+    m_row += neural::FailureCauseName(verdict.cause);
+    m_row += ',';
+    m_row += neural::ReportReasonName(verdict.reason);
+    m_row += verdict.isProvenLiar ? ",1" : ",0";
     m_verdictFile->Add(verdict.time, verdict.observer, verdict.target, m_row);
 }
 

@@ -22,6 +22,7 @@ RunFiles()
         {"mistakes.csv", "", ""},
         {"votes.csv", "", ""},
         {"verdicts.csv", "", ""},
+        {"incidents.csv", "", ""},
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},

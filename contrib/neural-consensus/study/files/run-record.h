@@ -2,6 +2,7 @@
 #define RUN_RECORD_H
 
 #include "model/detection/qos-metrics.h"
+#include "model/neural/cluster-diagnosis.h"
 #include "spool.h"
 
 #include "ns3/client-operation.h"
@@ -93,7 +94,8 @@ struct RunRecord
 {
     /** Changes of mind, by detector and pair. */
     std::map<std::string, std::map<ObserverPair, std::vector<detection::SuspicionChange>>> minds;
-    std::map<std::string, ReasonCounts> reasons; //!< by neural detector
+    std::map<std::string, ReasonCounts> reasons;               //!< by neural detector
+    std::map<std::string, neural::ClusterDiagnosis> diagnoses; //!< by detector
     std::vector<ClassRecord> classes;
     std::vector<StandingRecord> standings;
     std::vector<ProofRecord> proofs;

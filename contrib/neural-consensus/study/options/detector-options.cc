@@ -1,8 +1,8 @@
 #include "detector-options.h"
 
 #include "model/neural/forecast-factory.h"
+#include "model/neural/model-file.h"
 #include "model/neural/scorer-factory.h"
-#include "model/neural/shipped-file.h"
 #include "option-values.h"
 
 #include "ns3/attribute.h"
@@ -71,9 +71,43 @@ KindOf(const std::string& name, const DetectorOption& option)
                                 option.others);
 }
 
+/** @return the default of an attribute of the neural detector, which the user may have set */
+std::string
+NeuralDefault(const std::string& name)
+{
+    TypeId::AttributeInformation attribute;
+    TypeId::LookupByName("ns3::NeuralFailureDetector").LookupAttributeByName(name, &attribute);
+    return attribute.initialValue->SerializeToString(attribute.checker);
+}
+
+/** Gives a neural detector its key `model`. */
+void
+ChooseModel(detection::DetectorSpec& spec, const DefaultModels& models, const std::string& option)
+{
+    const bool isLstm = spec.name == "lstm";
+    // A threshold asks for the LSTM that was trained to decide by itself.
+    const bool hasThreshold =
+        spec.parameters.count("threshold") > 0 || NeuralDefault("SuspicionThreshold") != "0";
+    const std::string usual =
+        isLstm ? neural::ShippedLstm(hasThreshold ? neural::Profile::CORE : models.profile)
+               : models.file;
+    const std::string& model = spec.parameters.emplace("model", usual).first->second;
+    if (model.empty())
+    {
+        throw std::invalid_argument(
+            "option --" + option + ": " + spec.name +
+            " has an empty model: expected a file that train-detector wrote");
+    }
+    if (!isLstm && neural::LstmFileIn(model))
+    {
+        throw std::invalid_argument("the model of neural is '" + model +
+                                    "': expected a file, or the detector lstm in its place");
+    }
+}
+
 /** Refuses bad keys and values, and gives a neural detector its model. */
 void
-CheckParameters(DetectorRequest& request, const std::string& model, const std::string& option)
+CheckParameters(DetectorRequest& request, const DefaultModels& models, const std::string& option)
 {
     detection::DetectorParameters& parameters = request.spec.parameters;
     const bool isLstm = request.spec.name == "lstm";
@@ -91,9 +125,12 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
         }
         break;
     case DetectorKind::NEURAL:
+        ChooseModel(request.spec, models, option);
         for (const auto& [key, value] : parameters)
         {
-            if (isLstm && (key == "forecast" || key == "mistakes"))
+            if (isLstm && (key == "forecast" || key == "mistakes") &&
+                (parameters.count("threshold") > 0 ||
+                 !neural::ReadModelFile(parameters.at("model")).forecastDecides))
             {
                 RefuseValue(option,
                             request.text,
@@ -140,25 +177,12 @@ CheckParameters(DetectorRequest& request, const std::string& model, const std::s
             {
                 throw std::invalid_argument(
                     "option --" + option + ": " + request.spec.name + " has no key '" + key +
-                    "', expected model, " +
-                    (isLstm ? "threshold" : "forecast, threshold, mistakes") +
-                    ", timeout, classes, false-alarms" +
+                    "', expected model, forecast, threshold, mistakes, timeout, classes, "
+                    "false-alarms" +
                     (option == "act-on" ? ", delay, replace, avoid, change-cost, change-interval"
                                         : "") +
                     " or an attribute of ns3::NeuralFailureDetector as an option");
             }
-        }
-        if (parameters.emplace("model", isLstm ? neural::ShippedFile("models/lstm.ncm") : model)
-                .first->second.empty())
-        {
-            throw std::invalid_argument("option --" + option + ": " + request.spec.name +
-                                        " has an empty model: expected a "
-                                        "file that train-detector wrote");
-        }
-        if (!isLstm && neural::LstmFileIn(parameters.at("model")))
-        {
-            throw std::invalid_argument("the model of neural is '" + parameters.at("model") +
-                                        "': expected a file, or the detector lstm in its place");
         }
         break;
     }
@@ -176,7 +200,7 @@ Find(const std::vector<DetectorRequest>& detectors, const std::string& name)
 /** @param others that have their labels */
 DetectorRequest
 Read(const std::string& text,
-     const std::string& model,
+     const DefaultModels& models,
      const DetectorOption& option,
      const std::vector<DetectorRequest>& others)
 {
@@ -184,7 +208,7 @@ Read(const std::string& text,
     request.text = text;
     request.spec = detection::ParseDetectorSpec(text);
     request.kind = KindOf(request.spec.name, option);
-    CheckParameters(request, model, option.name);
+    CheckParameters(request, models, option.name);
     request.label = Find(others, request.spec.name) == others.end() ? request.spec.name : text;
     return request;
 }
@@ -203,9 +227,7 @@ ReportsClasses(const DetectorRequest& detector)
     {
         return given->second == "1";
     }
-    TypeId::AttributeInformation classes; // whose default may have been set
-    TypeId::LookupByName("ns3::NeuralFailureDetector").LookupAttributeByName("Classes", &classes);
-    return classes.initialValue->SerializeToString(classes.checker) == "true";
+    return NeuralDefault("Classes") == "true";
 }
 
 bool
@@ -228,7 +250,7 @@ SplitDetectors(const std::vector<std::string>& texts)
 }
 
 std::vector<DetectorRequest>
-ReadDetectors(const std::vector<std::string>& texts, const std::string& model)
+ReadDetectors(const std::vector<std::string>& texts, const DefaultModels& models)
 {
     std::vector<DetectorRequest> detectors;
     for (const std::string& text : SplitDetectors(texts))
@@ -239,7 +261,7 @@ ReadDetectors(const std::vector<std::string>& texts, const std::string& model)
                                         "' is given more than once, or after another of that name: "
                                         "expected the one without keys first");
         }
-        detectors.push_back(Read(text, model, {}, detectors));
+        detectors.push_back(Read(text, models, {}, detectors));
     }
     return detectors;
 }
@@ -247,12 +269,12 @@ ReadDetectors(const std::vector<std::string>& texts, const std::string& model)
 const DetectorRequest&
 FindOrAddDetector(std::vector<DetectorRequest>& detectors,
                   const std::string& text,
-                  const std::string& model,
+                  const DefaultModels& models,
                   const DetectorOption& option)
 {
     const auto found = Find(detectors, text);
     return found != detectors.end() ? *found
-                                    : detectors.emplace_back(Read(text, model, option, detectors));
+                                    : detectors.emplace_back(Read(text, models, option, detectors));
 }
 
 } // namespace ns3

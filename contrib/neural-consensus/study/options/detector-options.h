@@ -2,6 +2,7 @@
 #define DETECTOR_OPTIONS_H
 
 #include "ns3/failure-detector.h"
+#include "ns3/neural-types.h"
 
 #include <string>
 #include <vector>
@@ -40,15 +41,22 @@ bool WantsDetector(const std::vector<DetectorRequest>& detectors, DetectorKind k
  */
 std::vector<std::string> SplitDetectors(const std::vector<std::string>& texts);
 
+/** What chooses the model of a detector that names none. */
+struct DefaultModels
+{
+    std::string file;                                 //!< for `neural`
+    neural::Profile profile{neural::Profile::VITALS}; //!< which `lstm` follows
+};
+
 /**
  * Reads all that was given for --detector.
  * @param texts each NAME[:key=value,...][,NAME...]
- * @param model for each `neural` that names none; may be empty
+ * @param models for neural detectors that name none
  * @return the detectors, known and with good keys and values; neural ones have the key `model`
  * @throws std::invalid_argument with one line that names what is wrong and what was expected
  */
 std::vector<DetectorRequest> ReadDetectors(const std::vector<std::string>& texts,
-                                           const std::string& model);
+                                           const DefaultModels& models);
 
 /** An option that takes detectors, for messages. */
 struct DetectorOption
@@ -61,14 +69,14 @@ struct DetectorOption
  * Reads a detector that an option asks for besides those of --detector.
  * @param detectors that were read; a new one is added behind them
  * @param text NAME[:key=value,...], or what files call one of them
- * @param model as for ReadDetectors()
+ * @param models as for ReadDetectors()
  * @param option that asks for it
  * @return the detector among all
  * @throws std::invalid_argument as ReadDetectors()
  */
 const DetectorRequest& FindOrAddDetector(std::vector<DetectorRequest>& detectors,
                                          const std::string& text,
-                                         const std::string& model,
+                                         const DefaultModels& models,
                                          const DetectorOption& option);
 
 } // namespace ns3

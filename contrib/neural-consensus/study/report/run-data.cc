@@ -134,6 +134,27 @@ ReadMistakes(const std::string& path)
     return mistakes;
 }
 
+Json
+ReadIncidents(const std::string& path)
+{
+    codec::CsvTable table(
+        path,
+        {"start_s", "end_s", "detector", "target", "proven", "diagnosis", "outcome", "truth"});
+    Json incidents = Json::array();
+    while (table.Next())
+    {
+        incidents.push_back({{"start", MicrosOf(table, 0)},
+                             {"end", MicrosOf(table, 1)},
+                             {"detector", table.Cell(2)},
+                             {"target", table.Cell(3)},
+                             {"proven", table.Cell(4) == "1"},
+                             {"diagnosis", table.Cell(5)},
+                             {"outcome", table.Cell(6)},
+                             {"truth", table.Cell(7)}});
+    }
+    return incidents;
+}
+
 /** The share of a chain's voting power that could still fail, in thousandths, height by height. */
 Json
 ReadMargins(const std::string& path)
@@ -353,6 +374,10 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     if (exists("mistakes.csv"))
     {
         run["mistakes"] = ReadMistakes(path("mistakes.csv"));
+    }
+    if (exists("incidents.csv"))
+    {
+        run["incidents"] = ReadIncidents(path("incidents.csv"));
     }
     if (exists("votes.csv"))
     {

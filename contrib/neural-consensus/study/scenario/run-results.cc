@@ -297,6 +297,12 @@ RunResults::Recording::WriteFiles(const faults::FaultLog& log,
         qos.Write(m_options.out + "/qos.csv", m_options.detectors);
         qos.WriteMistakes(m_options.out + "/mistakes.csv");
     }
+    if (m_options.Writes("incidents.csv"))
+    {
+        AtomicFile incidents(m_options.out + "/incidents.csv");
+        summary.WriteIncidents(incidents.Stream());
+        incidents.Commit();
+    }
     if (m_options.Writes("pauses.csv"))
     {
         WritePauses(m_options.out + "/pauses.csv", m_topology.Servers(), m_options.End());

@@ -3,6 +3,7 @@
 
 #include "cluster-figures.h"
 #include "model/host/nanos.h"
+#include "print-table.h"
 #include "real-time-summary.h"
 #include "run-summary.h"
 
@@ -34,19 +35,6 @@ Cell(const FaultNotice& notice)
     }
     return Rounded(notice.first->GetSeconds()) + "/" + Rounded(notice.median->GetSeconds()) + " (" +
            std::to_string(notice.noticed) + "/" + std::to_string(notice.observers) + ")";
-}
-
-/** The class that a detector reported, after the times if it was the right one. */
-std::string
-ClassCell(const FaultOutcome& outcome, const std::string& detector)
-{
-    const std::string& reported = outcome.reported.at(detector);
-    if (reported != outcome.expectedClass)
-    {
-        return reported + " (wrong)";
-    }
-    const FaultNotice& notice = outcome.named.at(detector);
-    return notice.first ? Cell(notice) + " " + reported : reported + " (already before)";
 }
 
 /** "80 % by the shipped forecast, 20 % by the longest wait"; the model has its say even at 0. */
@@ -81,28 +69,6 @@ Name(const faults::FaultRecord& fault, faults::Nanos time)
     return {faults::FaultKindName(fault.kind),
             Rounded(static_cast<double>(time.count()) / 1e9),
             fault.target};
-}
-
-void
-PrintTable(std::ostream& out, const std::vector<std::vector<std::string>>& rows)
-{
-    std::vector<std::size_t> widths(rows.front().size(), 0);
-    for (const auto& row : rows)
-    {
-        for (std::size_t i = 0; i < row.size(); ++i)
-        {
-            widths[i] = std::max(widths[i], row[i].size());
-        }
-    }
-    for (const auto& row : rows)
-    {
-        for (std::size_t i = 0; i < row.size(); ++i)
-        {
-            const bool last = i + 1 == row.size();
-            out << row[i] << (last ? "" : std::string(widths[i] - row[i].size() + 2, ' '));
-        }
-        out << '\n';
-    }
 }
 
 } // namespace
@@ -173,6 +139,10 @@ RunSummary::Print(std::ostream& out,
     for (const std::string& note : Notes(clients, hasLeader ? &outages : nullptr))
     {
         out << "Note: " << note << '\n';
+    }
+    for (const std::string& detector : m_classifiers)
+    {
+        PrintIncidents(out, detector);
     }
     PrintFailovers(out, hasLeader ? &outages : nullptr);
     if (!m_qos.GetDetectors().empty())
@@ -262,14 +232,6 @@ RunSummary::PrintSuspicions(std::ostream& out) const
     std::vector<std::vector<std::string>> table{{"fault", "start_s", "target"}};
     std::vector<std::string>& header = table.front();
     header.insert(header.end(), m_qos.GetDetectors().begin(), m_qos.GetDetectors().end());
-    const bool named = std::any_of(m_faults.begin(), m_faults.end(), [](const auto& outcome) {
-        return !outcome.named.empty();
-    });
-    const std::vector<std::string> classifiers = named ? m_classifiers : std::vector<std::string>();
-    for (const auto& classifier : classifiers)
-    {
-        header.push_back("classified" + (classifiers.size() > 1 ? " by " + classifier : ""));
-    }
     for (const auto& outcome : m_faults)
     {
         std::vector<std::string> row = Name(outcome.fault, outcome.fault.span.start);
@@ -277,21 +239,12 @@ RunSummary::PrintSuspicions(std::ostream& out) const
         {
             row.push_back(Cell(outcome.suspected.at(detector)));
         }
-        for (const auto& classifier : classifiers)
-        {
-            row.push_back(outcome.named.count(classifier) > 0 ? ClassCell(outcome, classifier)
-                                                              : "");
-        }
         table.push_back(std::move(row));
     }
     if (table.size() > 1)
     {
         out << "\nThe detectors' time from a fault to suspicion, first/median observer in s "
-               "(observers that noticed)"
-            << (classifiers.empty() ? ""
-                                    : ";\nand to the right class. Of the classes that half of them "
-                                      "reported, the longest is shown")
-            << ":\n\n";
+               "(observers that noticed):\n\n";
         PrintTable(out, table);
     }
 }

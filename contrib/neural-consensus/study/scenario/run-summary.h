@@ -4,6 +4,7 @@
 #include "class-reports.h"
 #include "client-figures.h"
 #include "cluster-outages.h"
+#include "incident-truth.h"
 #include "raft-operator.h"
 #include "run-qos.h"
 #include "scenario-options.h"
@@ -113,7 +114,12 @@ class RunSummary
                const std::string& protocol,
                const std::vector<RaftOperationOutcome>& operations) const;
 
+    /** Writes incidents.csv. */
+    void WriteIncidents(std::ostream& out) const;
+
   private:
+    std::vector<JudgedIncident> IncidentsOf(const std::string& detector) const;
+    void PrintIncidents(std::ostream& out, const std::string& detector) const;
     void PrintClients(std::ostream& out, const ClientFigures& figures) const;
     void PrintFailovers(std::ostream& out, const ClusterOutages* outages) const;
     void PrintSuspicions(std::ostream& out) const;

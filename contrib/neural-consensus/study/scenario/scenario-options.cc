@@ -149,7 +149,8 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
     const std::string shipped = options.hasNamedProfile ? raw.profile : "vitals";
     const std::string model =
         options.model.empty() ? neural::ShippedFile("models/" + shipped + ".ncm") : options.model;
-    options.detectors = ReadDetectors(raw.detectors, model);
+    const DefaultModels models{model, neural::ParseProfile(shipped)};
+    options.detectors = ReadDetectors(raw.detectors, models);
     if (!raw.actOn.empty())
     {
         options.actOn = ReadElectionOptions(raw.actOn);
@@ -158,7 +159,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         {
             driving = FindOrAddDetector(options.detectors,
                                         driving,
-                                        model,
+                                        models,
                                         {"act-on", ", heap, none, oracle"})
                           .text;
         }
@@ -400,6 +401,8 @@ ChooseFiles(ScenarioOptions& options)
         return;
     }
     const bool isTendermint = options.protocol == "tendermint";
+    const bool hasClasses =
+        std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
     const bool hasReport = options.Writes("report.html"); // which shows heartbeats and replication
     const std::pair<const char*, bool> others[] = {
         {"summary.json", true},
@@ -413,8 +416,8 @@ ChooseFiles(ScenarioOptions& options)
         {"votes.csv", isTendermint},
         {"qos.csv", !options.detectors.empty()},
         {"mistakes.csv", !options.detectors.empty()},
-        {"verdicts.csv",
-         std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses)},
+        {"verdicts.csv", hasClasses},
+        {"incidents.csv", hasClasses},
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},

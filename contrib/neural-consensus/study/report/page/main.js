@@ -219,6 +219,7 @@ function start() {
     if (runs.length > 1) {
       d3.select("#faults").append("h3").text(each.name);
     }
+    tellIncidents(byId("diagnoses"), each, course);
     tellFaults(byId("faults"), each, course);
     d3.select("#commands").append("pre").text(each.summary.command || "consensus-scenario --config=summary.json");
   }

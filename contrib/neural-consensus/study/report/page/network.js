@@ -90,10 +90,12 @@ class Network {
     const verb = run.protocol === "raft" ? "leads" : "proposes";
     const broken = faults.map(({ title }) => title).join(", ");
     const suspected = [...new Set(suspicions.map(({ target }) => target))].sort(d3.ascending);
+    const liars = new Set((run.incidents ?? []).filter(({ proven, start }) => proven && start <= time).map(({ target }) => target));
     return [
       leader ? `Server ${leader} ${verb}.` : "No server leads.",
       broken ? `Broken: ${broken}.` : "Nothing is broken.",
       suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",
+      ...(liars.size > 0 ? [`Proven liars: ${[...liars].join(", ")}.`] : []),
     ].join(" ");
   }
 }

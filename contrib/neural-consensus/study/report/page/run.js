@@ -58,6 +58,7 @@ class Run {
     for (const span of this.suspicions) {
       span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
     }
+    this.incidents = data.incidents; // older runs have none
     this.mistakes = data.mistakes || [];
     this.#readHeartbeats(data.heartbeats || {});
     this.#readOperations(data.operations, data.replication);

@@ -65,6 +65,23 @@ function felt(run, fault) {
   return [usual, lost > 0 ? `${lost} of ${asked.length} got no answer` : ""].filter(Boolean).join("; ");
 }
 
+/** What each detector makes of the verdicts of all observers, beside the truth. */
+function tellIncidents(place, run, course) {
+  const MOST = 100;
+  for (const name of new Set((run.incidents ?? []).map(({ detector }) => detector))) {
+    const own = run.incidents.filter(({ detector }) => detector === name);
+    const rows = own.slice(0, MOST).map(({ start, end, diagnosis, truth }) => {
+      const text = `${(start / SECOND).toFixed(1)} to ${(end / SECOND).toFixed(1)} s`;
+      return [{ text, choose: () => course.choose(run, undefined, start, true) }, diagnosis || "–", truth];
+    });
+    if (own.length > MOST) {
+      rows.push(["", `${own.length - MOST} more are in incidents.csv`, ""]);
+    }
+    const table = tableOf(place, [course.runs.length > 1 ? run.name : "Time", `Diagnosis by ${name}`, "Truth"], rows);
+    table.selectAll("tbody tr").attr("data-outcome", (_, i) => own[i].outcome);
+  }
+}
+
 function tellFaults(place, run, course) {
   // The summary scores injected faults only, in their order.
   const injected = run.faults.filter(({ detail }) => detail !== "cause=no-path");
@@ -79,7 +96,7 @@ function tellFaults(place, run, course) {
     return;
   }
   const MOST = 100; // rows that somebody reads
-  const classifiers = Object.keys(run.verdicts);
+  const classifiers = run.incidents ? [] : Object.keys(run.verdicts);
   const hasFailovers = run.summary.faults.some((fault) => fault.failover_s);
   const head = [
     "Fault",

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+#ifndef CLASS_REPORTER_H
+#define CLASS_REPORTER_H
+
+#include "calibration.h"
+#include "neural-types.h"
+
+#include <array>
+#include <chrono>
+#include <cstddef>
+
+namespace ns3::neural
+{
+
+/**
+ * Decides what an observer reports of one peer, and gives the reason. The first rule that applies
+ * decides:
+ *
+ * 1. A class whose ClassEvidence has reached its threshold is reported until that is back at 0. Of
+ *    several, the most probable one is reported, once it has led for long enough.
+ * 2. A peer that has been suspected for a second is crashed. Where no other observer is left to
+ *    confirm a silence, the classifier may go on doubting it.
+ * 3. A peer with a DelayAlarm is slow.
+ */
+class ClassReporter
+{
+  public:
+    /** What the detector knows of the peer beside the classifier's scores. */
+    struct Signs
+    {
+        std::chrono::nanoseconds suspectedFor{}; //!< by the forecast
+        bool hasDelayAlarm{false};
+    };
+
+    struct Report
+    {
+        FailureClass failureClass{FailureClass::HEALTHY};
+        FailureCause cause{FailureCause::NONE};
+        ReportReason reason{ReportReason::NONE};
+    };
+
+    /**
+     * @param calibration of the classifier
+     * @param falseAlarms wrong reports an hour that this peer may get while it is healthy
+     */
+    ClassReporter(const Calibration& calibration, double falseAlarms);
+
+    /** Takes the classifier's scores of a tick. */
+    void Take(const Scores& scores);
+
+    /** @return the report that stands, at a tick or between two */
+    Report Decide(const Signs& signs) const;
+
+  private:
+    std::array<double, CLASS_COUNT> m_thresholds{};
+    ClassOffsets m_offsets;
+    ClassEvidence m_evidence;
+    std::array<bool, CLASS_COUNT> m_raised{}; //!< over its threshold, and not back at 0 yet
+    std::size_t m_reported{0};                //!< class by the first rule
+    double m_lead{0}; //!< of the most probable class over the reported one, summed up
+    FailureCause m_cause{FailureCause::NONE};
+    int m_causeLead{0}; //!< ticks for that cause, less those for others
+};
+
+} // namespace ns3::neural
+
+#endif /* CLASS_REPORTER_H */

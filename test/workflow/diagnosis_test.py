@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: MIT
+"""What the default detector reports of whole runs, whose truth is known."""
+
+import unittest
+
+import pandas as pd
+from default_detectors_test import Runs
+
+
+class Diagnosis(Runs):
+    def verdicts(self, *options):
+        self.simulate("--detector=neural", *options)
+        return pd.read_csv(self.place / "run/verdicts.csv").rename(columns={"class": "reported"})
+
+    def test_a_fault_that_lasts_stays_reported_and_its_server_blames_no_other(self):
+        verdicts = self.verdicts("--topology=wan", "--warm-up=100s", "--duration=900s",
+                                 "--fault=slow-link@1s:node=1", "--fault=slow-disk@1s:node=2",
+                                 "--fault=slow-cpu@1s:node=3")
+        last_minute = verdicts.query("time_s > 940 and observer > 3")
+        for server, cause in enumerate(("link", "disk", "processor"), 1):
+            self.assertGreater((last_minute[last_minute.target == server].cause == cause).mean(), 0.9, cause)
+        self.assertLess((verdicts.query("observer <= 3 and target > 3").reported != "healthy").mean(), 0.01)
+
+    def test_a_change_of_the_whole_network_becomes_normal(self):
+        slower = [f"--fault=slow-link@1s:node={server},delay={30 + 5 * server}ms" for server in range(1, 6)]
+        verdicts = self.verdicts("--topology=wan", "--warm-up=100s", "--duration=300s", *slower)
+        self.assertLess((verdicts.query("time_s > 280").reported != "healthy").mean(), 0.01)
+
+    def test_a_proof_lasts_beside_the_class(self):
+        verdicts = self.verdicts("--duration=70s", "--fault=byzantine-lying@10s+5s:node=2",
+                                 "--fault=host-crash@40s+2s:node=3", "--fault=slow-cpu@55s:node=2")
+        pair = verdicts.query("observer == 3 and target == 2").set_index("time_s").fillna("")
+        self.assertEqual(pair.loc[[9, 14, 35, 65], ["reported", "reason", "proven_liar"]].values.tolist(),
+                         [["healthy", "", 0], ["byzantine", "classifier", 1], ["healthy", "", 1],
+                          ["slow", "classifier", 1]])
+
+    def test_file_and_terminal_have_the_incidents_beside_the_truth(self):
+        self.simulate("--detector=neural", "--duration=70s", "--fault=host-crash@20s+5s:node=1",
+                      "--fault=partition@35s+5s:node=2", "--fault=slow-disk@50s+8s:node=3",
+                      "--fault=slow-link@65s+2s:node=4,delay=1us,jitter=0s")
+        rows = self.rows("run/incidents.csv")
+        self.assertEqual([(row["diagnosis"], row["outcome"]) for row in rows],
+                         [("1 crashed", "right"), ("2 cut off from 1, 3, 4, 5", "right"),
+                          ("3 slow: disk", "right"), ("", "missed")])
+        for row in rows:
+            self.assertIn(f"{row['diagnosis'] or '-'} {row['truth']}", self.printed)
+
+    def test_a_long_list_is_cut_short_in_the_terminal(self):
+        self.simulate("--detector=neural", "--duration=200s", "--random-faults", "--fault-gap=3s")
+        self.assertIn(f"and {len(self.rows('run/incidents.csv')) - 15} more in incidents.csv", self.printed)
+
+    def test_a_model_without_causes_names_none(self):
+        verdicts = self.verdicts("--profile=witness", "--duration=40s", "--fault=slow-cpu@30s:node=2")
+        self.assertIn("slow", set(verdicts.reported))
+        self.assertTrue(verdicts.cause.isna().all())
+
+
+if __name__ == "__main__":
+    unittest.main()
