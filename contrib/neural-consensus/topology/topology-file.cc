@@ -124,4 +124,30 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     return file;
 }
 
+TopologyFile
+StretchOf(TopologyFile file, double from, double to)
+{
+    const auto steps = static_cast<double>(file.period.GetTimeStep());
+    const auto begin = static_cast<int64_t>(from * steps);
+    const auto end = std::max(static_cast<int64_t>(to * steps), begin + 1);
+    for (NetemSamples& samples : file.samples)
+    {
+        std::vector<NetemSamples::Plain> kept;
+        for (const NetemSamples::Plain& sample : samples)
+        {
+            if (sample.at <= begin || kept.empty()) // the last of these holds at the beginning
+            {
+                kept = {{0, sample.delay, sample.loss}};
+            }
+            else if (sample.at < end)
+            {
+                kept.push_back({sample.at - begin, sample.delay, sample.loss});
+            }
+        }
+        samples = NetemSamples(std::move(kept));
+        file.period = Time(end - begin);
+    }
+    return file;
+}
+
 } // namespace ns3

@@ -73,6 +73,14 @@ struct TopologyFile
     bool NamesHosts() const;
 };
 
+/**
+ * @param file with any network
+ * @param from share of a trace's or recording's time at which the stretch begins, from 0
+ * @param to share at which it ends, above `from` and at most 1
+ * @return the network that replays only this stretch; other forms stay as they are
+ */
+TopologyFile StretchOf(TopologyFile file, double from, double to);
+
 /** @return whether --topology=NAME means a file: no family's name has a dot, a slash or a colon. */
 bool IsTopologyFile(const std::string& name);
 

@@ -39,4 +39,25 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
     }
 }
 
+void
+ReadStretchValue(const std::string& text, TopologyOptions& topology)
+{
+    const char* expected = "two rising shares from 0 to 1, as 0.5:1";
+    const std::size_t colon = text.find(':');
+    if (colon == std::string::npos)
+    {
+        RefuseValue("stretch", text, expected);
+    }
+    const double from = ReadNumberValue("stretch", text.substr(0, colon), 0, 1, expected);
+    const double to = ReadNumberValue("stretch", text.substr(colon + 1), 0, 1, expected);
+    if (from >= to)
+    {
+        RefuseValue("stretch", text, expected);
+    }
+    if (topology.file && to - from < 1)
+    {
+        topology.file = std::make_shared<const TopologyFile>(StretchOf(*topology.file, from, to));
+    }
+}
+
 } // namespace ns3

@@ -24,6 +24,12 @@ inline constexpr const char* TOPOLOGY_HELP =
  */
 void ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& topology);
 
+/**
+ * Reads --stretch, and cuts the topology's trace or recording to it.
+ * @throws std::invalid_argument in one line that names what is wrong
+ */
+void ReadStretchValue(const std::string& text, TopologyOptions& topology);
+
 } // namespace ns3
 
 #endif /* TOPOLOGY_VALUE_H */

@@ -140,6 +140,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Switch(options.topology.random),
           "choose all parameters that are not given (delays, jitter, loss, rates, places) at "
           "random, within the ranges of the topology"},
+         {"stretch",
+          Text(raw.stretch, "FROM:TO", "0:1"),
+          "the part of a recorded network that is replayed, as 0.5:1 for its second half"},
          {"stack", Text(raw.stack, "NAME", "ip"), STACK_HELP},
          {"nodes", Text(raw.nodes, "N", "5"), "servers, 1 to 200"},
          {"clients", Text(raw.clients, "N", "1"), "client hosts, 0 to 50"},

@@ -51,6 +51,7 @@ ReadTopology(const RawScenarioOptions& raw,
         servers = static_cast<uint32_t>(codec::Split(raw.powers, ',').size());
     }
     ReadTopologyValue(raw.topology, servers, topology);
+    ReadStretchValue(raw.stretch, topology);
     topology.clients = ReadCountValue("clients", raw.clients, 0, 50);
     if (!raw.linkRate.empty())
     {
