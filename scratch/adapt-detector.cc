@@ -3,6 +3,7 @@
 //   adapt-detector --model=models/witness.ncm --known=healthy --data=results/quiet
 //   --out=adapted.ncm
 
+#include "model/codec/text-values.h"
 #include "model/learning/adaptation.h"
 #include "model/learning/forecast-trainer.h"
 #include "model/learning/run-reader.h"
@@ -10,6 +11,7 @@
 #include "model/learning/window-dataset.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
+#include "model/neural/scorer-factory.h"
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/pass-progress.h"
@@ -19,10 +21,13 @@
 
 #include "ns3/neural-corpus.h"
 
+#include <algorithm>
 #include <boost/program_options.hpp>
+#include <filesystem>
 #include <iomanip>
 #include <iostream>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -39,7 +44,8 @@ struct Options
     std::string model;
     std::vector<std::string> data;
     std::vector<std::string> heartbeats;
-    std::string known{"healthy"};
+    std::string known{"auto"};
+    std::string forecast;
     std::string split{"train"};
     std::string out;
     std::string card;
@@ -47,7 +53,8 @@ struct Options
     WholeNumber epochs{10};
     WholeNumber windowsPerEpoch{5000};
     bool freezeEncoder{false};
-    double learningRate{1e-3};
+    bool allWindows{false};
+    std::optional<double> learningRate;
     WholeNumber seed{1};
     bool quiet{false};
 };
@@ -58,14 +65,20 @@ Describe(Options& options)
     po::options_description all(
         "Usage: adapt-detector --model=FILE --recording=FILE|--data=DIR... --out=FILE "
         "[option]...\n"
-        "Adapts a trained detector to another deployment, from recordings of it",
+        "Adapts a trained detector to another deployment, from recordings of it. It does not "
+        "check\nthat the new model is better: neural-consensus adapt does",
         100);
     auto add = all.add_options();
     add("help", "show this help and exit; --version shows the version");
     add("config",
         po::value<std::string>()->value_name("FILE"),
         "INI file with any of these options; the command line overrides it");
-    add("model", po::value(&options.model)->value_name("FILE"), "a model file of either type");
+    add("model",
+        po::value(&options.model)->value_name("FILE"),
+        "a model file, or neural or lstm for the shipped ones");
+    add("forecast",
+        po::value(&options.forecast)->value_name("FILE"),
+        "a model file whose forecast replaces that of --model");
     add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
@@ -80,7 +93,7 @@ Describe(Options& options)
         "what is known about the data. healthy: it has no faults, and ten minutes are enough; "
         "calibrates false alarms and the anomaly score, and an lstm-autoencoder learns to "
         "reconstruct it. nothing: estimates the frequency of each class. labels: fine-tunes the "
-        "model on labels.csv");
+        "model on labels.csv. auto: labels if these show a fault, otherwise healthy");
     add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
     add("card",
         po::value(&options.card)->value_name("FILE"),
@@ -91,9 +104,13 @@ Describe(Options& options)
     add("episodes",
         po::value(&options.episodes)->value_name("N")->default_value(options.episodes),
         "with labels: train on this many episodes of each class, drawn at random; 0 for all");
+    add("all-windows",
+        po::bool_switch(&options.allWindows),
+        "with labels: also train on faults that are not identifiable, as for the default models");
     add("epochs",
         po::value(&options.epochs)->value_name("N")->default_value(options.epochs),
-        "epochs for the layers behind the encoder, and then as many for all layers, 1 to 100000");
+        "epochs for the layers behind the encoder, and then as many for all layers, 1 to 100000; "
+        "the forecast takes 100 steps in each");
     add("freeze-encoder",
         po::bool_switch(&options.freezeEncoder),
         "train only the layers behind the encoder: the classifier, and the decoder if there is "
@@ -104,10 +121,10 @@ Describe(Options& options)
             ->default_value(options.windowsPerEpoch),
         "of an lstm-autoencoder: windows drawn for an epoch at most, 1 to 100000000");
     add("learning-rate",
-        po::value(&options.learningRate)
-            ->value_name("X")
-            ->default_value(options.learningRate, "0.001"),
-        "of the layers behind the encoder; a tenth of it for all");
+        po::value<double>()->value_name("X")->notifier(
+            [&options](double rate) { options.learningRate = rate; }),
+        "of the forecast (0.0003), and of the layers behind the encoder (0.001); all layers get a "
+        "tenth of it");
     add("seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
         "seed of the random sampling");
@@ -115,18 +132,20 @@ Describe(Options& options)
     return all;
 }
 
+/** @param done a sentence for each part that was adapted */
 void
-WriteCard(const Options& options, const TrainingData& data, std::ostream& out)
+WriteCard(const Options& options, const std::vector<std::string>& done, std::ostream& out)
 {
     const Calibration calibration = ReadModelFile(options.out).calibration;
-    out << "# `" << options.out << "`\n\nAdapted from `" << options.model
-        << "` by `adapt-detector --known=" << options.known
-        << (options.freezeEncoder ? " --freeze-encoder" : "") << "`, seed " << options.seed
-        << ", to " << data.training.size() << " windows of " << data.dataset->RunCount()
-        << " run(s):\n\n";
-    for (const std::string& path : options.data)
+    out << "# `" << options.out << "`\n\nMade from `" << options.model
+        << "` by `adapt-detector`, with " << options.epochs << " epochs and seed " << options.seed
+        << ". It " << codec::Join(done) << ":\n\n";
+    for (const auto* paths : {&options.heartbeats, &options.data})
     {
-        out << "- `" << path << "`\n";
+        for (const std::string& path : *paths)
+        {
+            out << "- `" << path << "`\n";
+        }
     }
     out << "\n| class | expected share | evidence for one false alarm a day of a peer "
            "|\n|---|---:|---:|\n"
@@ -142,21 +161,23 @@ WriteCard(const Options& options, const TrainingData& data, std::ostream& out)
     }
 }
 
-/** Has the model learn from recordings when to suspect a peer, if there are any. */
 void
+RequireForecast(const StoredModel& model, const std::string& path)
+{
+    if (!model.forecast)
+    {
+        throw std::invalid_argument("model file " + path +
+                                    ": has no forecast, expected one of version 5 or later");
+    }
+}
+
+/** Has the model learn from recordings when to suspect a peer. @return what was done */
+std::string
 AdaptToHeartbeats(const Options& options, StoredModel& model)
 {
     constexpr std::size_t SAMPLES = 2000;
     constexpr std::size_t FEWEST = 1000;
-    if (options.heartbeats.empty())
-    {
-        return;
-    }
-    if (!model.forecast)
-    {
-        throw std::invalid_argument("model file " + options.model +
-                                    ": has no forecast, expected one of version 5 or later");
-    }
+    RequireForecast(model, options.model);
     std::vector<forecast::ForecastSamples> recordings;
     std::vector<forecast::Observed> paths;
     for (const std::string& path : options.heartbeats)
@@ -171,11 +192,110 @@ AdaptToHeartbeats(const Options& options, StoredModel& model)
                                         " or more");
         }
     }
-    model.forecast = forecast::AdaptForecast(*model.forecast,
-                                             std::move(recordings),
-                                             paths,
-                                             options.seed.value,
-                                             WatchPass(options.quiet, "learning"));
+    forecast::ForecastTraining training;
+    training.steps = 100 * options.epochs.value;
+    training.learningRate = options.learningRate.value_or(3e-4);
+    training.seed = options.seed.value;
+    training.progress = WatchPass(options.quiet, "learning");
+    model.forecast =
+        forecast::AdaptForecast(*model.forecast, std::move(recordings), paths, training);
+    return "adapted to " + std::to_string(options.heartbeats.size()) + " recording(s)";
+}
+
+WindowDataset
+ReadData(const Options& options, const ModelConfig& model, bool labelled)
+{
+    DatasetOptions datasetOptions;
+    datasetOptions.window = model.window;
+    datasetOptions.profile = model.profile;
+    datasetOptions.features = model.Inputs();
+    datasetOptions.labelled = labelled;
+    WindowDataset dataset(datasetOptions);
+#ifdef NC_HAVE_HDF5
+    AddRuns(dataset, options.data, {options.split});
+#else
+    for (const std::string& run : FindRuns(options.data))
+    {
+        dataset.AddRun(run);
+    }
+#endif
+    return dataset;
+}
+
+/** @return whether the data has labels, and these show a fault */
+bool
+ShowsFaults(const Options& options)
+{
+    try
+    {
+        const WindowDataset dataset = ReadData(options, ModelConfig(), true);
+        return std::any_of(
+            dataset.Windows().begin(),
+            dataset.Windows().end(),
+            [](const auto& window) { return window.label != FailureClass::HEALTHY; });
+    }
+    catch (const std::runtime_error&)
+    {
+        return false; // labels are optional, and any other error comes again when the data is read
+    }
+}
+
+Known
+WhatIsKnown(const Options& options)
+{
+    if (options.known == "auto")
+    {
+        return ShowsFaults(options) ? Known::LABELS : Known::HEALTHY;
+    }
+    const Known known = ParseKnown(options.known);
+    if (known == Known::HEALTHY && ShowsFaults(options))
+    {
+        std::cerr
+            << "adapt-detector: the labels show faults, which --known=healthy teaches as normal"
+            << std::endl;
+    }
+    return known;
+}
+
+/** Adapts the classifier, and writes the model. @return what was done */
+std::string
+AdaptToRuns(const Options& options,
+            const TrainingConfig& training,
+            StoredModel model,
+            std::ostream& out)
+{
+    const Known known = WhatIsKnown(options);
+    const WindowDataset dataset = ReadData(options, model.config, known == Known::LABELS);
+    TrainingData data = WindowsToAdaptTo(dataset, options.allWindows);
+    if (known == Known::LABELS && options.episodes.value > 0)
+    {
+        KeepEpisodes(data, options.episodes.value, options.seed.value);
+    }
+    const bool learns = known == Known::LABELS ||
+                        (known == Known::HEALTHY && model.config.type != ModelType::STREAMING);
+    const bool isValidated = learns && HoldOut(data);
+    if (learns && !isValidated)
+    {
+        std::cerr << "adapt-detector: too little data to hold any out, so the validation scores "
+                     "are those of the training"
+                  << std::endl;
+    }
+    const auto observer = options.quiet ? std::make_unique<TrainingObserver>()
+                                        : std::make_unique<TrainingProgress>(training.epochs);
+    LoadBackend().Adapt(std::move(model), known, training, data, out, *observer);
+    return "adapted to " + std::to_string(data.training.size()) + " windows of " +
+           std::to_string(dataset.RunCount()) +
+           " run(s) with --known=" + KnownNames()[static_cast<std::size_t>(known)] +
+           (options.freezeEncoder ? " --freeze-encoder" : "") +
+           (isValidated ? ", validated on " + std::to_string(data.validation.size()) + " others"
+                        : "");
+}
+
+std::string
+FileOf(const std::string& model)
+{
+    const bool isNeural = model == "neural" && !std::filesystem::is_regular_file(model);
+    return isNeural ? "models/vitals.ncm" : LstmFileIn(model).value_or(model);
 }
 
 int
@@ -189,59 +309,46 @@ AdaptDetector(int argc, char* argv[])
         return 0;
     }
     RequireOption(!options.model.empty(), "model");
-    RequireOption(!options.data.empty() || !options.heartbeats.empty(), "data");
+    RequireOption(!options.data.empty() || !options.heartbeats.empty() || !options.forecast.empty(),
+                  "data");
     RequireOption(!options.out.empty(), "out");
-    const Known known = ParseKnown(options.known);
     TrainingConfig training;
     training.epochs = options.epochs.value;
-    training.learningRate = options.learningRate;
+    training.learningRate = options.learningRate.value_or(training.learningRate);
     training.windowsPerEpoch = options.windowsPerEpoch.value;
     training.freezeEncoder = options.freezeEncoder;
     training.seed = options.seed.value;
     training.Validate();
 
-    StoredModel model = ReadModelFile(options.model);
+    StoredModel model = ReadModelFile(FileOf(options.model));
     AtomicFile out(options.out);
-    AdaptToHeartbeats(options, model);
+    std::vector<std::string> done;
+    if (!options.forecast.empty())
+    {
+        model.forecast = ReadModelFile(FileOf(options.forecast)).forecast;
+        RequireForecast(model, options.forecast);
+        done.push_back("took the forecast of " + options.forecast);
+    }
+    if (!options.heartbeats.empty())
+    {
+        done.push_back(AdaptToHeartbeats(options, model));
+    }
     if (options.data.empty())
     {
         out.Stream() << EncodeModelFile(model);
-        out.Commit();
-        std::cout << "adapted to " << options.heartbeats.size() << " recording(s); wrote "
-                  << options.out << std::endl;
-        return 0;
     }
-    DatasetOptions datasetOptions;
-    datasetOptions.window = model.config.window;
-    datasetOptions.profile = model.config.profile;
-    datasetOptions.features = model.config.Inputs();
-    datasetOptions.labelled = known == Known::LABELS;
-    WindowDataset dataset(datasetOptions);
-#ifdef NC_HAVE_HDF5
-    AddRuns(dataset, options.data, {options.split});
-#else
-    for (const std::string& run : FindRuns(options.data))
+    else
     {
-        dataset.AddRun(run);
+        done.push_back(AdaptToRuns(options, training, std::move(model), out.Stream()));
     }
-#endif
-    TrainingData data = WindowsToAdaptTo(dataset);
-    if (known == Known::LABELS && options.episodes.value > 0)
-    {
-        KeepEpisodes(data, options.episodes.value, options.seed.value);
-    }
-    const auto observer = options.quiet ? std::make_unique<TrainingObserver>()
-                                        : std::make_unique<TrainingProgress>(training.epochs);
-    LoadBackend().Adapt(std::move(model), known, training, data, out.Stream(), *observer);
     out.Commit();
     if (!options.card.empty())
     {
         AtomicFile card(options.card);
-        WriteCard(options, data, card.Stream());
+        WriteCard(options, done, card.Stream());
         card.Commit();
     }
-    std::cout << "adapted to " << data.training.size() << " windows of " << dataset.RunCount()
-              << " run(s); wrote " << options.out << std::endl;
+    std::cout << codec::Join(done) << "; wrote " << options.out << std::endl;
     return 0;
 }
 

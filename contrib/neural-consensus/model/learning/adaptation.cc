@@ -35,24 +35,62 @@ ParseKnown(const std::string& name)
 }
 
 TrainingData
-WindowsToAdaptTo(const WindowDataset& dataset)
+WindowsToAdaptTo(const WindowDataset& dataset, bool allWindows)
 {
     TrainingData data;
     data.dataset = &dataset;
     for (std::size_t i = 0; i < dataset.Windows().size(); ++i)
     {
-        if (dataset.Windows()[i].IsForTraining())
-        {
-            data.training.push_back(static_cast<uint32_t>(i));
-        }
+        data.Add(static_cast<uint32_t>(i), false, allWindows);
+        data.Add(static_cast<uint32_t>(i), true, allWindows);
     }
     if (data.training.empty())
     {
         throw std::invalid_argument("the data has no window to adapt to: expected runs of " +
                                     std::to_string(dataset.WindowLength()) + " ticks at least");
     }
-    data.validation = data.training;
     return data;
+}
+
+bool
+HoldOut(TrainingData& data)
+{
+    static constexpr uint32_t PARTS = 4;
+    const std::vector<LabelledWindow>& windows = data.dataset->Windows();
+    std::map<uint32_t, std::set<std::chrono::nanoseconds>> times; // by run
+    for (const uint32_t index : data.training)
+    {
+        times[windows[index].run].insert(windows[index].time);
+    }
+    const auto isHeld = [&times](const LabelledWindow& window) {
+        if (times.size() >= PARTS)
+        {
+            return window.run % PARTS == PARTS - 1;
+        }
+        const auto& ofRun = times.at(window.run);
+        return (*ofRun.rbegin() - window.time) * PARTS < *ofRun.rbegin() - *ofRun.begin();
+    };
+    std::set<FailureClass> trained;
+    for (const uint32_t index : data.training)
+    {
+        if (!isHeld(windows[index]))
+        {
+            trained.insert(windows[index].label);
+        }
+    }
+    TrainingData split{data.dataset, {}, {}};
+    for (const uint32_t index : data.training)
+    {
+        split.Add(index, isHeld(windows[index]) && trained.count(windows[index].label) > 0, true);
+    }
+    const auto isHealthy = [&windows](uint32_t index) { return windows[index].IsHealthy(); };
+    if (std::none_of(split.training.begin(), split.training.end(), isHealthy) ||
+        std::none_of(split.validation.begin(), split.validation.end(), isHealthy))
+    {
+        return false;
+    }
+    data = std::move(split);
+    return true;
 }
 
 void
@@ -75,9 +113,10 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
         kept.insert(order.begin(), order.end());
     }
     const auto isLeftOut = [&](uint32_t index) { return kept.count(episodes[index]) == 0; };
-    data.training.erase(std::remove_if(data.training.begin(), data.training.end(), isLeftOut),
-                        data.training.end());
-    data.validation = data.training;
+    for (std::vector<uint32_t>* side : {&data.training, &data.validation})
+    {
+        side->erase(std::remove_if(side->begin(), side->end(), isLeftOut), side->end());
+    }
 }
 
 std::vector<Stage>

@@ -30,10 +30,18 @@ Known ParseKnown(const std::string& name);
 
 /**
  * @param dataset outlives the result
- * @return all windows that count, as training windows
+ * @param allWindows as for SplitByRun()
+ * @return all windows that count, on both sides
  * @throws std::invalid_argument where there is none
  */
-TrainingData WindowsToAdaptTo(const WindowDataset& dataset);
+TrainingData WindowsToAdaptTo(const WindowDataset& dataset, bool allWindows = false);
+
+/**
+ * Sets a quarter of the training windows aside for validation: every fourth run, or with fewer runs
+ * the end of each. A class that occurs only there stays in the training.
+ * @return false, and leaves the data alone, if a side would have no healthy window
+ */
+bool HoldOut(TrainingData& data);
 
 /**
  * Leaves so many episodes of each class to learn from, as if no more had been labelled. Healthy

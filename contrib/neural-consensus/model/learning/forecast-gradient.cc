@@ -129,4 +129,23 @@ AddGradient(const LatenessNetwork& network,
     return loss.value;
 }
 
+void
+AddDistanceGradient(const LatenessNetwork& network,
+                    const LatenessNetwork& teacher,
+                    const Inputs& inputs,
+                    double weight,
+                    Weights& gradient)
+{
+    Trace trace;
+    Trace taught;
+    network.Run(inputs, trace);
+    teacher.Run(inputs, taught);
+    Outputs deltas{};
+    for (std::size_t i = 0; i < deltas.size(); ++i)
+    {
+        deltas[i] = static_cast<float>(weight * (trace.outputs[i] - taught.outputs[i]));
+    }
+    Backpropagate(network.GetWeights(), trace, deltas, gradient);
+}
+
 } // namespace ns3::forecast

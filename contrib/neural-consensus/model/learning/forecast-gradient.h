@@ -32,6 +32,20 @@ double AddGradient(const LatenessNetwork& network,
                    double weight,
                    LatenessNetwork::Weights& gradient);
 
+/**
+ * Adds the gradient of half the squared distance between the outputs of two networks.
+ * @param network that learns
+ * @param teacher whose outputs it shall keep
+ * @param inputs of both
+ * @param weight of these inputs
+ * @param gradient as above
+ */
+void AddDistanceGradient(const LatenessNetwork& network,
+                         const LatenessNetwork& teacher,
+                         const Inputs& inputs,
+                         double weight,
+                         LatenessNetwork::Weights& gradient);
+
 } // namespace ns3::forecast
 
 #endif /* FORECAST_GRADIENT_H */

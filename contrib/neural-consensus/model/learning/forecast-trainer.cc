@@ -113,8 +113,8 @@ WeightOf(const ForecastCourse& course)
     return course.networks.empty() ? 0 : course.weight;
 }
 
-const ForecastSamples&
-DrawNetwork(const std::vector<ForecastCourse>& courses, Draws& draws)
+const ForecastCourse&
+DrawCourse(const std::vector<ForecastCourse>& courses, Draws& draws)
 {
     double all = 0;
     for (const ForecastCourse& course : courses)
@@ -128,7 +128,7 @@ DrawNetwork(const std::vector<ForecastCourse>& courses, Draws& draws)
         left -= WeightOf(*at);
         ++at;
     }
-    return at->networks[draws.Below(at->networks.size())];
+    return *at;
 }
 
 } // namespace
@@ -187,24 +187,35 @@ LearnForecast(const Weights& weights,
     Weights learned = weights;
     Draws draws(training.seed);
     AdamW optimiser;
+    const LatenessNetwork teacher(weights);
+    const auto rows = static_cast<double>(training.networks * training.samples);
     for (std::size_t step = 0; step < training.steps; ++step)
     {
         Weights gradient{};
         const LatenessNetwork network(learned);
-        const auto learn = [&](const Contrast& contrast, const Sample& sample, bool isLater) {
-            const auto rows = static_cast<double>(training.networks * training.samples);
-            AddGradient(network,
-                        {&sample, isLater, contrast.limit, contrast.share},
-                        1 / rows,
-                        gradient);
-        };
         for (std::size_t i = 0; i < training.networks; ++i)
         {
-            const Contrast contrast(DrawNetwork(courses, draws), draws);
+            const ForecastCourse& course = DrawCourse(courses, draws);
+            const Contrast contrast(course.networks[draws.Below(course.networks.size())], draws);
+            const auto learn = [&](const Sample& sample, bool isLater) {
+                if (course.rehearsal > 0)
+                {
+                    AddDistanceGradient(network,
+                                        teacher,
+                                        sample.known,
+                                        course.rehearsal / rows,
+                                        gradient);
+                    return;
+                }
+                AddGradient(network,
+                            {&sample, isLater, contrast.limit, contrast.share},
+                            1 / rows,
+                            gradient);
+            };
             for (std::size_t k = 0; k < training.samples; ++k)
             {
-                learn(contrast, contrast.later.samples[draws.Below(contrast.later.count)], true);
-                learn(contrast, (*contrast.some)[draws.Below(contrast.some->size())], false);
+                learn(contrast.later.samples[draws.Below(contrast.later.count)], true);
+                learn((*contrast.some)[draws.Below(contrast.some->size())], false);
             }
         }
         optimiser.Step(learned, gradient, RateAt(step, training), training.weightDecay);
@@ -220,16 +231,21 @@ Weights
 AdaptForecast(const Weights& weights,
               std::vector<ForecastSamples> recordings,
               const std::vector<Observed>& paths,
-              uint64_t seed,
-              std::function<void(uint64_t, uint64_t)> progress)
+              ForecastTraining training)
 {
     constexpr uint64_t NETWORKS = 120;
     constexpr uint64_t YOUNG_NETWORKS = 1000;
     constexpr double HOURS = 2;
     constexpr std::size_t SAMPLES = 200;
-    std::vector<ForecastCourse> courses(2);
-    courses[0].networks = std::move(recordings);
-    courses[1].weight = 3;
+    constexpr double BALANCE = 10000; // heartbeats at which the rehearsal has the weight 1
+    double heartbeats = 0;
+    for (const ForecastSamples& recording : recordings)
+    {
+        heartbeats += static_cast<double>(recording.Count());
+    }
+    const double rehearsal = BALANCE / heartbeats;
+    const uint64_t seed = training.seed;
+    std::vector<ForecastCourse> courses{{2, std::move(recordings)}, {2, {}, rehearsal}};
     for (uint64_t i = 0; i < NETWORKS; ++i)
     {
         const auto make = i % 2 == 0 ? MakeRandomNetwork : MakeRandomHosts;
@@ -237,17 +253,13 @@ AdaptForecast(const Weights& weights,
     }
     YoungSamples young(seed);
     young.AddSynthetic(YOUNG_NETWORKS, nullptr);
-    courses.push_back({0.5, young.Take()});
+    courses.push_back({0.5, young.Take(), rehearsal});
     for (std::size_t i = 0; i < paths.size(); ++i)
     {
         young.Add(paths[i], i);
     }
     courses.push_back({2, young.Take()});
-    ForecastTraining training;
-    training.steps = 1000;
-    training.learningRate = 3e-4;
-    training.seed = seed;
-    training.progress = std::move(progress);
+    training.weightDecay = 0;
     return LearnForecast(weights, courses, training);
 }
 

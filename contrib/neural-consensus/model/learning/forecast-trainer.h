@@ -31,6 +31,8 @@ struct ForecastCourse
 {
     double weight{1};
     std::vector<ForecastSamples> networks;
+    //! Above 0, these teach nothing new: the outputs for their inputs are held with this weight
+    double rehearsal{0};
 };
 
 /** @return a network that has learned nothing, for inputs as those of the samples */
@@ -52,19 +54,18 @@ LatenessNetwork::Weights LearnForecast(const LatenessNetwork::Weights& weights,
                                        const ForecastTraining& training);
 
 /**
- * Learns on from heartbeats of one's own network. Networks and hosts that are made up keep it from
- * forgetting what is rare there.
+ * Learns on from heartbeats of one's own network. On synthetic networks and hosts, it rehearses
+ * what it has predicted so far, and so does not forget what is rare in the recordings. The shorter
+ * these are, the more the rehearsal weighs.
  * @param weights to begin with
  * @param recordings of healthy servers, at least one
  * @param paths of these recordings, from which it learns what a new observer has to expect there
- * @param seed of all that is random
- * @param progress as of ForecastTraining
+ * @param training how; weights do not decay
  */
 LatenessNetwork::Weights AdaptForecast(const LatenessNetwork::Weights& weights,
                                        std::vector<ForecastSamples> recordings,
                                        const std::vector<Observed>& paths,
-                                       uint64_t seed,
-                                       std::function<void(uint64_t, uint64_t)> progress);
+                                       ForecastTraining training);
 
 } // namespace ns3::forecast
 
