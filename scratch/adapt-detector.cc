@@ -53,6 +53,7 @@ struct Options
     WholeNumber epochs{10};
     WholeNumber windowsPerEpoch{5000};
     bool freezeEncoder{false};
+    double inputNoise{0};
     bool allWindows{false};
     std::optional<double> learningRate;
     WholeNumber seed{1};
@@ -125,6 +126,9 @@ Describe(Options& options)
             [&options](double rate) { options.learningRate = rate; }),
         "of the forecast (0.0003), and of the layers behind the encoder (0.001); all layers get a "
         "tenth of it");
+    add("input-noise",
+        po::value(&options.inputNoise)->value_name("X")->default_value(0),
+        "deviation of random offsets on the classifier's normalised features, 0 to 10");
     add("seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
         "seed of the random sampling");
@@ -316,6 +320,7 @@ AdaptDetector(int argc, char* argv[])
     training.epochs = options.epochs.value;
     training.learningRate = options.learningRate.value_or(training.learningRate);
     training.windowsPerEpoch = options.windowsPerEpoch.value;
+    training.inputNoise = options.inputNoise;
     training.freezeEncoder = options.freezeEncoder;
     training.seed = options.seed.value;
     training.Validate();

@@ -9,6 +9,7 @@
 #include "model/neural/model-config.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
+#include "model/neural/shipped-file.h"
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/program.h"
@@ -18,6 +19,7 @@
 
 #include <boost/program_options.hpp>
 #include <filesystem>
+#include <fstream>
 #include <iomanip>
 #include <iostream>
 #include <memory>
@@ -40,6 +42,7 @@ struct Options
     std::string out;
     std::string history;
     std::string forecast{"models/core.ncm"};
+    std::string reportRules;
     bool forecastDecides{false};
     bool allWindows{false};
     bool quiet{false};
@@ -141,6 +144,10 @@ Describe(Options& options)
     addFiles("forecast-decides",
              Flag(options.forecastDecides),
              "the forecast decides on suspicions with --detector=lstm, too");
+    addFiles("report-rules",
+             po::value(&options.reportRules)->value_name("FILE"),
+             "when each class is reported, as in models/vitals-rules.json; by default as the rates "
+             "of false alarms on the validation runs allow");
     addFiles("quiet", po::bool_switch(&options.quiet), "no progress; only the summary at the end");
     po::options_description network("Network", 100);
     auto addNetwork = network.add_options();
@@ -193,6 +200,13 @@ Describe(Options& options)
     addCourse("weight-decay",
               Real(training.weightDecay),
               "share of the learning rate by which weights shrink at each step (AdamW), 0 to 1");
+    addCourse("input-noise",
+              Real(training.inputNoise),
+              "deviation of random offsets on the normalised features, 0 to 10");
+    addCourse("least-scale",
+              Real(training.leastScale),
+              "a feature's scale is its deviation in health, and at least this share of that in "
+              "all windows; 0 to 10");
     addCourse("patience",
               Count(training.patience),
               "epochs without a better validation loss before it stops, 1 to 100000");
@@ -250,6 +264,21 @@ WriteHistory(const TrainingReport& report, std::ostream& out)
     }
 }
 
+std::optional<ReportRules>
+ReadRules(const std::string& path)
+{
+    if (path.empty())
+    {
+        return std::nullopt;
+    }
+    std::ostringstream text;
+    if (!(text << std::ifstream(OwnOrShippedFile(path)).rdbuf()))
+    {
+        throw std::invalid_argument("option --report-rules: cannot read " + path);
+    }
+    return ParseReportRules(text.str());
+}
+
 WindowDataset
 ReadData(const Options& options)
 {
@@ -297,6 +326,7 @@ Train(int argc, char* argv[])
     }
 
     const auto forecast = ReadModelFile(options.forecast).forecast;
+    const std::optional<ReportRules> rules = ReadRules(options.reportRules);
 
     // Opened first: an output that cannot be written is told before the training, not after it.
     AtomicFile out(options.out);
@@ -321,6 +351,7 @@ Train(int argc, char* argv[])
     const TrainingReport report =
         LoadBackend().Train(options.model, options.training, data, trained, *observer);
     StoredModel model = DecodeModelFile(trained.str(), options.out);
+    model.calibration.reportRules = rules;
     model.forecast = forecast;
     model.forecastDecides = forecast && options.forecastDecides;
     out.Stream() << EncodeModelFile(model);

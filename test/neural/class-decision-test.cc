@@ -1,5 +1,5 @@
 #include "model/learning/split-mix.h"
-#include "model/neural/class-decision.h"
+#include "model/neural/class-reporter.h"
 
 #include <cmath>
 #include <gtest/gtest.h>
@@ -23,20 +23,33 @@ Say(char letter)
         {'S', {0.01F, 0, 0, 0, 0, 0.99F}},
         {'C', {0, 0, 0.99F, 0, 0.01F, 0}},
         {'P', {0, 0, 0.01F, 0, 0.99F, 0}},
+        {'F', {0.01F, 0.8F, 0, 0, 0, 0.19F}},
         {'f', {0.01F, 0.33F, 0, 0, 0, 0.66F}}};
     return words.at(letter);
 }
 
+/** Of a model without rules, whose thresholds are 6 at the default rate of false alarms. */
+Calibration
+Untuned(const ClassOffsets& offsets = {})
+{
+    Calibration calibration;
+    calibration.namingOffsets = offsets;
+    calibration.alarmRates.fill({6 + std::log(0.05), 1});
+    return calibration;
+}
+
 /** @return the class of each tick: H, F(ailing soon), C, B, P or S */
 std::string
-Decide(const std::string& said, const std::string& proofs = "", const ClassOffsets& offsets = {})
+Decide(const std::string& said,
+       const Calibration& calibration = Untuned(),
+       double falseAlarms = 0.25)
 {
-    ClassDecision decision({0, 6, 6, 6, 6, 6}, offsets);
+    ClassReporter reporter(calibration, falseAlarms);
     std::string named;
-    for (std::size_t i = 0; i < said.size(); ++i)
+    for (const char letter : said)
     {
-        const bool proven = i < proofs.size() && proofs[i] == '!';
-        named += "HFCBPS"[static_cast<std::size_t>(decision.Take(Say(said[i]), proven))];
+        reporter.Take({0, Say(letter)});
+        named += "HFCBPS"[static_cast<std::size_t>(reporter.Decide({}).failureClass)];
     }
     return named;
 }
@@ -67,16 +80,36 @@ TEST(NeuralDecision, IsATimeline)
     }
 }
 
-TEST(NeuralDecision, AProofOverridesWhatAPeerLooksLike)
+TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
 {
-    EXPECT_EQ(Decide("HHHHHHHH", "  !!!   "), "HHBBBHHH");
-    EXPECT_EQ(Decide("SSSSSS", "   !! "), "HSSBBS");
+    Calibration tuned;
+    tuned.reportRules.emplace().fill({2, 3, 0, 3});
+    (*tuned.reportRules)[1] = {0, 1, -1, 1};
+    EXPECT_EQ(Decide("ssssssss", tuned), "HHHHHHHH");
+    EXPECT_EQ(Decide("SSsssssH", tuned), "HSSSSSSH");
+    EXPECT_EQ(Decide("SSHHHsss", tuned), "HSHHHHSS") << "a relapse";
+    EXPECT_EQ(Decide("ffffFffS", tuned), "HSSSFFFS");
+    EXPECT_EQ(Decide("SSSSSSSS", tuned, 0.003), "HHHHHSSS");
 }
 
-TEST(NeuralDecision, AProvenLiarThatCrashesOrIsCutOffIsReportedAsSuch)
+TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
 {
-    EXPECT_EQ(Decide("HHCCCCHHHH", "!!!!!!!!!!"), "BBBCCCCCBB");
-    EXPECT_EQ(Decide("HHPPPPHHHH", "!!!!!!!!!!"), "BBBPPPPPBB");
+    using namespace std::chrono_literals;
+    ClassReporter reporter(Untuned(), 0.25);
+    const auto report = [&](const ClassReporter::Signs& signs) {
+        const auto [failureClass, cause, reason] = reporter.Decide(signs);
+        return ns3::detection::FailureClassName(failureClass) + " " + FailureCauseName(cause) +
+               " " + ReportReasonName(reason);
+    };
+    reporter.Take({0, Say('H'), FailureCause::LINK});
+    EXPECT_EQ(report({900ms, false}), "healthy none none");
+    EXPECT_EQ(report({900ms, true}), "slow none alarm");
+    EXPECT_EQ(report({1s, true}), "crashed none suspicion");
+    for (const auto cause : {FailureCause::DISK, FailureCause::DISK, FailureCause::LINK})
+    {
+        reporter.Take({0, Say('S'), cause});
+    }
+    EXPECT_EQ(report({1s, true}), "slow disk classifier");
 }
 
 TEST(NeuralDecision, WeighsClassesAgainstEachOtherAsTheClassOfASingleTickDoes)
@@ -84,11 +117,11 @@ TEST(NeuralDecision, WeighsClassesAgainstEachOtherAsTheClassOfASingleTickDoes)
     const ClassOffsets rareCounts{0, 1, 0, 0, 0, 0};
     EXPECT_EQ(Decide("HHffffHHH"), "HHHSSSSSH");
     EXPECT_EQ(NameClass(Say('f'), rareCounts), FailureClass::PRE_FAILURE);
-    EXPECT_EQ(Decide("HHffffHHH", "", rareCounts), "HHHFFFFFH");
-    EXPECT_EQ(Decide("SSSSffffff", "", {0, 4, 0, 0, 0, 0}), "HSSSSSFFFF");
+    EXPECT_EQ(Decide("HHffffHHH", Untuned(rareCounts)), "HHHFFFFFH");
+    EXPECT_EQ(Decide("SSSSffffff", Untuned({0, 4, 0, 0, 0, 0})), "HSSSSSFFFF");
     // What it takes to be named at all is what healthy peers hardly ever reach, whatever the
     // offsets.
-    EXPECT_EQ(Decide("HHhhhhHH", "", {0, 9, 9, 9, 9, 9}), "HHHHHHHH");
+    EXPECT_EQ(Decide("HHhhhhHH", Untuned({0, 9, 9, 9, 9, 9})), "HHHHHHHH");
 }
 
 TEST(NeuralAlarmCensus, ThresholdsKeepWhatTheyPromise)
@@ -118,17 +151,15 @@ TEST(NeuralAlarmCensus, ThresholdsKeepWhatTheyPromise)
     // Rates that five hours could hardly count, on forty hours more.
     for (const double promised : {10.0, 1.0})
     {
-        std::array<double, CLASS_COUNT> thresholds{};
-        for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-        {
-            thresholds[i] = rates[i].ThresholdFor(promised);
-        }
-        ClassDecision decision(thresholds);
+        Calibration calibration;
+        calibration.alarmRates = rates;
+        ClassReporter reporter(calibration, promised * (CLASS_COUNT - 1));
         int alarms = 0;
         FailureClass before = FailureClass::HEALTHY;
         for (int i = 0; i < 40 * TICKS_PER_HOUR; ++i)
         {
-            const FailureClass now = decision.Take(tick(random), false);
+            reporter.Take({0, tick(random)});
+            const FailureClass now = reporter.Decide({}).failureClass;
             alarms += now != before && now == static_cast<FailureClass>(SLOW) ? 1 : 0;
             before = now;
         }

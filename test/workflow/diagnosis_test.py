@@ -29,9 +29,9 @@ class Diagnosis(Runs):
     def test_a_proof_lasts_beside_the_class(self):
         verdicts = self.verdicts("--duration=70s", "--fault=byzantine-lying@10s+5s:node=2",
                                  "--fault=host-crash@40s+2s:node=3", "--fault=slow-cpu@55s:node=2")
-        pair = verdicts.query("observer == 3 and target == 2").set_index("time_s").fillna("")
+        pair = verdicts.query("observer == 3 and target == 2").set_index("time_s")
         self.assertEqual(pair.loc[[9, 14, 35, 65], ["reported", "reason", "proven_liar"]].values.tolist(),
-                         [["healthy", "", 0], ["byzantine", "classifier", 1], ["healthy", "", 1],
+                         [["healthy", "none", 0], ["byzantine", "classifier", 1], ["healthy", "none", 1],
                           ["slow", "classifier", 1]])
 
     def test_file_and_terminal_have_the_incidents_beside_the_truth(self):
@@ -52,7 +52,7 @@ class Diagnosis(Runs):
     def test_a_model_without_causes_names_none(self):
         verdicts = self.verdicts("--profile=witness", "--duration=40s", "--fault=slow-cpu@30s:node=2")
         self.assertIn("slow", set(verdicts.reported))
-        self.assertTrue(verdicts.cause.isna().all())
+        self.assertEqual(set(verdicts.cause), {"none"})
 
 
 if __name__ == "__main__":

@@ -33,13 +33,13 @@ def scores_of(part):
 def card(model, scores, profile, training, corpora, version, split):
     header = header_of(model)
     classes = list(scores["identifiable"]["window"]["classes"])
-    option = "--detector=lstm" if profile == "lstm" else f"--profile={profile}"
-    forecast = "that of `models/core.ncm`; " + ("`lstm` does not use it" if profile == "lstm" else "`train-forecast` makes another one")
+    option = {"lstm": "--detector=lstm:threshold=0.5", "lstm-vitals": "--detector=lstm"}.get(profile, f"--profile={profile}")
+    forecast = "that of [`models/core.ncm`](core.md); " + ("`lstm` does not use it" if profile == "lstm" else "`train-forecast` makes another one")
     lines = [
         f"# `{profile}.ncm`",
         "",
         f"The detector for `{option}`: {len(header['features'])} features of a peer every 100 ms in, the"
-        " probabilities of six classes out.",
+        f" probabilities of six classes{' and a cause' if header.get('causes') else ''} out.",
         "",
         "| | |",
         "|---|---|",
@@ -49,7 +49,7 @@ def card(model, scores, profile, training, corpora, version, split):
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",
         f"F1 on the {scores['runs']} runs for {split}, which helped to choose the epoch and the offsets of its classes."
-        + ("" if profile == "lstm" else " [On runs for tests](../doc/results-classes.md) it is lower."),
+        + ("" if profile not in ("core", "witness") else " [On runs for tests](../doc/results-classes.md) it is lower."),
         "",
         "| windows | five classes | " + " | ".join(classes) + " |",
         "|---|" + "---:|" * (len(classes) + 1),

@@ -1,5 +1,5 @@
 # The detectors that the project ships: scripts/workflow.sh models
-# Learns them from the corpus, one for each profile and the LSTM, and writes a card for each. What is to be shipped
+# Learns them from the corpus, one for each profile and two LSTMs, and writes a card for each. What is to be shipped
 # is copied into models/ by hand. models_smoke is the same on the small corpus.
 
 
@@ -12,7 +12,7 @@ MODELS = sizes_of(config, "models")
 wildcard_constraints:
     models="|".join(MODELS),
     profile="core|witness|vitals",
-    shipped="core|witness|vitals|lstm",
+    shipped="core|witness|vitals|lstm|lstm-vitals",
 
 
 def corpus_of_models(wildcards):
@@ -30,13 +30,13 @@ def shards_learnt_from(models):
 
 
 def results_of_models(study):
-    files = [f"{name}.{end}" for name in ("core", "witness", "vitals", "lstm") for end in ("ncm", "md")]
+    files = [f"{name}.{end}" for name in ("core", "witness", "vitals", "lstm", "lstm-vitals") for end in ("ncm", "md")]
     return [f"results/{study}/{file}" for file in (*files, "lstm.png")]
 
 
 def training_of_model(wildcards):
     settings = MODELS[wildcards.models]
-    return settings["lstm"] if wildcards.shipped == "lstm" else f"--profile={wildcards.shipped} {settings['training']}"
+    return settings.get(wildcards.shipped) or f"--profile={wildcards.shipped} {settings['training']}"
 
 
 rule models:
@@ -94,8 +94,8 @@ rule card_of_model:
 
 rule picture_of_lstm:
     input:
-        history="results/{models}/lstm.csv",
-        scores="results/{models}/lstm/evaluation.json",
+        history="results/{models}/lstm-vitals.csv",
+        scores="results/{models}/lstm-vitals/evaluation.json",
     output:
         picture="results/{models}/lstm.png",
     script:

@@ -148,6 +148,10 @@ CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calib
         judged[row].weight *= static_cast<float>(calibration.classShares[label] / labelled[label] *
                                                  static_cast<double>(judged.size()));
     }
+    if (std::count(labelled.begin(), labelled.end(), 0.0) == 0)
+    {
+        calibration.classOffsets = FitClassOffsets(judged);
+    }
     const ClassOffsets naming = FitNamingOffsets(judged, calibration.classOffsets);
     for (std::size_t i = 0; i < CLASS_COUNT; ++i)
     {

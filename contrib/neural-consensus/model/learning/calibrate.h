@@ -25,7 +25,8 @@ void CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration&
 
 /**
  * As CalibrateHealthy(), for a model that has learned on from these labels. Also fits the naming
- * offsets of the classes that occur, as if each were as frequent as the model expects.
+ * offsets of the classes that occur, as if each were as frequent as the model expects. If all
+ * occur, it fits the offsets of the logits, too.
  */
 void CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
 

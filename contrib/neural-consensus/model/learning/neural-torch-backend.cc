@@ -219,7 +219,7 @@ class TorchBackend : public Backend
             {
                 CalibrateShares(*scorer, data, stored.calibration);
             }
-            else if (known == Known::LABELS && stored.config.type != ModelType::STREAMING)
+            else if (known == Known::LABELS)
             {
                 CalibrateLabels(*scorer, data, stored.calibration);
             }

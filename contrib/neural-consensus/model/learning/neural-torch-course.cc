@@ -62,6 +62,13 @@ TrainingCourse::SetLearningRate(double rate)
     }
 }
 
+torch::Tensor
+TrainingCourse::WithNoise(const torch::Tensor& rows)
+{
+    const bool isNoisy = m_config.inputNoise > 0 && Modules().is_training();
+    return isNoisy ? rows + m_config.inputNoise * torch::randn_like(rows[0]) : rows;
+}
+
 void
 TrainingCourse::FollowCosine(EpochReport& report, std::size_t batch, std::size_t batches)
 {

@@ -56,6 +56,14 @@ class TrainingCourse
                                    const at::Tensor& truth,
                                    const at::Tensor& classWeights);
 
+    /**
+     * Small offsets keep a network from recognising the runs of its training. They are the same at
+     * all ticks, or it would average them out.
+     * @param rows normalised, [ticks, pairs, features]
+     * @return the rows, in training with these offsets
+     */
+    at::Tensor WithNoise(const at::Tensor& rows);
+
     /** Lowers the learning rate to 0 along half a cosine (Loshchilov & Hutter 2017). */
     void FollowCosine(EpochReport& report, std::size_t batch, std::size_t batches);
 

@@ -217,7 +217,7 @@ torch::Tensor
 StreamingTrainer::Forward(Chunk& chunk, torch::Tensor& state)
 {
     m_network.Normalise(chunk.rows);
-    const torch::Tensor states = m_network.Run(chunk.rows, state, chunk.fresh);
+    const torch::Tensor states = m_network.Run(WithNoise(chunk.rows), state, chunk.fresh);
     state = states[-1].detach();
     return m_network.Classify(states);
 }
@@ -344,7 +344,7 @@ TrainStreaming(const ModelConfig& model,
     at::set_num_threads(config.threads);
     torch::manual_seed(config.seed);
     StoredModel trained;
-    trained.normaliser = Normaliser::Fit(*data.dataset, data.training);
+    trained.normaliser = Normaliser::Fit(*data.dataset, data.training, config.leastScale);
     StreamingTrainer trainer(model, config, data, trained.normaliser);
     report.validationWindows = data.validation.size();
     trainer.Run(trained, observer, report);

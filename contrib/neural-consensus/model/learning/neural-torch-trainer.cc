@@ -227,7 +227,7 @@ Trainer::Output
 Trainer::Forward(const Batch& batch)
 {
     Output output;
-    const torch::Tensor latent = m_network->Encode(batch.windows);
+    const torch::Tensor latent = m_network->Encode(WithNoise(batch.windows));
     output.logits = m_network->Classify(latent);
     const auto weight = (ClassesOf(batch.truth) * m_classWeights).sum().item<double>();
     // A validation run may hold a class that the training runs lack, and nothing else.
@@ -330,7 +330,7 @@ TrainAutoencoder(const ModelConfig& model,
                                     " rows: expected " + std::to_string(model.window));
     }
     StoredModel trained;
-    trained.normaliser = Normaliser::Fit(*data.dataset, data.training);
+    trained.normaliser = Normaliser::Fit(*data.dataset, data.training, config.leastScale);
     Trainer trainer(model, config, data, trained.normaliser);
     report.validationWindows = trainer.ValidationCount();
     trainer.Run(trained, observer, report);

@@ -13,8 +13,7 @@ namespace ns3::neural
 namespace
 {
 
-/** Shares of the overall deviation and absolute, below which no scale goes. */
-constexpr double RELATIVE_FLOOR = 0.01;
+/** No scale goes below this. */
 constexpr double ABSOLUTE_FLOOR = 1e-6;
 
 /** Running mean and deviation of every feature, of rows with weights (West 1979). */
@@ -62,7 +61,9 @@ class Moments
 } // namespace
 
 Normaliser
-Normaliser::Fit(const WindowDataset& dataset, const std::vector<uint32_t>& windows)
+Normaliser::Fit(const WindowDataset& dataset,
+                const std::vector<uint32_t>& windows,
+                double leastScale)
 {
     const std::size_t features = dataset.FeatureCount();
     Moments all(features);
@@ -84,7 +85,7 @@ Normaliser::Fit(const WindowDataset& dataset, const std::vector<uint32_t>& windo
     {
         mean[i] = static_cast<float>(moments.Mean(i));
         scale[i] = static_cast<float>(
-            std::max({moments.Deviation(i), RELATIVE_FLOOR * all.Deviation(i), ABSOLUTE_FLOOR}));
+            std::max({moments.Deviation(i), leastScale * all.Deviation(i), ABSOLUTE_FLOOR}));
     }
     return {std::move(mean), std::move(scale)};
 }

@@ -37,7 +37,9 @@ struct TrainingConfig
     uint64_t seed{1};                    //!< of initial weights, dropout, the split and the drawing
     int threads{1};                      //!< of LibTorch, 1..64; only 1 gives the same bytes again
     std::string device{"cpu"};           //!< cpu or cuda
-    bool cosine{false}; //!< whether an LSTM lowers its learning rate as a streaming model does
+    double inputNoise{0};    //!< deviation of a random offset on each normalised feature, 0..10
+    double leastScale{0.01}; //!< of Normaliser::Fit(), 0..10
+    bool cosine{false};      //!< whether an LSTM lowers its learning rate as a streaming model does
     bool freezeEncoder{false}; //!< whether an adaptation leaves the recurrent layers alone
 
     /** @throws std::invalid_argument naming the first value out of its range, and the range */

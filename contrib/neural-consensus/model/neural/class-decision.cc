@@ -46,12 +46,6 @@ ClassEvidence::Of(std::size_t failureClass) const
     return m_sums[failureClass];
 }
 
-void
-ClassEvidence::Limit(std::size_t failureClass, double most)
-{
-    m_sums[failureClass] = std::min(m_sums[failureClass], most);
-}
-
 double
 AlarmRate::ThresholdFor(double perHour) const
 {

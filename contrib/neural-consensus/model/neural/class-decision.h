@@ -10,7 +10,7 @@
 
 /**
  * @file
- * The evidence by which a ClassReporter decides, and how often healthy peers reach a threshold.
+ * How often the evidence against a healthy peer reaches a threshold of a ClassReporter.
  */
 namespace ns3::neural
 {
@@ -37,9 +37,6 @@ class ClassEvidence
 
     /** @return from 0 */
     double Of(std::size_t failureClass) const;
-
-    /** Forgets what is above a limit, so that what is over does not speak on. */
-    void Limit(std::size_t failureClass, double most);
 
   private:
     std::array<double, CLASS_COUNT> m_sums{};

@@ -16,11 +16,16 @@ namespace ns3::neural
  * Decides what an observer reports of one peer, and gives the reason. The first rule that applies
  * decides:
  *
- * 1. A class whose ClassEvidence has reached its threshold is reported until that is back at 0. Of
+ * 1. The log odds of each class against `healthy` are summed up by its ReportRule (CUSUM, Page
+ *    1954). A class whose sum has reached the threshold is reported until that is back at 0. Of
  *    several, the most probable one is reported, once it has led for long enough.
  * 2. A peer that has been suspected for a second is crashed. Where no other observer is left to
  *    confirm a silence, the classifier may go on doubting it.
  * 3. A peer with a DelayAlarm is slow.
+ *
+ * With tuned rules, `pre-failure` is a kind of `slow`. It counts for that class, and takes its
+ * place only by its odds against all other classes. And faults often come in bouts, so a report
+ * begins more easily within 3 s of another one.
  */
 class ClassReporter
 {
@@ -52,12 +57,17 @@ class ClassReporter
     Report Decide(const Signs& signs) const;
 
   private:
-    std::array<double, CLASS_COUNT> m_thresholds{};
+    void AddEvidence(std::size_t failureClass, double logOdds);
+    void ChooseClass(const Probabilities& probability);
+
+    ReportRules m_rules{};
+    bool m_isTuned; //!< whether the model has brought its rules
     ClassOffsets m_offsets;
-    ClassEvidence m_evidence;
+    std::array<double, CLASS_COUNT> m_evidence{};
     std::array<bool, CLASS_COUNT> m_raised{}; //!< over its threshold, and not back at 0 yet
     std::size_t m_reported{0};                //!< class by the first rule
-    double m_lead{0}; //!< of the most probable class over the reported one, summed up
+    double m_lead{0};      //!< of the most probable class over the reported one, summed up
+    int m_relapseTicks{0}; //!< left in which a report begins more easily
     FailureCause m_cause{FailureCause::NONE};
     int m_causeLead{0}; //!< ticks for that cause, less those for others
 };

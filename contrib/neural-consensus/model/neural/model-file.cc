@@ -107,6 +107,10 @@ CalibrationOf(const json& header)
     {
         throw std::invalid_argument("anomaly_threshold: expected a finite number from 0");
     }
+    if (header.contains("report_rules"))
+    {
+        calibration.reportRules = ParseReportRules(header.at("report_rules").dump());
+    }
     return calibration;
 }
 
@@ -156,6 +160,14 @@ HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
         {"seed", model.seed},
         {"best_epoch", model.bestEpoch},
         {"tensors", tensors}};
+    for (std::size_t i = 1; model.calibration.reportRules && i < CLASS_COUNT; ++i)
+    {
+        const ReportRule& rule = (*model.calibration.reportRules)[i];
+        header["report_rules"][FailureClassNames()[i]] = {{"begin", rule.begin},
+                                                          {"threshold", rule.threshold},
+                                                          {"end", rule.end},
+                                                          {"memory", rule.memory}};
+    }
     return header;
 }
 
@@ -307,6 +319,31 @@ DropSilences(StoredModel& model)
 }
 
 } // namespace
+
+ReportRules
+ParseReportRules(const std::string& text)
+{
+    const json all = json::parse(text, nullptr, false);
+    ReportRules rules{};
+    for (std::size_t i = 1; i < CLASS_COUNT; ++i)
+    {
+        const std::string& name = FailureClassNames()[i];
+        const auto number = [&](const std::string& key, double above) {
+            const json::json_pointer place("/" + name + "/" + key);
+            if (!all.contains(place) || !all.at(place).is_number() || all.at(place) <= above)
+            {
+                throw std::invalid_argument("report rules: expected JSON with a number " + key +
+                                            (above == 0 ? " above 0" : "") + " for " + name);
+            }
+            return all.at(place).get<double>();
+        };
+        rules[i] = {number("begin", -HUGE_VAL),
+                    number("threshold", 0),
+                    number("end", -HUGE_VAL),
+                    number("memory", 0)};
+    }
+    return rules;
+}
 
 std::size_t
 StoredTensor::Size(const std::vector<int64_t>& shape)

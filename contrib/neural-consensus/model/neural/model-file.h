@@ -40,6 +40,12 @@ struct StoredModel
     bool forecastDecides{false};
 };
 
+/**
+ * @param text JSON, as the key `report_rules` of a model file has it
+ * @throws std::invalid_argument in one line
+ */
+ReportRules ParseReportRules(const std::string& text);
+
 /** Version of the format written here, and the earliest that is read. */
 constexpr uint32_t MODEL_FILE_VERSION = 8;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;

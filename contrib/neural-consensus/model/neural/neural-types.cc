@@ -203,7 +203,7 @@ ProfileOf(const std::vector<std::string>& features)
 const std::string&
 FailureCauseName(FailureCause cause)
 {
-    static const std::vector<std::string> names{"", "processor", "memory", "disk", "link"};
+    static const std::vector<std::string> names{"none", "processor", "memory", "disk", "link"};
     return names.at(static_cast<std::size_t>(cause));
 }
 
@@ -230,7 +230,7 @@ LikeliestCause(const float* logits)
 const std::string&
 ReportReasonName(ReportReason reason)
 {
-    static const std::vector<std::string> names{"", "classifier", "suspicion", "alarm"};
+    static const std::vector<std::string> names{"none", "classifier", "suspicion", "alarm"};
     return names.at(static_cast<std::size_t>(reason));
 }
 

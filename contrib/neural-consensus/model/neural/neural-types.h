@@ -76,7 +76,7 @@ enum class FailureCause : uint8_t
 
 constexpr std::size_t CAUSE_COUNT = 4; //!< without NONE
 
-/** @return processor, memory, disk or link, as in files; empty for NONE */
+/** @return none, processor, memory, disk or link, as in files */
 const std::string& FailureCauseName(FailureCause cause);
 
 /** @return the cause behind a subtype of `slow` or `pre-failure` in labels.csv */
@@ -101,7 +101,7 @@ enum class ReportReason : uint8_t
     DELAY_ALARM //!< the fixed rule of the attribute SlownessAlarm
 };
 
-/** @return classifier, suspicion or alarm, as in files; empty for NONE */
+/** @return none, classifier, suspicion or alarm, as in files */
 const std::string& ReportReasonName(ReportReason reason);
 
 /** What the network says of one window. */

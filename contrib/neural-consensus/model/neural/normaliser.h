@@ -34,12 +34,15 @@ class Normaliser
 
     /**
      * Takes mean and standard deviation from the last rows of windows: of those that are healthy
-     * and steady, or of all where none is. A feature that hardly varies in health gets 1 % of its
-     * deviation over all windows, or 1e-6, whatever is more.
+     * and steady, or of all where none is. A feature that hardly varies in health gets a share of
+     * its deviation over all windows, or 1e-6, whatever is more.
      * @param dataset of the windows
      * @param windows indices into its Windows(); only training runs
+     * @param leastScale that share
      */
-    static Normaliser Fit(const WindowDataset& dataset, const std::vector<uint32_t>& windows);
+    static Normaliser Fit(const WindowDataset& dataset,
+                          const std::vector<uint32_t>& windows,
+                          double leastScale = 0.01);
 
     /**
      * @param raw rows x Mean().size() features
