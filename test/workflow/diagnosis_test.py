@@ -45,6 +45,14 @@ class Diagnosis(Runs):
         for row in rows:
             self.assertIn(f"{row['diagnosis'] or '-'} {row['truth']}", self.printed)
 
+    def test_plain_faults_are_seen_without_witnesses_and_after_other_faults(self):
+        for options, diagnosis in {
+                "--fault=slow-link@80s:cut=1-2,delay=300ms": "link 1-2 slow",
+                "--fault=slow-link@80s:node=2 --watch=1": "2 slow: link",
+                "--fault=slow-cpu@60s+10s:node=2 --fault=slow-disk@80s:node=2": "2 slow: disk"}.items():
+            self.simulate("--detector=neural", "--duration=90s", *options.split())
+            self.assertIn(f"{diagnosis} right", self.printed)
+
     def test_a_long_list_is_cut_short_in_the_terminal(self):
         self.simulate("--detector=neural", "--duration=200s", "--random-faults", "--fault-gap=3s")
         self.assertIn(f"and {len(self.rows('run/incidents.csv')) - 15} more in incidents.csv", self.printed)

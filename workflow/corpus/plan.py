@@ -4,7 +4,7 @@ import hashlib
 import json
 import random
 
-from workflow.corpus.lasting import lasting_faults
+from workflow.corpus.scripted import brief_faults, lasting_faults
 from workflow.shared.settings import families_of
 
 SPLITS = ["train", "validation", "test"]
@@ -58,6 +58,7 @@ def runs_of(settings):
                     duration = family.get("run_s", settings["run_s"])
                     if part == "faults":
                         options += lasting_faults(family.get("lasting", 0), duration, seed)
+                        options += brief_faults(family.get("brief", 0), duration, seed)
                     options.append(f"--duration={duration}s --RngRun={seed}")
                     runs.append(
                         {

@@ -103,7 +103,7 @@ corpus_smoke:
 corpus_varied:
   first_seed: 40000000
   families: [lan, multi-az, wan, paced-lan, paced-wan, paced-internet, paced-lte, chain-lan, chain-wan, chain-internet,
-             lasting-lan, lasting-wan, lasting-starlink, warm-lan, pausing-lan]
+             lasting-lan, lasting-wan, lasting-starlink, warm-lan, pausing-lan, links-lan, links-wan, links-starlink]
   run_s: 300
   parts:
     faults:
@@ -133,6 +133,10 @@ corpus_varied:
     warm-lan: {number: 22, like: lan, network: --topology=lan --random-network --warm-up=300s, fault_gap: 20s, run_s: 120, share: 1.5}
     # Healthy hosts that pause.
     pausing-lan: {number: 23, like: lan, network: --topology=lan --random-network --host-stalls=random, fault_gap: 15s}
+    # `brief` faults, many of a single link, and clusters with few witnesses or none.
+    links-lan: {number: 24, like: lan, network: --topology=lan, share: 2.4, <<: &links {fault_gap: 60s, brief: 22, clusters: [--nodes=5, --nodes=5 --watch=1, --nodes=3, --nodes=5, --nodes=5 --watch=1, --nodes=5, --nodes=5 --watch=2]}}
+    links-wan: {number: 25, like: wan, network: --topology=wan --random-network, share: 2, <<: *links}
+    links-starlink: {number: 26, like: starlink, network: --topology=starlink --random-network, <<: *links}
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:

@@ -34,7 +34,7 @@ def card(model, scores, profile, training, corpora, version, split):
     header = header_of(model)
     classes = list(scores["identifiable"]["window"]["classes"])
     option = {"lstm": "--detector=lstm:threshold=0.5", "lstm-vitals": "--detector=lstm"}.get(profile, f"--profile={profile}")
-    forecast = "that of [`models/core.ncm`](core.md); " + ("`lstm` does not use it" if profile == "lstm" else "`train-forecast` makes another one")
+    forecast = "that of [`models/core.ncm`](core.md), whose card credits the recordings of NUWiNS and CICV5G; " + ("`lstm` does not use it" if profile == "lstm" else "`train-forecast` makes another one")
     lines = [
         f"# `{profile}.ncm`",
         "",
