@@ -50,6 +50,11 @@ TEST(IncidentTruth, ComparesClassPlaceCauseAndTime)
          "resource=heap,ended=recovery",
          {17s, 20s, Class::PRE_FAILURE, 2, {}},
          "wrong: only slow;"},
+        {FaultKind::SLOW_DISK,
+         "",
+         {11s, 50s, Class::SLOW, 2, {}},
+         "partly right: only until 20.0 s;"},
+        {FaultKind::PAUSE, "", {11s, 20s, Class::CRASHED, 2, {}}, "partly right: 2 paused;"},
         {FaultKind::CLOCK_SKEW, "", {11s, 20s, Class::SLOW, 2, {}}, "wrong: no fault;"},
     };
     for (const Case& c : cases)
@@ -57,10 +62,33 @@ TEST(IncidentTruth, ComparesClassPlaceCauseAndTime)
         faults::FaultLog log;
         log.faults.push_back({{10s, 20s}, c.kind, "2", c.detail, 2, {}});
         std::string truth;
-        for (const JudgedIncident& judged : JudgeIncidents({c.incident}, log, 3, 60s))
+        for (const JudgedIncident& judged :
+             JudgeIncidents({c.incident}, log, {{1, 2}, {2, 3}}, 60s))
         {
             truth += judged.truth + ";";
         }
         EXPECT_EQ(truth, c.truth);
     }
+}
+
+TEST(IncidentTruth, ALongCutCountsOnceOnTheLinksThatShowItAndItsRestIsMissed)
+{
+    using namespace ns3;
+    using namespace std::chrono_literals;
+    faults::FaultLog log;
+    log.faults.push_back(
+        {{10s, 90s}, faults::FaultKind::PARTITION, "1", "", 1, {{1, 2}, {1, 3}, {1, 4}}});
+    log.downs.push_back({{5s, std::nullopt}, 3, true, std::nullopt});
+    constexpr auto CUT = neural::FailureClass::PARTITIONED;
+    std::string truth;
+    for (const JudgedIncident& judged :
+         JudgeIncidents({{11s, 20s, CUT, 0, {{1, 2}}}, {30s, 40s, CUT, 0, {{1, 2}}}},
+                        log,
+                        {{1, 2}, {1, 3}},
+                        100s))
+    {
+        truth += InTenths(judged.incident.start) + " " + judged.truth + ";";
+    }
+    EXPECT_EQ(truth,
+              "11.0 right, after 1.0 s;30.0 the same fault again;40.0 missed: 1 cut off from 2;");
 }

@@ -57,7 +57,7 @@ class Neural(Runs):
 
     def test_a_wrong_class_is_printed(self):
         self.simulate("--detector=neural", "--duration=31s", "--fault=pause@20s+5s:node=2")
-        self.assertIn("2 crashed wrong: 2 slow", self.printed)
+        self.assertIn("2 crashed partly right: 2 paused", self.printed)
 
     def test_a_proven_liar_that_crashes_or_is_cut_off_is_reported_as_such(self):
         summary = self.simulate("--detector=neural", "--fault=byzantine-lying@5s:node=2", "--duration=55s",

@@ -123,7 +123,8 @@ class Report(unittest.TestCase):
         first = next(row for row in rows(folder / "suspicions.csv") if row["detector"] == "neural")
         self.click("Suspected by neural", float(first["time_s"]) + 3, int(first["target"]),
                    int(first["observer"]))
-        shown = " ".join(" ".join(map(self.text, ("#faults", "#numbers", "#details"))).split())
+        parts = ("#diagnoses", "#faults", "#numbers", "#details")
+        shown = " ".join(" ".join(map(self.text, parts)).split())
         picture = ROOT / "doc/images/report.png"
         if os.environ.get("NC_UPDATE_PICTURES"):
             texts = PngImagePlugin.PngInfo()

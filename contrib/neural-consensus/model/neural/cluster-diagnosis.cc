@@ -153,12 +153,12 @@ ClusterDiagnosis::IsRunning(uint32_t id) const
     return last && m_now - *last < VERDICT_LASTS;
 }
 
-/** @return whether this observer reports the target as slow, and no other one does */
+/** @return whether this observer reports the target as slow, and there are others, which do not */
 bool
 ClusterDiagnosis::IsOnlySlowFor(uint32_t observer, uint32_t target) const
 {
     const std::map<uint32_t, Verdict>& about = m_servers.at(target).about;
-    return about.count(observer) > 0 &&
+    return about.size() > 1 && about.count(observer) > 0 &&
            std::all_of(about.begin(), about.end(), [&](const auto& each) {
                const bool isSlow =
                    IsRunning(each.first) && each.second.failureClass == FailureClass::SLOW;

@@ -21,8 +21,28 @@ using neural::Incident;
 struct TrueIncident : Incident
 {
     bool endsInCrash{false};
-    bool isNoticed{false};
+    bool isPause{false};
+    std::optional<faults::Nanos> noticedUntil;
+    std::set<FailureClass> rightlyNamed; //!< by the incidents so far
 };
+
+/** By so much, the ends of an incident and of its fault may differ. */
+constexpr std::chrono::seconds END_TOLERANCE{10};
+
+std::string
+DescribeTruth(const TrueIncident& truth)
+{
+    return truth.isPause ? std::to_string(truth.server) + " paused" : neural::Describe(truth);
+}
+
+bool
+IsDownThroughout(uint32_t server, const Incident& truth, const faults::FaultLog& log)
+{
+    return std::any_of(log.downs.begin(), log.downs.end(), [&](const faults::DownSpan& down) {
+        return down.node == server && down.span.start <= truth.start &&
+               down.span.end.value_or(truth.end) >= truth.end;
+    });
+}
 
 FailureCause
 CauseOfFault(const faults::FaultRecord& fault)
@@ -48,7 +68,10 @@ CauseOfFault(const faults::FaultRecord& fault)
 }
 
 TrueIncident
-TruthOfFault(const faults::FaultRecord& fault, uint32_t servers, faults::Nanos end)
+TruthOfFault(const faults::FaultRecord& fault,
+             const faults::FaultLog& log,
+             const std::set<neural::Link>& watched,
+             faults::Nanos end)
 {
     TrueIncident truth;
     truth.start = fault.span.start;
@@ -58,22 +81,30 @@ TruthOfFault(const faults::FaultRecord& fault, uint32_t servers, faults::Nanos e
                              : neural::ParseFailureClass(faults::Describe(fault.kind).failureClass);
     truth.cause = CauseOfFault(fault);
     truth.endsInCrash = fault.detail.find("ended=crash") != std::string::npos;
+    truth.isPause = fault.kind == faults::FaultKind::PAUSE;
     const bool isCut = truth.failureClass == FailureClass::PARTITIONED;
     truth.server = isCut ? 0 : fault.node;
     if (truth.server != 0)
     {
         return truth;
     }
+    std::set<neural::Link> named;
     for (const faults::Cut& link : fault.links)
     {
-        truth.links.insert(std::minmax(link.from, link.to));
+        named.insert(std::minmax(link.from, link.to));
     }
-    for (uint32_t other = 1; fault.links.empty() && other <= servers; ++other)
+    for (const auto& [low, high] : watched)
     {
-        if (other != fault.node)
+        const bool isHit =
+            named.empty() ? low == fault.node || high == fault.node : named.count({low, high}) > 0;
+        if (isHit && !IsDownThroughout(low, truth, log) && !IsDownThroughout(high, truth, log))
         {
-            truth.links.insert(std::minmax(fault.node, other));
+            truth.links.emplace(low, high);
         }
+    }
+    if (truth.links.empty()) // no observer can see it, so it is missed
+    {
+        truth.links = named;
     }
     return truth;
 }
@@ -114,6 +145,10 @@ enum class Fit : uint8_t
 Fit
 FitOf(const Incident& incident, const TrueIncident& truth)
 {
+    if (truth.isPause && incident.failureClass == FailureClass::CRASHED)
+    {
+        return Fit::CLASS; // nothing tells them apart while it lasts
+    }
     const bool isWarning = incident.failureClass == FailureClass::PRE_FAILURE;
     if (truth.failureClass != (isWarning ? FailureClass::SLOW : incident.failureClass))
     {
@@ -126,7 +161,7 @@ FitOf(const Incident& incident, const TrueIncident& truth)
     const bool hasOtherCause = incident.cause != FailureCause::NONE &&
                                truth.cause != FailureCause::NONE && incident.cause != truth.cause;
     const bool hasOtherPlace = incident.server != truth.server || incident.links != truth.links;
-    return hasOtherCause || hasOtherPlace ? Fit::CLASS : Fit::WHOLE;
+    return truth.isPause || hasOtherCause || hasOtherPlace ? Fit::CLASS : Fit::WHOLE;
 }
 
 /** Also marks the faults that the incident accounts for. */
@@ -140,22 +175,25 @@ JudgeIncident(const Incident& incident, std::vector<TrueIncident>& truths)
         {
             const Fit fit = FitOf(incident, truth);
             best = best == nullptr || fit > FitOf(incident, *best) ? &truth : best;
-            truth.isNoticed = truth.isNoticed || fit == Fit::WHOLE;
+            if (fit == Fit::WHOLE || (fit == Fit::CLASS && !truth.links.empty()))
+            {
+                truth.noticedUntil = std::max(truth.noticedUntil, std::optional(incident.end));
+            }
         }
     }
     if (best == nullptr)
     {
         return {incident, "wrong", "wrong: no fault"};
     }
-    best->isNoticed = true;
+    best->noticedUntil = std::max(best->noticedUntil, std::optional(incident.end));
     switch (FitOf(incident, *best))
     {
     case Fit::OTHER_CLASS:
-        return {incident, "wrong", "wrong: " + neural::Describe(*best)};
+        return {incident, "wrong", "wrong: " + DescribeTruth(*best)};
     case Fit::NO_CRASH:
         return {incident, "wrong", best->endsInCrash ? "wrong: too late" : "wrong: only slow"};
     case Fit::CLASS:
-        return {incident, "partly right", "partly right: " + neural::Describe(*best)};
+        return {incident, "partly right", "partly right: " + DescribeTruth(*best)};
     case Fit::WHOLE:
         break;
     }
@@ -164,6 +202,14 @@ JudgeIncident(const Incident& incident, std::vector<TrueIncident>& truths)
         return {incident,
                 "partly right",
                 "partly right: only from " + InTenths(best->start) + " s"};
+    }
+    if (incident.end > best->end + END_TOLERANCE)
+    {
+        return {incident, "partly right", "partly right: only until " + InTenths(best->end) + " s"};
+    }
+    if (!best->rightlyNamed.insert(incident.failureClass).second)
+    {
+        return {incident, "repeated", "the same fault again"};
     }
     return {incident,
             "right",
@@ -185,7 +231,7 @@ InTenths(faults::Nanos time)
 std::vector<JudgedIncident>
 JudgeIncidents(const std::vector<Incident>& incidents,
                const faults::FaultLog& log,
-               uint32_t servers,
+               const std::set<neural::Link>& watched,
                faults::Nanos end)
 {
     std::vector<TrueIncident> truths;
@@ -193,7 +239,7 @@ JudgeIncidents(const std::vector<Incident>& incidents,
     {
         if (!std::string(faults::Describe(fault.kind).failureClass).empty())
         {
-            truths.push_back(TruthOfFault(fault, servers, end));
+            truths.push_back(TruthOfFault(fault, log, watched, end));
         }
     }
     std::vector<JudgedIncident> judged;
@@ -202,11 +248,13 @@ JudgeIncidents(const std::vector<Incident>& incidents,
     {
         judged.push_back(JudgeIncident(incident, truths));
     }
-    for (const TrueIncident& truth : truths)
+    for (TrueIncident& truth : truths)
     {
-        if (!truth.isNoticed)
+        const bool hasPlace = truth.server != 0 || !truth.links.empty();
+        if (hasPlace && (!truth.noticedUntil || *truth.noticedUntil + END_TOLERANCE < truth.end))
         {
-            judged.push_back({truth, "missed", "missed: " + neural::Describe(truth)});
+            truth.start = truth.noticedUntil.value_or(truth.start);
+            judged.push_back({truth, "missed", "missed: " + DescribeTruth(truth)});
         }
     }
     std::stable_sort(judged.begin(), judged.end(), [](const auto& a, const auto& b) {

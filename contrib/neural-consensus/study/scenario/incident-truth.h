@@ -16,7 +16,7 @@ namespace ns3
 struct JudgedIncident
 {
     neural::Incident incident; //!< the diagnosis; of a missed fault, what it should have been
-    std::string outcome;       //!< right, partly right, wrong or missed
+    std::string outcome;       //!< right, partly right, repeated, wrong or missed
     std::string truth;         //!< the outcome with its details, as "right, after 0.6 s"
 
     bool IsMissed() const
@@ -27,16 +27,18 @@ struct JudgedIncident
 
 /**
  * An incident is right if a fault of that time has its class, its server or links, and any cause
- * that it names. With the right class, but another cause or other links, it is partly right.
+ * that it names. With the right class, but another cause or other links, it is partly right. So it
+ * is if it begins before the fault, or outlasts it by 10 s. A fault that goes on for 10 s after its
+ * last incident is missed from then on.
  * @param incidents of one detector
  * @param log of the faults
- * @param servers of the cluster
+ * @param watched links, on which a cut can show
  * @param end of the run
  * @return the incidents and the missed faults, by their start
  */
 std::vector<JudgedIncident> JudgeIncidents(const std::vector<neural::Incident>& incidents,
                                            const faults::FaultLog& log,
-                                           uint32_t servers,
+                                           const std::set<neural::Link>& watched,
                                            faults::Nanos end);
 
 /** @return seconds with one decimal */

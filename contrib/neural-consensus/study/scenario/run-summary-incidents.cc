@@ -31,17 +31,17 @@ TargetOf(const neural::Incident& incident)
 std::vector<JudgedIncident>
 RunSummary::IncidentsOf(const std::string& detector) const
 {
-    uint32_t servers = 0;
+    std::set<neural::Link> watched;
     for (const auto& [observer, target] : m_qos.GetPairs())
     {
-        servers = std::max({servers, observer, target});
+        watched.insert(std::minmax(observer, target));
     }
     std::vector<neural::Incident> incidents;
     if (const auto found = m_record.diagnoses.find(detector); found != m_record.diagnoses.end())
     {
         incidents = found->second.Incidents();
     }
-    return JudgeIncidents(incidents, m_log, servers, ToNanos(m_qos.GetSpan().end));
+    return JudgeIncidents(incidents, m_log, watched, ToNanos(m_qos.GetSpan().end));
 }
 
 void
