@@ -199,7 +199,7 @@ if(TARGET first-cluster)
                    a-fault-of-your-own a-topology-of-your-own an-election-policy-of-your-own)
 endif()
 # The examples on networks of one's own run, and say what they are about.
-foreach(case IN ITEMS "a-wired-network:host-crash +20.*crashed.*report.html"
+foreach(case IN ITEMS "a-wired-network:crashed +right.*host-crash +20.*report.html"
                       "servers-on-lte:partition +8.*process-crash +18.*report.html")
   string(REGEX MATCH "([^:]*):(.*)" case "${case}")
   if(TARGET ${CMAKE_MATCH_1} AND NOT COMMAND build_lib)
@@ -210,7 +210,7 @@ endforeach()
 if(TARGET a-model-in-libtorch)
   add_test(NAME examples.a-model-in-libtorch COMMAND a-model-in-libtorch)
   set_tests_properties(examples.a-model-in-libtorch PROPERTIES
-    PASS_REGULAR_EXPRESSION "\\(2/2\\) crashed.*neural 0 in.*the program's own classifier")
+    PASS_REGULAR_EXPRESSION "3 crashed +right.*neural 0 in.*the program's own classifier")
 endif()
 # What the workflow computes by itself, with the interpreter that runs it.
 find_program(NC_PYTHON python3 HINTS /usr/bin)

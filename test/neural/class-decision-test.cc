@@ -92,6 +92,19 @@ TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
     EXPECT_EQ(Decide("SSSSSSSS", tuned, 0.003), "HHHHHSSS");
 }
 
+TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatIsNearlyUsedUp)
+{
+    Calibration tuned;
+    tuned.reportRules.emplace().fill({0, 1, 0, 1});
+    ClassReporter reporter(tuned, 0.25);
+    reporter.Take({0, Say('F')});
+    ClassReporter::Signs signs;
+    signs.resourceUsed = 0.7F;
+    EXPECT_EQ(reporter.Decide(signs).failureClass, FailureClass::SLOW);
+    signs.resourceUsed = 0.8F;
+    EXPECT_EQ(reporter.Decide(signs).failureClass, FailureClass::PRE_FAILURE);
+}
+
 TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
 {
     using namespace std::chrono_literals;

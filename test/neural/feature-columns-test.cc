@@ -16,7 +16,7 @@ RunOf(const std::vector<std::string>& missing)
 {
     CorpusRun run;
     run.name = "recorded";
-    run.profile = Profile::WITNESS;
+    run.profile = Profile::VITALS;
     run.subtypes = {"none"};
     run.missing = missing;
     CorpusRow row;
@@ -25,7 +25,7 @@ RunOf(const std::vector<std::string>& missing)
     row.label = FailureClass::HEALTHY;
     row.weight = 1;
     run.rows.push_back(row);
-    for (std::size_t i = 0; i < FeatureNames(Profile::WITNESS).size(); ++i)
+    for (std::size_t i = 0; i < FeatureNames(Profile::VITALS).size(); ++i)
     {
         run.features.push_back(static_cast<float>(i));
     }
@@ -60,7 +60,7 @@ TEST(FeatureColumns, OfAnEarlierRecordingAreArrangedAsTheyAreToday)
 TEST(FeatureColumns, ADataSetHasThoseThatAllItsRunsHave)
 {
     DatasetOptions options;
-    options.profile = Profile::WITNESS;
+    options.profile = Profile::VITALS;
     options.window = 1;
     WindowDataset dataset(options);
     dataset.AddRun(RunOf({}));
@@ -87,4 +87,18 @@ TEST(FeatureColumns, ARunThatLacksWhatAModelSeesIsRefused)
     dataset.AddRun(RunOf({"heartbeat_excess"}));
     EXPECT_EQ(dataset.Row(0, 0)[0], static_cast<float>(ColumnsOf({"guilty"})[0]));
     EXPECT_THROW(dataset.AddRun(RunOf({"answer_excess"})), std::runtime_error);
+}
+
+TEST(FeatureColumns, ARunWithTheFirst84GetsAWarningFromAModelWithMore)
+{
+    DatasetOptions options;
+    options.profile = Profile::VITALS;
+    options.features = FeatureNames(Profile::VITALS);
+    WindowDataset dataset(options);
+    testing::internal::CaptureStderr();
+    dataset.AddRun(RunOf({options.features.begin() + 84, options.features.end()}));
+    EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                        "record it again",
+                        testing::internal::GetCapturedStderr());
+    EXPECT_EQ(dataset.FeaturesOfRows(), options.features);
 }

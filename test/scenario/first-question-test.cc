@@ -148,11 +148,11 @@ TEST_F(FirstQuestion, WhatWasProbablyNotMeantIsSaid)
     }
 }
 
-TEST_F(FirstQuestion, AClassThatWasNotReportedIsNotPrinted)
+TEST_F(FirstQuestion, AClassThatWasNotReportedIsMissed)
 {
     Run("--duration=5s --detector=neural --fault=host-crash@4.8s:node=2");
     EXPECT_PRED_FORMAT2(IsSubstring, "Diagnosis by neural", m_said);
-    EXPECT_PRED_FORMAT2(IsNotSubstring, "crashed", m_said);
+    EXPECT_PRED_FORMAT2(IsSubstring, "missed: 2 crashed", m_said);
 }
 
 TEST_F(FirstQuestion, TheExamplesDataIsFoundFromAnyFolder)

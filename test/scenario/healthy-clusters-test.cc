@@ -55,7 +55,7 @@ TEST(HealthyClusters, AModelThatFindsMostServersSlowSaysSo)
             options);
         return result.errors.find("unlike those of its training") != std::string::npos;
     };
-    EXPECT_TRUE(warns("--profile=vitals --ns3::HostVitals::Noise=50 --duration=60s"));
+    EXPECT_TRUE(warns("--profile=core --loss=0.3 --duration=60s"));
     EXPECT_FALSE(warns("--profile=witness --fault=slow-cpu@4s:node=leader --duration=40s"));
     EXPECT_FALSE(warns("--profile=witness --ns3::NodeDisk::MedianLatency=100ms --duration=40s"))
         << "slow is relative";

@@ -218,12 +218,12 @@ TEST_F(NeuralScenario, AVerdictNamesTheMostProbableOfSixClassesWhoseProbabilitie
     const std::string text = ReadAll(ALiveRun(Model()) + "/verdicts.csv");
     EXPECT_EQ(FirstLine(text),
               "time_s,observer,target,class,confidence,anomaly,p_healthy,p_pre_failure,p_crashed,"
-              "p_byzantine,p_partitioned,p_slow,detector,tick_class");
+              "p_byzantine,p_partitioned,p_slow,detector,tick_class,cause,reason,proven_liar");
     const auto verdicts = ReadCsv(text);
     for (std::size_t i = 1; i < verdicts.size(); ++i)
     {
         const Row& row = verdicts[i];
-        ASSERT_EQ(row.size(), 14U) << "row " << i;
+        ASSERT_EQ(row.size(), 17U) << "row " << i;
         EXPECT_EQ(row[12], "neural");
         std::vector<double> probabilities;
         double sum = 0;

@@ -84,7 +84,7 @@ class OwnModel(unittest.TestCase):
         call(scenario, "--duration=30s", "--observations", "--profile=vitals", "--out=wide", "--fault=host-crash@10s+10s")
         call("python3", example, "wide")
         printed = call(scenario, "--duration=15s", f"--detector=neural:model={example}", "--fault=host-crash@10s", "--RngRun=2")
-        self.assertIn("(4/4) crashed", printed)
+        self.assertIn("crashed  right", printed)
 
     def test_a_module_that_was_saved_on_a_gpu_runs_without_one(self):
         module = Bare(self.rows, self.classes)

@@ -1,10 +1,12 @@
 #include "window-dataset.h"
 
 #include "model/neural/feature-columns.h"
+#include "model/neural/panel-columns.h"
 #include "model/neural/range-check.h"
 #include "run-reader.h"
 
 #include <algorithm>
+#include <iostream>
 #include <map>
 #include <set>
 #include <stdexcept>
@@ -163,6 +165,14 @@ WindowDataset::DropFeatures(const std::string& whose, const std::vector<std::str
         if (found == m_features.end())
         {
             continue;
+        }
+        // Such runs have worked with the shipped model before it had these features.
+        if (!m_options.features.empty() && ColumnsOf({name}).front() >= DELAY_EXCESS)
+        {
+            std::cerr << whose << " lacks the features from " << name
+                      << " on. They count as 0, which makes the model worse: record it again"
+                      << std::endl;
+            return;
         }
         if (!m_options.features.empty())
         {

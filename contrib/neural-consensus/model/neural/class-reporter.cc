@@ -25,6 +25,9 @@ constexpr double EVIDENCE_MARGIN = 4;
 constexpr double LEAD_TO_REPLACE = 4;
 constexpr double TUNED_LEAD_TO_REPLACE = 1;
 
+/** The classifier alone warns too early, and of too many servers that recover. */
+constexpr float NEARLY_USED_UP = 0.75F;
+
 constexpr int RELAPSE_TICKS = 30;
 constexpr int LONGEST_CAUSE_LEAD = 5; //!< ticks
 constexpr std::chrono::seconds LONG_SUSPICION{1};
@@ -114,15 +117,17 @@ ClassReporter::Take(const Scores& scores)
 ClassReporter::Report
 ClassReporter::Decide(const Signs& signs) const
 {
-    if (m_reported != NO_FAULT)
+    const bool isLongSuspected = signs.suspectedFor >= LONG_SUSPICION;
+    if (m_reported != NO_FAULT && !(isLongSuspected && signs.wasLastHeard))
     {
-        const bool warns = m_isTuned && m_reported == SLOWNESS && m_raised[WARNING];
+        const bool warns = m_isTuned && m_reported == SLOWNESS && m_raised[WARNING] &&
+                           signs.resourceUsed > NEARLY_USED_UP;
         const auto reported = static_cast<FailureClass>(warns ? WARNING : m_reported);
         return {reported,
                 HasCause(reported) ? m_cause : FailureCause::NONE,
                 ReportReason::CLASSIFIER};
     }
-    if (signs.suspectedFor >= LONG_SUSPICION)
+    if (isLongSuspected)
     {
         return {FailureClass::CRASHED, FailureCause::NONE, ReportReason::SUSPICION};
     }

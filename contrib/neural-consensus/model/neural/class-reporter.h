@@ -20,12 +20,13 @@ namespace ns3::neural
  *    1954). A class whose sum has reached the threshold is reported until that is back at 0. Of
  *    several, the most probable one is reported, once it has led for long enough.
  * 2. A peer that has been suspected for a second is crashed. Where no other observer is left to
- *    confirm a silence, the classifier may go on doubting it.
+ *    confirm a silence, the classifier may go on doubting it. If this was the last peer that the
+ *    observer heard, nothing tells a cut from a crash, and this rule comes first.
  * 3. A peer with a DelayAlarm is slow.
  *
  * With tuned rules, `pre-failure` is a kind of `slow`. It counts for that class, and takes its
- * place only by its odds against all other classes. And faults often come in bouts, so a report
- * begins more easily within 3 s of another one.
+ * place only by its odds against all other classes, and while a resource is nearly used up. Faults
+ * often come in bouts, so a report begins more easily within 3 s of another one.
  */
 class ClassReporter
 {
@@ -35,6 +36,8 @@ class ClassReporter
     {
         std::chrono::nanoseconds suspectedFor{}; //!< by the forecast
         bool hasDelayAlarm{false};
+        bool wasLastHeard{false}; //!< all other peers were suspected well before it
+        float resourceUsed{1};    //!< the largest feature ..._used; 1 if the model sees none
     };
 
     struct Report

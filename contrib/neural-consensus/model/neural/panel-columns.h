@@ -149,7 +149,7 @@ enum VitalColumn : std::size_t
  * rise in a second, over some 4 s. Without data a column is 0.
  *
  * - delay_excess, delay_beyond_others: z(excess of round trips), and the same beyond others
- * - delay_beyond_others_ms: asinh of that excess in ms
+ * - delay_size: asinh of that excess in ms
  * - delay_inbound: z(the part of the excess that the path from the peer has got in the last minute)
  * - delay_slope: slope of the excess, as a share of it (-1..1)
  * - delay_age: log2(1 + s for which it has been three deviations beyond others), up to 30 s
@@ -170,7 +170,7 @@ enum SymptomColumn : std::size_t
 {
     DELAY_EXCESS = DISK_LEFT_CHANGE + 1,
     DELAY_BEYOND_OTHERS,
-    DELAY_BEYOND_OTHERS_MS,
+    DELAY_SIZE,
     DELAY_INBOUND,
     DELAY_SLOPE,
     DELAY_AGE,

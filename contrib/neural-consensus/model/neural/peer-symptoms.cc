@@ -192,8 +192,7 @@ PeerSymptoms::Fill(float* row) const
     const Symptom& delay = m_symptoms[ROUND_TRIP];
     row[DELAY_EXCESS] = InDelayDeviations(delay.excess);
     row[DELAY_BEYOND_OTHERS] = InDelayDeviations(delay.beyondOthers);
-    row[DELAY_BEYOND_OTHERS_MS] =
-        codec::QuickAsinh(delay.beyondOthers / static_cast<float>(MILLISECOND));
+    row[DELAY_SIZE] = codec::QuickAsinh(delay.beyondOthers / static_cast<float>(MILLISECOND));
     row[DELAY_INBOUND] =
         InDelayDeviations(std::clamp(m_inboundExcess, 0.0F, std::max(delay.excess, 0.0F)));
     row[DELAY_SLOPE] = std::clamp(

@@ -3,6 +3,7 @@
 
 #include "model/neural/calibration.h"
 #include "model/neural/class-reporter.h"
+#include "model/neural/panel-columns.h"
 #include "model/neural/unfamiliarity.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
@@ -73,6 +74,19 @@ NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
     if (HasDecidingForecast() && target.suspected)
     {
         signs.suspectedFor = m_observer->GetClock()->Monotonic() - target.since;
+        const auto wellBefore = target.since - std::chrono::seconds(2);
+        signs.wasLastHeard =
+            std::all_of(m_targets.begin(), m_targets.end(), [&](const Target& other) {
+                return &other == &target || (other.suspected && other.since < wellBefore);
+            });
+    }
+    if (m_service->GetProfile() == neural::Profile::VITALS)
+    {
+        const std::vector<float>& row = m_observer->GetRow(target.host);
+        signs.resourceUsed = std::max({row[neural::MEMORY_USED],
+                                       row[neural::QUOTA_USED],
+                                       row[neural::LINK_USED],
+                                       row[neural::DISK_USED]});
     }
     signs.hasDelayAlarm = m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
                           m_observer->IsSlow(target.host);
