@@ -14,6 +14,7 @@ from neural_consensus.importers.program import stop
 TOOLS = {
     "consensus-scenario": ("", "simulate Raft or Tendermint with faults and failure detectors"),
     "compare": ("compare.main", "compare the neural detectors with timeouts on your network"),
+    "adapt": ("adapt.main", "adapt the neural detector to your network, if that makes it better"),
     "sweep": ("sweep.main", "simulate all combinations of options in a file, and draw them"),
     "election-trials": ("", "measure how long Raft is without a leader"),
     "timeline": ("timeline", "draw a run, server by server"),
@@ -30,7 +31,7 @@ TOOLS = {
     "import-history": ("import_history", "convert a history of Jepsen"),
     "train-detector": ("", "train the classifier of a neural failure detector"),
     "train-forecast": ("", "train the forecast of a neural failure detector"),
-    "adapt-detector": ("", "adapt a neural failure detector to another network"),
+    "adapt-detector": ("", "fine-tune a model on recorded runs, without a test"),
     "evaluate-detector": ("", "score the classifier of a neural failure detector"),
 }
 # A checkout has scripts/TOOL.py or scripts/TOOL.sh, which say by this variable or a link what they are

@@ -11,7 +11,7 @@ from neural_consensus.sweep.runner import Runner, has_other_results
 
 
 def main() -> None:
-    given = options.parse()
+    given = options.parse(options.parser())
     comparison = options.comparison_of(given)
     if has_other_results(given.out):
         stop(f"{given.out} has other results: name another folder with --out")

@@ -37,19 +37,14 @@ OFF = (None, "", "false", "0")
 LONGEST = "10000d"  # of the simulator's times
 
 
-def parser() -> Options:
-    options = Options(HELP, AFTER)
+def add_run_options(options: Options) -> None:
+    """Those that adapt has, too."""
     add = options.add_argument
     add("--topology", action="append", default=[], metavar="NAMES",
         help="one or several, as lan,wan, beside those of --cases (default: lan)")
     add("--cases", action="append", default=[], metavar="FILE",
         help="networks with options of their own, in lines such as 'lossy: {topology: wan, loss: 0.01}'; "
              "'standard' for the eight of configs/cases/standard.yaml")
-    add("--question", action="append", default=[], metavar="NAMES",
-        help=f"only these, of {', '.join(QUESTIONS)} (default: all)")
-    add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")
-    add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
-    add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
     add("--program", metavar="FILE", help="one of your own with ConsensusScenarioMain(), as the simulator")
     add("--warm-up", type=seconds, default=600, metavar="TIME", help="before each run (default: 10min)")
     add("--duration", type=seconds, default=300, metavar="TIME",
@@ -60,8 +55,19 @@ def parser() -> Options:
     add("--fault-gap", default="5s", metavar="TIME", help="mean pause between random faults (default: 5s)")
     add("--seed", "--RngRun", type=int, default=1, metavar="N", help="first seed (default: 1)")
     add("--jobs", type=int, metavar="N", help="runs at a time (default: the cores)")
-    add("--out", type=Path, default="results/compare", metavar="DIR", help="default: results/compare")
     options.set_defaults(slurm=False, per_job=1)
+
+
+def parser() -> Options:
+    options = Options(HELP, AFTER)
+    add = options.add_argument
+    add_run_options(options)
+    add("--question", action="append", default=[], metavar="NAMES",
+        help=f"only these, of {', '.join(QUESTIONS)} (default: all)")
+    add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")
+    add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
+    add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
+    add("--out", type=Path, default="results/compare", metavar="DIR", help="default: results/compare")
     return options
 
 
@@ -81,14 +87,13 @@ def joined(words: list[str]) -> list[str]:
     return options
 
 
-def parse() -> argparse.Namespace:
+def parse(options: Options) -> argparse.Namespace:
     """Adds `simulator`, and `others` with the options that are meant for it."""
-    options = parser()
     given, others = options.parse_known_args()
     given.others = joined(others)
-    times = {"timeout": given.timeout, "duration": given.duration, "warm-up": given.warm_up}
-    for name, time_s in times.items():
-        if not 0 < time_s <= seconds(LONGEST):
+    for name in ("timeout", "duration", "warm-up"):
+        time_s = vars(given).get(name.replace("-", "_"))
+        if time_s is not None and not 0 < time_s <= seconds(LONGEST):
             options.error(f"argument --{name}: expected a time above 0, and at most {LONGEST}")
     if not 1 <= given.runs <= plan.MOST_SEEDS:
         options.error(f"argument --runs: expected 1 to {plan.MOST_SEEDS}")

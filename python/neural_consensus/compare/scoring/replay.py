@@ -29,11 +29,11 @@ class Recording:
     scored: pd.DataFrame
 
 
-def recording_of(run: Path) -> Recording:
-    """Heartbeats arrive on time where a simulation counts no false positive: without a path, and while the
-    observer's host stalls."""
+def healthy_heartbeats(run: Path) -> tuple[pd.DataFrame, float]:
+    """With the end of the warm-up. They arrive on time where a simulation counts no false positive: without a
+    path, and while the observer's host stalls."""
     labels = pd.read_csv(run / "labels.csv", usecols=["time_s", *PAIR, "label"])
-    beats = pd.read_csv(run / "heartbeats.csv", usecols=[*PAIR, "seq", "sent_s", "arrived_s"])
+    beats = pd.read_csv(run / "heartbeats.csv")
     beats = beats.sort_values("sent_s", kind="stable", ignore_index=True)
 
     labelled = pd.merge_asof(beats, labels, left_on="sent_s", right_on="time_s", by=PAIR)
@@ -41,12 +41,17 @@ def recording_of(run: Path) -> Recording:
     delays = beats.arrived_s - beats.sent_s
     usual_delays = delays.groupby([beats.observer, beats.target]).transform("median")
     beats.loc[is_excused, "arrived_s"] = beats.sent_s + usual_delays
+    return beats, labels.time_s.min()
 
+
+def recording_of(run: Path) -> Recording:
+    beats, start_s = healthy_heartbeats(run)
+    beats = beats[[*PAIR, "seq", "sent_s", "arrived_s"]]
     period_s = beats.groupby(PAIR).sent_s.diff().median()
     cluster = Cluster(servers=beats.target.nunique(),
                       observers=int(beats.groupby("target").observer.nunique().min()),
                       period_s=float(f"{period_s:.2g}"))
-    is_early = beats.sent_s < labels.time_s.min()
+    is_early = beats.sent_s < start_s
     return Recording(cluster, beats[is_early].groupby(PAIR).tail(REMEMBERED), beats[~is_early])
 
 

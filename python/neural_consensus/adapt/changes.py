@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: MIT
+"""Figures of two models on the same runs, and how sure their difference is."""
+
+import math
+from collections.abc import Callable
+from typing import NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from neural_consensus.compare.scoring.forecasts import COSTS
+from neural_consensus.compare.scoring.truth import CLASSES
+from neural_consensus.intervals import mean_interval
+
+BEFORE, AFTER = "before", "after"  # in the column `detector` of the scores
+RUN = ["network", "seed"]
+RATES = (1, 10 / 3, 10)  # times the false-positive target, at which detection times are compared
+
+# Makes the values before and after of the pooled figures, which have these two columns.
+Measure = Callable[[pd.DataFrame], pd.Series]
+
+
+class Change(NamedTuple):
+    before: float
+    after: float
+    margin: float  # half of the 95 % interval of the difference
+
+    @property
+    def difference(self) -> float:
+        return self.after - self.before
+
+
+def pooled(scores: pd.DataFrame) -> pd.DataFrame:
+    sums = scores.groupby(["figure", "detector"])[["part", "whole"]].sum()
+    return (sums.part / sums.whole).unstack()
+
+
+def change_of(scores: pd.DataFrame, measure: Measure) -> Change:
+    """The interval comes from leaving out each run, for both models at once."""
+    values = measure(pooled(scores))
+    runs = scores.groupby(RUN).ngroup()
+    if runs.nunique() < 2:
+        return Change(values[BEFORE], values[AFTER], math.nan)
+    without = pd.DataFrame([measure(pooled(scores[runs != run])) for run in runs.unique()])
+    low, high = mean_interval((len(without) - 1) * (without[AFTER] - without[BEFORE]))
+    return Change(values[BEFORE], values[AFTER], (high - low) / 2)
+
+
+def figure(name: str) -> Measure:
+    return lambda figures: figures.loc[name]
+
+
+def classes_in(figures: pd.DataFrame) -> list[str]:
+    return [name for name in CLASSES if figures.loc[f"moments_{name}", BEFORE] > 0]
+
+
+def mean_f1(figures: pd.DataFrame) -> pd.Series:
+    return figures.loc[[f"f1_{name}" for name in classes_in(figures)]].mean()
+
+
+def curve_of(figures: pd.Series) -> pd.Series:
+    """Of one model: by rising false positives, the shortest detection time with at most so many."""
+    rates = [figures[f"lone_false_positives:{cost}"] for cost in COSTS]
+    times = pd.Series([figures[f"lone_s:{cost}"] for cost in COSTS], rates)
+    return times.groupby(level=0).min().cummin()
+
+
+def time_at_equal_rates(target: float) -> Measure:
+    """The geometric mean over RATES. One that a model cannot reach is raised for both."""
+    def measure(figures: pd.DataFrame) -> pd.Series:
+        curves = {model: curve_of(figures[model]) for model in figures}
+        rates = np.maximum(target * np.array(RATES), max(curve.index[0] for curve in curves.values()))
+        logs = {model: np.interp(np.log1p(rates), np.log1p(curve.index), np.log(curve)).mean()
+                for model, curve in curves.items()}
+        return np.exp(pd.Series(logs))
+    return measure

@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: MIT
+"""The options of adapt, and which parts of the model they allow to adapt."""
+
+import argparse
+import json
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from neural_consensus.adapt.adaptation import Outcome, outcome_of
+from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
+from neural_consensus.adapt.recorded import RecordedForecast
+from neural_consensus.adapt.workshop import Workshop
+from neural_consensus.compare import options as of_compare
+from neural_consensus.compare.comparison import Case, Comparison
+from neural_consensus.importers.options import Options
+from neural_consensus.importers.program import Refusal, refusing, stop
+from neural_consensus.programs import shipped
+from neural_consensus.recording import read_recording
+from neural_consensus.sweep.runner import Runner, has_other_results
+
+HELP = """\
+Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
+each of them only if held-out data show a gain. doc/adapt.md has the method. For example:
+
+  neural-consensus adapt --topology=starlink --out=starlink.ncm
+  neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
+  neural-consensus adapt --recording=server-1.rec --out=ours.ncm"""
+AFTER = """\
+All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
+interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
+options, 130 after an interruption."""
+
+
+def parse() -> argparse.Namespace:
+    options = Options(HELP, AFTER)
+    add = options.add_argument
+    add("--out", type=Path, required=True, metavar="FILE",
+        help="the model to write; its card is FILE.md, and its picture FILE.png")
+    add("--model", default="neural", metavar="NAME", help="to start from: neural (default), lstm or a file")
+    add("--recording", metavar="FILE",
+        help="heartbeats of healthy hosts, for the forecast; the classifier needs a network beside it")
+    add("--minutes", type=float, default=60, metavar="N",
+        help="simulated on each network to train each part (default: 60)")
+    add("--runs", type=int, default=6, metavar="N", help="held-out ones to choose, and to test (default: 6)")
+    add("--work", type=Path, default="results/adapt", metavar="DIR", help="for runs (default: results/adapt)")
+    of_compare.add_run_options(options)
+    options.set_defaults(question=[])
+    given = of_compare.parse(options)
+    if not 1 <= given.minutes <= 1000:
+        options.error("argument --minutes: expected 1 to 1000")
+    if given.out.is_dir():
+        options.error("argument --out: expected a file, such as mine.ncm")
+    for name in ("out", "model", "work"):
+        if "," in str(getattr(given, name)):
+            options.error(f"argument --{name}: expected no comma, which ends a key of --detector")
+    return given
+
+
+def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str, Any]:
+    """Of a run that ends at once. Options that cannot be used end the program."""
+    for name in ("stretch", "detector"):
+        if case.value_of(name):
+            stop(f"--{name}: adapt sets this option itself")
+    of_compare.check(case, given, [detector])
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run([given.simulator, *case.options, f"--detector={detector}", "--duration=1ms",
+                        f"--out={folder}"], check=True, capture_output=True)
+        return json.loads(Path(folder, "summary.json").read_bytes())
+
+
+def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
+    """Of a single network that replays a recording."""
+    name = cases[0].value_of("topology") or ""
+    try:
+        return read_recording(name) if len(cases) == 1 and Path(name).is_file() else None
+    except Refusal:  # it is a trace
+        return None
+
+
+def forecast_of(workshop: Workshop, given: argparse.Namespace,
+                summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
+    """Simulations repeat a recorded network, and a forecast would learn the repetition."""
+    if "forecast" not in next(iter(summaries.values()))["detectors"][workshop.detector]["decided_by"]:
+        return Outcome(FORECAST, False, "this model's classifier decides on suspicions")
+    if given.recording:
+        with refusing(given.recording):
+            beats = read_recording(given.recording)
+    elif any("trace_start_s" in summary["network"]["parameters"] for summary in summaries.values()):
+        beats = heartbeats_behind(workshop.comparison.cases)
+    else:
+        return Forecast(workshop, {case: int(each["options"]["nodes"]) for case, each in summaries.items()})
+    if beats is None:
+        return Outcome(FORECAST, False, "on a measured network, it needs the heartbeats as --recording")
+    part = RecordedForecast(workshop, beats)
+    return outcome_of(part, lack) if (lack := part.lack()) else part
+
+
+def classifier_of(workshop: Workshop, given: argparse.Namespace) -> Part | Outcome:
+    case = workshop.comparison.cases[0]
+    if given.recording and not (given.program or given.cases or case.value_of("topology")):
+        return Outcome(CLASSIFIER, False, "a recording has no faults to learn from")
+    if of_compare.complaint_about(case, given, "--detector=lstm"):
+        return Outcome(CLASSIFIER, False, "its training needs LibTorch, which this build lacks")
+    return Classifier(workshop)
+
+
+def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
+    """A part that cannot be adapted already has its outcome."""
+    cases = of_compare.cases_of(given)
+    text = given.model if given.model in ("neural", "lstm") else f"neural:model={given.model}"
+    summaries = {case.name: summary_of(case, given, text) for case in cases}
+    original = shipped(Path(next(iter(summaries[cases[0].name]["models"]))))
+    if not original.read_bytes().startswith(b"NCMODEL"):
+        stop(f"--model: expected {given.model} to be a model file, as train-detector writes it")
+    if original.resolve() == given.out.resolve():
+        stop(f"--out: expected another file than the original, {given.out}")
+    if has_other_results(given.work):
+        stop(f"{given.work} has other results: name another folder with --work")
+    comparison = Comparison(cases=tuple(cases), detectors={},
+                            seeds=range(given.seed, given.seed + given.runs),
+                            warm_up_s=given.warm_up, duration_s=given.duration,
+                            faults=of_compare.faults_of(given))
+    workshop = Workshop(original, text.partition(":")[0], comparison, given.minutes,
+                        Runner(given.work, given.simulator, given))
+    return workshop, [forecast_of(workshop, given, summaries), classifier_of(workshop, given)]

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: MIT
+"""Trains and scores the forecast on a recording of heartbeats, which is split by time."""
+
+import math
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+
+from neural_consensus.adapt import decisions
+from neural_consensus.adapt.changes import AFTER, BEFORE
+from neural_consensus.adapt.decisions import Decision
+from neural_consensus.adapt.parts import FORECAST, Part
+from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage, Workshop
+from neural_consensus.compare.scoring.forecasts import replayed
+from neural_consensus.progress import say
+from neural_consensus.recording import PAIR
+
+BLOCKS = 8  # of a held-out stretch, which stand for runs in the intervals
+WARM_UP = 6000  # heartbeats before a block, which only tell the detectors the path
+
+
+class RecordedForecast(Part):
+    name = FORECAST
+
+    def __init__(self, workshop: Workshop, beats: pd.DataFrame) -> None:
+        super().__init__(workshop)
+        self.beats = beats
+        pairs = beats.groupby(PAIR)
+        self.share = pairs.cumcount() / pairs.sent_s.transform("size")  # of its pair's heartbeats before it
+        self.hours = (pairs.sent_s.diff().groupby([beats.observer, beats.target]).median()
+                      * pairs.size()).sum() / 3600
+
+    def lack(self) -> Decision | None:
+        """Known before any training."""
+        begin, end = CHOICE.stretch
+        return decisions.lack_of_hours((end - begin) * self.hours, self.workshop.target)
+
+    def train(self) -> Path:
+        path = self.workshop.runner.folder / "training.csv"
+        self.beats[self.share < TRAINING.stretch[1]].to_csv(path, index=False, float_format="%.9f")
+        model = self.workshop.fine_tuned(self.name, [f"--recording={path}"])
+        path.unlink()
+        return model
+
+    def scores(self, stage: Stage, model: Path) -> pd.DataFrame:
+        say(f"Forecast, {stage.name}: replaying {BLOCKS} blocks")
+        models = {BEFORE: str(self.workshop.original), AFTER: str(model)}
+        edges = np.linspace(*stage.stretch, BLOCKS + 1)
+
+        def of_block(block: int) -> pd.DataFrame:
+            earlier = self.beats[self.share < edges[block]].groupby(PAIR)
+            warm_up = min(WARM_UP, earlier.size().max())
+            scored = self.beats[(self.share >= edges[block]) & (self.share < edges[block + 1])]
+            beats = pd.concat([earlier.tail(warm_up), scored]).sort_values("sent_s", kind="stable")
+            scores = pd.DataFrame(replayed(beats, warm_up, models, self.workshop.target))
+            return scores.assign(network="the recording", seed=block)
+
+        with ThreadPoolExecutor(self.workshop.runner.given.jobs) as pool:
+            return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True)
+
+    def decide(self, scores: pd.DataFrame) -> Decision:
+        return decisions.on_forecast(scores, self.workshop.target)
+
+    def more_data(self, times: float) -> str:
+        return f"a recording of {math.ceil(times * self.hours)} pair-hours"

@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: MIT
+"""What the parts of an adaptation share: the original model, disjoint data, and a folder of kept steps."""
+
+import dataclasses
+import math
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NamedTuple
+
+import pandas as pd
+
+from neural_consensus.adapt.changes import AFTER, BEFORE
+from neural_consensus.compare.comparison import Comparison
+from neural_consensus.compare.engine import Engine
+from neural_consensus.compare.runs import Run, Sample, samples_of
+from neural_consensus.programs import program
+from neural_consensus.progress import say
+from neural_consensus.sweep.runner import Job, Runner
+
+
+class Stage(NamedTuple):
+    """Stages share no seed, with each other or with `compare`, and no time of a recording."""
+
+    name: str
+    first_seed: int
+    stretch: tuple[float, float]  # shares of a recording
+
+
+TRAINING = Stage("training", 700_000, (0, 0.5))
+CHOICE = Stage("choice", 800_000, (0.5, 0.75))
+TEST = Stage("test", 900_000, (0.75, 1))
+
+
+@dataclass(frozen=True)
+class Workshop:
+    original: Path
+    detector: str  # neural or lstm
+    comparison: Comparison  # the networks, and the sizes of held-out runs
+    minutes: float  # of each network, that each part is trained on
+    runner: Runner
+
+    @property
+    def target(self) -> float:
+        return self.comparison.cases[0].target
+
+    def text_of(self, model: Path) -> str:
+        return f"{self.detector}:model={model}"
+
+    def at(self, stage: Stage, runs: int) -> Comparison:
+        stretch = "--stretch={:g}:{:g}".format(*stage.stretch)
+        cases = [dataclasses.replace(case, options=(*case.options, stretch))
+                 for case in self.comparison.cases]
+        first = stage.first_seed + self.comparison.seeds.start
+        return dataclasses.replace(self.comparison, cases=tuple(cases), seeds=range(first, first + runs))
+
+    def training_samples(self, longest_s: float, warm_up_s: float, least_runs: int = 1) -> list[Sample]:
+        runs = max(math.ceil(60 * self.minutes / longest_s), least_runs)
+        return samples_of(dataclasses.replace(self.at(TRAINING, runs), warm_up_s=warm_up_s,
+                                              duration_s=round(60 * self.minutes / runs, 1)))
+
+    def job_of(self, run: Run, *more: str) -> Job:
+        """For a run that is trained on."""
+        options = [*run.options, *more]
+        return Job(f"{run.case.name}, seed {run.seed}", options, self.runner.place_of(options, "training"),
+                   [sys.executable, "-m", "neural_consensus.adapt.keep"])
+
+    def fine_tuned(self, part: str, options: Sequence[str], jobs: Sequence[Job] = ()) -> Path:
+        """The model that adapt-detector makes of the original. The large files of `jobs` go afterwards."""
+        options = [f"--model={self.original}", f"--seed={self.comparison.seeds.start}", *options]
+        # The places of runs already stand for their content, whether or not they exist.
+        key = self.runner.place_of(options[:1] if jobs else options, " ".join(options)).name
+        model = self.runner.folder / f"{part}-{key}.ncm"
+        if not model.exists():
+            if jobs and self.runner.complete(f"{part.capitalize()}, training data", list(jobs)):
+                sys.exit(1)
+            say(f"{part.capitalize()}: fine-tuning")
+            adapt_detector(*options, f"--out={model}")
+        for job in jobs:
+            shutil.rmtree(job.place, ignore_errors=True)
+        return model
+
+    def scores(self, part: str, stage: Stage, texts: tuple[str, str],
+               runs_of: Callable[[Sample], Iterable[Run]]) -> pd.DataFrame:
+        """Of the detectors before and after, which watch the same runs."""
+        detectors = dict(zip((BEFORE, AFTER), texts))
+        comparison = dataclasses.replace(self.at(stage, len(self.comparison.seeds)), detectors=detectors)
+        engine = Engine(comparison, self.runner)
+        engine.simulate(f"{part.capitalize()}, {stage.name}",
+                        [run for sample in engine.samples for run in runs_of(sample)])
+        return engine.scores.replace({"detector": {text: name for name, text in detectors.items()}})
+
+
+def adapt_detector(*options: str) -> None:
+    quiet = [] if sys.stderr.isatty() else ["--quiet"]
+    command = [program("adapt-detector"), *quiet, *options]
+    if status := subprocess.run(command, stdout=subprocess.DEVNULL).returncode:
+        sys.exit(status)  # it has said why

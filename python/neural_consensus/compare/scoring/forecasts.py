@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: MIT
+"""Scores forecasts on healthy heartbeats: live, and replayed to a lone observer from eager to cautious."""
+
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.compare.scoring import replay
+from neural_consensus.compare.scoring.score import Score, summary_of
+from neural_consensus.programs import program
+from neural_consensus.texts import labels_of
+
+COSTS = (30, 150, 750, 4000, 20_000, 100_000, 1_000_000)  # of a false positive, as the key `cost`
+
+
+def replayed(beats: pd.DataFrame, warm_up: int, models: Mapping[str, str], target: float) -> Iterator[Score]:
+    """`models` has the file of each detector. The first `warm_up` heartbeats of a pair are not scored."""
+    keys = {"": f"mistakes={target:g}", **{f":{cost}": f"cost={cost}" for cost in COSTS}}
+    with tempfile.TemporaryDirectory() as folder:
+        beats.to_csv(f"{folder}/recording.csv", index=False, float_format="%.9f")
+        command = [program("replay-detectors"), "--quiet", f"--recording={folder}/recording.csv",
+                   f"--warmup={warm_up}", f"--qos={folder}/qos.csv"]
+        command += [f"--detector=neural:{key},model={file}"
+                    for file in models.values() for key in keys.values()]
+        if status := subprocess.run(command).returncode:
+            sys.exit(status)  # it has said why
+        pairs = pd.read_csv(f"{folder}/qos.csv")
+    for text, file in models.items():
+        for suffix, key in keys.items():
+            own = pairs[pairs.parameters == f"{key},model={file}"]
+            yield Score(text, f"lone_false_positives{suffix}", own.mistakes.sum(), own.hours.sum())
+            yield Score(text, f"lone_s{suffix}", (own.t_d_mean_s * own.detected).sum(), own.detected.sum())
+
+
+def scores_of(run: Path, models: dict[str, str], target: float) -> Iterator[Score]:
+    totals = summary_of(run)["detectors"]
+    for label, text in labels_of(models).items():
+        yield Score(text, "false_positives", totals[label]["mistakes"], totals[label]["pair_hours"])
+    beats, start_s = replay.healthy_heartbeats(run)
+    yield from replayed(beats, replay.heartbeats_of_a_pair(beats[beats.sent_s < start_s]), models, target)

@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: MIT
+"""adapt keeps a part only for a sure gain, and adapt-detector does what its options say."""
+
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.adapt import decisions
+from neural_consensus.compare.scoring.forecasts import COSTS
+from neural_consensus.compare.scoring.truth import CLASSES
+
+ROOT = Path(__file__).parents[2]
+PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+HAS_LIBTORCH = bool(list(PROGRAMS.parent.glob("lib/libneural-consensus-torch.so")))
+
+
+def scores_of(before, afters, whole):
+    """From the figures of the original, and from those of the attempt in each run."""
+    rows = [("lan", seed, model, figure, value * whole, whole)
+            for seed, after in enumerate(afters)
+            for model, figures in (("before", before), ("after", after))
+            for figure, value in figures.items()]
+    return pd.DataFrame(rows, columns=["network", "seed", "detector", "figure", "part", "whole"])
+
+
+def classifier(f1, **others):
+    return {**{f"f1_{name}": f1 for name in CLASSES}, **{f"moments_{name}": 1 for name in CLASSES},
+            "faults_named": 0.7, "wrong_reports": 10, **others}
+
+
+def forecast(slowness, eagerness=1, **others):
+    """Eagerness moves along the curve: four times the false positives save half of the time."""
+    rates = {cost: eagerness * 30_000 / cost for cost in COSTS}
+    return {**{f"lone_false_positives:{cost}": rate for cost, rate in rates.items()},
+            **{f"lone_s:{cost}": slowness * (1 + rate) ** -0.5 for cost, rate in rates.items()},
+            "lone_s": 0.5, "lone_false_positives": 3, "detection_s": 0.2, "false_positives": 3, **others}
+
+
+class Decisions(unittest.TestCase):
+    def check(self, decision, is_adapted, words):
+        self.assertEqual(decision.is_adapted, is_adapted, decision)
+        self.assertIn(words, decision.reason)
+        self.assertEqual(decision.more_data > 1, words in ("chance", "prove nothing"), decision)
+
+    def test_on_a_classifier(self):
+        for afters, faults_of_a_run, is_adapted, words in [
+                ([classifier(f1) for f1 in (0.59, 0.6, 0.61)], 40, True, "from 0.5 to 0.6"),
+                ([classifier(f1) for f1 in (0.4, 0.6, 0.8)], 40, False, "chance"),
+                ([classifier(0.6)] * 3, 5, False, "prove nothing"),
+                ([classifier(0.45)] * 3, 40, False, "no gain"),
+                ([classifier(0.7, f1_crashed=0.3)] * 3, 40, False, "crashed falls"),
+                ([classifier(0.7, wrong_reports=20)] * 3, 40, False, "wrong reports")]:
+            scores = scores_of(classifier(0.5), afters, faults_of_a_run)
+            self.check(decisions.on_classifier(scores), is_adapted, words)
+
+    def test_on_a_forecast(self):
+        for afters, hours_of_a_run, is_adapted, words in [
+                ([forecast(slowness) for slowness in (0.69, 0.7, 0.71)], 2, True, "equal false positives"),
+                ([forecast(slowness) for slowness in (0.5, 0.9, 1.3)], 2, False, "chance"),
+                ([forecast(0.7)] * 3, 0.1, False, "prove nothing"),
+                ([forecast(1, eagerness=4)] * 3, 2, False, "no gain"),
+                ([forecast(0.7, lone_false_positives=9)] * 3, 2, False, "observer's false positives"),
+                ([forecast(0.7, detection_s=0.3)] * 3, 2, False, "cluster's time")]:
+            scores = scores_of(forecast(1), afters, hours_of_a_run)
+            self.check(decisions.on_forecast(scores, target=3), is_adapted, words)
+
+
+class Commands(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.place = Path(folder.name)
+        # Three minutes of heartbeats, which take 10 ms in the first half and 40 ms in the second.
+        rows = [f"{seq},{seq / 10},{seq / 10 + (0.01 if seq < 900 else 0.04):.2f}" for seq in range(1800)]
+        (self.place / "beats.csv").write_text("\n".join(["seq,sent_s,arrived_s", *rows, ""]))
+
+    def call(self, line, status=0):
+        done = subprocess.run([sys.executable, ROOT / "scripts/neural-consensus", *line.split()],
+                              cwd=self.place, capture_output=True, text=True)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return " ".join((done.stdout + done.stderr).split())
+
+    def assert_original(self, name):
+        self.assertEqual((self.place / name).read_bytes(), (ROOT / "models/vitals.ncm").read_bytes())
+
+    def test_a_short_recording_changes_nothing(self):
+        self.assertIn("a recording of 7 pair-hours", self.call("adapt --recording=beats.csv --out=mine.ncm"))
+        self.assert_original("mine.ncm")
+
+    def test_short_runs_change_nothing_and_are_not_made_twice(self):
+        line = "adapt --nodes=3 --minutes=2 --runs=1 --warm-up=5s --duration=30s --out=mine.ncm"
+        said = self.call(line)
+        self.assertEqual(said.count("prove nothing. To decide, it takes about --runs="), 1 + HAS_LIBTORCH)
+        self.assertTrue(said.endswith("--detector=neural:model=mine.ncm"), said)
+        self.assert_original("mine.ncm")
+        self.assertTrue((self.place / "mine.ncm.png").exists())
+        self.assertNotRegex(self.call(line), "fine-tuning|[1-9] to do")
+
+    def test_a_stretch_replays_no_other_time_of_a_recording(self):
+        for stretch, delay in (("0:0.5", 0.01), ("0.5:1", 0.04)):
+            self.call(f"consensus-scenario --topology=beats.csv --stretch={stretch} --duration=5s "
+                      "--heartbeat-trace --out=run")
+            beats = pd.read_csv(self.place / "run/heartbeats.csv").dropna()
+            self.assertEqual(set((beats.arrived_s - beats.sent_s).round(2)), {delay})
+        self.assertIn("two rising shares", self.call("consensus-scenario --stretch=0.5:0.2", status=2))
+
+    @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
+    def test_faults_are_not_taken_for_health(self):
+        self.call("consensus-scenario --nodes=3 --duration=30s --fault=host-crash@5s+5s --profile=vitals "
+                  "--observations --out=run")
+        adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --out=mine.ncm"
+        self.assertIn("--known=labels, validated on", self.call(f"{adapt} --model=lstm"))
+        self.assertIn("the labels show faults", self.call(f"{adapt} --model=neural --known=healthy"))
+
+
+if __name__ == "__main__":
+    unittest.main()
