@@ -67,7 +67,7 @@ TEST(WitnessReport, IsRefusedWhereItMakesNoSense)
     EXPECT_FALSE(with(15, 2)) << "the same peer twice";
     EXPECT_FALSE(with(4, 0)) << "server 0";
     EXPECT_FALSE(with(6, 33)) << "33 of 32 heartbeats lost";
-    EXPECT_FALSE(with(8, 4)) << "a flag that there is none";
+    EXPECT_TRUE(with(8, 4)) << "the bits beside the flags are the grade of a delay";
 }
 
 TEST(VitalSigns, AreReadAsCoarselyAsTheyAreWritten)
