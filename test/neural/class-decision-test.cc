@@ -1,5 +1,6 @@
 #include "model/learning/split-mix.h"
 #include "model/neural/class-reporter.h"
+#include "model/neural/panel-columns.h"
 
 #include <cmath>
 #include <gtest/gtest.h>
@@ -92,17 +93,25 @@ TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
     EXPECT_EQ(Decide("SSSSSSSS", tuned, 0.003), "HHHHHSSS");
 }
 
-TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatIsNearlyUsedUp)
+TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatRunsOut)
 {
     Calibration tuned;
     tuned.reportRules.emplace().fill({0, 1, 0, 1});
     ClassReporter reporter(tuned, 0.25);
     reporter.Take({0, Say('F')});
-    ClassReporter::Signs signs;
-    signs.resourceUsed = 0.7F;
-    EXPECT_EQ(reporter.Decide(signs).failureClass, FailureClass::SLOW);
-    signs.resourceUsed = 0.8F;
-    EXPECT_EQ(reporter.Decide(signs).failureClass, FailureClass::PRE_FAILURE);
+    const auto warns = [&reporter](const std::map<std::size_t, float>& readings) {
+        std::vector<float> row(DISK_URGENCY + 1);
+        for (const auto& [column, value] : readings)
+        {
+            row[column] = value;
+        }
+        ClassReporter::Signs signs;
+        signs.isRunningOut = IsRunningOut(row);
+        return reporter.Decide(signs).failureClass == FailureClass::PRE_FAILURE;
+    };
+    EXPECT_TRUE(warns({{DISK_USED, 0.8}, {DISK_URGENCY, 2}}));
+    EXPECT_FALSE(warns({{DISK_USED, 0.7}, {DISK_URGENCY, 2}}));
+    EXPECT_FALSE(warns({{DISK_USED, 0.8}, {MEMORY_URGENCY, 2}})) << "the disk no longer fills";
 }
 
 TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)

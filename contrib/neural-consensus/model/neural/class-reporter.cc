@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "class-reporter.h"
 
+#include "panel-columns.h"
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -15,18 +17,12 @@ constexpr std::size_t NO_FAULT = 0; //!< the class `healthy`
 constexpr auto WARNING = static_cast<std::size_t>(FailureClass::PRE_FAILURE);
 constexpr auto SLOWNESS = static_cast<std::size_t>(FailureClass::SLOW);
 
-/** Rules are tuned for one false alarm an hour about four peers. */
-constexpr double TUNED_FALSE_ALARMS = 0.25;
-
 /** Evidence beyond the threshold is forgotten, so that a class is given up within a few ticks. */
 constexpr double EVIDENCE_MARGIN = 4;
 
 /** Evidence of one class over another that is already reported: odds of 50 to 1. */
 constexpr double LEAD_TO_REPLACE = 4;
 constexpr double TUNED_LEAD_TO_REPLACE = 1;
-
-/** The classifier alone warns too early, and of too many servers that recover. */
-constexpr float NEARLY_USED_UP = 0.75F;
 
 constexpr int RELAPSE_TICKS = 30;
 constexpr int LONGEST_CAUSE_LEAD = 5; //!< ticks
@@ -120,8 +116,8 @@ ClassReporter::Decide(const Signs& signs) const
     const bool isLongSuspected = signs.suspectedFor >= LONG_SUSPICION;
     if (m_reported != NO_FAULT && !(isLongSuspected && signs.wasLastHeard))
     {
-        const bool warns = m_isTuned && m_reported == SLOWNESS && m_raised[WARNING] &&
-                           signs.resourceUsed > NEARLY_USED_UP;
+        const bool warns =
+            m_isTuned && m_reported == SLOWNESS && m_raised[WARNING] && signs.isRunningOut;
         const auto reported = static_cast<FailureClass>(warns ? WARNING : m_reported);
         return {reported,
                 HasCause(reported) ? m_cause : FailureCause::NONE,
@@ -136,6 +132,18 @@ ClassReporter::Decide(const Signs& signs) const
         return {FailureClass::SLOW, FailureCause::NONE, ReportReason::DELAY_ALARM};
     }
     return {};
+}
+
+bool
+IsRunningOut(const std::vector<float>& row)
+{
+    constexpr float NEARLY_USED_UP = 0.75F;
+    constexpr float GONE_IN_8_SECONDS = 1.17F; // as an urgency
+    const auto runsOut = [&row](std::size_t used, std::size_t urgency) {
+        return row[used] > NEARLY_USED_UP && row[urgency] > GONE_IN_8_SECONDS;
+    };
+    return runsOut(MEMORY_USED, MEMORY_URGENCY) || runsOut(QUOTA_USED, QUOTA_URGENCY) ||
+           runsOut(LINK_USED, LINK_URGENCY) || runsOut(DISK_USED, DISK_URGENCY);
 }
 
 } // namespace ns3::neural

@@ -8,6 +8,7 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
+#include <vector>
 
 namespace ns3::neural
 {
@@ -25,19 +26,22 @@ namespace ns3::neural
  * 3. A peer with a DelayAlarm is slow.
  *
  * With tuned rules, `pre-failure` is a kind of `slow`. It counts for that class, and takes its
- * place only by its odds against all other classes, and while a resource is nearly used up. Faults
+ * place only by its odds against all other classes, and while a resource runs out. Faults
  * often come in bouts, so a report begins more easily within 3 s of another one.
  */
 class ClassReporter
 {
   public:
+    /** Rules are tuned for one false alarm an hour about four peers. */
+    static constexpr double TUNED_FALSE_ALARMS = 0.25;
+
     /** What the detector knows of the peer beside the classifier's scores. */
     struct Signs
     {
         std::chrono::nanoseconds suspectedFor{}; //!< by the forecast
         bool hasDelayAlarm{false};
         bool wasLastHeard{false}; //!< all other peers were suspected well before it
-        float resourceUsed{1};    //!< the largest feature ..._used; 1 if the model sees none
+        bool isRunningOut{true};  //!< IsRunningOut(); true if the model sees no resources
     };
 
     struct Report
@@ -74,6 +78,14 @@ class ClassReporter
     FailureCause m_cause{FailureCause::NONE};
     int m_causeLead{0}; //!< ticks for that cause, less those for others
 };
+
+/**
+ * The classifier alone warns too early, and of too many servers that recover.
+ * @param row the features of the profile VITALS
+ * @return whether a resource is nearly used up, and soon gone. A long queue does not count, since a
+ * slow processor has one, too.
+ */
+bool IsRunningOut(const std::vector<float>& row);
 
 } // namespace ns3::neural
 

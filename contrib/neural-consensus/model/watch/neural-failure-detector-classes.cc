@@ -3,7 +3,6 @@
 
 #include "model/neural/calibration.h"
 #include "model/neural/class-reporter.h"
-#include "model/neural/panel-columns.h"
 #include "model/neural/unfamiliarity.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
@@ -82,11 +81,7 @@ NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
     }
     if (m_service->GetProfile() == neural::Profile::VITALS)
     {
-        const std::vector<float>& row = m_observer->GetRow(target.host);
-        signs.resourceUsed = std::max({row[neural::MEMORY_USED],
-                                       row[neural::QUOTA_USED],
-                                       row[neural::LINK_USED],
-                                       row[neural::DISK_USED]});
+        signs.isRunningOut = neural::IsRunningOut(m_observer->GetRow(target.host));
     }
     signs.hasDelayAlarm = m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
                           m_observer->IsSlow(target.host);
