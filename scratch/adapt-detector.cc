@@ -53,6 +53,8 @@ struct Options
     WholeNumber epochs{10};
     WholeNumber windowsPerEpoch{5000};
     bool freezeEncoder{false};
+    bool allLayers{false};
+    bool fromScratch{false};
     double inputNoise{0};
     bool allWindows{false};
     std::optional<double> learningRate;
@@ -116,6 +118,12 @@ Describe(Options& options)
         po::bool_switch(&options.freezeEncoder),
         "train only the layers behind the encoder: the classifier, and the decoder if there is "
         "one");
+    add("all-layers",
+        po::bool_switch(&options.allLayers),
+        "train all layers in one stage, from the full learning rate down to 0");
+    add("from-scratch",
+        po::bool_switch(&options.fromScratch),
+        "as --all-layers, but from random weights: the baseline of transfer learning");
     add("windows-per-epoch",
         po::value(&options.windowsPerEpoch)
             ->value_name("N")
@@ -202,7 +210,9 @@ AdaptToHeartbeats(const Options& options, StoredModel& model)
     training.seed = options.seed.value;
     training.progress = WatchPass(options.quiet, "learning");
     model.forecast =
-        forecast::AdaptForecast(*model.forecast, std::move(recordings), paths, training);
+        options.fromScratch
+            ? forecast::ForecastFromScratch(std::move(recordings), paths, training)
+            : forecast::AdaptForecast(*model.forecast, std::move(recordings), paths, training);
     return "adapted to " + std::to_string(options.heartbeats.size()) + " recording(s)";
 }
 
@@ -269,6 +279,10 @@ AdaptToRuns(const Options& options,
             std::ostream& out)
 {
     const Known known = WhatIsKnown(options);
+    if (options.fromScratch && known != Known::LABELS)
+    {
+        throw std::invalid_argument("--from-scratch: expected runs with faults and their labels");
+    }
     const WindowDataset dataset = ReadData(options, model.config, known == Known::LABELS);
     TrainingData data = WindowsToAdaptTo(dataset, options.allWindows);
     if (known == Known::LABELS && options.episodes.value > 0)
@@ -291,6 +305,7 @@ AdaptToRuns(const Options& options,
            std::to_string(dataset.RunCount()) +
            " run(s) with --known=" + KnownNames()[static_cast<std::size_t>(known)] +
            (options.freezeEncoder ? " --freeze-encoder" : "") +
+           (options.fromScratch ? " --from-scratch" : "") +
            (isValidated ? ", validated on " + std::to_string(data.validation.size()) + " others"
                         : "");
 }
@@ -322,8 +337,15 @@ AdaptDetector(int argc, char* argv[])
     training.windowsPerEpoch = options.windowsPerEpoch.value;
     training.inputNoise = options.inputNoise;
     training.freezeEncoder = options.freezeEncoder;
+    training.fromScratch = options.fromScratch;
+    training.allLayers = training.cosine = options.allLayers || options.fromScratch;
     training.seed = options.seed.value;
     training.Validate();
+    if (training.allLayers && training.freezeEncoder)
+    {
+        throw std::invalid_argument(
+            "--freeze-encoder: expected neither --all-layers nor --from-scratch beside it");
+    }
 
     StoredModel model = ReadModelFile(FileOf(options.model));
     AtomicFile out(options.out);

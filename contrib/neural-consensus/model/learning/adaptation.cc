@@ -122,8 +122,8 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
 std::vector<Stage>
 StagesOf(const TrainingConfig& config)
 {
-    std::vector<Stage> stages{{config, false}};
-    if (!config.freezeEncoder)
+    std::vector<Stage> stages{{config, config.allLayers}};
+    if (!config.freezeEncoder && !config.allLayers)
     {
         stages.push_back({config, true});
         stages.back().config.learningRate *= 0.1;

@@ -61,7 +61,7 @@ struct Stage
 
 /**
  * @return first the layers behind the encoder; then, unless the encoder is frozen, all layers at a
- *         tenth of the learning rate
+ *         tenth of the learning rate. With `allLayers`, there is one stage at the full rate.
  */
 std::vector<Stage> StagesOf(const TrainingConfig& config);
 

@@ -1,6 +1,7 @@
 #include "calibrate.h"
 
 #include "quiet-moments.h"
+#include "report-fit.h"
 #include "training.h"
 #include "window-dataset.h"
 #include "window-scores.h"
@@ -9,7 +10,9 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <map>
 #include <numeric>
+#include <tuple>
 #include <vector>
 
 namespace ns3::neural
@@ -108,6 +111,66 @@ MeasureHealthy(const TrainingData& data,
     calibration.anomalyThreshold = Percentile(anomalies, THRESHOLD_PERCENTILE);
 }
 
+/** Fits them as if each class were as frequent as the model expects. */
+void
+FitOffsets(const TrainingData& data, const std::vector<Scores>& scores, Calibration& calibration)
+{
+    std::vector<JudgedRow> judged = Judge(data, scores);
+    std::array<double, CLASS_COUNT> labelled{};
+    const auto labelOf = [&](std::size_t row) {
+        return static_cast<std::size_t>(data.dataset->Windows()[data.validation[row]].label);
+    };
+    for (std::size_t row = 0; row < judged.size(); ++row)
+    {
+        labelled[labelOf(row)] += judged[row].weight;
+    }
+    for (std::size_t row = 0; row < judged.size(); ++row)
+    {
+        const std::size_t label = labelOf(row);
+        judged[row].weight *= static_cast<float>(calibration.classShares[label] / labelled[label] *
+                                                 static_cast<double>(judged.size()));
+    }
+    if (std::count(labelled.begin(), labelled.end(), 0.0) == 0)
+    {
+        calibration.classOffsets = FitClassOffsets(judged);
+    }
+    const ClassOffsets naming = FitNamingOffsets(judged, calibration.classOffsets);
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        calibration.namingOffsets[i] = labelled[i] > 0 ? naming[i] : calibration.namingOffsets[i];
+    }
+}
+
+/** @return of each pair in the validation runs; only the validation windows have a weight */
+std::vector<PairHistory>
+HistoriesOf(const TrainingData& data,
+            const std::vector<Scores>& scores,
+            const ClassOffsets& offsets)
+{
+    const std::vector<LabelledWindow>& windows = data.dataset->Windows();
+    const auto pairOf = [](const LabelledWindow& window) {
+        return std::tuple(window.run, window.observer, window.target);
+    };
+    std::vector<float> weights(windows.size());
+    std::map<std::tuple<uint32_t, uint32_t, uint32_t>, std::size_t> places;
+    for (const uint32_t index : data.validation)
+    {
+        weights[index] = windows[index].weight;
+        places.emplace(pairOf(windows[index]), places.size());
+    }
+    std::vector<PairHistory> histories(places.size());
+    for (std::size_t i = 0; i < windows.size(); ++i)
+    {
+        const auto place = places.find(pairOf(windows[i]));
+        if (place != places.end() && !windows[i].pastCap)
+        {
+            histories[place->second].push_back(
+                {Shift(scores[i].probability, offsets), windows[i].label, weights[i]});
+        }
+    }
+    return histories;
+}
+
 } // namespace
 
 Calibration
@@ -133,29 +196,15 @@ void
 CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration)
 {
     const std::vector<Scores> scores = ScoreValidation(scorer, data, PeerScorer::Wanted::ALL);
-    std::vector<JudgedRow> judged = Judge(data, scores);
-    std::array<double, CLASS_COUNT> labelled{};
-    const auto labelOf = [&](std::size_t row) {
-        return static_cast<std::size_t>(data.dataset->Windows()[data.validation[row]].label);
-    };
-    for (std::size_t row = 0; row < judged.size(); ++row)
+    if (calibration.reportRules)
     {
-        labelled[labelOf(row)] += judged[row].weight;
+        calibration = FitReports(calibration,
+                                 HistoriesOf(data, scores, calibration.classOffsets),
+                                 data.dataset->Tick());
     }
-    for (std::size_t row = 0; row < judged.size(); ++row)
+    else
     {
-        const std::size_t label = labelOf(row);
-        judged[row].weight *= static_cast<float>(calibration.classShares[label] / labelled[label] *
-                                                 static_cast<double>(judged.size()));
-    }
-    if (std::count(labelled.begin(), labelled.end(), 0.0) == 0)
-    {
-        calibration.classOffsets = FitClassOffsets(judged);
-    }
-    const ClassOffsets naming = FitNamingOffsets(judged, calibration.classOffsets);
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-    {
-        calibration.namingOffsets[i] = labelled[i] > 0 ? naming[i] : calibration.namingOffsets[i];
+        FitOffsets(data, scores, calibration);
     }
     MeasureHealthy(data, scores, calibration);
 }

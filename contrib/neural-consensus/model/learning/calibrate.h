@@ -24,9 +24,9 @@ Calibration Calibrate(PeerScorer& scorer, const TrainingData& data);
 void CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
 
 /**
- * As CalibrateHealthy(), for a model that has learned on from these labels. Also fits the naming
- * offsets of the classes that occur, as if each were as frequent as the model expects. If all
- * occur, it fits the offsets of the logits, too.
+ * As CalibrateHealthy(), for a model that has learned on from these labels. Also fits its report
+ * rules. Without such rules, it fits the naming offsets of the classes that occur, and if all
+ * occur, the offsets of the logits.
  */
 void CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
 

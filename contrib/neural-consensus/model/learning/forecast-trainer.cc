@@ -131,6 +131,17 @@ DrawCourse(const std::vector<ForecastCourse>& courses, Draws& draws)
     return *at;
 }
 
+ForecastCourse
+FirstMinutesOf(const std::vector<Observed>& paths, uint64_t seed)
+{
+    YoungSamples young(seed);
+    for (std::size_t i = 0; i < paths.size(); ++i)
+    {
+        young.Add(paths[i], i);
+    }
+    return {2, young.Take()};
+}
+
 } // namespace
 
 Weights
@@ -254,13 +265,19 @@ AdaptForecast(const Weights& weights,
     YoungSamples young(seed);
     young.AddSynthetic(YOUNG_NETWORKS, nullptr);
     courses.push_back({0.5, young.Take(), rehearsal});
-    for (std::size_t i = 0; i < paths.size(); ++i)
-    {
-        young.Add(paths[i], i);
-    }
-    courses.push_back({2, young.Take()});
+    courses.push_back(FirstMinutesOf(paths, seed));
     training.weightDecay = 0;
     return LearnForecast(weights, courses, training);
+}
+
+Weights
+ForecastFromScratch(std::vector<ForecastSamples> recordings,
+                    const std::vector<Observed>& paths,
+                    const ForecastTraining& training)
+{
+    const std::vector<ForecastCourse> courses{{2, std::move(recordings)},
+                                              FirstMinutesOf(paths, training.seed)};
+    return LearnForecast(StartForecast(courses, training.seed), courses, training);
 }
 
 } // namespace ns3::forecast

@@ -67,6 +67,11 @@ LatenessNetwork::Weights AdaptForecast(const LatenessNetwork::Weights& weights,
                                        const std::vector<Observed>& paths,
                                        ForecastTraining training);
 
+/** The baseline of AdaptForecast(): it begins with random weights, and rehearses nothing. */
+LatenessNetwork::Weights ForecastFromScratch(std::vector<ForecastSamples> recordings,
+                                             const std::vector<Observed>& paths,
+                                             const ForecastTraining& training);
+
 } // namespace ns3::forecast
 
 #endif /* FORECAST_TRAINER_H */

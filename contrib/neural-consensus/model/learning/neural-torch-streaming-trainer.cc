@@ -286,8 +286,11 @@ StreamingTrainer::Validate(EpochReport& report)
 void
 StreamingTrainer::StartFrom(const StoredModel& start, bool classifierAlone)
 {
-    RestoreParameters(Modules(), start.tensors);
-    m_isStarted = true;
+    if (!m_config.fromScratch)
+    {
+        RestoreParameters(Modules(), start.tensors);
+        m_isStarted = true;
+    }
     for (auto& parameter : Modules().named_parameters())
     {
         if (classifierAlone && parameter.key().rfind("classifier", 0) != 0)
@@ -358,11 +361,15 @@ ContinueStreaming(const StoredModel& start,
                   TrainingObserver& observer)
 {
     StoredModel adapted = start;
+    if (config.fromScratch && start.config.profile == Profile::CORE)
+    {
+        adapted.normaliser = Normaliser::Fit(*data.dataset, data.training);
+    }
     at::set_num_threads(config.threads);
     torch::manual_seed(config.seed);
     for (const Stage& stage : StagesOf(config))
     {
-        StreamingTrainer trainer(start.config, stage.config, data, start.normaliser);
+        StreamingTrainer trainer(start.config, stage.config, data, adapted.normaliser);
         trainer.StartFrom(adapted, !stage.encoderLearns);
         TrainingReport report;
         trainer.Run(adapted, observer, report);

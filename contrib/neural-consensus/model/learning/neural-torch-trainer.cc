@@ -184,7 +184,10 @@ Trainer::Trainer(const ModelConfig& model,
 void
 Trainer::StartFrom(const StoredModel& start, bool encoderLearns)
 {
-    RestoreParameters(Modules(), start.tensors);
+    if (!m_config.fromScratch)
+    {
+        RestoreParameters(Modules(), start.tensors);
+    }
     for (auto& parameter : Modules().named_parameters())
     {
         const std::string& name = parameter.key();
@@ -344,10 +347,17 @@ ContinueAutoencoder(const StoredModel& start,
                     TrainingObserver& observer)
 {
     StoredModel adapted = start;
-    adapted.normaliser = Centred(start.normaliser, Normaliser::Fit(*data.dataset, data.training));
+    // The larger profiles measure each path against its own past, so new means would only mislead.
+    if (start.config.profile == Profile::CORE)
+    {
+        adapted.normaliser =
+            Centred(start.normaliser, Normaliser::Fit(*data.dataset, data.training));
+    }
     for (Stage& stage : StagesOf(config))
     {
-        stage.config.balanced = true; // few steps would hardly meet a rare class
+        // Few steps would hardly meet a rare class. But a draw by labels biases the oracle's
+        // chances.
+        stage.config.balanced = !data.dataset->HasOracle();
         Trainer trainer(start.config, stage.config, data, adapted.normaliser);
         trainer.StartFrom(adapted, stage.encoderLearns);
         TrainingReport report;

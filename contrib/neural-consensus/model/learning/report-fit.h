@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: MIT
+#ifndef REPORT_FIT_H
+#define REPORT_FIT_H
+
+#include "model/neural/calibration.h"
+#include "model/neural/neural-types.h"
+
+#include <chrono>
+#include <vector>
+
+namespace ns3::neural
+{
+
+/** What a classifier made of a peer at one tick, beside the truth. */
+struct ScoredTick
+{
+    Probabilities probability{};
+    FailureClass label{FailureClass::HEALTHY};
+    float weight{1}; //!< ticks that it stands for; with 0, it only adds to the evidence
+};
+
+/** The ticks of one observer and one peer, in the order of time. */
+using PairHistory = std::vector<ScoredTick>;
+
+/**
+ * Fits the report rules to another deployment, by coordinate ascent. Each trial
+ * replays the histories to a ClassReporter. Its score is the mean F1 of the reports, less a penalty
+ * for those that begin about a healthy peer.
+ *
+ * `pre-failure` counts as `slow` and keeps its rule, since few runs have too few such crashes. A
+ * class that does not occur keeps its rule, too. The naming offsets favour rare classes by a
+ * formula, since a fit to few runs followed single faults.
+ *
+ * @param calibration to start from, with report rules
+ * @param tick time between two ticks
+ */
+Calibration FitReports(Calibration calibration,
+                       const std::vector<PairHistory>& histories,
+                       std::chrono::nanoseconds tick);
+
+} // namespace ns3::neural
+
+#endif /* REPORT_FIT_H */
