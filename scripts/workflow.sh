@@ -48,8 +48,8 @@ if [ ! -x build/bin/train-detector ] || [ -z "$found" ]; then
   found=${found:-$(find_snakemake)}
 fi
 [ -n "$found" ] || { echo "workflow.sh: needs a snakemake on the PATH whose Python has $libraries" >&2; exit 2; }
-# The study radios runs two examples, which are not among the programs.
-if [[ " $* " =~ \ (radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
+# These studies run two examples, which are not among the programs.
+if [[ " $* " =~ \ (adaptation|radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell
 fi
 cores=$(nproc) # before the settings below, which it would heed

@@ -19,8 +19,9 @@ ADAPTED = {
     "healthy": "--known=healthy",
     "frozen": "--known=labels --freeze-encoder",
     "fine-tuned": "--known=labels",
+    "scratch": "--known=labels --from-scratch",
 }
-WAYS = ("unchanged", *ADAPTED, "scratch")
+WAYS = ("unchanged", *ADAPTED)
 NAMES = {"lstm": "LSTM autoencoder", "streaming": "streaming network", "core": "shipped core"}
 NETWORKS = ("lan", "multi-az", "wan", "internet", "starlink", "lte", "shifting")
 
@@ -86,8 +87,8 @@ def options_of(plan: Settings, runs: str) -> str:
     return f"--topology={network} {plan['options']} {faults} --duration={plan['run_s']}s"
 
 
-def training_of(plan: Settings, model: str, from_few: bool) -> str:
-    """The options of train-detector. From few runs it gets more epochs or steps than an adaptation."""
+def training_of(plan: Settings, model: str) -> str:
+    """The options of train-detector."""
     detector = plan["neural_detector"]
     encoder, layers = detector["encoder"], detector["classifier"]["hidden_sizes"]
     options = {
@@ -107,17 +108,20 @@ def training_of(plan: Settings, model: str, from_few: bool) -> str:
     else:
         own = detector["streaming_training"]
         options |= {"type": "streaming", "weight-decay": 0.05}
-    epochs = 4 * detector["transfer"]["epochs"] if from_few else own["epochs"]
-    options |= {"epochs": epochs, "learning-rate": own["learning_rate"]}
+    options |= {"epochs": own["epochs"], "learning-rate": own["learning_rate"]}
     return " ".join(["--quiet", *(f"--{name}={value}" for name, value in options.items())])
 
 
 def adaptation_of(plan: Settings, model: str, way: str) -> str:
-    """The options of adapt-detector."""
+    """The options of adapt-detector. From scratch, a model gets twice the epochs of both stages."""
     detector = plan["neural_detector"]
     transfer = detector["transfer"]
     rate = transfer["learning_rate" if model == "lstm" else "streaming_learning_rate"]
-    return (f"--quiet {ADAPTED[way]} --epochs={transfer['epochs']} --learning-rate={rate}"
+    epochs = transfer["epochs"]
+    if way == "scratch":
+        epochs *= 4
+        rate = detector["training" if model == "lstm" else "streaming_training"]["learning_rate"]
+    return (f"--quiet {ADAPTED[way]} --epochs={epochs} --learning-rate={rate}"
             f" --windows-per-epoch={detector['training']['windows_per_epoch']} "
             f"--seed={plan['training_seed']}")
 

@@ -8,6 +8,7 @@ from typing import Any
 from workflow.shared.settings import overlaid
 
 BY_COMPARE = "the method of compare has taken their place (doc/evaluation.md#the-comparison)"
+BY_ADAPT = "the study is a preset of adapt, with the settings in workflow/adaptation/settings.yaml"
 # By study the paths of the keys, in which * stands for any name, and the reason.
 RETIRED = {
     "demo": ("families faults sizes.*.families sizes.*.duration sizes.*.train_seeds sizes.*.test_seeds "
@@ -20,6 +21,8 @@ RETIRED = {
                    BY_COMPARE),
     "plan": ("detection_speed.validation_runs detection_speed.rounds false_positives.blackouts "
              "end_to_end.crashes", BY_COMPARE),
+    "radios": ("healthy faulty faults epochs timeouts costs rates stretch_s networks.*.healthy_s", BY_ADAPT),
+    "silences": ("adaptation", BY_ADAPT),
 }
 # These networks of `frontier` are not the built-in ones whose names they had.
 RENAMED_NETWORKS = {"lan": "lossy-lan", "multi-az": "lossy-multi-az", "wan": "bursty-wan"}

@@ -83,7 +83,6 @@ def results_of_silences(study):
     return [f"results/{study}/{name}" for name in ("silences.png", "curves.png", "tables.md")]
 
 
-include: "adaptation.smk"
 include: "likeness.smk"
 include: "phones.smk"
 

@@ -74,9 +74,6 @@ silences:
   # A server crashes again and again, once with an observer that has just restarted and once without.
   restarts: {first_s: 300, crashes: 30, gap_s: 20, before_s: 2}
 
-  # Of the target `adaptation`: public recordings and simulated networks, and how much of each is learned from.
-  adaptation: {networks: [T-Mobile-2022, Verizon-2022, lte, internet], minutes: [10, 60]}
-
   # Of the target `phones`: the length of the stretches that its bootstrap draws.
   stretch_s: 600
 

@@ -7,8 +7,10 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.adapt.changes import AFTER, BEFORE
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Part
+from neural_consensus.adapt.recipes import ADAPTED
 from neural_consensus.adapt.workshop import CHOICE, TEST, Workshop, adapt_detector
 
 
@@ -38,12 +40,13 @@ def adapt(workshop: Workshop, parts: Sequence[Part]) -> tuple[Path, list[Outcome
     kept: dict[str, Path] = {}
     choices = []
     for part in parts:
-        attempt = part.train()
-        scores = part.scores(CHOICE, attempt)
+        (attempt,) = part.train(ADAPTED)
+        scores = part.scores(CHOICE, {BEFORE: workshop.original, AFTER: attempt})
         decision = part.decide(scores)
         choices.append((part, decision, scores))
         if decision.is_adapted:
             kept[part.name] = attempt
     model = joined(workshop, kept)
-    return model, [outcome_of(part, decision, part.scores(TEST, model) if decision.is_adapted else scores)
+    tested = {BEFORE: workshop.original, AFTER: model}
+    return model, [outcome_of(part, decision, part.scores(TEST, tested) if decision.is_adapted else scores)
                    for part, decision, scores in choices]

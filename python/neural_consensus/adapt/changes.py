@@ -8,7 +8,6 @@ from typing import NamedTuple
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.scoring.forecasts import COSTS
 from neural_consensus.compare.scoring.truth import CLASSES
 from neural_consensus.intervals import mean_interval
 
@@ -60,15 +59,16 @@ def mean_f1(figures: pd.DataFrame) -> pd.Series:
 
 def curve_of(figures: pd.Series) -> pd.Series:
     """Of one model: by rising false positives, the shortest detection time with at most so many."""
-    rates = [figures[f"lone_false_positives:{cost}"] for cost in COSTS]
-    times = pd.Series([figures[f"lone_s:{cost}"] for cost in COSTS], rates)
+    settings = [name.removeprefix("lone_s:") for name in figures.dropna().index if name.startswith("lone_s:")]
+    rates = [figures[f"lone_false_positives:{setting}"] for setting in settings]
+    times = pd.Series([figures[f"lone_s:{setting}"] for setting in settings], rates)
     return times.groupby(level=0).min().cummin()
 
 
 def time_at_equal_rates(target: float) -> Measure:
     """The geometric mean over RATES. One that a model cannot reach is raised for both."""
     def measure(figures: pd.DataFrame) -> pd.Series:
-        curves = {model: curve_of(figures[model]) for model in figures}
+        curves = {model: curve_of(figures[model]) for model in (BEFORE, AFTER)}
         rates = np.maximum(target * np.array(RATES), max(curve.index[0] for curve in curves.values()))
         logs = {model: np.interp(np.log1p(rates), np.log1p(curve.index), np.log(curve)).mean()
                 for model, curve in curves.items()}

@@ -7,13 +7,14 @@ from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt.changes import (AFTER, BEFORE, change_of, classes_in, mean_f1, pooled,
+from neural_consensus.adapt.changes import (AFTER, BEFORE, change_of, classes_in, figure, mean_f1, pooled,
                                             time_at_equal_rates)
 
 LEAST_FAULTS = 100
 LEAST_FALSE_POSITIVES = 5  # that the target allows in the held-out hours
 LEAST_GAIN = 0.01  # of F1, or as a share of the detection time
-MOST_CLASS_LOSS = 0.05  # of F1
+LARGE_GAIN = 0.1  # as a share of a time, or of the wrong reports
+MOST_CLASS_LOSS = 0.08  # of F1
 MOST_SLOWER = 1.03
 MOST_MORE_ERRORS = 1.3
 
@@ -33,6 +34,11 @@ def by_gain(gain: float, margin: float, change: str, harms: list[str]) -> Decisi
         return Decision(False, f"{change}, which may be chance",
                         2 * (margin / gain) ** 2 if math.isfinite(margin) else 2)
     return Decision(True, change)
+
+
+def surely_falls(scores: pd.DataFrame, name: str) -> bool:
+    change = change_of(scores, figure(name))
+    return change.difference + change.margin < -LARGE_GAIN * change.before
 
 
 def told(name: str, values: pd.Series) -> str:
@@ -64,8 +70,11 @@ def on_classifier(scores: pd.DataFrame) -> Decision:
     if faults < LEAST_FAULTS:
         return Decision(False, f"{faults:.0f} held-out faults prove nothing", LEAST_FAULTS / max(faults, 1))
     change = change_of(scores, mean_f1)
-    return by_gain(change.difference, change.margin, told("the mean F1 goes", mean_f1(pooled(scores))),
-                   list(harms_of_classifier(scores)))
+    words = told("the mean F1 goes", mean_f1(pooled(scores)))
+    harms = list(harms_of_classifier(scores))
+    if change.difference >= 0 and not harms and surely_falls(scores, "wrong_reports"):
+        return Decision(True, f"{words}, with fewer wrong reports")
+    return by_gain(change.difference, change.margin, words, harms)
 
 
 def harms_of_forecast(scores: pd.DataFrame, target: float) -> Iterator[str]:
@@ -97,6 +106,10 @@ def on_forecast(scores: pd.DataFrame, target: float) -> Decision:
         return lack
     measure = time_at_equal_rates(target)
     change = change_of(scores, measure)
-    return by_gain(-change.difference / change.before, change.margin / change.before,
-                   told("the detection time at equal false positives goes", measure(pooled(scores))) + " s",
-                   list(harms_of_forecast(scores, target)))
+    gain = -change.difference / change.before
+    words = told("the detection time at equal false positives goes", measure(pooled(scores))) + " s"
+    harms = list(harms_of_forecast(scores, target))
+    # A few silences move the time at equal rates, but hardly that of the default setting.
+    if gain >= LARGE_GAIN and not harms and surely_falls(scores, "lone_s"):
+        return Decision(True, f"{words}, and the default setting is faster")
+    return by_gain(gain, change.margin / change.before, words, harms)

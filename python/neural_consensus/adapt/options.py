@@ -5,6 +5,7 @@ import argparse
 import json
 import subprocess
 import tempfile
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -35,7 +36,7 @@ interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed
 options, 130 after an interruption."""
 
 
-def parse() -> argparse.Namespace:
+def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     options = Options(HELP, AFTER)
     add = options.add_argument
     add("--out", type=Path, required=True, metavar="FILE",
@@ -49,7 +50,7 @@ def parse() -> argparse.Namespace:
     add("--work", type=Path, default="results/adapt", metavar="DIR", help="for runs (default: results/adapt)")
     of_compare.add_run_options(options)
     options.set_defaults(question=[])
-    given = of_compare.parse(options)
+    given = of_compare.parse(options, words)
     if not 1 <= given.minutes <= 1000:
         options.error("argument --minutes: expected 1 to 1000")
     if given.out.is_dir():

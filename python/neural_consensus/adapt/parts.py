@@ -4,20 +4,20 @@
 import dataclasses
 import math
 from abc import ABC, abstractmethod
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 import pandas as pd
 
-from neural_consensus.adapt import decisions
+from neural_consensus.adapt import decisions, recipes
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.workshop import Stage, Workshop
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES, Run, Sample
 
 FORECAST, CLASSIFIER = "forecast", "classifier"
 HEALTHY_RUN_S = 900  # longer than the youth of a path
-CLASSIFIER_TRAINING = ("--known=labels", "--all-windows", "--epochs=3", "--learning-rate=0.005",
-                       "--windows-per-epoch=30000", "--input-noise=0.2")
+
+Models = Mapping[str, Path]  # by name
 
 
 class Part(ABC):
@@ -27,12 +27,12 @@ class Part(ABC):
         self.workshop = workshop
 
     @abstractmethod
-    def train(self) -> Path:
-        """The original model with this part adapted."""
+    def train(self, *ways: str) -> list[Path]:
+        """The original model with this part trained anew, in each of these ways of `recipes`."""
 
     @abstractmethod
-    def scores(self, stage: Stage, model: Path) -> pd.DataFrame:
-        """Of the original and of this model, on held-out data."""
+    def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
+        """On the same held-out data."""
 
     @abstractmethod
     def decide(self, scores: pd.DataFrame) -> Decision:
@@ -46,21 +46,22 @@ class Part(ABC):
 class Classifier(Part):
     name = CLASSIFIER
 
-    def train(self) -> Path:
-        """adapt-detector holds out every fourth run, and fits offsets and thresholds on these."""
+    def train(self, *ways: str) -> list[Path]:
+        """adapt-detector holds out every fourth run, and fits the report rules on these."""
         workshop, sizes = self.workshop, self.workshop.comparison
         samples = workshop.training_samples(sizes.duration_s, sizes.warm_up_s, least_runs=4)
         samples.sort(key=lambda sample: sample.case.name)
         jobs = [workshop.job_of(sample.faults()) for sample in samples]
         data = [f"--data={job.place}" for job in jobs]
-        return workshop.fine_tuned(self.name, [*CLASSIFIER_TRAINING, *data], jobs)
+        options = [recipes.of_classifier(way, workshop.minutes) + data for way in ways]
+        return workshop.trained(self.name, options, jobs)
 
-    def scores(self, stage: Stage, model: Path) -> pd.DataFrame:
+    def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
         def runs_of(sample: Sample) -> Iterator[Run]:
             run = sample.faults_of_baselines(sample.detectors)
             yield dataclasses.replace(run, options=[*run.options, NO_ANOMALY_SCORES])
 
-        texts = self.workshop.text_of(self.workshop.original), self.workshop.text_of(model)
+        texts = {name: self.workshop.text_of(file) for name, file in models.items()}
         return self.workshop.scores(self.name, stage, texts, runs_of)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
@@ -71,29 +72,30 @@ class Forecast(Part):
     name = FORECAST
 
     def __init__(self, workshop: Workshop, servers: dict[str, int]) -> None:
-        """`servers` has their number in each case."""
+        """`servers` has their number in each case whose crashes are simulated, beside the replays."""
         super().__init__(workshop)
         self.servers = servers
 
-    def train(self) -> Path:
+    def train(self, *ways: str) -> list[Path]:
         """These runs have no warm-up, in which partitions would have no label."""
         workshop = self.workshop
         observing = f"--detector={workshop.text_of(workshop.original)},classes=0"  # for readings of the heap
         jobs = [workshop.job_of(sample.healthy(), observing)
                 for sample in workshop.training_samples(HEALTHY_RUN_S, warm_up_s=0)]
         recordings = [f"--recording={job.place}/heartbeats.csv" for job in jobs]
-        return workshop.fine_tuned(self.name, recordings, jobs)
+        return workshop.trained(self.name, [recipes.of_forecast(way) + recordings for way in ways], jobs)
 
-    def scores(self, stage: Stage, model: Path) -> pd.DataFrame:
-        original = self.workshop.original
-        before, after = (f"{self.workshop.text_of(file)},classes=0" for file in (original, model))
-        arguments = {"models": {before: str(original), after: str(model)}, "target": self.workshop.target}
+    def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
+        texts = {name: f"{self.workshop.text_of(file)},classes=0" for name, file in models.items()}
+        arguments = {"models": {texts[name]: str(file) for name, file in models.items()},
+                     "target": self.workshop.target}
 
         def runs_of(sample: Sample) -> Iterator[Run]:
             yield dataclasses.replace(sample.healthy(), scorer="forecasts", arguments=arguments)
-            yield sample.outages_in_turn("host-crash", self.servers[sample.case.name], [])
+            if sample.case.name in self.servers:
+                yield sample.outages_in_turn("host-crash", self.servers[sample.case.name], [])
 
-        return self.workshop.scores(self.name, stage, (before, after), runs_of)
+        return self.workshop.scores(self.name, stage, texts, runs_of)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_forecast(scores, self.workshop.target)

@@ -11,20 +11,21 @@ import pandas as pd
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.changes import AFTER, BEFORE, classes_in, curve_of, mean_f1, pooled
 from neural_consensus.adapt.parts import CLASSIFIER
+from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.plot_style import COLOURS, plt, save
 
 COLOUR = {BEFORE: COLOURS[7], AFTER: COLOURS[4]}
 
 
 def draw_forecast(axes: Any, figures: pd.DataFrame, target: float) -> None:
-    for model, colour in COLOUR.items():
+    for model, colour in {**COLOUR, TIMEOUT: COLOURS[1]}.items():
         curve = curve_of(figures[model])
-        axes.plot(curve.index.to_numpy(), curve.to_numpy(), "o-", color=colour, label=model, clip_on=False)
+        axes.plot(curve.index.to_numpy(), curve.to_numpy(), color=colour, label=model, linewidth=2)
     axes.axvline(target, color=COLOURS[0], linestyle=":", label="target")
     axes.set_xscale("symlog", linthresh=1)
     axes.xaxis.set_major_formatter("{x:g}")
     axes.set(xlabel="false positives per pair-hour", ylabel="a lone observer's detection time, s",
-             xlim=(0, None), ylim=(0, None))
+             xlim=(0, 30 * target), ylim=(0, None))
 
 
 def draw_classifier(axes: Any, figures: pd.DataFrame) -> None:
@@ -34,7 +35,7 @@ def draw_classifier(axes: Any, figures: pd.DataFrame) -> None:
         values = [*(figures[model][f"f1_{name}"] for name in names), mean_f1(figures)[model]]
         axes.bar(places + shift, values, 0.4, color=colour, label=model)
     axes.set_xticks(places, [*names, "mean"], rotation=30, ha="right")
-    axes.set(ylabel="F1", ylim=(0, 1.15))
+    axes.set(ylabel="F1", ylim=(0, 1))
 
 
 def draw(outcomes: Sequence[Outcome], target: float, path: Path) -> None:
@@ -45,7 +46,7 @@ def draw(outcomes: Sequence[Outcome], target: float, path: Path) -> None:
             draw_classifier(axes, pooled(outcome.scores))
         else:
             draw_forecast(axes, pooled(outcome.scores), target)
-        axes.set_title(f"{outcome.part}: " + ("adapted" if outcome.is_adapted else "attempt not kept"))
-        axes.legend(loc="upper right", ncol=3)
+        axes.set_title(f"{outcome.part}: " + ("adapted" if outcome.is_adapted else "attempt not kept"), pad=24)
+        axes.legend(loc="lower center", bbox_to_anchor=(0.5, 0.98), ncol=4, columnspacing=1)
     figure.tight_layout()
     save(figure, path)

@@ -8,10 +8,9 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.adapt import decisions
-from neural_consensus.adapt.changes import AFTER, BEFORE
+from neural_consensus.adapt import decisions, recipes
 from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.parts import FORECAST, Part
+from neural_consensus.adapt.parts import FORECAST, Models, Part
 from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage, Workshop
 from neural_consensus.compare.scoring.forecasts import replayed
 from neural_consensus.progress import say
@@ -37,16 +36,17 @@ class RecordedForecast(Part):
         begin, end = CHOICE.stretch
         return decisions.lack_of_hours((end - begin) * self.hours, self.workshop.target)
 
-    def train(self) -> Path:
+    def train(self, *ways: str) -> list[Path]:
         path = self.workshop.runner.folder / "training.csv"
         self.beats[self.share < TRAINING.stretch[1]].to_csv(path, index=False, float_format="%.9f")
-        model = self.workshop.fine_tuned(self.name, [f"--recording={path}"])
+        options = [[*recipes.of_forecast(way), f"--recording={path}"] for way in ways]
+        models = self.workshop.trained(self.name, options)
         path.unlink()
-        return model
+        return models
 
-    def scores(self, stage: Stage, model: Path) -> pd.DataFrame:
+    def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
         say(f"Forecast, {stage.name}: replaying {BLOCKS} blocks")
-        models = {BEFORE: str(self.workshop.original), AFTER: str(model)}
+        files = {name: str(file) for name, file in models.items()}
         edges = np.linspace(*stage.stretch, BLOCKS + 1)
 
         def of_block(block: int) -> pd.DataFrame:
@@ -54,7 +54,7 @@ class RecordedForecast(Part):
             warm_up = min(WARM_UP, earlier.size().max())
             scored = self.beats[(self.share >= edges[block]) & (self.share < edges[block + 1])]
             beats = pd.concat([earlier.tail(warm_up), scored]).sort_values("sent_s", kind="stable")
-            scores = pd.DataFrame(replayed(beats, warm_up, models, self.workshop.target))
+            scores = pd.DataFrame(replayed(beats, warm_up, files, self.workshop.target))
             return scores.assign(network="the recording", seed=block)
 
         with ThreadPoolExecutor(self.workshop.runner.given.jobs) as pool:

@@ -6,14 +6,14 @@ import math
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt.changes import AFTER, BEFORE
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import Run, Sample, samples_of
@@ -68,25 +68,27 @@ class Workshop:
         return Job(f"{run.case.name}, seed {run.seed}", options, self.runner.place_of(options, "training"),
                    [sys.executable, "-m", "neural_consensus.adapt.keep"])
 
-    def fine_tuned(self, part: str, options: Sequence[str], jobs: Sequence[Job] = ()) -> Path:
-        """The model that adapt-detector makes of the original. The large files of `jobs` go afterwards."""
-        options = [f"--model={self.original}", f"--seed={self.comparison.seeds.start}", *options]
-        # The places of runs already stand for their content, whether or not they exist.
-        key = self.runner.place_of(options[:1] if jobs else options, " ".join(options)).name
-        model = self.runner.folder / f"{part}-{key}.ncm"
-        if not model.exists():
+    def trained(self, part: str, recipes: Sequence[Sequence[str]], jobs: Sequence[Job] = ()) -> list[Path]:
+        """A model for each recipe of adapt-detector. The large files of `jobs` go afterwards."""
+        commands = {}
+        for recipe in recipes:
+            options = [f"--model={self.original}", f"--seed={self.comparison.seeds.start}", *recipe]
+            # The places of runs already stand for their content, whether or not they exist.
+            key = self.runner.place_of(options[:1] if jobs else options, " ".join(options)).name
+            commands[self.runner.folder / f"{part}-{key}.ncm"] = options
+        if missing := [model for model in commands if not model.exists()]:
             if jobs and self.runner.complete(f"{part.capitalize()}, training data", list(jobs)):
                 sys.exit(1)
             say(f"{part.capitalize()}: fine-tuning")
-            adapt_detector(*options, f"--out={model}")
+            with ThreadPoolExecutor(self.runner.given.jobs) as pool:
+                list(pool.map(lambda model: adapt_detector(*commands[model], f"--out={model}"), missing))
         for job in jobs:
             shutil.rmtree(job.place, ignore_errors=True)
-        return model
+        return list(commands)
 
-    def scores(self, part: str, stage: Stage, texts: tuple[str, str],
+    def scores(self, part: str, stage: Stage, detectors: Mapping[str, str],
                runs_of: Callable[[Sample], Iterable[Run]]) -> pd.DataFrame:
-        """Of the detectors before and after, which watch the same runs."""
-        detectors = dict(zip((BEFORE, AFTER), texts))
+        """Of detectors that watch the same runs. `detectors` has their texts by name."""
         comparison = dataclasses.replace(self.at(stage, len(self.comparison.seeds)), detectors=detectors)
         engine = Engine(comparison, self.runner)
         engine.simulate(f"{part.capitalize()}, {stage.name}",

@@ -4,6 +4,7 @@
 import argparse
 import dataclasses
 import re
+from collections.abc import Sequence
 from pathlib import Path
 
 from neural_consensus.compare import cases
@@ -87,9 +88,9 @@ def joined(words: list[str]) -> list[str]:
     return options
 
 
-def parse(options: Options) -> argparse.Namespace:
+def parse(options: Options, words: Sequence[str] | None = None) -> argparse.Namespace:
     """Adds `simulator`, and `others` with the options that are meant for it."""
-    given, others = options.parse_known_args()
+    given, others = options.parse_known_args(words)
     given.others = joined(others)
     for name in ("timeout", "duration", "warm-up"):
         time_s = vars(given).get(name.replace("-", "_"))

@@ -199,7 +199,7 @@ class Runner:
         for run in runs:
             forget_if_model_changed(run.place)
         to_do = missing()
-        print(f"{label}: {len(runs)} runs, {len(to_do)} to do", flush=True)
+        print(f"{label}: {len(runs)} run{'s' * (len(runs) != 1)}, {len(to_do)} to do", flush=True)
         commands = [["bash", str(HERE / "run.sh"), str(run.place), shlex.join(run.then), self.simulator,
                      *plan.with_stack(run.options)] for run in to_do]
         starts = range(0, len(commands), self.given.per_job)

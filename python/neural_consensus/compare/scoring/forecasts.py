@@ -7,6 +7,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+import numpy as np
 import pandas as pd
 
 from neural_consensus.compare.scoring import replay
@@ -15,6 +16,13 @@ from neural_consensus.programs import program
 from neural_consensus.texts import labels_of
 
 COSTS = (30, 150, 750, 4000, 20_000, 100_000, 1_000_000)  # of a false positive, as the key `cost`
+TIMEOUT = "best timeout"
+TIMEOUTS_S = np.geomspace(0.02, 60, 160)
+
+
+def of_setting(detector: str, suffix: str, pairs: pd.DataFrame) -> Iterator[Score]:
+    yield Score(detector, f"lone_false_positives{suffix}", pairs.mistakes.sum(), pairs.hours.sum())
+    yield Score(detector, f"lone_s{suffix}", (pairs.t_d_mean_s * pairs.detected).sum(), pairs.detected.sum())
 
 
 def replayed(beats: pd.DataFrame, warm_up: int, models: Mapping[str, str], target: float) -> Iterator[Score]:
@@ -26,14 +34,15 @@ def replayed(beats: pd.DataFrame, warm_up: int, models: Mapping[str, str], targe
                    f"--warmup={warm_up}", f"--qos={folder}/qos.csv"]
         command += [f"--detector=neural:{key},model={file}"
                     for file in models.values() for key in keys.values()]
+        command.append("--detector=fixed-timeout:timeout=" + "/".join(f"{time:.4g}" for time in TIMEOUTS_S))
         if status := subprocess.run(command).returncode:
             sys.exit(status)  # it has said why
         pairs = pd.read_csv(f"{folder}/qos.csv")
     for text, file in models.items():
         for suffix, key in keys.items():
-            own = pairs[pairs.parameters == f"{key},model={file}"]
-            yield Score(text, f"lone_false_positives{suffix}", own.mistakes.sum(), own.hours.sum())
-            yield Score(text, f"lone_s{suffix}", (own.t_d_mean_s * own.detected).sum(), own.detected.sum())
+            yield from of_setting(text, suffix, pairs[pairs.parameters == f"{key},model={file}"])
+    for key, own in pairs[pairs.detector == "fixed-timeout"].groupby("parameters"):
+        yield from of_setting(TIMEOUT, f":{key}", own)
 
 
 def scores_of(run: Path, models: dict[str, str], target: float) -> Iterator[Score]:

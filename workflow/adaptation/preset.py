@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: MIT
+"""Trains both parts on each amount of data, and scores all models on the same test runs. Unlike the tool
+adapt, it keeps every attempt, since a choice would need further data."""
+
+import dataclasses
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from neural_consensus.adapt import options
+from neural_consensus.adapt.changes import (AFTER, BEFORE, Measure, change_of, figure, mean_f1,
+                                            time_at_equal_rates)
+from neural_consensus.adapt.parts import Classifier, Forecast, Part
+from neural_consensus.adapt.recipes import ADAPTED, SCRATCH
+from neural_consensus.adapt.workshop import TEST, Workshop
+from neural_consensus.compare.scoring.forecasts import TIMEOUT
+from workflow.adaptation.report import F1, TIME, WRONG, Point, draw, rows_of
+from workflow.shared.presets import Settings, write_page, write_tables
+from workflow.shared.programs import PROGRAMS
+
+WAYS = (ADAPTED, SCRATCH)
+RUNS = Path("results/adaptation_runs")  # which the studies share
+
+
+def workshop_of(key: str, settings: Settings, cores: int) -> Workshop:
+    network = settings["networks"][key]
+    words = [*network["options"].split(), f"--model={settings['model']}", f"--seed={settings['first_seed']}",
+             f"--jobs={cores}", f"--work={RUNS / key}", "--out=unused.ncm"]
+    if "program" in network:
+        words.append(f"--program={PROGRAMS}/{network['program']}")
+    workshop, _ = options.plan_of(options.parse(words))
+    return workshop
+
+
+def points_of(network: str, parts: list[Part], measures: dict[str, Measure]) -> Iterator[Point]:
+    """`parts` differ only in their minutes."""
+    models = {BEFORE: parts[0].workshop.original}
+    origins = {TIMEOUT: (TIMEOUT, 0.0)} if TIME in measures else {}
+    for part in parts:
+        for way, model in zip(WAYS, part.train(*WAYS)):
+            models[model.stem] = model
+            origins[model.stem] = way, part.workshop.minutes
+    scores = parts[0].scores(TEST, models)
+    for name, (way, minutes) in origins.items():
+        pair = scores[scores.detector.isin([BEFORE, name])].replace({"detector": {name: AFTER}})
+        for title, measure in measures.items():
+            yield Point(network, way, minutes, title, *change_of(pair, measure))
+
+
+def main(snakemake: Any) -> None:
+    settings = snakemake.params.settings
+    points: list[Point] = []
+    for key, network in settings["networks"].items():
+        if not network:
+            continue
+        workshop = workshop_of(key, settings, snakemake.threads)
+        sizes = [dataclasses.replace(workshop, minutes=minutes) for minutes in network.get("minutes", [4])]
+        points += points_of(network["name"], [Classifier(size) for size in sizes],
+                            {F1: mean_f1, WRONG: figure("wrong_reports")})
+        points += points_of(network["name"], [Forecast(size, servers={}) for size in sizes],
+                            {TIME: time_at_equal_rates(workshop.target)})
+    table, picture = pd.DataFrame(points), Path(snakemake.output.picture)
+    write_tables(picture.parent, {f"{picture.stem}.csv": table})
+    write_page(picture.parent, {picture.stem: rows_of(points)})
+    draw(table, picture)
+
+
+if __name__ == "__main__":
+    main(snakemake)

@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: MIT
+# Shipped, adapted and newly trained models, by the minutes of data from a new network. Both studies are
+# presets of the tool adapt.
+
+
+configfile: "workflow/adaptation/settings.yaml"
+
+
+ADAPTATIONS = sizes_of(config, "adaptation") | sizes_of(config, "radios")
+
+
+for study, settings in ADAPTATIONS.items():
+
+    rule:
+        name:
+            study
+        input:
+            re.findall(r"results/recordings/[\w-]+\.csv", str(settings)),
+        output:
+            tables=f"results/{study}/tables.md",
+            picture=f"results/{study}/{study.removesuffix('_smoke')}.png",
+        params:
+            build=BUILD,
+            settings=settings,
+        threads: CORES
+        script:
+            "preset.py"
