@@ -51,7 +51,7 @@ TEST_F(FirstQuestion, AFailoverTakesAboutTheElectionTimeoutAndIsAllOfTheDowntime
                 crash["detection_s"].get<double>() + crash["election_s"].get<double>(),
                 1e-9);
     EXPECT_EQ(summary["raft"]["downtime_s"], crash["failover_s"]);
-    EXPECT_PRED_FORMAT2(IsSubstring, "failover_s  detection_s  election_s\nhost-crash", m_said);
+    EXPECT_PRED_FORMAT2(IsSubstring, "election began after  new leader committed after\n", m_said);
     ASSERT_EQ(summary["notes"].size(), 1U);
     EXPECT_PRED_FORMAT2(IsSubstring, "RaftClientApplication::RetryTimeout", m_said);
 }

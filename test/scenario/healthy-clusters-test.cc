@@ -14,7 +14,8 @@ ElectionsWon(const std::string& options)
         "consensus-scenario --stack=direct --topology=multi-az --act-on=neural --duration=100s " +
         options);
     EXPECT_EQ(result.status, 0) << result.errors;
-    return std::stoi(result.output.substr(std::string("Raft: ").size()));
+    return std::stoi(
+        result.output.substr(result.output.find("Raft: ") + std::string("Raft: ").size()));
 }
 
 } // namespace

@@ -24,7 +24,7 @@ TEST(ScenarioSummary, ARunWithoutDetectorsOrFaultsEndsWithHowTheClusterAndItsCli
     const auto result = RunProgramLine("consensus-scenario --duration=10s");
     ASSERT_EQ(result.status, 0) << result.errors;
     EXPECT_TRUE(HasLine(result.output,
-                        "Raft: 1 elections won, highest term 1, [0-9]+ entries committed,"
+                        "Raft: 1 election won, highest term 1, [0-9]+ entries committed,"
                         " [12]\\.[0-9]{3} s without a leader"))
         << result.output;
     EXPECT_TRUE(HasLine(result.output,
@@ -32,8 +32,8 @@ TEST(ScenarioSummary, ARunWithoutDetectorsOrFaultsEndsWithHowTheClusterAndItsCli
                         " median [0-9.]+ ms, 99th percentile [0-9.]+ ms, longest [0-9.]+ ms"))
         << result.output;
     EXPECT_TRUE(HasLine(result.output, "Start-up: .* down for 0.000 s, uptime 100.000 %"));
-    EXPECT_TRUE(HasLine(result.output, "Clients lose 0 s an hour"));
-    EXPECT_EQ(std::count(result.output.begin(), result.output.end(), '\n'), 5);
+    EXPECT_TRUE(HasLine(result.output, "Clients lose 0 s an hour .*"));
+    EXPECT_EQ(std::count(result.output.begin(), result.output.end(), '\n'), 6);
     EXPECT_EQ(result.errors, "");
 }
 
@@ -42,7 +42,7 @@ TEST(ScenarioSummary, WithoutClientsThereIsNoLineAboutThemAndQuietRunsSayNothing
     const auto result = RunProgramLine("consensus-scenario --duration=5s --clients=0");
     ASSERT_EQ(result.status, 0);
     EXPECT_EQ(result.output.find("Clients"), std::string::npos) << result.output;
-    EXPECT_EQ(result.output.rfind("Raft: ", 0), 0U) << result.output;
+    EXPECT_EQ(result.output.rfind("No fault was injected.", 0), 0U) << result.output;
     EXPECT_EQ(RunProgramLine("consensus-scenario --duration=5s --quiet").output, "");
 }
 

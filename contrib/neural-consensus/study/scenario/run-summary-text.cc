@@ -11,6 +11,7 @@
 #include <cmath>
 #include <cstdio>
 #include <numeric>
+#include <utility>
 
 namespace ns3
 {
@@ -27,14 +28,21 @@ Rounded(double seconds)
 }
 
 std::string
-Cell(const FaultNotice& notice)
+Cell(const std::optional<Time>& time)
 {
-    if (!notice.first)
-    {
-        return "-";
-    }
-    return Rounded(notice.first->GetSeconds()) + "/" + Rounded(notice.median->GetSeconds()) + " (" +
-           std::to_string(notice.noticed) + "/" + std::to_string(notice.observers) + ")";
+    return time ? Rounded(time->GetSeconds()) + " s" : "-";
+}
+
+std::string
+Counted(uint64_t count, const std::string& one, const std::string& several)
+{
+    return std::to_string(count) + " " + (count == 1 ? one : several);
+}
+
+std::string
+OutOf(std::size_t part, std::size_t all)
+{
+    return all == 0 ? "-" : std::to_string(part) + " of " + std::to_string(all);
 }
 
 /** "80 % by the shipped forecast, 20 % by the longest wait"; the model has its say even at 0. */
@@ -62,13 +70,11 @@ TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool i
     return text;
 }
 
-/** The first columns of a fault's row: kind, the time asked for, target. */
+/** The first columns of a fault's row. */
 std::vector<std::string>
-Name(const faults::FaultRecord& fault, faults::Nanos time)
+StartAndKind(const faults::FaultRecord& fault)
 {
-    return {faults::FaultKindName(fault.kind),
-            Rounded(static_cast<double>(time.count()) / 1e9),
-            fault.target};
+    return {Rounded(ToTime(fault.span.start).GetSeconds()), faults::FaultKindName(fault.kind)};
 }
 
 } // namespace
@@ -82,18 +88,25 @@ RunSummary::Print(std::ostream& out,
     const bool hasLeader = protocol != "tendermint";
     const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
     const ClusterFigures cluster = MeasureCluster(m_record, span);
+    PrintFaults(out, hasLeader ? &outages : nullptr);
+    for (const std::string& detector : m_classifiers)
+    {
+        PrintIncidents(out, detector);
+    }
+    out << '\n';
     if (hasLeader)
     {
-        out << (protocol == "raft" ? "Raft" : protocol) << ": " << cluster.elections
-            << " elections won, highest term " << cluster.highestAttempt << ", " << cluster.commits
-            << " entries committed, " << Rounded(outages.leaderless.GetSeconds())
+        out << (protocol == "raft" ? "Raft" : protocol) << ": "
+            << Counted(cluster.elections, "election", "elections") << " won, highest term "
+            << cluster.highestAttempt << ", " << Counted(cluster.commits, "entry", "entries")
+            << " committed, " << Rounded(outages.leaderless.GetSeconds())
             << " s without a leader\n";
     }
     else
     {
-        out << "Tendermint: " << cluster.commits << " blocks, up to " << cluster.highestAttempt
-            << " rounds for one, longest pause " << Rounded(cluster.longestPause.GetSeconds())
-            << " s";
+        out << "Tendermint: " << Counted(cluster.commits, "block", "blocks") << ", up to "
+            << Counted(cluster.highestAttempt, "round", "rounds") << " for one, longest pause "
+            << Rounded(cluster.longestPause.GetSeconds()) << " s";
         if (m_record.leastMargin)
         {
             out << "; at least " << std::lround(1000 * *m_record.leastMargin) / 10.0
@@ -121,7 +134,7 @@ RunSummary::Print(std::ostream& out,
     PrintClients(out, clients);
     if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
     {
-        out << "Network: " << partitions << (partitions == 1 ? " partition" : " partitions")
+        out << "Network: " << Counted(partitions, "partition", "partitions")
             << " that no fault injected, in which servers had no path to each other\n";
     }
     if (!m_record.lateness.empty())
@@ -140,15 +153,9 @@ RunSummary::Print(std::ostream& out,
     {
         out << "Note: " << note << '\n';
     }
-    for (const std::string& detector : m_classifiers)
-    {
-        PrintIncidents(out, detector);
-    }
-    PrintFailovers(out, hasLeader ? &outages : nullptr);
     if (!m_qos.GetDetectors().empty())
     {
         PrintSuspicions(out);
-        PrintRecoveries(out);
         PrintMistakes(out);
         if (m_faults.size() > 1)
         {
@@ -165,8 +172,8 @@ RunSummary::PrintClients(std::ostream& out, const ClientFigures& figures) const
         return;
     }
     const Time length = m_qos.GetSpan().end - m_qos.GetSpan().begin;
-    out << "Clients: " << figures.answered << " of " << figures.operations
-        << " operations answered, "
+    out << "Clients: " << figures.answered << " of "
+        << Counted(figures.operations, "operation", "operations") << " answered, "
         << Rounded(static_cast<double>(figures.answered) / length.GetSeconds()) << "/s";
     if (figures.answered > 0 && figures.latencies.Percentile(1))
     {
@@ -181,99 +188,79 @@ RunSummary::PrintClients(std::ostream& out, const ClientFigures& figures) const
     if (figures.lostShare)
     {
         out << "Clients lose " << std::lround(3600 * *figures.lostShare)
-            << " s an hour\n  in requests that wait over "
-            << 1000 * m_setting.latencyLimit.GetSeconds()
-            << " ms (--latency-limit); this and the latencies leave the start-up out\n";
+            << " s an hour in requests that wait over "
+            << 1000 * m_setting.latencyLimit.GetSeconds() << " ms (--latency-limit)\n";
     }
 }
 
-/** Lists the faults that removed a leader, and the others where no table of detectors does. */
 void
-RunSummary::PrintFailovers(std::ostream& out, const ClusterOutages* outages) const
+RunSummary::PrintFaults(std::ostream& out, const ClusterOutages* outages) const
 {
-    std::vector<std::vector<std::string>> table{{"fault", "start_s", "target"}};
+    if (m_faults.empty())
+    {
+        out << "No fault was injected.\n";
+        return;
+    }
+    std::vector<std::vector<std::string>> table{{"time, s", "fault", "server"}};
     if (outages != nullptr)
     {
-        table.front().insert(table.front().end(), {"failover_s", "detection_s", "election_s"});
+        table.front().insert(table.front().end(),
+                             {"election began after", "new leader committed after"});
     }
     for (const auto& outcome : m_faults)
     {
-        std::vector<std::string> row = Name(outcome.fault, outcome.fault.span.start);
+        std::vector<std::string>& row = table.emplace_back(StartAndKind(outcome.fault));
+        row.push_back(outcome.fault.target);
         const auto failover = outages != nullptr ? outages->failovers[outcome.place] : std::nullopt;
         if (failover)
         {
-            const auto seconds = [](faults::Nanos time) {
-                return Rounded(ToTime(time).GetSeconds());
-            };
-            row.insert(row.end(),
-                       {(failover->isDone ? "" : "over ") + seconds(failover->Length()),
-                        seconds(failover->detection),
-                        seconds(failover->election)});
+            const bool hasBegun = failover->isDone || failover->election.count() > 0;
+            row.push_back((hasBegun ? "" : "over ") + Cell(ToTime(failover->detection)));
+            row.push_back((failover->isDone ? "" : "over ") + Cell(ToTime(failover->Length())));
         }
         row.resize(table.front().size(), "-");
-        if (failover || m_qos.GetDetectors().empty())
-        {
-            table.push_back(std::move(row));
-        }
     }
-    if (table.size() > 1)
-    {
-        out << (outages != nullptr ? "\nFailover, from a fault that removes the leader to the next "
-                                     "leader's first commit.\nIts detection_s is Raft's: until a "
-                                     "server asks for votes:\n\n"
-                                   : "\n");
-        PrintTable(out, table);
-    }
+    PrintTable(out, table);
 }
 
 void
 RunSummary::PrintSuspicions(std::ostream& out) const
 {
-    std::vector<std::vector<std::string>> table{{"fault", "start_s", "target"}};
-    std::vector<std::string>& header = table.front();
-    header.insert(header.end(), m_qos.GetDetectors().begin(), m_qos.GetDetectors().end());
+    std::vector<std::vector<std::string>> table{{"time, s",
+                                                 "fault",
+                                                 "detector",
+                                                 "observers",
+                                                 "first after",
+                                                 "median after",
+                                                 "trusted again after"}};
     for (const auto& outcome : m_faults)
     {
-        std::vector<std::string> row = Name(outcome.fault, outcome.fault.span.start);
-        for (const auto& detector : m_qos.GetDetectors())
-        {
-            row.push_back(Cell(outcome.suspected.at(detector)));
-        }
-        table.push_back(std::move(row));
-    }
-    if (table.size() > 1)
-    {
-        out << "\nThe detectors' time from a fault to suspicion, first/median observer in s "
-               "(observers that noticed):\n\n";
-        PrintTable(out, table);
-    }
-}
-
-void
-RunSummary::PrintRecoveries(std::ostream& out) const
-{
-    std::vector<std::vector<std::string>> table{{"fault", "end_s", "target"}};
-    table.front().insert(table.front().end(),
-                         m_qos.GetDetectors().begin(),
-                         m_qos.GetDetectors().end());
-    for (const auto& outcome : m_faults)
-    {
-        if (outcome.trusted.empty())
+        const auto isNoticed = [](const auto& each) { return each.second.noticed > 0; };
+        if (std::none_of(outcome.suspected.begin(), outcome.suspected.end(), isNoticed))
         {
             continue;
         }
-        std::vector<std::string> row = Name(outcome.fault, *outcome.fault.span.end);
+        std::vector<std::string> row = StartAndKind(outcome.fault);
         for (const auto& detector : m_qos.GetDetectors())
         {
-            row.push_back(Cell(outcome.trusted.at(detector)));
+            const FaultNotice& notice = outcome.suspected.at(detector);
+            row.insert(row.end(),
+                       {detector,
+                        OutOf(notice.noticed, notice.observers),
+                        Cell(notice.first),
+                        Cell(notice.median),
+                        outcome.trusted.empty() ? "-" : Cell(outcome.trusted.at(detector).median)});
+            table.push_back(std::exchange(row, std::vector<std::string>(2)));
         }
-        table.push_back(std::move(row));
     }
     if (table.size() > 1)
     {
-        out << "\nTime from a fault's end to trust again, first/median in s (of those that "
-               "suspected):\n\n";
+        out << "\nFaults that raised a suspicion:\n\n";
         PrintTable(out, table);
+    }
+    else if (!m_faults.empty())
+    {
+        out << "\nNo fault raised a suspicion.\n";
     }
 }
 
@@ -283,7 +270,7 @@ RunSummary::PrintMistakes(std::ostream& out) const
     for (const auto& name : m_qos.GetDetectors())
     {
         const DetectorOutcome& outcome = m_detectors.at(name);
-        out << (name == m_qos.GetDetectors().front() ? "\nMistakes: " : ", ") << name << " "
+        out << (name == m_qos.GetDetectors().front() ? "\nFalse positives: " : ", ") << name << " "
             << outcome.mistakes << " in " << Rounded(outcome.pairHours) << " pair-hours";
     }
     out << '\n';
@@ -303,23 +290,21 @@ RunSummary::PrintMistakes(std::ostream& out) const
 void
 RunSummary::PrintTotals(std::ostream& out) const
 {
-    const auto share = [](std::size_t part, std::size_t all) {
-        return all == 0 ? "-" : std::to_string(part) + " of " + std::to_string(all);
-    };
-    std::vector<std::vector<std::string>> table{
-        {"detector", "detected", "median_s", "false_positives", "classes_right"}};
+    std::vector<std::vector<std::string>> table{{"detector",
+                                                 "crashes and cuts detected",
+                                                 "median time",
+                                                 "false positives",
+                                                 "classes right"}};
     for (const auto& name : m_qos.GetDetectors())
     {
         const DetectorOutcome& outcome = m_detectors.at(name);
-        table.push_back(
-            {name,
-             share(outcome.detected, outcome.outages),
-             outcome.medianDetection ? Rounded(outcome.medianDetection->GetSeconds()) : "-",
-             std::to_string(outcome.mistakes),
-             share(outcome.classesRight, outcome.classifiable)});
+        table.push_back({name,
+                         OutOf(outcome.detected, outcome.outages),
+                         Cell(outcome.medianDetection),
+                         std::to_string(outcome.mistakes),
+                         OutOf(outcome.classesRight, outcome.classifiable)});
     }
-    out << "\nAll faults; those to detect are crashes and partitions, and median_s is the "
-           "detector's time:\n\n";
+    out << "\nAll faults:\n\n";
     PrintTable(out, table);
 }
 

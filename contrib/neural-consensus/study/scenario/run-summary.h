@@ -121,9 +121,8 @@ class RunSummary
     std::vector<JudgedIncident> IncidentsOf(const std::string& detector) const;
     void PrintIncidents(std::ostream& out, const std::string& detector) const;
     void PrintClients(std::ostream& out, const ClientFigures& figures) const;
-    void PrintFailovers(std::ostream& out, const ClusterOutages* outages) const;
+    void PrintFaults(std::ostream& out, const ClusterOutages* outages) const;
     void PrintSuspicions(std::ostream& out) const;
-    void PrintRecoveries(std::ostream& out) const;
     void PrintMistakes(std::ostream& out) const;
     void PrintTotals(std::ostream& out) const;
 

@@ -26,6 +26,8 @@ namespace po = boost::program_options;
 namespace
 {
 
+constexpr unsigned HELP_WIDTH = 100;
+
 using Values = std::vector<std::string>;
 
 /** An option that may be given any number of times, in a file and on the command line. */
@@ -63,7 +65,7 @@ struct Line
 void
 AddGroup(po::options_description& all, const char* caption, const std::vector<Line>& lines)
 {
-    po::options_description group(caption);
+    po::options_description group(caption, HELP_WIDTH);
     for (const auto& line : lines)
     {
         group.add_options()(line.name, line.value, line.text);
@@ -111,7 +113,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     const std::vector<std::string> own = RegisteredTopologyNames();
     const std::string topologies = (own.empty() ? "" : codec::Join(own) + ", ") + TOPOLOGY_HELP;
 
-    po::options_description all;
+    po::options_description all(HELP_WIDTH);
     AddGroup(
         all,
         "General",

@@ -7,6 +7,7 @@
 #include "model/codec/text-values.h"
 #include "model/detection/operator-monitors.h"
 #include "model/neural/shipped-file.h"
+#include "scenario-help.h"
 #include "scenario-option-table.h"
 #include "scenario-record.h"
 #include "study/files/run-files.h"
@@ -448,16 +449,7 @@ ParseScenarioOptions(int argc, char* argv[])
     std::vector<std::string> unknown;
     const po::variables_map values = ParseOptions(argc, argv, description, &unknown);
 
-    std::ostringstream help;
-    help << "Simulates a cluster of Raft or Tendermint under faults and watches it with failure "
-            "detectors.\n"
-         << "Usage: consensus-scenario [--NAME=VALUE ...]\n"
-         << "Times are written as 20s or 150ms; a bare number is seconds.\n"
-         << description
-         << "\nThe seed is --seed=N, which ns-3 calls --RngRun=N (default: 1).\n"
-            "Everything else goes to ns-3: --ns3::Class::Attribute=VALUE,\n"
-            "--PrintAttributes=ns3::Class, --PrintTypeIds, --PrintGlobals.\n";
-    options.helpText = help.str();
+    options.helpText = ScenarioHelp(description);
     if (raw.writeConfig)
     {
         options.helpText = WriteConfig("consensus-scenario", description);

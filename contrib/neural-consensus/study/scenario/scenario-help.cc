@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#include "scenario-help.h"
+
+#include <sstream>
+
+namespace ns3
+{
+
+std::string
+ScenarioHelp(const boost::program_options::options_description& all)
+{
+    std::ostringstream help;
+    help << R"(Simulates a cluster of Raft or Tendermint under faults, while detectors watch it.
+Usage: consensus-scenario [--NAME=VALUE ...]
+
+Crash the leader, and see how long the cluster is down:
+    consensus-scenario --fault=host-crash@20s:node=leader
+Compare two detectors on a WAN, after they have learned the network:
+    consensus-scenario --topology=wan --warm-up=10min --random-faults --detector=neural,phi-gaussian
+Capture a partition for Wireshark, and write a report for the browser:
+    consensus-scenario --fault=partition@20s+5s:node=leader --pcap --report --out=results/cut
+
+Most runs need only these options:
+    --topology=wan            lan, wan, internet, starlink, lte, or a file with your network
+    --nodes=5                 number of servers
+    --loss=0.01               share of the packets that are lost
+    --duration=60s            simulated time; a bare number is seconds
+    --warm-up=10min           healthy time before that, in which detectors learn
+    --fault=host-crash@20s+5s kind, start and length of a fault (doc/faults.md)
+    --detector=neural,lstm    detectors that only watch
+    --act-on=neural           the detector that starts Raft's elections
+    --seed=1                  the same seed gives the same results
+    --out=DIR                 folder for the files of results
+    --pcap                    adds packet captures to that folder
+    --report                  adds report.html
+
+All options follow.
+)" << all << R"(
+The seed is --seed=N, which ns-3 calls --RngRun=N (default: 1).
+Everything else goes to ns-3: --ns3::Class::Attribute=VALUE,
+--PrintAttributes=ns3::Class, --PrintTypeIds, --PrintGlobals.
+)";
+    return help.str();
+}
+
+} // namespace ns3
