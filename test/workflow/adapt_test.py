@@ -2,6 +2,8 @@
 """adapt keeps a part only for a sure gain, and adapt-detector does what its options say."""
 
 import os
+import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -51,6 +53,9 @@ class Decisions(unittest.TestCase):
         for afters, faults_of_a_run, is_adapted, words in [
                 ([classifier(f1) for f1 in (0.59, 0.6, 0.61)], 40, True, "from 0.5 to 0.6"),
                 ([classifier(f1) for f1 in (0.4, 0.6, 0.8)], 40, False, "chance"),
+                ([classifier(0.5, wrong_reports=count) for count in (3, 4, 5)], 40, True, "fewer wrong"),
+                ([classifier(0.5, wrong_reports=count) for count in (1, 4, 12)], 40, False, "no gain"),
+                ([classifier(0.495, wrong_reports=3)] * 3, 40, False, "no gain"),
                 ([classifier(0.6)] * 3, 5, False, "prove nothing"),
                 ([classifier(0.45)] * 3, 40, False, "no gain"),
                 ([classifier(0.7, f1_crashed=0.3)] * 3, 40, False, "crashed falls"),
@@ -58,10 +63,16 @@ class Decisions(unittest.TestCase):
             scores = scores_of(classifier(0.5), afters, faults_of_a_run)
             self.check(decisions.on_classifier(scores), is_adapted, words)
 
+    def test_a_classifier_may_have_forgotten_a_class_that_no_run_has(self):
+        scores = scores_of(classifier(0.5, moments_slow=0), [classifier(0.9, moments_slow=0)] * 3, 40)
+        self.check(decisions.on_classifier(scores), False, "class slow")
+
     def test_on_a_forecast(self):
         for afters, hours_of_a_run, is_adapted, words in [
                 ([forecast(slowness) for slowness in (0.69, 0.7, 0.71)], 2, True, "equal false positives"),
                 ([forecast(slowness) for slowness in (0.5, 0.9, 1.3)], 2, False, "chance"),
+                ([forecast(slowness, lone_s=0.3) for slowness in (0.5, 0.7, 1)], 2, True, "default setting"),
+                ([forecast(1, lone_s=0.3)] * 3, 2, False, "no gain"),
                 ([forecast(0.7)] * 3, 0.1, False, "prove nothing"),
                 ([forecast(1, eagerness=4)] * 3, 2, False, "no gain"),
                 ([forecast(0.7, lone_false_positives=9)] * 3, 2, False, "observer's false positives"),
@@ -91,6 +102,24 @@ class Commands(unittest.TestCase):
     def test_a_short_recording_changes_nothing(self):
         self.assertIn("a recording of 7 pair-hours", self.call("adapt --recording=beats.csv --out=mine.ncm"))
         self.assert_original("mine.ncm")
+
+    def test_the_model_replaces_no_input(self):
+        for option in ("recording", "topology"):
+            self.assertIn("no model file", self.call(f"adapt --{option}=beats.csv --out=beats.csv", status=2))
+
+    def test_a_long_recording_teaches_a_sign_that_the_shipped_model_does_not_know(self):
+        # Each stall of 4 s follows a heartbeat that takes 0.1 s instead of 0.3 s.
+        draws, rows = random.Random(1), []
+        while len(rows) < 30_000:
+            for delay in [0.3] * draws.randrange(20, 100) + [0.1, 4.3, 3.3, 2.3, 1.3]:
+                rows.append(f"{len(rows)},{len(rows)},{len(rows) + delay + 0.01 * draws.random():.4f}")
+        (self.place / "long.csv").write_text("\n".join(["seq,sent_s,arrived_s", *rows, ""]))
+        said = self.call("adapt --recording=long.csv --out=mine.ncm")
+        self.assertIn("The forecast is adapted", said)
+        before, after = re.search(r"s at equal false positives (\S+) (\S+)", said).groups()
+        self.assertLess(float(after), float(before) / 2)
+        self.assertIn(after, (self.place / "mine.ncm.md").read_text())
+        self.assertRaises(AssertionError, self.assert_original, "mine.ncm")
 
     def test_short_runs_change_nothing_and_are_not_made_twice(self):
         line = "adapt --nodes=3 --minutes=2 --runs=1 --warm-up=5s --duration=30s --out=mine.ncm"

@@ -18,13 +18,16 @@ from neural_consensus.adapt.workshop import CHOICE, TEST, Workshop, adapt_detect
 class Outcome:
     part: str
     is_adapted: bool
-    reason: str
+    reason: str  # why it stays as it was, or why the test does not confirm its gain
     scores: pd.DataFrame | None = None  # of the test if it is adapted, otherwise of any rejected attempt
 
 
 def outcome_of(part: Part, decision: Decision, scores: pd.DataFrame | None = None) -> Outcome:
     advice = f". To decide, it takes about {part.more_data(decision.more_data)}" if decision.more_data else ""
-    return Outcome(part.name, decision.is_adapted, decision.reason + advice, scores)
+    if not decision.is_adapted:
+        return Outcome(part.name, False, decision.reason + advice, scores)
+    test = part.decide(scores)
+    return Outcome(part.name, True, "" if test.is_adapted else test.reason, scores)
 
 
 def joined(workshop: Workshop, kept: dict[str, Path]) -> Path:

@@ -9,6 +9,7 @@ import pandas as pd
 
 from neural_consensus.adapt.changes import (AFTER, BEFORE, change_of, classes_in, figure, mean_f1, pooled,
                                             time_at_equal_rates)
+from neural_consensus.compare.scoring.truth import CLASSES, PRE_FAILURE
 
 LEAST_FAULTS = 100
 LEAST_FALSE_POSITIVES = 5  # that the target allows in the held-out hours
@@ -27,7 +28,7 @@ class Decision(NamedTuple):
 
 def by_gain(gain: float, margin: float, change: str, harms: list[str]) -> Decision:
     if not gain >= LEAST_GAIN:
-        return Decision(False, f"there is no gain: {change}")
+        return Decision(False, f"{change}, which is no gain worth the risk")
     if harms:
         return Decision(False, f"{change}, but {harms[0]}")
     if not gain > margin:
@@ -69,6 +70,10 @@ def on_classifier(scores: pd.DataFrame) -> Decision:
     faults = scores.whole[(scores.figure == "faults_named") & (scores.detector == BEFORE)].sum()
     if faults < LEAST_FAULTS:
         return Decision(False, f"{faults:.0f} held-out faults prove nothing", LEAST_FAULTS / max(faults, 1))
+    seen = classes_in(pooled(scores))
+    for name in CLASSES:
+        if name not in seen and name != CLASSES[PRE_FAILURE]:
+            return Decision(False, f"no held-out run has the class {name}, which it may have forgotten")
     change = change_of(scores, mean_f1)
     words = told("the mean F1 goes", mean_f1(pooled(scores)))
     harms = list(harms_of_classifier(scores))
@@ -78,10 +83,13 @@ def on_classifier(scores: pd.DataFrame) -> Decision:
 
 
 def harms_of_forecast(scores: pd.DataFrame, target: float) -> Iterator[str]:
-    """At the default setting. A detector that was far over its target may get slower to approach it."""
+    """A detector that was far over its target may get slower to approach it."""
     detectors = {"a lone observer's": ("lone_s", "lone_false_positives"),
                  "the cluster's": ("detection_s", "false_positives")}
     for where, figures in networks_of(scores):
+        equal = time_at_equal_rates(target)(figures)
+        if equal[AFTER] > MOST_SLOWER * equal[BEFORE]:
+            yield told(f"{where}it rises", equal) + " s"
         for whose, names in detectors.items():
             if names[0] not in figures.index:  # a recording has no cluster
                 continue

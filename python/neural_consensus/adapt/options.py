@@ -23,6 +23,7 @@ from neural_consensus.programs import shipped
 from neural_consensus.recording import read_recording
 from neural_consensus.sweep.runner import Runner, has_other_results
 
+MAGIC = b"NCMODEL"
 HELP = """\
 Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
 each of them only if held-out data show a gain. doc/adapt.md has the method. For example:
@@ -31,9 +32,15 @@ each of them only if held-out data show a gain. doc/adapt.md has the method. For
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm"""
 AFTER = """\
+Runs with faults always have random ones, beside any of your own.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
 interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
 options, 130 after an interruption."""
+
+
+def is_model(path: Path) -> bool:
+    with path.open("rb") as file:
+        return file.read(len(MAGIC)) == MAGIC
 
 
 def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
@@ -51,10 +58,13 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     of_compare.add_run_options(options)
     options.set_defaults(question=[])
     given = of_compare.parse(options, words)
+    given.random_faults = True  # a classifier forgets the classes that its training lacks
     if not 1 <= given.minutes <= 1000:
         options.error("argument --minutes: expected 1 to 1000")
     if given.out.is_dir():
         options.error("argument --out: expected a file, such as mine.ncm")
+    if given.out.is_file() and not is_model(given.out):
+        options.error(f"argument --out: {given.out} exists, and is no model file")
     for name in ("out", "model", "work"):
         if "," in str(getattr(given, name)):
             options.error(f"argument --{name}: expected no comma, which ends a key of --detector")
@@ -85,8 +95,6 @@ def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
 def forecast_of(workshop: Workshop, given: argparse.Namespace,
                 summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
-    if "forecast" not in next(iter(summaries.values()))["detectors"][workshop.detector]["decided_by"]:
-        return Outcome(FORECAST, False, "this model's classifier decides on suspicions")
     if given.recording:
         with refusing(given.recording):
             beats = read_recording(given.recording)
@@ -115,7 +123,7 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
     text = given.model if given.model in ("neural", "lstm") else f"neural:model={given.model}"
     summaries = {case.name: summary_of(case, given, text) for case in cases}
     original = shipped(Path(next(iter(summaries[cases[0].name]["models"]))))
-    if not original.read_bytes().startswith(b"NCMODEL"):
+    if not is_model(original):
         stop(f"--model: expected {given.model} to be a model file, as train-detector writes it")
     if original.resolve() == given.out.resolve():
         stop(f"--out: expected another file than the original, {given.out}")
@@ -127,4 +135,7 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                             faults=of_compare.faults_of(given))
     workshop = Workshop(original, text.partition(":")[0], comparison, given.minutes,
                         Runner(given.work, given.simulator, given))
+    if "forecast" not in summaries[cases[0].name]["detectors"][workshop.detector]["decided_by"]:
+        reason = "this model's classifier decides on suspicions, so only adapt-detector can fine-tune it"
+        return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
     return workshop, [forecast_of(workshop, given, summaries), classifier_of(workshop, given)]

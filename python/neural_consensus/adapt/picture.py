@@ -46,7 +46,8 @@ def draw(outcomes: Sequence[Outcome], target: float, path: Path) -> None:
             draw_classifier(axes, pooled(outcome.scores))
         else:
             draw_forecast(axes, pooled(outcome.scores), target)
-        axes.set_title(f"{outcome.part}: " + ("adapted" if outcome.is_adapted else "attempt not kept"), pad=24)
+        result = "adapted" if outcome.is_adapted else "attempt not kept"
+        axes.set_title(f"{outcome.part}: {result}", pad=24)
         axes.legend(loc="lower center", bbox_to_anchor=(0.5, 0.98), ncol=4, columnspacing=1)
     figure.tight_layout()
     save(figure, path)

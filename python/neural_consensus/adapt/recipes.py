@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The options with which adapt-detector trains each part: from the original, or as a baseline from scratch."""
+"""The options with which adapt-detector trains each part: from the original, or from scratch."""
 
 import math
 
@@ -17,4 +17,4 @@ def of_classifier(way: str, minutes: float) -> list[str]:
 
 
 def of_forecast(way: str) -> list[str]:
-    return {ADAPTED: [], SCRATCH: [STARTS[SCRATCH], "--learning-rate=0.004"]}[way]
+    return [STARTS[SCRATCH], "--learning-rate=0.004"] if way == SCRATCH else []

@@ -13,11 +13,13 @@ from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import FORECAST, Models, Part
 from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage, Workshop
 from neural_consensus.compare.scoring.forecasts import replayed
+from neural_consensus.compare.scoring.score import Score
 from neural_consensus.progress import say
 from neural_consensus.recording import PAIR
 
 BLOCKS = 8  # of a held-out stretch, which stand for runs in the intervals
 WARM_UP = 6000  # heartbeats before a block, which only tell the detectors the path
+LEAST_WARM_UP = 100  # a pair with fewer is not scored
 
 
 class RecordedForecast(Part):
@@ -25,11 +27,13 @@ class RecordedForecast(Part):
 
     def __init__(self, workshop: Workshop, beats: pd.DataFrame) -> None:
         super().__init__(workshop)
-        self.beats = beats
+        # A file without these columns has the server 0, which the programs refuse.
+        unused = beats[PAIR].to_numpy().max() + 1
+        self.beats = beats.replace({"observer": {0: unused}, "target": {0: unused + 1}})
         pairs = beats.groupby(PAIR)
         self.share = pairs.cumcount() / pairs.sent_s.transform("size")  # of its pair's heartbeats before it
-        self.hours = (pairs.sent_s.diff().groupby([beats.observer, beats.target]).median()
-                      * pairs.size()).sum() / 3600
+        periods_s = pairs.sent_s.diff().groupby([beats.observer, beats.target]).median()
+        self.hours = max((periods_s * pairs.size()).sum(), 1) / 3600
 
     def lack(self) -> Decision | None:
         """Known before any training."""
@@ -50,12 +54,14 @@ class RecordedForecast(Part):
         edges = np.linspace(*stage.stretch, BLOCKS + 1)
 
         def of_block(block: int) -> pd.DataFrame:
-            earlier = self.beats[self.share < edges[block]].groupby(PAIR)
-            warm_up = min(WARM_UP, earlier.size().max())
+            earlier = self.beats[self.share < edges[block]].groupby(PAIR).tail(WARM_UP)
             scored = self.beats[(self.share >= edges[block]) & (self.share < edges[block + 1])]
-            beats = pd.concat([earlier.tail(warm_up), scored]).sort_values("sent_s", kind="stable")
-            scores = pd.DataFrame(replayed(beats, warm_up, files, self.workshop.target))
-            return scores.assign(network="the recording", seed=block)
+            beats = pd.concat([earlier, scored]).sort_values("sent_s", kind="stable")
+            # A replay has one warm-up for all its pairs, so short pairs get replays of their own.
+            warm_ups = beats.join(earlier.groupby(PAIR).size().rename("warm_up"), on=PAIR).warm_up
+            scores = [score for warm_up, own in beats.groupby(warm_ups.where(warm_ups >= LEAST_WARM_UP))
+                      for score in replayed(own, int(warm_up), files, self.workshop.target)]
+            return pd.DataFrame(scores, columns=Score._fields).assign(network="the recording", seed=block)
 
         with ThreadPoolExecutor(self.workshop.runner.given.jobs) as pool:
             return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True)

@@ -51,7 +51,8 @@ def table_of(outcomes: Sequence[Outcome], target: float) -> list[list[str]]:
 
 def sentence_of(outcome: Outcome) -> str:
     if outcome.is_adapted:
-        return f"The {outcome.part} is adapted, since held-out data show a gain."
+        doubt = f" But the test does not confirm this: {outcome.reason}." if outcome.reason else ""
+        return f"The {outcome.part} is adapted, since held-out data show a gain.{doubt}"
     return f"The {outcome.part} stays as it was: {outcome.reason}."
 
 

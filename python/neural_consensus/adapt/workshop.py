@@ -19,6 +19,7 @@ from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.programs import program
 from neural_consensus.progress import say
+from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Job, Runner
 
 
@@ -70,11 +71,12 @@ class Workshop:
 
     def trained(self, part: str, recipes: Sequence[Sequence[str]], jobs: Sequence[Job] = ()) -> list[Path]:
         """A model for each recipe of adapt-detector. The large files of `jobs` go afterwards."""
+        trainer = digest_of(program("adapt-detector"))
         commands = {}
         for recipe in recipes:
             options = [f"--model={self.original}", f"--seed={self.comparison.seeds.start}", *recipe]
             # The places of runs already stand for their content, whether or not they exist.
-            key = self.runner.place_of(options[:1] if jobs else options, " ".join(options)).name
+            key = self.runner.place_of(options[:1] if jobs else options, " ".join([trainer, *options])).name
             commands[self.runner.folder / f"{part}-{key}.ncm"] = options
         if missing := [model for model in commands if not model.exists()]:
             if jobs and self.runner.complete(f"{part.capitalize()}, training data", list(jobs)):

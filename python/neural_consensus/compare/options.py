@@ -50,7 +50,7 @@ def add_run_options(options: Options) -> None:
     add("--warm-up", type=seconds, default=600, metavar="TIME", help="before each run (default: 10min)")
     add("--duration", type=seconds, default=300, metavar="TIME",
         help="of the healthy runs and of those with random faults (default: 5min)")
-    add("--fault", action="append", default=[], help="to classify and predict, in place of random faults")
+    add("--fault", action="append", default=[], help="to classify and predict; compare then has no others")
     add("--fault-file", metavar="FILE", help="the same from a file")
     add("--random-faults", action="store_true", help="random faults beside your own")
     add("--fault-gap", default="5s", metavar="TIME", help="mean pause between random faults (default: 5s)")

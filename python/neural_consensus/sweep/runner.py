@@ -115,8 +115,9 @@ def simulate(label: str, command: list[str], log: IO[str], jobs: int) -> bool:
 
     # SIGINT needs a handler even where it is ignored, as in the background of a script: the runs would
     # inherit that, and could not be stopped.
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        if number == signal.SIGINT or signal.getsignal(number) != signal.SIG_IGN:
+    earlier = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)}
+    for number, handler in earlier.items():
+        if number == signal.SIGINT or handler != signal.SIG_IGN:
             signal.signal(number, interrupt)
 
     def logged(lines: IO[str]) -> Iterator[str]:
@@ -137,6 +138,9 @@ def simulate(label: str, command: list[str], log: IO[str], jobs: int) -> bool:
         except OSError:  # no room for the log
             os.killpg(process.pid, signal.SIGINT)
             raise
+    if not stopped:  # otherwise a second Ctrl-C must not cut the cleaning up short
+        for number, handler in earlier.items():
+            signal.signal(number, handler)
     return not stopped
 
 

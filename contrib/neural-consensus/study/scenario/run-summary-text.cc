@@ -72,9 +72,11 @@ TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool i
 
 /** The first columns of a fault's row. */
 std::vector<std::string>
-StartAndKind(const faults::FaultRecord& fault)
+CellsOfFault(const faults::FaultRecord& fault)
 {
-    return {Rounded(ToTime(fault.span.start).GetSeconds()), faults::FaultKindName(fault.kind)};
+    return {Rounded(ToTime(fault.span.start).GetSeconds()),
+            faults::FaultKindName(fault.kind),
+            fault.target};
 }
 
 } // namespace
@@ -209,8 +211,7 @@ RunSummary::PrintFaults(std::ostream& out, const ClusterOutages* outages) const
     }
     for (const auto& outcome : m_faults)
     {
-        std::vector<std::string>& row = table.emplace_back(StartAndKind(outcome.fault));
-        row.push_back(outcome.fault.target);
+        std::vector<std::string>& row = table.emplace_back(CellsOfFault(outcome.fault));
         const auto failover = outages != nullptr ? outages->failovers[outcome.place] : std::nullopt;
         if (failover)
         {
@@ -228,6 +229,7 @@ RunSummary::PrintSuspicions(std::ostream& out) const
 {
     std::vector<std::vector<std::string>> table{{"time, s",
                                                  "fault",
+                                                 "server",
                                                  "detector",
                                                  "observers",
                                                  "first after",
@@ -240,7 +242,7 @@ RunSummary::PrintSuspicions(std::ostream& out) const
         {
             continue;
         }
-        std::vector<std::string> row = StartAndKind(outcome.fault);
+        std::vector<std::string> row = CellsOfFault(outcome.fault);
         for (const auto& detector : m_qos.GetDetectors())
         {
             const FaultNotice& notice = outcome.suspected.at(detector);
@@ -250,7 +252,7 @@ RunSummary::PrintSuspicions(std::ostream& out) const
                         Cell(notice.first),
                         Cell(notice.median),
                         outcome.trusted.empty() ? "-" : Cell(outcome.trusted.at(detector).median)});
-            table.push_back(std::exchange(row, std::vector<std::string>(2)));
+            table.push_back(std::exchange(row, std::vector<std::string>(3)));
         }
     }
     if (table.size() > 1)
@@ -291,10 +293,10 @@ void
 RunSummary::PrintTotals(std::ostream& out) const
 {
     std::vector<std::vector<std::string>> table{{"detector",
-                                                 "crashes and cuts detected",
+                                                 "outages detected",
                                                  "median time",
                                                  "false positives",
-                                                 "classes right"}};
+                                                 "named by most observers"}};
     for (const auto& name : m_qos.GetDetectors())
     {
         const DetectorOutcome& outcome = m_detectors.at(name);

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Scores forecasts on healthy heartbeats: live, and replayed to a lone observer from eager to cautious."""
 
+import itertools
 import subprocess
 import sys
 import tempfile
@@ -38,9 +39,10 @@ def replayed(beats: pd.DataFrame, warm_up: int, models: Mapping[str, str], targe
         if status := subprocess.run(command).returncode:
             sys.exit(status)  # it has said why
         pairs = pd.read_csv(f"{folder}/qos.csv")
-    for text, file in models.items():
-        for suffix, key in keys.items():
-            yield from of_setting(text, suffix, pairs[pairs.parameters == f"{key},model={file}"])
+    # By their order, since qos.csv shortens the path of a shipped model.
+    settings = pairs[pairs.detector == "neural"].groupby("parameters", sort=False)
+    for (text, suffix), (_, own) in zip(itertools.product(models, keys), settings, strict=True):
+        yield from of_setting(text, suffix, own)
     for key, own in pairs[pairs.detector == "fixed-timeout"].groupby("parameters"):
         yield from of_setting(TIMEOUT, f":{key}", own)
 

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: MIT
+#include "model/learning/report-fit.h"
+#include "model/neural/class-reporter.h"
+
+#include <chrono>
+#include <gtest/gtest.h>
+#include <string>
+
+using namespace ns3::neural;
+
+namespace
+{
+
+/** @param tenths for each tick, the probability of a partition; the rest is that of health */
+void
+AppendTicks(PairHistory& history, FailureClass label, const std::string& tenths)
+{
+    for (const char digit : tenths)
+    {
+        const float cut = static_cast<float>(digit - '0') / 10;
+        history.push_back({{1 - cut, 0, 0, 0, cut, 0}, label});
+    }
+}
+
+Calibration
+RulesBeforeFit()
+{
+    Calibration calibration;
+    calibration.reportRules.emplace().fill({1, 3, 0, 2});
+    return calibration;
+}
+
+/** @return the rules for a network whose healthy stalls and partitions look like this */
+Calibration
+RulesFittedTo(const std::string& stall, const std::string& partition)
+{
+    const std::string calm(100, '0');
+    PairHistory history;
+    AppendTicks(history, FailureClass::HEALTHY, calm + stall + calm);
+    AppendTicks(history, FailureClass::PARTITIONED, partition);
+    return FitReports(RulesBeforeFit(), {history}, std::chrono::milliseconds(100));
+}
+
+bool
+EndsInReport(const Calibration& calibration, const std::string& tenths)
+{
+    PairHistory history;
+    AppendTicks(history, FailureClass::HEALTHY, tenths);
+    ClassReporter reporter(calibration, ClassReporter::TUNED_FALSE_ALARMS);
+    for (const ScoredTick& tick : history)
+    {
+        reporter.Take({0, tick.probability});
+    }
+    return reporter.Decide({}).failureClass == FailureClass::PARTITIONED;
+}
+
+} // namespace
+
+TEST(ReportFit, FindsPartitionsThatTheClassifierIsUnsureOf)
+{
+    const std::string unsure(40, '5');
+    EXPECT_FALSE(EndsInReport(RulesBeforeFit(), unsure));
+    EXPECT_TRUE(EndsInReport(RulesFittedTo("", unsure), unsure));
+}
+
+TEST(ReportFit, WaitsOutTheStallsOfAHealthyNetwork)
+{
+    const std::string sure(40, '9');
+    const Calibration fitted = RulesFittedTo("999", sure);
+    EXPECT_TRUE(EndsInReport(RulesBeforeFit(), "999"));
+    EXPECT_FALSE(EndsInReport(fitted, "999"));
+    EXPECT_TRUE(EndsInReport(fitted, sure));
+}
