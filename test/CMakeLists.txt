@@ -199,8 +199,8 @@ if(TARGET first-cluster)
                    a-fault-of-your-own a-topology-of-your-own an-election-policy-of-your-own)
 endif()
 # The examples on networks of one's own run, and say what they are about.
-foreach(case IN ITEMS "a-wired-network:crashed +right.*host-crash +20.*report.html"
-                      "servers-on-lte:partition +8.*process-crash +18.*report.html")
+foreach(case IN ITEMS "a-wired-network:crashed +right.*20[.0-9]+ +host-crash.*report.html"
+                      "servers-on-lte:8[.0-9]+ +partition.*18[.0-9]+ +process-crash.*report.html")
   string(REGEX MATCH "([^:]*):(.*)" case "${case}")
   if(TARGET ${CMAKE_MATCH_1} AND NOT COMMAND build_lib)
     add_test(NAME examples.${CMAKE_MATCH_1} COMMAND ${CMAKE_MATCH_1} --out=${CMAKE_MATCH_1})

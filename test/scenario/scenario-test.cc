@@ -239,10 +239,14 @@ TEST(Scenario, TrustComesBackWithTheFirstHeartbeatAfterAFaultThatWasNoticedAndTh
     EXPECT_TRUE(faults[0]["trusted_again"]["fixed-timeout:timeout=20s"]["first_s"].is_null());
     EXPECT_TRUE(faults[4]["trusted_again"].is_null()) << "it lasts";
 
-    const auto table = result.output.find("Time from a fault's end to trust again");
+    const auto table = result.output.find("trusted again after\n");
     ASSERT_NE(table, std::string::npos) << result.output;
-    EXPECT_NE(result.output.find("host-crash     9.000", table), std::string::npos);
-    EXPECT_EQ(result.output.find("35.000", table), std::string::npos) << result.output;
+    const auto rowAt = [&](const std::string& time) {
+        const auto begin = result.output.find("\n" + time, table) + 1;
+        return result.output.substr(begin, result.output.find('\n', begin) - begin);
+    };
+    EXPECT_EQ(rowAt("5.000").back(), 's') << result.output;
+    EXPECT_EQ(rowAt("35.000").back(), '-') << result.output;
 }
 
 TEST(Scenario, TellsForHowLongNobodyCouldWrite)
