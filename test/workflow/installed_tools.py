@@ -48,6 +48,15 @@ class Installation(unittest.TestCase):
         for name in ("run/timeline.png", "results/own/means.png"):
             self.assertEqual((self.folder / name).read_bytes()[:4], b"\x89PNG")
 
+    def test_a_user_without_libtorch_adapts_only_the_forecast(self):
+        bare = self.folder / "bare"
+        shutil.copytree(PREFIX, bare, symlinks=True, ignore=shutil.ignore_patterns("*-torch.so*", "include"))
+        said = self.said("adapt", "--nodes=3", "--minutes=1", "--runs=1", "--warm-up=3s", "--duration=10s",
+                         "--out=mine.ncm", prefix=bare)
+        self.assertIn("held-out pair-hours prove nothing", said)
+        self.assertIn("needs LibTorch", said)
+        self.said("consensus-scenario", said.split()[-1], "--duration=1s", prefix=bare)
+
     def test_a_user_gets_a_recommendation(self):
         recordings = MANUAL.glob("examples/recordings/*.rec")
         self.assertIn("tickTime=", self.said("recommend-timeouts", "--system=zookeeper", *recordings))
