@@ -207,6 +207,9 @@ foreach(case IN ITEMS "a-wired-network:crashed +right.*20[.0-9]+ +host-crash.*re
     set_tests_properties(examples.${CMAKE_MATCH_1} PROPERTIES PASS_REGULAR_EXPRESSION "${CMAKE_MATCH_2}")
   endif()
 endforeach()
+if(TARGET a-cell AND NOT COMMAND build_lib)
+  add_test(NAME examples.a-cell-warms-up COMMAND a-cell --nodes=3 --warm-up=1s --duration=1s)
+endif()
 if(TARGET a-model-in-libtorch)
   add_test(NAME examples.a-model-in-libtorch COMMAND a-model-in-libtorch)
   set_tests_properties(examples.a-model-in-libtorch PROPERTIES

@@ -87,8 +87,9 @@ IsUsedUp(const Application& application, Time end)
     TimeValue start;
     TimeValue stop;
     UintegerValue amount(0);
-    application.GetAttribute("StartTime", start);
-    application.GetAttribute("StopTime", stop);
+    // The applications of LTE's core network lack even these attributes.
+    application.GetAttributeFailSafe("StartTime", start);
+    application.GetAttributeFailSafe("StopTime", stop);
     const bool isLimited = (application.GetAttributeFailSafe("MaxBytes", amount) ||
                             application.GetAttributeFailSafe("MaxPackets", amount)) &&
                            amount.Get() > 0;
