@@ -8,7 +8,9 @@ import pandas as pd
 
 from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import Trial, Tuning
-from neural_consensus.compare.figures import Kind, estimate_of, percentile_99, ratio_of
+from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, estimate_of, percentile_99,
+                                              ratio_of)
+from neural_consensus.compare.report.answers import percent_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
 from neural_consensus.compare.settings import TIMEOUT, Cluster, Setting, untuned_timeout
@@ -94,6 +96,11 @@ class Intervals(unittest.TestCase):
         found = [estimate_of(capped, Kind.TIME), percentile_99(capped), ratio_of(capped, measured),
                  ratio_of(measured, capped), ratio_of(capped, capped)]
         self.assertEqual(list(map(cell, found)), [">8.0", ">10", ">8.0", "<0.12", "-"])
+
+    def test_a_small_share_is_not_printed_as_zero(self):
+        for share, text in [(0, "0"), (0.0034, "0.34"), (0.691, "69")]:
+            figures = Figures([Figure("lan", "neural", "", "share", Estimate(share, 0, 1, 100))])
+            self.assertEqual(percent_of(figures, "neural", "share").split(), [text, "%"])
 
 
 if __name__ == "__main__":

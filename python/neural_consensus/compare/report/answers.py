@@ -22,7 +22,8 @@ def percent_of(figures: Figures, detector: str, figure: str) -> str:
     estimates = figures.by_case(detector, figure).values()
     whole = sum(estimate.out_of for estimate in estimates)
     part = sum(estimate.value * estimate.out_of for estimate in estimates)
-    return f"{100 * part / whole:.0f}\N{NO-BREAK SPACE}%" if whole else "none"
+    decimals = 2 if 0 < part < 0.01 * whole else 0
+    return f"{100 * part / whole:.{decimals}f}\N{NO-BREAK SPACE}%" if whole else "none"
 
 
 def verdict_of(ratio: Estimate) -> str:
