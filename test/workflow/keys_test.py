@@ -82,14 +82,14 @@ class Plan(unittest.TestCase):
         return plan.plans_of(overlaid(DEFAULTS, yaml.safe_load(text)))["plan"]
 
     def test_the_defaults_are_those_of_the_research_plan(self):
-        options = plan.training_of(self.plan_with("{}"), "lstm").split()
+        options = plan.training_of(self.plan_with("{}"), "lstm", from_few=False).split()
         wanted = "--window=20 --hidden=64 --latent=32 --classifier=64,32 --epochs=100 --learning-rate=0.001"
         self.assertLessEqual(set(wanted.split()), set(options))
 
     def test_the_hidden_size_reaches_both_networks(self):
         changed = self.plan_with("neural_detector: {encoder: {hidden_size: '48'}}")
         for model in plan.MODELS:
-            self.assertIn("--hidden=48", plan.training_of(changed, model))
+            self.assertIn("--hidden=48", plan.training_of(changed, model, from_few=False))
 
     def test_no_two_sets_share_a_seed(self):
         larger = self.plan_with("plan: {runs: {train: 1005, test: 200}}")

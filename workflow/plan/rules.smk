@@ -57,9 +57,20 @@ use rule train_model as plan_train with:
         model="results/{plan}/models/{plan_model}.ncm",
         history="results/{plan}/models/{plan_model}.csv",
     params:
-        training=lambda wildcards: plan_settings.training_of(PLANS[wildcards.plan], wildcards.plan_model),
+        training=lambda wildcards: plan_settings.training_of(PLANS[wildcards.plan], wildcards.plan_model, from_few=False),
         data=plan_data,
     priority: 2
+
+
+use rule train_model as plan_train_from_few with:
+    input:
+        runs=plan_runs("few"),
+    output:
+        model="results/{plan}/models/{plan_model}-scratch.ncm",
+        history="results/{plan}/models/{plan_model}-scratch.csv",
+    params:
+        training=lambda wildcards: plan_settings.training_of(PLANS[wildcards.plan], wildcards.plan_model, from_few=True),
+        data=plan_data,
 
 
 use rule adapt_to_family as plan_adapt with:

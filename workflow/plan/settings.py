@@ -19,9 +19,8 @@ ADAPTED = {
     "healthy": "--known=healthy",
     "frozen": "--known=labels --freeze-encoder",
     "fine-tuned": "--known=labels",
-    "scratch": "--known=labels --from-scratch",
 }
-WAYS = ("unchanged", *ADAPTED)
+WAYS = ("unchanged", *ADAPTED, "scratch")
 NAMES = {"lstm": "LSTM autoencoder", "streaming": "streaming network", "core": "shipped core"}
 NETWORKS = ("lan", "multi-az", "wan", "internet", "starlink", "lte", "shifting")
 
@@ -87,8 +86,8 @@ def options_of(plan: Settings, runs: str) -> str:
     return f"--topology={network} {plan['options']} {faults} --duration={plan['run_s']}s"
 
 
-def training_of(plan: Settings, model: str) -> str:
-    """The options of train-detector."""
+def training_of(plan: Settings, model: str, from_few: bool) -> str:
+    """The options of train-detector. From few runs it gets more epochs or steps than an adaptation."""
     detector = plan["neural_detector"]
     encoder, layers = detector["encoder"], detector["classifier"]["hidden_sizes"]
     options = {
@@ -108,20 +107,17 @@ def training_of(plan: Settings, model: str) -> str:
     else:
         own = detector["streaming_training"]
         options |= {"type": "streaming", "weight-decay": 0.05}
-    options |= {"epochs": own["epochs"], "learning-rate": own["learning_rate"]}
+    epochs = 4 * detector["transfer"]["epochs"] if from_few else own["epochs"]
+    options |= {"epochs": epochs, "learning-rate": own["learning_rate"]}
     return " ".join(["--quiet", *(f"--{name}={value}" for name, value in options.items())])
 
 
 def adaptation_of(plan: Settings, model: str, way: str) -> str:
-    """The options of adapt-detector. From scratch, a model gets twice the epochs of both stages."""
+    """The options of adapt-detector."""
     detector = plan["neural_detector"]
     transfer = detector["transfer"]
     rate = transfer["learning_rate" if model == "lstm" else "streaming_learning_rate"]
-    epochs = transfer["epochs"]
-    if way == "scratch":
-        epochs *= 4
-        rate = detector["training" if model == "lstm" else "streaming_training"]["learning_rate"]
-    return (f"--quiet {ADAPTED[way]} --epochs={epochs} --learning-rate={rate}"
+    return (f"--quiet {ADAPTED[way]} --epochs={transfer['epochs']} --learning-rate={rate}"
             f" --windows-per-epoch={detector['training']['windows_per_epoch']} "
             f"--seed={plan['training_seed']}")
 
