@@ -9,14 +9,14 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
-PAGES = ["README.md", "doc/getting-started.md"]
+PAGES = ["README.md", "doc/getting-started.md", "doc/neural-detector.md", "doc/host-stalls.md"]
 OWN = {"my-detector": "a-detector-of-your-own"}  # a copy that a reader of getting-started has built by then
 
 
 def commands_in(page):
     """Those that call a program or draw its run. Other scripts install, build and test: CI calls them."""
     text = (ROOT / page).read_text().replace("\\\n", " ")
-    found = re.findall(r"^    ((?:build/bin/|grep |scripts/neural-consensus timeline)\S.*)$", text, re.M)
+    found = re.findall(r"^    ((?:build/bin/|grep |scripts/neural-consensus timeline )\S.*)$", text, re.M)
     commands = [re.sub(r" +", " ", command) for command in found]
     for copy, example in OWN.items():
         commands = [command.replace(f"build/bin/{copy} ", f"build/bin/{example} ") for command in commands]

@@ -11,7 +11,12 @@ import unittest
 from pathlib import Path
 
 import matplotlib
+import pandas as pd
 from matplotlib.image import imread
+
+from commands_test import commands_in
+from neural_consensus.compare.figures import Figures
+from neural_consensus.compare.report import summary_picture
 
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
@@ -49,6 +54,18 @@ class Pictures(unittest.TestCase):
         for name, drawn in OF_STUDIES.items():
             with self.subTest(name):
                 self.assert_published(name, drawn)
+
+    def test_of_the_standard_cases(self):
+        tables = [pd.read_csv(ROOT / f"doc/tables/{name}.csv")
+                  for name in ("compare", "standard-classes", "standard-waits")]
+        summary_picture.draw(Figures.from_table(pd.concat(tables)), ["neural"], self.folder / "summary.png",
+                             "20 runs for detection, 4 to 26 for naming, 4 for waits; intervals are of 95 %.")
+        self.assert_published("summary.png", "summary.png")
+
+    def test_of_the_readme(self):
+        for command in commands_in("README.md"):
+            self.call("sh", "-c", command)
+        self.assert_published("three-faults.png", "results/faults/timeline.png")
 
     @unittest.skipUnless(list(PROGRAMS.parent.glob("lib/libneural-consensus-torch.so")), "needs LibTorch")
     def test_of_the_demo(self):
