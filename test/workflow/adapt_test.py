@@ -122,13 +122,21 @@ class Commands(unittest.TestCase):
         self.assertRaises(AssertionError, self.assert_original, "mine.ncm")
 
     def test_short_runs_change_nothing_and_are_not_made_twice(self):
-        line = "adapt --nodes=3 --minutes=2 --runs=1 --warm-up=5s --duration=30s --out=mine.ncm"
+        line = ("adapt --host-stalls=random --nodes=3 --minutes=2 --runs=1 --warm-up=5s --duration=30s "
+                "--out=mine.ncm")
         said = self.call(line)
         self.assertEqual(said.count("prove nothing. To decide, it takes about --runs="), 1 + HAS_LIBTORCH)
         self.assertTrue(said.endswith("--detector=neural:model=mine.ncm"), said)
         self.assert_original("mine.ncm")
         self.assertTrue((self.place / "mine.ncm.png").exists())
         self.assertNotRegex(self.call(line), "fine-tuning|[1-9] to do")
+
+    def test_recorded_pauses_change_nothing_since_the_test_would_replay_them(self):
+        (self.place / "pauses.csv").write_text("start_s,pause_s\n1,0.3\n5,0.3\n9,0.3\n")
+        said = self.call("adapt --host-stalls=2=pauses.csv --nodes=3 --minutes=1 --runs=1 --warm-up=5s "
+                         "--duration=10s --out=mine.ncm")
+        self.assertEqual(said.count("would replay the same pauses"), 2, said)
+        self.assert_original("mine.ncm")
 
     def test_a_stretch_replays_no_other_time_of_a_recording(self):
         for stretch, delay in (("0:0.5", 0.01), ("0.5:1", 0.04)):

@@ -5,7 +5,7 @@ import argparse
 import json
 import subprocess
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -92,6 +92,23 @@ def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
         return None
 
 
+def replays_pauses(summary: dict[str, Any]) -> bool:
+    given = summary["options"].get("host-stalls", [])
+    values = [given] if isinstance(given, str) else given
+    return any(value.rpartition("=")[2] != "random" for value in values)
+
+
+def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
+    """Why no part can be adapted, or nothing."""
+    for summary in summaries:
+        if "forecast" not in summary["detectors"][detector]["decided_by"]:
+            return "this model's classifier decides on suspicions, so only adapt-detector can fine-tune it"
+        if replays_pauses(summary):
+            return ("training and test would replay the same pauses. In place of their file, give "
+                    "--host-stalls=random, or the hosts' heartbeats as --recording")
+    return ""
+
+
 def forecast_of(workshop: Workshop, given: argparse.Namespace,
                 summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
@@ -135,7 +152,6 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                             faults=of_compare.faults_of(given))
     workshop = Workshop(original, text.partition(":")[0], comparison, given.minutes,
                         Runner(given.work, given.simulator, given))
-    if "forecast" not in summaries[cases[0].name]["detectors"][workshop.detector]["decided_by"]:
-        reason = "this model's classifier decides on suspicions, so only adapt-detector can fine-tune it"
+    if reason := obstacle_in(summaries.values(), workshop.detector):
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
     return workshop, [forecast_of(workshop, given, summaries), classifier_of(workshop, given)]
