@@ -59,7 +59,7 @@ class Pictures(unittest.TestCase):
         tables = [pd.read_csv(ROOT / f"doc/tables/{name}.csv")
                   for name in ("compare", "standard-classes", "standard-waits")]
         summary_picture.draw(Figures.from_table(pd.concat(tables)), ["neural"], self.folder / "summary.png",
-                             "20 runs for detection, 4 to 26 for naming, 4 for waits; intervals are of 95 %.")
+                             "20 runs for detection, 8 to 26 for naming, 8 for waits; intervals are of 95 %.")
         self.assert_published("summary.png", "summary.png")
 
     def test_of_the_readme(self):
