@@ -83,7 +83,7 @@ class Neural(Runs):
                                                 ("-", "2 of 2")):
             own = summary["detectors"][name]
             median, share = own["median_detection_s"], None if classes == "-" else 1
-            self.assertIn(f"{name} {detected} of 2 {median:.3f} {own['mistakes']} {classes}", self.printed)
+            self.assertIn(f"{name} {detected} of 2 {median:.3f} s {own['mistakes']} {classes}", self.printed)
             self.assertTrue(row["detector"].startswith(name))
             self.assertEqual((row["faults_detected"], row["classes_right"]), (detected / 2, share))
 
