@@ -32,6 +32,7 @@ using PairHistory = std::vector<ScoredTick>;
  * formula, since a fit to few runs followed single faults.
  *
  * @param calibration to start from, with report rules
+ * @param histories of runs that the classifier was not trained on
  * @param tick time between two ticks
  */
 Calibration FitReports(Calibration calibration,
