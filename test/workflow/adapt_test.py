@@ -103,6 +103,19 @@ class Commands(unittest.TestCase):
         self.assertIn("a recording of 7 pair-hours", self.call("adapt --recording=beats.csv --out=mine.ncm"))
         self.assert_original("mine.ncm")
 
+    def test_files_of_the_user_stay_if_nothing_is_adapted(self):
+        model = (ROOT / "models/witness.ncm").read_bytes()
+        for out, files, words in [("a.ncm", {"a.ncm": model, "a.ncm.md": b"card", "a.ncm.png": b"picture"},
+                                   "a.ncm has another model"),
+                                  ("notes", {"notes.md": b"notes", "notes.png": b"sketch"}, "No card")]:
+            with self.subTest(out):
+                for name, content in files.items():
+                    (self.place / name).write_bytes(content)
+                said = self.call(f"adapt --recording=beats.csv --out={out}")
+                for name, content in files.items():
+                    self.assertTrue((self.place / name).read_bytes() == content, name)
+                self.assertIn(words, said)
+
     def test_the_model_replaces_no_input(self):
         for option in ("recording", "topology"):
             self.assertIn("no model file", self.call(f"adapt --{option}=beats.csv --out=beats.csv", status=2))

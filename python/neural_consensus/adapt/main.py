@@ -1,12 +1,9 @@
 # SPDX-License-Identifier: MIT
 """The tool adapt: transfer learning in one command."""
 
-import shlex
-import shutil
 import sys
-from pathlib import Path
 
-from neural_consensus.adapt import options, picture, report
+from neural_consensus.adapt import files, options, report
 from neural_consensus.adapt.adaptation import Outcome, adapt
 from neural_consensus.adapt.parts import Part
 from neural_consensus.importers.output import output
@@ -20,20 +17,9 @@ def main() -> None:
     model, tried = adapt(workshop, [part for part in planned if isinstance(part, Part)])
     outcomes = [*tried, *(outcome for outcome in planned if isinstance(outcome, Outcome))]
     table = report.table_of(outcomes, workshop.target)
-
-    shutil.copyfile(model, given.out)
-    card, drawing = Path(f"{given.out}.md"), Path(f"{given.out}.png")
-    command = f"neural-consensus adapt {shlex.join(sys.argv[1:])}"
-    with output(str(card)) as out:
-        out.write(report.card_of(given.out, workshop.original, command, outcomes, table))
-    drawing.unlink(missing_ok=True)
-    if tried:
-        picture.draw(tried, workshop.target, drawing)
+    written = files.write(model, given.out, workshop, outcomes, table)
     with output() as out:
-        print("", *report.terminal_lines(outcomes, table), "",
-              f"Card: {card}" + (f", picture: {drawing}" if tried else ""),
-              f"Use the model with {shlex.quote('--detector=' + workshop.text_of(given.out))}",
-              sep="\n", file=out)
+        print("", *report.terminal_lines(outcomes, table), "", *written, sep="\n", file=out)
 
 
 if __name__ == "__main__":
