@@ -11,8 +11,9 @@ import unittest
 from pathlib import Path
 
 import pandas as pd
+from scipy import stats
 
-from neural_consensus.adapt import decisions
+from neural_consensus.adapt import changes, decisions
 from neural_consensus.compare.scoring.forecasts import COSTS
 from neural_consensus.compare.scoring.truth import CLASSES
 
@@ -27,7 +28,8 @@ def scores_of(before, afters, whole):
             for seed, after in enumerate(afters)
             for model, figures in (("before", before), ("after", after))
             for figure, value in figures.items()]
-    return pd.DataFrame(rows, columns=["network", "seed", "detector", "figure", "part", "whole"])
+    table = pd.DataFrame(rows, columns=["network", "seed", "detector", "figure", "part", "whole"])
+    return table.assign(squares=0, observers=4)
 
 
 def classifier(f1, **others):
@@ -79,6 +81,21 @@ class Decisions(unittest.TestCase):
                 ([forecast(0.7, detection_s=0.3)] * 3, 2, False, "cluster's time")]:
             scores = scores_of(forecast(1), afters, hours_of_a_run)
             self.check(decisions.on_forecast(scores, target=3), is_adapted, words)
+
+
+class Intervals(unittest.TestCase):
+    def test_that_of_rare_errors_covers_the_true_change(self):
+        # Six runs of an hour share the further bursts of errors as evenly as can be, and so agree most.
+        for name, burst in [("false_positives", 8), ("lone_false_positives", 4), ("wrong_reports", 1)]:
+            found = []
+            for bursts in range(7):
+                afters = [{name: 3 + burst * (run < bursts)} for run in range(6)]
+                found.append(changes.change_of(scores_of({name: 3}, afters, 1), changes.figure(name)))
+            for bursts_an_hour in (0.1, 0.3, 0.5):
+                covered = [bursts for bursts, change in enumerate(found)
+                           if abs(change.difference - burst * bursts_an_hour) <= change.margin]
+                with self.subTest(name, bursts_an_hour=bursts_an_hour):
+                    self.assertGreaterEqual(stats.poisson.pmf(covered, 6 * bursts_an_hour).sum(), 0.95)
 
 
 class Commands(unittest.TestCase):

@@ -10,7 +10,7 @@ from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import Trial, Tuning
 from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, estimate_of, percentile_99,
                                               ratio_of)
-from neural_consensus.compare.report.answers import percent_of
+from neural_consensus.compare.report.answers import percent_of, verdict_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
 from neural_consensus.compare.settings import TIMEOUT, Cluster, Setting, untuned_timeout
@@ -96,6 +96,21 @@ class Intervals(unittest.TestCase):
         found = [estimate_of(capped, Kind.TIME), percentile_99(capped), ratio_of(capped, measured),
                  ratio_of(measured, capped), ratio_of(capped, capped)]
         self.assertEqual(list(map(cell, found)), [">8.0", ">10", ">8.0", "<0.12", "-"])
+
+    def test_a_capped_time_proves_only_its_own_side_and_only_with_an_interval(self):
+        def runs(times):
+            return runs_of([Score("a", "time", time, is_capped=time == 10) for time in times])
+
+        for ours, theirs, verdict in [([3, 3, 3], [9, 9.5, 10], "faster"),
+                                      ([9, 9.5, 10], [3, 3, 3], "slower"),
+                                      ([3, 3, 3], [0.5, 0.5, 9.99], "not clearly different"),
+                                      ([3, 3, 3], [0.5, 0.5, 10], "undecided"),
+                                      ([0.5, 0.5, 10], [3, 3, 3], "undecided"),
+                                      ([3], [10], "undecided"),
+                                      ([10, 10, 10], [9.8, 9.8, 9.8], "undecided"),
+                                      ([9, 9.5, 10], [30, 30, 30], "undecided")]:
+            with self.subTest(ours=ours, theirs=theirs):
+                self.assertEqual(verdict_of(ratio_of(runs(ours), runs(theirs))), verdict)
 
     def test_a_small_share_is_not_printed_as_zero(self):
         for share, text in [(0, "0"), (0.0034, "0.34"), (0.691, "69")]:

@@ -3,20 +3,34 @@
 
 import math
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
 
+from neural_consensus.compare.figures import FIGURES, Kind
 from neural_consensus.compare.scoring.truth import CLASSES
-from neural_consensus.intervals import mean_interval
+from neural_consensus.intervals import clustered_rate_interval, mean_interval
 
 BEFORE, AFTER = "before", "after"  # in the column `detector` of the scores
 RUN = ["network", "seed"]
 RATES = (1, 10 / 3, 10)  # times the false-positive target, at which detection times are compared
+ERROR_RATES = {"lone_false_positives",
+               *(name for kinds in FIGURES.values() for name, kind in kinds.items() if kind is Kind.RATE)}
 
 # Makes the values before and after of the pooled figures, which have these two columns.
 Measure = Callable[[pd.DataFrame], pd.Series]
+
+
+@dataclass(frozen=True)
+class SingleFigure:
+    """The Measure that is one figure as it is."""
+
+    name: str
+
+    def __call__(self, figures: pd.DataFrame) -> pd.Series:
+        return figures.loc[self.name]
 
 
 class Change(NamedTuple):
@@ -34,6 +48,17 @@ def pooled(scores: pd.DataFrame) -> pd.DataFrame:
     return (sums.part / sums.whole).unstack()
 
 
+def least_margin_of(errors: pd.DataFrame) -> float:
+    """Of a rate of errors, on which few runs may agree by chance. It is the margin that compare gives to the
+    errors by which the models differ."""
+    counts = errors.groupby([*RUN, "detector"]).part.sum().unstack()
+    differing = (counts[AFTER] - counts[BEFORE]).abs().sum()
+    hours = errors.whole[errors.detector == BEFORE].sum()
+    usual_burst = errors.squares.sum() / max(errors.part.sum(), 1)
+    _, high = clustered_rate_interval(differing, differing * usual_burst, hours, 2 * errors.observers.max())
+    return high - differing / hours
+
+
 def change_of(scores: pd.DataFrame, measure: Measure) -> Change:
     """The interval comes from leaving out each run, for both models at once."""
     values = measure(pooled(scores))
@@ -42,11 +67,15 @@ def change_of(scores: pd.DataFrame, measure: Measure) -> Change:
         return Change(values[BEFORE], values[AFTER], math.nan)
     without = pd.DataFrame([measure(pooled(scores[runs != run])) for run in runs.unique()])
     low, high = mean_interval((len(without) - 1) * (without[AFTER] - without[BEFORE]))
-    return Change(values[BEFORE], values[AFTER], (high - low) / 2)
+    margin = (high - low) / 2
+    if isinstance(measure, SingleFigure) and measure.name in ERROR_RATES:
+        errors = scores[(scores.figure == measure.name) & scores.detector.isin([BEFORE, AFTER])]
+        margin = max(margin, least_margin_of(errors))
+    return Change(values[BEFORE], values[AFTER], margin)
 
 
 def figure(name: str) -> Measure:
-    return lambda figures: figures.loc[name]
+    return SingleFigure(name)
 
 
 def classes_in(figures: pd.DataFrame) -> list[str]:

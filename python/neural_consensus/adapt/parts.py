@@ -32,7 +32,7 @@ class Part(ABC):
 
     @abstractmethod
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
-        """On the same held-out data."""
+        """On the same held-out data. The column `observers` says how many watch a server, at most."""
 
     @abstractmethod
     def decide(self, scores: pd.DataFrame) -> Decision:

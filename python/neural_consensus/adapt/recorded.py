@@ -63,8 +63,9 @@ class RecordedForecast(Part):
                       for score in replayed(own, int(warm_up), files, self.workshop.target)]
             return pd.DataFrame(scores, columns=Score._fields).assign(network="the recording", seed=block)
 
+        observers = self.beats.groupby("target").observer.nunique().max()
         with ThreadPoolExecutor(self.workshop.runner.given.jobs) as pool:
-            return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True)
+            return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True).assign(observers=observers)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_forecast(scores, self.workshop.target)

@@ -17,6 +17,7 @@ import pandas as pd
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import Run, Sample, samples_of
+from neural_consensus.compare.scoring.score import summary_of
 from neural_consensus.programs import program
 from neural_consensus.progress import say
 from neural_consensus.sweep.plan import digest_of
@@ -95,7 +96,9 @@ class Workshop:
         engine = Engine(comparison, self.runner)
         engine.simulate(f"{part.capitalize()}, {stage.name}",
                         [run for sample in engine.samples for run in runs_of(sample)])
-        return engine.scores.replace({"detector": {text: name for name, text in detectors.items()}})
+        servers = max(int(summary_of(place)["options"]["nodes"]) for _, place in engine.made)
+        scores = engine.scores.assign(observers=servers - 1)
+        return scores.replace({"detector": {text: name for name, text in detectors.items()}})
 
 
 def adapt_detector(*options: str) -> None:

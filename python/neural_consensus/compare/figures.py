@@ -119,8 +119,10 @@ def ratio_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
     if ours.empty or theirs.part.sum() == 0 or (is_ours_capped and is_theirs_capped):
         return None
     value, low, high = jackknife_interval(by_run(ours, "part"), by_run(theirs, "part"))
-    if is_ours_capped or is_theirs_capped:
-        return Estimate(value, NO_VALUE, NO_VALUE, theirs.part.sum(), LOWER if is_ours_capped else UPPER)
+    if is_ours_capped:
+        return Estimate(value, np.maximum(low, 0), NO_VALUE, theirs.part.sum(), LOWER)
+    if is_theirs_capped:
+        return Estimate(value, NO_VALUE, high, theirs.part.sum(), UPPER)
     return Estimate(value, np.maximum(low, 0), high, theirs.part.sum())
 
 

@@ -5,7 +5,7 @@ import math
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, RAFT
-from neural_consensus.compare.figures import LOWER, UPPER, Estimate, Figures
+from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report.words import listed, short_names, span
 from neural_consensus.compare.scoring.score import ORACLE
 
@@ -27,13 +27,12 @@ def percent_of(figures: Figures, detector: str, figure: str) -> str:
 
 
 def verdict_of(ratio: Estimate) -> str:
-    if not ratio.bound and math.isnan(ratio.high):  # a single run has no interval
-        return "undecided"
-    if abs(ratio.value - 1) < TIE or ratio.low <= 1 <= ratio.high:
-        return "not clearly different"
-    if ratio.value < 1:
-        return "undecided" if ratio.bound == LOWER else "faster"
-    return "undecided" if ratio.bound == UPPER else "slower"
+    """A bound has only one end of its interval, and a single run has none."""
+    if ratio.high < 1 and ratio.value <= 1 - TIE:
+        return "faster"
+    if ratio.low > 1 and ratio.value >= 1 + TIE:
+        return "slower"
+    return "undecided" if ratio.bound or math.isnan(ratio.high) else "not clearly different"
 
 
 def speed(figures: Figures, reference: str) -> str:

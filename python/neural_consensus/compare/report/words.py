@@ -28,7 +28,7 @@ def short_cell(estimate: Estimate | None) -> str:
 
 def cell(estimate: Estimate | None) -> str:
     """With the longer side of the interval, or with its upper end where that side exceeds the value."""
-    if not estimate or math.isnan(estimate.high) or estimate.high == estimate.low:
+    if not estimate or estimate.bound or math.isnan(estimate.high) or estimate.high == estimate.low:
         return short_cell(estimate)
     margin = max(estimate.high - estimate.value, estimate.value - estimate.low)
     if estimate.high == estimate.value:  # a share of 1
