@@ -7,7 +7,7 @@ set(folder ../contrib/neural-consensus/model/neural)
 add_library(heartbeat-detector SHARED
   heartbeat-detector.cc built-in-model.S
   ${folder}/forecast-factory.cc ${folder}/model-config.cc ${folder}/model-file.cc
-  ${folder}/neural-types.cc ${folder}/normaliser.cc ${folder}/shipped-file.cc
+  ${folder}/../features/neural-types.cc ${folder}/normaliser.cc ${folder}/shipped-file.cc
   $<TARGET_OBJECTS:nc-codec> $<TARGET_OBJECTS:nc-detection> $<TARGET_OBJECTS:nc-forecast>)
 set_source_files_properties(built-in-model.S PROPERTIES
   COMPILE_DEFINITIONS "MODEL=\"${PROJECT_SOURCE_DIR}/models/core.ncm\""

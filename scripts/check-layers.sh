@@ -15,15 +15,19 @@ declare -A may=(
   [model/detection]="model/codec"
   [model/stalls]="model/codec model/detection"
   [model/forecast]="model/codec model/detection"
-  [model/neural]="model/codec model/detection model/forecast"
-  [model/learning]="model/codec model/detection model/forecast model/neural model/stalls"
+  [model/features]="model/codec model/detection"
+  [model/neural]="model/codec model/detection model/features model/forecast"
+  [model/diagnosis]="model/codec model/detection model/features model/neural"
+  [model/learning]="model/codec model/detection model/forecast model/neural model/stalls
+                    model/features model/diagnosis"
   [model/host]="ns3 model/stalls"
   [model/net]="ns3 model/codec model/host"
   [model/server]="ns3 model/codec model/store model/raft model/tendermint model/evidence model/host
                   model/net"
-  [model/watch]="ns3 model/codec model/detection model/forecast model/neural model/host model/net"
+  [model/watch]="ns3 model/codec model/detection model/forecast model/neural model/host model/net
+                 model/features model/diagnosis"
   [model/leadership]="ns3 model/codec model/detection model/forecast model/neural model/host model/server model/watch"
-  [model/legacy]="ns3 model/neural model/host model/watch"
+  [model/legacy]="ns3 model/neural model/host model/watch model/features"
   [model/faults]="ns3 model/codec model/detection model/host model/net"
   [model/faults/kinds]="ns3 model/faults"
   [model/byzantine]="ns3 model/raft model/tendermint model/evidence model/detection model/host model/server model/watch
@@ -31,17 +35,20 @@ declare -A may=(
   [topology]="ns3 model/codec model/host model/net"
   [helper]="ns3 model/codec model/raft model/detection model/evidence model/host model/net model/neural model/server
             model/watch model/leadership model/faults model/byzantine"
-  [study/options]="ns3 model/codec model/detection model/neural model/learning model/faults model/net topology"
+  [study/options]="ns3 model/codec model/detection model/neural model/learning model/faults model/net topology
+                   model/features"
   [study/truth]="model/detection model/faults"
   [study/files]="ns3 model/codec model/store model/raft model/evidence model/detection model/neural model/host
-                 model/net model/server model/watch model/faults topology study/truth"
+                 model/net model/server model/watch model/faults topology study/truth
+                 model/features model/diagnosis"
   [study/replay]="model/codec model/detection model/forecast model/neural model/learning study/files
                   study/options"
   [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
   [study/real]="ns3 model/neural model/host model/net topology"
-  [study/report]="model/codec model/neural study/files study/options"
+  [study/report]="model/codec model/neural study/files study/options model/features"
   [study/scenario]="ns3 model/codec model/detection model/forecast model/neural model/raft model/tendermint model/host model/net
-                    model/stalls model/server model/watch model/leadership model/faults topology helper study/files study/options study/real study/report study/truth"
+                    model/stalls model/server model/watch model/leadership model/faults topology helper study/files study/options study/real study/report study/truth
+                    model/features model/diagnosis"
   [study/programs]="ns3 study/options study/real study/replay study/report study/scenario"
 )
 

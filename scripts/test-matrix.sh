@@ -52,7 +52,7 @@ syntax() ( # a subshell, for the trap
     echo "#include \"$PWD/$module/$header\"" >"$headers/ns3/${header##*/}"
   done < <(grep -oE '[a-z0-9/-]+\.h$' "$module/headers.cmake")
 
-  mapfile -t sources < <(find "$module"/model/{codec,store,raft,tendermint,evidence,detection,neural} \
+  mapfile -t sources < <(find "$module"/model/{codec,store,raft,tendermint,evidence,detection,features,neural,diagnosis} \
     "$module"/study/truth \
     -name '*.cc' ! -name 'neural-torch-*' ! -name 'neural-hdf5-*')
   for source in "$module"/model/faults/*.cc; do # partly pure

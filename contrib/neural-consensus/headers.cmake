@@ -79,9 +79,9 @@ set(nc_headers
   model/neural/class-decision.h
   model/neural/class-offsets.h
   model/neural/model-config.h
-  model/neural/neural-features.h
-  model/neural/neural-peer-history.h
-  model/neural/neural-types.h
+  model/features/neural-features.h
+  model/features/neural-peer-history.h
+  model/features/neural-types.h
   model/neural/peer-scorer.h
   model/neural/window-scorer.h
   model/detection/detector-parameter-reader.h

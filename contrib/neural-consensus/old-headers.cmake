@@ -88,7 +88,7 @@ set(nc_old_headers
   neural-normaliser.h model/neural/normaliser.h
   neural-random.h model/learning/split-mix.h
   neural-range-check.h model/neural/range-check.h
-  neural-symptom-label.h model/neural/symptom-label.h
+  neural-symptom-label.h model/features/symptom-label.h
   neural-training.h model/learning/training.h
   pair-replay.h study/replay/pair-replay.h
   pass-median.h study/replay/pass-median.h

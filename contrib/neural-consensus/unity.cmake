@@ -13,7 +13,7 @@ set(nc_apart
   model/faults/degradation-resource.cc
   model/faults/fault-draw.cc
   model/net/netem-queue-disc.cc
-  model/neural/delay-alarm.cc
+  model/features/delay-alarm.cc
   model/server/raft-client-application.cc
   model/server/tendermint-storage.cc
   model/tendermint/tendermint-core.cc

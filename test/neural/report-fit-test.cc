@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "model/diagnosis/class-reporter.h"
 #include "model/learning/report-fit.h"
-#include "model/neural/class-reporter.h"
 
 #include <chrono>
 #include <gtest/gtest.h>

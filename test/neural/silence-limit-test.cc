@@ -1,6 +1,6 @@
+#include "model/features/silence-watch.h"
 #include "model/learning/split-mix.h"
 #include "model/legacy/silence-limit.h"
-#include "model/neural/silence-watch.h"
 
 #include <array>
 #include <gtest/gtest.h>

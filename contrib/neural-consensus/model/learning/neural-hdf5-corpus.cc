@@ -1,5 +1,5 @@
 #include "model/codec/text-values.h"
-#include "model/neural/feature-columns.h"
+#include "model/features/feature-columns.h"
 #include "neural-corpus.h"
 #include "neural-hdf5-file.h"
 #include "run-reader.h"

@@ -2,7 +2,7 @@
 #include "report-fit.h"
 
 #include "evaluation.h"
-#include "model/neural/class-reporter.h"
+#include "model/diagnosis/class-reporter.h"
 
 #include <cmath>
 #include <cstddef>

@@ -2,8 +2,8 @@
 #ifndef REPORT_FIT_H
 #define REPORT_FIT_H
 
+#include "model/features/neural-types.h"
 #include "model/neural/calibration.h"
-#include "model/neural/neural-types.h"
 
 #include <chrono>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "run-reader.h"
 
 #include "model/codec/csv-table.h"
-#include "model/neural/feature-columns.h"
+#include "model/features/feature-columns.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 #include "window-dataset.h"
 
-#include "model/neural/feature-columns.h"
-#include "model/neural/panel-columns.h"
+#include "model/features/feature-columns.h"
+#include "model/features/panel-columns.h"
 #include "model/neural/range-check.h"
 #include "run-reader.h"
 

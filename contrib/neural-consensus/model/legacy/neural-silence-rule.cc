@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "model/features/silence-watch.h"
 #include "model/host/nanos.h"
-#include "model/neural/silence-watch.h"
 #include "model/watch/neural-suspicion-rule.h"
 #include "silence-limit.h"
 

@@ -1,7 +1,7 @@
 #ifndef SILENCE_LIMIT_H
 #define SILENCE_LIMIT_H
 
-#include "model/neural/silence-history.h"
+#include "model/features/silence-history.h"
 
 #include <array>
 #include <cstddef>

@@ -2,7 +2,8 @@
 #define CLASS_DECISION_H
 
 #include "class-offsets.h"
-#include "neural-types.h"
+
+#include "ns3/neural-types.h"
 
 #include <array>
 #include <cstddef>

@@ -1,7 +1,7 @@
 #ifndef CLASS_OFFSETS_H
 #define CLASS_OFFSETS_H
 
-#include "neural-types.h"
+#include "ns3/neural-types.h"
 
 #include <array>
 #include <vector>

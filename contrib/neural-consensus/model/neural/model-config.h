@@ -1,7 +1,7 @@
 #ifndef MODEL_CONFIG_H
 #define MODEL_CONFIG_H
 
-#include "neural-types.h"
+#include "ns3/neural-types.h"
 
 #include <cstddef>
 #include <cstdint>

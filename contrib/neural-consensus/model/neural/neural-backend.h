@@ -1,7 +1,7 @@
 #ifndef NEURAL_BACKEND_H
 #define NEURAL_BACKEND_H
 
-#include "neural-types.h"
+#include "ns3/neural-types.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -3,7 +3,8 @@
 
 #include "calibration.h"
 #include "model-config.h"
-#include "neural-types.h"
+
+#include "ns3/neural-types.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Which class the neural failure detector reports of each peer.
 
+#include "model/diagnosis/class-reporter.h"
+#include "model/diagnosis/unfamiliarity.h"
 #include "model/neural/calibration.h"
-#include "model/neural/class-reporter.h"
-#include "model/neural/unfamiliarity.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
 

@@ -2,10 +2,10 @@
 
 #include "neural-failure-detector.h"
 
+#include "model/diagnosis/class-reporter.h"
+#include "model/diagnosis/unfamiliarity.h"
+#include "model/features/panel-columns.h"
 #include "model/forecast/observer-record.h"
-#include "model/neural/class-reporter.h"
-#include "model/neural/panel-columns.h"
-#include "model/neural/unfamiliarity.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
 

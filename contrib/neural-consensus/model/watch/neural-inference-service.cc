@@ -1,6 +1,6 @@
 #include "neural-inference-service.h"
 
-#include "model/neural/feature-columns.h"
+#include "model/features/feature-columns.h"
 #include "model/neural/model-config.h"
 #include "model/neural/peer-scorer.h"
 

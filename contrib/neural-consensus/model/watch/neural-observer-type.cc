@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // What users see of the neural observer: its attributes and trace sources.
 
-#include "model/neural/silence-watch.h"
+#include "model/features/silence-watch.h"
 #include "neural-observer.h"
 
 #include "ns3/uinteger.h"

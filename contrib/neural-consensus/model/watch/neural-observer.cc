@@ -1,10 +1,10 @@
 #include "neural-observer.h"
 
 #include "model/detection/witness-report.h"
+#include "model/features/peer-panel.h"
+#include "model/features/ranking.h"
+#include "model/features/silence-watch.h"
 #include "model/host/nanos.h"
-#include "model/neural/peer-panel.h"
-#include "model/neural/ranking.h"
-#include "model/neural/silence-watch.h"
 
 #include "ns3/abort.h"
 #include "ns3/node-clock.h"

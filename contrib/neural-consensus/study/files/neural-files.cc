@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "neural-files.h"
 
-#include "model/neural/silence-watch.h"
-#include "model/neural/symptom-label.h"
+#include "model/features/silence-watch.h"
+#include "model/features/symptom-label.h"
 
 #include "ns3/simulator.h"
 

@@ -2,7 +2,7 @@
 #define RUN_RECORD_H
 
 #include "model/detection/qos-metrics.h"
-#include "model/neural/cluster-diagnosis.h"
+#include "model/diagnosis/cluster-diagnosis.h"
 #include "spool.h"
 
 #include "ns3/client-operation.h"

@@ -2,7 +2,7 @@
 #ifndef INCIDENT_TRUTH_H
 #define INCIDENT_TRUTH_H
 
-#include "model/neural/cluster-diagnosis.h"
+#include "model/diagnosis/cluster-diagnosis.h"
 
 #include "ns3/fault-log.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/neural/cluster-diagnosis.h"
+#include "model/diagnosis/cluster-diagnosis.h"
 
 #include <gtest/gtest.h>
 #include <string>

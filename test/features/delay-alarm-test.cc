@@ -1,4 +1,4 @@
-#include "model/neural/delay-alarm.h"
+#include "model/features/delay-alarm.h"
 
 #include <gtest/gtest.h>
 

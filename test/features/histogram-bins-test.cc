@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/neural/histogram-bins.h"
+#include "model/features/histogram-bins.h"
 
 #include <gtest/gtest.h>
 #include <vector>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/neural/baseline.h"
+#include "model/features/baseline.h"
 
 #include <gtest/gtest.h>
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/neural/ranking.h"
+#include "model/features/ranking.h"
 
 #include <gtest/gtest.h>
 

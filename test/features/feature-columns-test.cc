@@ -1,5 +1,5 @@
+#include "model/features/feature-columns.h"
 #include "model/learning/window-dataset.h"
-#include "model/neural/feature-columns.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_DIAGNOSIS_H
 #define CLUSTER_DIAGNOSIS_H
 
-#include "neural-types.h"
+#include "ns3/neural-types.h"
 
 #include <array>
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "model/neural/peer-panel.h"
+#include "model/features/peer-panel.h"
 
 #include "ns3/neural-features.h"
 

@@ -1,6 +1,6 @@
+#include "model/diagnosis/class-reporter.h"
+#include "model/features/panel-columns.h"
 #include "model/learning/split-mix.h"
-#include "model/neural/class-reporter.h"
-#include "model/neural/panel-columns.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -2,8 +2,8 @@
 #ifndef CLASS_REPORTER_H
 #define CLASS_REPORTER_H
 
-#include "calibration.h"
-#include "neural-types.h"
+#include "ns3/calibration.h"
+#include "ns3/neural-types.h"
 
 #include <array>
 #include <chrono>

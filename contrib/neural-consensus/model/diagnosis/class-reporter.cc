@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "class-reporter.h"
 
-#include "panel-columns.h"
+#include "model/features/panel-columns.h"
 
 #include <algorithm>
 #include <cmath>
