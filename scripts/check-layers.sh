@@ -34,11 +34,12 @@ declare -A may=(
                      model/faults"
   [topology]="ns3 model/codec model/host model/net"
   [helper]="ns3 model/codec model/raft model/detection model/evidence model/host model/net model/neural model/server
-            model/watch model/leadership model/faults model/byzantine"
-  [study/options]="ns3 model/codec model/detection model/neural model/learning model/faults model/net topology
+            model/watch model/leadership model/faults model/byzantine model/diagnosis"
+  [study/options]="ns3 model/diagnosis model/codec model/detection model/neural model/learning model/faults model/net topology
                    model/features"
   [study/truth]="model/detection model/faults"
-  [study/files]="ns3 model/codec model/store model/raft model/evidence model/detection model/neural model/host
+  [study/judge]="model/diagnosis model/faults study/truth"
+  [study/files]="ns3 study/judge model/codec model/store model/raft model/evidence model/detection model/neural model/host
                  model/net model/server model/watch model/faults topology study/truth
                  model/features model/diagnosis"
   [study/replay]="model/codec model/detection model/forecast model/neural model/learning study/files
@@ -46,7 +47,7 @@ declare -A may=(
   [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
   [study/real]="ns3 model/neural model/host model/net topology"
   [study/report]="model/codec model/neural study/files study/options model/features"
-  [study/scenario]="ns3 model/codec model/detection model/forecast model/neural model/raft model/tendermint model/host model/net
+  [study/scenario]="ns3 study/judge model/codec model/detection model/forecast model/neural model/raft model/tendermint model/host model/net
                     model/stalls model/server model/watch model/leadership model/faults topology helper study/files study/options study/real study/report study/truth
                     model/features model/diagnosis"
   [study/programs]="ns3 study/options study/real study/replay study/report study/scenario"
@@ -81,6 +82,10 @@ while IFS=: read -r file include; do
   fi
   if [ "$folder" = study/truth ] && [ "$to" = model/faults ] && [ "$header" != fault-log.h ]; then
     echo "$file includes $header: the truth about a run is what fault-log.h says"
+    failed=1
+  fi
+  if [ "$folder" = study/judge ] && [ "$to" = model/diagnosis ] && [ "$header" != incident.h ]; then
+    echo "$file includes $header: the judge knows what an incident is, but not how it was found"
     failed=1
   fi
   if [[ "$include" == ns3/* && -n "${old[$header]:-}" ]]; then

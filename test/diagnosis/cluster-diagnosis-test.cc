@@ -55,8 +55,8 @@ Diagnose(const std::vector<Reports>& all, const std::string& silent = "")
     std::string text;
     for (const Incident& incident : diagnosis.Incidents())
     {
-        text += std::to_string(incident.start / std::chrono::seconds(1)) + "-" +
-                std::to_string(incident.end / std::chrono::seconds(1)) +
+        text += std::to_string(incident.span.start / std::chrono::seconds(1)) + "-" +
+                std::to_string(incident.span.end / std::chrono::seconds(1)) +
                 " s: " + Describe(incident) + ". ";
     }
     return text;

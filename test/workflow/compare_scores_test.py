@@ -10,11 +10,14 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.scoring import faults, operator_rule, outages, replay, waits
+from neural_consensus.compare.scoring import (faults, foresight, incidents, operator_rule, outages, replay,
+                                              waits)
 from neural_consensus.compare.scoring.score import squares_of
+from neural_consensus.compare.scoring.truth import Truth
 
 OUT_OF_MEMORY = [(0, 20, "healthy", 0), (20, 35, "slow", 0), (35, 40, "pre-failure", 0),
                  (40, 41, "crashed", 1), (41, 60, "crashed", 0)]
+INCIDENTS = "start_s,end_s,detector,target,outcome,baseless,faults"
 SUSPICIONS = "time_s,observer,target,detector,suspected"
 
 
@@ -37,15 +40,15 @@ def ticks(*spans, observers=(1,)):
 class Faults(unittest.TestCase):
     """Server 2 is slow from 20 s on, and its memory falls evenly until it runs out at 40 s."""
 
-    def scores(self, *reports, suspicions=(), mistakes=(), observers=(1,), reporters=(1,)):
-        labels = ticks(*OUT_OF_MEMORY, observers=observers)
+    def scores(self, *reports, suspicions=(), mistakes=(), observers=(1,), reporters=(1,), rows=(), step=1):
+        labels = ticks(*OUT_OF_MEMORY, observers=observers)[::step]
         verdicts = ticks(*((*span, "neural") for span in reports), observers=reporters)
         readings = [(tick / 10, 2, min(1, (399.5 - tick) / 200), 1, 1, 1, 0) for tick in range(600)]
         with run_with(labels=("time_s,observer,target,label,grace", labels),
                       oracle=("time_s,observer,target,class,p_crash", labels),
                       verdicts=("time_s,observer,target,class,detector", verdicts),
                       observations=(",".join(["time_s,target", *operator_rule.READINGS]), readings),
-                      suspicions=(SUSPICIONS, suspicions),
+                      suspicions=(SUSPICIONS, suspicions), incidents=(INCIDENTS, rows),
                       mistakes=("start_s,observer,target,detector", mistakes),
                       faults=("start_s,end_s,kind,target,detail", [(20, 40, "degrade", 2, "ended=crash"),
                                                                    (40, None, "host-crash", 2, "")])) as run:
@@ -83,16 +86,54 @@ class Faults(unittest.TestCase):
         self.assertEqual(found["timeout", "f1_slow"], (0, 150))
         self.assertEqual(found["timeout", "warned"], (1, 1))
 
-    def test_each_observer_has_its_wrong_reports_but_a_diagnosis_needs_half_of_them(self):
+    def test_each_observer_has_its_wrong_reports(self):
         reports = [(0, 5, "healthy"), (5, 7, "slow"), (7, 8, "byzantine"), (8, 30, "healthy"),
                    (30, 40, "pre-failure"), (40, 60, "partitioned")]
-        for reporters, named, blamed_ticks in [((1,), 0, 0), ((1, 3), 1, 30)]:
+        for reporters in [(1,), (1, 3)]:
             with self.subTest(reporters=reporters):
                 found = self.scores(*reports, observers=(1, 3, 4, 5), reporters=reporters)
                 np.testing.assert_allclose(found["neural", "wrong_reports"], (len(reporters), 4 * 20 / 3600))
-                self.assertEqual(found["neural", "faults_named"], (named, 2))
-                self.assertEqual(found["neural", "healthy_called_faulty"], (blamed_ticks, 200))
-                self.assertEqual(found["oracle", "faults_named"], (2, 2))
+
+    def test_hours_do_not_depend_on_the_tick(self):
+        found = self.scores((0, 60, "healthy"), step=5)
+        self.assertAlmostEqual(found["neural", "wrong_reports"][1], 20 / 3600)
+        self.assertAlmostEqual(found["neural", "false_warnings"][1], 40 / 3600)
+
+    def test_the_runs_own_incidents_say_which_faults_are_named(self):
+        found = self.scores((0, 60, "healthy"), rows=[
+            (5, 8, "neural", "2", "wrong", 1, ""), (30, 35, "neural", "2", "right", 0, "1"),
+            (35, 40, "neural", "2", "right", 0, "1"), (41, 60, "neural", "1-2", "wrong", 0, "2"),
+            (20, 60, "oracle", "2", "right", 0, "1/2"), (20, 60, "timeout", "2", "missed", 0, "1/2")])
+        self.assertEqual([found[name, "faults_named"] for name in ("neural", "oracle", "timeout")],
+                         [(1, 2), (2, 2), (0, 2)])
+        self.assertEqual(found["neural", "incidents_right"], (2, 4))
+        self.assertEqual(found["neural", "healthy_called_faulty"], (30, 200))
+
+    def test_a_healthy_run_has_its_incidents_and_the_baseless_ones_among_them(self):
+        rows = [(5, 8, "a", "2", "wrong", 1, ""), (20, 22, "a", "1-2", "right", 0, ""),
+                (30, 32, "b", "2", "wrong", 1, "")]
+        with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
+                      faults=("start_s,end_s,kind,target,detail", []), incidents=(INCIDENTS, rows)) as run:
+            found = incidents.of_healthy_run("a", Truth(run), incidents.rows_of(run, "a"))
+            self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
+                             {"healthy_incidents": 200, "healthy_baseless": 100})
+
+
+class Foresight(unittest.TestCase):
+    def test_each_turn_tells_whether_its_leader_left_in_time_and_what_clients_lost(self):
+        failing = [(10, 15, "degrade", 1, "ended=crash"), (20, 25, "degrade", 2, "ended=crash"),
+                   (30, 35, "degrade", 3, "ended=recovery"), (40, 45, "degrade", 1, "ended=crash")]
+        leaders = [(0, 1, "leader"), (16, 2, "leader"), (23, 3, "leader")]
+        calls = [tick / 10 for tick in range(500)]
+        with run_with({"clients": {"latency_limit_s": 0.05}}, roles=("time_s,server,role", leaders),
+                      faults=("start_s,end_s,kind,target,detail", failing)) as run:
+            (run / "history.ndjson").write_text("\n".join(
+                json.dumps({"client": 6, "call": call, "ret": 16 if 15 <= call < 16 else call + 0.01})
+                for call in calls))
+            found = foresight.scores_of(run, "a", turn_s=10, end_s=50)
+            self.assertEqual([(score.figure, score.part) for score in found if score.figure != "lost_s"],
+                             [("left_in_time", 0), ("crash_lost_s", 1), ("left_in_time", 1),
+                              ("crash_lost_s", 0), ("recovery_lost_s", 0)])
 
 
 class Outages(unittest.TestCase):

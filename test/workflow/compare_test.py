@@ -30,6 +30,16 @@ class Cases(unittest.TestCase):
         self.assertEqual(len({case.rng_run(seed) for case in standard.values() for seed in range(20)}), 160)
         self.assertEqual(cases.of_topologies(["lte"]), [standard["lte"]])
 
+    def test_the_rough_ones_need_only_shipped_files(self):
+        given = options.parse(options.parser(), ["--cases=rough", "--question=classes"])
+        self.assertEqual(len(options.comparison_of(given).cases), 8)
+
+    def test_ten_turns_have_each_resource_with_each_outcome(self):
+        comparison = Comparison(tuple(cases.of_topologies(["lan"])), {}, range(3, 5), duration_s=250)
+        faults = {option.partition(":")[2] for sample in samples_of(comparison)
+                  for option in sample.foresight("a", []).options if option.startswith("--fault")}
+        self.assertEqual(len(faults), 10)
+
     def test_the_command_line_overrides_the_file(self):
         (case,) = cases.parse("mine: {nodes: 7, random-network: yes, loss: 0.1}")
         self.assertEqual(cases.with_options(case, ["--nodes=3"], []).options,
@@ -110,6 +120,12 @@ class Command(unittest.TestCase):
         self.assertEqual(figures.bound["timeout 18000 ms", "detection_s"], "lower")
         self.assertIn("timeout 18000 ms >10 ", printed)
         self.assertNotIn("F1", printed)
+
+    def test_a_fault_is_named_if_the_run_says_so(self):
+        for fault in ("partition@2s+12s:node=1", "slow-link@2s+12s:cut=1-2,delay=300ms"):
+            self.compare("--question=classes", "--warm-up=60s", f"--fault={fault}")
+            for detector in ("neural", "oracle"):
+                self.assertEqual(self.figures().value[detector, "faults_named"], 1, (detector, fault))
 
     def test_names_stay_text_and_notes_come_once(self):
         trace = self.folder / "<i>*y*$x$東京.csv"

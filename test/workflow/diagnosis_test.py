@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """What the default detector reports of whole runs, whose truth is known."""
 
+import re
 import unittest
 
 import pandas as pd
@@ -53,9 +54,21 @@ class Diagnosis(Runs):
             self.simulate("--detector=neural", "--duration=90s", *options.split())
             self.assertIn(f"{diagnosis} right", self.printed)
 
+    def test_an_outage_of_the_network_is_marked_and_explains_its_incident(self):
+        trace = self.place / "outage.csv"
+        trace.write_text("time,from,to,rtt,loss\n0,1,2,2ms,\n0,1,3,2ms,\n0,2,3,2ms,\n20,1,2,,1\n30,1,2,2ms,\n"
+                         "70,1,2,2ms,\n70,1,3,2ms,\n70,2,3,2ms,\n")
+        self.simulate("--detector=fixed-timeout", "--incidents", "--nodes=3", f"--topology={trace}")
+        self.assertIn("1 cut off from 2 right: an outage of the network", self.printed)
+        silent = pd.read_csv(self.place / "run/labels.csv").query("natural_silence == 1")
+        self.assertEqual((set(silent.label), set(silent.target)), ({"healthy"}, {1, 2}))
+        self.assertEqual(set(silent.time_s.round()), set(range(20, 31)))
+
     def test_a_long_list_is_cut_short_in_the_terminal(self):
         self.simulate("--detector=neural", "--duration=200s", "--random-faults", "--fault-gap=3s")
         self.assertIn(f"and {len(self.rows('run/incidents.csv')) - 15} more in incidents.csv", self.printed)
+        totals = re.findall(r"\d+", re.search("In all: .*? missed", self.printed)[0])
+        self.assertEqual(sum(map(int, totals)), len(self.rows("run/incidents.csv")))
 
     def test_a_model_without_causes_names_none(self):
         verdicts = self.verdicts("--profile=witness", "--duration=40s", "--fault=slow-cpu@30s:node=2")

@@ -9,7 +9,7 @@ from typing import NamedTuple
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.figures import FIGURES, Kind
+from neural_consensus.compare.figures import FIGURES, OF_WHOLE_CLUSTER, Kind
 from neural_consensus.compare.scoring.truth import CLASSES
 from neural_consensus.intervals import clustered_rate_interval, mean_interval
 
@@ -55,7 +55,8 @@ def least_margin_of(errors: pd.DataFrame) -> float:
     differing = (counts[AFTER] - counts[BEFORE]).abs().sum()
     hours = errors.whole[errors.detector == BEFORE].sum()
     usual_burst = errors.squares.sum() / max(errors.part.sum(), 1)
-    _, high = clustered_rate_interval(differing, differing * usual_burst, hours, 2 * errors.observers.max())
+    largest_burst = 1 if errors.figure.isin(OF_WHOLE_CLUSTER).all() else 2 * errors.observers.max()
+    _, high = clustered_rate_interval(differing, differing * usual_burst, hours, largest_burst)
     return high - differing / hours
 
 

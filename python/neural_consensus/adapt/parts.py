@@ -11,7 +11,7 @@ import pandas as pd
 
 from neural_consensus.adapt import decisions, recipes
 from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.workshop import Stage, Workshop
+from neural_consensus.adapt.workshop import TEST, Stage, Workshop
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES, Run, Sample
 
 FORECAST, CLASSIFIER = "forecast", "classifier"
@@ -60,6 +60,8 @@ class Classifier(Part):
         def runs_of(sample: Sample) -> Iterator[Run]:
             run = sample.faults_of_baselines(sample.detectors)
             yield dataclasses.replace(run, options=[*run.options, NO_ANOMALY_SCORES])
+            if stage is TEST:  # only the report shows its incidents
+                yield sample.healthy(tunes=False)
 
         texts = {name: self.workshop.text_of(file) for name, file in models.items()}
         return self.workshop.scores(self.name, stage, texts, runs_of)

@@ -25,6 +25,9 @@ def measures_of(part: str, figures: pd.DataFrame, target: float) -> Iterator[tup
         for name in classes_in(figures):
             yield f"F1 of {name}", figure(f"f1_{name}")
         yield "wrong reports per observer-hour", figure("wrong_reports")
+        yield "share of faults named", figure("faults_named")
+        yield "incidents in a healthy hour", figure("healthy_incidents")
+        yield "baseless incidents in a healthy hour", figure("healthy_baseless")
         return
     yield "lone observer: s at equal false positives", time_at_equal_rates(target)
     yield "lone observer: s to detect a crash", figure("lone_s")

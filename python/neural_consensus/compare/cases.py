@@ -67,9 +67,9 @@ def parse(text: str) -> list[Case]:
 
 
 def of_file(name: str) -> list[Case]:
-    """`standard` is short for the shipped file."""
-    is_short = name == "standard" and not Path(name).is_file()
-    path = shipped(Path("configs/cases/standard.yaml" if is_short else name))
+    """`standard` and `rough` are short for the shipped files."""
+    is_short = name in ("standard", "rough") and not Path(name).is_file()
+    path = shipped(Path(f"configs/cases/{name}.yaml" if is_short else name))
     try:
         return parse(plan.text_of_file(path))
     except UnicodeDecodeError:

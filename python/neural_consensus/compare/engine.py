@@ -10,7 +10,7 @@ from pathlib import Path
 import pandas as pd
 
 from neural_consensus.compare import baselines
-from neural_consensus.compare.baselines import SLOW_SIDE, Tuning
+from neural_consensus.compare.baselines import BEST_TIMEOUT, SLOW_SIDE, Tuning
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.figures import Figure, Figures, estimates_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
@@ -21,6 +21,7 @@ from neural_consensus.sweep.runner import Job, Runner
 
 RAFT = "Raft alone"  # no detector acts
 OPERATOR = "operator's rule"
+WITHOUT_CLASSES = "neural:classes=0"  # shows what acting owes to the classifier
 HERE = Path(__file__).parent
 SCORING = [HERE / "settings.py", *sorted(HERE.glob("scoring/*.py"))]  # a change makes kept scores stale
 
@@ -73,6 +74,9 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
         for text in [*sample.detectors, *classical]:
             yield sample.waits(text, [f"--act-on={text}"])
         yield sample.waits(RAFT, [])
+        tuned = [lineup[BEST_TIMEOUT]] if BEST_TIMEOUT in lineup else []
+        for text in dict.fromkeys([*sample.detectors, *tuned, WITHOUT_CLASSES]):
+            yield sample.foresight(text, [f"--act-on={text}"])
 
 
 def figures_of(comparison: Comparison, case: str, scores: pd.DataFrame,
@@ -142,6 +146,8 @@ class Engine:
         """The figures of all runs so far, for the comparison's own detectors and for those of `lineups`."""
         rule = baselines.best_rule(self.scores)
         references = {**({OPERATOR: rule} if rule else {}), ORACLE: ORACLE, RAFT: RAFT}
+        if any(run.scorer == "foresight" for run, _ in self.made):
+            references[WITHOUT_CLASSES] = WITHOUT_CLASSES
         rows: list[Figure] = []
         for case in self.comparison.cases:
             detectors = {**self.comparison.detectors, **lineups.get(case.name, {}), **references}

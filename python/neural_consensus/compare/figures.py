@@ -32,11 +32,14 @@ FIGURES = {
               "false_positives": Kind.RATE, "p_a": Kind.SHARE, "by_forecast": Kind.SHARE},
     "classes": {**{f"f1_{name}": Kind.SHARE for name in CLASSES}, "faults_named": Kind.HITS,
                 "wrong_reports": Kind.RATE, "healthy_wrong_reports": Kind.RATE,
-                "healthy_called_faulty": Kind.SHARE},
+                "healthy_called_faulty": Kind.SHARE, "incidents_right": Kind.HITS,
+                "healthy_incidents": Kind.RATE, "healthy_baseless": Kind.RATE},
     "warnings": {"warned": Kind.HITS, "precision": Kind.HITS, "lead_s": Kind.TIME,
                  "false_warnings": Kind.RATE},
-    "waits": {"crash_wait_s": Kind.TIME, "memory_wait_s": Kind.TIME},
+    "waits": {"crash_wait_s": Kind.TIME, "memory_wait_s": Kind.TIME, "left_in_time": Kind.HITS,
+              "lost_s": Kind.TIME, "crash_lost_s": Kind.TIME, "recovery_lost_s": Kind.TIME},
 }
+OF_WHOLE_CLUSTER = ("false_warnings", "healthy_incidents", "healthy_baseless")  # merged over the observers
 
 
 class Estimate(NamedTuple):
@@ -153,8 +156,7 @@ def estimates_of(question: str, scores: pd.DataFrame, reference: pd.DataFrame | 
     for figure, own in with_replay(scores).groupby("figure"):
         kind = FIGURES[question].get(figure.partition(":")[0])
         if kind and own.whole.sum() > 0:
-            is_merged = question == "warnings"  # over the observers
-            yield figure, estimate_of(own, kind, 0 if is_merged else observers)
+            yield figure, estimate_of(own, kind, 0 if figure in OF_WHOLE_CLUSTER else observers)
     if question == "classes":
         yield "mean_f1", mean_f1(scores)
     if question == "speed":

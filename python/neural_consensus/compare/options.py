@@ -18,12 +18,12 @@ from neural_consensus.sweep.runner import own_program, shipped_with
 from neural_consensus.texts import seconds
 
 HELP = """\
-Compares the neural detectors with timeouts and phi accrual on simulated networks. It asks four questions:
+Compares the neural detectors with timeouts and phi accrual. It asks four questions:
 
   speed     How soon is a crash detected, and with how many false positives?
-  classes   Is the kind of a failure named rightly?
+  classes   Is the kind of a failure named rightly, and how many incidents are baseless?
   warnings  Is a crash announced when a resource runs out?
-  waits     How long do clients wait when their leader crashes?
+  waits     How long do clients wait when their leader crashes, or runs out of a resource?
 
 doc/evaluation.md has the method. For example:
 
@@ -45,7 +45,7 @@ def add_run_options(options: Options) -> None:
         help="one or several, as lan,wan, beside those of --cases (default: lan)")
     add("--cases", action="append", default=[], metavar="FILE",
         help="networks with options of their own, in lines such as 'lossy: {topology: wan, loss: 0.01}'; "
-             "'standard' for the eight of configs/cases/standard.yaml")
+             "'standard' or 'rough' for the eight of such a file in configs/cases")
     add("--program", metavar="FILE", help="one of your own with ConsensusScenarioMain(), as the simulator")
     add("--warm-up", type=seconds, default=600, metavar="TIME", help="before each run (default: 10min)")
     add("--duration", type=seconds, default=300, metavar="TIME",
@@ -185,9 +185,11 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
         found = [dataclasses.replace(case, has_waits=not cause) for case, cause in zip(found, causes)]
 
     built_in = ["neural", "lstm"]
-    if cause := complaint_about(found[0], given, "--detector=lstm"):
-        note(f"without lstm: {cause}")
-        built_in.remove("lstm")
+    with_each_profile = {case.value_of("profile"): case for case in found}.values()
+    for name in built_in[1:]:
+        if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):
+            note(f"without {name}: {cause}")
+            built_in.remove(name)
     return Comparison(cases=tuple(found), detectors={text: text for text in built_in + own},
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,

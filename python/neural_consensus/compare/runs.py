@@ -20,6 +20,9 @@ NO_ANOMALY_SCORES = "--ns3::NeuralFailureDetector::AnomalyScores=false"
 INCIDENTS = (f"--fault=host-crash@3s+{DOWN_S}s:node=leader",
              f"--fault=degrade@20s+30s:node=leader,resource=heap,outcome=crash,down={DOWN_S}s")
 INCIDENTS_S = 61
+RESOURCES = ("heap", "cpu", "nic", "disk", "queue")
+OUTCOMES = ("crash", "recover")
+TURN_S = 50  # for a resource to run out in 30 s, and for the crash or the recovery
 
 
 @dataclass(frozen=True)
@@ -78,7 +81,7 @@ class Sample:
     def faults(self) -> Run:
         """Also scores the oracle, and the operator's rule on the readings that the detectors get."""
         options = [*observing(self.detectors), NO_ANOMALY_SCORES, *self.comparison.faults,
-                   "--oracle", "--observations"]
+                   "--incidents", "--oracle", "--observations"]
         if self.case.value_of("profile") is None:
             options.append("--profile=vitals")
         return self._run(options, self.comparison.duration_s, "faults", detectors=self.detectors,
@@ -86,7 +89,7 @@ class Sample:
 
     def faults_of_baselines(self, baselines: Sequence[str]) -> Run:
         """The same faults in another run, so that the choice of baselines changes no classifier's score."""
-        options = [*observing(baselines), *self.comparison.faults]
+        options = [*observing(baselines), *self.comparison.faults, "--incidents"]
         return self._run(options, self.comparison.duration_s, "faults", detectors=baselines,
                          with_references=False)
 
@@ -101,6 +104,22 @@ class Sample:
             options.append("--request-rate=100")
         return self._run(options, INCIDENTS_S, "waits", detector=detector, down_s=DOWN_S,
                          end_s=self.warm_up_s + INCIDENTS_S)
+
+    def foresight(self, detector: str, acting: Sequence[str]) -> Run:
+        """One leader after the other runs out of a resource. Ten turns in a row have each resource with each
+        outcome, and the next seed goes on where this one ends."""
+        turns = max(int(self.comparison.duration_s // TURN_S), 1)
+        options = [*acting, f"--{CLIENT}::Timeout=1h"]
+        for turn in range(turns):
+            number = self.seed * turns + turn
+            resource, outcome = RESOURCES[number % len(RESOURCES)], OUTCOMES[number % len(OUTCOMES)]
+            options.append(f"--fault=degrade@{1 + turn * TURN_S}s+30s:node=leader,resource={resource},"
+                           f"outcome={outcome},down={DOWN_S}s")
+        if detector in self.detectors:
+            options.append(NO_ANOMALY_SCORES)
+        duration_s = 1 + turns * TURN_S
+        return self._run(options, duration_s, "foresight", detector=detector, turn_s=TURN_S,
+                         end_s=self.warm_up_s + duration_s)
 
     def _run(self, options: list[str], duration_s: float, scorer: str, **arguments: Any) -> Run:
         common = [f"--warm-up={self.warm_up_s:.1f}s", f"--duration={float(duration_s)}s",

@@ -27,8 +27,10 @@ JoinCuts(const std::vector<Incident>& incidents)
     for (const Incident& next : incidents)
     {
         const auto isSameCut = [&next](const Incident& earlier) {
-            return earlier.failureClass == FailureClass::PARTITIONED && next.start <= earlier.end &&
-                   (AreClose(next.start, earlier.start) || AreClose(next.end, earlier.end));
+            return earlier.failureClass == FailureClass::PARTITIONED &&
+                   next.span.start <= earlier.span.end &&
+                   (AreClose(next.span.start, earlier.span.start) ||
+                    AreClose(next.span.end, earlier.span.end));
         };
         const auto same = next.failureClass == FailureClass::PARTITIONED
                               ? std::find_if(joined.rbegin(), joined.rend(), isSameCut)
@@ -38,8 +40,8 @@ JoinCuts(const std::vector<Incident>& incidents)
             joined.push_back(next);
             continue;
         }
-        same->links.insert(next.links.begin(), next.links.end());
-        same->end = std::max(same->end, next.end);
+        same->paths.insert(next.paths.begin(), next.paths.end());
+        same->span.end = std::max(same->span.end, next.span.end);
     }
     return joined;
 }
@@ -57,9 +59,9 @@ YieldToWarnings(std::vector<Incident>& incidents)
         for (Incident& slow : incidents)
         {
             if (slow.failureClass == FailureClass::SLOW && slow.server == warning.server &&
-                AreClose(slow.end, warning.end))
+                AreClose(slow.span.end, warning.span.end))
             {
-                slow.end = std::min(slow.end, warning.start);
+                slow.span.end = std::min(slow.span.end, warning.span.start);
             }
         }
     }
@@ -69,7 +71,8 @@ void
 DropFlickers(std::vector<Incident>& incidents)
 {
     const auto isFlicker = [](const Incident& incident) {
-        return incident.end - incident.start < SHORTEST_INCIDENT && !incident.isProven;
+        return incident.span.end - incident.span.start < SHORTEST_INCIDENT &&
+               incident.detail != Incident::Detail::PROVEN;
     };
     incidents.erase(std::remove_if(incidents.begin(), incidents.end(), isFlicker), incidents.end());
 }
@@ -190,20 +193,21 @@ ClusterDiagnosis::Incidents() const
         for (const Spell& spell : spells)
         {
             const auto most = std::max_element(spell.causes.begin(), spell.causes.end());
-            incidents.push_back({spell.start,
-                                 spell.end,
-                                 failureClass,
-                                 isLink ? 0 : place.first,
-                                 isLink ? std::set{place} : std::set<Link>(),
-                                 static_cast<FailureCause>(most - spell.causes.begin()),
-                                 spell.isProven});
+            incidents.push_back(
+                {{spell.start, spell.end},
+                 failureClass,
+                 isLink ? 0 : place.first,
+                 isLink ? std::set<Path>{{place.first, place.second}, {place.second, place.first}}
+                        : std::set<Path>(),
+                 static_cast<FailureCause>(most - spell.causes.begin()),
+                 spell.isProven ? Incident::Detail::PROVEN : Incident::Detail::NONE});
         }
     }
     DropFlickers(incidents);
     YieldToWarnings(incidents);
     DropFlickers(incidents);
     std::stable_sort(incidents.begin(), incidents.end(), [](const Incident& a, const Incident& b) {
-        return a.start < b.start;
+        return a.span.start < b.span.start;
     });
     return JoinCuts(incidents);
 }

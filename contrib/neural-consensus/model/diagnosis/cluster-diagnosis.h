@@ -2,7 +2,7 @@
 #ifndef CLUSTER_DIAGNOSIS_H
 #define CLUSTER_DIAGNOSIS_H
 
-#include "ns3/neural-types.h"
+#include "incident.h"
 
 #include <array>
 #include <chrono>
@@ -16,24 +16,6 @@
 
 namespace ns3::neural
 {
-
-/** Two servers, the lower id first. */
-using Link = std::pair<uint32_t, uint32_t>;
-
-/** One thing that was wrong with a cluster, as its observers saw it. */
-struct Incident
-{
-    std::chrono::nanoseconds start{};
-    std::chrono::nanoseconds end{}; //!< the last tick at which it was seen
-    FailureClass failureClass{FailureClass::HEALTHY};
-    uint32_t server{0};   //!< 0 if it concerns links
-    std::set<Link> links; //!< that were cut or slow
-    FailureCause cause{FailureCause::NONE};
-    bool isProven{false}; //!< of a lie
-};
-
-/** @return such as "1, 2 cut off from 3, 4, 5" or "1 about to crash: memory" */
-std::string Describe(const Incident& incident);
 
 /**
  * Merges the verdicts of all observers into incidents, and knows nothing else of the cluster.

@@ -43,6 +43,8 @@ ParseWord(std::string_view text, const std::array<const char*, N>& words, T& val
 constexpr std::array<const char*, 2> FLAGS{"0", "1"};
 constexpr std::array<const char*, 3> DIRECTIONS{"both", "in", "out"};
 constexpr std::array<const char*, RESOURCE_COUNT> RESOURCES{"heap", "cpu", "nic", "disk", "queue"};
+/** The first three resources, as a diagnosis calls them. */
+constexpr std::array<const char*, 3> CAUSES{"memory", "processor", "link"};
 constexpr std::array<const char*, 3> OUTCOMES{"random", "crash", "recover"};
 constexpr std::array<const char*, 4> ROLES{"", "leader", "follower", "random"};
 
@@ -143,10 +145,13 @@ const FaultKey COUNT{"count",
                      "a number of servers 1..%n",
                      [](Text v, uint32_t n, P& p) { return ParseServer(v, n, p.count); },
                      [](const P& p) { return p.count == 0 ? "" : std::to_string(p.count); }};
-const FaultKey RESOURCE{"resource",
-                        "heap, cpu, nic, disk or queue",
-                        [](Text v, uint32_t, P& p) { return ParseWord(v, RESOURCES, p.resource); },
-                        [](const P& p) { return std::string(ResourceName(p.resource)); }};
+const FaultKey RESOURCE{
+    "resource",
+    "heap, cpu, nic, disk or queue (or memory, processor, link for the first three)",
+    [](Text v, uint32_t, P& p) {
+        return ParseWord(v, RESOURCES, p.resource) || ParseWord(v, CAUSES, p.resource);
+    },
+    [](const P& p) { return std::string(ResourceName(p.resource)); }};
 const FaultKey NIC_DIRECTION{
     "direction",
     "both, in or out",

@@ -22,7 +22,6 @@ RunFiles()
         {"mistakes.csv", "", ""},
         {"votes.csv", "", ""},
         {"verdicts.csv", "", ""},
-        {"incidents.csv", "", ""},
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},
@@ -38,6 +37,9 @@ RunFiles()
          "oracle",
          "oracle.csv: the output of an ideal detector that knows the hidden state of all servers, "
          "but not the future"},
+        {"incidents.csv",
+         "incidents",
+         "incidents.csv: a diagnosis also by detectors without classes, and by --oracle"},
         {"heartbeats.csv",
          "heartbeat-trace",
          "heartbeats.csv: every heartbeat's sending and arrival"},

@@ -2,7 +2,6 @@
 #define RUN_RECORD_H
 
 #include "model/detection/qos-metrics.h"
-#include "model/diagnosis/cluster-diagnosis.h"
 #include "spool.h"
 
 #include "ns3/client-operation.h"
@@ -94,8 +93,7 @@ struct RunRecord
 {
     /** Changes of mind, by detector and pair. */
     std::map<std::string, std::map<ObserverPair, std::vector<detection::SuspicionChange>>> minds;
-    std::map<std::string, ReasonCounts> reasons;               //!< by neural detector
-    std::map<std::string, neural::ClusterDiagnosis> diagnoses; //!< by detector
+    std::map<std::string, ReasonCounts> reasons; //!< by neural detector
     std::vector<ClassRecord> classes;
     std::vector<StandingRecord> standings;
     std::vector<ProofRecord> proofs;

@@ -17,7 +17,8 @@ RunRecorder::Commit(const faults::FaultLog& log,
                     const faults::FaultLabeller& labels,
                     Time ticks,
                     const std::vector<std::pair<uint32_t, uint32_t>>& pairs,
-                    Time end)
+                    Time end,
+                    const judge::NaturalSilences& silences)
 {
     if (m_files.folder.empty())
     {
@@ -26,7 +27,11 @@ RunRecorder::Commit(const faults::FaultLog& log,
     AtomicFile faultFile(m_files.PathOf("faults.csv"));
     faults::WriteFaults(faultFile.Stream(), log);
 
-    WriteTruth("labels.csv", faults::LabelColumns(labels), ticks, pairs, end);
+    WriteTruth("labels.csv",
+               judge::WithSilenceColumn(faults::LabelColumns(labels), silences),
+               ticks,
+               pairs,
+               end);
     const faults::FaultOracle oracle(labels);
     if (m_files.Writes("oracle.csv"))
     {

@@ -327,12 +327,6 @@ RunRecorder::OnVerdict(const std::string& detector, const NeuralVerdict& verdict
         last->second = verdict.failureClass;
         m_record.classes.push_back({Simulator::Now(), pair, detector, verdict.failureClass});
     }
-    m_record.diagnoses[detector].Take({ToNanos(verdict.time),
-                                       verdict.observer,
-                                       verdict.target,
-                                       verdict.failureClass,
-                                       verdict.cause,
-                                       verdict.isProvenLiar});
     m_neuralFiles.AddVerdict(detector, verdict);
 }
 

@@ -5,6 +5,7 @@
 #include "lateness-watch.h"
 #include "neural-files.h"
 #include "run-record.h"
+#include "study/judge/natural-silences.h"
 #include "study/truth/fault-labeller.h"
 #include "voting-power.h"
 
@@ -65,12 +66,14 @@ class RunRecorder
      * @param ticks period of the rows of labels.csv
      * @param pairs who watches whom
      * @param end of the run
+     * @param silences that no fault has caused
      */
     void Commit(const faults::FaultLog& log,
                 const faults::FaultLabeller& labels,
                 Time ticks,
                 const std::vector<std::pair<uint32_t, uint32_t>>& pairs,
-                Time end);
+                Time end,
+                const judge::NaturalSilences& silences = {});
 
     /** @return what happened so far; valid as long as the recorder */
     const RunRecord& GetRecord();

@@ -251,6 +251,12 @@ ClusterObservation::Monitors() const
     return m_monitors;
 }
 
+const std::vector<Ptr<NeuralFailureDetector>>&
+ClusterObservation::NeuralDetectors() const
+{
+    return m_neural;
+}
+
 Time
 ClusterObservation::Period() const
 {

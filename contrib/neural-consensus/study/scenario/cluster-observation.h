@@ -52,6 +52,9 @@ class ClusterObservation
     /** @return the heartbeat monitors */
     const std::vector<Ptr<HeartbeatMonitor>>& Monitors() const;
 
+    /** @return the neural detectors of all servers */
+    const std::vector<Ptr<NeuralFailureDetector>>& NeuralDetectors() const;
+
     /** @return mean time between two heartbeats of a server to a peer */
     Time Period() const;
 

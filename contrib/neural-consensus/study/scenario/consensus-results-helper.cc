@@ -92,7 +92,8 @@ ProvideObservation(const ScenarioOptions& options, const NodeContainer& servers)
     {
         NeuralFailureDetectorHelper().InstallObservers(servers);
     }
-    if (options.Writes("heartbeats.csv") || options.Writes("round-trips.csv"))
+    if (options.Writes("heartbeats.csv") || options.Writes("round-trips.csv") ||
+        options.Writes("incidents.csv"))
     {
         HeartbeatMonitorHelper::InstallIfMissing(servers);
     }

@@ -3,10 +3,12 @@
 
 #include "cluster-observation.h"
 #include "delay-meter.h"
+#include "heartbeat-gaps.h"
 #include "model/faults/partition-watch.h"
 #include "model/host/nanos.h"
 #include "model/host/warm-up-end.h"
 #include "model/neural/shipped-file.h"
+#include "run-diagnosis.h"
 #include "run-notes.h"
 #include "run-progress.h"
 #include "run-qos.h"
@@ -64,7 +66,10 @@ class RunResults::Recording
     void Animate();
     std::vector<faults::FaultRecord> FaultsOfRelays() const;
     faults::FaultLog CompleteLog() const;
-    void WriteFiles(const faults::FaultLog& log, const RunQos& qos, const RunSummary& summary);
+    void WriteFiles(const faults::FaultLabeller& labels,
+                    const judge::NaturalSilences& silences,
+                    const RunQos& qos,
+                    const RunSummary& summary);
 
     const ScenarioOptions& m_options;
     const RunFolder* m_folder;
@@ -74,6 +79,8 @@ class RunResults::Recording
     std::unique_ptr<ScenarioCluster> m_cluster;
     ClusterObservation m_observation;
     UnexplainedSilences m_silences;
+    HeartbeatGaps m_gaps;
+    RunDiagnosis m_diagnosis;
     Ptr<FaultInjector> m_injector;
     std::vector<FaultInjectorHelper::Installed> m_relays;
     Ptr<PartitionWatch> m_partitions;    //!< of an adopted network
@@ -94,6 +101,8 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
       m_cluster(std::move(cluster)),
       m_observation(topology.Servers()),
       m_silences(m_cluster->Servers(), m_observation),
+      m_gaps(m_observation),
+      m_diagnosis(options, m_observation),
       m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
 {
     FaultInjectorHelper::RequireOneLog(topology.Servers());
@@ -272,11 +281,16 @@ RunResults::Recording::Finish()
                                   FaultsOfRelays(),
                                   m_options.duration - (endsWithFault ? Time(0) : jitter.Get()));
     m_silences.AddNote(log, span, setting);
+    const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
+    const neural::TimeSpan run{ToNanos(span.begin), ToNanos(span.end)};
+    const judge::NaturalSilences silences =
+        judge::FindNaturalSilences(m_gaps.Finish(), setting.stalls, log, ToNanos(period), run.end);
+    summary.SetIncidents(m_diagnosis.Judge(record, labels, silences, run));
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
     if (!m_options.out.empty())
     {
-        WriteFiles(log, qos, summary);
+        WriteFiles(labels, silences, qos, summary);
     }
     std::ostringstream table;
     summary.Print(table, m_options.protocol, m_cluster->GetOperations());
@@ -284,14 +298,19 @@ RunResults::Recording::Finish()
 }
 
 void
-RunResults::Recording::WriteFiles(const faults::FaultLog& log,
+RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
+                                  const judge::NaturalSilences& silences,
                                   const RunQos& qos,
                                   const RunSummary& summary)
 {
-    const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     TimeValue tick;
     CreateObject<NeuralObserver>()->GetAttribute("TickInterval", tick);
-    m_recorder->Commit(log, labels, tick.Get(), m_observation.Pairs(), m_options.End());
+    m_recorder->Commit(labels.History().Log(),
+                       labels,
+                       tick.Get(),
+                       m_observation.Pairs(),
+                       m_options.End(),
+                       silences);
     if (!m_options.detectors.empty())
     {
         qos.Write(m_options.out + "/qos.csv", m_options.detectors);

@@ -91,9 +91,9 @@ RunSummary::Print(std::ostream& out,
     const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
     const ClusterFigures cluster = MeasureCluster(m_record, span);
     PrintFaults(out, hasLeader ? &outages : nullptr);
-    for (const std::string& detector : m_classifiers)
+    for (const IncidentTable& table : m_incidents)
     {
-        PrintIncidents(out, detector);
+        PrintIncidents(out, table);
     }
     out << '\n';
     if (hasLeader)

@@ -104,6 +104,18 @@ RunSummary::GetDetectors() const
 }
 
 void
+RunSummary::SetIncidents(std::vector<IncidentTable> tables)
+{
+    m_incidents = std::move(tables);
+}
+
+void
+RunSummary::WriteIncidents(std::ostream& out) const
+{
+    ns3::WriteIncidents(out, m_incidents);
+}
+
+void
 RunSummary::SetSetting(RunSetting setting)
 {
     m_setting = std::move(setting);

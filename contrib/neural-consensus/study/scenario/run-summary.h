@@ -4,7 +4,7 @@
 #include "class-reports.h"
 #include "client-figures.h"
 #include "cluster-outages.h"
-#include "incident-truth.h"
+#include "incident-table.h"
 #include "raft-operator.h"
 #include "run-qos.h"
 #include "scenario-options.h"
@@ -81,6 +81,7 @@ class RunSummary
     void SetModels(std::map<std::string, ModelInUse> models);
 
     void SetSetting(RunSetting setting);
+    void SetIncidents(std::vector<IncidentTable> tables);
 
     const std::vector<FaultOutcome>& GetFaults() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
@@ -118,8 +119,6 @@ class RunSummary
     void WriteIncidents(std::ostream& out) const;
 
   private:
-    std::vector<JudgedIncident> IncidentsOf(const std::string& detector) const;
-    void PrintIncidents(std::ostream& out, const std::string& detector) const;
     void PrintClients(std::ostream& out, const ClientFigures& figures) const;
     void PrintFaults(std::ostream& out, const ClusterOutages* outages) const;
     void PrintSuspicions(std::ostream& out) const;
@@ -146,6 +145,7 @@ class RunSummary
     std::map<std::string, ModelInUse> m_models;
     uint32_t m_voters;
     RunSetting m_setting;
+    std::vector<IncidentTable> m_incidents;
     std::vector<FaultOutcome> m_faults;
     std::map<std::string, DetectorOutcome> m_detectors;
 };

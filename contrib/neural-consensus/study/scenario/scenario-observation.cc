@@ -55,6 +55,7 @@ bool
 HasListeners(const ScenarioOptions& options)
 {
     constexpr std::array FILES = {"heartbeats.csv",
+                                  "incidents.csv",
                                   "round-trips.csv",
                                   "observations.csv",
                                   "silences.csv"};

@@ -176,6 +176,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
     const auto usesModel = [&](const DetectorRequest& detector) {
         return detector.kind == DetectorKind::NEURAL &&
+               detector.spec.parameters.count("model") > 0 &&
                detector.spec.parameters.at("model") == model;
     };
     if (!options.model.empty() &&
@@ -405,6 +406,7 @@ ChooseFiles(ScenarioOptions& options)
     const bool isTendermint = options.protocol == "tendermint";
     const bool hasClasses =
         std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
+    options.diagnosesAll = options.Writes("incidents.csv");
     const bool hasReport = options.Writes("report.html"); // which shows heartbeats and replication
     const std::pair<const char*, bool> others[] = {
         {"summary.json", true},

@@ -62,6 +62,7 @@ struct ScenarioOptions
     std::string out;                 //!< output folder, empty for none
     std::set<std::string> files;     //!< to write there, by the names in RunFiles()
     std::vector<std::string> inputs; //!< files that the run reads
+    bool diagnosesAll{false};        //!< also detectors without classes, and the oracle
     bool evidence{true};             //!< servers sign, and look for proofs against each other
     bool checkInvariants{false};     //!< check the protocol's safety after every step
     bool requestAtFaults{false};     //!< clients send a request at the start of each fault

@@ -4,9 +4,9 @@
 import math
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
-from neural_consensus.compare.engine import OPERATOR, RAFT
+from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
 from neural_consensus.compare.figures import Estimate, Figures
-from neural_consensus.compare.report.words import listed, short_names, span
+from neural_consensus.compare.report.words import listed, number, short_names, span
 from neural_consensus.compare.scoring.score import ORACLE
 
 TIE = 0.05  # ratios that are closer to 1 make no claim
@@ -17,13 +17,17 @@ def span_of(figures: Figures, detector: str, figure: str) -> str:
     return span(estimates) if estimates else ""
 
 
-def percent_of(figures: Figures, detector: str, figure: str) -> str:
-    """A share over all cases together."""
+def pooled_of(figures: Figures, detector: str, figure: str) -> float:
+    """Over all cases together."""
     estimates = figures.by_case(detector, figure).values()
     whole = sum(estimate.out_of for estimate in estimates)
-    part = sum(estimate.value * estimate.out_of for estimate in estimates)
-    decimals = 2 if 0 < part < 0.01 * whole else 0
-    return f"{100 * part / whole:.{decimals}f}\N{NO-BREAK SPACE}%" if whole else "none"
+    return sum(estimate.value * estimate.out_of for estimate in estimates) / whole if whole else math.nan
+
+
+def percent_of(figures: Figures, detector: str, figure: str) -> str:
+    share = pooled_of(figures, detector, figure)
+    decimals = 2 if 0 < share < 0.01 else 0
+    return "none" if math.isnan(share) else f"{100 * share:.{decimals}f}\N{NO-BREAK SPACE}%"
 
 
 def verdict_of(ratio: Estimate) -> str:
@@ -53,9 +57,21 @@ def speed(figures: Figures, reference: str) -> str:
 def classes(figures: Figures, reference: str) -> str:
     if not figures.by_case(reference, "mean_f1"):
         return "No fault was scored, so there was nothing to name."
-    return (f"{reference} names {percent_of(figures, reference, 'faults_named')} of the faults rightly, and "
-            f"the oracle {percent_of(figures, ORACLE, 'faults_named')}. It calls healthy servers faulty for "
-            f"{percent_of(figures, reference, 'healthy_called_faulty')} of the time.")
+    return (f"{reference} has a mean F1 of {span_of(figures, reference, 'mean_f1')}. It calls healthy "
+            f"servers faulty for {percent_of(figures, reference, 'healthy_called_faulty')} of the time.")
+
+
+def incidents(figures: Figures, reference: str) -> str:
+    """For each detector that has watched the healthy runs."""
+    sentences = []
+    for name in figures.detectors_with("healthy_incidents"):
+        every, baseless = (number(pooled_of(figures, name, figure))
+                           for figure in ("healthy_incidents", "healthy_baseless"))
+        sentences.append(f"{name} names {percent_of(figures, name, 'faults_named')} of the faults; in a "
+                         f"healthy hour it has {every} incidents, {baseless} of them baseless.")
+    if figures.by_case(ORACLE, "faults_named"):
+        sentences.append(f"The oracle names {percent_of(figures, ORACLE, 'faults_named')}.")
+    return " ".join(sentences)
 
 
 def warnings(figures: Figures, reference: str) -> str:
@@ -77,3 +93,10 @@ def waits(figures: Figures, reference: str) -> str:
         if wait := span_of(figures, detector, "crash_wait_s"):
             parts.append(f"{wait} s with {name}")
     return f"A request at the worst moment waits {listed(parts)}." if parts else ""
+
+
+def foresight(figures: Figures, reference: str) -> str:
+    if not figures.by_case(reference, "left_in_time"):
+        return ""
+    return (f"With {reference}, {percent_of(figures, reference, 'left_in_time')} of the leaders leave before "
+            f"their crash, and without its classes {percent_of(figures, WITHOUT_CLASSES, 'left_in_time')}.")

@@ -86,7 +86,20 @@ def draw_waits(axes: Any, result: Result, case: str) -> None:
     axes.set_ylabel("longest wait, s")
 
 
-PANELS = {"speed": draw_speed, "classes": draw_classes, "warnings": draw_warnings, "waits": draw_waits}
+def draw_incidents(axes: Any, result: Result, case: str) -> None:
+    draw_points(axes, result, case, "healthy_baseless", "faults_named")
+    axes.set_ylim(-0.08, 1.05)
+
+
+def draw_foresight(axes: Any, result: Result, case: str) -> None:
+    outcomes = {figure: HEADS[figure] for figure in ("crash_lost_s", "recovery_lost_s")}
+    draw_bars(axes, result, case, outcomes, with_values=True)
+    axes.margins(y=0.25)
+    axes.set_ylabel(HEADS["lost_s"])
+
+
+PANELS = {"speed": draw_speed, "classes": draw_classes, "incidents": draw_incidents,
+          "warnings": draw_warnings, "waits": draw_waits, "foresight": draw_foresight}
 
 
 def draw(result: Result, path: Path, note: str) -> None:

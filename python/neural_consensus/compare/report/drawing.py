@@ -11,7 +11,7 @@ from matplotlib.lines import Line2D
 from matplotlib.ticker import LogLocator, NullLocator
 
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT
-from neural_consensus.compare.engine import OPERATOR, RAFT
+from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
 from neural_consensus.compare.figures import Estimate
 from neural_consensus.compare.scoring.score import ORACLE
 from neural_consensus.plot_style import drawable, plain
@@ -31,6 +31,7 @@ BASELINES = {
     BEST_SINGLE: Look("#7b3294", "D"),
     OPERATOR: Look("#808000", "^"),
     ORACLE: Look("#009e73", "P"),
+    WITHOUT_CLASSES: Look("#4d4d4d", "v"),
     RAFT: Look("#999999", "X"),
 }
 

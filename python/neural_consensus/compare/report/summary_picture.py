@@ -38,9 +38,11 @@ PANELS = [
     Panel("precision", "True warnings", "share; right is better", "linear", (OPERATOR, ORACLE)),
     Panel("false_warnings", "False warnings", "per server-hour; left is better", "symlog", (OPERATOR,)),
     Panel("faults_named", "Faults named rightly", "share; right is better", "linear", (ORACLE,)),
+    Panel("healthy_baseless", "Baseless incidents", "per healthy hour; left is better", "symlog", ()),
     Panel("wrong_reports", "Wrong reports", "per observer-hour; left is better", "symlog", ()),
     Panel("healthy_wrong_reports", "Wrong reports without faults", "per observer-hour", "symlog", ()),
     Panel("memory_wait_s", "Wait when out of memory", "seconds; left is better", "log", (*TUNED, RAFT)),
+    Panel("left_in_time", "Leaders that left in time", "share; right is better", "linear", (BEST_TIMEOUT,)),
 ]
 
 

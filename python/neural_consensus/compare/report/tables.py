@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
-from neural_consensus.compare.engine import OPERATOR, RAFT
+from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import answers
 from neural_consensus.compare.report.words import cell, short_cell, short_names
@@ -21,12 +21,19 @@ HEADS = {
     "faults_named": "faults named rightly",
     "wrong_reports": "wrong reports per observer-hour",
     "healthy_called_faulty": "healthy time called faulty",
+    "incidents_right": "incidents right",
+    "healthy_incidents": "incidents in a healthy hour",
+    "healthy_baseless": "baseless incidents in a healthy hour",
     "warned": "resource crashes warned of",
     "precision": "precision",
     "lead_s": "their lead time, s",
     "false_warnings": "false warnings per server-hour",
     "crash_wait_s": "wait after a crash, s",
     "memory_wait_s": "wait when out of memory, s",
+    "left_in_time": "leaders that left before their crash",
+    "lost_s": "time lost per fault, s",
+    "crash_lost_s": "with a crash",
+    "recovery_lost_s": "with a recovery",
 }
 OF_FULL_TABLE = ("detection_s", "neural_over_this", "false_positives", "mean_f1", "warned", "lead_s",
                  "false_warnings", "crash_wait_s", "memory_wait_s")
@@ -46,11 +53,17 @@ QUESTIONS = {
     "speed": Question("How soon is a crash detected?", "detection_s", "false_positives",
                       ("neural_over_this",), None, answers.speed),
     "classes": Question("Is the failure named rightly?", "mean_f1", "wrong_reports",
-                        ("faults_named", "healthy_called_faulty"), (BEST_TIMEOUT, ORACLE), answers.classes),
+                        ("healthy_called_faulty",), (BEST_TIMEOUT, ORACLE), answers.classes),
+    "incidents": Question("Is the cluster's diagnosis right?", "faults_named", "healthy_baseless",
+                          ("healthy_incidents", "incidents_right"), (BEST_TIMEOUT, ORACLE),
+                          answers.incidents),
     "warnings": Question("Is a crash announced?", "warned", "precision", ("lead_s", "false_warnings"),
                          (BEST_TIMEOUT, OPERATOR, ORACLE), answers.warnings),
     "waits": Question("How long do clients wait?", "crash_wait_s", "memory_wait_s", (),
                       (BEST_TIMEOUT, BEST_SINGLE, RAFT), answers.waits),
+    "foresight": Question("Does a failing leader leave in time?", "left_in_time", "lost_s",
+                          ("crash_lost_s", "recovery_lost_s"), (BEST_TIMEOUT, WITHOUT_CLASSES),
+                          answers.foresight),
 }
 
 

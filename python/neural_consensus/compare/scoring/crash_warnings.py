@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import numpy as np
 
 from neural_consensus.compare.scoring.score import Score, spaced, squares_of
-from neural_consensus.compare.scoring.truth import TICK_HOURS, Truth
+from neural_consensus.compare.scoring.truth import Truth
 
 REFRACTORY_S = 10  # after a warning, in which the server gets no other
 LEAST_S, MOST_S = 0.5, 5  # before a crash: a warning is true
@@ -37,5 +37,5 @@ def scores_of(detector: str, truth: Truth, signs: Signs) -> Iterator[Score]:
     yield Score(detector, "warned", len(leads), len(crashes))
     yield Score(detector, "precision", len(leads), len(leads) + len(false_times))
     yield Score(detector, "lead_s", sum(leads), len(leads))
-    yield Score(detector, "false_warnings", len(false_times), running_ticks * TICK_HOURS,
+    yield Score(detector, "false_warnings", len(false_times), running_ticks * truth.tick_hours,
                 squares_of(false_times))

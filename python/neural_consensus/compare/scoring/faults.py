@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.scoring import classes, crash_warnings, operator_rule
+from neural_consensus.compare.scoring import classes, crash_warnings, incidents, operator_rule
 from neural_consensus.compare.scoring.score import ORACLE, Score
 from neural_consensus.compare.scoring.truth import PRE_FAILURE, Truth, verdicts_of
 from neural_consensus.texts import labels_of
@@ -38,12 +38,14 @@ def scores_of(run: Path, detectors: list[str], with_references: bool) -> Iterato
     suspicions = pd.read_csv(run / "suspicions.csv")
     mistakes = pd.read_csv(run / "mistakes.csv")
     for label, text in labels_of(detectors).items():
+        yield from incidents.of_run_with_faults(text, truth, incidents.rows_of(run, label))
         if label in verdicts:
             yield from of_classifier(text, truth, verdicts[label])
         else:
             yield from of_suspicions(text, truth, suspicions[suspicions.detector == label],
                                      mistakes[mistakes.detector == label])
     if with_references:
+        yield from incidents.of_run_with_faults(ORACLE, truth, incidents.rows_of(run, ORACLE))
         yield from of_classifier(ORACLE, truth, pd.read_csv(run / "oracle.csv"))
         for setting, fires in operator_rule.alerts_of(run, truth):
             yield from crash_warnings.scores_of(setting, truth, crash_warnings.signs_in(truth, fires))

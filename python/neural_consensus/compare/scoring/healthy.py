@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: MIT
-"""Scores a run without faults: false positives, and wrong reports of a class."""
+"""Scores a run without faults: false positives, wrong reports of a class, and incidents."""
 
 from collections.abc import Iterator
 from pathlib import Path
 
 import pandas as pd
 
-from neural_consensus.compare.scoring import replay
+from neural_consensus.compare.scoring import incidents, replay
 from neural_consensus.compare.scoring.classes import wrong_reports
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of, summary_of
 from neural_consensus.compare.scoring.truth import Truth, verdicts_of
@@ -28,6 +28,7 @@ def scores_of(run: Path, detectors: list[str], timeout_s: float | None) -> Itera
         yield Score(text, "by_forecast", deadlines.get("forecast", 0), sum(deadlines.values()))
         if label in verdicts:
             yield wrong_reports(text, "healthy_wrong_reports", truth, truth.at_ticks(verdicts[label]))
+            yield from incidents.of_healthy_run(text, truth, incidents.rows_of(run, label))
 
     recording = replay.recording_of(run)
     yield Score(CLUSTER, "servers", recording.cluster.servers)

@@ -15,7 +15,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.scoring.truth import TICK_S, Truth
+from neural_consensus.compare.scoring.truth import Truth
 
 RULE = "predict-linear"
 GAUGES = ["memory_left", "quota_left", "link_left", "disk_left"]
@@ -39,10 +39,10 @@ def readings_of(run: Path, truth: Truth) -> np.ndarray | None:
     return np.stack(by_server, axis=1)
 
 
-def predict_linear(readings: np.ndarray, window_s: float, ahead_s: float) -> np.ndarray:
+def predict_linear(readings: np.ndarray, window_s: float, ahead_s: float, tick_s: float) -> np.ndarray:
     """At each tick, where the least-squares line through the last readings will be."""
-    count = round(window_s / TICK_S)
-    times = (np.arange(count) - (count - 1) / 2) * TICK_S  # around the middle of the window
+    count = max(round(window_s / tick_s), 2)
+    times = (np.arange(count) - (count - 1) / 2) * tick_s  # around the middle of the window
     weights = 1 / count + times / (times @ times) * (times[-1] + ahead_s)
     padded = np.concatenate([np.repeat(readings[:1], count - 1, axis=0), readings])
     return np.apply_along_axis(np.correlate, 0, padded, weights)
@@ -56,7 +56,7 @@ def alerts_of(run: Path, truth: Truth) -> Iterator[tuple[str, np.ndarray]]:
     server_of_pair = np.searchsorted(truth.servers, truth.targets)
     left, queue_length = readings[:, :, :-1], 2 ** readings[:, :, -1]
     for window_s, ahead_s in itertools.product(WINDOWS_S, AHEAD_S):
-        runs_out = predict_linear(left, window_s, ahead_s) < 0
+        runs_out = predict_linear(left, window_s, ahead_s, truth.tick_s) < 0
         for below, queue in itertools.product(BELOW, QUEUE):
             fires = (runs_out & (left < below)).any(axis=2) | (queue_length > queue)
             setting = f"{RULE}:window={window_s},ahead={ahead_s},below={below},queue={queue}"

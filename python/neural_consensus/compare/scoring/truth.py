@@ -14,14 +14,14 @@ from neural_consensus.compare.scoring.score import PAIR
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
 HEALTHY, PRE_FAILURE, CRASHED, BYZANTINE, PARTITIONED, SLOW = range(len(CLASSES))
 UNKNOWN = -1  # the observer is down or paused
-TICK_S = 0.1
-TICK_HOURS = TICK_S / 3600
-COUNTED_TICKS = 50  # of each crash or cut
+USUAL_TICK_S = 0.1  # for a run that is too short to show its own
+COUNTED_S = 5  # of each crash or cut
 SETTLING_S = 5  # after a fault, in which a report of it is not yet wrong
 
 
 @dataclass(frozen=True)
 class Fault:
+    row: int  # of faults.csv, from 1
     kind: str
     servers: list[int]  # the faulty one, or both ends of each faulty link
     start_s: float
@@ -50,7 +50,8 @@ def faults_of(run: Path) -> list[Fault]:
     for row in rows.fillna({"end_s": np.inf, "target": "", "detail": ""}).itertuples():
         servers = [int(server) for server in re.findall(r"\d+", row.target)]
         if servers:
-            faults.append(Fault(row.kind, servers, row.start_s, row.end_s, "ended=crash" in row.detail))
+            ends_in_crash = "ended=crash" in row.detail
+            faults.append(Fault(row.Index + 1, row.kind, servers, row.start_s, row.end_s, ends_in_crash))
     return faults
 
 
@@ -78,6 +79,8 @@ class Truth:
         rows["label"] = numbers_of(rows.label)
         table = rows.pivot(index="time_s", columns=PAIR)
         self.times = table.index.to_numpy()
+        self.tick_s = round(self.times[1] - self.times[0], 9) if len(self.times) > 1 else USUAL_TICK_S
+        self.tick_hours = self.tick_s / 3600
         self.pairs = table["label"].columns
         self.targets = self.pairs.get_level_values("target").to_numpy()
         self.servers = sorted(set(self.targets))
@@ -108,12 +111,13 @@ class Truth:
         """Not in a grace period, and not late in a crash or a cut."""
         known = pd.DataFrame(self.labels).replace(UNKNOWN, np.nan).ffill()
         age = ticks_since((known != known.shift()).to_numpy())
-        return (self.labels != UNKNOWN) & ~self.is_grace & (self.is_running | (age <= COUNTED_TICKS))
+        is_early = age <= round(COUNTED_S / self.tick_s)
+        return (self.labels != UNKNOWN) & ~self.is_grace & (self.is_running | is_early)
 
     @cached_property
     def is_calm(self) -> np.ndarray:
         """The peer has been healthy for a while, and has no fault that the labels do not show yet."""
-        calm = ticks_since(self.labels != HEALTHY) > round(SETTLING_S / TICK_S)
+        calm = ticks_since(self.labels != HEALTHY) > round(SETTLING_S / self.tick_s)
         for fault in self.faults:
             if fault.kind == "degrade" or fault.failure_class == BYZANTINE:
                 calm[np.ix_(self.during(fault.start_s, fault.end_s), self.targets == fault.server)] = False

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: MIT
+#include "incident.h"
+
+#include "model/codec/text-values.h"
+
+#include <algorithm>
+#include <map>
+
+namespace ns3::neural
+{
+
+namespace
+{
+
+/** @return "1, 2, 3", and of a long list its beginning */
+std::string
+ShortList(std::vector<std::string> names)
+{
+    constexpr std::size_t MOST = 6;
+    if (names.size() <= MOST)
+    {
+        return codec::Join(names);
+    }
+    const std::size_t all = names.size();
+    names.resize(MOST / 2);
+    return codec::Join(names) + " and " + std::to_string(all - names.size()) + " more";
+}
+
+std::string
+ListServers(const std::set<uint32_t>& servers)
+{
+    std::vector<std::string> names;
+    names.reserve(servers.size());
+    for (const uint32_t server : servers)
+    {
+        names.push_back(std::to_string(server));
+    }
+    return ShortList(names);
+}
+
+/** @return such as "links 1-2, 3>4" */
+std::string
+ListLinks(const std::set<Path>& paths)
+{
+    std::vector<std::string> names;
+    for (const Path path : paths)
+    {
+        const bool isOneWay = paths.count(path.Reversed()) == 0;
+        if (isOneWay || path.from < path.to)
+        {
+            names.push_back(std::to_string(path.from) + (isOneWay ? ">" : "-") +
+                            std::to_string(path.to));
+        }
+    }
+    return (names.size() == 1 ? "link " : "links ") + ShortList(names);
+}
+
+using Servers = std::set<uint32_t>;
+
+std::string
+DescribeSplit(std::vector<Servers> groups)
+{
+    std::sort(groups.begin(), groups.end(), [](const Servers& a, const Servers& b) {
+        return a.size() != b.size() ? a.size() < b.size() : a < b;
+    });
+    if (groups.size() == 2)
+    {
+        return ListServers(groups[0]) + " cut off from " + ListServers(groups[1]);
+    }
+    constexpr std::size_t MOST_GROUPS = 7;
+    if (groups.size() > MOST_GROUPS)
+    {
+        return "split into " + std::to_string(groups.size()) + " groups";
+    }
+    std::string text;
+    for (const Servers& group : groups)
+    {
+        text += (text.empty() ? "split into " : " | ") + ListServers(group);
+    }
+    return text;
+}
+
+/** Names groups of servers if the paths are exactly those between them. */
+std::string
+DescribeCut(const std::set<Path>& paths)
+{
+    Servers all;
+    std::map<uint32_t, Servers> unheardBy;
+    for (const auto [from, to] : paths)
+    {
+        all.insert({from, to});
+        unheardBy[to].insert(from);
+    }
+    std::map<Servers, Servers> deafTo;
+    for (const auto& [server, unheard] : unheardBy)
+    {
+        deafTo[unheard].insert(server);
+    }
+    if (deafTo.size() == 1)
+    {
+        const auto& [unheard, deaf] = *deafTo.begin();
+        return ListServers(deaf) + (deaf.size() == 1 ? " does not hear " : " do not hear ") +
+               ListServers(unheard);
+    }
+    std::vector<Servers> groups;
+    for (const auto& [unheard, deaf] : deafTo)
+    {
+        if (unheardBy.size() < all.size() || unheard.size() + deaf.size() < all.size())
+        {
+            return ListLinks(paths) + " cut";
+        }
+        groups.push_back(deaf);
+    }
+    return DescribeSplit(groups);
+}
+
+std::string
+DescribeOnce(const Incident& incident)
+{
+    const std::string server = std::to_string(incident.server);
+    switch (incident.detail)
+    {
+    case Incident::Detail::RESTARTED:
+        return server + " restarted";
+    case Incident::Detail::ALL_DOWN:
+        return "all servers down";
+    case Incident::Detail::PAUSED:
+        return server + " paused";
+    case Incident::Detail::PROVEN:
+        return server + " byzantine, with proof";
+    case Incident::Detail::NONE:
+        break;
+    }
+    if (incident.server == 0)
+    {
+        return incident.failureClass == FailureClass::PARTITIONED
+                   ? DescribeCut(incident.paths)
+                   : ListLinks(incident.paths) + " slow";
+    }
+    const std::string state = incident.failureClass == FailureClass::PRE_FAILURE
+                                  ? "about to crash"
+                                  : detection::FailureClassName(incident.failureClass);
+    const bool hasCause = incident.cause != FailureCause::NONE;
+    return server + " " + state + (hasCause ? ": " + FailureCauseName(incident.cause) : "");
+}
+
+} // namespace
+
+std::set<Link>
+LinksOf(const std::set<Path>& paths)
+{
+    std::set<Link> links;
+    for (const Path path : paths)
+    {
+        links.insert(std::minmax(path.from, path.to));
+    }
+    return links;
+}
+
+std::string
+Describe(const Incident& incident)
+{
+    const std::string count = std::to_string(incident.times) + " times";
+    if (incident.times == 1)
+    {
+        return DescribeOnce(incident);
+    }
+    // After a list of servers, a comma would make the count one of them.
+    return DescribeOnce(incident) + (incident.paths.empty() ? ", " + count : " (" + count + ")");
+}
+
+} // namespace ns3::neural

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: MIT
+#include "incident-claims.h"
+
+#include <algorithm>
+#include <iomanip>
+#include <sstream>
+
+namespace ns3::judge
+{
+
+using neural::FailureCause;
+using neural::FailureClass;
+using neural::Incident;
+
+IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& truth)
+    : m_truth(truth),
+      m_span{incident.span.start, incident.span.end + Nanos(1)}
+{
+    if (incident.detail == Incident::Detail::ALL_DOWN)
+    {
+        for (uint32_t server = 1; server <= truth.Servers(); ++server)
+        {
+            AddClaim({{Condition::DOWN, server}});
+        }
+    }
+    else if (incident.server == 0)
+    {
+        for (const Path path : incident.paths)
+        {
+            AddPath(path, incident.failureClass == FailureClass::PARTITIONED);
+        }
+    }
+    else if (incident.detail == Incident::Detail::PAUSED)
+    {
+        AddClaim({{Condition::PAUSED, incident.server}});
+    }
+    else if (neural::HasCause(incident.failureClass))
+    {
+        AddSlowServer(incident.server, incident.cause);
+    }
+    else
+    {
+        const bool isLie = incident.failureClass == FailureClass::BYZANTINE;
+        AddClaim({{isLie ? Condition::LYING : Condition::DOWN, incident.server}});
+    }
+}
+
+void
+IncidentClaims::AddClaim(const std::vector<Condition>& anyOf)
+{
+    Claim& claim = m_claims.emplace_back();
+    for (const Condition condition : anyOf)
+    {
+        claim.held.Add(
+            m_truth.When(condition).Overlapping({m_span.start - REPORT_LAG, m_span.end}));
+        m_told.insert(condition);
+    }
+}
+
+void
+IncidentClaims::AddPath(Path path, bool isCut)
+{
+    const Condition::Trouble trouble = isCut ? Condition::CUT_PATH : Condition::SLOW_PATH;
+    std::vector<Condition> anyOf{{trouble, path.from, path.to}};
+    if (!isCut || !m_truth.IsWatched(path)) // round trips tell no direction
+    {
+        anyOf.push_back({trouble, path.to, path.from});
+    }
+    AddClaim(anyOf);
+    m_claims.back().hidden = m_truth.WhenStopped(path, m_span);
+}
+
+void
+IncidentClaims::AddSlowServer(uint32_t server, FailureCause cause)
+{
+    std::vector<Condition> anyOf;
+    for (const FailureCause each :
+         {FailureCause::PROCESSOR, FailureCause::MEMORY, FailureCause::DISK, FailureCause::LINK})
+    {
+        if (cause == each || cause == FailureCause::NONE)
+        {
+            anyOf.push_back({TroubleOf(each), server});
+        }
+    }
+    AddClaim(anyOf);
+    if (m_told.count({Condition::SLOW_PATH, server}) > 0 &&
+        m_truth.When({Condition::SLOW_PATH, server}).Overlaps(m_span.Widened(REPORT_LAG)))
+    {
+        for (uint32_t peer = 1; peer <= m_truth.Servers(); ++peer)
+        {
+            m_told.insert(
+                {{Condition::SLOW_PATH, server, peer}, {Condition::SLOW_PATH, peer, server}});
+        }
+    }
+}
+
+bool
+IncidentClaims::HaveHeld() const
+{
+    return std::none_of(m_claims.begin(), m_claims.end(), [](const Claim& claim) {
+        return claim.held.IsEmpty();
+    });
+}
+
+std::string
+IncidentClaims::WrongTime() const
+{
+    Nanos first = Nanos::max();
+    for (const auto& [held, hidden] : m_claims)
+    {
+        first = std::min(first, held.Hull().start);
+        // The paths of one cut need not fail at the same moment.
+        const TimeSet untrue = TimeSet(m_span)
+                                   .Without(held.Widened(REPORT_LAG, END_TOLERANCE))
+                                   .Without(hidden.Widened(REPORT_LAG, REPORT_LAG));
+        if (!untrue.IsEmpty())
+        {
+            const TimeSet before = held.Within({held.Hull().start, untrue.Hull().start});
+            return before.IsEmpty() ? "only from " + InTenths(held.Hull().start) + " s"
+                                    : "only until " + InTenths(before.Hull().end) + " s";
+        }
+    }
+    return m_span.start < first ? "only from " + InTenths(first) + " s" : "";
+}
+
+std::set<Condition>
+IncidentClaims::PartsOf(const TrueFact& fact) const
+{
+    std::set<Condition> parts;
+    for (const auto& [condition, times] : fact.parts)
+    {
+        if (m_told.count(condition) == 0)
+        {
+            continue;
+        }
+        // The last moments of an incident do not tell of the next fault, nor the first of the last.
+        const bool isLate = !m_truth.When(condition).Contains(m_span.start);
+        const bool beginsWithIt = times.Overlaps(
+            {m_span.start - (isLate ? REPORT_LAG : Nanos{}), m_span.start + Nanos(1)});
+        if (beginsWithIt ||
+            times.Within(m_span).Length() >= std::min<Nanos>(REPORT_LAG, times.Length() / 2))
+        {
+            parts.insert(condition);
+        }
+    }
+    return parts;
+}
+
+std::string
+InTenths(Nanos time)
+{
+    std::ostringstream text;
+    text << std::fixed << std::setprecision(1) << std::chrono::duration<double>(time).count();
+    return text.str();
+}
+
+} // namespace ns3::judge

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: MIT
+#include "incident-judge.h"
+
+#include "incident-claims.h"
+
+#include <algorithm>
+
+namespace ns3::judge
+{
+
+namespace
+{
+
+using neural::FailureClass;
+using neural::Incident;
+using Facts = std::vector<const TrueFact*>;
+
+/** A fault or a silence explains only incidents that are at most so far from it. */
+constexpr std::chrono::seconds EXPLAINS_WITHIN{2};
+
+bool
+Involves(const Incident& incident, uint32_t server)
+{
+    const auto endsThere = [server](Path path) { return path.from == server || path.to == server; };
+    return server != 0 &&
+           (incident.server == server || incident.detail == Incident::Detail::ALL_DOWN ||
+            std::any_of(incident.paths.begin(), incident.paths.end(), endsThere));
+}
+
+bool
+Explains(const TrueFact& fact, const Incident& incident)
+{
+    const Incident& truth = fact.incident;
+    const bool isInTime = fact.faults.empty()
+                              ? incident.failureClass != FailureClass::BYZANTINE &&
+                                    truth.span.Widened(EXPLAINS_WITHIN)
+                                        .Covers({incident.span.start, incident.span.start})
+                              : truth.span.start <= incident.span.end;
+    const auto isShared = [&](Path path) {
+        return incident.paths.count(path) + incident.paths.count(path.Reversed()) > 0;
+    };
+    return isInTime && (Involves(incident, truth.server) || Involves(truth, incident.server) ||
+                        std::any_of(truth.paths.begin(), truth.paths.end(), isShared));
+}
+
+bool
+HasClassOf(const Incident& incident, const Incident& truth)
+{
+    const bool looksAlike =
+        truth.detail == Incident::Detail::PAUSED && incident.failureClass == FailureClass::CRASHED;
+    return looksAlike ||
+           truth.failureClass == (neural::HasCause(incident.failureClass) ? FailureClass::SLOW
+                                                                          : incident.failureClass);
+}
+
+/** @return why a warning is wrong; nothing if it is none, or the crash has followed it */
+std::string
+FaultOfWarning(const Incident& incident, const TrueFact& fact)
+{
+    if (incident.failureClass != FailureClass::PRE_FAILURE ||
+        (fact.crash && incident.span.start < *fact.crash))
+    {
+        return "";
+    }
+    return fact.crash ? "too late" : "only slow";
+}
+
+class Judge
+{
+  public:
+    Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth);
+
+    /** Takes the incidents by their start. */
+    JudgedIncident Take(const Incident& incident);
+    /** @return the faults, or their rests, that none of the incidents concerns */
+    std::vector<JudgedIncident> Missed();
+
+  private:
+    /** What the diagnosis has made of one fact. */
+    struct Account
+    {
+        std::set<Condition> told;    //!< by all true incidents together
+        std::set<std::string> named; //!< the words of the right incidents so far
+        std::optional<Nanos> noticedUntil;
+    };
+
+    Facts FactsAround(const Incident& incident) const;
+    bool IsToldInFull(const TrueFact& fact);
+    std::string WordsOf(const TrueFact& fact);
+    JudgedIncident Accept(const Incident& incident, const Facts& facts);
+    JudgedIncident Reject(const Incident& incident, const IncidentClaims& claims);
+    JudgedIncident Notice(JudgedIncident judged, const Facts& facts);
+
+    const ClusterTruth& m_truth;
+    std::map<const TrueFact*, Account> m_accounts;
+    std::map<const TrueFact*, std::string> m_words; //!< which take as long as the fact is
+};
+
+Judge::Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth)
+    : m_truth(truth)
+{
+    for (const Incident& incident : incidents)
+    {
+        if (const IncidentClaims claims(incident, truth);
+            claims.HaveHeld() && claims.WrongTime().empty())
+        {
+            for (const TrueFact* fact : FactsAround(incident))
+            {
+                m_accounts[fact].told.merge(claims.PartsOf(*fact));
+            }
+        }
+    }
+}
+
+Facts
+Judge::FactsAround(const Incident& incident) const
+{
+    return m_truth.FactsIn(incident.span.Widened(EXPLAINS_WITHIN));
+}
+
+bool
+Judge::IsToldInFull(const TrueFact& fact)
+{
+    return std::all_of(fact.parts.begin(), fact.parts.end(), [&](const auto& part) {
+        return m_accounts[&fact].told.count(part.first) > 0 ||
+               !m_truth.IsEssential(fact, part.first);
+    });
+}
+
+std::string
+Judge::WordsOf(const TrueFact& fact)
+{
+    if (fact.faults.empty())
+    {
+        return fact.incident.server == 0 ? "an outage of the network"
+                                         : Describe(fact.incident) + " (not injected)";
+    }
+    std::string& words = m_words[&fact];
+    if (words.empty())
+    {
+        words = Describe(fact.incident) + (m_truth.IsSharedByAll(fact)
+                                               ? " (all servers alike, and slow is relative)"
+                                           : m_truth.IsIdentifiable(fact) ? ""
+                                                                          : " (not identifiable)");
+    }
+    return words;
+}
+
+JudgedIncident
+Judge::Take(const Incident& incident)
+{
+    const IncidentClaims claims(incident, m_truth);
+    Facts named;
+    if (claims.HaveHeld() && claims.WrongTime().empty())
+    {
+        for (const TrueFact* fact : FactsAround(incident))
+        {
+            if (!claims.PartsOf(*fact).empty() && IsToldInFull(*fact) &&
+                FaultOfWarning(incident, *fact).empty())
+            {
+                named.push_back(fact);
+            }
+        }
+    }
+    return named.empty() ? Reject(incident, claims) : Notice(Accept(incident, named), named);
+}
+
+JudgedIncident
+Judge::Accept(const Incident& incident, const Facts& facts)
+{
+    Incident plain = incident;
+    plain.times = 1;
+    plain.detail = plain.detail == Incident::Detail::PROVEN ? Incident::Detail::NONE : plain.detail;
+    // The delay counts from the latest fault that had begun.
+    const auto rank = [&](const TrueFact* fact) {
+        const Nanos start = fact->incident.span.start;
+        return std::tuple(!fact->faults.empty(), start <= incident.span.start, start);
+    };
+    const TrueFact* best = nullptr;
+    for (const TrueFact* fact : facts)
+    {
+        if (m_accounts[fact].named.insert(Describe(plain)).second &&
+            (!best || rank(fact) > rank(best)))
+        {
+            best = fact;
+        }
+    }
+    if (!best)
+    {
+        return {incident, "repeated", "the same fault again"};
+    }
+    if (best->faults.empty())
+    {
+        return {incident, "right", "right: " + WordsOf(*best)};
+    }
+    if (incident.failureClass == FailureClass::PRE_FAILURE)
+    {
+        return {incident,
+                "right",
+                "right, " + InTenths(*best->crash - incident.span.start) + " s before the crash"};
+    }
+    const Nanos delay = incident.span.start - best->incident.span.start;
+    return {incident,
+            "right",
+            delay < Nanos{} ? "right" : "right, after " + InTenths(delay) + " s"};
+}
+
+/** Sets an incident that is not right beside the fact that explains it best. */
+JudgedIncident
+Judge::Reject(const Incident& incident, const IncidentClaims& claims)
+{
+    const auto rank = [&](const TrueFact* fact) {
+        const Incident& truth = fact->incident;
+        const auto isSentOverIt = [&truth](Path path) {
+            return path.from == truth.server || truth.paths.count(path) > 0;
+        };
+        const bool hasPlace =
+            incident.server != 0
+                ? incident.server == truth.server
+                : std::any_of(incident.paths.begin(), incident.paths.end(), isSentOverIt);
+        return std::tuple(!claims.PartsOf(*fact).empty(),
+                          hasPlace,
+                          HasClassOf(incident, truth),
+                          truth.span.Overlaps(incident.span),
+                          !fact->faults.empty());
+    };
+    const TrueFact* best = nullptr;
+    for (const TrueFact* fact : FactsAround(incident))
+    {
+        if (Explains(*fact, incident) && (!best || rank(fact) > rank(best)))
+        {
+            best = fact;
+        }
+    }
+    if (!best)
+    {
+        return {incident, "wrong", "wrong: no fault", {}, true};
+    }
+    if (!HasClassOf(incident, best->incident))
+    {
+        return Notice({incident, "wrong", "wrong: " + WordsOf(*best)}, {best});
+    }
+    if (const std::string fault = FaultOfWarning(incident, *best); !fault.empty())
+    {
+        return Notice({incident, "wrong", "wrong: " + fault}, {best});
+    }
+    std::string truth = claims.HaveHeld() ? claims.WrongTime() : "";
+    if (truth.empty())
+    {
+        const Nanos end = best->incident.span.end;
+        truth =
+            WordsOf(*best) + (incident.span.start > end ? ", until " + InTenths(end) + " s" : "");
+    }
+    return Notice({incident, "partly right", "partly right: " + truth}, {best});
+}
+
+/** Notes that a row accounts for these facts, so that they are not missed. */
+JudgedIncident
+Judge::Notice(JudgedIncident judged, const Facts& facts)
+{
+    for (const TrueFact* fact : facts)
+    {
+        std::optional<Nanos>& until = m_accounts[fact].noticedUntil;
+        until = std::max(until.value_or(Nanos{}), judged.incident.span.end);
+        if (!fact->due.IsEmpty())
+        {
+            judged.faults.insert(fact->faults.begin(), fact->faults.end());
+        }
+    }
+    return judged;
+}
+
+std::vector<JudgedIncident>
+Judge::Missed()
+{
+    std::vector<JudgedIncident> missed;
+    for (const TrueFact& fact : m_truth.Facts())
+    {
+        const std::optional<Nanos> noticed = m_accounts[&fact].noticedUntil;
+        const TimeSet rest = fact.due.Within({noticed.value_or(Nanos{}), Nanos::max()});
+        if (rest.Length() > (noticed ? END_TOLERANCE : Nanos{}))
+        {
+            missed.push_back({fact.incident, "missed", "missed: " + WordsOf(fact), fact.faults});
+            missed.back().incident.span = rest.Hull();
+        }
+    }
+    return missed;
+}
+
+} // namespace
+
+std::vector<JudgedIncident>
+JudgeIncidents(const std::vector<Incident>& incidents, const ClusterTruth& truth)
+{
+    Judge judge(incidents, truth);
+    std::vector<JudgedIncident> judged;
+    judged.reserve(incidents.size());
+    for (const Incident& incident : incidents)
+    {
+        judged.push_back(judge.Take(incident));
+    }
+    const std::vector<JudgedIncident> missed = judge.Missed();
+    judged.insert(judged.end(), missed.begin(), missed.end());
+    std::stable_sort(judged.begin(), judged.end(), [](const auto& a, const auto& b) {
+        return a.incident.span.start < b.incident.span.start;
+    });
+    return judged;
+}
+
+} // namespace ns3::judge

@@ -1,0 +1,390 @@
+// SPDX-License-Identifier: MIT
+#include "true-fact.h"
+
+#include "model/faults/fault-kind.h"
+
+#include <algorithm>
+
+namespace ns3::judge
+{
+
+namespace
+{
+
+using faults::FaultKind;
+using neural::FailureCause;
+using neural::FailureClass;
+using neural::Incident;
+
+/** A fault that rests for longer, such as a flapping link, has another episode. */
+constexpr std::chrono::seconds LONGEST_REST{2};
+/** Faults that are planned for one time may start so far apart. */
+constexpr std::chrono::seconds SAME_TIME{1};
+
+FailureCause
+CauseOfFault(const faults::FaultRecord& fault)
+{
+    switch (fault.kind)
+    {
+    case FaultKind::SLOW_CPU:
+        return FailureCause::PROCESSOR;
+    case FaultKind::SLOW_DISK:
+    case FaultKind::DISK_STALL:
+        return FailureCause::DISK;
+    case FaultKind::SLOW_LINK:
+    case FaultKind::OMISSION:
+        return FailureCause::LINK;
+    case FaultKind::DEGRADE: {
+        const std::string key = "resource=";
+        const std::size_t at = fault.detail.find(key) + key.size();
+        return neural::CauseOfSubtype(fault.detail.substr(at, fault.detail.find(',', at) - at));
+    }
+    default:
+        return FailureCause::NONE;
+    }
+}
+
+/** Reads one log, and divides each of its faults into episodes. */
+class FaultEpisodes
+{
+  public:
+    FaultEpisodes(const faults::FaultLog& log,
+                  const std::set<Path>& watched,
+                  Nanos memory,
+                  TimeSpan run);
+
+    std::vector<TrueFact> Of(std::size_t place);
+
+  private:
+    std::set<Path> NamedPaths(const faults::FaultRecord& fault) const;
+    Incident IncidentOf(const faults::FaultRecord& fault) const;
+    std::vector<Condition> ConditionsOf(const Incident& fault) const;
+    TimeSet WhenActive(Condition condition, const faults::FaultRecord& fault);
+    TimeSet WhenTrue(Condition condition, TimeSpan fault);
+    TimeSet WhenShown(Condition condition, const TimeSet& active);
+
+    const faults::FaultLog& m_log;
+    const std::set<Path>& m_watched;
+    Nanos m_memory;
+    TimeSpan m_run;
+    std::map<uint32_t, TimeSet> m_down;
+    std::map<uint32_t, TimeSet> m_paused;
+    std::map<uint32_t, TimeSet> m_slowDisk;
+    std::map<Path, TimeSet> m_cut;
+};
+
+FaultEpisodes::FaultEpisodes(const faults::FaultLog& log,
+                             const std::set<Path>& watched,
+                             Nanos memory,
+                             TimeSpan run)
+    : m_log(log),
+      m_watched(watched),
+      m_memory(memory),
+      m_run(run)
+{
+    for (const faults::DownSpan& down : log.downs)
+    {
+        m_down[down.node].Add(Until(run.end, down.span));
+    }
+    for (const faults::SymptomSpan& symptom : log.symptoms)
+    {
+        if (symptom.subtype == "pause" || symptom.subtype == "disk")
+        {
+            (symptom.subtype == "pause" ? m_paused : m_slowDisk)[symptom.node].Add(
+                Until(run.end, symptom.span));
+        }
+    }
+    for (const auto& [span, cut] : log.cuts)
+    {
+        m_cut[{cut.from, cut.to}].Add(Until(run.end, span));
+    }
+}
+
+/** @return the paths that a fault is limited to; none if it hits a whole server */
+std::set<Path>
+FaultEpisodes::NamedPaths(const faults::FaultRecord& fault) const
+{
+    std::set<Path> paths;
+    for (const faults::Cut& link : fault.links)
+    {
+        paths.insert({link.from, link.to});
+    }
+    if (fault.kind != FaultKind::OMISSION)
+    {
+        return paths;
+    }
+    auto symptom =
+        std::partition_point(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const auto& each) {
+            return each.span.start < fault.span.start;
+        });
+    for (; symptom != m_log.symptoms.end() && symptom->span.start == fault.span.start; ++symptom)
+    {
+        if (symptom->node == fault.node && symptom->subtype == "omission")
+        {
+            for (const uint32_t peer : symptom->peers)
+            {
+                paths.insert({fault.node, peer});
+            }
+        }
+    }
+    return paths;
+}
+
+Incident
+FaultEpisodes::IncidentOf(const faults::FaultRecord& fault) const
+{
+    Incident incident;
+    incident.span = Until(m_run.end, fault.span);
+    incident.failureClass =
+        fault.kind == FaultKind::DEGRADE
+            ? FailureClass::SLOW
+            : neural::ParseFailureClass(faults::Describe(fault.kind).failureClass);
+    incident.cause = CauseOfFault(fault);
+    incident.detail =
+        fault.kind == FaultKind::PAUSE ? Incident::Detail::PAUSED : Incident::Detail::NONE;
+    const std::set<Path> named = NamedPaths(fault);
+    const auto isWatched = [this](Path path) {
+        return m_watched.count(path) + m_watched.count(path.Reversed()) > 0;
+    };
+    const bool isAnyWatched = std::any_of(named.begin(), named.end(), isWatched);
+    for (const Path path : named)
+    {
+        if (isWatched(path) || !isAnyWatched) // a fault that no observer can see is missed
+        {
+            incident.paths.insert(
+                {path, incident.failureClass == FailureClass::SLOW ? path.Reversed() : path});
+        }
+    }
+    incident.server = named.empty() ? fault.node : 0;
+    return incident;
+}
+
+std::vector<Condition>
+FaultEpisodes::ConditionsOf(const Incident& fault) const
+{
+    if (fault.detail == Incident::Detail::PAUSED)
+    {
+        return {{Condition::PAUSED, fault.server}};
+    }
+    if (fault.failureClass == FailureClass::CRASHED)
+    {
+        return {{Condition::DOWN, fault.server}};
+    }
+    if (fault.failureClass == FailureClass::BYZANTINE)
+    {
+        return {{Condition::LYING, fault.server}};
+    }
+    const bool isCut = fault.failureClass == FailureClass::PARTITIONED;
+    if (!isCut && fault.cause != FailureCause::LINK)
+    {
+        return {{TroubleOf(fault.cause), fault.server}};
+    }
+    std::vector<Condition> conditions;
+    for (const Path path : fault.server == 0 ? fault.paths : m_watched)
+    {
+        if (fault.server == 0 || path.from == fault.server)
+        {
+            conditions.push_back(
+                {isCut ? Condition::CUT_PATH : Condition::SLOW_PATH, path.from, path.to});
+        }
+    }
+    return conditions;
+}
+
+/** @return the fault's time without its rests */
+TimeSet
+FaultEpisodes::WhenActive(Condition condition, const faults::FaultRecord& fault)
+{
+    const TimeSpan span = Until(m_run.end, fault.span);
+    if (condition.trouble == Condition::CUT_PATH)
+    {
+        return m_cut[{condition.server, condition.peer}].Within(span);
+    }
+    return fault.kind == FaultKind::SLOW_DISK ? m_slowDisk[fault.node].Within(span) : TimeSet(span);
+}
+
+/** @return when it is right to report the condition */
+TimeSet
+FaultEpisodes::WhenTrue(Condition condition, TimeSpan fault)
+{
+    TimeSet times(fault);
+    if (condition.trouble == Condition::DOWN)
+    {
+        // Nothing shows at which moment of a pause a server has crashed.
+        times.Add(m_paused[condition.server].Overlapping({fault.start - Nanos(1), fault.start}));
+        return times;
+    }
+    if (condition.trouble == Condition::LYING)
+    {
+        times = times.Widened({}, m_memory);
+    }
+    else if (condition.trouble == Condition::CUT_PATH)
+    {
+        times = m_cut[{condition.server, condition.peer}].Within(fault);
+    }
+    return times.Without(m_down[condition.server]).Without(m_down[condition.peer]);
+}
+
+/** @return when no crash, pause or cut hides the condition from the observers */
+TimeSet
+FaultEpisodes::WhenShown(Condition condition, const TimeSet& active)
+{
+    if (condition.trouble == Condition::DOWN || condition.trouble == Condition::PAUSED)
+    {
+        return active;
+    }
+    const auto whileRunning = [this](uint32_t server, const TimeSet& times) {
+        return times.Without(m_down[server]).Without(m_paused[server]);
+    };
+    const TimeSet running = whileRunning(condition.peer, whileRunning(condition.server, active));
+    if (condition.peer != 0)
+    {
+        return condition.trouble == Condition::CUT_PATH
+                   ? running
+                   : running.Without(m_cut[{condition.server, condition.peer}]);
+    }
+    TimeSet heard;
+    for (auto path = m_watched.lower_bound({condition.server, 0});
+         path != m_watched.end() && path->from == condition.server;
+         ++path)
+    {
+        heard.Add(whileRunning(path->to, running).Without(m_cut[*path]));
+    }
+    return heard;
+}
+
+std::vector<TrueFact>
+FaultEpisodes::Of(std::size_t place)
+{
+    const faults::FaultRecord& fault = m_log.faults[place];
+    const Incident whole = IncidentOf(fault);
+    std::map<Condition, TimeSet> parts;
+    TimeSet held;
+    TimeSet active;
+    TimeSet shown;
+    for (const Condition condition : ConditionsOf(whole))
+    {
+        parts[condition] = WhenTrue(condition, whole.span).Within(m_run);
+        held.Add(parts[condition]);
+        active.Add(WhenActive(condition, fault));
+        shown.Add(WhenShown(condition, WhenActive(condition, fault)));
+    }
+    // The moment between two faults that were planned for one time cannot be missed.
+    const bool isPartlyHidden = shown.Length() < active.Length();
+    shown = shown.Bridged(LONGEST_REST).Lasting(isPartlyHidden ? SAME_TIME : Nanos{});
+
+    std::vector<TrueFact> episodes;
+    held = held.Bridged(LONGEST_REST);
+    for (const TimeSpan span : held.Spans())
+    {
+        TrueFact episode{whole, {}, {place}, shown.Within(span)};
+        episode.incident.span = span;
+        for (const auto& [condition, times] : parts)
+        {
+            if (times.Overlaps(span))
+            {
+                episode.parts[condition] = times.Within(span);
+            }
+            else
+            {
+                episode.incident.paths.erase({condition.server, condition.peer});
+            }
+        }
+        if (fault.detail.find("ended=crash") != std::string::npos)
+        {
+            episode.crash = whole.span.end;
+        }
+        episodes.push_back(episode);
+    }
+    return episodes;
+}
+
+bool
+AreOneCut(const Incident& a, const Incident& b)
+{
+    std::set<uint32_t> ends;
+    for (const Path path : a.paths)
+    {
+        ends.insert({path.from, path.to});
+    }
+    const auto meets = [&ends](Path path) {
+        return ends.count(path.from) + ends.count(path.to) > 0;
+    };
+    const Nanos margin = std::min<Nanos>(SAME_TIME, a.span.Length()) / 2;
+    return a.failureClass == FailureClass::PARTITIONED && b.failureClass == a.failureClass &&
+           a.span.Widened(margin).Covers(b.span) && b.span.Widened(margin).Covers(a.span) &&
+           std::any_of(b.paths.begin(), b.paths.end(), meets);
+}
+
+/** @return whether the episode has become part of one of the facts, which began no later */
+bool
+JoinsEarlierCut(const TrueFact& episode, std::vector<TrueFact>& facts)
+{
+    const Nanos earliest = episode.incident.span.start - SAME_TIME;
+    for (auto fact = facts.rbegin(); fact != facts.rend() && fact->incident.span.start >= earliest;
+         ++fact)
+    {
+        if (AreOneCut(fact->incident, episode.incident))
+        {
+            fact->incident.paths.insert(episode.incident.paths.begin(),
+                                        episode.incident.paths.end());
+            fact->faults.insert(episode.faults.begin(), episode.faults.end());
+            fact->due.Add(episode.due);
+            for (const auto& [condition, times] : episode.parts)
+            {
+                fact->parts[condition].Add(times);
+            }
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+Condition::Trouble
+TroubleOf(FailureCause cause)
+{
+    switch (cause)
+    {
+    case FailureCause::PROCESSOR:
+        return Condition::SLOW_PROCESSOR;
+    case FailureCause::MEMORY:
+        return Condition::SLOW_MEMORY;
+    case FailureCause::DISK:
+        return Condition::SLOW_DISK;
+    default:
+        return Condition::SLOW_PATH;
+    }
+}
+
+std::vector<TrueFact>
+FactsOfFaults(const faults::FaultLog& log,
+              const std::set<Path>& watched,
+              Nanos memory,
+              TimeSpan run)
+{
+    FaultEpisodes reader(log, watched, memory, run);
+    std::multimap<Nanos, TrueFact> episodes;
+    for (std::size_t place = 0; place < log.faults.size(); ++place)
+    {
+        if (!std::string(faults::Describe(log.faults[place].kind).failureClass).empty())
+        {
+            for (const TrueFact& episode : reader.Of(place))
+            {
+                episodes.emplace(episode.incident.span.start, episode);
+            }
+        }
+    }
+    std::vector<TrueFact> facts;
+    for (const auto& [start, episode] : episodes)
+    {
+        if (!JoinsEarlierCut(episode, facts))
+        {
+            facts.push_back(episode);
+        }
+    }
+    return facts;
+}
+
+} // namespace ns3::judge

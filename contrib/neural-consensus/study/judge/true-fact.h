@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: MIT
+#ifndef TRUE_FACT_H
+#define TRUE_FACT_H
+
+#include "natural-silences.h"
+
+#include <tuple>
+
+namespace ns3::judge
+{
+
+/** The smallest thing that can be wrong: with one server, or with its path to one peer. */
+struct Condition
+{
+    enum Trouble : uint8_t
+    {
+        DOWN,
+        PAUSED,
+        LYING,
+        SLOW_PROCESSOR,
+        SLOW_MEMORY,
+        SLOW_DISK,
+        SLOW_PATH, //!< without a peer: most paths of the server
+        CUT_PATH
+    };
+
+    Trouble trouble{DOWN};
+    uint32_t server{0};
+    uint32_t peer{0};
+
+    bool operator<(const Condition& other) const
+    {
+        return std::tie(trouble, server, peer) < std::tie(other.trouble, other.server, other.peer);
+    }
+};
+
+/** @return the trouble of a slow server; its path if the cause is none of the host's own */
+Condition::Trouble TroubleOf(neural::FailureCause cause);
+
+/** One unbroken episode of a fault, or a natural silence. */
+struct TrueFact
+{
+    neural::Incident incident;            //!< as a perfect diagnosis would have it
+    std::map<Condition, TimeSet> parts{}; //!< when each of its conditions held
+    std::set<std::size_t> faults{};       //!< places in the log; none if nothing was injected
+    TimeSet due{};                        //!< when it could show, and so can be missed
+    std::optional<Nanos> crash{};         //!< in which a resource that runs out has ended
+};
+
+/**
+ * @param log of the faults
+ * @param watched paths from each peer to its observers
+ * @param memory for how long a server counts as a liar after its last lie
+ * @param run the time that is judged
+ * @return the episodes of all faults, by their start; cuts of one time and server are one
+ */
+std::vector<TrueFact> FactsOfFaults(const faults::FaultLog& log,
+                                    const std::set<Path>& watched,
+                                    Nanos memory,
+                                    TimeSpan run);
+
+} // namespace ns3::judge
+
+#endif /* TRUE_FACT_H */

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: MIT
+#include "faulty-run.h"
+
+#include <gtest/gtest.h>
+
+using namespace ns3::judge;
+using namespace std::chrono_literals;
+using nctest::FaultyRun;
+using ns3::neural::Incident;
+using Cause = ns3::neural::FailureCause;
+using Class = ns3::neural::FailureClass;
+
+namespace
+{
+
+struct JudgeCase
+{
+    std::string plan;
+    std::vector<Incident> incidents;
+    std::string truth;
+};
+
+Incident
+CutOff(TimeSpan span, uint32_t server, const std::vector<uint32_t>& peers)
+{
+    Incident cut{span, Class::PARTITIONED};
+    for (const uint32_t peer : peers)
+    {
+        cut.paths.insert({{server, peer}, {peer, server}});
+    }
+    return cut;
+}
+
+void
+ExpectTruths(const std::vector<JudgeCase>& cases, const NaturalSilences& silences = {})
+{
+    for (const JudgeCase& c : cases)
+    {
+        std::string truth;
+        for (const JudgedIncident& row :
+             JudgeIncidents(c.incidents, FaultyRun(c.plan, silences).truth))
+        {
+            truth += (truth.empty() ? "" : "; ") + row.truth;
+            EXPECT_EQ(row.isBaseless, row.truth == "wrong: no fault");
+        }
+        EXPECT_EQ(truth, c.truth) << c.plan;
+    }
+}
+
+} // namespace
+
+TEST(IncidentJudge, ComparesClassPlaceCauseAndTime)
+{
+    const std::string crash = "host-crash@10s+10s:node=2";
+    const std::string disk = "slow-disk@10s+10s:node=2";
+    ExpectTruths({
+        {crash, {{{11s, 20s}, Class::CRASHED, 2}}, "right, after 1.0 s"},
+        {crash, {{{11s, 20s}, Class::SLOW, 2}}, "wrong: 2 crashed"},
+        {crash, {{{11s, 20s}, Class::CRASHED, 3}}, "missed: 2 crashed; wrong: no fault"},
+        {crash, {{{25s, 30s}, Class::CRASHED, 2}}, "missed: 2 crashed; wrong: no fault"},
+        {disk, {{{11s, 20s}, Class::SLOW, 2, {}, Cause::LINK}}, "partly right: 2 slow: disk"},
+        {disk, {{{5s, 20s}, Class::SLOW, 2}}, "partly right: only from 10.0 s"},
+        {disk, {{{11s, 50s}, Class::SLOW, 2}}, "partly right: only until 20.0 s"},
+        {disk, {{{17s, 20s}, Class::PRE_FAILURE, 2}}, "wrong: only slow"},
+        {"blackout@10s+10s:node=2",
+         {CutOff({11s, 20s}, 2, {1})},
+         "partly right: 2 cut off from 1, 3, 4, 5"},
+        {"partition@10s+10s:cut=1>2",
+         {CutOff({11s, 20s}, 2, {1})},
+         "partly right: 2 does not hear 1"},
+        {"omission@10s+10s:node=2,to=3",
+         {{{11s, 20s}, Class::SLOW, 2}},
+         "partly right: link 2-3 slow"},
+        {"pause@10s+10s:node=2",
+         {{{11s, 20s}, Class::CRASHED, 2}},
+         "partly right: 2 paused (not identifiable)"},
+        {"clock-skew@10s+10s:node=2", {{{11s, 20s}, Class::SLOW, 2}}, "wrong: no fault"},
+    });
+}
+
+TEST(IncidentJudge, AWarningCountsFromItsCrash)
+{
+    const FaultyRun run("degrade@10s+20s:node=2,resource=memory,outcome=crash");
+    const Nanos crash = run.log.downs.at(0).span.start;
+    for (const auto& [start, truth] : {std::pair(crash - 3s, "right, 3.0 s before the crash"),
+                                       std::pair(crash, "wrong: too late")})
+    {
+        const Incident warning{{start, crash + 1s}, Class::PRE_FAILURE, 2, {}, Cause::MEMORY};
+        EXPECT_EQ(JudgeIncidents({warning}, run.truth).at(0).truth, truth);
+    }
+}
+
+TEST(IncidentJudge, GoesByTheStateOfTheClusterAndNotByOneFault)
+{
+    const std::string twoRules = "partition@10s+10s:cut=1-2 partition@10s+10s:cut=1-3";
+    ExpectTruths({
+        {twoRules, {CutOff({11s, 20s}, 1, {2, 3})}, "right, after 1.0 s"},
+        {twoRules, {}, "missed: 1 cut off from 2, 3"},
+        {"slow-link@10s+10s:cut=1-2/1-3/1-4/1-5",
+         {{{11s, 20s}, Class::SLOW, 1, {}, Cause::LINK}},
+         "right, after 1.0 s"},
+        {"slow-cpu@10s:node=2 host-crash@20s:node=2",
+         {{{11s, 20s}, Class::SLOW, 2}, {{22s, 60s}, Class::CRASHED, 2}},
+         "right, after 1.0 s; right, after 2.0 s"},
+        {"host-crash@5s:node=2 partition@10s:node=2", {}, "missed: 2 crashed"},
+        {"flapping@5s:cut=1-2,period=30s,duty=0.1",
+         {CutOff({6s, 8s}, 1, {2}), CutOff({37s, 38s}, 1, {2})},
+         "right, after 1.0 s; right, after 2.0 s"},
+        {"partition@10s+10s:node=1 partition@20s+10s:cut=1-2",
+         {CutOff({11s, 20100ms}, 1, {2, 3, 4, 5})},
+         "right, after 1.0 s; missed: 1 cut off from 2"},
+        {"host-crash@5s:node=3 partition@10s:cut=1-2/1-3",
+         {CutOff({11s, 20s}, 1, {2}), CutOff({30s, 40s}, 1, {2})},
+         "missed: 3 crashed; right, after 1.0 s; the same fault again; missed: 1 cut off from 2"},
+    });
+}
+
+TEST(IncidentJudge, ASilenceExplainsOnlyItsOwnPlaceAndTimeAndNoLie)
+{
+    NaturalSilences silences;
+    silences.outages[{1, 2}] = silences.outages[{2, 1}] = TimeSet({10s, 13s});
+    silences.pauses[4] = TimeSet({30s, 32s});
+    ExpectTruths({{"", {}, ""},
+                  {"", {CutOff({11s, 13s}, 1, {2})}, "right: an outage of the network"},
+                  {"", {CutOff({11s, 13s}, 1, {3})}, "wrong: no fault"},
+                  {"", {{{14s, 16s}, Class::SLOW, 2}}, "wrong: an outage of the network"},
+                  {"", {{{15100ms, 16s}, Class::SLOW, 2}}, "wrong: no fault"},
+                  {"", {{{5s, 16s}, Class::SLOW, 2}}, "wrong: no fault"},
+                  {"", {{{11s, 13s}, Class::SLOW, 3}}, "wrong: no fault"},
+                  {"", {{{11s, 13s}, Class::BYZANTINE, 2}}, "wrong: no fault"},
+                  {"", {{{31s, 32s}, Class::CRASHED, 4}}, "partly right: 4 paused (not injected)"}},
+                 silences);
+}
+
+TEST(NaturalSilences, LastASecondAndFivePeriodsAndHaveNoOtherCause)
+{
+    ns3::faults::FaultLog log;
+    log.cuts.push_back({{30s, 35s}, {1, 2}});
+    TimeSet gaps;
+    for (const TimeSpan gap :
+         {TimeSpan{5s, 5900ms}, {10s, 12s}, {20s, 23s}, {30s, 35100ms}, {40s, 44100ms}})
+    {
+        gaps.Add(gap);
+    }
+    for (const auto& [period, length] : {std::pair(100ms, 5s), std::pair(500ms, 3s)})
+    {
+        const NaturalSilences found = FindNaturalSilences({{{1, 2}, gaps}},
+                                                          {{{40s, 44s}, 2}, {{50s, 50900ms}, 2}},
+                                                          log,
+                                                          period,
+                                                          60s);
+        EXPECT_EQ(found.outages.at({1, 2}).Length(), length);
+        EXPECT_EQ(found.pauses.at(2).Length(), 4s);
+    }
+}
