@@ -21,39 +21,46 @@ struct Reports
     FailureCause cause{FailureCause::NONE};
 };
 
-/** @param silent servers that give no verdicts after the first second */
+/** @param silent servers that stop after the first second; all others hear each other */
 std::string
 Diagnose(const std::vector<Reports>& all, const std::string& silent = "")
 {
+    using namespace std::chrono_literals;
     const auto has = [](const std::string& servers, uint32_t id) {
         return servers.find(std::to_string(id)) != std::string::npos;
     };
-    ClusterDiagnosis diagnosis;
-    for (int tick = 0; tick < 200; ++tick)
+    std::set<Path> paths;
+    for (uint32_t pair = 0; pair < 25; ++pair)
     {
-        for (uint32_t pair = 0; pair < 25; ++pair)
+        if (pair / 5 != pair % 5)
         {
-            ClusterDiagnosis::Verdict verdict{std::chrono::milliseconds(100 * tick),
-                                              1 + pair / 5,
-                                              1 + pair % 5};
+            paths.insert({1 + pair / 5, 1 + pair % 5});
+        }
+    }
+    ContactLog contacts(5, paths, 100ms);
+    ReportLog log;
+    for (auto time = 0ms; time < 20s; time += 100ms)
+    {
+        for (const auto [target, observer] : paths)
+        {
+            Finding finding{FailureClass::HEALTHY, FailureCause::NONE};
             for (const Reports& reports : all)
             {
-                if (tick >= 10 * reports.from && tick <= 10 * reports.to &&
-                    has(reports.observers, verdict.observer) &&
-                    has(reports.targets, verdict.target))
+                if (time >= 1s * reports.from && time <= 1s * reports.to &&
+                    has(reports.observers, observer) && has(reports.targets, target))
                 {
-                    verdict.failureClass = reports.failureClass;
-                    verdict.cause = reports.cause;
+                    finding = {reports.failureClass, reports.cause};
                 }
             }
-            if (verdict.observer != verdict.target && (tick < 10 || !has(silent, verdict.observer)))
+            log.TakeReport(time, observer, target, finding);
+            if (time < 1s || (!has(silent, observer) && !has(silent, target)))
             {
-                diagnosis.Take(verdict);
+                contacts.TakeArrival(time, {target, observer}, false);
             }
         }
     }
     std::string text;
-    for (const Incident& incident : diagnosis.Incidents())
+    for (const Incident& incident : Diagnose(contacts, log, {0s, 20s}))
     {
         text += std::to_string(incident.span.start / std::chrono::seconds(1)) + "-" +
                 std::to_string(incident.span.end / std::chrono::seconds(1)) +
@@ -64,22 +71,32 @@ Diagnose(const std::vector<Reports>& all, const std::string& silent = "")
 
 } // namespace
 
-TEST(ClusterDiagnosis, AServerHasCrashedOnlyIfItGivesNoVerdicts)
+TEST(ClusterDiagnosis, ACrashTakesBothTheReportsAndTheSilence)
 {
-    const Reports crashed{2, 8, "1245", "3", FailureClass::CRASHED};
-    EXPECT_EQ(Diagnose({crashed}, "3"), "2-8 s: 3 crashed. ");
-    EXPECT_EQ(Diagnose({crashed}), "2-8 s: 3 cut off from 1, 2, 4, 5. ");
+    const Reports crashed{2, 20, "1245", "3", FailureClass::CRASHED};
+    EXPECT_EQ(Diagnose({crashed}, "3"), "2-20 s: 3 crashed. ");
+    EXPECT_EQ(Diagnose({crashed}), "");
+    EXPECT_EQ(Diagnose({}, "3"), "");
 }
 
-TEST(ClusterDiagnosis, CutLinksOfOneTimeAreOneIncident)
+TEST(ClusterDiagnosis, OneObserverNeedsTwoSecondsForALinkOrALie)
 {
-    constexpr FailureClass CUT = FailureClass::PARTITIONED;
-    EXPECT_EQ(Diagnose({{2, 8, "12", "345", CUT}, {3, 9, "345", "12", CUT}}),
-              "2-9 s: 1, 2 cut off from 3, 4, 5. ");
-    EXPECT_EQ(Diagnose({{2, 8, "1", "2", CUT}, {2, 8, "3", "4", CUT}}),
-              "2-8 s: links 1-2, 3-4 cut. ");
-    EXPECT_EQ(Diagnose({{2, 4, "1", "2", CUT}, {9, 12, "1", "3", CUT}}),
-              "2-4 s: 1 cut off from 2. 9-12 s: 1 cut off from 3. ");
+    constexpr FailureClass SLOW = FailureClass::SLOW;
+    EXPECT_EQ(Diagnose({{2, 3, "1", "2", SLOW, FailureCause::LINK}}), "");
+    EXPECT_EQ(Diagnose({{2, 4, "1", "2", SLOW, FailureCause::LINK}}), "2-4 s: link 1-2 slow. ");
+    EXPECT_EQ(Diagnose({{2, 8, "1", "2", SLOW, FailureCause::DISK}}), "");
+    EXPECT_EQ(Diagnose({{2, 3, "1", "2", FailureClass::BYZANTINE}}), "");
+    EXPECT_EQ(Diagnose({{2, 4, "1", "2", FailureClass::BYZANTINE}}), "2-4 s: 2 byzantine. ");
+}
+
+TEST(ClusterDiagnosis, OnlyALastingChangeOfTheCauseIsANewIncident)
+{
+    constexpr FailureClass SLOW = FailureClass::SLOW;
+    const Reports disk{2, 12, "12", "3", SLOW, FailureCause::DISK};
+    EXPECT_EQ(Diagnose({disk, {6, 7, "12", "3", SLOW, FailureCause::MEMORY}}),
+              "2-12 s: 3 slow: disk. ");
+    EXPECT_EQ(Diagnose({disk, {6, 12, "12", "3", SLOW, FailureCause::MEMORY}}),
+              "2-6 s: 3 slow: disk. 6-12 s: 3 slow: memory. ");
 }
 
 TEST(ClusterDiagnosis, SlownessTakesHalfOfTheRunningObserversOrBothEndsOfALink)

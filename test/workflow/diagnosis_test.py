@@ -54,6 +54,19 @@ class Diagnosis(Runs):
             self.simulate("--detector=neural", "--duration=90s", *options.split())
             self.assertIn(f"{diagnosis} right", self.printed)
 
+    def test_real_incidents_are_told_and_judged_right(self):
+        for faults, diagnoses in {
+                "process-crash@20s+1s:node=3": ["3 restarted"],
+                "pause@20s+10s:node=2": ["2 paused"],
+                "partition@20s+10s:node=1,direction=in": ["1 does not hear 2, 3"],
+                "partition@20s+10s:cut=1-2 partition@20s+10s:cut=1-3": ["1 cut off from 2, 3"],
+                "slow-cpu@20s:node=2 host-crash@25s:node=2": ["2 slow: processor", "2 crashed"],
+                " ".join(f"host-crash@20s:node={node}" for node in "123"): ["all servers down"]}.items():
+            self.simulate("--detector=neural", "--nodes=3", "--duration=40s",
+                          *(f"--fault={fault}" for fault in faults.split()))
+            self.assertEqual([(row["diagnosis"], row["outcome"]) for row in self.rows("run/incidents.csv")],
+                             [(diagnosis, "right") for diagnosis in diagnoses])
+
     def test_an_outage_of_the_network_is_marked_and_explains_its_incident(self):
         trace = self.place / "outage.csv"
         trace.write_text("time,from,to,rtt,loss\n0,1,2,2ms,\n0,1,3,2ms,\n0,2,3,2ms,\n20,1,2,,1\n30,1,2,2ms,\n"

@@ -25,26 +25,30 @@ WatchedPaths(const ClusterObservation& observation)
     return paths;
 }
 
-/** Merges what a function says at each tick for each running observer. */
-template <typename Decide>
-neural::ClusterDiagnosis
-AtEachTick(const faults::FaultHistory& history,
-           const std::set<neural::Path>& watched,
-           neural::TimeSpan run,
-           const Decide& decide)
+neural::ReportLog
+ReportsOfOracle(const faults::FaultLabeller& labels,
+                const std::set<neural::Path>& watched,
+                neural::TimeSpan run)
 {
-    neural::ClusterDiagnosis diagnosis;
-    for (faults::Nanos time = run.start; time < run.end; time += std::chrono::milliseconds(100))
+    constexpr std::chrono::milliseconds TICK{100};
+    const faults::FaultOracle oracle(labels);
+    neural::ReportLog reports;
+    for (faults::Nanos time = run.start; time < run.end; time += TICK)
     {
         for (const auto [target, observer] : watched)
         {
-            if (!history.DownAt(time, observer) && !history.IsPaused(time, observer))
+            const std::string name = oracle.At(time, observer, target);
+            if (name.empty()) // the observer does not run
             {
-                diagnosis.Take({time, observer, target, decide(time, observer, target)});
+                continue;
             }
+            const neural::FailureClass reported = neural::ParseFailureClass(name);
+            const std::string subtype =
+                neural::HasCause(reported) ? labels.SlowAt(time, observer, target).subtype : "";
+            reports.TakeReport(time, observer, target, {reported, neural::CauseOfSubtype(subtype)});
         }
     }
-    return diagnosis;
+    return reports;
 }
 
 } // namespace
@@ -52,7 +56,8 @@ AtEachTick(const faults::FaultHistory& history,
 RunDiagnosis::RunDiagnosis(const ScenarioOptions& options, const ClusterObservation& observation)
     : m_hasOracle(options.diagnosesAll && options.Writes("oracle.csv")),
       m_profile(options.hasNamedProfile ? options.profile : neural::Profile::VITALS),
-      m_watched(WatchedPaths(observation))
+      m_watched(WatchedPaths(observation)),
+      m_contacts(options.topology.servers, m_watched, ToNanos(observation.Period()))
 {
     for (const DetectorRequest& detector : options.detectors)
     {
@@ -65,6 +70,10 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options, const ClusterObservat
     {
         return;
     }
+    for (const Ptr<HeartbeatMonitor>& monitor : observation.Monitors())
+    {
+        Listen(monitor);
+    }
     for (const Ptr<NeuralFailureDetector>& detector : observation.NeuralDetectors())
     {
         Listen(detector);
@@ -72,17 +81,81 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options, const ClusterObservat
 }
 
 void
+RunDiagnosis::Listen(Ptr<HeartbeatMonitor> monitor)
+{
+    const uint32_t server = HostIdOf(monitor->GetNode());
+    const auto start = [this, server](uint32_t, bool isUp) {
+        if (!isUp) // a server that crashes does not say so
+        {
+            return;
+        }
+        m_contacts.TakeStart(ToNanos(Simulator::Now()), server);
+        for (auto& [detector, reports] : m_verdicts)
+        {
+            reports.TakeStart(ToNanos(Simulator::Now()), server);
+        }
+    };
+    const auto send = [this, server](uint32_t, uint32_t, uint64_t) {
+        m_contacts.TakeSent(ToNanos(Simulator::Now()), server);
+    };
+    const auto receive = [this, server](const detection::PeerArrival& arrival) {
+        m_contacts.TakeArrival(ToNanos(Simulator::Now()),
+                               {arrival.peer, server},
+                               arrival.kind == detection::PeerArrival::Kind::REPLY);
+    };
+    monitor->TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
+    monitor->TraceConnectWithoutContext("Tx", Callback<void, uint32_t, uint32_t, uint64_t>(send));
+    monitor->TraceConnectWithoutContext("Arrival",
+                                        Callback<void, const detection::PeerArrival&>(receive));
+}
+
+void
 RunDiagnosis::Listen(Ptr<NeuralFailureDetector> detector)
 {
     const auto take = [reports = &m_verdicts[detector->Label()]](const NeuralVerdict& verdict) {
-        reports->Take({ToNanos(verdict.time),
-                       verdict.observer,
-                       verdict.target,
-                       verdict.failureClass,
-                       verdict.cause,
-                       verdict.isProvenLiar});
+        const faults::Nanos time = ToNanos(verdict.time);
+        reports->TakeReport(time,
+                            verdict.observer,
+                            verdict.target,
+                            {verdict.failureClass, verdict.cause});
+        if (verdict.isProvenLiar)
+        {
+            reports->TakeProof(time, verdict.target);
+        }
     };
     detector->TraceConnectWithoutContext("Verdict", Callback<void, const NeuralVerdict&>(take));
+}
+
+/** A detector without classes reports `crashed` while it suspects a peer. */
+neural::ReportLog
+RunDiagnosis::ReportsOf(const DetectorRequest& detector, const RunRecord& record) const
+{
+    const bool hasClasses = ReportsClasses(detector);
+    neural::ReportLog reports = hasClasses ? m_verdicts.at(detector.label) : neural::ReportLog();
+    for (const neural::Path path : m_watched)
+    {
+        const auto take = [&](faults::Nanos time, bool isSuspected) {
+            if (isSuspected)
+            {
+                reports.TakeSuspicion(time, path.from);
+            }
+            if (!hasClasses)
+            {
+                const auto reported =
+                    isSuspected ? neural::FailureClass::CRASHED : neural::FailureClass::HEALTHY;
+                reports.TakeReport(time,
+                                   path.to,
+                                   path.from,
+                                   {reported, neural::FailureCause::NONE});
+            }
+        };
+        take({}, false);
+        for (const auto& [time, isSuspected] : record.MindOf(detector.label, {path.to, path.from}))
+        {
+            take(time, isSuspected);
+        }
+    }
+    return reports;
 }
 
 std::vector<IncidentTable>
@@ -97,42 +170,16 @@ RunDiagnosis::Judge(const RunRecord& record,
         return tables;
     }
     const judge::ClusterTruth truth(labels, silences, m_watched, m_profile, run);
-    const auto add = [&](const std::string& name, const neural::ClusterDiagnosis& diagnosis) {
-        std::vector<neural::Incident> incidents;
-        for (neural::Incident incident : diagnosis.Incidents())
-        {
-            if (incident.span.end > run.start) // classifiers begin within the warm-up
-            {
-                incident.span.start = std::max(incident.span.start, run.start);
-                incidents.push_back(incident);
-            }
-        }
-        tables.push_back({name, judge::JudgeIncidents(incidents, truth)});
+    const auto add = [&](const std::string& name, const neural::ReportLog& reports) {
+        tables.push_back({name, judge::JudgeIncidents(Diagnose(m_contacts, reports, run), truth)});
     };
     for (const DetectorRequest& detector : m_detectors)
     {
-        const auto bySuspicion = [&](faults::Nanos time, uint32_t observer, uint32_t target) {
-            const auto& mind = record.MindOf(detector.label, {observer, target});
-            const auto next =
-                std::partition_point(mind.begin(), mind.end(), [time](const auto& change) {
-                    const auto [at, isSuspected] = change;
-                    return at <= time;
-                });
-            return next != mind.begin() && std::prev(next)->suspected
-                       ? neural::FailureClass::CRASHED
-                       : neural::FailureClass::HEALTHY;
-        };
-        add(detector.label,
-            ReportsClasses(detector) ? m_verdicts.at(detector.label)
-                                     : AtEachTick(labels.History(), m_watched, run, bySuspicion));
+        add(detector.label, ReportsOf(detector, record));
     }
     if (m_hasOracle)
     {
-        const auto byOracle = [&labels](faults::Nanos time, uint32_t observer, uint32_t target) {
-            return neural::ParseFailureClass(
-                faults::FaultOracle(labels).At(time, observer, target));
-        };
-        add("oracle", AtEachTick(labels.History(), m_watched, run, byOracle));
+        add("oracle", ReportsOfOracle(labels, m_watched, run));
     }
     return tables;
 }

@@ -25,13 +25,16 @@ class RunDiagnosis
                                      neural::TimeSpan run) const;
 
   private:
+    void Listen(Ptr<HeartbeatMonitor> monitor);
     void Listen(Ptr<NeuralFailureDetector> detector);
+    neural::ReportLog ReportsOf(const DetectorRequest& detector, const RunRecord& record) const;
 
     std::vector<DetectorRequest> m_detectors;
     bool m_hasOracle;
     neural::Profile m_profile;
     std::set<neural::Path> m_watched;
-    std::map<std::string, neural::ClusterDiagnosis> m_verdicts; //!< by detector
+    neural::ContactLog m_contacts;
+    std::map<std::string, neural::ReportLog> m_verdicts; //!< by detector
 };
 
 } // namespace ns3
