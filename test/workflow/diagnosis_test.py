@@ -62,10 +62,10 @@ class Diagnosis(Runs):
                 "partition@20s+10s:cut=1-2 partition@20s+10s:cut=1-3": ["1 cut off from 2, 3"],
                 "slow-cpu@20s:node=2 host-crash@25s:node=2": ["2 slow: processor", "2 crashed"],
                 " ".join(f"host-crash@20s:node={node}" for node in "123"): ["all servers down"]}.items():
-            self.simulate("--detector=neural", "--nodes=3", "--duration=40s",
+            self.simulate("--detector=neural,alert-rules", "--nodes=3", "--duration=40s",
                           *(f"--fault={fault}" for fault in faults.split()))
             self.assertEqual([(row["diagnosis"], row["outcome"]) for row in self.rows("run/incidents.csv")],
-                             [(diagnosis, "right") for diagnosis in diagnoses])
+                             2 * [(diagnosis, "right") for diagnosis in diagnoses])
 
     def test_an_outage_of_the_network_is_marked_and_explains_its_incident(self):
         trace = self.place / "outage.csv"
@@ -76,6 +76,18 @@ class Diagnosis(Runs):
         silent = pd.read_csv(self.place / "run/labels.csv").query("natural_silence == 1")
         self.assertEqual((set(silent.label), set(silent.target)), ({"healthy"}, {1, 2}))
         self.assertEqual(set(silent.time_s.round()), set(range(20, 31)))
+
+    def test_alert_rules_name_causes_after_their_hold_time_and_can_act(self):
+        self.simulate("--act-on=alert-rules:disk-hold=5s", "--warm-up=60s", "--duration=70s",
+                      "--election-timeout=5s", "--fault=host-crash@2s+8s:node=leader",
+                      "--fault=slow-disk@20s+10s:node=2", "--fault=slow-link@40s+10s:node=3",
+                      "--fault=byzantine-lying@60s+5s:node=4")
+        rows = [row for row in self.rows("run/incidents.csv") if row["outcome"] == "right"]
+        self.assertEqual([row["diagnosis"][2:] for row in rows],
+                         ["crashed", "slow: disk", "slow: link", "byzantine, with proof"])
+        self.assertTrue(85 < float(rows[1]["start_s"]) < 88)
+        self.assertTrue(any(row["role"] == "leader" and 62 < float(row["time_s"]) < 63
+                            for row in self.rows("run/roles.csv")))
 
     def test_a_long_list_is_cut_short_in_the_terminal(self):
         self.simulate("--detector=neural", "--duration=200s", "--random-faults", "--fault-gap=3s")

@@ -1,6 +1,8 @@
 #include "neural-failure-detector-helper.h"
 
 #include "heartbeat-monitor-helper.h"
+#include "model/diagnosis/alert-rules.h"
+#include "model/host/nanos.h"
 #include "model/net/host-id.h"
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-file.h"
@@ -215,6 +217,21 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      const std::string& model,
                                      const std::string& device) const
 {
+    if (model.substr(0, model.find(':')) == neural::ALERT_RULES)
+    {
+        const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
+        auto rules =
+            neural::MakeAlertRules(detection::ParseDetectorSpec(model).parameters, ToNanos(tick));
+        NeuralFailureDetectorHelper own = *this; // their own timeout decides on suspicions
+        own.SetDetectorAttribute("Forecast", StringValue(""));
+        own.SetDetectorAttribute("Mistakes", DoubleValue(0));
+        auto detectors = own.Install(nodes, std::move(rules), "", neural::Profile::CORE);
+        for (const auto& detector : detectors)
+        {
+            detector->SetLabel(neural::ALERT_RULES);
+        }
+        return detectors;
+    }
     if (neural::LstmFileIn(model))
     {
         return InstallLstm(nodes, model, device);

@@ -60,6 +60,7 @@ class NeuralFailureDetectorHelper
      *        or the nodes watch others than themselves. Or a model file, or a Python file
      *        (doc/own-model.md). Or "lstm" for the shipped LSTM autoencoder of that profile,
      *        and "lstm:model=FILE" for another one (doc/lstm.md). LibTorch runs these.
+     *        Or "alert-rules" for the baseline without a network (doc/diagnosis.md).
      * @param device "cpu" or "cuda"
      * @throws std::runtime_error in one line where the model cannot be loaded
      * @throws std::invalid_argument where it sees more than the profile that was named

@@ -18,7 +18,7 @@ from neural_consensus.sweep.runner import own_program, shipped_with
 from neural_consensus.texts import seconds
 
 HELP = """\
-Compares the neural detectors with timeouts and phi accrual. It asks four questions:
+Compares the neural detectors with timeouts, phi accrual and alert rules. It asks four questions:
 
   speed     How soon is a crash detected, and with how many false positives?
   classes   Is the kind of a failure named rightly, and how many incidents are baseless?
@@ -184,7 +184,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
             note(f"without the clients' waits: {cause}")
         found = [dataclasses.replace(case, has_waits=not cause) for case, cause in zip(found, causes)]
 
-    built_in = ["neural", "lstm"]
+    built_in = ["neural", "lstm", "alert-rules"]
     with_each_profile = {case.value_of("profile"): case for case in found}.values()
     for name in built_in[1:]:
         if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):

@@ -1,5 +1,6 @@
 #include "detector-options.h"
 
+#include "model/diagnosis/alert-rules.h"
 #include "model/neural/forecast-factory.h"
 #include "model/neural/model-file.h"
 #include "model/neural/scorer-factory.h"
@@ -57,7 +58,7 @@ KindOf(const std::string& name, const DetectorOption& option)
     {
         return DetectorKind::CLASSICAL;
     }
-    if (name == "lstm") // unless a program has registered a detector of that name
+    if (name == "lstm" || name == neural::ALERT_RULES) // unless a program has registered the name
     {
         return DetectorKind::NEURAL;
     }
@@ -67,7 +68,7 @@ KindOf(const std::string& name, const DetectorOption& option)
         names += known == "neural" ? "" : known + ", ";
     }
     throw std::invalid_argument("option --" + option.name + ": unknown detector '" + name +
-                                "', expected one of " + names + "swim, neural, lstm" +
+                                "', expected one of " + names + "swim, neural, lstm, alert-rules" +
                                 option.others);
 }
 
@@ -105,6 +106,16 @@ ChooseModel(detection::DetectorSpec& spec, const DefaultModels& models, const st
     }
 }
 
+void
+CheckAlertRules(const DetectorRequest& request, neural::Profile profile, const std::string& option)
+{
+    if (profile != neural::Profile::VITALS)
+    {
+        RefuseValue(option, request.text, "--profile=vitals, whose readings these rules need");
+    }
+    neural::MakeAlertRules(request.spec.parameters, std::chrono::milliseconds(100));
+}
+
 /** Refuses bad keys and values, and gives a neural detector its model. */
 void
 CheckParameters(DetectorRequest& request, const DefaultModels& models, const std::string& option)
@@ -125,6 +136,11 @@ CheckParameters(DetectorRequest& request, const DefaultModels& models, const std
         }
         break;
     case DetectorKind::NEURAL:
+        if (request.spec.name == neural::ALERT_RULES)
+        {
+            CheckAlertRules(request, models.profile, option);
+            break;
+        }
         ChooseModel(request.spec, models, option);
         for (const auto& [key, value] : parameters)
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "cluster-observation.h"
 
+#include "model/diagnosis/alert-rules.h"
 #include "model/neural/decider.h"
 
 #include "ns3/boolean.h"
@@ -26,6 +27,10 @@ namespace
 std::string
 DeciderOf(const NeuralFailureDetector& detector, const std::string& model)
 {
+    if (detector.Label().rfind(neural::ALERT_RULES, 0) == 0)
+    {
+        return "a timeout, and no network";
+    }
     StringValue forecast;
     DoubleValue threshold;
     DoubleValue mistakes;
@@ -118,7 +123,8 @@ ClusterObservation::AddNeural(uint32_t observer,
                               Ptr<NeuralFailureDetector> detector,
                               Ptr<Node> node)
 {
-    detection::DetectorSpec spec{detector->Label() == "lstm" ? "lstm" : "neural", {}};
+    const bool hasOwnName = detector->Label() == "lstm" || detector->Label() == neural::ALERT_RULES;
+    detection::DetectorSpec spec{hasOwnName ? detector->Label() : "neural", {}};
     if (!detector->GetModelFile().empty())
     {
         spec.parameters["model"] = detector->GetModelFile();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-observation.h"
 
+#include "model/diagnosis/alert-rules.h"
 #include "scenario-streams.h"
 #include "study/files/run-files.h"
 
@@ -136,7 +137,9 @@ InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& serv
         {
             own.SetDetectorAttribute("AnomalyScores", StringValue("false"));
         }
-        const std::string model = (isLstm ? "lstm:model=" : "") + keys.at("model");
+        const std::string model = detector.spec.name == neural::ALERT_RULES
+                                      ? detector.text
+                                      : (isLstm ? "lstm:model=" : "") + keys.at("model");
         for (const auto& installed : own.Install(servers, model, options.device))
         {
             installed->SetLabel(detector.label);

@@ -94,7 +94,8 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     }
     detectors =
         "NAME[:key=value,...][,NAME...]: " + detectors +
-        "swim, neural, lstm (doc/options.md). With gossip=K a classical one suspects a peer when "
+        "swim, neural, lstm, alert-rules (doc/options.md). "
+        "With gossip=K a classical one suspects a peer when "
         "K of those who watch it do. neural:classes=0 only suspects, and simulates faster. lstm is "
         "the LSTM autoencoder, in LibTorch; neural:model=FILE.py is a model of your own "
         "(doc/own-model.md)";

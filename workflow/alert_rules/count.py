@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: MIT
+"""Reduces a run to the faults named and the baseless incidents, by detector and cause: count RUN PLACE"""
+
+import sys
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.compare.scoring.incidents import faults_in
+
+run, place = map(Path, sys.argv[1:])
+rows = pd.read_csv(run / "incidents.csv", dtype={"target": str, "faults": str})
+rows.loc[(rows["class"] == "slow") & rows.target.str.contains("-"), "cause"] = "link"
+counts = [(detector, cause, len(faults_in(own[own.outcome == "right"])), own.baseless.sum())
+          for (detector, cause), own in rows.groupby(["detector", "cause"])]
+table = pd.DataFrame(counts, columns=["detector", "cause", "named", "baseless"])
+table.to_csv(place / "counts.csv", index=False)

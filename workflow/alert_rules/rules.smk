@@ -1,0 +1,40 @@
+# Tunes the alert rules to as many baseless incidents as the model has: scripts/workflow.sh alert_rules.
+# It tries a grid, chooses a point for each cause, and then scores that setting as a whole.
+
+
+configfile: "workflow/alert_rules/settings.yaml"
+
+
+ALERT_RULES = sizes_of(config, "alert_rules")
+
+
+wildcard_constraints:
+    alert_rules="|".join(ALERT_RULES),
+
+
+def runs_for_alert_rules(wildcards):
+    corpus = ALERT_RULES[wildcards.alert_rules]["corpus"]
+    return {name: CORPUS_RUNS[corpus][name]["options"] for name in names_of_runs(corpus, ["validation"], WITH_FAULTS["parts"])}
+
+
+rule alert_rules:
+    input:
+        "results/alert_rules/tables.md",
+
+
+rule alert_rules_smoke:
+    input:
+        "results/alert_rules_smoke/tables.md",
+
+
+rule tune_alert_rules:
+    output:
+        tables="results/{alert_rules}/tables.md",
+        grid="results/{alert_rules}/grid.csv",
+    params:
+        build=BUILD,
+        settings=lambda wildcards: ALERT_RULES[wildcards.alert_rules],
+        runs=runs_for_alert_rules,
+    threads: CORES
+    script:
+        "tune.py"

@@ -1,0 +1,12 @@
+# Tunes the alert rules on the models' validation runs: scripts/workflow.sh alert_rules
+
+alert_rules:
+  corpus: corpus
+  model: neural # the rules may have as many baseless incidents as this detector
+  factors: [0.35, 0.5, 0.7, 1, 1.4, 2] # of a cause's thresholds
+  holds_s: [0, 1.2, 2.2, 4.2]          # hosts take their readings once a second
+
+alert_rules_smoke:
+  corpus: corpus_smoke
+  factors: [0.5, 2]
+  holds_s: [1.2]
