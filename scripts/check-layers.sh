@@ -45,7 +45,7 @@ declare -A may=(
   [study/replay]="model/codec model/detection model/forecast model/neural model/learning study/files
                   study/options"
   [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
-  [study/real]="ns3 model/neural model/host model/net topology"
+  [study/real]="ns3 model/codec model/neural model/host model/net topology"
   [study/report]="model/codec model/neural study/files study/options model/features"
   [study/scenario]="ns3 study/judge model/codec model/detection model/forecast model/neural model/raft model/tendermint model/host model/net
                     model/stalls model/server model/watch model/leadership model/faults topology helper study/files study/options study/real study/report study/truth

@@ -144,7 +144,6 @@ class File(unittest.TestCase):
             folders = {plan.folder_of(run, "a"), plan.folder_of(run, "b"), plan.folder_of(other, "a")}
             network.write("other")
             network.flush()
-            plan.digest_of.cache_clear()
             self.assertEqual(len(folders | {plan.folder_of(run, "a")}), 4)
 
     def test_the_examples_are_right(self):
@@ -195,49 +194,42 @@ class InFolder(unittest.TestCase):
     def write(self, name: str, content: str | bytes) -> None:
         Path(name).parent.mkdir(parents=True, exist_ok=True)
         Path(name).write_bytes(content.encode() if isinstance(content, str) else content)
-        plan.digest_of.cache_clear()
         inputs.options_in.cache_clear()
 
 
-class NamedFiles(InFolder):
-    def assert_matters(self, name: str, option: str) -> None:
-        folders = set()
-        for content in ("# one", "# another"):
-            self.write(name, content)
-            folders.add(plan.folder_of([option], "a", [Path("shipped")]))
-        self.assertEqual(len(folders), 2)
+class IniFiles(InFolder):
+    def values_behind(self, name: str, value: str) -> list[str]:
+        return [text for _, text in inputs.options_behind((name, value), [Path("shipped")])]
 
-    def test_a_file_that_an_ini_file_names_matters(self) -> None:
+    def test_they_are_read_as_the_program_reads_them(self) -> None:
         line = "host-stalls = p.csv\r\n"
-        for content, name in (
-            (line, "p.csv"),
-            (line.encode("utf-8-sig"), "p.csv"),
-            (line.encode("utf-16"), "p.csv"),
-            (gzip.compress(line.encode()), "p.csv"),
-            (b"# f\xfcr alle\r" + line.encode(), "p.csv"),
-            ("[run]\n--host-stalls=2=p.csv ; of server 2", "p.csv"),
-            ('host-stalls = "day #1, a;b.csv" # quoted', "day #1, a;b.csv"),
-            ("detector = neural:model=my.ncm,phi-gaussian", "my.ncm"),
-            ('default ns3::Some::File "p.csv"', "p.csv"),
-            ('{\n"options": {"host-stalls": ["1=a.csv", "2=p.csv"]}, "seed": {}}', "p.csv"),
+        for content, values in (
+            (line, ["p.csv"]),
+            (line.encode("utf-8-sig"), ["p.csv"]),
+            (line.encode("utf-16"), ["p.csv"]),
+            (gzip.compress(line.encode()), ["p.csv"]),
+            (b"# f\xfcr alle\r" + line.encode(), ["p.csv"]),
+            ("[run]\n--host-stalls=2=p.csv ; of server 2", ["2=p.csv"]),
+            ('host-stalls = "day #1, a;b.csv" # quoted', ["day #1, a;b.csv"]),
+            ('default ns3::Some::File "p.csv"', ["p.csv"]),
+            ('{\n"options": {"host-stalls": ["1=a.csv", "2=p.csv"]}, "seed": {}}', ["1=a.csv", "2=p.csv"]),
         ):
             with self.subTest(content):
-                self.write("configs/s.ini", content)
-                self.assert_matters(name, "--config=configs/s.ini")
-
-    def test_shipped_files_matter_unless_the_user_has_one_of_that_name(self) -> None:
-        self.assert_matters("shipped/configs/s.ini", "--config=configs/s.ini")
-        self.assert_matters("shipped/configs/presets/hub.ini", "--preset=hub")
-        self.write("shipped/configs/s.ini", "host-stalls = examples/p.csv")
-        self.assert_matters("shipped/examples/p.csv", "--config=configs/s.ini")
-        self.assert_matters("examples/p.csv", "--config=configs/s.ini")
-
-    def test_a_long_value_or_a_damaged_ini_file_is_left_to_the_program(self) -> None:
-        for content in (b"", b"\x1f\x8bcut", b"{", b'{"options": 1}', b"a = \0", b"a = " + b"x" * 5000):
-            with self.subTest(content[:20]):
                 self.write("s.ini", content)
-                self.assert_matters("p.csv", "--host-stalls=p.csv")
-                self.assertTrue(plan.folder_of(["--config=s.ini"], "a"))
+                self.assertEqual(self.values_behind("config", "s.ini"), values)
+
+    def test_a_shipped_one_counts_unless_the_user_has_one_of_that_name(self) -> None:
+        for name, option in (("shipped/configs/presets/hub.ini", ("preset", "hub")),
+                             ("shipped/s.ini", ("config", "s.ini")), ("s.ini", ("config", "s.ini"))):
+            self.write(name, f"out = {name}")
+            self.assertEqual(self.values_behind(*option), [name])
+
+    def test_a_long_value_or_a_damaged_file_is_left_to_the_program(self) -> None:
+        self.assertTrue(plan.folder_of(["--a=" + "x" * 5000, "--b=\0"], "a"))
+        for content in (b"", b"\x1f\x8bcut", b"{", b'{"options": 1}'):
+            with self.subTest(content):
+                self.write("s.ini", content)
+                self.assertEqual(self.values_behind("config", "s.ini"), [])
 
 
 class LoadStart(InFolder):

@@ -20,7 +20,7 @@ from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.compare.scoring.score import summary_of
 from neural_consensus.programs import program
 from neural_consensus.progress import say
-from neural_consensus.sweep.plan import digest_of
+from neural_consensus.sweep import used_files
 from neural_consensus.sweep.runner import Job, Runner
 
 
@@ -72,22 +72,37 @@ class Workshop:
 
     def trained(self, part: str, recipes: Sequence[Sequence[str]], jobs: Sequence[Job] = ()) -> list[Path]:
         """A model for each recipe of adapt-detector. The large files of `jobs` go afterwards."""
-        trainer = digest_of(program("adapt-detector"))
+        trainer = program("adapt-detector")
         commands = {}
         for recipe in recipes:
             options = [f"--model={self.original}", f"--seed={self.comparison.seeds.start}", *recipe]
-            # The places of runs already stand for their content, whether or not they exist.
+            # The files of runs come and go, so their places stand for them.
             key = self.runner.place_of(options[:1] if jobs else options, " ".join([trainer, *options])).name
             commands[self.runner.folder / f"{part}-{key}.ncm"] = options
-        if missing := [model for model in commands if not model.exists()]:
+        missing = [model for model in commands
+                   if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))]
+        if missing:
             if jobs and self.runner.complete(f"{part.capitalize()}, training data", list(jobs)):
                 sys.exit(1)
             say(f"{part.capitalize()}: fine-tuning")
             with ThreadPoolExecutor(self.runner.given.jobs) as pool:
-                list(pool.map(lambda model: adapt_detector(*commands[model], f"--out={model}"), missing))
+                list(pool.map(lambda model: self._train(model, commands[model], jobs), missing))
         for job in jobs:
             shutil.rmtree(job.place, ignore_errors=True)
         return list(commands)
+
+    def _train(self, model: Path, options: Sequence[str], jobs: Sequence[Job]) -> None:
+        """A folder of the model's name records what the training has used. In place of the data, which are
+        removed, it has what their runs have used."""
+        place = model.with_suffix("")
+        model.unlink(missing_ok=True)
+        adapt_detector(*options, f"--out={place}/model.ncm", environment=used_files.begin(place))
+        states = {name: state for name, state in used_files.states_in(place).items()
+                  if not Path(name).is_relative_to(self.runner.folder)}
+        for job in reversed(jobs):  # the oldest state of a file counts
+            states |= used_files.states_in(job.place)
+        used_files.keep(place, states)
+        (place / "model.ncm").rename(model)
 
     def scores(self, part: str, stage: Stage, detectors: Mapping[str, str],
                runs_of: Callable[[Sample], Iterable[Run]]) -> pd.DataFrame:
@@ -101,8 +116,8 @@ class Workshop:
         return scores.replace({"detector": {text: name for name, text in detectors.items()}})
 
 
-def adapt_detector(*options: str) -> None:
+def adapt_detector(*options: str, environment: Mapping[str, str] | None = None) -> None:
     quiet = [] if sys.stderr.isatty() else ["--quiet"]
     command = [program("adapt-detector"), *quiet, *options]
-    if status := subprocess.run(command, stdout=subprocess.DEVNULL).returncode:
+    if status := subprocess.run(command, stdout=subprocess.DEVNULL, env=environment).returncode:
         sys.exit(status)  # it has said why

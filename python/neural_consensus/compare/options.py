@@ -56,6 +56,7 @@ def add_run_options(options: Options) -> None:
     add("--fault-gap", default="5s", metavar="TIME", help="mean pause between random faults (default: 5s)")
     add("--seed", "--RngRun", type=int, default=1, metavar="N", help="first seed (default: 1)")
     add("--jobs", type=int, metavar="N", help="runs at a time (default: the cores)")
+    add("--rerun", action="store_true", help="make all runs again, also those that are kept")
     options.set_defaults(slurm=False, per_job=1)
 
 

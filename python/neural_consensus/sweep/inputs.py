@@ -1,4 +1,4 @@
-"""What a run reads beside its command line: INI files, and the files that options name."""
+"""The options that a run gets beside its command line, from INI files and presets."""
 
 import json
 import os
@@ -68,16 +68,3 @@ def options_behind(option: Option, shipped: Sequence[Path]) -> tuple[Option, ...
     """Those that --config or --preset stands for."""
     path = config_of(option, shipped)
     return options_in(path) if path else ()
-
-
-def files_of(arguments: list[str], shipped: Sequence[Path]) -> list[str]:
-    """All files that a command line may name, itself or in its INI files."""
-    options = [(name, value) for name, _, value in (each[2:].partition("=") for each in arguments)]
-    for kind in ("config", "preset"):  # the first may name the second
-        options += [each for option in options if option[0] == kind
-                    for each in options_behind(option, shipped)]
-    files = [config_of(option, shipped) for option in options]
-    for _, value in options:
-        names = [value, value.partition("=")[2], *re.split("[=,:]", value)]
-        files += [located(name, shipped) for name in dict.fromkeys(names) if name]
-    return list(filter(None, files))

@@ -55,6 +55,7 @@ def arguments() -> argparse.Namespace:
     add("file", type=Path, metavar="FILE.yaml", help="what to run, as above")
     add("--folder", default=".", metavar="DIR", help="folder to work in (default: this one)")
     add("--jobs", type=int, metavar="N", help="jobs at a time (default: the cores; on Slurm 100)")
+    add("--rerun", action="store_true", help="make all runs again, also those that are kept")
     add("--slurm", action="store_true", help="run on a Slurm cluster that shares this folder")
     add(
         "--resource",
@@ -123,6 +124,7 @@ def main() -> int:
     folder = Path("results") / path.stem
     if has_other_results(folder):
         stop(f"{given.file}: {folder} has other results: give the file another name")
+    given.program = sweep.program
     runner = Runner(folder, simulator, given)
     runs = [(run, runner.place_of(run.options)) for run in sweep.runs()]
     failed = runner.complete(path.stem, [

@@ -7,7 +7,6 @@ import json
 import math
 import os
 import re
-import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
@@ -19,7 +18,7 @@ from typing import NamedTuple
 import yaml  # type: ignore
 
 from neural_consensus.sweep.figures import FIGURES
-from neural_consensus.sweep.inputs import files_of, options_behind
+from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.texts import seconds
 
 KEYS = ("options", "seeds", "plot", "program")
@@ -28,6 +27,8 @@ MOST_SEEDS = 10000
 # The options that the sweep sets, and the key to give in their place.
 OWN = {"RngRun": "seeds", "seed": "seeds", "out": None, "quiet": None, "help": None, "write-config": None}
 USUAL_DURATION = "60s"  # the default of consensus-scenario
+# They set ns-3's attributes and global values, or choose the libraries.
+VARIABLES = ("NS_ATTRIBUTE_DEFAULT", "NS_GLOBAL_VALUE", "LD_LIBRARY_PATH", "LD_PRELOAD")
 
 
 class Mistake(Exception):
@@ -336,16 +337,26 @@ def complaint_of(program: str) -> Callable[[list[str]], str]:
 
 
 @lru_cache(maxsize=None)
+def _digest_of(path: str, version: tuple[int, ...]) -> str:
+    """`version` is only a key of the cache."""
+    digest = hashlib.sha256()
+    with open(path, "rb") as file:
+        while piece := file.read(1 << 20):
+            digest.update(piece)
+    return digest.hexdigest()
+
+
 def digest_of(path: str) -> str:
     """Of a file; nothing if there is none."""
-    return hashlib.sha256(Path(path).read_bytes()).hexdigest() if Path(path).is_file() else ""
+    if not os.path.isfile(path):
+        return ""
+    status = os.stat(path)
+    return _digest_of(path, (status.st_ino, status.st_size, status.st_ctime_ns))
 
 
-def folder_of(options: list[str], build: str, shipped: Sequence[Path] = ()) -> str:
-    """The name of a run's folder: another one for other options, programs, or contents of files that the
-    options or their INI files name."""
-    named = files_of(options, shipped)
-    files = [digest_of(file) for file in named]
-    if any(file.endswith(".py") for file in named):  # these decide what a model finds
-        files += [shutil.which("python3") or "", os.environ.get("PYTHONPATH", ""), os.getcwd()]
-    return hashlib.sha256(json.dumps([build, options, files]).encode()).hexdigest()[:16]
+def folder_of(options: list[str], build: str) -> str:
+    """The name of a run's folder, from all that is known before the run. This includes a file that is the
+    value of an option, since ns-3 and a user's own code do not list what they read."""
+    files = [digest_of(option.partition("=")[2]) for option in options]
+    variables = [os.environ.get(name, "") for name in VARIABLES]
+    return hashlib.sha256(json.dumps([build, options, files, variables]).encode()).hexdigest()[:16]

@@ -10,6 +10,8 @@ temporary=$(mktemp --directory)
 trap 'rm -rf "$temporary"' EXIT
 whole=$temporary/$(basename "$folder") # by which a report calls the run
 mkdir "$whole"
+export NC_USED_FILES=$temporary/used-files.list # for used_files.py
+touch "$folder/started" "$NC_USED_FILES"
 status=0
 NC_MODEL_INPUTS=$temporary/model-inputs.ndjson "$@" --quiet --out="$whole" 2>"$whole/errors.txt" || status=$?
 cp "$whole/errors.txt" "$temporary/warnings.txt"
@@ -21,6 +23,7 @@ if [ "$status" = 0 ]; then
   for file in "$whole"/{qos.csv,report.html} "$temporary"/{warnings.txt,model-inputs.ndjson}; do
     if [ -s "$file" ]; then cp "$file" "$folder"; fi
   done
+  cp "$NC_USED_FILES" "$folder"
   cp "$whole/summary.json" "$folder/summary.part"
   mv "$folder/summary.part" "$folder/summary.json"
 else

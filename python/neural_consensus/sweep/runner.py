@@ -20,7 +20,7 @@ from neural_consensus import model_inputs
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import folder_of_programs, with_package
 from neural_consensus.progress import show
-from neural_consensus.sweep import plan
+from neural_consensus.sweep import plan, used_files
 
 HERE = Path(__file__).parent
 MOST_WARNINGS = 10  # of a run
@@ -53,15 +53,18 @@ def warnings_of(place: Path) -> list[str]:
     return list(dict.fromkeys(warnings))[:MOST_WARNINGS]
 
 
-def forget_if_model_changed(place: Path) -> None:
-    """A run is made again unless all that its model in Python has read is known to be unchanged."""
+def is_complete(place: Path) -> bool:
+    return (place / "summary.json").exists()
+
+
+def has_model_changed(place: Path) -> bool:
+    """Unless all that a model in Python has read is known to be unchanged."""
     record = place / "model-inputs.ndjson"
-    if not record.exists() or not (place / "summary.json").exists():
-        return
-    for kind, name in model_inputs.changes_since(str(record)):
+    changes = model_inputs.changes_since(str(record)) if record.exists() else []
+    for kind, name in changes:
         if kind == model_inputs.UNSEEN:
             note(f"the model's runs are made again, since it may read files through {name}")
-        (place / "summary.json").unlink(missing_ok=True)
+    return bool(changes)
 
 
 def installations_of(simulator: str) -> list[Path]:
@@ -175,7 +178,8 @@ def report(failed: list[Job], of: int, folder: Path) -> None:
 
 
 class Runner:
-    """Holds the lock of a folder of results. `given` has the options jobs, slurm, resource and per_job."""
+    """Holds the lock of a folder of results. `given` has the options jobs, slurm, resource and per_job.
+    It may have rerun, and program if the simulator is the user's."""
 
     def __init__(self, folder: Path, simulator: str, given: argparse.Namespace) -> None:
         self.folder, self.simulator, self.given = folder, simulator, given
@@ -185,23 +189,34 @@ class Runner:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
             stop(f"{folder}: another call is under way")
-        parts = ["lib*/libneural-consensus*.so*", "lib/*/libneural-consensus*.so*",
-                 "share/neural-consensus/models/*.ncm"]
-        files = [file for top in installations_of(simulator) for part in parts for file in top.glob(part)]
-        self.build = " ".join(plan.digest_of(str(file)) for file in [simulator, *sorted(files)])
+        self.build = f"{os.path.realpath(simulator)} {plan.digest_of(simulator)}"
+        self._made: set[Path] = set()  # by this call
 
     def place_of(self, options: list[str], scoring: str = "") -> Path:
         """Where a run is kept. `scoring` stands for whatever else decides on the kept files."""
-        name = plan.folder_of(options, self.build + scoring, shipped_with(self.simulator))
-        return self.folder / "runs" / name
+        return self.folder / "runs" / plan.folder_of(options, self.build + scoring)
+
+    def may_reuse(self, place: Path) -> bool:
+        """Whether a complete step would give the same results again."""
+        is_older = place not in self._made
+        if is_older and getattr(self.given, "rerun", False):
+            return False
+        if has_model_changed(place) or not used_files.are_unchanged(place):
+            return False
+        if is_older and getattr(self.given, "program", None):
+            note(f"earlier runs are used again; if {Path(self.simulator).name} reads files or variables by "
+                 "itself and these have changed, add --rerun")
+        return True
 
     def complete(self, label: str, runs: list[Job]) -> list[Job]:
         """Returns the runs that failed. An interruption ends the program."""
         def missing() -> list[Job]:
-            return [run for run in runs if not (run.place / "summary.json").exists()]
+            return [run for run in runs if not is_complete(run.place)]
 
         for run in runs:
-            forget_if_model_changed(run.place)
+            if is_complete(run.place) and not self.may_reuse(run.place):
+                (run.place / "summary.json").unlink()  # first, in case of an interruption
+                shutil.rmtree(run.place)
         to_do = missing()
         print(f"{label}: {len(runs)} run{'s' * (len(runs) != 1)}, {len(to_do)} to do", flush=True)
         commands = [["bash", str(HERE / "run.sh"), str(run.place), shlex.join(run.then), self.simulator,
@@ -217,6 +232,9 @@ class Runner:
             with (self.folder / "snakemake.log").open("w", buffering=1) as log:
                 came_to_end = simulate(label, command_for(self.folder, self.given), log, len(jobs))
             remove_jobs(self.folder)
+            for place in filter(is_complete, (run.place for run in to_do)):
+                used_files.keep(place, used_files.states_in(place))
+                self._made.add(place)
             if not came_to_end:
                 cancel(self.folder / "snakemake.log")
                 left = f"{len(missing())} runs are left for the next call"

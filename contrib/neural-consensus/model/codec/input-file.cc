@@ -2,6 +2,7 @@
 #include "input-file.h"
 
 #include "gzip-parts.h"
+#include "used-files.h"
 
 #include <array>
 #include <filesystem>
@@ -51,6 +52,7 @@ class InputFile::Buffer : public std::streambuf
         : m_path(std::move(path)),
           m_file(m_path, std::ios::binary)
     {
+        NoteUsedFile(m_path);
     }
 
     bool IsOpen() const

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "shipped-file.h"
 
+#include "model/codec/used-files.h"
+
 #include <dlfcn.h>
 #include <filesystem>
 
@@ -32,6 +34,10 @@ ShippedFile(const std::string& path)
         const fs::path data = folder / "share" / "neural-consensus";
         if (fs::is_directory(data, error))
         {
+            if (path != "commit") // which changes no result
+            {
+                codec::NoteUsedFile((data / path).string());
+            }
             return fs::is_regular_file(data / path, error) ? (data / path).string() : path;
         }
         folder = folder.parent_path();
@@ -55,6 +61,7 @@ NameOfShippedFile(const std::string& file)
 std::string
 OwnOrShippedFile(const std::string& path)
 {
+    codec::NoteUsedFile(path);
     std::error_code error;
     return fs::exists(path, error) ? path : ShippedFile(path);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "real-system.h"
 
+#include "model/codec/used-files.h"
 #include "model/neural/shipped-file.h"
 #include "private-namespaces.h"
 
@@ -93,6 +94,7 @@ RealSystem::RealSystem(const std::string& name, uint32_t servers)
         throw std::invalid_argument("option --servers: expected raft, tendermint, " + known +
                                     "or the file of an adapter, not \"" + name + "\"");
     }
+    codec::NoteUsedFile(file);
 }
 
 std::string
