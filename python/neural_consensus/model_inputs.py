@@ -5,6 +5,7 @@ model_host.py calls record() in the user's own Python, so this file needs only t
 The record has a line [KIND, NAME, STATE] in JSON for each input.
 """
 
+import functools
 import hashlib
 import importlib.util
 import json
@@ -112,6 +113,18 @@ class Recorder:
             self.add(UNSEEN, "another program")
 
 
+class RecordingStat:
+    """Stands in for os.stat. A function would become a method in the pathlib of Python 3.10 and older."""
+
+    def __init__(self, recorder: Recorder) -> None:
+        self.recorder = recorder
+        functools.update_wrapper(self, plain_stat)
+
+    def __call__(self, path: Any, **keywords: Any) -> os.stat_result:
+        self.recorder.add_path(FILE, path)
+        return plain_stat(path, **keywords)
+
+
 def record() -> None:
     """Begins to record, if a sweep has asked for it."""
     if VARIABLE not in os.environ:
@@ -123,9 +136,7 @@ def record() -> None:
     plain_variable = environment.__getitem__
 
     # These two raise no audit event.
-    def recording_stat(path: Any, **keywords: Any) -> os.stat_result:
-        recorder.add_path(FILE, path)
-        return plain_stat(path, **keywords)
+    recording_stat = RecordingStat(recorder)
 
     def recording_variable(self: Any, name: Any) -> Any:
         if is_users_call():

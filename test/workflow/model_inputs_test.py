@@ -68,6 +68,10 @@ class ModelInputs(unittest.TestCase):
             with mock.patch.dict(os.environ, {name: "1.1"}):
                 self.assertEqual(self.call(), expected)
 
+    def test_a_class_may_hold_stat_as_pathlib_does_until_python_3_10(self):
+        self.prepare("type('Accessor', (), {'stat': os.stat})().stat('1.txt').st_size / 10")
+        self.assertEqual(self.call(), (True, 0))
+
     def test_what_another_program_reads_is_unknown(self):
         self.prepare("subprocess.check_output(['cat', '1.txt'])")
         self.assertEqual([self.call(), self.call()], [(True, 0), (True, 0)])
