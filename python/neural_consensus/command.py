@@ -53,6 +53,8 @@ def run_module(module: str) -> None:
         try:
             runpy.run_module(f"neural_consensus.{module}", run_name="__main__")
             return
+        except MemoryError:
+            stop("out of memory: expected a smaller input, or a machine with more memory")
         except ModuleNotFoundError as missing:
             if is_last or not programs.fetch("install-deps.sh", "tools"):
                 library = (missing.name or "").partition(".")[0]

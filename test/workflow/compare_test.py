@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: MIT
 """The tool compare as users call it."""
 
+import io
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import pandas as pd
 
+from neural_consensus import command
 from neural_consensus.compare import cases, options
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.runs import samples_of
@@ -45,6 +48,18 @@ class Cases(unittest.TestCase):
         self.assertEqual(cases.with_options(case, ["--nodes=3"], []).options,
                          ("--random-network", "--loss=0.1", "--nodes=3"))
 
+    def test_a_case_may_build_on_others(self):
+        above = "a: &a {nodes: 3, loss: 0.1}\nb: &b\n  <<: *a\n  nodes: 7\n"
+        for text, expected in [("{<<: *a}", "--nodes=3 --loss=0.1"),
+                               ("{loss: 0, <<: *b}", "--nodes=7 --loss=0"),
+                               ("{<<: [*b, *a]}", "--nodes=7 --loss=0.1")]:
+            self.assertEqual(" ".join(cases.parse(f"{above}c: {text}")[-1].options), expected)
+
+    def test_a_target_of_0_is_the_default(self):
+        for value, target in [("0", 3), ("0.0", 3), ("10", 10)]:
+            (case,) = cases.parse(f"a: {{'ns3::NeuralFailureDetector::Mistakes': {value}}}")
+            self.assertEqual(case.target, target)
+
     def test_faults_of_different_seeds_meet_all_phases_of_a_satellite(self):
         comparison = Comparison(tuple(cases.of_topologies(["starlink"])), {}, range(1, 21))
         self.assertEqual({int(sample.warm_up_s % 15 / 3) for sample in samples_of(comparison)}, set(range(5)))
@@ -70,7 +85,8 @@ class Command(unittest.TestCase):
     def test_what_cannot_be_compared_is_refused_in_one_line_before_any_run(self):
         for name, text in {"twice": "a: {}\na: {}", "typo": "a: {}\nb: {los: 1}", "list": "- lan",
                            "common": "a:\n  warm-up: 1s", "commas": "a: {topology: wan:dublin,paris}",
-                           "several": "a: {loss: [0, 0.1]}"}.items():
+                           "several": "a: {loss: [0, 0.1]}", "lone": "a: {nodes: 1}",
+                           "many": "".join(f"c{number}: {{los: 1}}\n" for number in range(1001))}.items():
             (self.folder / name).write_text(text)
         for option, cause in [("--runs=0", "--runs"), ("--timeout=soon", "--timeout"), ("--nodez=3", "nodez"),
                               ("--runs=1000000000", "1 to 10000"), ("--warm-up=100000d", "at most 10000d"),
@@ -80,12 +96,19 @@ class Command(unittest.TestCase):
                               ("--question=why", "speed, classes"), ("--cases=missing", "missing: No such"),
                               ("--cases=twice", "twice:2"), ("--cases=typo", "case b: "),
                               ("--cases=commas", "in quotes"), ("--cases=several", "a case for each"),
+                              ("--cases=lone", "a single server"), ("--cases=many", "at most 1000"),
                               ("--cases=list", "list:1"), ("--cases=common", "common:2: a: warm-up")]:
             with self.subTest(option=option):
                 done = subprocess.run([*TOOL, option], cwd=self.folder, capture_output=True, text=True)
                 self.assertEqual((done.returncode, len(done.stderr.splitlines())), (2, 1), done.stderr)
                 self.assertIn(cause, done.stderr)
                 self.assertFalse(self.results.exists())
+
+    def test_a_lack_of_memory_is_told_in_words(self):
+        with (mock.patch.object(options, "parse", side_effect=MemoryError),
+              mock.patch("sys.stderr", io.StringIO()) as said, self.assertRaisesRegex(SystemExit, "2")):
+            command.run_module("compare.main")
+        self.assertIn("out of memory", said.getvalue())
 
     def test_on_a_lan_with_loss(self):
         own = "fixed-timeout:timeout=150ms"

@@ -111,6 +111,8 @@ class File(unittest.TestCase):
             ("", "1: the file is empty"),
             ("options: [1", "1: expected"),
             ("options:\n  loss: 0\n\tnodes: 3", "3: found character"),
+            ("options: &a {<<: *a}", "1: <<: expected an anchor outside"),
+            (f"options: {{nodes: {list(range(101))}}}\nseeds: 10000", "1: options and seeds make 1010000"),
             ("seeds: 3", "1: expected 'options'"),
             ("options: {nodes: 3}\nseed: 3", "2: sweep: unknown key 'seed', expected options, seeds, plot"),
             ("options: {nodes: 3}\nseeds: many", "2: seeds: 'many'"),

@@ -31,8 +31,8 @@ class Case:
 
     @property
     def target(self) -> float:
-        """The false positives per pair-hour that the neural detector aims at."""
-        return float(self.value_of("ns3::NeuralFailureDetector::Mistakes") or DEFAULT_TARGET)
+        """The false positives per pair-hour that the neural detector aims at. 0 stands for the default."""
+        return float(self.value_of("ns3::NeuralFailureDetector::Mistakes") or 0) or DEFAULT_TARGET
 
     def rng_run(self, seed: int) -> int:
         """Each case has faults of its own, which do not depend on the cases beside it."""

@@ -13,6 +13,7 @@ from neural_consensus.compare.runs import observing
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import program
+from neural_consensus.progress import say
 from neural_consensus.sweep import plan
 from neural_consensus.sweep.runner import own_program, shipped_with
 from neural_consensus.texts import seconds
@@ -36,6 +37,9 @@ Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an in
 NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
 OFF = (None, "", "false", "0")
 LONGEST = "10000d"  # of the simulator's times
+MOST_CASES = 1000
+MANY_CASES = 20  # whose check takes long enough to be announced
+MOST_SAMPLES = 100_000  # cases times seeds
 
 
 def add_run_options(options: Options) -> None:
@@ -129,6 +133,12 @@ def faults_of(given: argparse.Namespace) -> tuple[str, ...]:
 def cases_of(given: argparse.Namespace) -> list[Case]:
     named = [case for file in given.cases for case in cases.of_file(file)]
     named += cases.of_topologies(given.topology)
+    if len(named) > MOST_CASES:
+        stop(f"{len(named)} cases, expected at most {MOST_CASES}")
+    if len(named) * given.runs > MOST_SAMPLES:
+        stop(f"--runs: expected at most {MOST_SAMPLES // len(named)} with {len(named)} cases")
+    if len(named) > MANY_CASES:
+        say(f"Checking the options of {len(named)} cases")
     names = [case.name for case in named]
     for name in names:
         if names.count(name) > 1:
@@ -152,6 +162,8 @@ def check(case: Case, given: argparse.Namespace, detectors: list[str]) -> None:
     if case.value_of("act-on") not in OFF:
         stop(f"{where}act-on={case.value_of('act-on')}: each detector acts in turn, so add yours with "
              "--detector")
+    if case.value_of("nodes") == "1" or (case.value_of("powers") or "").isdecimal():
+        stop(f"{where}a single server has no peer to watch: expected at least 2")
     if case.value_of("config"):
         for name in NOT_IN_CONFIG:
             if case.value_of(name) not in OFF:

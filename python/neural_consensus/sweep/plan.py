@@ -24,6 +24,8 @@ from neural_consensus.texts import seconds
 KEYS = ("options", "seeds", "plot", "program")
 PLOT_KEYS = ("x", "y", "panels")
 MOST_SEEDS = 10000
+MOST_VALUES = 10000  # of an option
+MOST_RUNS = 1_000_000
 # The options that the sweep sets, and the key to give in their place.
 OWN = {"RngRun": "seeds", "seed": "seeds", "out": None, "quiet": None, "help": None, "write-config": None}
 USUAL_DURATION = "60s"  # the default of consensus-scenario
@@ -130,18 +132,31 @@ def given_of(node: yaml.Node, what: str) -> tuple[str, ...]:
                  for text, item in zip(texts_of(node, what), items))
 
 
+def merged_into(node: yaml.Node, merge: yaml.Node) -> list[yaml.Node]:
+    """What stands behind YAML's `<<` in a node."""
+    sources = merge.value if isinstance(merge, yaml.SequenceNode) else [merge]
+    if any(each.start_mark.index <= node.start_mark.index < each.end_mark.index for each in sources):
+        raise mistake(node, "<<: expected an anchor outside of these lines")
+    return sources
+
+
 def entries(node: yaml.Node, what: str, known: tuple[str, ...] | None = None) -> dict[str, yaml.Node]:
     if not isinstance(node, yaml.MappingNode):
         raise mistake(node, f"{what}: expected lines NAME: VALUE")
     found: dict[str, yaml.Node] = {}
+    merged: dict[str, yaml.Node] = {}
     for key, value in node.value:
+        if key.tag == "tag:yaml.org,2002:merge":
+            for source in reversed(merged_into(node, value)):  # the first one wins
+                merged |= entries(source, what, known)
+            continue
         name = text_of(key, what)
         if known and name not in known:
             raise mistake(key, f"{what}: unknown key '{name}', expected {', '.join(known)}")
         if name in found:
             raise mistake(key, f"{what}: '{name}' is there twice")
         found[name] = value
-    return found
+    return merged | found
 
 
 def options_of(node: yaml.Node, what: str) -> dict[str, yaml.Node]:
@@ -174,6 +189,8 @@ def values_of(name: str, node: yaml.Node) -> list[Value]:
         named = [(" ".join(texts_of(item, name)) or "none", item) for item in items]
     if not named:
         raise mistake(node, f"{name}: expected at least one value")
+    if len(named) > MOST_VALUES:
+        raise mistake(node, f"{name}: {len(named)} values, expected at most {MOST_VALUES}")
     values = [value_of(name, label, item) for label, item in named]
     for place, value in enumerate(values):
         if value.label in [other.label for other in values[:place]]:
@@ -251,6 +268,9 @@ def read(text: str) -> Sweep:
         raise mistake(root, "expected 'options' with those of consensus-scenario")
     options = {name: values_of(name, node) for name, node in options_of(given["options"], "options").items()}
     seeds = seeds_of(given["seeds"]) if "seeds" in given else [1]
+    runs = len(seeds) * math.prod(map(len, options.values()))
+    if runs > MOST_RUNS:
+        raise mistake(given["options"], f"options and seeds make {runs} runs, expected at most {MOST_RUNS}")
     own = given.get("program")
     program = Value(text_of(own, "program"), (), own.start_mark.line + 1) if own else None
     return Sweep(options, seeds, plot_of(given.get("plot"), options), program)
