@@ -12,6 +12,7 @@
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
 #include "model/neural/scorer-factory.h"
+#include "model/neural/shipped-file.h"
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/pass-progress.h"
@@ -314,7 +315,7 @@ std::string
 FileOf(const std::string& model)
 {
     const bool isNeural = model == "neural" && !std::filesystem::is_regular_file(model);
-    return isNeural ? "models/vitals.ncm" : LstmFileIn(model).value_or(model);
+    return isNeural ? ShippedFile("models/vitals.ncm") : LstmFileIn(model).value_or(model);
 }
 
 int

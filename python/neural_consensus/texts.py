@@ -47,6 +47,13 @@ def without_markup(text: str) -> str:
     return re.sub(r"[\\`*_$~&\[\]]|<(?!\d)", r"\\\g<0>", text)
 
 
+def code(text: str) -> str:
+    """As a code span of Markdown, which no backtick in the text ends."""
+    longest = max(map(len, re.findall("`+", text)), default=0)
+    fence, gap = "`" * (longest + 1), " " if longest else ""
+    return fence + gap + " ".join(text.splitlines()) + gap + fence
+
+
 def cell(value: object) -> str:
     """As a table in Markdown holds it: on one line, and with each | of its own marked."""
     return " ".join(str(value).splitlines()).replace("|", r"\|")

@@ -13,7 +13,9 @@ from pathlib import Path
 import pandas as pd
 from scipy import stats
 
-from neural_consensus.adapt import changes, decisions
+from neural_consensus.adapt import changes, decisions, report
+from neural_consensus.adapt.adaptation import Outcome
+from neural_consensus.adapt.parts import FORECAST
 from neural_consensus.compare.scoring.forecasts import COSTS
 from neural_consensus.compare.scoring.truth import CLASSES
 
@@ -98,6 +100,14 @@ class Intervals(unittest.TestCase):
                     self.assertGreaterEqual(stats.poisson.pmf(covered, 6 * bursts_an_hour).sum(), 0.95)
 
 
+class Card(unittest.TestCase):
+    def test_names_stay_text(self):
+        outcome = Outcome(FORECAST, False, "on <b>.csv it rises")
+        card = report.card_of(Path("a`<b>"), Path("``c"), "adapt --out=a`<b>", [outcome], [])
+        for text in ("# `` a`<b> ``", "``` ``c ```", "`` adapt --out=a`<b> ``", r"on \<b>.csv"):
+            self.assertIn(text, card)
+
+
 class Commands(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -119,6 +129,28 @@ class Commands(unittest.TestCase):
     def test_a_short_recording_changes_nothing(self):
         self.assertIn("a recording of 7 pair-hours", self.call("adapt --recording=beats.csv --out=mine.ncm"))
         self.assert_original("mine.ncm")
+
+    def test_all_recordings_count_and_need_enough_heartbeats(self):
+        for name in ("monday.csv", "tuesday.csv"):  # ten hours with a ping each minute
+            rows = [f"{seq},{60 * seq},{60 * seq}.02" for seq in range(600)]
+            (self.place / name).write_text("\n".join(["seq,sent_s,arrived_s", *rows, ""]))
+        self.assertRegex(self.call("adapt --recording=monday.csv --recording=tuesday.csv --out=mine.ncm"),
+                         "1200 heartbeats are too few.* a recording of 34 pair-hours")
+
+    def test_options_that_the_user_has_not_given_are_no_obstacle(self):
+        for options, words in [("--nodes=2 --topology=lan", "random faults, which lan cannot have"),
+                               ("--preset=bnb --host-stalls=pauses.csv", "the same pauses")]:
+            with self.subTest(options):
+                (self.place / "pauses.csv").write_text("start_s,pause_s\n1,0.3\n5,0.3\n")
+                self.assertIn(words, self.call(f"adapt --recording=beats.csv --out=mine.ncm {options}"))
+
+    def test_neural_is_the_shipped_model_beside_a_file_of_its_name(self):
+        (self.place / "models").mkdir()
+        (self.place / "models/vitals.ncm").write_bytes((ROOT / "models/core.ncm").read_bytes())
+        for tool, option in [("adapt", "--recording=beats.csv"), ("adapt-detector", "--forecast=neural")]:
+            with self.subTest(tool):
+                self.call(f"{tool} {option} --model=neural --out={tool}.ncm")
+                self.assert_original(f"{tool}.ncm")
 
     def test_files_of_the_user_stay_if_nothing_is_adapted(self):
         model = (ROOT / "models/witness.ncm").read_bytes()

@@ -13,15 +13,16 @@ import pandas as pd
 
 from neural_consensus.adapt.adaptation import Outcome, outcome_of
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
-from neural_consensus.adapt.recorded import RecordedForecast
+from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.program import Refusal, refusing, stop
-from neural_consensus.programs import shipped
+from neural_consensus.importers.program import Refusal, stop
 from neural_consensus.recording import read_recording
-from neural_consensus.sweep.runner import Runner, has_other_results
+from neural_consensus.sweep.inputs import options_behind
+from neural_consensus.sweep.plan import digest_of
+from neural_consensus.sweep.runner import Runner, has_other_results, shipped_with
 
 MAGIC = b"NCMODEL"
 HELP = """\
@@ -49,8 +50,8 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     add("--out", type=Path, required=True, metavar="FILE",
         help="the model to write; its card is FILE.md, and its picture FILE.png")
     add("--model", default="neural", metavar="NAME", help="to start from: neural (default), lstm or a file")
-    add("--recording", metavar="FILE",
-        help="heartbeats of healthy hosts, for the forecast; the classifier needs a network beside it")
+    add("--recording", action="append", default=[], metavar="FILE",
+        help="heartbeats of healthy hosts for the forecast, any number; the classifier needs a network")
     add("--minutes", type=float, default=60, metavar="N",
         help="simulated on each network to train each part (default: 60)")
     add("--runs", type=int, default=6, metavar="N", help="held-out ones to choose, and to test (default: 6)")
@@ -73,14 +74,27 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
 
 def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str, Any]:
     """Of a run that ends at once. Options that cannot be used end the program."""
-    for name in ("stretch", "detector"):
-        if case.value_of(name):
+    config = case.value_of("config") or ""
+    for name in ("stretch", "detector"):  # the detectors of a preset give way
+        if any(option.startswith(f"--{name}=") for option in case.options):
             stop(f"--{name}: adapt sets this option itself")
-    of_compare.check(case, given, [detector])
+        if dict(options_behind(("config", config), shipped_with(given.simulator))).get(name):
+            stop(f"{config}: {name}: adapt sets this option itself")
+    own_faults = [option for option in of_compare.faults_of(given) if option != "--random-faults"]
+    of_compare.check(case, given, [detector], own_faults)
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([given.simulator, *case.options, f"--detector={detector}", "--duration=1ms",
                         f"--out={folder}"], check=True, capture_output=True)
         return json.loads(Path(folder, "summary.json").read_bytes())
+
+
+def model_in(summary: dict[str, Any], simulator: str) -> Path:
+    """The file that the run has used. A shipped one and one of the user's may have the same name."""
+    name, model = next(iter(summary["models"].items()))
+    for folder in [Path(), *shipped_with(simulator)]:
+        if digest_of(str(folder / name)) == model["sha256"]:
+            return folder / name
+    stop(f"cannot find the simulator's {name}: name its file with --model")
 
 
 def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
@@ -113,8 +127,7 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
                 summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
     if given.recording:
-        with refusing(given.recording):
-            beats = read_recording(given.recording)
+        beats = read_recordings(given.recording)
     elif any("trace_start_s" in summary["network"]["parameters"] for summary in summaries.values()):
         beats = heartbeats_behind(workshop.comparison.cases)
     else:
@@ -129,6 +142,10 @@ def classifier_of(workshop: Workshop, given: argparse.Namespace) -> Part | Outco
     case = workshop.comparison.cases[0]
     if given.recording and not (given.program or given.cases or case.value_of("topology")):
         return Outcome(CLASSIFIER, False, "a recording has no faults to learn from")
+    for each in workshop.comparison.cases:
+        if complaint := of_compare.complaint_about(each, given, *workshop.comparison.faults):
+            return Outcome(CLASSIFIER, False,
+                           f"it learns from random faults, which {each.name} cannot have ({complaint})")
     if of_compare.complaint_about(case, given, "--detector=lstm"):
         return Outcome(CLASSIFIER, False, "its training needs LibTorch, which this build lacks")
     return Classifier(workshop)
@@ -139,7 +156,7 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
     cases = of_compare.cases_of(given)
     text = given.model if given.model in ("neural", "lstm") else f"neural:model={given.model}"
     summaries = {case.name: summary_of(case, given, text) for case in cases}
-    original = shipped(Path(next(iter(summaries[cases[0].name]["models"]))))
+    original = model_in(summaries[cases[0].name], given.simulator)
     if not is_model(original):
         stop(f"--model: expected {given.model} to be a model file, as train-detector writes it")
     if original.resolve() == given.out.resolve():

@@ -2,6 +2,7 @@
 """Trains and scores the forecast on a recording of heartbeats, which is split by time."""
 
 import math
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -14,12 +15,27 @@ from neural_consensus.adapt.parts import FORECAST, Models, Part
 from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage, Workshop
 from neural_consensus.compare.scoring.forecasts import replayed
 from neural_consensus.compare.scoring.score import Score
+from neural_consensus.importers.program import refusing
 from neural_consensus.progress import say
-from neural_consensus.recording import PAIR
+from neural_consensus.recording import PAIR, read_recording
 
 BLOCKS = 8  # of a held-out stretch, which stand for runs in the intervals
 WARM_UP = 6000  # heartbeats before a block, which only tell the detectors the path
 LEAST_WARM_UP = 100  # a pair with fewer is not scored
+LEAST_SAMPLES = 1000  # that adapt-detector trains on
+
+
+def read_recordings(files: Sequence[str]) -> pd.DataFrame:
+    """Each file has observers of its own, since its numbers and its clock need not be those of the others."""
+    tables: list[pd.DataFrame] = []
+    for file in {Path(file).resolve(): file for file in files}.values():
+        with refusing(file):
+            tables.append(read_recording(file))
+    unused = max(table[PAIR].to_numpy().max() for table in tables) + 1
+    for table in tables[1:]:
+        table["observer"] = unused + table.groupby("observer").ngroup()
+        unused = table.observer.max() + 1
+    return pd.concat(tables, ignore_index=True)
 
 
 class RecordedForecast(Part):
@@ -38,7 +54,13 @@ class RecordedForecast(Part):
     def lack(self) -> Decision | None:
         """Known before any training."""
         begin, end = CHOICE.stretch
-        return decisions.lack_of_hours((end - begin) * self.hours, self.workshop.target)
+        lacks = [decisions.lack_of_hours((end - begin) * self.hours, self.workshop.target)]
+        arrivals = self.beats[self.share < TRAINING.stretch[1]].groupby(PAIR).arrived_s.count()
+        samples = (arrivals - 1).clip(lower=0).sum()  # each is the time from one arrival to the next
+        times = max(LEAST_SAMPLES / max(samples, 1), LEAST_WARM_UP / max(arrivals.max(), 1))
+        if times > 1:
+            lacks.append(Decision(False, f"{self.beats.arrived_s.count()} heartbeats are too few", times))
+        return max(lacks, key=lambda lack: lack.more_data if lack else 0)
 
     def train(self, *ways: str) -> list[Path]:
         path = self.workshop.runner.folder / "training.csv"

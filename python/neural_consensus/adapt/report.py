@@ -13,7 +13,7 @@ from neural_consensus.adapt.changes import (Measure, change_of, classes_in, figu
                                             time_at_equal_rates)
 from neural_consensus.adapt.parts import CLASSIFIER
 from neural_consensus.sweep.plan import digest_of
-from neural_consensus.texts import aligned, markdown
+from neural_consensus.texts import aligned, code, markdown, without_markup
 
 WIDTH = 100
 TITLE = "On test data that chose nothing, with intervals of 95 %:"
@@ -66,10 +66,11 @@ def terminal_lines(outcomes: Sequence[Outcome], table: list[list[str]]) -> list[
 
 def card_of(model: Path, original: Path, command: str, outcomes: Sequence[Outcome],
             table: list[list[str]]) -> str:
-    facts = [["", ""], ["made by", f"`{command}`"],
-             ["from", f"`{original.name}`, SHA-256 `{digest_of(str(original))}`"],
+    facts = [["", ""], ["made by", code(command)],
+             ["from", f"{code(original.name)}, SHA-256 `{digest_of(str(original))}`"],
              ["SHA-256", f"`{digest_of(str(model))}`"]]
-    lines = [f"# `{model.name}`", "", *markdown(facts, numbers_from=2), "", *map(sentence_of, outcomes)]
+    lines = [f"# {code(model.name)}", "", *markdown(facts, numbers_from=2), "",
+             *(without_markup(sentence_of(outcome)) for outcome in outcomes)]
     if table:
         lines += ["", TITLE, "", *markdown(table), "", "Elsewhere it may be worse than the original."]
     return "\n".join(lines) + "\n"

@@ -157,7 +157,7 @@ def complaint_about(case: Case, given: argparse.Namespace, *more: str) -> str:
     return plan.complaint_of(given.simulator)(options)
 
 
-def check(case: Case, given: argparse.Namespace, detectors: list[str]) -> None:
+def check(case: Case, given: argparse.Namespace, detectors: list[str], faults: Sequence[str]) -> None:
     where = f"case {case.name}: " if given.cases else ""
     if case.value_of("act-on") not in OFF:
         stop(f"{where}act-on={case.value_of('act-on')}: each detector acts in turn, so add yours with "
@@ -168,7 +168,6 @@ def check(case: Case, given: argparse.Namespace, detectors: list[str]) -> None:
         for name in NOT_IN_CONFIG:
             if case.value_of(name) not in OFF:
                 stop(f"{where}{name}={case.value_of(name)}: expected on the command line")
-    faults = faults_of(given) if {"classes", "warnings"} & set(questions_of(given)) else ()
     if complaint := complaint_about(case, given, *faults, *observing(detectors)):
         stop(where + complaint)
 
@@ -183,8 +182,9 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
     questions = questions_of(given)
     found = cases_of(given)
     own = detectors_in(given.detector)
+    faults = faults_of(given) if {"classes", "warnings"} & set(questions) else ()
     for case in found:
-        check(case, given, list(dict.fromkeys(["neural", *own])))
+        check(case, given, list(dict.fromkeys(["neural", *own])), faults)
     for case in found:
         if given.cases and not given.program and case.value_of("topology") is None:
             note(f"the case {case.name} has no option topology, so it runs on lan")
