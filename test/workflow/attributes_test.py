@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """ns-3's error models and attributes on the command line take effect, or the run says why not."""
 
+import csv
 import json
 import os
 import subprocess
@@ -117,6 +118,9 @@ class Attributes(unittest.TestCase):
                               cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual((done.stdout + done.stderr).count("has no effect"), 1)
+        with (self.folder / "results/a/runs.csv").open() as table:
+            calm, lossy = (float(row["latency_p99_s"]) for row in csv.DictReader(table))
+        self.assertGreater(lossy, 2 * calm)
 
     def test_a_wrong_part_of_a_value_gets_one_line(self):
         for value, named in [
