@@ -15,6 +15,7 @@ from neural_consensus.importers.program import Refusal, prepare_output, refusing
 from neural_consensus.importers.records import rows_of_list
 from neural_consensus.importers.table import read_rows
 from neural_consensus.importers.text import read_text
+from neural_consensus.importers.unread_forms import refuse_unread
 from neural_consensus.importers.values import MS_PER, MS_PER_TIME, Numbers, latency
 
 DESCRIPTION = """\
@@ -129,6 +130,7 @@ def main() -> None:
     options = parsed_options()
     with refusing(options.file), output(options.out, options.file) as out:
         text = read_text(options.file)
+        refuse_unread(text)
         network = next(read for matches, read in FORMS if matches(text))(text, options)
         if isinstance(network, Graph):
             network.default_delay = options.delay

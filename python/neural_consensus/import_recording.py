@@ -35,6 +35,7 @@ examples, each after neural-consensus:
 A heartbeat was lost where its arrival is empty, or a text such as -, X, NA, nan or lost, or 0 or -1. Times
 are numbers, or dates such as 2020-09-13T12:26:40.000100Z. Without a column for the number of a heartbeat,
 heartbeats are counted from 0. Names of servers become numbers, which a note on stderr lists.
+A row is also lost where a column such as status says Timeout. A note names the columns that are left out.
 
 Exit status: 0, or 2 after an error; standard output then ends before that row
 """
@@ -81,7 +82,7 @@ def print_table(lines: Iterator[str], options: Namespace, out: TextIO) -> None:
         raise Refusal("a table and other files, expected one table, or only logs of ping")
     if options.interval:
         raise Refusal("a table, expected --interval only for logs of ping")
-    for line in heartbeats(lines, options):
+    for line in heartbeats(lines, options, names_unused=True):
         print(line, file=out)
 
 

@@ -30,6 +30,16 @@ class Network(Importing):
         self.check(json.dumps({"v": 2, "data": named}), "", MATRIX, ["read from 'data'"])
         self.refuses(json.dumps({"p50": plain, "p99": plain}), "the tables p50, p99, expected only one")
 
+    def test_the_key_above_nested_objects_may_tell_kind_and_unit(self):
+        for key, value, kind in [("oneway-delay", "5ms", "one-way"), ("rtt_us", 5000, "rtt")]:
+            text = json.dumps({key: {"hill": {"lake": value}, "lake": {"hill": value}}})
+            self.check(text, "", [f"ms,{kind},hill,lake", "hill,,5", "lake,5,"])
+
+    def test_forms_of_other_simulators_are_pointed_to_the_edge_list(self):
+        for name, text in [("HPCC", "3 1 2\n2\n0 2 10Gbps 0.002ms 0\n1 2 10Gbps 0.002ms 0\n"),
+                           ("Mini-NDN", "[nodes]\na: _\nb: _\n[links]\na:b delay=12ms\n")]:
+            self.refuses(text, f"a topology of {name}, expected its links as an edge list")
+
     def test_no_column_is_left_out_in_silence(self):
         text = json.dumps([{**pair, "bitrate_bps": 2000000} for pair in PAIRS])
         self.check(text, "", MATRIX, ["left out: bitrate_bps"])

@@ -22,7 +22,17 @@ class Recordings(Importing):
         self.check("sequence,sent (ms),received (ms)\n7,500,750\n8,1500,-\n", "",
                    [PLAIN, "7,0.500,0.750", "8,1.500,"])
         self.check("a,b,c\n.75,7,.5\nXXX,8,1.5\n", "--seq=b --sent=C --arrived=a --unit=s", rows)
-        self.check("sent_s,arrived_s,size\n0.5,0.75,64\n1.5,,64\n", "", [PLAIN, "0,0.5,0.75", "1,1.5,"])
+        self.check("sent_s,arrived_s,size\n0.5,0.75,64\n1.5,,64\n", "", [PLAIN, "0,0.5,0.75", "1,1.5,"],
+                   ["left out: size"])
+
+    def test_a_status_may_say_that_a_row_is_lost(self):
+        for column, cell, arrived, note in [("response_type", "Timeout", "", "'Timeout' count as lost"),
+                                            ("Status", "Request timed out", "", "count as lost"),
+                                            ("status", "11010", "3", "left out: status"),
+                                            ("detector", "timeout", "3", "left out: detector")]:
+            with self.subTest(cell):
+                self.check(f"sent_s,arrived_s,{column}\n0,1,Success\n2,3,{cell}\n", "",
+                           [PLAIN, "0,0,1", f"1,2,{arrived}"], [note])
 
     def test_times_keep_all_their_digits(self):
         self.check("tx,rx\n1700000000123456789,1700000000223456781\n", "--unit=ns",
@@ -57,9 +67,10 @@ class Recordings(Importing):
 
     def test_hosts_are_not_taken_for_one(self):
         text = "time,host,seq,sent_s,arrived_s\n1,a,1,5,6\n2,{},1,6,7\n"
-        self.check(text.format("a"), "", [PLAIN, "1,5,6", "1,6,7"])
+        self.check(text.format("a"), "", [PLAIN, "1,5,6", "1,6,7"], ["left out: time, host"])
         self.refuses(text.format("b"), "", ":3: host 'b' after 'a', expected --target=host --observer=1")
-        self.check(text.format("b"), "--target=3 --observer=1", [PAIRS, "1,3,1,5,6", "1,3,1,6,7"])
+        self.check(text.format("b"), "--target=3 --observer=1", [PAIRS, "1,3,1,5,6", "1,3,1,6,7"],
+                   ["left out: time, host"])
 
     def test_an_arrival_at_0_after_others_is_a_lost_heartbeat(self):
         for lost in ("0", "-1", "0.000"):

@@ -1,5 +1,6 @@
 """Recordings of heartbeats or probes: a table with a row for each."""
 
+import re
 from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -24,6 +25,9 @@ OWN_NAMES = ("observer", "target", "seq", "sent_s", "arrived_s")
 # Columns that tell whose heartbeats are whose, if the user says so.
 HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "address", "ip", "from", "to",
          "source", "src", "sender", "destination", "dest", "dst", "receiver"}
+# Parts of the name of a column that may say that a probe has failed, and of the cells that say so.
+STATUS = re.compile("status|state|result|outcome|response|reply|error", re.IGNORECASE)
+FAILED = re.compile("timeout|timed|lost|unreachable|fail", re.IGNORECASE)
 
 Pair = tuple[int, ...]  # observer and target, or nothing
 
@@ -52,7 +56,8 @@ class _Lines:
             yield line
 
 
-def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None = None) -> Iterator[str]:
+def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None = None,
+               names_unused: bool = False) -> Iterator[str]:
     """Yields the lines of a heartbeats.csv, one for each row that it reads."""
     text = _Lines(lines)
     separator, rows = read_rows(text)
@@ -69,6 +74,16 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     pasts: defaultdict[Pair, _Past] = defaultdict(_Past)
     hosts = {column: "" for column, name in enumerate(header)
              if not has_pairs and name.lower() in HOSTS and column not in columns.values()}
+    unused = {column: name for column, name in enumerate(header) if name and column not in columns.values()}
+    statuses = [column for column, name in unused.items() if STATUS.search(name)]
+
+    def has_failed(cells: list[str]) -> bool:
+        for column in statuses:
+            if column < len(cells) and FAILED.search(cells[column]):
+                note("rows with a {} such as {!r} count as lost", header[column], cells[column])
+                unused.pop(column, None)
+                return True
+        return False
 
     def read(cells: list[str], may_be_cut: bool) -> str:
         if len(cells) <= max(columns.values()) or any(cells[len(header):]):
@@ -83,7 +98,7 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         if past.sent is not None and sent < past.sent and number >= past.number:
             raise Refusal(f"sent at {sent} after {past.sent}, expected rows in the order of sending, or seq "
                           "in that order")
-        is_lost = is_missing(named["arrived"]) or named["arrived"] == options.lost
+        is_lost = is_missing(named["arrived"]) or named["arrived"] == options.lost or has_failed(cells)
         arrived = None if is_lost else clock.read("arrived", named["arrived"])
         is_short = may_be_cut and len(named["arrived"]) < past.digits
         if is_short and arrived is not None and arrived - sent < past.least:
@@ -111,6 +126,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
             note("the last row is cut off, and left out")
     if not pasts:
         raise Refusal("no heartbeats, expected a row for each below the header")
+    if names_unused and unused:
+        note(f"columns that are left out: {listed(list(unused.values()))}")
     if known.names:
         names = ", ".join(f"{number} is {name}" for name, number in known.names.items())
         note(f"servers have numbers: {names}")

@@ -11,6 +11,7 @@ from .latency_tables import read_latencies
 from .program import Refusal, note
 from .records import DECODER
 from .trace import Trace
+from .values import kind_in, unit_in
 
 
 def is_by_pair(value: Any) -> bool:
@@ -47,10 +48,14 @@ def read_nested(text: str, options: Namespace) -> Graph | Latencies | Trace:
     ((path, table),) = tables.items()
     if path and len(whole) > 1:
         note(f"latencies are read from {path!r}, and all else is left out")
+    # The keys may tell kind and unit, as the name of a column does.
+    column = {"rtt": "rtt", "one-way": "delay", None: "latency"}[kind_in(path)]
+    if unit := unit_in(path):
+        column += f"_{unit}"
     pairs = []
     for start, row in table.items():
         for end, value in row.items():
-            measures = value if isinstance(value, dict) else {} if value is None else {"latency": value}
+            measures = value if isinstance(value, dict) else {} if value is None else {column: value}
             if any(isinstance(each, (dict, list, bool)) for each in measures.values()):
                 raise Refusal(f"from {start} to {end}: expected a latency, or an object of numbers")
             pairs.append({**measures, "from": start, "to": end})

@@ -34,6 +34,15 @@ MayNameHosts(std::string_view cell)
            name == "from" || name == "to" || name == "ip";
 }
 
+/** @return whether a cell contains one of these parts, in any letter case */
+template <typename... Parts>
+bool
+Mentions(std::string_view cell, Parts... parts)
+{
+    const std::string text = LowerCase(cell);
+    return ((text.find(parts) != text.npos) || ...);
+}
+
 } // namespace
 
 TableColumns
@@ -54,6 +63,14 @@ RecordingTable::RecordingTable(TextLines& lines, TextTable& table, const TextTab
       m_sentName(m_columns.Cell(header, SENT)),
       m_hasHeap(TellsHeap(header))
 {
+    for (std::size_t place = 0; place < m_width; ++place)
+    {
+        const std::string_view name = header[place];
+        if (Mentions(name, "status", "state", "result", "outcome", "response", "reply", "error"))
+        {
+            m_statuses.push_back(place);
+        }
+    }
 }
 
 bool
@@ -108,7 +125,9 @@ RecordingTable::Read(Heartbeat& heartbeat, bool mayBeCut)
         RefuseCell(SENT, "rows of a pair in the order of their sending, or seq in that order");
     }
     const std::string_view arrived = m_columns.Cell(m_row, ARRIVED);
-    heartbeat.arrived = arrived.empty() ? std::nullopt : std::optional(Time(ARRIVED));
+    const bool hasFailed = !arrived.empty() && HasFailed();
+    m_hasFailures = m_hasFailures || hasFailed;
+    heartbeat.arrived = arrived.empty() || hasFailed ? std::nullopt : std::optional(Time(ARRIVED));
     const Nanos delay = heartbeat.arrived.value_or(heartbeat.sent) - heartbeat.sent;
     if (mayBeCut &&
         (arrived.empty() ? std::isalnum(static_cast<unsigned char>(m_lines.Unfinished().back())) ||
@@ -139,6 +158,14 @@ RecordingTable::Read(Heartbeat& heartbeat, bool mayBeCut)
         pair.digits = arrived.size();
         pair.least = std::min(pair.least, delay);
     }
+}
+
+bool
+RecordingTable::HasFailed() const
+{
+    return std::any_of(m_statuses.begin(), m_statuses.end(), [this](std::size_t place) {
+        return Mentions(m_row[place], "timeout", "timed", "lost", "unreachable", "fail");
+    });
 }
 
 std::size_t
@@ -206,6 +233,10 @@ RecordingTable::Notes() const
     if (!m_columns.Has(OBSERVER) && !m_columns.Has(TARGET) && m_width > (m_hasHeap ? 5U : 3U))
     {
         notes.emplace_back("further columns are ignored, and all rows count as those of one pair");
+    }
+    if (m_hasFailures)
+    {
+        notes.emplace_back("rows with a status such as Timeout count as lost");
     }
     if (m_hasMarks)
     {

@@ -24,6 +24,7 @@ namespace ns3::codec
  *
  * - A heartbeat is lost where its arrival is empty, or 0 or -1 and before its sending. The latter
  *   is a time only after an arrival before 0.
+ * - It is also lost where a column such as `status` has a word such as `Timeout`.
  * - The sendings of a pair may go back if its numbers do, too. Otherwise a clock was set back.
  * - The header may come again, as where files were put one behind the other.
  * - A last line without an end is left out if it is no good, or its arrival lacks digits: that is
@@ -97,6 +98,7 @@ class RecordingTable
 
   private:
     void Read(Heartbeat& heartbeat, bool mayBeCut);
+    bool HasFailed() const;
     std::size_t FindPair();
     Nanos Time(Column column);
     float Share(Column column);
@@ -108,6 +110,8 @@ class RecordingTable
     std::size_t m_width;    //!< cells in the header
     std::string m_sentName; //!< one of them
     bool m_hasHeap;
+    std::vector<std::size_t> m_statuses; //!< places of the columns that may name a failure
+    bool m_hasFailures{false};           //!< in rows that have an arrival
     TextTable::Row m_row;
     std::vector<Pair> m_pairs;
     std::unordered_map<std::string, std::size_t> m_indices; //!< by the cells of a pair
