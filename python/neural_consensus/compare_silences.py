@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.importers.options import Options
+from neural_consensus.importers.output import spare
 from neural_consensus.importers.program import refusing, stop
 from neural_consensus.programs import program
 from neural_consensus.recording import pairs_of, read_recording
@@ -77,6 +78,8 @@ def main() -> None:
     options.file = options.file or options.recording
     if options.other == options.file:
         stop(f"{options.file} twice, expected another recording")
+    if options.out:
+        spare([options.file, options.other or options.topology], f"{options.out}/silences.csv")
     with tempfile.TemporaryDirectory() as folder:
         recording = read(options.file)
         recorded = list(pairs_of(recording).values())

@@ -2,11 +2,23 @@
 
 import argparse
 import sys
-from typing import IO, NoReturn
+from typing import IO, Any, NoReturn
 
 from .. import __version__
 from .output import output
-from .program import stop
+from .program import note, stop
+
+
+class LastValue(argparse.Action):
+    """A later value overrides an earlier one. For an input, the user may have meant both."""
+
+    def __call__(self, parser: argparse.ArgumentParser, namespace: argparse.Namespace, values: Any,
+                 option_string: str | None = None) -> None:
+        earlier = getattr(namespace, self.dest)
+        is_input = (self.metavar == "FILE" and self.dest != "out") or self.dest in ("model", "topology")
+        if option_string and is_input and earlier is not self.default and earlier != values:
+            note(f"{option_string} takes one value, so {earlier} is left out")
+        setattr(namespace, self.dest, values)
 
 
 class Options(argparse.ArgumentParser):
@@ -15,6 +27,7 @@ class Options(argparse.ArgumentParser):
     def __init__(self, description: str, after: str = "") -> None:
         super().__init__(sys.argv[0], description=description, epilog=after, allow_abbrev=False,
                          formatter_class=argparse.RawDescriptionHelpFormatter)
+        self.register("action", None, LastValue)
         self.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
 
     def error(self, message: str) -> NoReturn:

@@ -5,7 +5,7 @@ import os
 import shutil
 import signal
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TextIO
 
 from .program import stop
@@ -18,9 +18,7 @@ def output(path: str | None = None, *sources: str) -> Iterator[TextIO]:
     name = path or "standard output"
     if not path and not sys.stdout:
         stop(f"{name}: closed, expected a place for the output")
-    for source in sources:
-        if _is_same(source, path):
-            stop(f"{source}: is also the output, expected another file")
+    spare(sources, path)
     try:
         with _replacing(os.path.realpath(path)) if path else contextlib.nullcontext(sys.stdout) as file:
             yield file
@@ -29,6 +27,13 @@ def output(path: str | None = None, *sources: str) -> Iterator[TextIO]:
         if not path:  # or else Python tries once more at its end
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         stop(f"{name}: {error.strerror}, expected a place for the output")
+
+
+def spare(sources: Iterable[str], *paths: str | None) -> None:
+    """Ends the program if one of these outputs would replace a file that it reads."""
+    for source in sources:
+        if any(_is_same(source, path) for path in paths):
+            stop(f"{source}: is also the output, expected another file")
 
 
 def _is_same(source: str, path: str | None) -> bool:

@@ -10,6 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from neural_consensus.importers.options import Options
+from neural_consensus.importers.output import spare
 from neural_consensus.importers.program import note, prepare_output, refusing, stop
 from neural_consensus.programs import program
 from neural_consensus.timeouts import picture, trials
@@ -65,6 +66,7 @@ def arguments() -> argparse.Namespace:
         parser.error("expected a FILE with what was measured")
     if not given.a_month > 0:
         parser.error("argument --a-month: expected a number above 0")
+    spare(given.file, f"{given.out}/network.csv", f"{given.out}/settings.csv")
     return given
 
 

@@ -13,7 +13,6 @@
 
 #include <algorithm>
 #include <boost/program_options.hpp>
-#include <filesystem>
 #include <iomanip>
 #include <limits>
 #include <set>
@@ -221,16 +220,6 @@ ReadRates(const std::string& text)
     return rates;
 }
 
-/** @return whether both name one file, which need not be there */
-bool
-IsSameFile(const std::string& a, const std::string& b)
-{
-    std::error_code ignored;
-    return !a.empty() && !b.empty() &&
-           std::filesystem::weakly_canonical(a, ignored) ==
-               std::filesystem::weakly_canonical(b, ignored);
-}
-
 void
 ReadSetup(const RawOptions& raw, ReplayOptions& options)
 {
@@ -271,21 +260,6 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
     if (!raw.at.empty())
     {
         options.setup.at = ReadTimes(raw.at);
-    }
-    std::vector<std::string> taken = {options.trace, raw.at, options.deadlines};
-    for (const auto& [name, path] : {std::pair("qos", options.qos),
-                                     std::pair("levels", options.levels),
-                                     std::pair("inputs", options.inputs),
-                                     std::pair("suspicions", options.suspicions)})
-    {
-        for (const std::string& other : taken)
-        {
-            if (IsSameFile(path, other))
-            {
-                RefuseValue(name, path, "another file than those that are read or written");
-            }
-        }
-        taken.push_back(path);
     }
 }
 

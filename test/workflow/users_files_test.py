@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: MIT
+"""No tool replaces one of its inputs, or passes over one in silence."""
+
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+ROWS = [f"{seq},{seq},{seq}.01" for seq in range(1200)]
+BEATS = "\n".join(["seq,sent_s,arrived_s", *ROWS, ""]).encode()
+MODEL = (ROOT / "models/core.ncm").read_bytes()
+REPLAY = "replay-detectors --detector=fixed-timeout:timeout=1.5s --warmup=10 --recording=a.csv"
+
+
+def call(line, name, content):
+    """Returns the exit status, all that the tool said, and whether the file is unchanged."""
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, name).write_bytes(content)
+        done = subprocess.run([sys.executable, ROOT / "scripts/neural-consensus", *line.split()],
+                              cwd=folder, capture_output=True, text=True)
+        return done.returncode, done.stdout + done.stderr, Path(folder, name).read_bytes() == content
+
+
+class UsersFiles(unittest.TestCase):
+    def test_an_output_replaces_no_input_and_no_other_output(self):
+        for line, name, content in [
+                (f"{REPLAY} --qos=b.csv --suspicions=./b.csv", "a.csv", BEATS),
+                ("adapt-detector --model=neural --epochs=1 --heartbeats=a.csv --out=a.csv", "a.csv", BEATS),
+                ("adapt-detector --model=a.ncm --forecast=neural --out=b.ncm --card=a.ncm", "a.ncm", MODEL),
+                ("election-trials --config=a.ini --out=a.ini", "a.ini", b"trials = 1"),
+                ("recommend-timeouts network.csv --out=.", "network.csv", BEATS),
+                ("compare-silences silences.csv --out=.", "silences.csv", BEATS)]:
+            with self.subTest(line):
+                status, said, is_unchanged = call(line, name, content)
+                self.assertEqual((status, is_unchanged), (2, True), said)
+                self.assertRegex(said, r"^.* another file.*\n$")
+
+    def test_a_model_may_be_changed_in_place(self):
+        status, said, _ = call("adapt-detector --model=a.ncm --forecast=neural --out=a.ncm", "a.ncm", MODEL)
+        self.assertEqual(status, 0, said)
+
+    def test_an_input_that_is_overridden_is_named(self):
+        _, said, _ = call("import-pauses --readings=monday --readings=tuesday gc.log", "gc.log", b"")
+        self.assertIn("--readings takes one value, so monday is left out", said)
+
+
+if __name__ == "__main__":
+    unittest.main()
