@@ -3,7 +3,6 @@
 adapt, it keeps every attempt, since a choice would need further data."""
 
 import dataclasses
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +15,7 @@ from neural_consensus.adapt.parts import Classifier, Forecast, Part
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH
 from neural_consensus.adapt.workshop import TEST, Workshop
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
+from workflow.adaptation import deprecated_files
 from workflow.adaptation.report import F1, TIME, WRONG, Point, draw, rows_of
 from workflow.shared.presets import Settings, write_page, write_tables
 from workflow.shared.programs import PROGRAMS
@@ -34,8 +34,9 @@ def workshop_of(key: str, settings: Settings, cores: int) -> Workshop:
     return workshop
 
 
-def points_of(network: str, parts: list[Part], measures: dict[str, Measure]) -> Iterator[Point]:
-    """`parts` differ only in their minutes."""
+def measured(network: str, parts: list[Part],
+             measures: dict[str, Measure]) -> tuple[list[Point], pd.DataFrame]:
+    """`parts` differ only in their minutes. In the scores, AFTER is the model adapted on the most."""
     models = {BEFORE: parts[0].workshop.original}
     origins = {TIMEOUT: (TIMEOUT, 0.0)} if TIME in measures else {}
     for part in parts:
@@ -43,10 +44,13 @@ def points_of(network: str, parts: list[Part], measures: dict[str, Measure]) -> 
             models[model.stem] = model
             origins[model.stem] = way, part.workshop.minutes
     scores = parts[0].scores(TEST, models)
+    points = []
     for name, (way, minutes) in origins.items():
         pair = scores[scores.detector.isin([BEFORE, name])].replace({"detector": {name: AFTER}})
         for title, measure in measures.items():
-            yield Point(network, way, minutes, title, *change_of(pair, measure))
+            points.append(Point(network, way, minutes, title, *change_of(pair, measure)))
+    _, longest = max((minutes, name) for name, (way, minutes) in origins.items() if way == ADAPTED)
+    return points, scores.replace({"detector": {longest: AFTER}})
 
 
 def main(snakemake: Any) -> None:
@@ -57,10 +61,13 @@ def main(snakemake: Any) -> None:
             continue
         workshop = workshop_of(key, settings, snakemake.threads)
         sizes = [dataclasses.replace(workshop, minutes=minutes) for minutes in network.get("minutes", [4])]
-        points += points_of(network["name"], [Classifier(size) for size in sizes],
-                            {F1: mean_f1, WRONG: figure("wrong_reports")})
-        points += points_of(network["name"], [Forecast(size, servers={}) for size in sizes],
-                            {TIME: time_at_equal_rates(workshop.target)})
+        classes, of_classifier = measured(network["name"], [Classifier(size) for size in sizes],
+                                          {F1: mean_f1, WRONG: figure("wrong_reports")})
+        times, of_forecast = measured(network["name"], [Forecast(size, servers={}) for size in sizes],
+                                      {TIME: time_at_equal_rates(workshop.target)})
+        points += classes + times
+        write_tables(Path(snakemake.output.picture).parent / key,
+                     deprecated_files.tables_of(of_classifier, of_forecast, workshop.target))
     table, picture = pd.DataFrame(points), Path(snakemake.output.picture)
     write_tables(picture.parent, {f"{picture.stem}.csv": table})
     write_page(picture.parent, {picture.stem: rows_of(points)})

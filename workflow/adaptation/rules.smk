@@ -19,6 +19,12 @@ for study, settings in ADAPTATIONS.items():
         output:
             tables=f"results/{study}/tables.md",
             picture=f"results/{study}/{study.removesuffix('_smoke')}.png",
+            deprecated=[
+                f"results/{study}/{key}/{name}.csv"
+                for key, network in settings["networks"].items()
+                if network
+                for name in ("curves", "detection", "classes", "judged")
+            ],
         params:
             build=BUILD,
             settings=settings,

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, FAMILIES
+from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine, Result
 from neural_consensus.compare.figures import ratio_of
@@ -13,6 +13,7 @@ from neural_consensus.compare.report import files, summary_picture
 from neural_consensus.compare.report.notes import of_baselines
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.outages import CRASH, of_kind
+from workflow.detection_speed.latencies import latencies_of, with_tuning
 from workflow.shared import presets
 from workflow.shared.deciders import note_of
 from workflow.shared.programs import SUSPICIONS_ALONE
@@ -26,20 +27,6 @@ def comparison_of(settings: presets.Settings, detectors: dict[str, str]) -> Comp
     return Comparison(tuple(cases), detectors, presets.seeds_of(settings, settings["runs"]["test"]),
                       questions=("speed",), warm_up_s=warm_up_s, duration_s=settings["run_s"] - warm_up_s,
                       outages=tuple(dict.fromkeys([CRASH, *settings["outages"]])))
-
-
-def with_tuning(table: pd.DataFrame, column: str = "detector") -> pd.DataFrame:
-    """Says whether a setting is `tuned` to its network, or `one` for all."""
-    is_tuned = [name.startswith(tuple(FAMILIES)) for name in table[column]]
-    return table.assign(tuning=["tuned" if tuned else "one" for tuned in is_tuned])
-
-
-def times_of(result: Result) -> pd.DataFrame:
-    tables = []
-    for kind in result.comparison.outages:
-        names = {of_kind("detection_s", kind): "t_d_s_mean", of_kind("detected", kind): "noticed_share"}
-        tables.append(presets.columns_of(result.figures, names).assign(kind=kind))
-    return pd.concat(tables)
 
 
 def ratios_of(engine: Engine, result: Result) -> pd.DataFrame:
@@ -73,7 +60,7 @@ def main(settings: presets.Settings, detectors: dict[str, str], folder: Path, co
         "compare.csv": result.figures.to_table(),
         "tried.csv": files.tried_settings(result.tunings).rename(columns=presets.STUDY_COLUMNS),
         "chosen.csv": mistakes[["family", "detector", "tuning", "text"]],
-        "detection_latency.csv": with_tuning(times_of(result)),
+        "detection_latency.csv": latencies_of(engine, result),
         "mistakes.csv": mistakes,
         "ratios.csv": with_tuning(ratios_of(engine, result), "rival"),
     })

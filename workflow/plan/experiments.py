@@ -9,6 +9,7 @@ from neural_consensus.compare.engine import RAFT, Lineups, Result
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES
 from neural_consensus.compare.scoring.outages import CRASH
+from workflow.detection_speed.latencies import latencies_of
 from workflow.false_positives.measure import measure
 from workflow.shared import presets
 
@@ -29,7 +30,10 @@ class Experiments:
         comparison = Comparison(self.networks, self.detectors, seeds, questions=("speed",),
                                 warm_up_s=own["warmup_s"], duration_s=own["healthy_s"],
                                 outages=(CRASH, "partition"))
-        return presets.engine_of(comparison, self.folder / "detection_speed", self.cores).compare()
+        engine = presets.engine_of(comparison, self.folder / "detection_speed", self.cores)
+        result = engine.compare()
+        presets.write_tables(engine.runner.folder, {"detection_latency.csv": latencies_of(engine, result)})
+        return result
 
     def false_positives(self) -> Figures:
         own = self.plan["false_positives"]
