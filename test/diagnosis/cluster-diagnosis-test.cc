@@ -21,9 +21,14 @@ struct Reports
     FailureCause cause{FailureCause::NONE};
 };
 
-/** @param silent servers that stop after the first second; all others hear each other */
+/**
+ * @param silent servers that stop after the first second
+ * @param lossy servers that lose every fifth heartbeat to each other
+ */
 std::string
-Diagnose(const std::vector<Reports>& all, const std::string& silent = "")
+Diagnose(const std::vector<Reports>& all,
+         const std::string& silent = "",
+         const std::string& lossy = "")
 {
     using namespace std::chrono_literals;
     const auto has = [](const std::string& servers, uint32_t id) {
@@ -53,9 +58,12 @@ Diagnose(const std::vector<Reports>& all, const std::string& silent = "")
                 }
             }
             log.TakeReport(time, observer, target, finding);
-            if (time < 1s || (!has(silent, observer) && !has(silent, target)))
+            const bool isLost = time % 500ms == 0ms && has(lossy, observer) && has(lossy, target);
+            if (time < 1s || (!isLost && !has(silent, observer) && !has(silent, target)))
             {
-                contacts.TakeArrival(time, {target, observer}, false);
+                ns3::detection::PeerArrival heartbeat;
+                heartbeat.peer = target;
+                contacts.TakeArrival(time, observer, heartbeat);
             }
         }
     }
@@ -87,6 +95,13 @@ TEST(ClusterDiagnosis, OneObserverNeedsTwoSecondsForALinkOrALie)
     EXPECT_EQ(Diagnose({{2, 8, "1", "2", SLOW, FailureCause::DISK}}), "");
     EXPECT_EQ(Diagnose({{2, 3, "1", "2", FailureClass::BYZANTINE}}), "");
     EXPECT_EQ(Diagnose({{2, 4, "1", "2", FailureClass::BYZANTINE}}), "2-4 s: 2 byzantine. ");
+}
+
+TEST(ClusterDiagnosis, OneObserverDoesNotSufficeForALinkThatLosesNoMoreThanTheOthers)
+{
+    const Reports alone{8, 12, "1", "2", FailureClass::SLOW, FailureCause::LINK};
+    EXPECT_EQ(Diagnose({alone}, "", "12"), "8-12 s: link 1-2 slow. ");
+    EXPECT_EQ(Diagnose({alone}, "", "12345"), "");
 }
 
 TEST(ClusterDiagnosis, OnlyALastingChangeOfTheCauseIsANewIncident)

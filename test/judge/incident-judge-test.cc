@@ -115,6 +115,34 @@ TEST(IncidentJudge, GoesByTheStateOfTheClusterAndNotByOneFault)
     });
 }
 
+TEST(IncidentJudge, AFaultExplainsOnlyWhatItCanHaveCaused)
+{
+    ExpectTruths({
+        {"slow-disk@10s:node=2",
+         {CutOff({20s, 25s}, 2, {1})},
+         "missed: 2 slow: disk; wrong: no fault"},
+        {"partition@10s:cut=1-2/1-3",
+         {{{20s, 25s}, Class::SLOW, 3}},
+         "missed: 1 cut off from 2, 3; wrong: no fault"},
+        {"host-crash@30s:node=2",
+         {{{10s, 35s}, Class::BYZANTINE, 2}},
+         "wrong: no fault; missed: 2 crashed"},
+    });
+}
+
+TEST(IncidentJudge, ALateRestartNamesNoLongCrashAndAWarningMayOutlastTheRun)
+{
+    ExpectTruths({
+        {"host-crash@10s+1s:node=2", {{{11s, 11s}, Class::CRASHED, 2}}, "right, after 1.0 s"},
+        {"host-crash@10s+9s:node=2",
+         {{{19s, 19s}, Class::CRASHED, 2}},
+         "partly right: 2 crashed, until 19.0 s"},
+        {"degrade@55s+60s:node=2",
+         {{{58s, 60s}, Class::PRE_FAILURE, 2}},
+         "partly right: the run ends first"},
+    });
+}
+
 TEST(IncidentJudge, ASilenceExplainsOnlyItsOwnPlaceAndTimeAndNoLie)
 {
     NaturalSilences silences;
@@ -136,9 +164,10 @@ TEST(NaturalSilences, LastASecondAndFivePeriodsAndHaveNoOtherCause)
 {
     ns3::faults::FaultLog log;
     log.cuts.push_back({{30s, 35s}, {1, 2}});
+    log.symptoms.push_back({{8s, 25s}, 1, {}, false, "cpu", 20ms, 0, {}, false, {}}); // too weak
     TimeSet gaps;
     for (const TimeSpan gap :
-         {TimeSpan{5s, 5900ms}, {10s, 12s}, {20s, 23s}, {30s, 35100ms}, {40s, 44100ms}})
+         {TimeSpan{5s, 5900ms}, {10s, 12s}, {20s, 23s}, {30s, 36200ms}, {40s, 44100ms}})
     {
         gaps.Add(gap);
     }
@@ -147,7 +176,7 @@ TEST(NaturalSilences, LastASecondAndFivePeriodsAndHaveNoOtherCause)
         const NaturalSilences found = FindNaturalSilences({{{1, 2}, gaps}},
                                                           {{{40s, 44s}, 2}, {{50s, 50900ms}, 2}},
                                                           log,
-                                                          period,
+                                                          {2, period, 600ms},
                                                           60s);
         EXPECT_EQ(found.outages.at({1, 2}).Length(), length);
         EXPECT_EQ(found.pauses.at(2).Length(), 4s);

@@ -67,7 +67,7 @@ struct PerfectObservers
             contacts.TakeSent(now(), server);
         };
         const auto receive = [this, server, now](const PeerArrival& arrival) {
-            contacts.TakeArrival(now(), {arrival.peer, server}, false);
+            contacts.TakeArrival(now(), server, arrival);
         };
         monitor.TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
         monitor.TraceConnectWithoutContext("Tx",
@@ -177,6 +177,10 @@ Falsified(const Incident& incident, const std::string& plan)
         plan.find("degrade") == std::string::npos)
     {
         all.push_back({incident.span, FailureClass::CRASHED, incident.paths.begin()->from});
+    }
+    if (incident.cause != FailureCause::NONE && plan.find("memory") == std::string::npos)
+    {
+        all.emplace_back(incident).cause = FailureCause::MEMORY;
     }
     return all;
 }

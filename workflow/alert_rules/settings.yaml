@@ -3,7 +3,7 @@
 alert_rules:
   corpus: corpus
   model: neural # the rules may have as many baseless incidents as this detector
-  factors: [0.35, 0.5, 0.7, 1, 1.4, 2] # of a cause's thresholds
+  factors: [0.7, 0.85, 1, 1.2, 1.4, 2] # of a cause's thresholds
   holds_s: [0, 1.2, 2.2, 4.2]          # hosts take their readings once a second
 
 alert_rules_smoke:

@@ -67,6 +67,7 @@ class AlertRules : public PeerScorer
 {
   public:
     AlertRules(const detection::DetectorParameters& keys, std::chrono::nanoseconds tick)
+        : m_tick(tick)
     {
         detection::DetectorParameterReader reader(ALERT_RULES, keys);
         m_missed = reader.Count("missed", 5, 2, 20);
@@ -117,6 +118,7 @@ class AlertRules : public PeerScorer
         {
             Peer& peer = m_peers.at(peers[i]);
             const float* row = rows + i * VITALS_FEATURES;
+            peer.sinceOutage = IsUnanswered(row) ? milliseconds(0) : peer.sinceOutage + m_tick;
             peer.ticksLying = IsLyingWithProof(row) ? peer.ticksLying + 1 : 0;
             peer.scores = {};
             peer.scores.cause = FiringCause(peer, row);
@@ -143,10 +145,13 @@ class AlertRules : public PeerScorer
     }
 
   private:
+    static constexpr std::chrono::seconds AFTERMATH{5};
+
     struct Peer
     {
         std::array<std::size_t, ALERTS.size()> ticksAbove{};
         std::size_t ticksLying{0};
+        std::chrono::nanoseconds sinceOutage{AFTERMATH};
         Scores scores;
     };
 
@@ -155,8 +160,8 @@ class AlertRules : public PeerScorer
         FailureCause cause = FailureCause::NONE;
         for (std::size_t i = 0; i < m_alerts.size(); ++i)
         {
-            const bool isAbove =
-                !IsInhibited(m_alerts[i], row) && row[m_alerts[i].feature] > m_alerts[i].threshold;
+            const bool isAbove = !IsInhibited(m_alerts[i], peer, row) &&
+                                 row[m_alerts[i].feature] > m_alerts[i].threshold;
             peer.ticksAbove[i] = isAbove ? peer.ticksAbove[i] + 1 : 0;
             if (cause == FailureCause::NONE && peer.ticksAbove[i] > m_alerts[i].holdTicks)
             {
@@ -166,14 +171,18 @@ class AlertRules : public PeerScorer
         return cause;
     }
 
-    /** The readings of a silent peer are stale, and its lost heartbeats still count for some
-     * seconds. */
-    bool IsInhibited(const Alert& alert, const float* row) const
+    /** The readings of a silent peer are stale, and the losses of an outage count for a while. */
+    bool IsInhibited(const Alert& alert, const Peer& peer, const float* row) const
     {
-        constexpr float FIVE_SECONDS_AGO = 0.5F;
         const bool countsLosses =
             alert.feature == LOSS_EXCESS || alert.feature == UNANSWERED_EXCESS;
-        return IsSilent(row) || (countsLosses && row[RECENT_SILENCE] > FIVE_SECONDS_AGO);
+        return IsSilent(row) || (countsLosses && peer.sinceOutage < AFTERMATH);
+    }
+
+    /** Replies need both directions, and so get twice the time. */
+    bool IsUnanswered(const float* row) const
+    {
+        return row[ANSWER_SILENCE] >= std::log2(1 + 2 * m_missed);
     }
 
     bool IsSilent(const float* row) const
@@ -192,7 +201,7 @@ class AlertRules : public PeerScorer
         {
             return FailureClass::BYZANTINE;
         }
-        if (row[ANSWER_SILENCE] >= std::log2(1 + 2 * m_missed)) // replies need both directions
+        if (IsUnanswered(row))
         {
             return FailureClass::PARTITIONED;
         }
@@ -204,6 +213,7 @@ class AlertRules : public PeerScorer
                                                           : FailureClass::SLOW;
     }
 
+    std::chrono::nanoseconds m_tick;
     ModelConfig m_config;
     Calibration m_calibration;
     float m_missed{0}; //!< heartbeats in a row, after which a peer is silent

@@ -7,7 +7,7 @@ namespace ns3::neural
 {
 
 ClusterView::ClusterView(const ContactLog& contacts, const ReportLog& reports, TimeSpan run)
-    : m_period(contacts.Period())
+    : m_contacts(contacts)
 {
     for (uint32_t id = 1; id <= contacts.Servers(); ++id)
     {
@@ -70,6 +70,12 @@ ClusterView::Interpret(const ReportLog::Findings& reported,
     return findings;
 }
 
+const ContactLog&
+ClusterView::Contacts() const
+{
+    return m_contacts;
+}
+
 const std::map<uint32_t, ClusterView::Server>&
 ClusterView::Servers() const
 {
@@ -79,13 +85,13 @@ ClusterView::Servers() const
 ClusterView::Nanos
 ClusterView::SettlingTime() const
 {
-    return std::max<Nanos>(std::chrono::seconds(1), 5 * m_period);
+    return std::max<Nanos>(std::chrono::seconds(1), 5 * m_contacts.Period());
 }
 
 TimeSpan
 ClusterView::OverduePart(TimeSpan gap) const
 {
-    return {std::min(gap.start + 2 * m_period, gap.end), gap.end};
+    return {std::min(gap.start + 2 * m_contacts.ShortestGap() / 3, gap.end), gap.end};
 }
 
 TimeSpan
@@ -96,7 +102,8 @@ ClusterView::WithAftermath(const ContactLog::Absence& absence) const
     {
         return span;
     }
-    return {span.start, span.end + (span.Length() >= SettlingTime() ? LONGEST_BREAK : m_period)};
+    return {span.start,
+            span.end + (span.Length() >= SettlingTime() ? LONGEST_BREAK : m_contacts.Period())};
 }
 
 const TimeSet&

@@ -31,8 +31,10 @@ class ClusterView
         std::map<uint32_t, ReportLog::Findings> reports;
     };
 
+    /** The contacts have to live as long as this. */
     ClusterView(const ContactLog& contacts, const ReportLog& reports, TimeSpan run);
 
+    const ContactLog& Contacts() const;
     /** @return by id */
     const std::map<uint32_t, Server>& Servers() const;
 
@@ -55,7 +57,7 @@ class ClusterView
                                   const Server& target) const;
     std::vector<TimeSet> AbsencesOfObservers(uint32_t target) const;
 
-    Nanos m_period;
+    const ContactLog& m_contacts;
     std::map<uint32_t, Server> m_servers;
 };
 

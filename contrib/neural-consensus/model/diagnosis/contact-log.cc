@@ -8,7 +8,7 @@ namespace ns3::neural
 
 ContactLog::ContactLog(uint32_t servers, const std::set<Path>& watched, Nanos period)
     : m_period(period),
-      m_shortestGap(3 * period),
+      m_shortestGap(std::clamp<Nanos>(std::chrono::milliseconds(300), 3 * period / 2, 3 * period)),
       m_servers(servers + 1)
 {
     for (const Path path : watched)
@@ -39,16 +39,30 @@ ContactLog::TakeSent(Nanos time, uint32_t id)
 }
 
 void
-ContactLog::TakeArrival(Nanos time, Path path, bool isReply)
+ContactLog::TakeArrival(Nanos time, uint32_t observer, const detection::PeerArrival& arrival)
 {
+    const Path path{arrival.peer, observer};
     TakeSent(time, path.to);
     const auto known = m_contacts.find(path);
     if (known == m_contacts.end()) // the peer is no server
     {
         return;
     }
-    Hear(known->second, time);
-    if (Contact& reverse = m_contacts.at(path.Reversed()); isReply && !reverse.isWatched)
+    Contact& contact = known->second;
+    Hear(contact, time);
+    if (arrival.kind == detection::PeerArrival::Kind::HEARTBEAT)
+    {
+        const Nanos due = std::exchange(contact.lastHeartbeat, time) + m_period;
+        if (time - due > m_period / 2 && time - due < 4 * m_period)
+        {
+            contact.losses.Add({due, time});
+        }
+        return;
+    }
+    Contact& reverse = m_contacts.at(path.Reversed());
+    contact.roundTrip = std::min(contact.roundTrip.value_or(Nanos::max()), arrival.roundTrip);
+    reverse.roundTrip = contact.roundTrip;
+    if (!reverse.isWatched)
     {
         Hear(reverse, time);
     }
@@ -75,6 +89,34 @@ ContactLog::Nanos
 ContactLog::Period() const
 {
     return m_period;
+}
+
+ContactLog::Nanos
+ContactLog::ShortestGap() const
+{
+    return m_shortestGap;
+}
+
+ContactLog::Nanos
+ContactLog::RoundTrip(Path path) const
+{
+    return m_contacts.at(path).roundTrip.value_or(Nanos{});
+}
+
+bool
+ContactLog::StandsOutByLoss(Path path, TimeSpan span) const
+{
+    const auto lostOn = [&](Path each) { return m_contacts.at(each).losses.Within(span).Length(); };
+    std::vector<Nanos> all;
+    for (const auto& [each, contact] : m_contacts)
+    {
+        if (contact.isWatched)
+        {
+            all.push_back(lostOn(each));
+        }
+    }
+    std::sort(all.begin(), all.end());
+    return std::max(lostOn(path), lostOn(path.Reversed())) >= 3 * all[(all.size() - 1) / 2];
 }
 
 std::vector<ContactLog::Absence>

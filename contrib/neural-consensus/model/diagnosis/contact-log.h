@@ -4,6 +4,8 @@
 
 #include "incident.h"
 
+#include "ns3/peer-arrival.h"
+
 #include <map>
 #include <optional>
 #include <vector>
@@ -13,7 +15,7 @@ namespace ns3::neural
 
 /**
  * What all observers know without a classifier: when they ran, and when they heard each other. It
- * keeps only the gaps, so its size does not grow in a healthy cluster. Takes events in their order.
+ * keeps only gaps and losses, so it does not grow on a calm network. Takes events in their order.
  */
 class ContactLog
 {
@@ -44,13 +46,21 @@ class ContactLog
     void TakeStart(Nanos time, uint32_t server);
     void TakeSent(Nanos time, uint32_t server);
     /** A reply also shows that the reverse path works, which counts if that is not watched. */
-    void TakeArrival(Nanos time, Path path, bool isReply);
+    void TakeArrival(Nanos time, uint32_t observer, const detection::PeerArrival& arrival);
 
     uint32_t Servers() const;
     Nanos Period() const;
-    /** @return the absences of at least three periods, and those that a restart has ended */
+    /** @return from which length gaps and absences count: three periods, or less if these are long
+     */
+    Nanos ShortestGap() const;
+    /** @return the fastest round trip on the link of a path; 0 before the first */
+    Nanos RoundTrip(Path path) const;
+    /** @return whether a link has lost three times as many heartbeats as the median path, or that
+     * none */
+    bool StandsOutByLoss(Path path, TimeSpan span) const;
+    /** @return the absences that count, and those that a restart has ended */
     std::vector<Absence> AbsencesOf(uint32_t server, TimeSpan run) const;
-    /** @return of both paths of each watched link, the gaps of at least three periods */
+    /** @return the gaps of both paths of each watched link */
     std::map<Path, TimeSet> Gaps(TimeSpan run) const;
 
   private:
@@ -65,6 +75,9 @@ class ContactLog
         bool isWatched{false};
         Nanos lastHeard{};
         TimeSet gaps;
+        Nanos lastHeartbeat{};
+        TimeSet losses; //!< a period for each lost heartbeat, outside of outages
+        std::optional<Nanos> roundTrip;
     };
 
     void Hear(Contact& contact, Nanos time) const;

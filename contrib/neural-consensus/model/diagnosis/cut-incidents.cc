@@ -35,7 +35,9 @@ UnexplainedParts(const ClusterView& view, Path path, TimeSpan gap, const TimeSet
         return rest;
     }
     // Any silence outlasts its cause a little, and longer if a server has to start first.
-    const auto shortest = running < rest.Length() ? view.SettlingTime() : view.SettlingTime() / 2;
+    const auto shortest = running < rest.Length()
+                              ? view.SettlingTime() + view.Contacts().RoundTrip(path)
+                              : view.SettlingTime() / 2;
     return running < shortest ? TimeSet()
                               : rest.Without(from.away).Without(to.away).Lasting(shortest);
 }
@@ -160,12 +162,18 @@ GroupGaps(const ClusterView& view, const Gaps& gaps)
 
 /** @return the times of a cut at which an end of one of its links reported the other one */
 TimeSet
-ReportsOfCut(const ClusterView& view, const SilentPaths& cut)
+ReportsOfCut(const ClusterView& view, const Gaps& gaps, const SilentPaths& cut)
 {
     const TimeSpan overdue = view.OverduePart(cut.certain);
     TimeSet reported;
     for (const Path path : cut.paths)
     {
+        const TimeSpan reverse = gaps.at(path.Reversed()).Overlapping(cut.certain).Hull();
+        if (cut.possible.Length() < view.SettlingTime() &&
+            reverse.Length() > 2 * view.SettlingTime())
+        {
+            continue; // the reports are about the other direction
+        }
         for (const auto [target, observer] : {path, path.Reversed()})
         {
             const TimeSet reports =
@@ -196,7 +204,7 @@ FindCuts(const ClusterView& view, const Gaps& gaps)
         TimeSet silent;
         for (const SilentPaths& cut : cuts)
         {
-            if (const TimeSet reports = ReportsOfCut(view, cut); !reports.IsEmpty())
+            if (const TimeSet reports = ReportsOfCut(view, gaps, cut); !reports.IsEmpty())
             {
                 reported.Add(reports);
                 silent.Add(cut.certain);

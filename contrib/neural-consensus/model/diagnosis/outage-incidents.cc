@@ -13,8 +13,9 @@ namespace
 
 using Absence = ContactLog::Absence;
 
+/** @return when no server was left to report another one */
 TimeSet
-TimesWithAllDown(const ClusterView& view)
+TimesWithAllAbsent(const ClusterView& view, bool countsPauses)
 {
     std::vector<TimeSet> downs;
     for (const auto& [id, server] : view.Servers())
@@ -22,14 +23,15 @@ TimesWithAllDown(const ClusterView& view)
         TimeSet& down = downs.emplace_back();
         for (const auto& [span, end] : server.absences)
         {
-            if (end != Absence::End::RESUMED)
+            if ((countsPauses && span.Length() >= view.SettlingTime()) ||
+                end != Absence::End::RESUMED)
             {
                 down.Add(view.OverduePart(span));
             }
         }
     }
     // A single server sends no heartbeats.
-    return downs.size() > 1 ? CommonTimes(downs).Lasting(view.SettlingTime()) : TimeSet();
+    return downs.size() > 1 ? CommonTimes(downs).Lasting(SHORTEST_REPORT) : TimeSet();
 }
 
 /** @return from when observers missed the server because of this absence, if they did */
@@ -54,7 +56,8 @@ OutageOf(uint32_t server, const Absence& absence, ClusterView::Nanos start)
         outage.failureClass = FailureClass::SLOW;
         outage.detail = Incident::Detail::PAUSED;
     }
-    else if (absence.end == Absence::End::RESTARTED && absence.span.Length() <= LONGEST_BREAK)
+    else if (absence.end == Absence::End::RESTARTED &&
+             (absence.span.Length() <= LONGEST_BREAK || start == absence.span.end))
     {
         outage.detail = Incident::Detail::RESTARTED;
     }
@@ -67,7 +70,8 @@ std::vector<Incident>
 FindOutages(const ClusterView& view, const ReportLog& reports)
 {
     std::vector<Incident> outages;
-    const TimeSet allDown = TimesWithAllDown(view);
+    const TimeSet allDown = TimesWithAllAbsent(view, false);
+    const TimeSet allAbsent = TimesWithAllAbsent(view, true);
     for (const TimeSpan span : allDown.Spans())
     {
         outages.push_back(
@@ -77,7 +81,7 @@ FindOutages(const ClusterView& view, const ReportLog& reports)
     for (const auto& [id, server] : view.Servers())
     {
         TimeSet missed = view.Agreed(id, ClusterView::MISSING).Lasting(SHORTEST_REPORT);
-        missed.Add(allDown);
+        missed.Add(allAbsent);
         for (const Absence& absence : server.absences)
         {
             const auto notice = FirstNotice(view, absence, missed);
@@ -87,13 +91,13 @@ FindOutages(const ClusterView& view, const ReportLog& reports)
             {
                 continue;
             }
+            const auto suspicion = std::max(reports.FirstSuspicion(id, absence.span),
+                                            view.OverduePart(absence.span).start);
             const bool isInTime = notice && *notice < absence.span.end;
-            const Incident next =
-                OutageOf(id,
-                         absence,
-                         isInTime ? *notice : reports.FirstSuspicion(id, absence.span));
+            const Incident next = OutageOf(id, absence, isInTime ? *notice : suspicion);
             Incident* last = outages.empty() ? nullptr : &outages.back();
-            if (!last || last->server != id || last->failureClass != next.failureClass ||
+            if (!last || server.reports.empty() || last->server != id ||
+                last->failureClass != next.failureClass ||
                 absence.span.start > last->span.end + LONGEST_BREAK)
             {
                 outages.push_back(next);

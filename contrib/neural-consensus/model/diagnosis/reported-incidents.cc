@@ -121,6 +121,22 @@ AddProof(uint32_t liar, TimeSet::Nanos time, std::vector<Incident>& incidents)
     lie->detail = Incident::Detail::PROVEN;
 }
 
+/** Where all paths lose heartbeats, one of them always has a run of bad luck. */
+TimeSet
+LoneReportsOf(const ClusterView& view, Path path)
+{
+    const TimeSet lasting = view.Reported(path.to, path.from, SLOW_LINK).Lasting(LASTING_REPORT);
+    TimeSet credible;
+    for (const TimeSpan span : lasting.Spans())
+    {
+        if (view.Contacts().StandsOutByLoss(path, span.Widened(LASTING_REPORT)))
+        {
+            credible.Add(span);
+        }
+    }
+    return credible;
+}
+
 /** @return when both ends of a link called each other slow, or one blamed the link for long */
 TimeSet
 SpellsOfLink(const ClusterView& view, Link link, std::map<uint32_t, ReportLog::Findings>& ofServers)
@@ -134,8 +150,8 @@ SpellsOfLink(const ClusterView& view, Link link, std::map<uint32_t, ReportLog::F
         TimeSet reported = CommonTimes({ofLow, ofHigh});
         if (finding == SLOW_LINK)
         {
-            reported.Add(ofLow.Lasting(LASTING_REPORT));
-            reported.Add(ofHigh.Lasting(LASTING_REPORT));
+            reported.Add(LoneReportsOf(view, {low, high}));
+            reported.Add(LoneReportsOf(view, {high, low}));
         }
         // The first observer of a slow server is ahead of the others, and the last one behind.
         const TimeSet own =

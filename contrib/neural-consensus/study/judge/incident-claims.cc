@@ -134,9 +134,12 @@ IncidentClaims::PartsOf(const TrueFact& fact) const
             continue;
         }
         // The last moments of an incident do not tell of the next fault, nor the first of the last.
-        const bool isLate = !m_truth.When(condition).Contains(m_span.start);
+        // Any detector learns of a restart, which is too late for a crash that it could have seen.
+        const bool isLongCrash =
+            condition.trouble == Condition::DOWN && times.Length() > 2 * REPORT_LAG;
+        const bool mayBeLate = !isLongCrash && !m_truth.When(condition).Contains(m_span.start);
         const bool beginsWithIt = times.Overlaps(
-            {m_span.start - (isLate ? REPORT_LAG : Nanos{}), m_span.start + Nanos(1)});
+            {m_span.start - (mayBeLate ? REPORT_LAG : Nanos{}), m_span.start + Nanos(1)});
         if (beginsWithIt ||
             times.Within(m_span).Length() >= std::min<Nanos>(REPORT_LAG, times.Length() / 2))
         {

@@ -27,20 +27,36 @@ Involves(const Incident& incident, uint32_t server)
             std::any_of(incident.paths.begin(), incident.paths.end(), endsThere));
 }
 
+/** @return whether a fact is about the server, and not about one of its peers */
+bool
+CentresOn(const Incident& truth, uint32_t server)
+{
+    const std::set<neural::Link> links = LinksOf(truth.paths);
+    const auto own = std::count_if(links.begin(), links.end(), [server](const neural::Link& link) {
+        return link.first == server || link.second == server;
+    });
+    return own > 1 || (own == 1 && links.size() == 1);
+}
+
 bool
 Explains(const TrueFact& fact, const Incident& incident)
 {
     const Incident& truth = fact.incident;
-    const bool isInTime = fact.faults.empty()
-                              ? incident.failureClass != FailureClass::BYZANTINE &&
-                                    truth.span.Widened(EXPLAINS_WITHIN)
-                                        .Covers({incident.span.start, incident.span.start})
-                              : truth.span.start <= incident.span.end;
+    const Nanos start = incident.span.start;
+    if (!truth.span.Widened(EXPLAINS_WITHIN).Covers({start, start}) ||
+        (fact.faults.empty() && incident.failureClass == FailureClass::BYZANTINE))
+    {
+        return false;
+    }
+    if (truth.cause == neural::FailureCause::DISK) // which delays no heartbeat
+    {
+        return incident.server == truth.server;
+    }
     const auto isShared = [&](Path path) {
         return incident.paths.count(path) + incident.paths.count(path.Reversed()) > 0;
     };
-    return isInTime && (Involves(incident, truth.server) || Involves(truth, incident.server) ||
-                        std::any_of(truth.paths.begin(), truth.paths.end(), isShared));
+    return Involves(incident, truth.server) || CentresOn(truth, incident.server) ||
+           std::any_of(truth.paths.begin(), truth.paths.end(), isShared);
 }
 
 bool
@@ -227,7 +243,8 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     const TrueFact* best = nullptr;
     for (const TrueFact* fact : FactsAround(incident))
     {
-        if (Explains(*fact, incident) && (!best || rank(fact) > rank(best)))
+        const bool comesTrue = !fact->faults.empty() && !claims.PartsOf(*fact).empty();
+        if ((comesTrue || Explains(*fact, incident)) && (!best || rank(fact) > rank(best)))
         {
             best = fact;
         }
@@ -240,6 +257,10 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     {
         return Notice({incident, "wrong", "wrong: " + WordsOf(*best)}, {best});
     }
+    if (incident.failureClass == FailureClass::PRE_FAILURE && best->mayStillCrash)
+    {
+        return Notice({incident, "partly right", "partly right: the run ends first"}, {best});
+    }
     if (const std::string fault = FaultOfWarning(incident, *best); !fault.empty())
     {
         return Notice({incident, "wrong", "wrong: " + fault}, {best});
@@ -249,7 +270,7 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     {
         const Nanos end = best->incident.span.end;
         truth =
-            WordsOf(*best) + (incident.span.start > end ? ", until " + InTenths(end) + " s" : "");
+            WordsOf(*best) + (incident.span.start >= end ? ", until " + InTenths(end) + " s" : "");
     }
     return Notice({incident, "partly right", "partly right: " + truth}, {best});
 }

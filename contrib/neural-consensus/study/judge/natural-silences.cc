@@ -16,32 +16,57 @@ struct KnownCauses
     std::map<neural::Link, TimeSet> ofLinks;
 };
 
-KnownCauses
-CausesIn(const faults::FaultLog& log, Nanos period, Nanos end)
+/** @return whether a fault is strong enough to stop all heartbeats for a whole silence */
+bool
+CanSilence(const faults::SymptomSpan& symptom, Nanos shortest)
 {
+    constexpr double HEAVY_LOSS = 0.2;
+    constexpr int LONGEST_IN_MEANS = 10; // of random delays
+    if (symptom.subtype == "pause" || symptom.subtype == "nic" || symptom.subtype == "queue")
+    {
+        return true;
+    }
+    return symptom.subtype != "disk" &&
+           (symptom.loss >= HEAVY_LOSS || LONGEST_IN_MEANS * symptom.delay >= shortest);
+}
+
+KnownCauses
+CausesIn(const faults::FaultLog& log, const faults::LabelOptions& cluster, Nanos end)
+{
+    // After a fault, the first heartbeat and its reply still have to travel.
+    const auto withLag = [&](const faults::Span& span) {
+        return Until(end, Prolonged(span, cluster.heartbeatPeriod + 2 * cluster.pathLatency));
+    };
     KnownCauses causes;
     for (const faults::DownSpan& down : log.downs)
     {
-        causes.ofServers[down.node].Add(Until(end, down.span));
+        causes.ofServers[down.node].Add(withLag(down.span));
     }
     for (const auto& [span, cut] : log.cuts)
     {
-        causes.ofLinks[std::minmax(cut.from, cut.to)].Add(Until(end, span));
+        causes.ofLinks[std::minmax(cut.from, cut.to)].Add(withLag(span));
     }
     for (const faults::SymptomSpan& symptom : log.symptoms)
     {
-        if (symptom.peers.empty() && symptom.subtype != "disk")
+        if (!CanSilence(symptom, ShortestSilence(cluster.heartbeatPeriod)))
         {
-            causes.ofServers[symptom.node].Add(Until(end, symptom.span));
+            continue;
+        }
+        if (symptom.peers.empty())
+        {
+            causes.ofServers[symptom.node].Add(withLag(symptom.span));
         }
         for (const uint32_t peer : symptom.peers)
         {
-            causes.ofLinks[std::minmax(symptom.node, peer)].Add(Until(end, symptom.span));
+            causes.ofLinks[std::minmax(symptom.node, peer)].Add(withLag(symptom.span));
         }
     }
     for (const faults::Deviation& lie : log.deviations)
     {
-        causes.ofLinks[std::minmax(lie.from, lie.to)].Add({lie.at, lie.at + 2 * period});
+        if (lie.withheld)
+        {
+            causes.ofLinks[std::minmax(lie.from, lie.to)].Add(withLag({lie.at, lie.at}));
+        }
     }
     return causes;
 }
@@ -72,11 +97,11 @@ NaturalSilences
 FindNaturalSilences(const std::map<Path, TimeSet>& gaps,
                     const std::vector<faults::PauseSpan>& stalls,
                     const faults::FaultLog& log,
-                    Nanos period,
+                    const faults::LabelOptions& cluster,
                     Nanos end)
 {
-    const Nanos shortest = ShortestSilence(period);
-    KnownCauses causes = CausesIn(log, period, end);
+    const Nanos shortest = ShortestSilence(cluster.heartbeatPeriod);
+    KnownCauses causes = CausesIn(log, cluster, end);
     std::map<uint32_t, TimeSet> downs;
     for (const faults::DownSpan& down : log.downs)
     {
@@ -88,6 +113,10 @@ FindNaturalSilences(const std::map<Path, TimeSet>& gaps,
         silences.pauses[stall.node].Add(Until(end, stall.span));
     }
     std::map<uint32_t, TimeSet> stalled = silences.pauses;
+    for (const faults::PauseSpan& pause : log.pauses)
+    {
+        stalled[pause.node].Add(Until(end, pause.span));
+    }
     for (auto& [server, pauses] : silences.pauses)
     {
         pauses = pauses.Without(downs[server]).Lasting(shortest);

@@ -3,6 +3,7 @@
 #define NATURAL_SILENCES_H
 
 #include "model/diagnosis/incident.h"
+#include "study/truth/fault-history.h"
 #include "study/truth/truth-table.h"
 
 #include <map>
@@ -33,13 +34,13 @@ TimeSpan Until(Nanos end, const faults::Span& span);
  * @param gaps in which no heartbeat and no reply arrived, whatever the cause
  * @param stalls of healthy hosts
  * @param log of the faults
- * @param period of the heartbeats
+ * @param cluster with its heartbeat period and latency
  * @param end of the run
  */
 NaturalSilences FindNaturalSilences(const std::map<Path, TimeSet>& gaps,
                                     const std::vector<faults::PauseSpan>& stalls,
                                     const faults::FaultLog& log,
-                                    Nanos period,
+                                    const faults::LabelOptions& cluster,
                                     Nanos end);
 
 /** @return the columns with `natural_silence` behind them; the silences have to outlive them */

@@ -294,6 +294,7 @@ FaultEpisodes::Of(std::size_t place)
         {
             episode.crash = whole.span.end;
         }
+        episode.mayStillCrash = fault.kind == FaultKind::DEGRADE && !fault.span.end;
         episodes.push_back(episode);
     }
     return episodes;

@@ -45,6 +45,7 @@ struct TrueFact
     std::set<std::size_t> faults{};       //!< places in the log; none if nothing was injected
     TimeSet due{};                        //!< when it could show, and so can be missed
     std::optional<Nanos> crash{};         //!< in which a resource that runs out has ended
+    bool mayStillCrash{false};            //!< such a resource has outlasted the run
 };
 
 /**

@@ -111,7 +111,9 @@ CheckAlertRules(const DetectorRequest& request, neural::Profile profile, const s
 {
     if (profile != neural::Profile::VITALS)
     {
-        RefuseValue(option, request.text, "--profile=vitals, whose readings these rules need");
+        throw std::invalid_argument(
+            "option --" + option +
+            ": alert-rules needs the readings of hosts: expected --profile=vitals");
     }
     neural::MakeAlertRules(request.spec.parameters, std::chrono::milliseconds(100));
 }

@@ -99,9 +99,7 @@ RunDiagnosis::Listen(Ptr<HeartbeatMonitor> monitor)
         m_contacts.TakeSent(ToNanos(Simulator::Now()), server);
     };
     const auto receive = [this, server](const detection::PeerArrival& arrival) {
-        m_contacts.TakeArrival(ToNanos(Simulator::Now()),
-                               {arrival.peer, server},
-                               arrival.kind == detection::PeerArrival::Kind::REPLY);
+        m_contacts.TakeArrival(ToNanos(Simulator::Now()), server, arrival);
     };
     monitor->TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
     monitor->TraceConnectWithoutContext("Tx", Callback<void, uint32_t, uint32_t, uint64_t>(send));

@@ -283,8 +283,11 @@ RunResults::Recording::Finish()
     m_silences.AddNote(log, span, setting);
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     const neural::TimeSpan run{ToNanos(span.begin), ToNanos(span.end)};
-    const judge::NaturalSilences silences =
-        judge::FindNaturalSilences(m_gaps.Finish(), setting.stalls, log, ToNanos(period), run.end);
+    const judge::NaturalSilences silences = judge::FindNaturalSilences(m_gaps.Finish(),
+                                                                       setting.stalls,
+                                                                       log,
+                                                                       labels.History().Options(),
+                                                                       run.end);
     summary.SetIncidents(m_diagnosis.Judge(record, labels, silences, run));
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
