@@ -148,6 +148,16 @@ def print_warm_up(program: Path, repeats: int) -> None:
             print_row(f"`{network}`", length, f"{warm:.2f}", f"{plain:.2f}", f"{warm / plain:.2f}")
 
 
+def print_diagnosis(program: Path, before: Path | None, repeats: int) -> None:
+    """Runs with dense faults, whose incidents are merged and judged."""
+    print_head(["duration"], ["before, s"] * bool(before) + ["time, s"])
+    for seconds in (300, 3000):
+        options = ("--stack=direct --topology=internet --detector=neural --random-faults --fault-gap=5s "
+                   f"--duration={seconds}s")
+        costs = side_by_side([(build, options) for build in (before, program) if build], repeats)
+        print_row(f"{seconds:,} s", *(f"{cost.seconds:.2f}" for cost in costs))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--programs", type=Path, default=Path(__file__).parents[1] / "build/bin",
@@ -161,8 +171,12 @@ def main() -> None:
     parser.add_argument("--models", action="store_true",
                         help="measures only runs with neural, lstm and a model in Python")
     parser.add_argument("--warm-up", action="store_true", help="measures only what a warm-up costs")
+    parser.add_argument("--diagnosis", action="store_true", help="measures only runs with many incidents")
     given = parser.parse_args()
     program = given.programs / "consensus-scenario"
+    if given.diagnosis:
+        print_diagnosis(program, given.before and given.before / "consensus-scenario", given.repeats)
+        return
     if given.warm_up:
         print_warm_up(program, given.repeats)
         return
