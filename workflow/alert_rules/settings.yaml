@@ -3,8 +3,8 @@
 alert_rules:
   corpus: corpus
   model: neural # the rules may have as many baseless incidents as this detector
-  factors: [0.7, 0.85, 1, 1.2, 1.4, 2] # of a cause's thresholds
-  holds_s: [0, 1.2, 2.2, 4.2]          # hosts take their readings once a second
+  factors: [0.7, 0.85, 1, 1.2, 1.4] # of a cause's thresholds
+  holds_s: [0, 1.2, 2.2, 4.2]       # hosts take their readings once a second
 
 alert_rules_smoke:
   corpus: corpus_smoke

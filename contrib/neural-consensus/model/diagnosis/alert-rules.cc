@@ -2,9 +2,9 @@
 #include "alert-rules.h"
 
 #include "class-reporter.h"
+#include "model/detection/detector-parameter-reader.h"
 #include "model/features/panel-columns.h"
 
-#include "ns3/detector-parameter-reader.h"
 #include "ns3/neural-features.h"
 
 #include <algorithm>
@@ -34,7 +34,7 @@ constexpr std::array<Alert, 12> ALERTS{{
     {FailureCause::MEMORY, MEMORY_USED, 0.25},
     {FailureCause::DISK, DISK_USED, 0.25},
     {FailureCause::LINK, LINK_USED, 0.25},
-    {FailureCause::LINK, FRAME_ERRORS, 4},
+    {FailureCause::LINK, FRAME_ERRORS, 7.5},
     {FailureCause::PROCESSOR, QUOTA_USED, 0.7},
     {FailureCause::PROCESSOR, TIMER_LATENESS_EXCESS, 3},
     {FailureCause::PROCESSOR, QUEUE_LENGTH_EXCESS, 2},
