@@ -14,7 +14,7 @@ declare -A parts=(
   [training]="libtorch-dev libopenblas0-serial libhdf5-dev"
   [extras]="node-d3 help2man dpkg-dev file libfuse3-dev fuse3 pkg-config"
   [studies]="snakemake python3-h5py python3-sklearn python3-xgboost ca-certificates"
-  [tests]="libgtest-dev python3-torch"
+  [tests]="libgtest-dev python3-torch universal-ctags"
   [--dev]="clang clang-format clang-tidy libclang-rt-dev doxygen libbenchmark-dev flake8 mypy time chromium
            chromium-driver python3-selenium tshark"
   # Debian starts a service for some of these (doc/real-servers.md), which the project neither needs nor touches.

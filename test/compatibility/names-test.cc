@@ -119,3 +119,38 @@ TEST(OlderNames, ARunIsRecordedAndSummedUp)
     EXPECT_NE(printed.str().find("fixed-timeout"), std::string::npos);
     Simulator::Destroy();
 }
+
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+
+TEST(OlderNames, AClassDecisionNamesAClassAfterTwoTicksAndBelievesAProof)
+{
+    const neural::Probabilities healthy{0.98F, 0.004F, 0.004F, 0.004F, 0.004F, 0.004F};
+    const neural::Probabilities slow{0.01F, 0, 0, 0, 0, 0.99F};
+    neural::ClassDecision decision({0, 6, 6, 6, 6, 6});
+    std::string named;
+    for (const char tick : std::string("HSSSSSSHHHH!"))
+    {
+        const auto decided = decision.Take(tick == 'S' ? slow : healthy, tick == '!');
+        named += "HFCBPS"[static_cast<std::size_t>(decided)];
+    }
+    EXPECT_EQ(named, "HHSSSSSSSHHB");
+}
+
+TEST(OlderNames, AnObserverKeepsABankThatTellsTheReasonOfADeadline)
+{
+    const auto bank = CreateObject<FailureDetectorBank>();
+    bank->Setup(1, CreateObject<NodeClock>(), CreateObject<NodeCpu>(), {2});
+    const auto kept = std::make_shared<int>();
+    bank->AddDetector("timeout", detection::ParseDetectorSpec("fixed-timeout"), kept);
+    EXPECT_EQ(kept.use_count(), 2);
+    bank->SetUp(true);
+    const auto observer = CreateObject<NeuralObserver>();
+    EXPECT_FALSE(observer->GetVotes());
+    observer->SetVotes(bank);
+    EXPECT_EQ(observer->GetVotes()->DeadlineReason(2), detection::Reason::NONE);
+    observer->Dispose();
+    Simulator::Destroy();
+}
+
+#pragma GCC diagnostic pop

@@ -7,6 +7,7 @@
 #include "model/host/nanos.h"
 
 #include "ns3/abort.h"
+#include "ns3/failure-detector-bank.h"
 #include "ns3/node-clock.h"
 #include "ns3/simulator.h"
 
@@ -396,12 +397,29 @@ NeuralObserver::DoDispose()
         detector->Dispose();
     }
     m_adopted.clear();
+    if (m_votes)
+    {
+        m_votes->Dispose();
+        m_votes = nullptr;
+    }
     m_doubts = nullptr;
     m_status = nullptr;
     m_lateness = nullptr;
     m_clock = nullptr;
     m_targets.clear();
     Object::DoDispose();
+}
+
+void
+NeuralObserver::SetVotes(Ptr<FailureDetectorBank> votes)
+{
+    m_votes = votes;
+}
+
+Ptr<FailureDetectorBank>
+NeuralObserver::GetVotes() const
+{
+    return DynamicCast<FailureDetectorBank>(m_votes);
 }
 
 void

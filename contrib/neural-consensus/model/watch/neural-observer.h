@@ -34,6 +34,7 @@ class SilenceWatch;
 } // namespace neural
 
 class DoubtSection;
+class FailureDetectorBank;
 class NodeClock;
 
 /**
@@ -149,6 +150,12 @@ class NeuralObserver : public Object
     void SetDoubtSection(std::shared_ptr<DoubtSection> doubts);
     /** @return that section; null in the profile CORE */
     std::shared_ptr<DoubtSection> GetDoubtSection() const;
+    /** @param votes a bank that this observer only keeps, and disposes of at the end */
+    [[deprecated("neural detectors exchange doubts without a bank")]] void SetVotes(
+        Ptr<FailureDetectorBank> votes);
+    /** @return that bank; null unless the program has set one */
+    [[deprecated("neural detectors exchange doubts without a bank")]] Ptr<FailureDetectorBank>
+    GetVotes() const;
     /** Keeps a detector alive that judges by these rows, and disposes of it at the end. */
     void Adopt(Ptr<Object> detector);
     /** @return those detectors */
@@ -275,6 +282,7 @@ class NeuralObserver : public Object
     EventId m_tick;                                  //!< the next one
     std::vector<Ptr<Object>> m_adopted;              //!< detectors that judge by these rows
     std::shared_ptr<DoubtSection> m_doubts;          //!< may be null
+    Ptr<Object> m_votes;                             //!< of SetVotes()
     //! Observation; also takes callbacks with the features of the profile CORE alone
     DualTrace<void(Time, uint32_t, uint32_t, const std::vector<float>&),
               void(Time, uint32_t, uint32_t, const neural::FeatureRow&)>
