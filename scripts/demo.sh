@@ -20,6 +20,7 @@ case "${1:-}" in
 esac
 
 scripts/install-deps.sh simulator pictures libtorch
+export NC_NS3_TREE= # the tools take the programs of build/, also in a clone inside an ns-3 tree
 export PYTHONPATH=$PWD/python
 for python in /usr/bin/python3 python3 ""; do # Debian's own comes first, whatever the PATH says
   [ -n "$python" ] || { echo "demo.sh: needs Python with matplotlib, pandas, SciPy and YAML: pip install . brings them" >&2; exit 2; }

@@ -63,6 +63,7 @@ if [[ " $* " == *" --slurm "* ]]; then
 fi
 # Parallelism comes from processes: a second pool of threads in each would only get in the way.
 export OPENBLAS_NUM_THREADS=1 OMP_NUM_THREADS=1
+export NC_NS3_TREE= # the tools take the programs of build/, also in a clone inside an ns-3 tree
 # One run at a time. Snakemake's own lock would outlive a run that was killed.
 mkdir -p results
 exec 9>results/.lock

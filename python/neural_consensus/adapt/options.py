@@ -19,10 +19,11 @@ from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import Refusal, stop
+from neural_consensus.programs import shipped_with
 from neural_consensus.recording import read_recording
 from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.sweep.plan import digest_of
-from neural_consensus.sweep.runner import Runner, has_other_results, shipped_with
+from neural_consensus.sweep.runner import Runner, has_other_results
 
 MAGIC = b"NCMODEL"
 HELP = """\

@@ -12,10 +12,10 @@ from neural_consensus.compare.comparison import QUESTIONS, Case, Comparison
 from neural_consensus.compare.runs import observing
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
-from neural_consensus.programs import program
+from neural_consensus.programs import program, shipped_with, tree_in_use
 from neural_consensus.progress import say
 from neural_consensus.sweep import plan
-from neural_consensus.sweep.runner import own_program, shipped_with
+from neural_consensus.sweep.runner import own_program
 from neural_consensus.texts import seconds
 
 HELP = """\
@@ -110,6 +110,8 @@ def parse(options: Options, words: Sequence[str] | None = None) -> argparse.Name
     given.simulator = own_program(given.program) if given.program else program("consensus-scenario")
     if not given.simulator:
         stop(f"--program: expected '{given.program}' to be a program: build it first")
+    if tree_in_use():
+        program("replay-detectors")  # now, since a build during the runs could change their libraries
     return given
 
 

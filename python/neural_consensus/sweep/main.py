@@ -14,10 +14,10 @@ from typing import Any
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
-from neural_consensus.programs import program, shipped
+from neural_consensus.programs import program, shipped, shipped_with
 from neural_consensus.sweep import plan
 from neural_consensus.sweep.runner import (
-    Job, Runner, has_other_results, own_program, shipped_with, warnings_of,
+    Job, Runner, has_other_results, own_program, warnings_of,
 )
 
 HELP = """\

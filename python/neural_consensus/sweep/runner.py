@@ -18,7 +18,7 @@ from typing import IO, NamedTuple
 
 from neural_consensus import model_inputs
 from neural_consensus.importers.program import note, stop
-from neural_consensus.programs import folder_of_programs, with_package
+from neural_consensus.programs import with_package
 from neural_consensus.progress import show
 from neural_consensus.sweep import plan, used_files
 
@@ -65,15 +65,6 @@ def has_model_changed(place: Path) -> bool:
         if kind == model_inputs.UNSEEN:
             note(f"the model's runs are made again, since it may read files through {name}")
     return bool(changes)
-
-
-def installations_of(simulator: str) -> list[Path]:
-    """A program of the user's may stand anywhere, and uses the libraries and files beside this tool."""
-    return list(dict.fromkeys([Path(simulator).resolve().parents[1], folder_of_programs().resolve().parent]))
-
-
-def shipped_with(simulator: str) -> list[Path]:
-    return [top / "share/neural-consensus" for top in installations_of(simulator)]
 
 
 def write_jobs(folder: Path, jobs: list[list[list[str]]]) -> None:
