@@ -1,6 +1,7 @@
 # What ns-3's build_lib() does not do by itself. Included by CMakeLists.txt inside an ns-3 tree.
 
 option(NC_TORCH "Build the neural part where LibTorch is found" ON)
+option(NC_TESTS "With ns-3's tests, also build the unit tests where GoogleTest is found" ON)
 if(POLICY CMP0167)
   cmake_policy(SET CMP0167 NEW)
 endif()
@@ -10,7 +11,7 @@ find_package(ZLIB REQUIRED)
 # Without wifi the module builds all topologies but that one.
 set(nc_optional_libraries)
 include(version.cmake)
-set(nc_definitions NC_VERSION="${nc_version}" NC_NS3_VERSION="${NS3_VER}")
+set(nc_definitions NC_VERSION="${nc_version}" NC_NS3_VERSION="${NS3_VER}" NC_IN_TREE)
 if("wifi" IN_LIST ns3-all-enabled-modules OR "wifi" IN_LIST libs_to_build)
   set(nc_optional_libraries ${libwifi})
   list(APPEND nc_definitions NC_HAVE_WIFI)
@@ -24,13 +25,6 @@ set(nc_test_suite test/neural-consensus-test-suite.cc)
 if(ENABLE_EXAMPLES)
   set_source_files_properties(${nc_test_suite} PROPERTIES COMPILE_DEFINITIONS NC_EXAMPLES)
 endif()
-
-# A program loads the library with LibTorch at run time, and would be built alone without it.
-function(nc_bring_torch program)
-  if(TARGET neural-consensus-torch AND TARGET ${program})
-    add_dependencies(${program} neural-consensus-torch)
-  endif()
-endfunction()
 
 # test.py looks for examples in one folder. In a clone, ns-3 builds them two levels deeper.
 function(nc_offer_example program)
@@ -57,10 +51,16 @@ macro(nc_finish_in_tree)
   nc_offer_old_headers(${libneural-consensus} "${CMAKE_CURRENT_BINARY_DIR}/old-headers")
   nc_add_study_library(${libneural-consensus})
   # Programs in ns-3's scratch/ link modules alone, and so get ConsensusResultsHelper and the like.
-  set_property(TARGET ${libneural-consensus} APPEND PROPERTY
-               INTERFACE_LINK_LIBRARIES "$<BUILD_INTERFACE:neural-consensus-study>")
+  set_property(TARGET ${libneural-consensus} APPEND PROPERTY INTERFACE_LINK_LIBRARIES
+    "$<BUILD_INTERFACE:$<$<NOT:$<BOOL:$<TARGET_PROPERTY:NC_WITHOUT_STUDY>>>:neural-consensus-study>>")
   include(torch.cmake)
   nc_add_torch_library(${libneural-consensus})
+  if(TARGET neural-consensus-torch)
+    # mold would copy parts of that static library in, whose types would then be registered twice.
+    set_target_properties(neural-consensus-torch PROPERTIES NC_WITHOUT_STUDY TRUE)
+    # Any program may load it at run time, so ./ns3 run has to build it, too.
+    add_dependencies(neural-consensus-study neural-consensus-torch)
+  endif()
 
   # Without ns-3's own shared libraries, programs are linked with nothing but ns-3.
   if(ENABLE_EXAMPLES OR NOT (NS3_STATIC OR NS3_MONOLIB))
@@ -73,13 +73,11 @@ macro(nc_finish_in_tree)
         SOURCE_FILES ${program}
         LIBRARIES_TO_LINK neural-consensus-study
         EXECUTABLE_DIRECTORY_PATH ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/contrib/neural-consensus)
-      nc_bring_torch(${name})
     endforeach()
-    nc_bring_torch(attaching-a-detector)
     nc_offer_example(a-detector-of-your-own)
   endif()
 
-  if(ENABLE_TESTS)
+  if(ENABLE_TESTS AND NC_TESTS)
     find_package(GTest QUIET)
     if(GTest_FOUND)
       add_subdirectory("${nc_repository}/test" neural-consensus-test)

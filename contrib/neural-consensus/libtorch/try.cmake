@@ -2,8 +2,10 @@
 # nc_try_libtorch(<variable>): why LibTorch cannot be used, or nothing. If it can, Torch_DIR is its place.
 function(nc_try_libtorch obstacle)
   set(${obstacle} "" PARENT_SCOPE)
-  if(Torch_DIR STREQUAL NC_TRIED_LIBTORCH AND EXISTS "${Torch_DIR}")
-    return()
+  if(DEFINED Torch_DIR) # ns-3 warns of each use of a variable that is not
+    if(Torch_DIR STREQUAL NC_TRIED_LIBTORCH AND EXISTS "${Torch_DIR}")
+      return()
+    endif()
   endif()
   set(folder "${CMAKE_CURRENT_BINARY_DIR}/try-libtorch")
   file(REMOVE_RECURSE "${folder}")

@@ -75,7 +75,11 @@ OpenLibrary()
     {
         const char* reason = dlerror();
         const std::string remedy =
+#ifdef NC_IN_TREE
+            "./ns3 configure finds LibTorch or says how to get it, and ./ns3 build builds with it "
+#else
             "scripts/build.sh programs builds with LibTorch, or says how to get it "
+#endif
             "(doc/install.md); --detector=neural works without";
         throw std::runtime_error(file.has_parent_path()
                                      ? "LibTorch cannot be loaded (" +
