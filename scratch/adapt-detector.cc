@@ -17,6 +17,7 @@
 #include "study/options/option-kinds.h"
 #include "study/options/pass-progress.h"
 #include "study/options/program.h"
+#include "study/options/taken-files.h"
 #include "study/options/training-progress.h"
 #include "study/replay/recorded-samples.h"
 
@@ -42,6 +43,7 @@ namespace po = boost::program_options;
 
 struct Options
 {
+    std::string config;
     std::string model;
     std::vector<std::string> data;
     std::vector<std::string> heartbeats;
@@ -75,7 +77,7 @@ Describe(Options& options)
     auto add = all.add_options();
     add("help", "show this help and exit; --version shows the version");
     add("config",
-        po::value<std::string>()->value_name("FILE"),
+        po::value(&options.config)->value_name("FILE"),
         "INI file with any of these options; the command line overrides it");
     add("model",
         po::value(&options.model)->value_name("FILE"),
@@ -318,6 +320,18 @@ FileOf(const std::string& model)
     return isNeural ? ShippedFile("models/vitals.ncm") : LstmFileIn(model).value_or(model);
 }
 
+void
+CheckOutputs(const Options& options)
+{
+    TakenFiles files;
+    files.Read({options.config});
+    files.Read(options.heartbeats);
+    files.Read(options.data, {".h5"});
+    files.Write("out", options.out);
+    files.Read({FileOf(options.model), FileOf(options.forecast)}); // which --out may update
+    files.Write("card", options.card);
+}
+
 int
 AdaptDetector(int argc, char* argv[])
 {
@@ -332,6 +346,7 @@ AdaptDetector(int argc, char* argv[])
     RequireOption(!options.data.empty() || !options.heartbeats.empty() || !options.forecast.empty(),
                   "data");
     RequireOption(!options.out.empty(), "out");
+    CheckOutputs(options);
     TrainingConfig training;
     training.epochs = options.epochs.value;
     training.learningRate = options.learningRate.value_or(training.learningRate);

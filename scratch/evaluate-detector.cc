@@ -14,6 +14,7 @@
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/program.h"
+#include "study/options/taken-files.h"
 
 #include "ns3/neural-corpus.h"
 
@@ -38,6 +39,7 @@ namespace po = boost::program_options;
 
 struct Options
 {
+    std::string config;
     std::string model;
     std::vector<std::string> data;
     std::string split{"test"};
@@ -58,7 +60,7 @@ Describe(Options& options)
     auto add = all.add_options();
     add("help", "show this help and exit; --version shows the version");
     add("config",
-        po::value<std::string>()->value_name("FILE"),
+        po::value(&options.config)->value_name("FILE"),
         "INI file with any of these options; the command line overrides it");
     add("model",
         po::value(&options.model)->value_name("FILE"),
@@ -112,16 +114,17 @@ Name(const std::vector<Scores>& scores, const ClassOffsets& offsets)
     return predicted;
 }
 
+using Writer = void (*)(const Evaluation&, std::ostream&);
+const std::vector<std::pair<std::string, Writer>> RESULTS{
+    {"evaluation.json", WriteEvaluationJson},
+    {"confusion_matrix.csv", WriteConfusionMatrix},
+    {"metrics.csv", WriteMetrics}};
+
 /** Writes all files before the first of them gets its name; some may be written already. */
 void
 WriteFiles(const Evaluation& evaluation, const std::string& folder, std::list<AtomicFile>& written)
 {
-    using Writer = void (*)(const Evaluation&, std::ostream&);
-    const std::vector<std::pair<std::string, Writer>> files{
-        {"evaluation.json", WriteEvaluationJson},
-        {"confusion_matrix.csv", WriteConfusionMatrix},
-        {"metrics.csv", WriteMetrics}};
-    for (const auto& [name, write] : files)
+    for (const auto& [name, write] : RESULTS)
     {
         written.emplace_back((std::filesystem::path(folder) / name).string());
         write(evaluation, written.back().Stream());
@@ -130,6 +133,19 @@ WriteFiles(const Evaluation& evaluation, const std::string& folder, std::list<At
     {
         file.Commit();
     }
+}
+
+void
+CheckOutputs(const Options& options)
+{
+    TakenFiles files;
+    files.Read({options.config, options.model});
+    files.Read(options.data, {".h5"});
+    for (const auto& result : RESULTS)
+    {
+        files.Write("out", options.out + "/" + result.first);
+    }
+    files.Write("scores", options.scores);
 }
 
 int
@@ -146,6 +162,7 @@ EvaluateDetector(int argc, char* argv[])
     RequireOption(!options.model.empty(), "model");
     RequireOption(!options.data.empty(), "data");
     RequireOption(!options.out.empty(), "out");
+    CheckOutputs(options);
     if (options.replicates.value > 1000000)
     {
         throw std::invalid_argument("replicates is " + std::to_string(options.replicates.value) +

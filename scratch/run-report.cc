@@ -4,7 +4,9 @@
 //
 //   run-report results/first
 
+#include "study/files/run-folder.h"
 #include "study/options/program.h"
+#include "study/options/taken-files.h"
 #include "study/report/report-page.h"
 
 #include <boost/program_options.hpp>
@@ -68,7 +70,16 @@ main(int argc, char* argv[])
         if (out.empty())
         {
             out = folders.front() + (folders.size() == 1 ? "/report.html" : "/comparison.html");
+            if (std::filesystem::is_regular_file(out) && !IsDrawn(out))
+            {
+                throw std::runtime_error(
+                    out + " is in the way, and run-report did not write it: expected --out=FILE");
+            }
         }
+        RefuseFileOfRun(out);
+        TakenFiles files;
+        files.Read(folders, {".csv", ".png"});
+        files.Write("out", out);
         if (folders.size() == 1 && !std::filesystem::exists(folders.front() + "/summary.json"))
         {
             WriteStudyReport(folders.front(), out);

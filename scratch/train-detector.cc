@@ -13,12 +13,12 @@
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/program.h"
+#include "study/options/taken-files.h"
 #include "study/options/training-progress.h"
 
 #include "ns3/neural-corpus.h"
 
 #include <boost/program_options.hpp>
-#include <filesystem>
 #include <fstream>
 #include <iomanip>
 #include <iostream>
@@ -38,6 +38,7 @@ namespace po = boost::program_options;
 
 struct Options
 {
+    std::string config;
     std::vector<std::string> data;
     std::string out;
     std::string history;
@@ -124,7 +125,7 @@ Describe(Options& options)
     auto addFiles = files.add_options();
     addFiles("help", "show this help and exit; --version shows the version");
     addFiles("config",
-             po::value<std::string>()->value_name("FILE"),
+             po::value(&options.config)->value_name("FILE"),
              "INI file with any of these options; the command line overrides it");
     addFiles("write-config", "print such a file with all options and their defaults, and exit");
     addFiles(
@@ -241,10 +242,15 @@ Describe(Options& options)
     return all;
 }
 
-std::filesystem::path
-Absolute(const std::string& path)
+void
+CheckOutputs(const Options& options)
 {
-    return std::filesystem::absolute(path).lexically_normal();
+    TakenFiles files;
+    files.Read({options.config, options.reportRules});
+    files.Read(options.data, {".h5"});
+    files.Write("out", options.out);
+    files.Read({options.forecast}); // which --out may update
+    files.Write("history", options.history);
 }
 
 void
@@ -317,13 +323,9 @@ Train(int argc, char* argv[])
     }
     RequireOption(!options.data.empty(), "data");
     RequireOption(!options.out.empty(), "out");
+    CheckOutputs(options);
     options.model.Validate();
     options.training.Validate();
-    if (!options.history.empty() && Absolute(options.history) == Absolute(options.out))
-    {
-        throw std::invalid_argument("option --history is the file of --out, " + options.out +
-                                    ": expected another one");
-    }
 
     const auto forecast = ReadModelFile(options.forecast).forecast;
     const std::optional<ReportRules> rules = ReadRules(options.reportRules);

@@ -11,6 +11,7 @@
 #include "study/files/atomic-file.h"
 #include "study/options/pass-progress.h"
 #include "study/options/program.h"
+#include "study/options/taken-files.h"
 #include "study/replay/recorded-samples.h"
 
 #include <algorithm>
@@ -34,6 +35,7 @@ namespace po = boost::program_options;
 
 struct Options
 {
+    std::string config;
     std::vector<std::string> models;
     std::vector<std::string> out;
     std::vector<std::string> recordings;
@@ -56,7 +58,7 @@ Describe(Options& options)
         100);
     all.add_options()("help", "show this help and exit; --version shows the version")(
         "config",
-        po::value<std::string>()->value_name("FILE"),
+        po::value(&options.config)->value_name("FILE"),
         "INI file with any of these options; the command line overrides it")(
         "model",
         po::value(&options.models)->value_name("FILE"),
@@ -239,6 +241,13 @@ Train(int argc, char* argv[])
     {
         throw std::invalid_argument(
             "options --model and --out: expected one of each at least, and as many of both");
+    }
+    TakenFiles files; // not the models, which --out may update
+    files.Read({options.config});
+    files.Read(options.recordings);
+    for (const std::string& out : options.out)
+    {
+        files.Write("out", out);
     }
     std::vector<neural::StoredModel> models;
     for (const std::string& path : options.models)

@@ -5,7 +5,9 @@
 #include "study/options/option-values.h"
 #include "study/options/program.h"
 #include "study/options/stack-value.h"
+#include "study/options/taken-files.h"
 #include "study/options/topology-value.h"
+#include "topology/topology-file.h"
 
 #include <algorithm>
 #include <boost/program_options.hpp>
@@ -213,6 +215,9 @@ ParseElectionTrialsOptions(int argc, char* argv[])
     ReadNetwork(raw, values["nodes"].defaulted(), options);
     ReadStackValue(raw.stack, "", unknown, options.topology);
     ReadCluster(raw, options);
+    TakenFiles files;
+    files.Read({raw.config, IsTopologyFile(raw.topology) ? raw.topology : ""});
+    files.Write("out", options.out);
     ReadTrials(raw, options);
     return options;
 }

@@ -44,16 +44,6 @@ FilesBelow(const fs::path& folder)
     return files;
 }
 
-/** @return whether the programs of the project drew this page or picture, which say so in it */
-bool
-IsDrawn(const fs::path& file)
-{
-    std::string head(4096, '\0');
-    std::ifstream(file, std::ios::binary)
-        .read(head.data(), static_cast<std::streamsize>(head.size()));
-    return head.find("neural-consensus") != std::string::npos;
-}
-
 /** @return whether a run left such a file before summaries had lists */
 bool
 IsOfOlderRun(const std::string& file)
@@ -398,6 +388,15 @@ RunFolder::Commit()
     }
     fs::rename(unfinished / SUMMARY, folder / SUMMARY);
     m_isWhole = true;
+}
+
+bool
+IsDrawn(const std::string& file)
+{
+    std::string head(4096, '\0');
+    std::ifstream(file, std::ios::binary)
+        .read(head.data(), static_cast<std::streamsize>(head.size()));
+    return head.find("neural-consensus") != std::string::npos;
 }
 
 void

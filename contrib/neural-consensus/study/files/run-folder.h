@@ -60,6 +60,9 @@ class RunFolder
     bool m_isWhole{true}; //!< unless Commit() ended half-way
 };
 
+/** @return whether the programs of the project drew this page or picture, which say so in it */
+bool IsDrawn(const std::string& file);
+
 /**
  * @param file that a program is about to write
  * @throws std::runtime_error in one line where it holds data of a run, whose other files would then

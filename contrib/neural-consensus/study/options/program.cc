@@ -4,7 +4,6 @@
 #include "model/codec/text-values.h"
 #include "model/neural/shipped-file.h"
 #include "nearest-option.h"
-#include "output-options.h"
 
 #include "ns3/simulator.h"
 
@@ -203,7 +202,6 @@ ParseOptions(int argc,
     {
         po::variables_map values = ParseAndStore(argc, argv, options, unknown);
         po::notify(values);
-        RefuseClashingOutputs(values);
         return values;
     }
     catch (const po::unknown_option& e)

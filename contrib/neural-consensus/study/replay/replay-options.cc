@@ -10,6 +10,7 @@
 #include "study/options/option-kinds.h"
 #include "study/options/option-values.h"
 #include "study/options/program.h"
+#include "study/options/taken-files.h"
 
 #include <algorithm>
 #include <boost/program_options.hpp>
@@ -18,7 +19,6 @@
 #include <set>
 #include <sstream>
 #include <stdexcept>
-#include <system_error>
 #include <utility>
 
 namespace ns3
@@ -221,6 +221,27 @@ ReadRates(const std::string& text)
 }
 
 void
+CheckOutputs(const RawOptions& raw, const ReplayOptions& options)
+{
+    TakenFiles files;
+    files.Read({raw.config, options.trace, raw.at, options.deadlines});
+    for (const detection::DetectorSpec& spec : options.setup.detectors)
+    {
+        for (const auto& [key, value] : spec.parameters)
+        {
+            if (key == "model" || key == "forecast")
+            {
+                files.Read({value});
+            }
+        }
+    }
+    files.Write("qos", options.qos);
+    files.Write("levels", options.levels);
+    files.Write("inputs", options.inputs);
+    files.Write("suspicions", options.suspicions);
+}
+
+void
 ReadSetup(const RawOptions& raw, ReplayOptions& options)
 {
     if (options.trace.empty())
@@ -261,6 +282,7 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
     {
         options.setup.at = ReadTimes(raw.at);
     }
+    CheckOutputs(raw, options);
 }
 
 } // namespace
