@@ -279,6 +279,13 @@ TEST(RunProgram, TurnsAnExceptionIntoOneLineAndStatusTwo)
     EXPECT_EQ(EXIT_USER_ERROR, 2);
 }
 
+TEST(RunProgram, SaysInWordsThatMemoryHasRunOut)
+{
+    const Captured errors(std::cerr);
+    EXPECT_EQ(RunProgram("program", []() -> int { throw std::bad_alloc(); }), EXIT_USER_ERROR);
+    EXPECT_EQ(errors.Text(), "program: out of memory\n");
+}
+
 TEST(RunProgram, LeavesNoEventBehindAlsoAfterAnError)
 {
     const Captured errors(std::cerr);

@@ -113,6 +113,11 @@ ReadSummary(codec::TextLines& lines, const std::string& path, const po::options_
     {
         for (const auto& [name, value] : summary[part].items())
         {
+            if (value.is_array() && !value.empty() && !known.find_nothrow(name, false))
+            {
+                add(name, value.back()); // of an attribute, which has overridden the others
+                continue;
+            }
             for (const Json& each : value.is_array() ? value : Json::array({value}))
             {
                 add(name, each);

@@ -4,6 +4,7 @@
 #include "model/codec/text-values.h"
 #include "model/neural/shipped-file.h"
 #include "nearest-option.h"
+#include "repeated-settings.h"
 
 #include "ns3/simulator.h"
 
@@ -12,6 +13,7 @@
 #include <exception>
 #include <filesystem>
 #include <iostream>
+#include <new>
 #include <set>
 #include <sstream>
 #include <stdexcept>
@@ -75,10 +77,11 @@ PresetFile(const std::string& name)
                              codec::Join(known));
 }
 
-/** Takes the options that nobody described out of what an INI file said. */
-void
-CollectUnknown(const po::parsed_options& parsed, std::vector<std::string>& unknown)
+/** @return the options of an INI file that the program has not described */
+std::vector<std::string>
+UnknownIn(const po::parsed_options& parsed)
 {
+    std::vector<std::string> unknown;
     for (const po::option& option : parsed.options)
     {
         if (option.unregistered)
@@ -87,12 +90,42 @@ CollectUnknown(const po::parsed_options& parsed, std::vector<std::string>& unkno
             unknown.push_back("--" + option.string_key + value);
         }
     }
+    return unknown;
+}
+
+/** Boost refuses a described option that one file or command line has twice, but ns-3 does not. */
+void
+WarnOfRepeatedOptions(const std::vector<std::string>& unknown)
+{
+    std::vector<std::string> settings;
+    for (std::size_t i = 0; i < unknown.size(); ++i)
+    {
+        if (unknown[i] == "--seed" && i + 1 < unknown.size())
+        {
+            settings.push_back("--seed=" + unknown[i + 1]);
+        }
+        else if (unknown[i].rfind("--RngRun=", 0) == 0)
+        {
+            settings.push_back("--seed" + unknown[i].substr(unknown[i].find('=')));
+        }
+        else if (unknown[i].rfind("--", 0) == 0)
+        {
+            settings.push_back(unknown[i]);
+        }
+    }
+    WarnOfRepeatedSettings(settings);
 }
 
 } // namespace
 
+const char*
+CauseOf(const std::exception& error)
+{
+    return dynamic_cast<const std::bad_alloc*>(&error) ? "out of memory" : error.what();
+}
+
 int
-RunProgram(const char* name, const std::function<int()>& body)
+RunProgram(const char* name, const std::function<int()>& body, const char* memoryHint)
 {
     struct SimulationEnd
     {
@@ -116,6 +149,11 @@ RunProgram(const char* name, const std::function<int()>& body)
     {
         std::cout << name << ' ' << NC_VERSION << std::endl;
         return 0;
+    }
+    catch (const std::bad_alloc& e) // no string can be made now
+    {
+        std::cerr << name << ": " << CauseOf(e) << memoryHint << std::endl;
+        return EXIT_USER_ERROR;
     }
     catch (const std::exception& e)
     {
@@ -162,7 +200,9 @@ ParseAndStore(int argc,
         po::store(file, values); // what is there already wins, and lists grow
         if (unknown)
         {
-            CollectUnknown(file, *unknown);
+            const std::vector<std::string> left = UnknownIn(file);
+            WarnOfRepeatedOptions(left);
+            unknown->insert(unknown->begin(), left.begin(), left.end()); // in ns-3, the last wins
         }
     };
     if (options.find_nothrow("config", false) && values.count("config"))
@@ -185,6 +225,7 @@ ParseAndStore(int argc,
     if (unknown)
     {
         const auto left = po::collect_unrecognized(commandLine.options, po::include_positional);
+        WarnOfRepeatedOptions(left);
         unknown->insert(unknown->end(), left.begin(), left.end());
     }
     return values;

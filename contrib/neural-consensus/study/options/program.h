@@ -2,6 +2,7 @@
 #define PROGRAM_H
 
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <iosfwd>
 #include <string>
@@ -29,15 +30,19 @@ struct VersionAsked
 {
 };
 
+/** @return the message of an exception, in words also where memory has run out */
+const char* CauseOf(const std::exception& error);
+
 /**
  * Runs the body of a program. An exception, or a standard output that can't be written, ends it
  * with one line on stderr, `name: message`, and EXIT_USER_ERROR. Either way ns-3's simulator and
  * the events that it still holds are destroyed.
  * @param name of the program
  * @param body all that it does
+ * @param memoryHint follows the words "out of memory"
  * @return what main() returns
  */
-int RunProgram(const char* name, const std::function<int()>& body);
+int RunProgram(const char* name, const std::function<int()>& body, const char* memoryHint = "");
 
 /**
  * Reads options from the command line and, where `--config=FILE` is given and an option of that
@@ -49,7 +54,7 @@ int RunProgram(const char* name, const std::function<int()>& body);
  * @param argv as in main()
  * @param options described by the program; notifiers have run on return
  * @param unknown where given, takes what is not described, as `--name=value` or as it stood, from
- *        the file first and then from the command line; where null, such a thing is an error
+ *        a preset, the file and the command line in turn; where null, such a thing is an error
  * @return the values
  * @throws std::runtime_error in one line; what a notifier throws goes through
  */

@@ -23,7 +23,7 @@ ConsensusScenarioMain(int argc,
                       char* argv[],
                       const std::function<void(const ApplicationContainer& servers)>& setUp)
 {
-    return RunProgram("consensus-scenario", [&] {
+    const auto run = [&] {
         ScenarioOptions options = ParseScenarioOptions(argc, argv);
         options.setUp = setUp;
         if (options.help)
@@ -36,12 +36,16 @@ ConsensusScenarioMain(int argc,
 #ifdef NC_REAL_SERVERS
             EnterPrivateNamespaces(argv);
 #else
-            throw std::invalid_argument("option --servers: expected raft or tendermint, since real servers are built on Linux only");
+            throw std::invalid_argument("option --servers: expected raft or tendermint, since real "
+                                        "servers are built on Linux only");
 #endif
         }
         RunScenario(options);
         return 0;
-    });
+    };
+    return RunProgram("consensus-scenario",
+                      run,
+                      ": try fewer --nodes, fewer peers with --watch, or a shorter --duration");
 }
 
 int

@@ -28,8 +28,10 @@ Part(const std::string& name)
     if (content.empty())
     {
         throw std::runtime_error(
-            "no " + name + ": expected the files of the project" +
-            (name.rfind("d3/", 0) == 0 ? ", built where Debian's package node-d3 is" : ""));
+            "no " + name +
+            (name.rfind("d3/", 0) == 0
+                 ? ": install Debian's package node-d3, and configure the build again"
+                 : ": expected the files of the project"));
     }
     return content;
 }

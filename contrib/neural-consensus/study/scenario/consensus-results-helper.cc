@@ -152,7 +152,7 @@ WriteResults(std::shared_ptr<RunResults>& results, Time ready)
     }
     catch (const std::exception& error)
     {
-        std::cerr << "ConsensusResultsHelper: " << error.what() << std::endl;
+        std::cerr << "ConsensusResultsHelper: " << CauseOf(error) << std::endl;
         results.reset();
         std::exit(EXIT_USER_ERROR);
     }

@@ -1,6 +1,7 @@
 #include "election-options.h"
 
 #include "study/options/option-values.h"
+#include "study/options/repeated-settings.h"
 
 #include "ns3/failure-class.h"
 
@@ -51,6 +52,7 @@ ReadElectionOptions(const std::string& text)
     std::istringstream parts(colon == std::string::npos ? "" : text.substr(colon + 1));
     std::string part;
     char separator = ':';
+    std::vector<std::string> own; // the detector checks the other keys
     while (std::getline(parts, part, ','))
     {
         const auto equals = part.find('=');
@@ -94,8 +96,11 @@ ReadElectionOptions(const std::string& text)
         {
             options.detector += separator + part;
             separator = ',';
+            continue;
         }
+        own.push_back(part);
     }
+    WarnOfRepeatedSettings(own);
     options.policy = raft::MakeElectionPolicy(order, replace, avoid);
     return options;
 }

@@ -18,6 +18,7 @@
 #include "study/files/network-captures.h"
 #include "study/files/replication-trace.h"
 #include "study/files/run-recorder.h"
+#include "study/options/program.h"
 #include "study/report/report-page.h"
 #include "unexplained-silences.h"
 
@@ -27,6 +28,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <functional>
 #include <iostream>
 #include <sstream>
 #include <utility>
@@ -345,13 +347,36 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
     file.Commit();
 }
 
+namespace
+{
+
+/** @return whether a step towards the report has worked; a failure costs no other file */
+bool
+TryForReport(const std::function<void()>& step)
+{
+    try
+    {
+        step();
+        return true;
+    }
+    catch (const std::exception& error)
+    {
+        std::cerr
+            << "neural-consensus: report.html is left out, and run-report can write it later: "
+            << CauseOf(error) << std::endl;
+        return false;
+    }
+}
+
+} // namespace
+
 RunResults::RunResults(ScenarioOptions options)
     : m_options(std::move(options)),
       m_out(m_options.out)
 {
-    if (m_options.Writes("report.html"))
+    if (m_options.Writes("report.html") && !TryForReport(CheckReportParts))
     {
-        CheckReportParts();
+        m_options.files.erase("report.html");
     }
     if (!m_out.empty())
     {
@@ -400,7 +425,7 @@ RunResults::Finish()
 void
 RunResults::Publish()
 {
-    const bool hasReport = m_options.Writes("report.html");
+    bool hasReport = m_options.Writes("report.html");
     const bool hasCaptures = m_options.Writes("pcap/");
     if (m_folder)
     {
@@ -411,7 +436,9 @@ RunResults::Publish()
         }
         if (hasReport)
         {
-            WriteReportOf(unfinished, m_out, unfinished + "/report.html", m_options.quiet);
+            hasReport = TryForReport([&] {
+                WriteReportOf(unfinished, m_out, unfinished + "/report.html", m_options.quiet);
+            });
         }
         m_folder->Commit();
         m_folder.reset();
