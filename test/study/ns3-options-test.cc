@@ -1,5 +1,6 @@
 // Which values of ns-3's attributes are handed on, and which are refused before ns-3 ends the
 // process.
+#include "study/options/attribute-values.h"
 #include "study/options/ns3-options.h"
 
 #include "ns3/boolean.h"
@@ -65,7 +66,14 @@ class Knobs : public Object
                                               "",
                                               TypeIdValue(Object::GetTypeId()),
                                               MakeTypeIdAccessor(&Knobs::kind),
-                                              MakeTypeIdChecker());
+                                              MakeTypeIdChecker())
+                                .AddAttribute("Gone",
+                                              "",
+                                              EmptyAttributeValue(),
+                                              MakeEmptyAttributeAccessor(),
+                                              MakeEmptyAttributeChecker(),
+                                              TypeId::SupportLevel::OBSOLETE,
+                                              "use Count");
         return tid;
     }
 
@@ -106,6 +114,13 @@ TEST(Ns3Options, AnAttributeTakesAllThatNs3Reads)
     EXPECT_EQ(make("Wait=2")->wait, Seconds(2));
     EXPECT_TRUE(make("Switch=t")->isOn);
     EXPECT_EQ(make("Kind=ns3::Node")->kind.GetName(), "ns3::Node");
+}
+
+TEST(Ns3Options, AnObsoleteAttributeIsRefused)
+{
+    EXPECT_THROW(Set("Gone=3"), std::invalid_argument);
+    EXPECT_THROW(ReadObject("ns3::test::Knobs[Gone=3]", Object::GetTypeId()),
+                 std::invalid_argument);
 }
 
 TEST(Ns3Options, WhatNs3CannotReadIsRefusedWithWhatWasExpected)

@@ -77,6 +77,46 @@ class Attributes(unittest.TestCase):
         refusal = self.scenario("--stack=direct", f"--error-model={BURSTS}", status=2)
         self.assertIn("--error-model needs ns-3's own stack", refusal)
 
+    def test_on_wifi_the_model_also_meets_the_shortest_ip_packets(self):
+        self.scenario("--topology=wifi", "--transport=tcp", "--ascii",
+                      "--error-model=ns3::RateErrorModel[ErrorRate=0.3|ErrorUnit=ERROR_UNIT_PACKET]")
+        dropped, received = (sum("length: 40 " in line for server in (1, 2, 3)  # TCP's acknowledgements
+                                 for line in self.events(kind, server)) for kind in "dr")
+        self.assertGreater(dropped / (dropped + received), 0.15)
+
+    def test_a_run_that_a_model_cripples_names_it_and_its_unit(self):
+        rate = "ns3::RateErrorModel[ErrorRate="
+        for options, named in [
+            (f"--error-model={rate}0.01]", "ns3::RateErrorModel with an ErrorRate of 0.01 for each byte"),
+            (f"--error-model={rate}0.01] --protocol=tendermint", "0.01 for each byte"),
+            (f"--error-model={rate}0.1|ErrorUnit=ERROR_UNIT_BIT]", "0.1 for each bit"),
+            (f"--error-model={rate}0.001] --ns3::RaftClientApplication::ValueSize=9000", "for each byte"),
+            (f"{ON_LAN}=ns3::BurstErrorModel[ErrorRate=0.9]", "0.9 bursts for each packet"),
+            (f"--error-model={rate}0.01|ErrorUnit=ERROR_UNIT_PACKET]", None),
+        ]:
+            with self.subTest(options):
+                self.scenario("--duration=20s", *options.split())
+                notes = " ".join(json.loads((self.folder / "run/summary.json").read_text())["notes"])
+                self.assertIn(named or "", notes)
+                self.assertEqual("ErrorModel" in notes, bool(named))
+
+    def test_a_value_of_several_parts_is_taken_or_refused_in_one_line(self):
+        channel = "--ns3::WifiPhy::ChannelSettings"
+        self.scenario(f"{channel}={{40, 20, BAND_5GHZ, 0}}")
+        for wrong in ("{40, 20, BAND_9GHZ, 0}", "{forty, 20, BAND_5GHZ, 0}", "{40}"):
+            with self.subTest(wrong):
+                self.assertRegex(self.scenario(f"{channel}={wrong}", status=2), r"\A.*missing part.*\n\Z")
+
+    def test_a_note_asks_for_no_option_that_the_run_has(self):
+        for option, attribute in [("--transport=tcp", "TcpBbr::HighGain=2"),
+                                  ("--topology=wifi", "ArfWifiManager::TimerThreshold=9")]:
+            with self.subTest(option):
+                self.assertRegex(self.scenario(option, f"--ns3::{attribute}"), r"the run has no ns3::\w+$")
+
+    def test_a_list_in_another_order_gets_no_note(self):
+        classes = "--ns3::NeuralFailureDetector::SuspectClasses=partitioned,crashed"
+        self.assertEqual(self.scenario("--detector=neural", classes), "")
+
     def test_the_order_of_options_does_not_matter(self):
         options = [f"{ON_LAN}=ns3::BurstErrorModel", "--ns3::BurstErrorModel::ErrorRate=0.05", "--seed=2"]
         results = []
@@ -127,6 +167,8 @@ class Attributes(unittest.TestCase):
             ("ns3::RateErorModel", "did you mean ns3::RateErrorModel?"),
             ("ns3::Node", "no kind of ns3::ErrorModel"),
             ("ns3::ErrorModel", "no kind of ns3::ErrorModel"),
+            ("ns3::ListErrorModel", "only a program can give"),
+            ("ns3::ReceiveListErrorModel", "only a program can give"),
             ("ns3::RateErrorModel[Rate=1]", "'Rate=1' sets no attribute"),
             ("ns3::RateErrorModel[ErrorRate=often]", "'often' is not a number"),
             ("ns3::RateErrorModel[ErrorUnit=packet]", "ERROR_UNIT_PACKET"),

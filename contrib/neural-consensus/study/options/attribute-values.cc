@@ -2,21 +2,27 @@
 #include "attribute-values.h"
 
 #include "nearest-option.h"
+#include "repeated-settings.h"
 
+#include "ns3/attribute-container.h"
 #include "ns3/object-factory.h"
 #include "ns3/pointer.h"
 #include "ns3/string.h"
+#include "ns3/tuple.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/erase.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <cmath>
 #include <cstdint>
+#include <exception>
 #include <map>
 #include <optional>
 #include <set>
 #include <sstream>
 #include <stdexcept>
+#include <sys/wait.h>
+#include <unistd.h>
 #include <vector>
 
 namespace ns3
@@ -106,13 +112,67 @@ WhatIsWrong(const std::string& type, const std::string& value)
 bool
 FitsEnumeration(const AttributeChecker& checker, const std::string& value)
 {
-    if (checker.GetValueTypeName().find("EnumValue") == std::string::npos)
+    if (checker.GetValueTypeName().rfind("ns3::EnumValue", 0) != 0)
     {
         return true;
     }
     const std::string names = "|" + checker.GetUnderlyingTypeInformation() + "|";
     return value.find('|') == std::string::npos &&
            names.find("|" + value + "|") != std::string::npos;
+}
+
+/** @return the same for the enumerations in a tuple or in a list of tuples */
+bool
+FitsTuples(const AttributeChecker& checker, const std::string& text)
+{
+    if (const auto* list = dynamic_cast<const AttributeContainerChecker*>(&checker))
+    {
+        return !list->GetItemChecker() || FitsTuples(*list->GetItemChecker(), text);
+    }
+    const auto* tuple = dynamic_cast<const TupleChecker*>(&checker);
+    std::istringstream tuples(text);
+    for (std::string inner;
+         tuple && std::getline(tuples, inner, '{') && std::getline(tuples, inner, '}');)
+    {
+        std::replace(inner.begin(), inner.end(), ',', ' ');
+        std::istringstream parts(inner);
+        for (const auto& each : tuple->GetCheckers())
+        {
+            if (std::string part; parts >> part && !FitsEnumeration(*each, part))
+            {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/** @return whether the values of a type consist of other values */
+bool
+HasParts(const std::string& type)
+{
+    const std::string name = type.substr(0, type.find('<'));
+    return name == "ns3::TupleValue" || name == "ns3::PairValue" ||
+           name == "ns3::AttributeContainerValue";
+}
+
+/**
+ * ns-3 aborts on a wrong part of a value, and its checkers do not tell what separates the parts. So
+ * a child process tries the text.
+ */
+bool
+HasWrongPart(const AttributeChecker& checker, const std::string& text)
+{
+    const pid_t child = fork();
+    if (child == 0)
+    {
+        close(STDOUT_FILENO);
+        close(STDERR_FILENO);
+        std::set_terminate([] { _exit(1); });
+        [&]() noexcept { _exit(checker.CreateValidValue(StringValue(text)) ? 0 : 1); }();
+    }
+    int status = 0;
+    return child > 0 && waitpid(child, &status, 0) == child && status != 0;
 }
 
 TypeId
@@ -136,7 +196,8 @@ FindType(const std::string& name, TypeId base)
                                     boost::erase_first_copy(SuggestOption(whole, names), "--") +
                                     "--PrintTypeIds lists all types");
     }
-    if (name == "ns3::DeterministicRandomVariable" || name == "ns3::EmpiricalRandomVariable")
+    if (name == "ns3::DeterministicRandomVariable" || name == "ns3::EmpiricalRandomVariable" ||
+        name == "ns3::ListErrorModel" || name == "ns3::ReceiveListErrorModel")
     {
         throw std::invalid_argument(name + " needs values that only a program can give it");
     }
@@ -175,24 +236,49 @@ ReadFactory(const std::string& text, TypeId base)
 {
     const TypeId type = FindType(boost::trim_copy(text.substr(0, text.find('['))), base);
     ObjectFactory factory(type.GetName());
+    std::vector<std::string> taken;
     for (const std::string& setting : SettingsIn(boost::trim_copy(text)))
     {
         const auto equals = setting.find('=');
         const std::string name = boost::trim_copy(setting.substr(0, equals));
-        TypeId::AttributeInformation attribute;
-        if (equals == std::string::npos || !type.LookupAttributeByName(name, &attribute) ||
-            (attribute.flags & TypeId::ATTR_CONSTRUCT) == 0)
+        const auto attribute = FindUsableAttribute(type, name);
+        if (equals == std::string::npos || !attribute ||
+            (attribute->flags & TypeId::ATTR_CONSTRUCT) == 0)
         {
             throw std::invalid_argument("'" + setting + "' sets no attribute of " + type.GetName() +
                                         ": see --PrintAttributes=" + type.GetName());
         }
         const std::string value = boost::trim_copy(setting.substr(equals + 1));
-        factory.Set(name, *ReadAttributeValue(*attribute.checker, value));
+        factory.Set(name, *ReadAttributeValue(*attribute->checker, value));
+        taken.push_back(name + "=" + value);
     }
+    WarnOfRepeatedSettings(taken);
     return factory;
 }
 
 } // namespace
+
+std::optional<TypeId::AttributeInformation>
+FindUsableAttribute(TypeId type, const std::string& name)
+{
+    for (std::size_t i = 0; i < type.GetAttributeN(); ++i)
+    {
+        const TypeId::AttributeInformation attribute = type.GetAttribute(i);
+        if (attribute.name != name)
+        {
+            continue;
+        }
+        if (attribute.supportLevel == TypeId::SupportLevel::OBSOLETE)
+        {
+            throw std::invalid_argument(
+                type.GetAttributeFullName(i) +
+                " is obsolete in this version of ns-3: " + attribute.supportMsg);
+        }
+        return attribute;
+    }
+    const bool hasParent = type.HasParent() && type.GetParent().GetUid() != 0;
+    return hasParent ? FindUsableAttribute(type.GetParent(), name) : std::nullopt;
+}
 
 Ptr<Object>
 ReadObject(const std::string& text, TypeId base)
@@ -215,6 +301,12 @@ ReadAttributeValue(const AttributeChecker& checker, const std::string& text)
     if (!expected.empty())
     {
         throw std::invalid_argument("'" + text + "' is not " + expected);
+    }
+    if (HasParts(checker.GetValueTypeName()) &&
+        (!FitsTuples(checker, text) || HasWrongPart(checker, text)))
+    {
+        throw std::invalid_argument("'" + text +
+                                    "' has a wrong or missing part: see --PrintAttributes=TYPE");
     }
     if (FitsEnumeration(checker, text))
     {

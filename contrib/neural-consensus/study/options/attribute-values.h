@@ -5,6 +5,7 @@
 #include "ns3/attribute.h"
 #include "ns3/object.h"
 
+#include <optional>
 #include <string>
 
 /**
@@ -14,6 +15,10 @@
  */
 namespace ns3
 {
+
+/** @return the attribute of a type or of its parents, if there is one; throws if it is obsolete */
+std::optional<TypeId::AttributeInformation> FindUsableAttribute(TypeId type,
+                                                                const std::string& name);
 
 /** @return the value of an attribute or global value with this checker */
 Ptr<AttributeValue> ReadAttributeValue(const AttributeChecker& checker, const std::string& text);

@@ -6,11 +6,13 @@
 #include "ns3/pointer.h"
 #include "ns3/simulator-impl.h"
 #include "ns3/simulator.h"
+#include "ns3/string.h"
 
 #include <algorithm>
 #include <fnmatch.h>
 #include <iostream>
 #include <set>
+#include <sstream>
 #include <utility>
 
 namespace ns3
@@ -21,8 +23,15 @@ namespace
 
 constexpr int MOST_CHECKED_OBJECTS = 1000;
 
-/** By a pattern of TYPE::ATTRIBUTE; the first that matches counts. */
-using Remedies = std::initializer_list<std::pair<const char*, const char*>>;
+struct Remedy
+{
+    const char* pattern; //!< of TYPE::ATTRIBUTE
+    const char* advice;
+    const char* sign{""}; //!< a type whose objects show that the run follows the advice already
+};
+
+/** The first that matches counts. */
+using Remedies = std::initializer_list<Remedy>;
 
 const Remedies OPTIONS_FOR_VALUES{
     {"*::GilbertElliottErrorModel::*", "use --burst-loss or --error-model"},
@@ -32,18 +41,19 @@ const Remedies OPTIONS_FOR_VALUES{
     {"*::BackgroundTraffic::*", "use --background-load"},
     {"*::NeuralObserver::HeartbeatInterval", "use --ns3::HeartbeatMonitor::Interval"}};
 
-const Remedies OPTIONS_FOR_TYPES{{"*::Tcp*", "it needs --transport=tcp"},
-                                 {"*::Neural*", "it needs --detector=neural"},
-                                 {"*::Swim*", "it needs --detector=swim"},
-                                 {"*::HeartbeatMonitor::*", "it needs a --detector"},
-                                 {"*::ElectionAdviser::*", "it needs --act-on"},
-                                 {"*::Tendermint*", "it needs --protocol=tendermint"},
-                                 {"*::RaftApplication::*", "it needs --protocol=raft"},
-                                 {"*::RaftClient*", "it needs --clients"},
-                                 {"*::Csma*", "it needs --topology=csma"},
-                                 {"*Wifi*", "it needs --topology=wifi"},
-                                 {"*::Simple*", "it needs --topology=lan"},
-                                 {"*::PointToPoint*", "it needs a --topology such as star"}};
+const Remedies OPTIONS_FOR_TYPES{
+    {"*::Tcp*", "it needs --transport=tcp", "ns3::TcpSocketBase"},
+    {"*::Neural*", "it needs --detector=neural", "ns3::NeuralFailureDetector"},
+    {"*::Swim*", "it needs --detector=swim"},
+    {"*::HeartbeatMonitor::*", "it needs a --detector"},
+    {"*::ElectionAdviser::*", "it needs --act-on"},
+    {"*::Tendermint*", "it needs --protocol=tendermint"},
+    {"*::RaftApplication::*", "it needs --protocol=raft"},
+    {"*::RaftClient*", "it needs --clients"},
+    {"*::Csma*", "it needs --topology=csma", "ns3::CsmaNetDevice"},
+    {"*Wifi*", "it needs --topology=wifi", "ns3::WifiNetDevice"},
+    {"*::Simple*", "it needs --topology=lan", "ns3::SimpleNetDevice"},
+    {"*::PointToPoint*", "it needs a --topology such as star", "ns3::PointToPointNetDevice"}};
 
 const Remedies KEYS_FOR_VALUES{{"*::NeuralFailureDetector::*", "see the keys of --detector"},
                                {"*::ElectionAdviser::*", "see the keys of --act-on"},
@@ -58,20 +68,38 @@ IsVaried(const std::string& name)
            name.rfind("ns3::NodeClock::", 0) == 0;
 }
 
-std::string
+/** @return one with empty texts if none matches */
+Remedy
 RemedyFor(const std::string& name, const Remedies& otherwise)
 {
     for (const Remedies* remedies : {&OPTIONS_FOR_VALUES, &otherwise})
     {
-        for (const auto& [pattern, remedy] : *remedies)
+        for (const Remedy& remedy : *remedies)
         {
-            if (fnmatch(pattern, name.c_str(), 0) == 0)
+            if (fnmatch(remedy.pattern, name.c_str(), 0) == 0)
             {
-                return std::string("; ") + remedy;
+                return remedy;
             }
         }
     }
-    return "";
+    return {"", ""};
+}
+
+/** @return a value for comparisons; an object may return a list of names in an order of its own */
+std::set<std::string>
+ItemsOf(const AttributeValue& value, Ptr<const AttributeChecker> checker)
+{
+    if (!dynamic_cast<const StringValue*>(&value))
+    {
+        return {value.SerializeToString(checker)};
+    }
+    std::set<std::string> items;
+    std::istringstream list(value.SerializeToString(checker));
+    for (std::string item; std::getline(list, item, ',');)
+    {
+        items.insert(item);
+    }
+    return items;
 }
 
 std::set<std::string>&
@@ -97,8 +125,8 @@ struct AttributeWatch::Usage
         const Ptr<AttributeValue> value = attribute.checker->Create();
         if (!IsVaried(name) && attribute.accessor->HasGetter() &&
             attribute.accessor->Get(&object, *value) &&
-            value->SerializeToString(attribute.checker) !=
-                attribute.initialValue->SerializeToString(attribute.checker))
+            ItemsOf(*value, attribute.checker) !=
+                ItemsOf(*attribute.initialValue, attribute.checker))
         {
             // --error-model wraps a model that a device has into one without a type of its own.
             const auto pointer = DynamicCast<PointerValue>(value);
@@ -114,6 +142,7 @@ struct AttributeWatch::Usage
     TypeId::AttributeInformation attribute;
     int objects{0};
     int overwritten{0};
+    std::shared_ptr<Usage> sign; //!< has no name, and only counts the objects of Remedy::sign
 };
 
 /** ns-3 reports no new objects. But it sets all attributes of each, so this poses as one more. */
@@ -125,13 +154,25 @@ class AttributeWatch::ConstructionHook : public AttributeAccessor
     {
     }
 
+    static void Attach(const std::shared_ptr<Usage>& usage)
+    {
+        static int hooks = 0;
+        usage->type.AddAttribute("Watch" + std::to_string(++hooks),
+                                 "Reports new objects",
+                                 TypeId::ATTR_CONSTRUCT,
+                                 BooleanValue(),
+                                 Create<ConstructionHook>(usage),
+                                 MakeBooleanChecker());
+    }
+
     bool Set(ObjectBase* created, const AttributeValue& /* value */) const override
     {
         const std::shared_ptr<Usage> usage = m_usage.lock();
         if (usage && usage->objects < MOST_CHECKED_OBJECTS)
         {
             ++usage->objects;
-            if (const Ptr<Object> object = dynamic_cast<Object*>(created))
+            if (const Ptr<Object> object = dynamic_cast<Object*>(created);
+                object && !usage->name.empty())
             {
                 // Once its creator has configured it.
                 Simulator::ScheduleNow([usage, object] { usage->Check(*object); });
@@ -167,7 +208,6 @@ AttributeWatch::Expect(const std::string& name)
 
 AttributeWatch::AttributeWatch()
 {
-    static int hooks = 0;
     std::vector<Ptr<Object>> existing; // the values of other attributes
     for (const std::string& name : std::exchange(ExpectedAttributes(), {}))
     {
@@ -190,12 +230,14 @@ AttributeWatch::AttributeWatch()
         }
         else
         {
-            usage->type.AddAttribute("Watch" + std::to_string(++hooks),
-                                     "Reports new objects",
-                                     TypeId::ATTR_CONSTRUCT,
-                                     BooleanValue(),
-                                     Create<ConstructionHook>(usage),
-                                     MakeBooleanChecker());
+            ConstructionHook::Attach(usage);
+        }
+        if (TypeId sign;
+            TypeId::LookupByNameFailSafe(RemedyFor(name, OPTIONS_FOR_TYPES).sign, &sign))
+        {
+            usage->sign = std::make_shared<Usage>();
+            usage->sign->type = sign;
+            ConstructionHook::Attach(usage->sign);
         }
     }
     for (const auto& usage : m_usages)
@@ -219,16 +261,18 @@ AttributeWatch::Warn(const std::string& program) const
         const std::string start = program + ": --" + usage->name + " has no effect";
         if (usage->objects == 0)
         {
+            const std::string advice = RemedyFor(usage->name, OPTIONS_FOR_TYPES).advice;
+            const bool isFollowed = usage->sign && usage->sign->objects > 0;
             std::cerr << start << ": the run has no " << usage->type.GetName()
-                      << RemedyFor(usage->name, OPTIONS_FOR_TYPES) << std::endl;
+                      << (advice.empty() || isFollowed ? "" : "; " + advice) << std::endl;
         }
         else if (usage->overwritten > 0)
         {
             const std::string some = " on " + std::to_string(usage->overwritten) + " of " +
                                      std::to_string(usage->objects) + " objects";
             std::cerr << start << (usage->overwritten < usage->objects ? some : "")
-                      << ": the scenario sets its own value"
-                      << RemedyFor(usage->name, KEYS_FOR_VALUES) << std::endl;
+                      << ": the scenario sets its own value; "
+                      << RemedyFor(usage->name, KEYS_FOR_VALUES).advice << std::endl;
         }
     }
 }

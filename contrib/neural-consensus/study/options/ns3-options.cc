@@ -47,13 +47,12 @@ FindChecker(const std::string& name)
         return nullptr;
     }
     TypeId type;
-    TypeId::AttributeInformation info;
-    if (TypeId::LookupByNameFailSafe(name.substr(0, split), &type) &&
-        type.LookupAttributeByName(name.substr(split + 2), &info))
+    if (!TypeId::LookupByNameFailSafe(name.substr(0, split), &type))
     {
-        return info.checker;
+        return nullptr;
     }
-    return nullptr;
+    const auto attribute = FindUsableAttribute(type, name.substr(split + 2));
+    return attribute ? attribute->checker : nullptr;
 }
 
 /** The printing options of ns-3's CommandLine. */

@@ -13,7 +13,9 @@
 #include "ns3/pointer.h"
 #include "ns3/random-variable-stream.h"
 
+#include <sstream>
 #include <stdexcept>
+#include <string_view>
 
 namespace ns3
 {
@@ -64,6 +66,15 @@ class LongFramesErrorModel : public ErrorModel
     bool DoCorrupt(Ptr<Packet> frame) override
     {
         constexpr uint32_t SHORTEST_IP_FRAME = 64;
+        constexpr uint32_t HEADER_AND_CHECKSUM = 30; // of a data frame with QoS
+        constexpr std::string_view VERSION = NC_NS3_VERSION;
+        // Later versions and "3-dev" pass on only the body of a frame.
+        constexpr bool IS_WHOLE = VERSION >= "3.37" && VERSION < "3.43";
+        if (!IS_WHOLE)
+        {
+            frame = frame->Copy();
+            frame->AddPaddingAtEnd(HEADER_AND_CHECKSUM);
+        }
         return frame->GetSize() >= SHORTEST_IP_FRAME && m_model->IsCorrupt(frame);
     }
 
@@ -117,7 +128,57 @@ AssignErrorStreams(Ptr<ErrorModel> model, int64_t stream)
     return used;
 }
 
+/** @return a model that is the default of an attribute such as ReceiveErrorModel, or null */
+Ptr<ErrorModel>
+DefaultErrorModel()
+{
+    for (uint16_t i = 0; i < TypeId::GetRegisteredN(); ++i)
+    {
+        const TypeId type = TypeId::GetRegistered(i);
+        for (std::size_t place = 0; place < type.GetAttributeN(); ++place)
+        {
+            const auto value =
+                DynamicCast<const PointerValue>(type.GetAttribute(place).initialValue);
+            if (value && value->Get<ErrorModel>())
+            {
+                return value->Get<ErrorModel>();
+            }
+        }
+    }
+    return nullptr;
+}
+
 } // namespace
+
+std::string
+DescribeErrorModel(const std::string& text)
+{
+    const Ptr<ErrorModel> model = text.empty() ? DefaultErrorModel() : MakeErrorModel(text);
+    if (!model)
+    {
+        return "";
+    }
+    std::ostringstream words;
+    words << model->GetInstanceTypeId().GetName();
+    if (const auto errors = DynamicCast<RateErrorModel>(model))
+    {
+        words << " with an ErrorRate of " << errors->GetRate() << " for each ";
+        if (errors->GetUnit() == RateErrorModel::ERROR_UNIT_PACKET)
+        {
+            words << "packet";
+        }
+        else
+        {
+            words << (errors->GetUnit() == RateErrorModel::ERROR_UNIT_BIT ? "bit" : "byte")
+                  << " (ErrorUnit=ERROR_UNIT_PACKET counts packets)";
+        }
+    }
+    else if (const auto bursts = DynamicCast<BurstErrorModel>(model))
+    {
+        words << " with an ErrorRate of " << bursts->GetBurstRate() << " bursts for each packet";
+    }
+    return words.str();
+}
 
 void
 CheckErrorModel(const std::string& text)

@@ -15,6 +15,12 @@ namespace ns3
 void CheckErrorModel(const std::string& text);
 
 /**
+ * @param text of --error-model; if it is empty, a model in the default of an attribute counts
+ * @return the type of the user's model, with its rate and unit if it has these; empty without one
+ */
+std::string DescribeErrorModel(const std::string& text);
+
+/**
  * Gives each device of the simulation that can have an error model one of its own. A model that the
  * device already has goes on dropping packets, too.
  *

@@ -50,8 +50,27 @@ WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& 
     {
         return "all servers have the same election timeout, so their votes split";
     }
+    if (!setting.errorModel.empty())
+    {
+        return setting.errorModel + (log.faults.empty() ? "" : ", or the faults");
+    }
     return log.faults.empty() ? "no majority could exchange votes, see --loss and --link-rate"
                               : "the faults may have left no majority that can exchange votes";
+}
+
+/** `expected` is the share of requests that are answered in spite of the faults, at least. */
+void
+NoteErrorModel(const RunSetting& setting,
+               const ClientFigures& clients,
+               double expected,
+               std::vector<std::string>& notes)
+{
+    const bool hasNoAnswer = clients.operations > 0 && clients.answered == 0;
+    if (!setting.errorModel.empty() &&
+        (hasNoAnswer || clients.availability.value_or(1) < expected - 0.05))
+    {
+        notes.push_back("Likely cause of the unanswered requests: " + setting.errorModel);
+    }
 }
 
 /** @return whether a request waited for its client's retry, and a new leader was there sooner */
@@ -106,6 +125,10 @@ NotesOn(const RunRecord& record,
             notes.push_back("No block was ever decided. Likely cause: " +
                             WhyNoLeader(log, span, setting));
         }
+        else
+        {
+            NoteErrorModel(setting, clients, log.faults.empty() ? 1 : 0, notes);
+        }
         return notes;
     }
     const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
@@ -124,6 +147,7 @@ NotesOn(const RunRecord& record,
         notes.emplace_back("Requests went unanswered although a leader had its majority. Uptime "
                            "does not see loss, delay and lies: see the clients' figures");
     }
+    NoteErrorModel(setting, clients, log.faults.empty() ? 1 : outages->uptime.value_or(1), notes);
     const std::optional<Time> gap = LongestGapOfWrites(record, span);
     const Time retry = setting.retryTimeout.value_or(Time(0));
     bool isRetryFloor = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "run-setting.h"
 
+#include "error-models.h"
 #include "model/host/nanos.h"
 #include "scenario-cluster.h"
 #include "scenario-options.h"
@@ -56,6 +57,7 @@ SettingOf(const ScenarioOptions& options,
           const ScenarioCluster& cluster)
 {
     RunSetting setting;
+    setting.errorModel = DescribeErrorModel(options.errorModel);
     setting.roundTrip = 2 * topology.PathLatency();
     setting.latencyLimit = options.latencyLimit.value_or(
         DefaultLatencyLimit(options, 2 * topology.UsualLatency(), cluster));

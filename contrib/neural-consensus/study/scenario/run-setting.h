@@ -28,6 +28,7 @@ struct RunSetting
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
     std::optional<Time> thinkTime;          //!< if all clients run a closed loop
+    std::string errorModel;                 //!< of the user, in words; or empty
     std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
     bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
