@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: MIT
 // The files of a run for a program of one's own: by the helper, or by a registered topology.
 #include "adopted-fixture.h"
-#include "study/scenario/resuming-synchronizer.h"
 #include "study/scenario/scenario-streams.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/global-value.h"
+#include "ns3/map-scheduler.h"
+#include "ns3/realtime-simulator-impl.h"
 #include "ns3/udp-client-server-helper.h"
 
 #include <nlohmann/json.hpp>
+#include <optional>
 
 namespace nctest
 {
@@ -99,11 +101,47 @@ TEST_F(Results, AWarmUpNamesTheUsersTrafficThatItUsesUp)
                   "after this call\n");
 }
 
+/** Reads the simulator's real time when that first looks for an event, and has not waited yet. */
+class ClockReadingScheduler : public MapScheduler
+{
+  public:
+    static TypeId GetTypeId()
+    {
+        static TypeId tid = TypeId("nctest::ClockReadingScheduler")
+                                .SetParent<MapScheduler>()
+                                .AddConstructor<ClockReadingScheduler>();
+        return tid;
+    }
+
+    Event PeekNext() const override
+    {
+        const auto simulator = DynamicCast<RealtimeSimulatorImpl>(Simulator::GetImplementation());
+        reading = reading.value_or(simulator->RealtimeNow());
+        return MapScheduler::PeekNext();
+    }
+
+    static inline std::optional<Time> reading;
+};
+
 TEST_F(Results, RealTimeGoesOnFromTheEndOfAWarmUp)
 {
-    const auto synchronizer = CreateObject<ResumingSynchronizer>();
-    synchronizer->SetOrigin(Hours(1).GetTimeStep());
-    EXPECT_GE(Time(synchronizer->GetCurrentRealtime()), Hours(1));
+    Simulator::Destroy();
+    Simulator::SetImplementation(CreateObject<RealtimeSimulatorImpl>());
+    Simulator::SetScheduler(ObjectFactory(ClockReadingScheduler::GetTypeId().GetName()));
+    SimulateWarmUp(MilliSeconds(100), true);
+    ClockReadingScheduler::reading.reset();
+    Simulator::Stop(MilliSeconds(1));
+    Simulator::Run();
+    EXPECT_GE(ClockReadingScheduler::reading.value(), MilliSeconds(100)) << "ns-3 counts from 0";
+}
+
+TEST_F(Results, AScenarioWithoutMemoryNamesTheOptionsThatSaveSome)
+{
+    std::string name = "my-program";
+    char* words = name.data();
+    testing::internal::CaptureStderr();
+    EXPECT_EQ(ConsensusScenarioMain(1, &words, [](const auto&) { throw std::bad_alloc(); }), 2);
+    EXPECT_NE(testing::internal::GetCapturedStderr().find("--watch"), std::string::npos);
 }
 
 TEST_P(Results, EachNetworkHasCommitsLabelsScoresCapturesAndAReport)
