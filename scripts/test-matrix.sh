@@ -20,12 +20,16 @@ Usage: scripts/test-matrix.sh NAME...
   tree          inside the source tree of Debian 12's ns-3, as a clone there, with wifi, LibTorch and
                 GoogleTest: ./test.py passes, the scenario writes the same bytes
   tree-minimal  the same without these three, with a link to the module's folder
+  tree-source   as a clone in a copy of the ns-3 source tree that the variable NS3_SOURCE names, with
+                this system's packages and LibTorch: the README's C++ lines, the tools, error models
+                and ./test.py work, and the scenario writes the same bytes. The variable NS3_OPTIONS
+                may have further options for ./ns3 configure.
   oldest        with the oldest CMake, Python and Python libraries that doc/install.md names, it
                 builds, lstm and a program with LibTorch run, and the tests of the tools pass
   newest        the same with the latest ones of conda-forge, and with its LibTorch
 
-The last two need micromamba. The others but syntax need root and debootstrap, and take up to an
-hour at their first call. Systems, source trees and logs are kept in
+The last two need micromamba. Those that install a Debian need root and debootstrap. All but syntax
+take up to an hour at their first call. Systems, source trees and logs are kept in
 $cache; remove it to start anew.
 END
 }
@@ -181,6 +185,35 @@ in_tree() {
   compare "$name"
 }
 
+# copy_into_tree TOP: NS3_SOURCE without its build, and this checkout in its contrib/. Files keep their
+# times, so a further call builds only what has changed.
+copy_into_tree() {
+  rm -rf "${1:?}/$module" "$1/results"
+  mkdir -p "$1/$module"
+  tar -C "$NS3_SOURCE" -c --exclude=./{.git,build,'cmake-cache*','.lock-ns3*','contrib/*'} . | tar -C "$1" -x
+  git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - |
+    tar -C "$1/$module" -x
+}
+
+tree_source() {
+  local name top options check
+  name=ns-$(<"$NS3_SOURCE/VERSION")
+  top=$cache/$name
+  local there=(env -C "$top" -u NC_PROGRAMS -u NC_NS3_TREE CCACHE_DIR="$cache/ccache")
+  read -ra options <<<"${NS3_OPTIONS:-}"
+  copy_into_tree "$top"
+  [[ " ${options[*]} " == *" -- "* ]] || options+=(--)
+  step "$name" "configure" "${there[@]}" ./ns3 configure --enable-modules='neural-consensus;wifi' \
+    --enable-tests --filter-module-examples-and-tests=neural-consensus "${options[@]}" \
+    -DNC_TESTS=OFF -UTorch_DIR
+  ! grep -A 3 "^CMake Warning.*$module" "$cache/$name.log" || fail "$name: the module makes CMake warn"
+  for check in readme_lines missing_parts tools attributes test_py changed_module; do
+    step "$name" "$check" "${there[@]}" "$module/test/in-tree.sh" "$check"
+  done
+  step "$name" "scenario" run_scenario "${there[@]}" ./ns3 run consensus-scenario --
+  compare "$name"
+}
+
 # with_packages NAME PACKAGES...: these come from conda-forge, and all else from this system.
 with_packages() {
   local name=$1 prefix=$cache/$1 build=$PWD/build-$1
@@ -202,6 +235,10 @@ for name in "$@"; do
   case "$name" in
     -h | --help) usage; exit ;;
     syntax) ;;
+    tree-source)
+      [ -f "${NS3_SOURCE:-}/ns3" ] && [[ $NS3_SOURCE == /* ]] ||
+        { echo "test-matrix.sh: expected the absolute path of an ns-3 source tree in NS3_SOURCE" >&2; exit 2; }
+      ;;
     oldest | newest)
       command -v micromamba >/dev/null || fail "$name needs micromamba"
       mkdir -p "$cache"
@@ -232,6 +269,7 @@ for name in "$@"; do
         >"$cache/fresh/etc/apt/preferences.d/no-torch"
       fresh_tests
       ;;
+    tree-source) tree_source ;;
     trixie) trixie ;;
     trixie-tests) trixie_tests ;;
     tree)
