@@ -117,7 +117,18 @@ run_scenario() {
     --observations --heartbeat-trace --raft-trace --pcap --out=build/matrix
 }
 
-# compare NAME: its files with those of this system. ns-3's version stands in one of them.
+# same_captures FOLDER FOLDER: but for a UDP checksum of 0, which is 0xffff from ns-3.42 on (RFC 768).
+same_captures() {
+  local file
+  [ "$(cd "$1" && wc -c -- *)" = "$(cd "$2" && wc -c -- *)" ] || return 1
+  for file in "$1"/*; do
+    awk '$2 $3 !~ /^(0377|3770)$/ || (NR % 2 == 0 && $1 != last + 1) { wrong = 1 } { last = $1 }
+         END { exit wrong || NR % 2 }' <(cmp -l "$file" "$2/${file##*/}") || return 1
+  done
+}
+
+# compare NAME: its files with those of this system. One of them has ns-3's version, and the commit, which
+# a copy of the checkout does not know.
 compare() {
   if [ -z "${compared:-}" ]; then
     step host "build" scripts/build.sh consensus-scenario
@@ -125,7 +136,8 @@ compare() {
     step host "scenario" run_scenario build/bin/consensus-scenario
     compared=yes
   fi
-  diff -rq -I '"ns3_version"' build/matrix "$cache/$1/build/matrix" ||
+  diff -rq -I '"ns3_version"' -I '^    "commit": ' -x pcap build/matrix "$cache/$1/build/matrix" &&
+    same_captures build/matrix/pcap "$cache/$1/build/matrix/pcap" ||
     fail "$1: the scenario's files are not the same as on this system"
   say "$1: all $(find build/matrix -type f | wc -l) files of the scenario are the same as here"
 }
