@@ -35,6 +35,10 @@ class Network(Importing):
             text = json.dumps({key: {"hill": {"lake": value}, "lake": {"hill": value}}})
             self.check(text, "", [f"ms,{kind},hill,lake", "hill,,5", "lake,5,"])
 
+    def test_a_region_above_nested_objects_is_no_unit(self):
+        for key in ("us-east", "rtt_us_east", "rtt_last_60_s"):
+            self.refuses(json.dumps({key: {"hill": {"lake": 12}, "lake": {"hill": 12}}}), "--unit")
+
     def test_forms_of_other_simulators_are_pointed_to_the_edge_list(self):
         for name, text in [("HPCC", "3 1 2\n2\n0 2 10Gbps 0.002ms 0\n1 2 10Gbps 0.002ms 0\n"),
                            ("Mini-NDN", "[nodes]\na: _\nb: _\n[links]\na:b delay=12ms\n")]:

@@ -26,13 +26,18 @@ class Recordings(Importing):
                    ["left out: size"])
 
     def test_a_status_may_say_that_a_row_is_lost(self):
-        for column, cell, arrived, note in [("response_type", "Timeout", "", "'Timeout' count as lost"),
-                                            ("Status", "Request timed out", "", "count as lost"),
-                                            ("status", "11010", "3", "left out: status"),
-                                            ("detector", "timeout", "3", "left out: detector")]:
+        others = "count as answered: Success"
+        for column, cell, arrived, notes in [
+                ("response_type", "Timeout", "", ["'Timeout' count as lost", others]),
+                ("Status", "Request timed out.", "", ["count as lost", others]),
+                ("status", "DEADLINE_EXCEEDED", "", ["count as lost", others]),
+                ("status", "ok (0 lost)", "3", ["left out: status"]),
+                ("link_state", "failover", "3", ["left out: link_state"]),
+                ("status", "11010", "3", ["left out: status"]),
+                ("detector", "timeout", "3", ["left out: detector"])]:
             with self.subTest(cell):
                 self.check(f"sent_s,arrived_s,{column}\n0,1,Success\n2,3,{cell}\n", "",
-                           [PLAIN, "0,0,1", f"1,2,{arrived}"], [note])
+                           [PLAIN, "0,0,1", f"1,2,{arrived}"], notes)
 
     def test_times_keep_all_their_digits(self):
         self.check("tx,rx\n1700000000123456789,1700000000223456781\n", "--unit=ns",

@@ -35,7 +35,7 @@ FORMS = {
     "names of hosts": file_of(rows(hosts=["db-1", "db-2", "db-3"])),
     "lost as 0": file_of(rows("0")),
     "lost as -1": file_of(rows("-1")),
-    "lost by a status": file_of([row[:-1] + (",Timeout\n" if row.endswith(",135\n") else ",ok\n")
+    "lost by a status": file_of([row[:-1] + (",Timeout\n" if row.endswith(",135\n") else ",0 lost\n")
                                  for row in rows("135")], HEAD[:-1] + ",status\n"),
     "a last row cut off in its sending": CLEAN + b"1,2,600,16",
     "a last row cut off in its arrival": CLEAN + b"1,2,600,160.0000,16",

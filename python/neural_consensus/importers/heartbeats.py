@@ -25,9 +25,11 @@ OWN_NAMES = ("observer", "target", "seq", "sent_s", "arrived_s")
 # Columns that tell whose heartbeats are whose, if the user says so.
 HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "address", "ip", "from", "to",
          "source", "src", "sender", "destination", "dest", "dst", "receiver"}
-# Parts of the name of a column that may say that a probe has failed, and of the cells that say so.
+# Parts of the name of a column that may say that a probe failed, and the letters of cells that do.
 STATUS = re.compile("status|state|result|outcome|response|reply|error", re.IGNORECASE)
-FAILED = re.compile("timeout|timed|lost|unreachable|fail", re.IGNORECASE)
+FAILED = {"timeout", "timedout", "requesttimeout", "requesttimedout", "deadlineexceeded", "lost", "dropped",
+          "noreply", "noresponse", "unreachable", "hostunreachable", "destinationhostunreachable", "fail",
+          "failed", "failure", "error"}
 
 Pair = tuple[int, ...]  # observer and target, or nothing
 
@@ -76,13 +78,15 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
              if not has_pairs and name.lower() in HOSTS and column not in columns.values()}
     unused = {column: name for column, name in enumerate(header) if name and column not in columns.values()}
     statuses = [column for column, name in unused.items() if STATUS.search(name)]
+    answered: dict[int, set[str]] = {column: set() for column in statuses}
 
     def has_failed(cells: list[str]) -> bool:
-        for column in statuses:
-            if column < len(cells) and FAILED.search(cells[column]):
+        for column in (each for each in statuses if each < len(cells) and cells[each]):
+            if re.sub("[^a-z0-9]", "", cells[column].lower()) in FAILED or cells[column] == options.lost:
                 note("rows with a {} such as {!r} count as lost", header[column], cells[column])
                 unused.pop(column, None)
                 return True
+            answered[column].add(cells[column])
         return False
 
     def read(cells: list[str], may_be_cut: bool) -> str:
@@ -126,6 +130,9 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
             note("the last row is cut off, and left out")
     if not pasts:
         raise Refusal("no heartbeats, expected a row for each below the header")
+    for column, others in answered.items():
+        if names_unused and others and column not in unused:
+            note(f"these values of {header[column]} count as answered: {listed(sorted(others))}")
     if names_unused and unused:
         note(f"columns that are left out: {listed(list(unused.values()))}")
     if known.names:

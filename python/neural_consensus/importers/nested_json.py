@@ -11,7 +11,7 @@ from .latency_tables import read_latencies
 from .program import Refusal, note
 from .records import DECODER
 from .trace import Trace
-from .values import kind_in, unit_in
+from .values import kind_in, unit_in, words_of
 
 
 def is_by_pair(value: Any) -> bool:
@@ -50,7 +50,8 @@ def read_nested(text: str, options: Namespace) -> Graph | Latencies | Trace:
         note(f"latencies are read from {path!r}, and all else is left out")
     # The keys may tell kind and unit, as the name of a column does.
     column = {"rtt": "rtt", "one-way": "delay", None: "latency"}[kind_in(path)]
-    if unit := unit_in(path):
+    *_, measure, last = "", "", *words_of(path)  # us-east has no unit
+    if (kind_in(measure) or measure == "latency") and (unit := unit_in(last)):
         column += f"_{unit}"
     pairs = []
     for start, row in table.items():

@@ -43,6 +43,32 @@ Mentions(std::string_view cell, Parts... parts)
     return ((text.find(parts) != text.npos) || ...);
 }
 
+/** The whole cell counts, since "0 lost" and "failover" are no failures. */
+bool
+NamesFailure(std::string_view cell)
+{
+    static const std::vector<std::string> failures{"timeout",
+                                                   "timedout",
+                                                   "requesttimeout",
+                                                   "requesttimedout",
+                                                   "deadlineexceeded",
+                                                   "lost",
+                                                   "dropped",
+                                                   "noreply",
+                                                   "noresponse",
+                                                   "unreachable",
+                                                   "hostunreachable",
+                                                   "destinationhostunreachable",
+                                                   "fail",
+                                                   "failed",
+                                                   "failure",
+                                                   "error"};
+    std::string letters = LowerCase(cell);
+    const auto isOther = [](unsigned char sign) { return std::isalnum(sign) == 0; };
+    letters.erase(std::remove_if(letters.begin(), letters.end(), isOther), letters.end());
+    return std::find(failures.begin(), failures.end(), letters) != failures.end();
+}
+
 } // namespace
 
 TableColumns
@@ -164,7 +190,7 @@ bool
 RecordingTable::HasFailed() const
 {
     return std::any_of(m_statuses.begin(), m_statuses.end(), [this](std::size_t place) {
-        return Mentions(m_row[place], "timeout", "timed", "lost", "unreachable", "fail");
+        return NamesFailure(m_row[place]);
     });
 }
 
