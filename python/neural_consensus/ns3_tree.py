@@ -28,7 +28,7 @@ class Tree:
         self.programs: dict[str, Path] = {}
         for path in map(Path, ast.literal_eval(settings.get("ns3_runnable_programs", "[]"))):
             name = re.fullmatch(f"ns{version}-(.+?)(-{profile})?", path.name)
-            if name and path.parent == self.output / "contrib" / MODULE:
+            if name and path.parent in (self.output / "contrib" / MODULE, self.output / "src" / MODULE):
                 self.programs[name[1]] = path
 
     def built(self, name: str) -> Path:
@@ -45,7 +45,7 @@ def has_module(top: Path, checkout: Path | None) -> bool:
     """Whether a folder is a tree with that checkout, or with any if the tools are not in a checkout."""
     return os.path.isfile(top / "ns3") and any(
         module.is_dir() and (not checkout or module.resolve().is_relative_to(checkout))
-        for module in (top / "contrib" / MODULE, top.parent / EXTERNAL / MODULE))
+        for module in (top / "contrib" / MODULE, top / "src" / MODULE, top.parent / EXTERNAL / MODULE))
 
 
 def find(checkout: Path | None) -> Tree | None:

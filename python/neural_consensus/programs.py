@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from neural_consensus import ns3_tree
-from neural_consensus.importers.program import stop
+from neural_consensus.importers.program import note, stop
 
 # For consensus-scenario and election-trials in bulk: without the IP stack wherever that applies.
 IN_BULK = ("--quiet", "--stack=auto")
@@ -39,11 +39,15 @@ def tree_in_use() -> ns3_tree.Tree | None:
         return None
     if named and not ns3_tree.has_module(Path(named).resolve(), None):
         stop(f"NC_NS3_TREE: expected an ns-3 tree with this module, not {named}")
-    tree = ns3_tree.Tree(Path(named).resolve()) if named else ns3_tree.find(CHECKOUT)
+    own = ns3_tree.find(CHECKOUT) if CHECKOUT else None
+    tree = ns3_tree.Tree(Path(named).resolve()) if named else own or ns3_tree.find(None)
     if not tree:
         return None
     # Other programs give way only to the configured tree of this very checkout.
-    if not named and (BESIDE / "consensus-scenario").exists() and not (CHECKOUT and tree.programs):
+    if not named and (BESIDE / "consensus-scenario").exists() and not (own and tree.programs):
+        if tree.programs:
+            note(f"the programs are those of {BESIDE}; NC_NS3_TREE={tree.top} takes those of this tree")
+        os.environ["NC_NS3_TREE"] = ""
         return None
     os.environ["NC_NS3_TREE"] = str(tree.top)  # for jobs in other folders
     return tree

@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 from neural_consensus.importers.options import Options
+from neural_consensus.importers.output import set_aside
 from neural_consensus.importers.program import stop
 
 if __name__ == "__main__":
@@ -16,6 +17,7 @@ if __name__ == "__main__":
         stop(f"{folder} has no summary.json, expected a folder that consensus-scenario wrote")
     sys.argv[1:] = [str(folder)]
     try:
+        set_aside(folder / "timeline.png")
         runpy.run_module("neural_consensus.plot_timeline")
     except (OSError, KeyError, ValueError) as error:  # a full disk, or files of something else
         stop(f"{folder}: {error}")

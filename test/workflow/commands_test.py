@@ -9,7 +9,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
-PAGES = ["README.md", "doc/getting-started.md", "doc/neural-detector.md", "doc/diagnosis.md", "doc/host-stalls.md"]
+PAGES = ["README.md", "doc/getting-started.md", "doc/neural-detector.md", "doc/diagnosis.md",
+         "doc/host-stalls.md"]
 OWN = {"my-detector": "a-detector-of-your-own"}  # a copy that a reader of getting-started has built by then
 
 

@@ -68,11 +68,11 @@ class Diagnosis(Runs):
                              2 * [(diagnosis, "right") for diagnosis in diagnoses])
 
     def test_loss_latency_and_rare_heartbeats_add_no_incident_and_hide_none(self):
+        lossy = "--seed=2 --loss=0.1"
         rare = "--ns3::HeartbeatMonitor::Interval=1s --warm-up=60s"
         for options, diagnoses in {
                 "--link-delay=600ms --fault=host-crash@10s+5s:node=1": ["1 crashed"],
-                "--seed=2 --loss=0.1 --fault=partition@10s+10s:node=1,direction=out":
-                    ["2, 3, 4, 5 do not hear 1"],
+                f"{lossy} --fault=partition@10s+10s:node=1,direction=out": ["2, 3, 4, 5 do not hear 1"],
                 f"{rare} --fault=partition@10s+2s:node=2": ["2 cut off from 1, 3, 4, 5"],
                 "--nodes=2 --fault=pause@10s+5s:node=1 --fault=pause@10s+5s:node=2": ["1 paused", "2 paused"],
                 "--nodes=1 --fault=host-crash@10s+1s --fault=host-crash@20s+1s": 2 * ["1 restarted"]}.items():

@@ -33,7 +33,8 @@ class NothingLost(unittest.TestCase):
         shutil.copy(ROOT / "test/compatibility/files-2026-12-20/shard.h5", self.folder / "data/a.h5")
         for name, text in {"a.ini": "# mine\n", "net.csv": "from,to,delay\n1,2,1ms\n2,3,1ms\n",
                            "beats.csv": "seq,sent_s,arrived_s\n1,0,0.01\n2,0.1,0.11\n3,0.2,0.21\n",
-                           "data/means.csv": "a,b\n1,2\n", "data/report.html": "<p>mine"}.items():
+                           "data/means.csv": "a,b\n1,2\n",
+                           "data/report.html": "<p>On neural-consensus"}.items():
             (self.folder / name).write_text(text)
 
     def files(self) -> dict[Path, bytes]:

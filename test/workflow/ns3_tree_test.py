@@ -63,6 +63,19 @@ class Tree(unittest.TestCase):
         self.configure()
         self.assertEqual(self.tool(), "default")
 
+    def test_a_clone_among_the_modules_of_ns3_finds_it(self) -> None:
+        self.clone_into("ns-3/src/neural-consensus")
+        self.configure()
+        self.assertEqual(self.tool(), "default")
+
+    def test_a_tree_with_another_copy_is_not_passed_over_in_silence(self) -> None:
+        self.clone_into("elsewhere")
+        (self.home / INSIDE).mkdir()
+        self.configure()
+        self.assertEqual(self.tool(cwd="ns-3"), "default")
+        write_script(self.clone / "build/bin/consensus-scenario", "echo own")
+        self.assertRegex(self.tool(cwd="ns-3"), r"NC_NS3_TREE=.*\nown\Z")
+
     def test_a_linked_clone_finds_it_by_the_working_directory_or_the_variable(self) -> None:
         self.clone_into("elsewhere")
         (self.home / INSIDE).symlink_to(self.clone / "contrib/neural-consensus")

@@ -37,6 +37,26 @@ class UsersFiles(unittest.TestCase):
                 self.assertEqual((status, is_unchanged), (2, True), said)
                 self.assertRegex(said, r"^.* another file.*\n$")
 
+    def test_a_file_that_has_the_name_of_a_result_is_set_aside(self):
+        for line, names in [("timeline run", ["run/timeline.png"]),
+                            ("compare-silences a.csv --with=b.csv --out=.", ["silences.csv", "silences.png"]),
+                            ("adapt --recording=a.csv --out=m.ncm", ["m.ncm.md", "m.ncm.png"])]:
+            with self.subTest(line), tempfile.TemporaryDirectory() as folder:
+                def run(words):
+                    subprocess.run([sys.executable, ROOT / "scripts/neural-consensus", *words.split()],
+                                   cwd=folder, capture_output=True, check=True)
+
+                for name in ("a.csv", "b.csv"):
+                    Path(folder, name).write_bytes(BEATS)
+                run("consensus-scenario --duration=2s --out=run")
+                notes = b"| made by | neural-consensus adapt |\nMy notes"
+                Path(folder, "m.ncm").write_bytes((ROOT / "models/vitals.ncm").read_bytes())
+                for name in names:
+                    Path(folder, name).write_bytes(notes)
+                run(line)
+                files = [path.read_bytes() for path in Path(folder).rglob("*") if path.is_file()]
+                self.assertEqual(files.count(notes), len(names))
+
     def test_a_model_may_be_changed_in_place(self):
         status, said, _ = call("adapt-detector --model=a.ncm --forecast=neural --out=a.ncm", "a.ncm", MODEL)
         self.assertEqual(status, 0, said)

@@ -9,7 +9,7 @@ from pathlib import Path
 from neural_consensus.adapt import picture, report
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.workshop import Workshop
-from neural_consensus.importers.output import output
+from neural_consensus.importers.output import output, set_aside
 
 COMMAND = "neural-consensus adapt"
 
@@ -28,6 +28,7 @@ def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], table
     command = f"{COMMAND} {shlex.join(sys.argv[1:])}"
     with output(str(card)) as file:
         file.write(report.card_of(out, workshop.original, command, outcomes, table))
+    set_aside(drawing)
     drawing.unlink(missing_ok=True)
     tried = [outcome for outcome in outcomes if outcome.scores is not None]
     if not tried:
@@ -42,7 +43,9 @@ def write(model: Path, out: Path, workshop: Workshop, outcomes: Sequence[Outcome
     content = model.read_bytes()
     if model == workshop.original and out.is_file() and out.read_bytes() != content:
         return [f"Nothing is written: {out} has another model, which only an adapted one replaces."]
+    advice = f"Use the model with {shlex.quote('--detector=' + workshop.text_of(out))}"
+    if model == workshop.original and out.is_file() and is_own_card(Path(f"{out}.md")):
+        return [f"Nothing is written: {out} is this model already, and keeps its card.", advice]
     with output(str(out)) as file:
         file.buffer.write(content)
-    return [write_card(out, workshop, outcomes, table),
-            f"Use the model with {shlex.quote('--detector=' + workshop.text_of(out))}"]
+    return [write_card(out, workshop, outcomes, table), advice]

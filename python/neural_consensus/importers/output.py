@@ -1,14 +1,16 @@
 """Where programs print: standard output, or a file that appears whole or not at all."""
 
 import contextlib
+import itertools
 import os
 import shutil
 import signal
 import sys
 from collections.abc import Iterable, Iterator
+from pathlib import Path
 from typing import TextIO
 
-from .program import stop
+from .program import note, stop
 
 
 @contextlib.contextmanager
@@ -34,6 +36,20 @@ def spare(sources: Iterable[str], *paths: str | None) -> None:
     for source in sources:
         if any(_is_same(source, path) for path in paths):
             stop(f"{source}: is also the output, expected another file")
+
+
+def set_aside(path: Path, mark: bytes = b"Software\0neural-consensus") -> None:
+    """Renames a file that has the name of a result, unless its head has the mark of an earlier result. The
+    default is that of pictures."""
+    if not path.is_file():
+        return
+    with path.open("rb") as file:
+        if mark in file.read(4096):
+            return
+    names = (path.with_stem(f"{path.stem}-{number}") for number in itertools.count(1))
+    free = next(name for name in names if not os.path.lexists(name))
+    path.rename(free)
+    note(f"{path} is not from this tool, and is now {free}")
 
 
 def _is_same(source: str, path: str | None) -> bool:

@@ -17,6 +17,7 @@ from typing import NamedTuple
 
 import yaml  # type: ignore
 
+from neural_consensus.progress import say
 from neural_consensus.sweep.figures import FIGURES
 from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.texts import seconds
@@ -24,6 +25,7 @@ from neural_consensus.texts import seconds
 KEYS = ("options", "seeds", "plot", "program")
 PLOT_KEYS = ("x", "y", "panels")
 MOST_SEEDS = 10000
+MANY_VALUES = 100  # whose check takes long enough to be announced
 MOST_VALUES = 10000  # of an option
 MOST_RUNS = 1_000_000
 # The options that the sweep sets, and the key to give in their place.
@@ -192,9 +194,11 @@ def values_of(name: str, node: yaml.Node) -> list[Value]:
     if len(named) > MOST_VALUES:
         raise mistake(node, f"{name}: {len(named)} values, expected at most {MOST_VALUES}")
     values = [value_of(name, label, item) for label, item in named]
-    for place, value in enumerate(values):
-        if value.label in [other.label for other in values[:place]]:
+    labels = set()
+    for value in values:
+        if value.label in labels:
             raise Mistake(f"{value.line}: {name}: '{value.label}' is there twice")
+        labels.add(value.label)
     return values
 
 
@@ -330,6 +334,8 @@ def check(sweep: Sweep, complaint: Callable[[list[str]], str], shipped: Sequence
         to_blame += [value for value in first.values() if any(f'"{text}"' in said for text in value.given)]
         raise Mistake(f"{to_blame[0].line if to_blame else 1}: {said}")
     for name, values in sweep.options.items():
+        if len(values) > MANY_VALUES:
+            say(f"Checking {len(values)} values of {name}")
         for value in values[1:]:
             other = without_times({**first, name: value}, shipped)
             said = complaint(other) if other != usual else ""
@@ -375,8 +381,9 @@ def digest_of(path: str) -> str:
 
 
 def folder_of(options: list[str], build: str) -> str:
-    """The name of a run's folder, from all that is known before the run. This includes a file that is the
-    value of an option, since ns-3 and a user's own code do not list what they read."""
-    files = [digest_of(option.partition("=")[2]) for option in options]
+    """The name of a run's folder, from all that is known before the run. This includes a file that an
+    option names, since ns-3 and a user's own code do not list what they read."""
+    values = [option.partition("=")[2] for option in options]
+    files = [digest_of(name) for value in values for name in (value, *re.split("[=,:]", value))]
     variables = [os.environ.get(name, "") for name in VARIABLES]
     return hashlib.sha256(json.dumps([build, options, files, variables]).encode()).hexdigest()[:16]

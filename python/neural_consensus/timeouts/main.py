@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.output import spare
+from neural_consensus.importers.output import set_aside, spare
 from neural_consensus.importers.program import note, prepare_output, refusing, stop
 from neural_consensus.programs import program
 from neural_consensus.timeouts import picture, trials
@@ -114,6 +114,9 @@ def main() -> None:
     measured = read(given.file, left_out, show_progress)
     given.out.mkdir(parents=True, exist_ok=True)
     network = given.out / "network.csv"
+    set_aside(network, b"time,from,to,delay,loss")
+    set_aside(given.out / "settings.csv", b"needless_in_recording")
+    set_aside(given.out / "settings.png")
     write_copy(measured.network, network)
     answer = Answer(system, today, measured, given.a_month)
     with refusing(given.file[0]):

@@ -396,7 +396,8 @@ IsDrawn(const std::string& file)
     std::string head(4096, '\0');
     std::ifstream(file, std::ios::binary)
         .read(head.data(), static_cast<std::streamsize>(head.size()));
-    return head.find("neural-consensus") != std::string::npos;
+    const bool isPage = fs::path(file).extension() == ".html";
+    return head.find(isPage ? "<title>neural-consensus" : "neural-consensus") != std::string::npos;
 }
 
 void

@@ -50,12 +50,9 @@ WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& 
     {
         return "all servers have the same election timeout, so their votes split";
     }
-    if (!setting.errorModel.empty())
-    {
-        return setting.errorModel + (log.faults.empty() ? "" : ", or the faults");
-    }
-    return log.faults.empty() ? "no majority could exchange votes, see --loss and --link-rate"
-                              : "the faults may have left no majority that can exchange votes";
+    return (setting.errorModel.empty() ? "" : setting.errorModel + ", or ") +
+           (log.faults.empty() ? "no majority could exchange votes, see --loss and --link-rate"
+                               : "the faults may have left no majority that can exchange votes");
 }
 
 /** `expected` is the share of requests that are answered in spite of the faults, at least. */
@@ -69,7 +66,8 @@ NoteErrorModel(const RunSetting& setting,
     if (!setting.errorModel.empty() &&
         (hasNoAnswer || clients.availability.value_or(1) < expected - 0.05))
     {
-        notes.push_back("Likely cause of the unanswered requests: " + setting.errorModel);
+        notes.push_back("Likely cause of the unanswered requests: " + setting.errorModel +
+                        ", or other losses of the network");
     }
 }
 
