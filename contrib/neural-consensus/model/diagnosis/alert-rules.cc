@@ -47,12 +47,12 @@ constexpr std::array<Alert, 12> ALERTS{{
 
 /** For each cause, the factor of its thresholds and its hold time, from the study alert_rules. */
 const std::map<FailureCause, std::pair<double, milliseconds>> TUNED_ALERTS{
-    {FailureCause::PROCESSOR, {1, milliseconds(2200)}},
-    {FailureCause::MEMORY, {1, milliseconds(1200)}},
-    {FailureCause::DISK, {1, milliseconds(2200)}},
-    {FailureCause::LINK, {1, milliseconds(2200)}},
+    {FailureCause::PROCESSOR, {1.2, milliseconds(1200)}},
+    {FailureCause::MEMORY, {0.85, milliseconds(1200)}},
+    {FailureCause::DISK, {1.2, milliseconds(0)}},
+    {FailureCause::LINK, {1.4, milliseconds(4200)}},
 };
-constexpr milliseconds TUNED_LIE_HOLD{2200};
+constexpr milliseconds TUNED_LIE_HOLD{4200};
 
 /** A proof lasts for ever, so the alert also asks for a sign of a lie in the last 2 s. */
 bool
