@@ -91,7 +91,7 @@ class Attributes(unittest.TestCase):
             (f"--error-model={rate}0.01] --protocol=tendermint", "0.01 for each byte"),
             (f"--error-model={rate}0.1|ErrorUnit=ERROR_UNIT_BIT]", "0.1 for each bit"),
             (f"--error-model={rate}0.001] --ns3::RaftClientApplication::ValueSize=9000", "for each byte"),
-            (f"--error-model={rate}0] --loss=0.95", "--loss"),
+            (f"--error-model={rate}0] --loss=0.999", "--loss"),
             (f"{ON_LAN}=ns3::BurstErrorModel[ErrorRate=0.9]", "0.9 bursts for each packet"),
             (f"--error-model={rate}0.01|ErrorUnit=ERROR_UNIT_PACKET]", None),
         ]:

@@ -56,7 +56,7 @@ class Neural(Runs):
             self.assertEqual(summary["faults"][-1]["named"]["reported"], "crashed", cluster)
 
     def test_a_wrong_class_is_printed(self):
-        self.simulate("--detector=neural", "--duration=31s", "--fault=pause@20s+5s:node=2")
+        self.simulate("--detector=neural", "--duration=31s", "--fault=pause@20s:node=2")
         self.assertIn("2 crashed partly right: 2 paused", self.printed)
 
     def test_a_proven_liar_that_crashes_or_is_cut_off_is_reported_as_such(self):

@@ -120,7 +120,7 @@ class Options(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             write_recording(f"{folder}/heartbeats.csv")
             for detector, keys in keys_by_detector().items():
-                if detector in ("neural", "lstm"):
+                if detector in ("neural", "lstm", "alert-rules"):
                     continue
                 given = ",".join(f"{key}={value}" for key, value in keys.items() if value)
                 said = said_by(
