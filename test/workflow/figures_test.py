@@ -66,10 +66,12 @@ class Figures(unittest.TestCase):
     def test_of_the_comparison_are_those_of_its_file(self):
         for question, page, file in [("speed", "doc/results.md", "compare"),
                                      ("classes", "doc/results-classes.md", "standard-classes"),
+                                     ("incidents", "doc/results-classes.md", "diagnosis"),
                                      ("warnings", "doc/results-classes.md", "standard-warnings"),
                                      ("waits", "doc/results-end-to-end.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
-            tables = tables_in(page_of(figures, ["neural", "lstm", "lstm:threshold=0.5"], notes=[]))
+            own = ["neural", "lstm", "lstm:threshold=0.5", "alert-rules"]
+            tables = tables_in(page_of(figures, own, notes=[]))
             self.assertIn(tables[f"compare-{question}"], (ROOT / page).read_text())
 
     def test_of_gossip(self):

@@ -31,7 +31,7 @@ BASELINES = {
     BEST_SINGLE: Look("#7b3294", "D"),
     OPERATOR: Look("#808000", "^"),
     ORACLE: Look("#009e73", "P"),
-    WITHOUT_CLASSES: Look("#4d4d4d", "v"),
+    WITHOUT_CLASSES: Look("#a6761d", "<"),
     RAFT: Look("#999999", "X"),
 }
 
