@@ -1,0 +1,193 @@
+# SPDX-License-Identifier: MIT
+"""Which model a neural detector gets, and what decides on its suspicions, for each way to ask for one."""
+
+import functools
+import importlib.util
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from collections import namedtuple
+from pathlib import Path
+
+from replaying import PROGRAMS, ROOT, run
+
+HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
+HAS_TORCHSCRIPT = HAS_LIBTORCH and importlib.util.find_spec("torch")
+CORE, WITNESS, VITALS, LSTM, LSTM_VITALS = (
+    f"models/{name}.ncm" for name in ("core", "witness", "vitals", "lstm", "lstm-vitals"))
+SET = "--ns3::NeuralFailureDetector::"
+COPIES = {
+    "copy.ncm": WITNESS,
+    "no-forecast.ncm": "test/compatibility/files-2026-12-20/model.ncm",
+    "version-5.ncm": "test/compatibility/files-2026-12-22/model.ncm",
+    "version-6.ncm": "test/compatibility/files-2026-12-26/model.ncm",
+}
+IN_PYTHON = """
+class Mine:
+    features = ["time_since_last_message"]
+    def score(self, rows):
+        return [[1, 0, 0, 0, 0, 0] for row in rows]
+"""
+IN_TORCHSCRIPT = """
+import torch
+class Classifier(torch.nn.Module):
+    def __init__(self):
+        super().__init__()
+        self.features = ["time_since_last_message"]
+        self.classes = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
+    def forward(self, rows, state):
+        return torch.zeros(rows.size(0), 6), state
+class Forecast(torch.nn.Module):
+    def forward(self, inputs, lateness):
+        return (lateness < 5).float().unsqueeze(0)
+torch.jit.script(Classifier()).save("mine.pt")
+torch.jit.script(Forecast()).save("forecast.pt")
+"""
+
+Record = namedtuple("Record", "model profile decider forecast forecast_origin", defaults=(None, None))
+
+
+def by_forecast(model, profile, origin="shipped", forecast=None):
+    return Record(model, profile, "forecast", forecast or model, origin)
+
+
+# The record of the last detector that the options name.
+RECORDS = {
+    "--detector=neural": by_forecast(VITALS, "vitals"),
+    "--detector=neural --profile=witness": by_forecast(WITNESS, "witness"),
+    "--detector=neural --profile=core": by_forecast(CORE, "core"),
+    "--detector=neural:classes=0": by_forecast(VITALS, "vitals"),
+    "--detector=neural:mistakes=30": by_forecast(VITALS, "vitals"),
+    "--detector=neural:threshold=0": by_forecast(VITALS, "vitals"),
+    "--detector=neural:threshold=0.5": Record(VITALS, "vitals", "classifier"),
+    "--detector=neural:threshold=0.5,classes=0": Record(VITALS, "vitals", "classifier"),
+    "--detector=neural:threshold=0.5,mistakes=3": Record(VITALS, "vitals", "silences"),
+    f"--detector=neural {SET}SuspicionThreshold=0.5": Record(VITALS, "vitals", "classifier"),
+    f"--detector=neural:threshold=0 {SET}SuspicionThreshold=0.5": by_forecast(VITALS, "vitals"),
+    f"--detector=neural:threshold=0.5 {SET}Mistakes=3": Record(VITALS, "vitals", "silences"),
+
+    "--detector=neural --model=copy.ncm": by_forecast("copy.ncm", "witness"),
+    "--detector=neural --model=copy.ncm --profile=vitals": by_forecast("copy.ncm", "vitals"),
+    f"--detector=neural:model={CORE} --model=copy.ncm": by_forecast(CORE, "core"),
+    f"--detector=neural,neural:model={CORE}": by_forecast(CORE, "vitals"),
+    f"--detector=neural:model={LSTM}": by_forecast(LSTM, "core"),
+    "--detector=neural:model=own.ncm": by_forecast("own.ncm", "core", "own"),
+    "--detector=neural:model=version-5.ncm": by_forecast("version-5.ncm", "core", "earlier"),
+    "--detector=neural:model=version-6.ncm": by_forecast("version-6.ncm", "core", "earlier"),
+    "--detector=neural:model=no-forecast.ncm": Record("no-forecast.ncm", "core", "classifier"),
+    "--detector=neural:model=no-forecast.ncm,mistakes=3": Record("no-forecast.ncm", "core", "silences"),
+    "--detector=neural:model=mine.py": Record("mine.py", "core", "classifier"),
+    "--detector=neural:model=mine.pt": Record("mine.pt", "core", "classifier"),
+
+    "--detector=neural:forecast=own.ncm": by_forecast(VITALS, "vitals", "own", "own.ncm"),
+    "--detector=neural:forecast=forecast.pt": by_forecast(VITALS, "vitals", "own", "forecast.pt"),
+    "--detector=neural:forecast=histogram": by_forecast(VITALS, "vitals", "control", "histogram"),
+    f"--detector=neural:model=mine.py,forecast={CORE}": by_forecast("mine.py", "core", "shipped", CORE),
+    f"--detector=neural {SET}Forecast=own.ncm": by_forecast(VITALS, "vitals", "own", "own.ncm"),
+    f"--detector=neural:threshold=0.5 {SET}Forecast=own.ncm": Record(VITALS, "vitals", "classifier"),
+
+    "--detector=lstm": by_forecast(LSTM_VITALS, "vitals"),
+    "--detector=lstm:mistakes=30 --model=copy.ncm": by_forecast(LSTM_VITALS, "vitals"),
+    "--detector=lstm:forecast=own.ncm": by_forecast(LSTM_VITALS, "vitals", "own", "own.ncm"),
+    "--detector=lstm --profile=witness": Record(LSTM, "witness", "classifier"),
+    "--detector=lstm:threshold=0.5": Record(LSTM, "core", "classifier"),
+    "--detector=lstm:threshold=0": Record(LSTM, "core", "classifier"),
+    f"--detector=lstm {SET}SuspicionThreshold=0.5": Record(LSTM, "core", "classifier"),
+    f"--detector=lstm:model={LSTM}": Record(LSTM, "core", "classifier"),
+    f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm {SET}Mistakes=3": Record(LSTM, "core", "classifier"),
+    f"--detector=lstm:model={LSTM_VITALS},threshold=0.5": Record(LSTM_VITALS, "vitals", "classifier"),
+    f"--detector=lstm:model={LSTM_VITALS},mistakes=3 {SET}SuspicionThreshold=0.5":
+        Record(LSTM_VITALS, "vitals", "silences"),
+
+    "--detector=alert-rules": Record(None, "vitals", "timeout"),
+    f"--detector=alert-rules {SET}Forecast=own.ncm {SET}Mistakes=3": Record(None, "vitals", "timeout"),
+
+    "--act-on=neural --model=copy.ncm": by_forecast("copy.ncm", "witness"),
+    "--act-on=neural --detector=neural:threshold=0.5": Record(VITALS, "vitals", "classifier"),
+    "--act-on=lstm --profile=core": Record(LSTM, "core", "classifier"),
+}
+REFUSALS = {
+    "--detector=neural:model=": "has an empty model",
+    "--detector=neural:model=nowhere.ncm": "cannot read model file nowhere.ncm",
+    "--detector=neural --model=lstm": "the detector lstm in its place",
+    "--detector=neural --model=copy.ncm --profile=core": "the model sees the profile witness",
+    "--detector=neural:forecast=no-forecast.ncm": "has no forecast",
+    "--detector=neural:forecast=own.ncm,threshold=0.5": "either a forecast, or a threshold",
+    "--detector=lstm:model=copy.ncm": "expected the type lstm-autoencoder",
+    "--detector=lstm:model=mine.py": "expected the type lstm-autoencoder",
+    "--detector=lstm:mistakes=3 --profile=core": "no key mistakes, since its classifier decides",
+    "--detector=lstm:forecast=own.ncm,threshold=0.5": "no key forecast, since its classifier decides",
+    "--detector=alert-rules --profile=core": "expected --profile=vitals",
+}
+
+
+def sentence_of(record):
+    kind = {"mine.py": "Python", "mine.pt": "TorchScript", LSTM: "lstm-autoencoder",
+            LSTM_VITALS: "lstm-autoencoder"}.get(record.model, "streaming")
+    return {"shipped": "the shipped forecast",
+            "earlier": "an earlier shipped forecast",
+            "own": f"the forecast of {record.forecast}",
+            "control": f"a {record.forecast} in place of the forecast",
+            "classifier": f"the classifier of {record.model} ({kind})",
+            "silences": "a record of silences, and no network",
+            "timeout": "a timeout, and no network"}[record.forecast_origin or record.decider]
+
+
+class ResolvedDetectors(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.place = Path(folder.name)
+        for name, original in COPIES.items():
+            shutil.copy(ROOT / original, cls.place / name)
+        run("train-forecast", "--zero", f"--model={CORE}", f"--out={cls.place}/own.ncm").check_returncode()
+        (cls.place / "mine.py").write_text(IN_PYTHON)
+        if HAS_TORCHSCRIPT:
+            (cls.place / "script.py").write_text(IN_TORCHSCRIPT)
+            subprocess.run([sys.executable, "script.py"], cwd=cls.place, check=True)
+
+    @classmethod
+    @functools.cache
+    def simulate(cls, options, folder="."):
+        """The summary, or the message of a refusal."""
+        done = subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--nodes=3", "--duration=1s",
+                               "--out=run", *options.split()],
+                              cwd=cls.place / folder, capture_output=True, text=True)
+        if done.returncode != 0:
+            return done.stderr
+        return json.loads((cls.place / folder / "run/summary.json").read_text())
+
+    def detector_of(self, options, *folder):
+        if ("lstm" in options and not HAS_LIBTORCH) or (".pt" in options and not HAS_TORCHSCRIPT):
+            self.skipTest("needs LibTorch or PyTorch")
+        summary = self.simulate(options, *folder)
+        self.assertIsInstance(summary, dict)
+        return list(summary["detectors"].values())[-1]
+
+    def test_each_combination_has_its_model_and_its_decider(self):
+        for options, record in RECORDS.items():
+            with self.subTest(options):
+                detector = self.detector_of(options)
+                self.assertEqual(detector["decided_by"], sentence_of(record))
+                self.assertEqual(any(detector["deadlines_by"].values()), record.decider == "forecast")
+                self.assertIn(record.model, self.simulate(options)["models"] or [None])
+
+    def test_contradictions_are_refused(self):
+        for options, cause in REFUSALS.items():
+            with self.subTest(options):
+                self.assertIn(cause, self.simulate(options))
+
+    def test_a_users_file_with_a_shipped_name_is_not_the_shipped_forecast(self):
+        (self.place / "user/models").mkdir(parents=True)
+        shutil.copy(self.place / "own.ncm", self.place / "user" / CORE)
+        for options, sentence in {"--detector=neural": "the shipped forecast",
+                                  f"--detector=neural:model={CORE}": f"the forecast of {CORE}"}.items():
+            self.assertEqual(self.detector_of(options, "user")["decided_by"], sentence)
+
+
+if __name__ == "__main__":
+    unittest.main()
