@@ -11,8 +11,7 @@
 #include "model/learning/window-dataset.h"
 #include "model/neural/model-file.h"
 #include "model/neural/neural-backend.h"
-#include "model/neural/scorer-factory.h"
-#include "model/neural/shipped-file.h"
+#include "model/neural/resolved-detector.h"
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
 #include "study/options/pass-progress.h"
@@ -25,7 +24,6 @@
 
 #include <algorithm>
 #include <boost/program_options.hpp>
-#include <filesystem>
 #include <iomanip>
 #include <iostream>
 #include <memory>
@@ -313,13 +311,6 @@ AdaptToRuns(const Options& options,
                         : "");
 }
 
-std::string
-FileOf(const std::string& model)
-{
-    const bool isNeural = model == "neural" && !std::filesystem::is_regular_file(model);
-    return isNeural ? ShippedFile("models/vitals.ncm") : LstmFileIn(model).value_or(model);
-}
-
 void
 CheckOutputs(const Options& options)
 {
@@ -328,7 +319,8 @@ CheckOutputs(const Options& options)
     files.Read(options.heartbeats);
     files.Read(options.data, {".h5"});
     files.Write("out", options.out);
-    files.Read({FileOf(options.model), FileOf(options.forecast)}); // which --out may update
+    // --out may update these.
+    files.Read({ModelFileIn(options.model), ModelFileIn(options.forecast)});
     files.Write("card", options.card);
 }
 
@@ -363,12 +355,12 @@ AdaptDetector(int argc, char* argv[])
             "--freeze-encoder: expected neither --all-layers nor --from-scratch beside it");
     }
 
-    StoredModel model = ReadModelFile(FileOf(options.model));
+    StoredModel model = ReadModelFile(ModelFileIn(options.model));
     AtomicFile out(options.out);
     std::vector<std::string> done;
     if (!options.forecast.empty())
     {
-        model.forecast = ReadModelFile(FileOf(options.forecast)).forecast;
+        model.forecast = ReadModelFile(ModelFileIn(options.forecast)).forecast;
         RequireForecast(model, options.forecast);
         done.push_back("took the forecast of " + options.forecast);
     }

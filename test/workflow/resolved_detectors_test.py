@@ -4,6 +4,7 @@
 import functools
 import importlib.util
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -13,6 +14,8 @@ from collections import namedtuple
 from pathlib import Path
 
 from replaying import PROGRAMS, ROOT, run
+
+from neural_consensus.adapt.options import obstacle_in
 
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 HAS_TORCHSCRIPT = HAS_LIBTORCH and importlib.util.find_spec("torch")
@@ -187,6 +190,25 @@ class ResolvedDetectors(unittest.TestCase):
         for options, sentence in {"--detector=neural": "the shipped forecast",
                                   f"--detector=neural:model={CORE}": f"the forecast of {CORE}"}.items():
             self.assertEqual(self.detector_of(options, "user")["decided_by"], sentence)
+
+    def test_the_summary_has_the_record(self):
+        for options, record in RECORDS.items():
+            with self.subTest(options):
+                detector = self.detector_of(options)
+                self.assertEqual(Record(*(detector[field] for field in Record._fields)), record)
+
+    def test_the_table_of_the_manual_is_true(self):
+        section = (ROOT / "doc/training.md").read_text().split("# Which network decides")[1].split("\n#")[0]
+        header, _, *rows = ([cell.strip(" `") or None for cell in line.split("|")]
+                            for line in re.findall(r"^\|(.*)\|$", section, re.MULTILINE))
+        self.assertGreater(len(rows), 8)
+        for options, *cells in rows:
+            self.assertEqual(cells, [getattr(RECORDS[options], field) for field in header[1:]], options)
+
+    def test_adapt_leaves_a_model_without_a_forecast_whatever_its_name(self):
+        summaries = [self.simulate(f"--detector=neural:model={name}.ncm") for name in ("no-forecast", "own")]
+        self.assertIn("classifier decides", obstacle_in(summaries[:1], "neural"))
+        self.assertEqual(obstacle_in(summaries[1:], "neural"), "")
 
 
 if __name__ == "__main__":

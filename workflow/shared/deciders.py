@@ -26,8 +26,8 @@ def keys_of(text: str) -> dict[str, str]:
 
 
 @functools.cache
-def decider_of(text: str) -> str:
-    """As consensus-scenario says it of a neural detector."""
+def record_of(text: str) -> Mapping[str, Any]:
+    """The fields of a neural detector in summary.json."""
     with tempfile.TemporaryDirectory() as folder:
         asked = subprocess.run(
             [f"{PROGRAMS}/consensus-scenario", "--quiet", "--duration=1s", "--profile=vitals",
@@ -36,7 +36,12 @@ def decider_of(text: str) -> str:
         if asked.returncode != 0:
             raise Refusal(asked.stderr.strip().removeprefix("consensus-scenario: "))
         summary = json.loads((Path(folder) / "summary.json").read_text())
-    return str(summary["detectors"]["neural"]["decided_by"])
+    return summary["detectors"]["neural"]
+
+
+def decider_of(text: str) -> str:
+    """In words, for a table or a picture."""
+    return str(record_of(text)["decided_by"])
 
 
 def needs_threshold(text: str) -> bool:
@@ -45,7 +50,7 @@ def needs_threshold(text: str) -> bool:
     model = keys.get("model", "models/core.ncm")
     if text.partition(":")[0] != "neural" or model in SHIPPED_MODELS or {"threshold", "forecast"} & set(keys):
         return False
-    return not decider_of(f"neural:model={model}").startswith("the forecast of")
+    return record_of(f"neural:model={model}")["forecast_origin"] != "own"
 
 
 def by_own_decisions(setting: Mapping[str, Any], keys: str) -> dict[str, Any]:

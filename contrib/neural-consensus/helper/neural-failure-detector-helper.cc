@@ -4,10 +4,8 @@
 #include "model/diagnosis/alert-rules.h"
 #include "model/host/nanos.h"
 #include "model/net/host-id.h"
-#include "model/neural/forecast-factory.h"
-#include "model/neural/model-file.h"
+#include "model/neural/resolved-detector.h"
 #include "model/neural/scorer-factory.h"
-#include "model/neural/shipped-file.h"
 #include "model/watch/doubt-section.h"
 #include "model/watch/heap-section.h"
 #include "model/watch/observer-sections.h"
@@ -83,6 +81,21 @@ GrowTo(neural::Profile profile, Ptr<Node> node, Ptr<NeuralObserver> observer)
     {
         monitor.AddSection(std::make_shared<VitalsSection>(observer, HostVitals::Of(node)));
         monitor.AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
+    }
+}
+
+void
+Configure(NeuralFailureDetector& detector, const neural::ResolvedDetector& resolved)
+{
+    detector.SetModelFile(resolved.model);
+    detector.SetForecast(resolved.forecast);
+    if (resolved.scorerDecidesAlone)
+    {
+        detector.SetAttribute("Mistakes", DoubleValue(0));
+    }
+    if (resolved.needsSlownessAlarm)
+    {
+        detector.SetAttribute("SlownessAlarm", BooleanValue(true));
     }
 }
 
@@ -212,78 +225,44 @@ NeuralFailureDetectorHelper::DefaultProfile(const NodeContainer& nodes) const
                                                     : neural::Profile::CORE);
 }
 
+neural::DetectorChoice
+NeuralFailureDetectorHelper::Choose(const NodeContainer& nodes, const std::string& model) const
+{
+    StringValue forecast;
+    DoubleValue threshold;
+    DoubleValue mistakes;
+    const Ptr<Object> detector = m_detectorFactory.Create();
+    detector->GetAttribute("Forecast", forecast);
+    detector->GetAttribute("SuspicionThreshold", threshold);
+    detector->GetAttribute("Mistakes", mistakes);
+    neural::DetectorChoice choice = neural::ChoiceIn(model);
+    choice.profile = DefaultProfile(nodes);
+    if (!forecast.Get().empty())
+    {
+        choice.forecast = forecast.Get();
+    }
+    if (threshold.Get() > 0)
+    {
+        choice.threshold = threshold.Get();
+    }
+    choice.mistakes = mistakes.Get();
+    return choice;
+}
+
 std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      const std::string& model,
                                      const std::string& device) const
 {
-    if (model.substr(0, model.find(':')) == neural::ALERT_RULES)
+    const neural::DetectorChoice choice = Choose(nodes, model);
+    if (choice.name == neural::ALERT_RULES)
     {
         const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
-        auto rules =
-            neural::MakeAlertRules(detection::ParseDetectorSpec(model).parameters, ToNanos(tick));
-        NeuralFailureDetectorHelper own = *this; // their own timeout decides on suspicions
-        own.SetDetectorAttribute("Forecast", StringValue(""));
-        own.SetDetectorAttribute("Mistakes", DoubleValue(0));
-        auto detectors = own.Install(nodes, std::move(rules), "", neural::Profile::CORE);
-        for (const auto& detector : detectors)
-        {
-            detector->SetLabel(neural::ALERT_RULES);
-        }
-        return detectors;
+        const auto keys = detection::ParseDetectorSpec(model).parameters;
+        return InstallChoice(nodes, choice, neural::MakeAlertRules(keys, ToNanos(tick)));
     }
-    if (neural::LstmFileIn(model))
-    {
-        return InstallLstm(nodes, model, device);
-    }
-    const std::string file =
-        model.empty() ? neural::ShippedFile("models/" + NameOf(DefaultProfile(nodes)) + ".ncm")
-                      : model;
-    auto scorer = neural::LoadScorer(file, device);
-    const neural::Profile traced = model.empty() ? neural::Profile::CORE : scorer->Config().profile;
-    const bool hasForecast = neural::IsModelFile(file) && neural::HasForecast(file);
-    auto detectors = Install(nodes, std::move(scorer), hasForecast ? file : "", traced);
-    for (const auto& detector : detectors)
-    {
-        detector->SetModelFile(file);
-        if (detector->GetForecast().empty() && !neural::IsPython(file))
-        {
-            // Such files have always had this rule beside their classifier.
-            detector->SetAttribute("SlownessAlarm", BooleanValue(true));
-        }
-    }
-    return detectors;
-}
-
-std::vector<Ptr<NeuralFailureDetector>>
-NeuralFailureDetectorHelper::InstallLstm(const NodeContainer& nodes,
-                                         const std::string& model,
-                                         const std::string& device) const
-{
-    DoubleValue threshold;
-    m_detectorFactory.Create()->GetAttribute("SuspicionThreshold", threshold);
-    // A threshold asks for the LSTM that was trained to decide by itself.
-    const std::string file =
-        neural::LstmFileIn(model,
-                           threshold.Get() > 0 ? neural::Profile::CORE : DefaultProfile(nodes))
-            .value();
-    auto scorer = neural::LoadLstm(file, device);
-    const neural::Profile traced =
-        model == "lstm" ? neural::Profile::CORE : scorer->Config().profile;
-    const bool forecastDecides = neural::ReadModelFile(file).forecastDecides;
-    NeuralFailureDetectorHelper own = *this;
-    if (!forecastDecides)
-    {
-        own.SetDetectorAttribute("Forecast", StringValue(""));
-        own.SetDetectorAttribute("Mistakes", DoubleValue(0));
-    }
-    auto detectors = own.Install(nodes, std::move(scorer), forecastDecides ? file : "", traced);
-    for (const auto& detector : detectors)
-    {
-        detector->SetModelFile(file);
-        detector->SetLabel("lstm");
-    }
-    return detectors;
+    const auto load = choice.name == neural::LSTM_DETECTOR ? neural::LoadLstm : neural::LoadScorer;
+    return InstallChoice(nodes, choice, load(neural::ModelFileOf(choice), device));
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
@@ -291,17 +270,19 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      std::unique_ptr<neural::PeerScorer> scorer) const
 {
     NS_ABORT_MSG_IF(!scorer, "a neural failure detector needs a model");
-    const neural::Profile traced = scorer->Config().profile;
-    return Install(nodes, std::move(scorer), "", traced);
+    neural::DetectorChoice choice = Choose(nodes, "");
+    choice.model = ""; // no file, not even a shipped one
+    return InstallChoice(nodes, choice, std::move(scorer));
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
-NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
-                                     std::unique_ptr<neural::PeerScorer> scorer,
-                                     const std::string& forecast,
-                                     neural::Profile traced) const
+NeuralFailureDetectorHelper::InstallChoice(const NodeContainer& nodes,
+                                           const neural::DetectorChoice& choice,
+                                           std::unique_ptr<neural::PeerScorer> scorer) const
 {
+    const neural::ResolvedDetector resolved = neural::ResolveDetector(choice);
     const neural::Profile wanted = scorer->Config().profile;
+    const neural::Profile traced = choice.model ? wanted : neural::Profile::CORE;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         const neural::Profile most = FixedProfileOf(*node).value_or(m_profile.value_or(wanted));
@@ -319,9 +300,8 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         Ptr<NeuralFailureDetector> detector = m_detectorFactory.Create<NeuralFailureDetector>();
-        StringValue chosen;
-        detector->GetAttribute("Forecast", chosen);
-        detector->SetForecast(chosen.Get().empty() ? forecast : chosen.Get());
+        detector->SetLabel(choice.name);
+        Configure(*detector, resolved);
         Ptr<NeuralObserver> observer = AttachObserver(*node, traced, detector->NeedsFeatures());
         GrowTo(wanted, *node, observer);
         detector->Setup(observer, NodeCpu::Of(*node), service);

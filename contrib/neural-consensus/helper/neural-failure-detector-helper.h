@@ -19,6 +19,11 @@ namespace ns3
 
 class AttributeValue;
 
+namespace neural
+{
+struct DetectorChoice;
+}
+
 /**
  * Attaches the neural detector to nodes, and heartbeats if they have none. The observer and the
  * first detector of a node are aggregated to it, so that a path such as
@@ -78,14 +83,12 @@ class NeuralFailureDetectorHelper
     static std::vector<Ptr<NeuralFailureDetector>> DetectorsOf(Ptr<Node> node);
 
   private:
-    std::vector<Ptr<NeuralFailureDetector>> InstallLstm(const NodeContainer& nodes,
-                                                        const std::string& model,
-                                                        const std::string& device) const;
-    /** New observers trace `traced`. @param forecast file whose forecast decides, or empty */
-    std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
-                                                    std::unique_ptr<neural::PeerScorer> scorer,
-                                                    const std::string& forecast,
-                                                    neural::Profile traced) const;
+    /** @return the choice that `model`, the profile and the attributes make together */
+    neural::DetectorChoice Choose(const NodeContainer& nodes, const std::string& model) const;
+    std::vector<Ptr<NeuralFailureDetector>> InstallChoice(
+        const NodeContainer& nodes,
+        const neural::DetectorChoice& choice,
+        std::unique_ptr<neural::PeerScorer> scorer) const;
     neural::Profile DefaultProfile(const NodeContainer& nodes) const;
     Ptr<NeuralObserver> AttachObserver(Ptr<Node> node, neural::Profile traced, bool features) const;
 

@@ -116,7 +116,7 @@ def replays_pauses(summary: dict[str, Any]) -> bool:
 def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
     """Why no part can be adapted, or nothing."""
     for summary in summaries:
-        if "forecast" not in summary["detectors"][detector]["decided_by"]:
+        if summary["detectors"][detector]["decider"] != "forecast":
             return "this model's classifier decides on suspicions, so only adapt-detector can fine-tune it"
         if replays_pauses(summary):
             return ("training and test would replay the same pauses. In place of their file, give "

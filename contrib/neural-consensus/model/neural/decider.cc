@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "decider.h"
 
-#include "forecast-factory.h"
 #include "model-file.h"
 #include "model/forecast/control-forecasts.h"
 #include "scorer-factory.h"
 #include "shipped-file.h"
 
 #include <algorithm>
+#include <array>
+#include <boost/crc.hpp>
+#include <filesystem>
 
 namespace ns3::neural
 {
@@ -15,27 +17,64 @@ namespace ns3::neural
 namespace
 {
 
-Shipped
-WhenForecastShipped(const std::string& path)
+// The biases of the outputs identify a forecast: any training changes them, and no change of the
+// format has.
+
+bool
+IsShippedNow(const forecast::LatenessNetwork::Weights& weights)
 {
-    const bool isFile = !forecast::MakeControlForecast(path) && IsModelFile(path);
-    const auto forecast = isFile ? ReadModelFile(path).forecast : std::nullopt;
-    return forecast ? WhenShipped(*forecast) : Shipped::NEVER;
+    const std::string file = ShippedFile("models/core.ncm");
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(file, error)) // a user's model runs without it
+    {
+        return false;
+    }
+    const StoredModel shipped = ReadModelFile(file);
+    return shipped.forecast && shipped.forecast->lastBias == weights.lastBias;
+}
+
+bool
+WasShippedEarlier(const forecast::LatenessNetwork::Weights& weights)
+{
+    // When models/core.ncm gets another forecast, add the checksum of the one that it replaces.
+    constexpr std::array<uint32_t, 4> CHECKSUMS{0x2ca6f613, 0xceef5d53, 0x1ee00ae9, 0xbdabec20};
+    boost::crc_32_type crc;
+    crc.process_bytes(weights.lastBias.data(), sizeof(weights.lastBias));
+    return std::count(CHECKSUMS.begin(), CHECKSUMS.end(), crc.checksum()) > 0;
 }
 
 } // namespace
 
-std::string
-NameForecast(const std::string& path)
+ForecastOrigin
+OriginOfForecast(const std::string& path)
 {
     if (forecast::MakeControlForecast(path))
     {
-        return "a " + path + " in place of the forecast";
+        return ForecastOrigin::CONTROL;
     }
-    const Shipped shipped = WhenForecastShipped(path);
-    return shipped == Shipped::NOW       ? "the shipped forecast"
-           : shipped == Shipped::EARLIER ? "an earlier shipped forecast"
-                                         : "the forecast of " + NameOfShippedFile(path);
+    const auto weights = IsModelFile(path) ? ReadModelFile(path).forecast : std::nullopt;
+    if (weights && IsShippedNow(*weights))
+    {
+        return ForecastOrigin::SHIPPED;
+    }
+    return weights && WasShippedEarlier(*weights) ? ForecastOrigin::EARLIER : ForecastOrigin::OWN;
+}
+
+std::string
+NameForecast(const std::string& path)
+{
+    switch (OriginOfForecast(path))
+    {
+    case ForecastOrigin::SHIPPED:
+        return "the shipped forecast";
+    case ForecastOrigin::EARLIER:
+        return "an earlier shipped forecast";
+    case ForecastOrigin::CONTROL:
+        return "a " + path + " in place of the forecast";
+    case ForecastOrigin::OWN:
+        break;
+    }
+    return "the forecast of " + NameOfShippedFile(path);
 }
 
 std::string
@@ -55,8 +94,10 @@ BorrowsForecast(const std::string& path)
     const auto isModel = [name = NameOfShippedFile(path)](const std::string& profile) {
         return name == "models/" + profile + ".ncm";
     };
+    const ForecastOrigin origin = OriginOfForecast(path);
     return std::none_of(ProfileNames().begin(), ProfileNames().end(), isModel) &&
-           !isModel("lstm-vitals") && WhenForecastShipped(path) != Shipped::NEVER;
+           !isModel("lstm-vitals") &&
+           (origin == ForecastOrigin::SHIPPED || origin == ForecastOrigin::EARLIER);
 }
 
 } // namespace ns3::neural

@@ -12,6 +12,38 @@
 namespace ns3::neural
 {
 
+/** What decides on the suspicions of a neural detector. */
+enum class Decider
+{
+    FORECAST,
+    CLASSIFIER,
+    SILENCES, //!< the observer's record of silences
+    TIMEOUT,  //!< of the alert rules
+};
+
+/** Where the weights of a forecast come from. train-detector copies them into each model. */
+enum class ForecastOrigin
+{
+    SHIPPED, //!< those of the shipped models/core.ncm
+    EARLIER, //!< an earlier version has shipped them
+    OWN,
+    CONTROL, //!< no neural network: forecast::MakeControlForecast()
+};
+
+/** @return the decider for the attributes Forecast, SuspicionThreshold and Mistakes */
+inline Decider
+DeciderFor(const std::string& forecast, double threshold, double mistakes)
+{
+    if (!forecast.empty() && threshold == 0)
+    {
+        return Decider::FORECAST;
+    }
+    return mistakes > 0 ? Decider::SILENCES : Decider::CLASSIFIER;
+}
+
+/** @param path of a model file with a forecast or of a forecast in TorchScript, or a control */
+ForecastOrigin OriginOfForecast(const std::string& path);
+
 /**
  * @param path of a model file with a forecast, or of a forecast in TorchScript
  * @return "the shipped forecast" for any copy of one, otherwise "the forecast of PATH"

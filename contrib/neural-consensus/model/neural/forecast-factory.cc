@@ -9,9 +9,6 @@
 #include "model/forecast/control-forecasts.h"
 #include "model/forecast/forecast-detector.h"
 
-#include <algorithm>
-#include <array>
-#include <boost/crc.hpp>
 #include <cmath>
 #include <map>
 #include <memory>
@@ -133,22 +130,6 @@ ForecastFileIn(detection::DetectorParameterReader& keys)
     return keys.Text("forecast", keys.Text("model", USUAL_MODEL));
 }
 
-Shipped
-WhenShipped(const forecast::LatenessNetwork::Weights& forecast)
-{
-    // Of the biases of the outputs, which any training changes and no change of the format has.
-    constexpr uint32_t CURRENT = 0x6dd2afb6;
-    constexpr std::array<uint32_t, 4> EARLIER{0x2ca6f613, 0xceef5d53, 0x1ee00ae9, 0xbdabec20};
-    boost::crc_32_type crc;
-    crc.process_bytes(forecast.lastBias.data(), sizeof(forecast.lastBias));
-    if (crc.checksum() == CURRENT)
-    {
-        return Shipped::NOW;
-    }
-    const bool isEarlier = std::count(EARLIER.begin(), EARLIER.end(), crc.checksum()) > 0;
-    return isEarlier ? Shipped::EARLIER : Shipped::NEVER;
-}
-
 void
 SetForeignForecasts(ForeignForecasts load)
 {
@@ -159,12 +140,6 @@ void
 SetBuiltInModel(std::string_view bytes)
 {
     BuiltInModel() = bytes;
-}
-
-bool
-HasForecast(const std::string& path)
-{
-    return ReadModelFile(path).forecast.has_value();
 }
 
 } // namespace ns3::neural

@@ -42,26 +42,6 @@ using ForeignForecasts = std::unique_ptr<forecast::Forecaster> (*)(const std::st
 void SetForeignForecasts(ForeignForecasts load);
 
 /**
- * @param path of a model file
- * @return whether it holds a forecast, by which the detector `neural` decides
- * @throws std::runtime_error as ReadModelFile()
- */
-bool HasForecast(const std::string& path);
-
-enum class Shipped
-{
-    NEVER,
-    EARLIER,
-    NOW,
-};
-
-/**
- * @param forecast weights of one
- * @return which version of the project has shipped these weights. train-detector copies them.
- */
-Shipped WhenShipped(const forecast::LatenessNetwork::Weights& forecast);
-
-/**
  * @param path of a model file, or of a forecast in TorchScript
  * @return its forecast, which all share that use it at the time
  * @throws std::exception as ReadModelFile(), and where it has none

@@ -88,24 +88,4 @@ LoadLstm(const std::string& path, const std::string& device)
     return LoadScorer(path, device);
 }
 
-std::string
-ShippedLstm(Profile profile)
-{
-    return ShippedFile(profile == Profile::VITALS ? "models/lstm-vitals.ncm" : "models/lstm.ncm");
-}
-
-std::optional<std::string>
-LstmFileIn(const std::string& text, Profile profile)
-{
-    const std::string prefix = "lstm:model=";
-    if (text.rfind(prefix, 0) == 0)
-    {
-        return text.substr(prefix.size());
-    }
-    std::error_code error; // a user's own file of that name is meant first
-    return text == "lstm" && !std::filesystem::is_regular_file(text, error)
-               ? std::optional(ShippedLstm(profile))
-               : std::nullopt;
-}
-
 } // namespace ns3::neural

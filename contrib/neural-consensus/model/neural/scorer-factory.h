@@ -5,7 +5,6 @@
 #include "peer-scorer.h"
 
 #include <memory>
-#include <optional>
 #include <string>
 
 /**
@@ -38,12 +37,6 @@ std::unique_ptr<PeerScorer> LoadScorer(const std::string& path, const std::strin
 
 /** As LoadScorer(), but refuses all but an LSTM autoencoder. */
 std::unique_ptr<PeerScorer> LoadLstm(const std::string& path, const std::string& device);
-
-/** @return the file that "lstm" or "lstm:model=FILE" stands for; nothing for other texts */
-std::optional<std::string> LstmFileIn(const std::string& text, Profile profile = Profile::VITALS);
-
-/** @return the file of the shipped LSTM autoencoder that serves a profile */
-std::string ShippedLstm(Profile profile);
 
 } // namespace ns3::neural
 

@@ -6,6 +6,7 @@
 #include "model/diagnosis/unfamiliarity.h"
 #include "model/features/panel-columns.h"
 #include "model/forecast/observer-record.h"
+#include "model/neural/decider.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
 
@@ -198,17 +199,21 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
 bool
 NeuralFailureDetector::HasDecidingForecast() const
 {
-    return !m_forecast.empty() && m_threshold == 0;
+    return neural::DeciderFor(m_forecast, m_threshold, m_mistakes) == neural::Decider::FORECAST;
 }
 
 std::unique_ptr<NeuralFailureDetector::Rule>
 NeuralFailureDetector::MakeRule()
 {
-    if (HasDecidingForecast())
+    switch (neural::DeciderFor(m_forecast, m_threshold, m_mistakes))
     {
+    case neural::Decider::FORECAST:
         return MakeForecastRule();
+    case neural::Decider::SILENCES:
+        return MakeSilenceRule();
+    default:
+        return std::make_unique<ClassifierRule>(*this);
     }
-    return m_mistakes > 0 ? MakeSilenceRule() : std::make_unique<ClassifierRule>(*this);
 }
 
 void

@@ -2,6 +2,7 @@
 #define RUN_RECORD_H
 
 #include "model/detection/qos-metrics.h"
+#include "model/neural/resolved-detector.h"
 #include "spool.h"
 
 #include "ns3/client-operation.h"
@@ -47,8 +48,8 @@ struct ReasonCounts
 /** What a summary says of the model of a neural detector. */
 struct ModelInUse
 {
-    std::string decider;        //!< what decides on its suspicions
-    bool isAdaptive{false};     //!< whether it learns its network while it runs
+    neural::ResolvedDetector detector;
+    std::string decider;        //!< of its suspicions, in words
     double anomalyThreshold{0}; //!< 0 where none was measured
 };
 

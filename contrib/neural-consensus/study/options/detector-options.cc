@@ -2,8 +2,7 @@
 
 #include "model/diagnosis/alert-rules.h"
 #include "model/neural/forecast-factory.h"
-#include "model/neural/model-file.h"
-#include "model/neural/scorer-factory.h"
+#include "model/neural/resolved-detector.h"
 #include "option-values.h"
 
 #include "ns3/attribute.h"
@@ -11,6 +10,7 @@
 #include "ns3/type-id.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <sstream>
 #include <stdexcept>
 #include <utility>
@@ -81,29 +81,45 @@ NeuralDefault(const std::string& name)
     return attribute.initialValue->SerializeToString(attribute.checker);
 }
 
-/** Gives a neural detector its key `model`. */
-void
+/** Gives a neural detector its key `model`. @return what has chosen the model */
+neural::DetectorChoice
 ChooseModel(detection::DetectorSpec& spec, const DefaultModels& models, const std::string& option)
 {
-    const bool isLstm = spec.name == "lstm";
-    // A threshold asks for the LSTM that was trained to decide by itself.
-    const bool hasThreshold =
-        spec.parameters.count("threshold") > 0 || NeuralDefault("SuspicionThreshold") != "0";
-    const std::string usual =
-        isLstm ? neural::ShippedLstm(hasThreshold ? neural::Profile::CORE : models.profile)
-               : models.file;
-    const std::string& model = spec.parameters.emplace("model", usual).first->second;
+    const bool isLstm = spec.name == neural::LSTM_DETECTOR;
+    detection::DetectorParameters& keys = spec.parameters;
+    neural::DetectorChoice choice;
+    choice.name = spec.name;
+    choice.profile = models.profile;
+    if (keys.count("model") > 0)
+    {
+        choice.model = keys.at("model");
+    }
+    else if (!isLstm && !models.file.empty())
+    {
+        choice.model = models.file;
+    }
+    if (keys.count("threshold") > 0)
+    {
+        choice.threshold =
+            ReadNumberValue(option, keys.at("threshold"), 0, 1, "a threshold from 0 to 1");
+    }
+    else if (const std::string attribute = NeuralDefault("SuspicionThreshold"); attribute != "0")
+    {
+        choice.threshold = std::strtod(attribute.c_str(), nullptr);
+    }
+    const std::string& model = keys["model"] = neural::ModelFileOf(choice);
     if (model.empty())
     {
         throw std::invalid_argument(
             "option --" + option + ": " + spec.name +
             " has an empty model: expected a file that train-detector wrote");
     }
-    if (!isLstm && neural::LstmFileIn(model))
+    if (!isLstm && neural::ChoiceIn(model).name == neural::LSTM_DETECTOR)
     {
         throw std::invalid_argument("the model of neural is '" + model +
                                     "': expected a file, or the detector lstm in its place");
     }
+    return choice;
 }
 
 void
@@ -123,7 +139,7 @@ void
 CheckParameters(DetectorRequest& request, const DefaultModels& models, const std::string& option)
 {
     detection::DetectorParameters& parameters = request.spec.parameters;
-    const bool isLstm = request.spec.name == "lstm";
+    const bool isLstm = request.spec.name == neural::LSTM_DETECTOR;
     switch (request.kind)
     {
     case DetectorKind::CLASSICAL:
@@ -143,20 +159,16 @@ CheckParameters(DetectorRequest& request, const DefaultModels& models, const std
             CheckAlertRules(request, models.profile, option);
             break;
         }
-        ChooseModel(request.spec, models, option);
+        const neural::DetectorChoice choice = ChooseModel(request.spec, models, option);
         for (const auto& [key, value] : parameters)
         {
             if (isLstm && (key == "forecast" || key == "mistakes") &&
                 (parameters.count("threshold") > 0 ||
-                 !neural::ReadModelFile(parameters.at("model")).forecastDecides))
+                 neural::ResolveDetector(choice).scorerDecidesAlone))
             {
                 RefuseValue(option,
                             request.text,
                             "no key " + key + ", since its classifier decides");
-            }
-            else if (key == "threshold")
-            {
-                ReadNumberValue(option, value, 0, 1, "a threshold from 0 to 1");
             }
             else if (key == "classes")
             {
@@ -191,7 +203,7 @@ CheckParameters(DetectorRequest& request, const DefaultModels& models, const std
                 }
                 neural::ForecasterOf(value); // refuses a file without one
             }
-            else if (key != "model")
+            else if (key != "model" && key != "threshold")
             {
                 throw std::invalid_argument(
                     "option --" + option + ": " + request.spec.name + " has no key '" + key +

@@ -44,8 +44,8 @@ std::vector<std::string> SplitDetectors(const std::vector<std::string>& texts);
 /** What chooses the model of a detector that names none. */
 struct DefaultModels
 {
-    std::string file;                                 //!< for `neural`
-    neural::Profile profile{neural::Profile::VITALS}; //!< which `lstm` follows
+    std::string file;                                 //!< for `neural`; empty for a shipped one
+    neural::Profile profile{neural::Profile::VITALS}; //!< which chooses among the shipped ones
 };
 
 /**

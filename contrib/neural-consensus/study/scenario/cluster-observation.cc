@@ -2,7 +2,7 @@
 #include "cluster-observation.h"
 
 #include "model/diagnosis/alert-rules.h"
-#include "model/neural/decider.h"
+#include "model/neural/resolved-detector.h"
 
 #include "ns3/boolean.h"
 #include "ns3/double.h"
@@ -23,29 +23,23 @@ namespace ns3
 namespace
 {
 
-/** @return what decides on the suspicions of an installed detector with this model */
-std::string
-DeciderOf(const NeuralFailureDetector& detector, const std::string& model)
+/** @return the settings of an installed detector, which a program may have changed since */
+neural::DetectorChoice
+ChoiceOf(const NeuralFailureDetector& detector)
 {
-    if (detector.Label().rfind(neural::ALERT_RULES, 0) == 0)
-    {
-        return "a timeout, and no network";
-    }
     StringValue forecast;
     DoubleValue threshold;
     DoubleValue mistakes;
     detector.GetAttribute("Forecast", forecast);
     detector.GetAttribute("SuspicionThreshold", threshold);
     detector.GetAttribute("Mistakes", mistakes);
-    if (!forecast.Get().empty() && threshold.Get() == 0)
-    {
-        return neural::NameForecast(forecast.Get());
-    }
-    if (mistakes.Get() > 0)
-    {
-        return "a record of silences, and no network";
-    }
-    return model.empty() ? "the program's own classifier" : neural::NameClassifier(model);
+    // The attributes already hold all that sets `lstm` apart from `neural`.
+    return {detector.Label().rfind(neural::ALERT_RULES, 0) == 0 ? neural::ALERT_RULES : "neural",
+            detector.GetModelFile(),
+            detector.GetObserver()->GetProfile(),
+            forecast.Get(),
+            threshold.Get(),
+            mistakes.Get()};
 }
 
 /** @return an attribute of the first monitor, or its default where there is none */
@@ -137,8 +131,9 @@ ClusterObservation::AddNeural(uint32_t observer,
             DetectorKind::NEURAL,
             spec))
     {
-        m_models[detector->Label()] = {DeciderOf(*detector, detector->GetModelFile()),
-                                       !detector->GetForecast().empty(),
+        const neural::ResolvedDetector resolved = neural::ResolveDetector(ChoiceOf(*detector));
+        m_models[detector->Label()] = {resolved,
+                                       neural::NameDecider(resolved),
                                        detector->GetAnomalyThreshold()};
     }
 }

@@ -13,6 +13,7 @@
 #include "ns3/rng-seed-manager.h"
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -23,6 +24,21 @@ namespace
 {
 
 using Json = nlohmann::ordered_json;
+
+Json
+DescribeResolved(const neural::ResolvedDetector& detector)
+{
+    constexpr std::array DECIDERS{"forecast", "classifier", "silences", "timeout"};
+    constexpr std::array ORIGINS{"shipped", "earlier", "own", "control"};
+    const auto& origin = detector.origin;
+    return {
+        {"model",
+         detector.model.empty() ? Json() : Json(neural::NameOfShippedFile(detector.model))},
+        {"profile", neural::ProfileNames().at(static_cast<std::size_t>(detector.profile))},
+        {"decider", DECIDERS.at(static_cast<std::size_t>(detector.decider))},
+        {"forecast", origin ? Json(neural::NameOfShippedFile(detector.forecast)) : Json()},
+        {"forecast_origin", origin ? Json(ORIGINS.at(static_cast<std::size_t>(*origin))) : Json()}};
+}
 
 Json
 SecondsOf(std::optional<faults::Nanos> time)
@@ -325,6 +341,7 @@ RunSummary::WriteJson(std::ostream& out,
         }
         if (const auto model = m_models.find(name); model != m_models.end())
         {
+            figures.update(DescribeResolved(model->second.detector));
             figures["decided_by"] = model->second.decider;
             figures["deadlines_by"] = DescribeReasons(m_record.reasons.at(name).deadlines);
             figures["suspicions_by"] = DescribeReasons(m_record.reasons.at(name).suspicions);

@@ -279,7 +279,7 @@ RunSummary::PrintMistakes(std::ostream& out) const
     for (const auto& [name, model] : m_models)
     {
         const ReasonCounts& reasons = m_record.reasons.at(name);
-        if (model.isAdaptive)
+        if (model.detector.decider == neural::Decider::FORECAST)
         {
             out << "Deadlines of " << name << ": "
                 << TellReasons(reasons.deadlines, model.decider, true) << '\n';

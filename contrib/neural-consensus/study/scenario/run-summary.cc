@@ -141,7 +141,9 @@ RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) c
     notes.insert(notes.begin(), m_setting.notes.begin(), m_setting.notes.end());
     const bool isEarly =
         !m_faults.empty() && m_faults.front().fault.span.start < forecast::FalsePositiveCost::YOUTH;
-    const auto learns = [](const auto& each) { return each.second.isAdaptive; };
+    const auto learns = [](const auto& each) {
+        return each.second.detector.decider == neural::Decider::FORECAST;
+    };
     if (isEarly && !m_setting.warmUpHint.empty() &&
         std::any_of(m_models.begin(), m_models.end(), learns))
     {

@@ -139,6 +139,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         RefuseValue("device", options.device, "cpu or cuda");
     }
     const auto& profiles = neural::ProfileNames();
+    DefaultModels models{options.model};
     options.hasNamedProfile = raw.profile != "auto";
     if (options.hasNamedProfile)
     {
@@ -146,12 +147,8 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         {
             RefuseValue("profile", raw.profile, "core, witness, vitals or auto");
         }
-        options.profile = neural::ParseProfile(raw.profile);
+        models.profile = options.profile = neural::ParseProfile(raw.profile);
     }
-    const std::string shipped = options.hasNamedProfile ? raw.profile : "vitals";
-    const std::string model =
-        options.model.empty() ? neural::ShippedFile("models/" + shipped + ".ncm") : options.model;
-    const DefaultModels models{model, neural::ParseProfile(shipped)};
     options.detectors = ReadDetectors(raw.detectors, models);
     if (!raw.actOn.empty())
     {
@@ -177,7 +174,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
     const auto usesModel = [&](const DetectorRequest& detector) {
         return detector.kind == DetectorKind::NEURAL &&
                detector.spec.parameters.count("model") > 0 &&
-               detector.spec.parameters.at("model") == model;
+               detector.spec.parameters.at("model") == options.model;
     };
     if (!options.model.empty() &&
         std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))
