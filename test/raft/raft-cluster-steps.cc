@@ -97,6 +97,10 @@ Cluster::StepWith(ServerId id, decltype(Event::what) what)
     const Update& update = server.core->Step(Event{now, random, std::move(what)});
     ++m_tally.steps;
     m_checker.AfterStep(*server.core, update);
+    if (update.lostEntriesAt != NO_SERVER)
+    {
+        throw std::logic_error("a leader believes that an honest follower has lost entries");
+    }
     if (update.deadline <= now && !wasDue)
     {
         throw std::logic_error("a deadline in the past, although none was due");

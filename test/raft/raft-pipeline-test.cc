@@ -143,6 +143,33 @@ TEST(RaftPipeline, ALostTailIsFoundByTheHeartbeatAfterAnInterval)
     EXPECT_EQ(Sent(driver.Tick(Ms(1300))), "1+1") << "a lost probe is sent again";
 }
 
+TEST(RaftPipeline, AFollowerThatHasLostAcknowledgedEntriesGetsThemAgain)
+{
+    Driver driver = MakeLeader(64, 1000);
+    const auto beatAt = [&driver](int ms) {
+        return OnlyMessageTo<AppendEntries>(driver.Tick(Ms(ms)), 2).round;
+    };
+    driver.Persist();
+    driver.Propose("a");
+    driver.Propose("b");
+    driver.Persist();
+    AppendEntriesReply refusal = Refusal(3, 2);
+    refusal.round = beatAt(1100);
+    driver.Receive(2, 1, Success(1, 3));
+    ASSERT_EQ(driver.core.GetCommitIndex(), 3U);
+    EXPECT_EQ(Sent(driver.Receive(2, 1, refusal)), "") << "the acknowledgement has overtaken it";
+
+    refusal.round = beatAt(1200);
+    const Update& update = driver.Receive(2, 1, refusal);
+    EXPECT_EQ(Sent(update), "1+2");
+    EXPECT_EQ(update.lostEntriesAt, 2U);
+    EXPECT_EQ(driver.core.GetCommitIndex(), 3U);
+
+    driver.Receive(2, 1, Success(1, 3));
+    EXPECT_EQ(Sent(driver.Receive(2, 1, refusal)), "") << "a duplicate";
+    EXPECT_EQ(Sent(driver.Propose("c")), "3+1");
+}
+
 TEST(RaftPipeline, RefusalsThatWereNeverAskedForAreLate)
 {
     Driver driver = MakeLeader(64, 1000);

@@ -42,6 +42,7 @@ Update::Clear()
     rejections.clear();
     actions.clear();
     proposal.reset();
+    lostEntriesAt = NO_SERVER;
     commitAdvanced = false;
     membershipChanged = false;
     deadline = TimePoint{};

@@ -203,6 +203,8 @@ struct Update
     std::vector<Rejection> rejections;
     std::vector<Action> actions;
     std::optional<ProposalResult> proposal; //!< set exactly for Propose and ChangeMembership
+    /** A follower that lacks entries which it has acknowledged. Raft is not safe against this. */
+    ServerId lostEntriesAt{NO_SERVER};
     bool commitAdvanced{false};
     bool membershipChanged{false}; //!< GetMembership() is another one than before
     TimePoint deadline{};          //!< step with Tick at this moment if nothing comes before

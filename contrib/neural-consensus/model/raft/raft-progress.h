@@ -94,6 +94,7 @@ struct Peer
     // Leader
     ProgressState state{ProgressState::PROBE};
     Index matchIndex{0};      //!< its log agrees, on stable storage, up to here; below nextIndex
+    uint64_t matchedRound{0}; //!< the leader's round when matchIndex last rose
     Index nextIndex{1};       //!< first entry to send next; at most one above the last index
     Index sentIndex{0};       //!< highest index that it can have seen from this leader
     bool waiting{false};      //!< PROBE, SNAPSHOT: a message is unanswered

@@ -305,6 +305,7 @@ RaftCore::RaiseMatch(Peer& peer, Index index)
         return;
     }
     peer.matchIndex = index;
+    peer.matchedRound = m_round;
     peer.nextIndex = std::max(peer.nextIndex, index + 1);
     MeasureRoundTrip(peer, index);
     peer.inFlight.FreeUpTo(index);
@@ -324,7 +325,9 @@ RaftCore::OnConflict(Peer& peer, const AppendEntriesReply& reply)
     const bool asked = peer.state == ProgressState::REPLICATE
                            ? reply.prevLogIndex < peer.nextIndex
                            : reply.prevLogIndex + 1 == peer.nextIndex;
-    if (peer.state == ProgressState::SNAPSHOT || !asked || reply.prevLogIndex <= peer.matchIndex)
+    const bool wasAcknowledged = reply.prevLogIndex <= peer.matchIndex;
+    const bool isLate = wasAcknowledged && reply.round <= peer.matchedRound;
+    if (peer.state == ProgressState::SNAPSHOT || !asked || isLate || reply.prevLogIndex == 0)
     {
         Reject(peer.id, "a late refusal of AppendEntries");
         return;
@@ -333,6 +336,13 @@ RaftCore::OnConflict(Peer& peer, const AppendEntriesReply& reply)
     {
         Reject(peer.id, "a refusal that does not say where the logs conflict");
         return;
+    }
+    if (wasAcknowledged)
+    {
+        // The refused message left after the acknowledgement had arrived, so the follower has lost
+        // entries. Sending them again restores progress. The commit index stays.
+        peer.matchIndex = 0;
+        m_update.lostEntriesAt = peer.id;
     }
     peer.nextIndex = NextAfterConflict(peer, reply);
     peer.state = ProgressState::PROBE;

@@ -13,6 +13,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <iostream>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -364,6 +365,13 @@ RaftApplication::CarryOut(const Update& update, const Work& work)
                                         : " server " + std::to_string(rejection.from))
                                 << ": " << rejection.reason);
         m_rejectedTrace(m_serverId, rejection.reason);
+    }
+    if (update.lostEntriesAt != NO_SERVER && !std::exchange(m_hasWarnedOfLostEntries, true))
+    {
+        std::cerr << "warning: at " << Simulator::Now().GetSeconds() << " s, server "
+                  << update.lostEntriesAt << " lacks entries that it has acknowledged. Server "
+                  << m_serverId << " sends them again, but committed entries may be lost"
+                  << std::endl;
     }
     for (const auto& action : update.actions)
     {

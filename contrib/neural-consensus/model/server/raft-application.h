@@ -304,6 +304,7 @@ class RaftApplication : public ReplicaApplication
     raft::ProposalResult m_operatorResult;
 
     uint64_t m_sent{0}; //!< messages, over all lives
+    bool m_hasWarnedOfLostEntries{false};
 
     TracedCallback<uint32_t, const raft::RoleChange&> m_roleTrace;
     TracedCallback<uint32_t, const raft::Applied&> m_applyTrace;
