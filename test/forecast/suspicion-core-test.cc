@@ -190,9 +190,18 @@ TEST(SuspicionCore, TellsItsRisingSurpriseAndWithdrawsIt)
 TEST(SuspicionCore, AddsUpTheSurpriseOfTwoObservers)
 {
     EXPECT_EQ(FirstServer().At(40).Told(3, 3).At(60).Told(4, 3).At(100).Hears(2).Until(110),
-              (Transcript{"60 suspects: other observers", "100 trusts"}));
+              (Transcript{"60 probes", "62 suspects: other observers", "100 trusts"}));
     EXPECT_EQ(FirstServer().At(40).Told(3, 3).Until(200),
               Transcript{"130 suspects: other observers"});
+}
+
+TEST(SuspicionCore, TrustsAPeerThatAnswersWhileOnlyAMinorityDoubtsIt)
+{
+    FirstServer server;
+    EXPECT_EQ(server.At(20).Told(3, 16).Told(4, 16).At(22).GetsProbeReply().Until(50),
+              Transcript{"20 probes"});
+    EXPECT_EQ(server.Told(5, 3).Until(99),
+              (Transcript{"20 probes", "50 suspects: other observers"}));
 }
 
 TEST(SuspicionCore, BelievesOneObserverOnlyIfAProbeStaysUnanswered)

@@ -383,11 +383,15 @@ SuspicionCore::AddUp(Peer& peer, Nanos now) const
     {
         return {0, state.own.surprise, state.own.surprise};
     }
+    const bool isOfMinority = state.own.surprise == 0 && 2 * surprises.size() <= m_reported.size();
     const int strongest =
         std::exchange(*std::max_element(surprises.begin(), surprises.end()), state.own.surprise);
     std::sort(surprises.begin(), surprises.end(), std::greater<>());
     surprises.resize(std::min(surprises.size(), m_terms - 1));
-    return {strongest, std::accumulate(surprises.begin(), surprises.end(), 0), surprises.front()};
+    return {strongest,
+            std::accumulate(surprises.begin(), surprises.end(), 0),
+            surprises.front(),
+            isOfMinority};
 }
 
 /** @return when the evidence reaches the threshold if only the probe stays unanswered */
@@ -397,7 +401,12 @@ SuspicionCore::ConvincesAt(const Peer& peer, const Evidence& evidence)
     const int missing = peer.threshold.Get() - evidence.rest;
     if (missing <= std::min(evidence.strongest, evidence.runnerUp))
     {
-        return Nanos::min();
+        if (!evidence.isOfMinority)
+        {
+            return Nanos::min();
+        }
+        const Nanos wait = peer.roundTrips.WaitFor(peer.roundTrips.HighestSurprise());
+        return peer.state.probed ? std::optional(*peer.state.probed + wait) : std::nullopt;
     }
     if (peer.state.probed && missing <= evidence.strongest &&
         missing <= peer.roundTrips.HighestSurprise())

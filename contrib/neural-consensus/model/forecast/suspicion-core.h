@@ -123,9 +123,10 @@ class SuspicionCore
     /** The surprises at a silence, in nats. */
     struct Evidence
     {
-        int strongest{0}; //!< of another observer, which may be a lie
-        int rest{0};      //!< sum of the others that count, with this observer's own
-        int runnerUp{0};  //!< the highest of those
+        int strongest{0};         //!< of another observer, which may be a lie
+        int rest{0};              //!< sum of the others that count, with this observer's own
+        int runnerUp{0};          //!< the highest of those
+        bool isOfMinority{false}; //!< the peer may have lost some links, and still reach a majority
     };
 
     /** What the observer knows of a peer's current silence. A restart of the observer clears it. */
