@@ -17,3 +17,20 @@ TEST(Unfamiliarity, AClusterIsUnfamiliarWhereMostPeersAreWeakForLong)
     }
     EXPECT_EQ(unfamiliar, ".....!!");
 }
+
+TEST(Unfamiliarity, ReportsWithBreaksCountIfTheyStandMostOfTheTime)
+{
+    const auto isUnfamiliarWith = [](int weakSecondsOfTen) {
+        ns3::neural::Unfamiliarity peers(2);
+        for (int second = 0; second <= 100; ++second)
+        {
+            for (const std::size_t peer : {0, 1})
+            {
+                peers.Take(peer, second % 10 < weakSecondsOfTen, std::chrono::seconds(second));
+            }
+        }
+        return peers.IsUnfamiliar();
+    };
+    EXPECT_TRUE(isUnfamiliarWith(8));
+    EXPECT_FALSE(isUnfamiliarWith(4));
+}

@@ -56,6 +56,8 @@ TEST(HealthyClusters, AModelThatFindsMostServersSlowSaysSo)
             options);
         return result.errors.find("unlike those of its training") != std::string::npos;
     };
+    EXPECT_TRUE(warns("--ns3::HostVitals::Noise=50 --duration=60s"));
+    EXPECT_FALSE(warns("--fault=slow-cpu@4s:node=leader --duration=40s"));
     EXPECT_TRUE(warns("--profile=core --loss=0.3 --duration=60s"));
     EXPECT_FALSE(warns("--profile=witness --fault=slow-cpu@4s:node=leader --duration=40s"));
     EXPECT_FALSE(warns("--profile=witness --ns3::NodeDisk::MedianLatency=100ms --duration=40s"))

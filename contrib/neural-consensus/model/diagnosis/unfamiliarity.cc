@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "unfamiliarity.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace ns3::neural
 {
 
@@ -13,10 +16,14 @@ void
 Unfamiliarity::Take(std::size_t index, bool isWeak, Nanos now)
 {
     constexpr Nanos LASTING = std::chrono::seconds(20);
+    constexpr Nanos BRIDGED = std::chrono::seconds(5);
     Peer& peer = m_peers.at(index);
-    peer.weakSince = isWeak ? std::optional(peer.weakSince.value_or(now)) : std::nullopt;
+    const Nanos elapsed = now - std::exchange(peer.reportedAt, now);
+    const bool wasWeak = std::exchange(peer.isWeak, isWeak);
+    peer.weakFor =
+        std::clamp(peer.weakFor + (wasWeak ? elapsed : -elapsed), Nanos{}, LASTING + BRIDGED);
     m_lasting -= peer.isLasting ? 1 : 0;
-    peer.isLasting = isWeak && now - *peer.weakSince >= LASTING;
+    peer.isLasting = peer.weakFor >= LASTING;
     m_lasting += peer.isLasting ? 1 : 0;
 }
 

@@ -4,7 +4,6 @@
 
 #include <chrono>
 #include <cstddef>
-#include <optional>
 #include <vector>
 
 namespace ns3::neural
@@ -12,7 +11,7 @@ namespace ns3::neural
 
 /**
  * Tells when a classifier is far from its training: it then reports most peers as slow or about to
- * fail (as *weak*), all the time.
+ * fail (as *weak*), most of the time.
  *
  * Pure: time comes with the calls, on the observer's clock.
  */
@@ -33,7 +32,9 @@ class Unfamiliarity
   private:
     struct Peer
     {
-        std::optional<Nanos> weakSince; //!< of the present report
+        Nanos reportedAt{};
+        Nanos weakFor{}; //!< less the time for which it was not
+        bool isWeak{false};
         bool isLasting{false};
     };
 
