@@ -2,6 +2,7 @@
 //
 //   evaluate-detector --model=results/model.ncm --data=results/test-runs --out=results/evaluation
 
+#include "model/learning/calibrate.h"
 #include "model/learning/evaluation-report.h"
 #include "model/learning/evaluation.h"
 #include "model/learning/run-reader.h"
@@ -10,6 +11,8 @@
 #include "model/learning/window-scores.h"
 #include "model/neural/calibration.h"
 #include "model/neural/model-config.h"
+#include "model/neural/model-file.h"
+#include "model/neural/range-check.h"
 #include "model/neural/scorer-factory.h"
 #include "study/files/atomic-file.h"
 #include "study/options/option-kinds.h"
@@ -45,6 +48,8 @@ struct Options
     std::string split{"test"};
     std::string out;
     std::string scores;
+    std::string fitRules;
+    double reportPrice{0.02};
     std::string device{"cpu"};
     WholeNumber replicates{1000};
     WholeNumber seed{1};
@@ -78,6 +83,14 @@ Describe(Options& options)
     add("scores",
         po::value(&options.scores)->value_name("FILE"),
         "HDF5 file to write: the model's output for every window");
+    add("fit-rules",
+        po::value(&options.fitRules)->value_name("FILE"),
+        "model file to write: the model with report rules that are fitted to these runs");
+    add("report-price",
+        po::value(&options.reportPrice)
+            ->value_name("X")
+            ->default_value(options.reportPrice, "0.02"),
+        "for --fit-rules, the mean F1 that twice as many wrong reports have to buy, 0 to 1");
     add("replicates",
         po::value(&options.replicates)->value_name("N")->default_value(options.replicates),
         "bootstrap samples of the runs, 0 (no intervals) to 1000000");
@@ -146,6 +159,25 @@ CheckOutputs(const Options& options)
         files.Write("out", options.out + "/" + result.first);
     }
     files.Write("scores", options.scores);
+    files.Write("fit-rules", options.fitRules);
+}
+
+StoredModel
+WithFittedRules(const Options& options,
+                const WindowDataset& dataset,
+                const std::vector<Scores>& scores)
+{
+    for (uint32_t run = 0; run < dataset.RunCount(); ++run)
+    {
+        if (dataset.SplitOf(run) == "test")
+        {
+            throw std::invalid_argument("option --fit-rules: test runs must not shape a model, "
+                                        "expected --split=validation");
+        }
+    }
+    StoredModel model = ReadModelFile(options.model);
+    model.calibration = CalibrateRules(dataset, scores, model.calibration, options.reportPrice);
+    return model;
 }
 
 int
@@ -168,6 +200,7 @@ EvaluateDetector(int argc, char* argv[])
         throw std::invalid_argument("replicates is " + std::to_string(options.replicates.value) +
                                     ": expected 0 to 1000000");
     }
+    RequireInRange("report-price", options.reportPrice, 0.0, 1.0);
     const auto scorer = LoadScorer(options.model, options.device);
     DatasetOptions datasetOptions;
     datasetOptions.window = scorer->Config().window;
@@ -198,7 +231,14 @@ EvaluateDetector(int argc, char* argv[])
     const auto wanted =
         options.scores.empty() ? PeerScorer::Wanted::CLASSES : PeerScorer::Wanted::ALL;
     const std::vector<Scores> scores = ScoreWindows(*scorer, dataset, runs, wanted);
-    const std::vector<FailureClass> named = Name(scores, scorer->GetCalibration().namingOffsets);
+    ClassOffsets offsets = scorer->GetCalibration().namingOffsets;
+    if (!options.fitRules.empty())
+    {
+        const StoredModel fitted = WithFittedRules(options, dataset, scores);
+        files.emplace_back(options.fitRules).Stream() << EncodeModelFile(fitted);
+        offsets = fitted.calibration.namingOffsets;
+    }
+    const std::vector<FailureClass> named = Name(scores, offsets);
 
     EvaluationOptions evaluationOptions;
     evaluationOptions.replicates = options.replicates.value;
@@ -210,7 +250,7 @@ EvaluateDetector(int argc, char* argv[])
             EvaluateOracle(dataset.Windows(), evaluationOptions));
     }
 #ifdef NC_HAVE_HDF5
-    if (!files.empty())
+    if (!options.scores.empty())
     {
         WriteScores(dataset, scores, named, files.front().Stream());
     }

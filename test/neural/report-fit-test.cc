@@ -71,3 +71,23 @@ TEST(ReportFit, WaitsOutTheStallsOfAHealthyNetwork)
     EXPECT_FALSE(EndsInReport(fitted, "999"));
     EXPECT_TRUE(EndsInReport(fitted, sure));
 }
+
+TEST(ReportFit, TheHigherThePriceOfWrongReportsTheLongerANewModelWaits)
+{
+    const std::string calm(100, '0');
+    const std::string stall(3, '9');
+    const std::string partition(40, '9');
+    PairHistory history;
+    AppendTicks(history, FailureClass::HEALTHY, calm + stall + calm);
+    for (int i = 0; i < 10; ++i)
+    {
+        AppendTicks(history, FailureClass::PARTITIONED, partition);
+        AppendTicks(history, FailureClass::HEALTHY, calm);
+    }
+    const auto fittedAt = [&history](double price) {
+        return FitNewReports({}, {history}, std::chrono::milliseconds(100), price);
+    };
+    EXPECT_TRUE(EndsInReport(fittedAt(0), "9"));
+    EXPECT_FALSE(EndsInReport(fittedAt(0.02), stall));
+    EXPECT_TRUE(EndsInReport(fittedAt(0.02), partition));
+}

@@ -66,6 +66,28 @@ TEST(NeuralSplit, IsByRunAndTheSameForTheSameSeed)
     EXPECT_GT(held.size(), 5U) << "other seeds hold out other runs";
 }
 
+TEST(NeuralSplit, DoesNotLearnANaturalSilenceAsHealth)
+{
+    const TestFolder folder;
+    for (const std::string run : {"a", "b"})
+    {
+        WriteRun(folder.Path(run), MakePair(1, 2, 0, 20, [](SyntheticRow&, std::size_t) {}));
+        std::istringstream lines(ReadFile(folder.Path(run + "/labels.csv")));
+        std::string marked;
+        int row = 0;
+        for (std::string line; std::getline(lines, line); ++row)
+        {
+            marked += line + (row == 0 ? ",natural_silence\n" : row > 15 ? ",1\n" : ",0\n");
+        }
+        WriteFile(folder.Path(run + "/labels.csv"), marked);
+    }
+    const WindowDataset dataset = ReadRuns(folder.Path(""), 1);
+    EXPECT_EQ(dataset.Windows().size(), 40U) << "scores count them as before";
+    const TrainingData data = SplitByRun(dataset, 0.5, 1, true);
+    EXPECT_EQ(data.training.size(), 15U);
+    EXPECT_EQ(data.validation.size(), 15U);
+}
+
 TEST(NeuralSplit, LeavesOutWhatIsNotLearntFrom)
 {
     const TestFolder folder;

@@ -1,5 +1,6 @@
 #include "calibrate.h"
 
+#include "model/diagnosis/class-reporter.h"
 #include "quiet-moments.h"
 #include "report-fit.h"
 #include "training.h"
@@ -12,6 +13,7 @@
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <set>
 #include <tuple>
 #include <vector>
 
@@ -158,14 +160,28 @@ HistoriesOf(const TrainingData& data,
         weights[index] = windows[index].weight;
         places.emplace(pairOf(windows[index]), places.size());
     }
+    std::set<std::pair<uint32_t, uint32_t>> liars; // run and server
+    for (const LabelledWindow& window : windows)
+    {
+        if (window.label == FailureClass::BYZANTINE)
+        {
+            liars.emplace(window.run, window.target);
+        }
+    }
+    const bool hasResources = data.dataset->FeaturesOfRows() == FeatureNames(Profile::VITALS);
     std::vector<PairHistory> histories(places.size());
     for (std::size_t i = 0; i < windows.size(); ++i)
     {
         const auto place = places.find(pairOf(windows[i]));
         if (place != places.end() && !windows[i].pastCap)
         {
+            const float* row = data.dataset->Row(windows[i].run, windows[i].lastRow);
             histories[place->second].push_back(
-                {Shift(scores[i].probability, offsets), windows[i].label, weights[i]});
+                {Shift(scores[i].probability, offsets),
+                 windows[i].label,
+                 weights[i],
+                 !hasResources || IsRunningOut({row, row + data.dataset->FeatureCount()}),
+                 liars.count({windows[i].run, windows[i].target}) == 0});
         }
     }
     return histories;
@@ -207,6 +223,22 @@ CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calib
         FitOffsets(data, scores, calibration);
     }
     MeasureHealthy(data, scores, calibration);
+}
+
+Calibration
+CalibrateRules(const WindowDataset& dataset,
+               const std::vector<Scores>& scores,
+               const Calibration& calibration,
+               double price)
+{
+    TrainingData data;
+    data.dataset = &dataset;
+    for (uint32_t i = 0; i < dataset.Windows().size(); ++i)
+    {
+        data.Add(i, true, true);
+    }
+    RequireHealthy(dataset, data.validation, "given");
+    return FitNewReports(calibration, HistoriesOf(data, scores, {}), dataset.Tick(), price);
 }
 
 void

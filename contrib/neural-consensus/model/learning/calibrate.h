@@ -3,11 +3,14 @@
 
 #include "model/neural/calibration.h"
 
+#include <vector>
+
 namespace ns3::neural
 {
 
 class PeerScorer;    // peer-scorer.h
 struct TrainingData; // training.h
+class WindowDataset; // window-dataset.h
 
 /**
  * @param scorer the network, without offsets
@@ -29,6 +32,18 @@ void CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration&
  * occur, the offsets of the logits.
  */
 void CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
+
+/**
+ * @param dataset runs that a model was not trained on
+ * @param scores of the model, with its offsets, for each window
+ * @param calibration of the model
+ * @param price of FitNewReports()
+ * @return the calibration with new report rules
+ */
+Calibration CalibrateRules(const WindowDataset& dataset,
+                           const std::vector<Scores>& scores,
+                           const Calibration& calibration,
+                           double price);
 
 /**
  * Expects classes as often as they seem to occur, where nobody knows the truth: EstimateShares().

@@ -38,6 +38,7 @@ struct CorpusRow
     float weight{0}; //!< windows of the whole run that the one ending here stands for; 0: none ends
     /** The first of its features, in the run that ReadCorpusShard() returned and no copy of it. */
     const float* features{nullptr};
+    bool naturalSilence{false}; //!< in an outage or pause that no fault has caused
 };
 
 /** A run of the corpus, from one shard. */

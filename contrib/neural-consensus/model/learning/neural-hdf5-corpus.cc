@@ -54,6 +54,9 @@ struct Columns
           target(file.Integers("rows/target", rows)),
           predictable(file.Integers("rows/predictable", rows)),
           grace(file.Integers("rows/grace", rows)),
+          naturalSilence(file.Has("rows/natural_silence")
+                             ? file.Integers("rows/natural_silence", rows)
+                             : std::vector<int64_t>(rows)),
           features(file.Reals("rows/features", rows, width)),
           secondsToCrash(file.Reals("rows/seconds_to_crash", rows)),
           weight(file.Reals("rows/weight", rows)),
@@ -74,6 +77,7 @@ struct Columns
     std::vector<int64_t> predictable;
     std::array<std::vector<int64_t>, IDENTIFIABLE_COLUMNS.size()> identifiable;
     std::vector<int64_t> grace;
+    std::vector<int64_t> naturalSilence; //!< 0 in older shards
     std::vector<float> features;
     std::vector<float> secondsToCrash;
     std::vector<float> weight;
@@ -215,6 +219,7 @@ ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
                 InRange(file, "identifiable", columns.identifiable[p][i], 0, 1) == 1;
         }
         row.grace = InRange(file, "grace", columns.grace[i], 0, 1) == 1;
+        row.naturalSilence = InRange(file, "natural_silence", columns.naturalSilence[i], 0, 1) == 1;
         row.weight = columns.weight[i];
         row.features = columns.features.data() + i * width; // they become the run's as they are
         CheckRow(file, run, i, width);

@@ -16,7 +16,9 @@ struct ScoredTick
 {
     Probabilities probability{};
     FailureClass label{FailureClass::HEALTHY};
-    float weight{1}; //!< ticks that it stands for; with 0, it only adds to the evidence
+    float weight{1};         //!< ticks that it stands for; with 0, it only adds to the evidence
+    bool isRunningOut{true}; //!< IsRunningOut()
+    bool isHonest{false};    //!< the peer is known not to lie in this run
 };
 
 /** The ticks of one observer and one peer, in the order of time. */
@@ -38,6 +40,21 @@ using PairHistory = std::vector<ScoredTick>;
 Calibration FitReports(Calibration calibration,
                        const std::vector<PairHistory>& histories,
                        std::chrono::nanoseconds tick);
+
+/**
+ * Fits the naming offsets and all numbers of all rules of a new classifier. The score is
+ * that of FitReports(), but has `pre-failure`, and an accusation of an honest peer counts as ten
+ * wrong reports.
+ *
+ * @param calibration of the classifier
+ * @param histories of runs that the classifier was not trained on
+ * @param tick time between two ticks
+ * @param price mean F1 that twice as many wrong reports have to buy
+ */
+Calibration FitNewReports(Calibration calibration,
+                          const std::vector<PairHistory>& histories,
+                          std::chrono::nanoseconds tick,
+                          double price);
 
 } // namespace ns3::neural
 

@@ -65,22 +65,33 @@ WithKey(const std::vector<std::string>& names)
     return columns;
 }
 
+/** Older runs lack `natural_silence`. As an optional column, it would forbid a user's own ones. */
+CsvTable
+OpenLabels(const std::string& path, bool& hasSilences)
+{
+    std::vector<std::string> names{"label", "subtype", "seconds_to_crash", "predictable", "grace"};
+    names.insert(names.end(), IDENTIFIABLE_COLUMNS.begin(), IDENTIFIABLE_COLUMNS.end());
+    names.emplace_back("natural_silence");
+    try
+    {
+        hasSilences = true;
+        return {path, WithKey(names)};
+    }
+    catch (const std::runtime_error&)
+    {
+        hasSilences = false;
+        names.pop_back();
+        return {path, WithKey(names)};
+    }
+}
+
 /** Walks labels.csv along with the observations. */
 class LabelReader
 {
   public:
     /** @param subtypes takes the names of those that occur */
     LabelReader(const std::string& path, std::vector<std::string>& subtypes)
-        : m_table(path,
-                  WithKey({"label",
-                           "subtype",
-                           "seconds_to_crash",
-                           "predictable",
-                           "grace",
-                           IDENTIFIABLE_COLUMNS[0],
-                           IDENTIFIABLE_COLUMNS[1],
-                           IDENTIFIABLE_COLUMNS[2],
-                           IDENTIFIABLE_COLUMNS[3]})),
+        : m_table(OpenLabels(path, m_hasSilences)),
           m_subtypes(subtypes)
     {
         m_more = Advance();
@@ -115,6 +126,7 @@ class LabelReader
                                      : m_table.Number<float>(5, 0, MAX_TIME_SECONDS);
             row.predictable = Flag(6);
             row.grace = Flag(7);
+            row.naturalSilence = m_hasSilences && Flag(8 + row.identifiable.size());
             for (std::size_t i = 0; i < row.identifiable.size(); ++i)
             {
                 row.identifiable[i] = Flag(8 + i);
@@ -142,6 +154,7 @@ class LabelReader
         return m_table.Number<int>(column, 0, 1) == 1;
     }
 
+    bool m_hasSilences{false};
     CsvTable m_table;
     std::vector<std::string>& m_subtypes;
     bool m_more{false};

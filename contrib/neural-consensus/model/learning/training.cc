@@ -50,6 +50,10 @@ void
 TrainingData::Add(uint32_t index, bool isHeldOut, bool allWindows)
 {
     const LabelledWindow& window = dataset->Windows()[index];
+    if (window.naturalSilence)
+    {
+        return; // its label knows only the injected faults
+    }
     const bool isFurther = isHeldOut ? window.IsScored() : !window.grace;
     if (window.IsForTraining() || (allWindows && isFurther))
     {

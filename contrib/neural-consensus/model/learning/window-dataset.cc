@@ -82,6 +82,7 @@ WindowOf(const CorpusRow& row, std::chrono::nanoseconds age, const DatasetOption
     window.identifiableBy = row.identifiable;
     window.predictable = row.predictable;
     window.grace = row.grace;
+    window.naturalSilence = row.naturalSilence;
     window.pastCap = capped && age >= options.stretchCap;
     window.oracle = row.oracle.value_or(*row.label);
     window.crashChance = row.oracle ? row.crashChance : LabelledWindow::UNKNOWN;

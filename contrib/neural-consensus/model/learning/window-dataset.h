@@ -45,9 +45,10 @@ struct LabelledWindow
     bool identifiable{false};      //!< for who sees the features of the dataset
     Identifiable identifiableBy{}; //!< the same by each rule
     bool predictable{false};
-    bool grace{false};   //!< the fault or heal cannot have been noticed yet
-    bool pastCap{false}; //!< in a stretch of a crash or partition, later than the cap
-    bool steady{false};  //!< all rows carry the same label
+    bool grace{false};          //!< the fault or heal cannot have been noticed yet
+    bool pastCap{false};        //!< in a stretch of a crash or partition, later than the cap
+    bool naturalSilence{false}; //!< in an outage or pause that no fault has caused
+    bool steady{false};         //!< all rows carry the same label
     /** What one would say who knows the hidden state; in a run without oracle.csv the label. */
     FailureClass oracle{FailureClass::HEALTHY};
     /** Chance of a crash within 5 s, as who knows the hidden state sees it; or UNKNOWN. */
