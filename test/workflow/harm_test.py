@@ -1,31 +1,31 @@
 # SPDX-License-Identifier: MIT
 """How the search for harm draws its clusters and judges their runs."""
 
-import os
 import tempfile
 import unittest
 from pathlib import Path
-from unittest import mock
 
 import pandas as pd
 import yaml
 
-from workflow.harm.clusters import draw_cluster, registered_faults
+from workflow.generator.faults import KINDS
+from workflow.harm.clusters import draw_cluster
 from workflow.harm.compare import harms, mean_latency_ms
 
-SETTINGS = yaml.safe_load((Path(__file__).parents[2] / "workflow/harm/settings.yaml").read_text())["harm"]
+ROOT = Path(__file__).parents[2]
+SETTINGS = {}
+for study in ("generator", "harm"):
+    SETTINGS |= yaml.safe_load((ROOT / f"workflow/{study}/settings.yaml").read_text())[study]
 
 
 class Harm(unittest.TestCase):
-    @mock.patch("workflow.harm.clusters.PROGRAMS", os.environ.get("NC_PROGRAMS", "build/bin"))
     def test_a_cluster_depends_on_its_number_alone_and_all_kinds_of_trouble_occur(self):
         with tempfile.TemporaryDirectory() as folder:
             clusters = [draw_cluster(SETTINGS, number, Path(folder)) for number in range(300)]
             self.assertEqual(clusters[7], draw_cluster(SETTINGS, 7, Path(folder)))
             networks = "".join(file.read_text() for file in Path(folder).iterdir())
         self.assertEqual(len(set(map(tuple, clusters))), 300)
-        self.assertIn("byzantine-twin", registered_faults())
-        for part in [*(f"--fault={kind}@" for kind in registered_faults()), "bout=", "--operation=remove"]:
+        for part in [*(f"--fault={kind}@" for kind in KINDS), "bout=", "--loss=", "--operation=remove"]:
             self.assertTrue(any(part in option for options in clusters for option in options), part)
         for link in (r",\d+bps,", r",0.02\n", r"client-\d+,\d,.*,1\n"):
             self.assertRegex(networks, link)

@@ -44,10 +44,6 @@ def network_of(options):
     return [option for option in options if option.startswith(("--topology", "--random-network"))]
 
 
-def drop_last_column(table: Path) -> None:
-    table.write_text("".join(f"{line.rpartition(',')[0]}\n" for line in table.read_text().splitlines()))
-
-
 def probe(build, network):
     """What a minute in such a network writes: the names of the features, and digests of the files that a
     shard is packed from. Remembered for a build."""
@@ -55,7 +51,6 @@ def probe(build, network):
     if not known.exists():
         with tempfile.TemporaryDirectory() as folder:
             simulate([*PROBE_OPTIONS.split(), *network], folder)
-            drop_last_column(Path(folder) / "labels.csv")  # natural_silence, which no shard has
             with (Path(folder) / "observations.csv").open() as rows:
                 features = rows.readline().strip().split(",")[3:]
             found = {"features": features, "files": {name: sha256_of(Path(folder) / name) for name in PACKED}}

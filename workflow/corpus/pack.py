@@ -1,5 +1,6 @@
 """Packs the files of a run into a shard of the corpus."""
 
+import io
 import json
 from pathlib import Path
 
@@ -92,11 +93,23 @@ def class_codes(names, path):
     return codes.astype(np.int16)
 
 
-def read_rows(folder):
+def of_some_observers(table: Path, labels: pd.DataFrame, most: int) -> io.BytesIO:
+    """The lines of so many observers of each peer, which go around with the peer. Parsing the others would
+    take as long as the simulation."""
+    pairs = {(b"observer", b"target")}
+    for target, own in labels.groupby("target")["observer"]:
+        observers = np.roll(np.unique(own), -target)[:most]
+        pairs |= {(b"%d" % observer, b"%d" % target) for observer in observers}
+    with table.open("rb") as lines:
+        return io.BytesIO(b"".join(line for line in lines if tuple(line.split(b",", 3)[1:3]) in pairs))
+
+
+def read_rows(folder, observers=None):
     """Observations joined with labels and, where it was asked for, the oracle, by pair and time."""
-    rows = read(folder / "observations.csv")
-    features = [name for name in rows if name not in ("time_ns", "observer", "target")]
     labels = read(folder / "labels.csv", dtype={"label": "category", "subtype": "category", "seconds_to_crash": str})
+    table = folder / "observations.csv"
+    rows = read(of_some_observers(table, labels, observers) if observers else table)
+    features = [name for name in rows if name not in ("time_ns", "observer", "target")]
     merged = rows.merge(labels, on=["time_ns", "observer", "target"], how="left", validate="one_to_one")
     if merged["label"].isna().any():
         raise ValueError(f"{folder}: an observation without a label")
@@ -117,8 +130,8 @@ def numbers(column):
     return pd.to_numeric(column.replace("", np.nan)).to_numpy(np.float32)
 
 
-def pack_rows(shard, folder, faults, servers, thinning, seed):
-    rows, features, oracle, labels = read_rows(folder)
+def pack_rows(shard, folder, faults, servers, thinning, seed, observers):
+    rows, features, oracle, labels = read_rows(folder, observers)
     last = int(labels["time_ns"].max()) // TICK_NS
     eventful = eventful_ticks(labels, faults, servers, last)
     rows = thin(rows, eventful, kept_blocks(servers, last, thinning, seed))
@@ -129,7 +142,8 @@ def pack_rows(shard, folder, faults, servers, thinning, seed):
     shard.add("rows/label", rows["label"], CLASS_TYPE)
     shard.add_names("rows/subtype", rows["subtype"].astype(str).tolist())
     shard.add("rows/seconds_to_crash", numbers(rows["seconds_to_crash"]))
-    for name in ("predictable", "identifiable", "grace", "identifiable_core", "identifiable_vitals", "identifiable_v2"):
+    for name in ("predictable", "identifiable", "grace", "identifiable_core", "identifiable_vitals", "identifiable_v2",
+                 "natural_silence"):
         shard.add(f"rows/{name}", rows[name], np.uint8)
     shard.add("rows/weight", rows["weight"], np.float32)
     for name in oracle:
@@ -188,4 +202,4 @@ def pack(folder, path, attributes, thinning):
         if (folder / "heartbeats.csv").exists():
             pack_heartbeats(shard, folder)
         if (folder / "observations.csv").exists():
-            pack_rows(shard, folder, faults, servers, thinning, attributes["seed"])
+            pack_rows(shard, folder, faults, servers, thinning, attributes["seed"], attributes.get("observers"))

@@ -3,9 +3,10 @@
 import hashlib
 import json
 import random
+from typing import Any
 
-from workflow.corpus.scripted import brief_faults, lasting_faults
-from workflow.shared.settings import families_of
+from workflow.generator.training import draw_training_run
+from workflow.shared.settings import families_of, overlaid
 
 SPLITS = ["train", "validation", "test"]
 OPEN_SPLITS = SPLITS[:2]  # the shards of the others lie in a folder lockbox/ of their own
@@ -30,13 +31,29 @@ def drawn_options(ranges, seed):
     return [f"--{name}={low * (high / low) ** source.random():.4g}{unit}" for name, (low, high, unit) in ranges.items()]
 
 
+def options_in_turn(settings: dict[str, Any], family: dict[str, Any], part: str, seed: int, place: int,
+                    turn: int) -> list[str]:
+    """The runs of a family that is not drawn take turns in sizes and mixes of faults."""
+    clusters = family.get("clusters", settings["clusters"])
+    options = [family["network"], clusters[turn % len(clusters)], settings["parts"][part]["options"]]
+    options += drawn_options(family.get("draws", {}), seed)
+    if part == "faults":
+        if "--random-faults" not in settings["parts"][part]["options"] and "generator" in settings:
+            options.append("--random-faults")  # a family of the user's beside the drawn ones
+        # In steps of two, so that sizes and mixes are not tied to each other.
+        mixes = settings["fault_mixes"]
+        options += [f"--fault-gap={family['fault_gap']}", mixes[(turn * 2 + place) % len(mixes)]]
+    if part != "fault-free":
+        options.append(settings["fault_lanes"][turn % len(settings["fault_lanes"])])
+    return options
+
+
 def runs_of(settings):
     """All runs, each with its name, part, family, split, seed, and the options that make it."""
     runs = []
     for place, name in enumerate(families_of(settings)):
         family = settings["catalogue"][name]
         for part, plan in settings["parts"].items():
-            clusters = family.get("clusters", settings["clusters"])
             turn = place  # so that all sizes, and all mixes of faults, occur in each split of some family
             for split, number in plan["runs"].items():
                 first = (
@@ -47,18 +64,12 @@ def runs_of(settings):
                     + 1
                 )
                 for seed in range(first, first + count_of(number, family, settings)):
-                    options = [family["network"], clusters[turn % len(clusters)], plan["options"]]
-                    options += drawn_options(family.get("draws", {}), seed)
-                    if part == "faults":
-                        # In steps of two, so that sizes and mixes are not tied to each other.
-                        mixes = settings["fault_mixes"]
-                        options += [f"--fault-gap={family['fault_gap']}", mixes[(turn * 2 + place) % len(mixes)]]
-                    if part != "fault-free":
-                        options.append(settings["fault_lanes"][turn % len(settings["fault_lanes"])])
                     duration = family.get("run_s", settings["run_s"])
-                    if part == "faults":
-                        options += lasting_faults(family.get("lasting", 0), duration, seed)
-                        options += brief_faults(family.get("brief", 0), duration, seed)
+                    if family.get("drawn") and part == "faults":
+                        generator = overlaid(settings["generator"], family.get("generator", {}))
+                        options = [*draw_training_run(generator, name, duration, seed), plan["options"]]
+                    else:
+                        options = options_in_turn(settings, family, part, seed, place, turn)
                     options.append(f"--duration={duration}s --RngRun={seed}")
                     runs.append(
                         {

@@ -7,11 +7,14 @@ from workflow.shared.settings import numbers_in, overlaid, sizes_of
 
 
 configfile: "workflow/corpus/settings.yaml"
+configfile: "workflow/generator/settings.yaml"
 
 
+GENERATOR = numbers_in(config["generator"])
 CORPORA = sizes_of(config, "corpus")
 for corpus in ("corpus_varied", "corpus_more"):
-    CORPORA[corpus] = numbers_in(overlaid(config["corpus"], config[corpus]))
+    CORPORA[corpus] = numbers_in(overlaid(config["corpus"], without_retired(config, warns=False)[corpus]))
+CORPORA["corpus_varied"]["generator"] = GENERATOR
 CORPUS_RUNS = {
     corpus: {run["name"]: run for run in corpus_plan.runs_of(settings)}
     for corpus, settings in CORPORA.items()
@@ -35,8 +38,9 @@ def run_of(wildcards):
     return CORPUS_RUNS[wildcards.corpus][wildcards.run]
 
 
-def attributes_of(run):
-    return json.dumps({key: run[key] for key in ("part", "family", "split", "seed", "duration_s")})
+def attributes_of(run, observers=None):
+    attributes = {key: run[key] for key in ("part", "family", "split", "seed", "duration_s")}
+    return json.dumps(attributes | ({"observers": observers} if observers else {}))
 
 
 def results_of_corpus(corpus):
@@ -71,12 +75,12 @@ rule corpus_shard:
         shard="results/{corpus}/{run}.h5",
     params:
         build=BUILD,
-        options=lambda wildcards: run_of(wildcards)["options"],
-        attributes=lambda wildcards: attributes_of(run_of(wildcards)),
+        options=lambda wildcards: run_of(wildcards)["options"].split(),
+        attributes=lambda wildcards: attributes_of(run_of(wildcards), CORPORA[wildcards.corpus].get("observers")),
         thinning=lambda wildcards: CORPORA[wildcards.corpus]["thinning"],
     shell:
         "{sys.executable} -m workflow.corpus.make {output.shard} {params.thinning} {params.attributes:q}"
-        " {params.build} {params.options}"
+        " {params.build} {params.options:q}"
 
 
 rule corpus_datasheet:

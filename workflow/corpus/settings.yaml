@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 8          # of this configuration: raise it whenever a corpus made by it would change
+  version: 9          # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -98,45 +98,40 @@ corpus_smoke:
     fault-free:
       runs: {validation: 1, test: 1}
 
-# Networks whose delays, loads and heartbeats vary far more than any above, for models to learn from as
-# well. It is a corpus of its own, since the one above is frozen, and no result is measured on it.
+# What the default models are trained on. A family that is `drawn` gives only its name as the topology, and
+# workflow/generator draws all else. No result is measured on these runs.
 corpus_varied:
   first_seed: 40000000
-  families: [lan, multi-az, wan, paced-lan, paced-wan, paced-internet, paced-lte, chain-lan, chain-wan, chain-internet,
-             lasting-lan, lasting-wan, lasting-starlink, warm-lan, pausing-lan, links-lan, links-wan, links-starlink]
-  run_s: 300
+  families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, star, mesh, dumbbell, csma,
+             leaf-spine, wifi]
+  run_s: 240
+  thinning: 1
+  observers: 2 # of each peer are kept; the others see much the same
   parts:
     faults:
-      runs: {train: 6, validation: 1, test: 0}
+      options: --oracle --observations --profile=vitals --detector=fixed-timeout
+      runs: {train: 40, validation: 6, test: 0}
     degradations:
-      runs: {train: 2, validation: 1, test: 0}
+      runs: {train: 0, validation: 0, test: 0}
     fault-free:
       runs: {validation: 0, test: 0}
   catalogue:
-    lan: {draws: &varied {jitter: [5, 60, ms], request-rate: [10, 320, ""]}}
-    multi-az: {draws: *varied}
-    wan: {draws: *varied}
-    # Heartbeats that come twenty times as often in some runs as in others.
-    paced-lan: {number: 12, like: lan, network: --topology=lan --random-network, fault_gap: 15s, draws: &paced {"ns3::HeartbeatMonitor::Interval": [20, 500, ms], request-rate: [1.25, 320, ""]}}
-    paced-wan: {number: 13, like: wan, network: --topology=wan --random-network, fault_gap: 15s, draws: *paced}
-    paced-internet: {number: 14, like: internet, network: --topology=internet --random-network, fault_gap: 25s, draws: *paced}
-    # Validators of Tendermint, whose lies look unlike those of Raft.
-    chain-lan: {number: 16, like: lan, network: --topology=lan --random-network --protocol=tendermint, fault_gap: 12s, clusters: &validators [--nodes=7, --nodes=4, --nodes=10 --watch=4]}
-    chain-wan: {number: 17, like: wan, network: --topology=wan --random-network --protocol=tendermint, fault_gap: 12s, clusters: *validators}
-    chain-internet: {number: 18, like: internet, network: --topology=internet --random-network --protocol=tendermint, fault_gap: 12s, clusters: *validators}
-    paced-lte: {number: 15, like: lte, network: --topology=lte --random-network, fault_gap: 18s, draws: *paced}
-    # Faults that last for minutes, beside fewer short ones. `lasting` says how many each run has.
-    lasting-lan: {number: 19, like: lan, network: --topology=lan --random-network, <<: &lasting {fault_gap: 40s, run_s: 600, lasting: 2, share: 0.8}}
-    lasting-wan: {number: 20, like: wan, network: --topology=wan --random-network, <<: *lasting}
-    lasting-starlink: {number: 21, like: starlink, network: --topology=starlink --random-network, <<: *lasting}
-    # An idle cluster whose clients begin all at once.
-    warm-lan: {number: 22, like: lan, network: --topology=lan --random-network --warm-up=300s, fault_gap: 20s, run_s: 120, share: 1.5}
-    # Healthy hosts that pause.
-    pausing-lan: {number: 23, like: lan, network: --topology=lan --random-network --host-stalls=random, fault_gap: 15s}
-    # `brief` faults, many of a single link, and clusters with few witnesses or none.
-    links-lan: {number: 24, like: lan, network: --topology=lan, share: 2.4, <<: &links {fault_gap: 60s, brief: 22, clusters: [--nodes=5, --nodes=5 --watch=1, --nodes=3, --nodes=5, --nodes=5 --watch=1, --nodes=5, --nodes=5 --watch=2]}}
-    links-wan: {number: 25, like: wan, network: --topology=wan --random-network, share: 2, <<: *links}
-    links-starlink: {number: 26, like: starlink, network: --topology=starlink --random-network, <<: *links}
+    lan: {drawn: true, share: 2.6}
+    multi-az: {drawn: true}
+    wan: {drawn: true, share: 2.2}
+    internet: {drawn: true, share: 1.2}
+    starlink: {drawn: true, share: 0.8}
+    lte: {drawn: true, share: 0.5}
+    lte-driving: {number: 12, like: lte, network: --topology=lte-driving, drawn: true, share: 1.2}
+    shifting: {drawn: true, share: 0.7}
+    anything: {drawn: true, share: 0.5, run_s: 240}
+    star: {number: 13, like: lan, network: --topology=star, drawn: true, share: 0.1}
+    mesh: {number: 14, like: lan, network: --topology=mesh, drawn: true, share: 0.1}
+    dumbbell: {number: 15, like: wan, network: --topology=dumbbell, drawn: true, share: 0.1}
+    # These take many times as long to simulate.
+    csma: {number: 16, like: lan, network: --topology=csma, drawn: true, share: 0.04, generator: &small {servers: [3, 4], warm_ups_s: [0], request_rates: [20]}}
+    leaf-spine: {drawn: true, share: 0.06, run_s: 120, generator: *small}
+    wifi: {drawn: true, share: 0.06, generator: *small}
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:

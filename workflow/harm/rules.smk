@@ -5,7 +5,7 @@
 configfile: "workflow/harm/settings.yaml"
 
 
-HARM = sizes_of(config, "harm")
+HARM = {size: overlaid(GENERATOR, own) for size, own in sizes_of(config, "harm").items()}
 
 
 wildcard_constraints:

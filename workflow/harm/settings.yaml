@@ -6,18 +6,20 @@ harm:
   run_s: 300
   acting: --act-on=neural --ns3::ElectionAdviser::OperatorHold=0s # a transfer places the first leader
 
-  # Each cluster draws one entry of each list. An entry that stands twice is drawn twice as often.
+  # These replace or extend workflow/generator/settings.yaml, which explains them.
+  protocols: [raft]
+  warm_ups_s: [0]
+  writes_as_etcd: 0.5
   topologies: [lan, lan, multi-az, wan, wan, internet, starlink, lte, uneven, uneven, uneven, uneven]
   servers: [3, 3, 5, 5, 7]
   profiles: [core, witness, vitals]
-  stalls: [none, none, random, zookeeper, some, others] # some: a random part of the hosts; others: all but one
+  stalls: [none, none, random, zookeeper, some, others]
   disks_ms: [0.2, 0.2, 2, 20, 100]
-  retries_ms: [1000, 1000, 100] # after which a client asks another server
-  partial_watch: 0.15 # share of the clusters of over three servers in which each watches only some
+  retries_ms: [1000, 1000, 100]
   clients: [1, 1, 2, 3]
-  request_rates: [20, 20, 20, 60] # a second, of all clients
+  request_rates: [20, 20, 20, 60]
   value_sizes: [16, 16, 1000, 4000]
-  operations: 0.2 # share of the clusters in which an operator transfers leadership, or removes and adds a server
+  operations: 0.2
   uneven: # each server at a site of its own; the shares of these networks with each flaw
     delays_ms: [0.5, 10, 40] # from a site to the hub
     thin: 0.35
@@ -26,17 +28,9 @@ harm:
     losses: [0.005, 0.02, 0.1]
     blocked: 0.4 # one of several clients cannot reach one server
   fault_kinds: [] # empty for all that the simulator knows
-  variants: # of some kinds; "" is the default
-    slow-disk: ["", "bout=2s,gap=4s,factor=1000", "bout=1s,gap=10s,factor=200"]
-    slow-cpu: ["", delay=2ms, delay=100ms]
-    slow-link: ["", delay=300ms]
-    omission: ["", direction=in, "direction=both,loss=0.1"]
-    partition: ["", direction=in, direction=out]
-    minority-crash: [exact=0]
-    cascade: [gap=2s]
   lengths_s: [1, 3, 10, 30, 300, 300]
   repeating: 0.4 # share of the faults that come again and again, each time for a part of the period
-  periods_s: [4, 8, 15, 40] # also of flapping
+  periods_s: [4, 8, 15, 40]
   duties: [0.1, 0.25, 0.5]
 
   # Acting harms if it raises the mean latency or the lost time by more than this factor. A cluster

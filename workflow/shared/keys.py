@@ -16,7 +16,7 @@ OPEN = {
     "acts", "alone", "candidates", "catalogue", "conditions", "detectors", "draws", "evaluations", "faults",
     "few", "files", "kinds", "known", "levels", "logs", "networks", "neural", "patience_s", "policies",
     "presets", "protocols", "public", "readings", "recordings", "sizes", "sources", "sweeps", "systems",
-    "targets", "witnesses",
+    "targets", "unlearned", "witnesses",
 }
 # Further tables whose entries are of one kind, so that each may have the keys of all.
 ALIKE = {"end_to_end", "parts", "real_servers"}
@@ -84,6 +84,7 @@ def named(path: Path, key: str, known: dict) -> str:
 
 def known_keys(defaults: dict) -> dict:
     """What may be given: a size or variant of a study, as STUDY_smoke, takes all keys of that study."""
+    defaults = defaults | {"harm": overlaid(defaults["generator"], defaults["harm"])}
     known = dict(defaults)
     for name in defaults:
         study = name.rpartition("_")[0]

@@ -9,6 +9,11 @@ from workflow.shared.settings import overlaid
 
 BY_COMPARE = "the method of compare has taken their place (doc/evaluation.md#the-comparison)"
 BY_ADAPT = "the study is a preset of adapt, with the settings in workflow/adaptation/settings.yaml"
+BY_GENERATOR = "the runs are drawn as workflow/generator says"
+# These families of `corpus_varied` are now part of that of their network.
+MERGED_FAMILIES = ("paced-lan paced-wan paced-internet paced-lte chain-lan chain-wan chain-internet "
+                   "lasting-lan lasting-wan lasting-starlink warm-lan pausing-lan links-lan links-wan "
+                   "links-starlink").split()
 # By study the paths of the keys, in which * stands for any name, and the reason.
 RETIRED = {
     "demo": ("families faults sizes.*.families sizes.*.duration sizes.*.train_seeds sizes.*.test_seeds "
@@ -23,6 +28,9 @@ RETIRED = {
              "end_to_end.crashes", BY_COMPARE),
     "radios": ("healthy faulty faults epochs timeouts costs rates stretch_s networks.*.healthy_s", BY_ADAPT),
     "silences": ("adaptation", BY_ADAPT),
+    "harm": ("variants", BY_GENERATOR),
+    "corpus_varied": ("catalogue.*.lasting catalogue.*.brief " +
+                      " ".join(f"catalogue.{name}" for name in MERGED_FAMILIES), BY_GENERATOR),
 }
 # These networks of `frontier` are not the built-in ones whose names they had.
 RENAMED_NETWORKS = {"lan": "lossy-lan", "multi-az": "lossy-multi-az", "wan": "bursty-wan"}
@@ -52,6 +60,12 @@ def rename_networks(frontier: Any) -> None:
             catalogue[new] = overlaid(catalogue.get(new, {}), catalogue.pop(old))
 
 
+def merge_families(corpus: Any) -> None:
+    if isinstance(corpus, dict) and isinstance(corpus.get("families"), list):
+        names = [name.partition("-")[2] if name in MERGED_FAMILIES else name for name in corpus["families"]]
+        corpus["families"] = list(dict.fromkeys(names))
+
+
 def without_retired(given: dict[str, Any], warns: bool = True) -> dict[str, Any]:
     """The settings as the studies read them today."""
     rest = copy.deepcopy(given)
@@ -59,6 +73,8 @@ def without_retired(given: dict[str, Any], warns: bool = True) -> dict[str, Any]
         study = name.removesuffix("_smoke")
         if study == "frontier":
             rename_networks(settings)
+        if study == "corpus_varied":
+            merge_families(settings)
         paths, reason = RETIRED.get(study, ("", ""))
         above = ["plan"] if name == "plan_smoke" else []
         found = [path for path in paths.split() if remove(settings, [*above, *path.split(".")])]

@@ -1,0 +1,45 @@
+# SPDX-License-Identifier: MIT
+"""Draws a run to train on: any deployment, with faults at random times, which may overlap."""
+
+import random
+from typing import Any
+
+from workflow.generator.deployments import Deployment, draw_deployment
+from workflow.generator.faults import KINDS, draw_keys
+from workflow.generator.values import draw_value
+
+FIRST_FAULT_S = 5  # after the first election
+DEGRADATIONS_S = ["10..60"]  # no resource runs out in a moment
+LASTING_OUTAGE_S = 30  # a longer one shows nothing new, and hides other faults
+OUTAGES = ("host-crash", "process-crash", "minority-crash", "cascade", "pause", "blackout")
+
+
+def length_of(kind: str, settings: dict[str, Any], draws: random.Random) -> float:
+    length_s = float(draw_value(DEGRADATIONS_S if kind == "degrade" else settings["lengths_s"], draws))
+    return min(length_s, LASTING_OUTAGE_S) if kind in OUTAGES else length_s
+
+
+def faults_of(settings: dict[str, Any], deployment: Deployment, run_s: float,
+              draws: random.Random) -> list[str]:
+    weights = {name: kind.weight for name, kind in KINDS.items()
+               if name not in settings["unlearned"] and (deployment.is_raft or not kind.is_only_of_raft)}
+    gap_s = float(draw_value(settings["gaps_s"], draws))
+    options = []
+    start_s: float = FIRST_FAULT_S
+    while (start_s := start_s + draws.expovariate(1 / gap_s)) < run_s - 1:
+        (kind,) = draws.choices(list(weights), list(weights.values()))
+        keys = draw_keys(kind, draws.randint(1, deployment.servers), deployment.servers, draws)
+        options.append(f"--fault={kind}@{start_s:.1f}s+{length_of(kind, settings, draws):g}s{keys}")
+    return options
+
+
+def draw_training_run(settings: dict[str, Any], topology: str, run_s: float, seed: int) -> list[str]:
+    """The options of consensus-scenario. A random plan adds faults whose severity follows the noise of the
+    network."""
+    draws = random.Random(seed)
+    deployment = draw_deployment(settings, topology, run_s, draws)
+    options = [*deployment.options, *faults_of(settings, deployment, run_s, draws)]
+    if draws.random() < settings["plans"]:
+        options += ["--random-faults", f"--fault-gap={draw_value(settings['plan_gaps_s'], draws)}s",
+                    "--fault-weights=" + ",".join(f"{kind}:0" for kind in settings["unlearned"])]
+    return options
