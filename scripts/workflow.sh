@@ -49,7 +49,7 @@ if [ ! -x build/bin/train-detector ] || [ -z "$found" ]; then
 fi
 [ -n "$found" ] || { echo "workflow.sh: needs a snakemake on the PATH whose Python has $libraries" >&2; exit 2; }
 # These studies run two examples, which are not among the programs.
-if [[ " $* " =~ \ (adaptation|radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
+if [[ " $* " =~ \ (models|acceptance|adaptation|radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell
 fi
 cores=$(nproc) # before the settings below, which it would heed
@@ -72,6 +72,14 @@ flock --nonblock 9 || {
   exit 2
 }
 snakemake+=("$@" --snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
+if [[ "$1" = models && ! " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
+  # The corpus has hundreds of like steps. The later steps are few and long, and show their own progress.
+  scripts/progress.py "The training data" "${snakemake[@]}" --until corpus_shard
+  "${snakemake[@]}" --quiet
+  echo "Models:   results/models/"
+  echo "Picture:  results/acceptance/acceptance.png"
+  exec cat results/acceptance/tables.md
+fi
 # The plan is the first study of many users: it shows one line of progress, unless options ask for more.
 if [ "$1" != plan ] || [[ " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   exec "${snakemake[@]}"

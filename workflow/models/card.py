@@ -5,6 +5,8 @@ import json
 import struct
 from pathlib import Path
 
+from workflow.models import recipes
+
 FIXED = struct.Struct("<11sII")  # magic, version, length of the header
 
 
@@ -30,11 +32,12 @@ def scores_of(part):
     return [sum(five) / len(five) if five else None, *(entry["f1"] for entry in classes.values())]
 
 
-def card(model, scores, profile, training, corpora, version, split):
+def card(model, scores, profile, settings, version):
     header = header_of(model)
     classes = list(scores["identifiable"]["window"]["classes"])
     option = {"lstm": "--detector=lstm:threshold=0.5", "lstm-vitals": "--detector=lstm"}.get(profile, f"--profile={profile}")
-    forecast = "that of [`models/core.ncm`](core.md), whose card credits the recordings of NUWiNS and CICV5G; " + ("`lstm` does not use it" if profile == "lstm" else "`train-forecast` makes another one")
+    training, corpora, split = recipes.training_of(settings, profile), recipes.corpora_of(settings, profile), settings["split"]
+    fitting = recipes.fitting_of(settings, profile, "FILE")
     lines = [
         f"# `{profile}.ncm`",
         "",
@@ -45,10 +48,11 @@ def card(model, scores, profile, training, corpora, version, split):
         "|---|---|",
         f"| trained on | the training runs of {named(corpora)}, configuration {version} |",
         f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
-        f"| forecast | {forecast} |",
+        *([f"| report rules | `evaluate-detector {fitting}` |"] if fitting else []),
+        f"| forecast | {settings['forecast']['recipe']} |",
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",
-        f"F1 on the {scores['runs']} runs for {split}, which helped to choose the epoch and the offsets of its classes."
+        f"F1 on the {scores['runs']} {split} runs of `{corpora[0]}`, which helped to choose the epoch and the offsets of its classes."
         + ("" if profile not in ("core", "witness") else " [On runs for tests](../doc/results-classes.md) it is lower."),
         "",
         "| windows | five classes | " + " | ".join(classes) + " |",
@@ -63,6 +67,8 @@ def card(model, scores, profile, training, corpora, version, split):
         '"Five classes" is the mean without *pre-failure*. "Identifiable" leaves out the moments at which its'
         ' inputs cannot tell the class. The classifier was trained on simulated faults,'
         " whose degradations are compressed in time. Its warnings of crashes to come are weak.",
+        "",
+        *(f"{number}. {credit}" for number, credit in enumerate(settings["forecast"]["credits"], 1)),
     ]
     return "\n".join(lines) + "\n"
 
@@ -73,6 +79,6 @@ if "snakemake" in globals():
             Path(snakemake.input.model).read_bytes(),  # noqa: F821
             json.loads(Path(snakemake.input.scores).read_text()),  # noqa: F821
             snakemake.wildcards.shipped,  # noqa: F821
-            **{name: snakemake.params[name] for name in ("training", "corpora", "version", "split")},  # noqa: F821
+            **{name: snakemake.params[name] for name in ("settings", "version")},  # noqa: F821
         )
     )

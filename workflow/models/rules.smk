@@ -1,6 +1,8 @@
 # The detectors that the project ships: scripts/workflow.sh models
-# Learns them from the corpus, one for each profile and two LSTMs, and writes a card for each. What is to be shipped
-# is copied into models/ by hand. models_smoke is the same on the small corpus.
+# Trains the two default models, fits their report rules, writes their cards, and ends with the acceptance table.
+# older_models trains the frozen ones, and models_smoke all five on the small corpus.
+
+from workflow.models import recipes
 
 
 configfile: "workflow/models/settings.yaml"
@@ -15,13 +17,14 @@ wildcard_constraints:
     shipped="core|witness|vitals|lstm|lstm-vitals",
 
 
-def corpus_of_models(wildcards):
-    return MODELS[wildcards.models]["corpora"][0]
+def corpora_of_model(wildcards):
+    return recipes.corpora_of(MODELS[wildcards.models], wildcards.shipped)
 
 
 def data_options(*corpora):
     """Options that name the runs with faults."""
-    return " ".join(f"--data=results/{corpus}/{part}" for corpus in corpora for part in WITH_FAULTS["parts"])
+    return " ".join(f"--data=results/{corpus}/{part}" for corpus in corpora for part in WITH_FAULTS["parts"]
+                    if names_of_runs(corpus, parts=[part]))
 
 
 def shards_learnt_from(models):
@@ -29,52 +32,84 @@ def shards_learnt_from(models):
     return [shard for corpus in MODELS[models]["corpora"] for shard in shards_of(corpus, **WITH_FAULTS)]
 
 
-def results_of_models(study):
-    files = [f"{name}.{end}" for name in ("core", "witness", "vitals", "lstm", "lstm-vitals") for end in ("ncm", "md")]
-    return [f"results/{study}/{file}" for file in (*files, "lstm.png")]
+def results_of_models(study, *names):
+    return expand(f"results/{study}/{{name}}.{{end}}", name=names, end=["ncm", "md"])
 
 
-def training_of_model(wildcards):
-    settings = MODELS[wildcards.models]
-    return settings.get(wildcards.shipped) or f"--profile={wildcards.shipped} {settings['training']}"
+def shards_as_data(wildcards, input):
+    """By their names, since a folder may still have shards of other settings."""
+    return [f"--data={shard}" for shard in sorted(input.shards)]
+
+
+def shards_of_card(wildcards):
+    splits = [MODELS[wildcards.models]["split"]]
+    return shards_of(corpora_of_model(wildcards)[0], splits=splits, parts=WITH_FAULTS["parts"])
 
 
 rule models:
     input:
-        results_of_models("models"),
+        results_of_models("models", "vitals", "lstm-vitals"),
+        expand("results/models/{name}-rules.json", name=["vitals", "lstm-vitals"]),
+        "results/models/lstm.png",
+        "results/acceptance/tables.md",
+
+
+rule older_models:
+    input:
+        results_of_models("models", "core", "witness", "lstm"),
 
 
 rule models_smoke:
     input:
-        results_of_models("models_smoke"),
+        results_of_models("models_smoke", *MODELS["models_smoke"]["shipped"]),
+        "results/models_smoke/lstm.png",
 
 
 rule train_model:
     input:
-        shards=lambda wildcards: shards_learnt_from(wildcards.models),
+        shards=lambda wildcards: [shard for corpus in corpora_of_model(wildcards) for shard in shards_of(corpus, **WITH_FAULTS)],
     output:
-        model="results/{models}/{shipped}.ncm",
+        model="results/{models}/{shipped}/trained.ncm",
         history="results/{models}/{shipped}.csv",
     params:
         build=BUILD,
-        training=training_of_model,
-        data=lambda wildcards: data_options(*MODELS[wildcards.models]["corpora"]),
+        training=lambda wildcards: recipes.training_of(MODELS[wildcards.models], wildcards.shipped),
+        forecast=lambda wildcards: recipes.forecast_option(MODELS[wildcards.models], wildcards.shipped),
+        data=shards_as_data,
+    message:
+        "Training {wildcards.shipped}"
     shell:
-        "{PROGRAMS}/train-detector {params.training} {params.data}"
+        "{PROGRAMS}/train-detector {params.training} {params.forecast} {params.data}"
         " --out={output.model} --history={output.history}"
 
 
-rule evaluate_model:
+# Without rules to fit, the trained model is the finished one.
+rule finish_model:
     input:
-        model="results/{models}/{shipped}.ncm",
+        model="results/{models}/{shipped}/trained.ncm",
+        shards=shards_of_card,
     output:
-        "results/{models}/{shipped}/evaluation.json",
+        scores="results/{models}/{shipped}/evaluation.json",
+        model="results/{models}/{shipped}.ncm",
     params:
         split=lambda wildcards: MODELS[wildcards.models]["split"],
-        data=lambda wildcards: data_options(corpus_of_models(wildcards)),
+        fitting=lambda wildcards, output: recipes.fitting_of(MODELS[wildcards.models], wildcards.shipped, output.model),
+        data=shards_as_data,
         folder=folder_of_output,
+    message:
+        "Scoring {wildcards.shipped}, and fitting its report rules"
     shell:
-        "{PROGRAMS}/evaluate-detector --model={input.model} --split={params.split} {params.data} --out={params.folder}"
+        "cp {input.model} {output.model} && {PROGRAMS}/evaluate-detector --model={input.model} --split={params.split}"
+        " {params.fitting} {params.data} --out={params.folder}"
+
+
+rule rules_of_model:
+    input:
+        "results/{models}/{shipped}.ncm",
+    output:
+        "results/{models}/{shipped}-rules.json",
+    script:
+        "report_rules.py"
 
 
 rule card_of_model:
@@ -84,10 +119,8 @@ rule card_of_model:
     output:
         card="results/{models}/{shipped}.md",
     params:
-        training=training_of_model,
-        corpora=lambda wildcards: MODELS[wildcards.models]["corpora"],
-        version=lambda wildcards: CORPORA[corpus_of_models(wildcards)]["version"],
-        split=lambda wildcards: MODELS[wildcards.models]["split"],
+        settings=lambda wildcards: MODELS[wildcards.models],
+        version=lambda wildcards: CORPORA[corpora_of_model(wildcards)[0]]["version"],
     script:
         "card.py"
 

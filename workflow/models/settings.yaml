@@ -1,26 +1,47 @@
-# The detectors that the project ships, one for each profile and two LSTMs: scripts/workflow.sh models
+# The recipe, hash and credits of each model in models/. doc/training.md says how to make and ship them.
 
 models:
-  corpora: [corpus, corpus_varied] # to learn from; the first also judges
-  # For each profile that has no line of its own.
-  training: --type=streaming --observers=2 --epochs=8 --learning-rate=0.002 --weight-decay=0.05
-  # With the sizes that train-detector and configs/default.yaml have.
-  lstm: --type=lstm-autoencoder --epochs=40 --windows-per-epoch=100000 --batch-size=128 --learning-rate=0.002
-    --schedule-patience=2 --patience=20 --balanced=1
+  # Options of train-detector. `training` is for the profiles core and witness.
   vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
     --input-noise=0.2 --learning-rate=0.003 --type=streaming --observers=2 --epochs=7 --dropout=0
-    --weight-decay=0.1 --report-rules=models/vitals-rules.json
+    --weight-decay=0.1
   lstm-vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
     --input-noise=0.2 --learning-rate=0.003 --type=lstm-autoencoder --forecast-decides=1 --observers=1
     --epochs=12 --windows-per-epoch=200000 --batch-size=128 --cosine=1 --dropout=0.1 --weight-decay=0.15
-    --reconstruction-weight=0.5 --report-rules=models/lstm-vitals-rules.json
+    --reconstruction-weight=0.5
+  training: --type=streaming --observers=2 --epochs=8 --learning-rate=0.002 --weight-decay=0.05
+  lstm: --type=lstm-autoencoder --epochs=40 --windows-per-epoch=100000 --batch-size=128 --learning-rate=0.002
+    --schedule-patience=2 --patience=20 --balanced=1
+  report_prices: {vitals: 0.02, lstm-vitals: 0.02} # of evaluate-detector, which fits their report rules
+
+  # Frozen models are trained on all of these, and scored on the first. The others use only the last,
+  # since `corpus` has lies that look like loss.
+  corpora: [corpus, corpus_varied]
   split: validation # that the cards speak of
+
+  # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
+  shipped:
+    vitals: {sha256: a3dd2007d3f155f15e02cbaeec597ad80c94b6ed012e2f516daca9a6ff6f7e6a}
+    lstm-vitals: {sha256: 4a08413d74b45e5b256873e4708844ac82bc4ad4dc1fdde00ef5ba35cfbd4412}
+    core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
+    witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
+    lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}
+
+  # All models copy their forecast from this one, whose hash pins it.
+  forecast:
+    model: core
+    recipe: >-
+      `scripts/workflow.sh forecast` trains one like it, on synthetic networks and hosts and on recordings of mobile
+      networks [1, 2]. The shipped one had a further `train-forecast --go-on --seed=2` on these recordings. It was
+      the best of three seeds in the first minute and on `examples/zookeeper-pauses.csv.gz`.
+    credits:
+      - "NUWiNS: [multi-carrier dataset](https://github.com/NUWiNS/pam2025-multi-carrier-dataset), pings of two drives in 2023, CC0 1.0."
+      - "CICV5G: [measurements on the test site of Tongji University](https://github.com/zxr805/CICV5G), doi 10.5281/zenodo.17475688, CC BY 4.0."
 
 models_smoke:
   corpora: [corpus_smoke]
   training: --type=streaming --epochs=1 --hidden=8
   lstm: --type=lstm-autoencoder --epochs=2 --windows-per-epoch=1000 --hidden=8
   vitals: --profile=vitals --causes=1 --all-windows=1 --type=streaming --epochs=1 --hidden=8
-    --report-rules=models/vitals-rules.json
   lstm-vitals: --profile=vitals --causes=1 --forecast-decides=1 --window=10 --cosine=1 --input-noise=0.2
     --epochs=2 --windows-per-epoch=1000 --hidden=8

@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: MIT
+"""Writes and draws the acceptance table."""
+
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from neural_consensus.plot_style import plt, save
+from workflow.acceptance.goals import verdicts_of
+from workflow.shared import presets
+
+COLOURS = {"shipped": "#aaaaaa", "new": "#0072b2"}
+
+
+def cell_of(verdict: Any) -> str:
+    remarks = ["misses the goal"] * verdict.misses_goal + ["worse"] * verdict.is_worse
+    values = f"{verdict.shipped:.3g} to {verdict.new:.3g}"
+    return f"**{values}, {', '.join(remarks)}**" if remarks else values
+
+
+def table_of(verdicts: pd.DataFrame) -> list[list[str]]:
+    rows = [["measure", "goal", *(f"`{name}`" for name in verdicts.detector.unique())]]
+    for measure, own in verdicts.groupby("measure", sort=False):
+        goal = own.goal.iloc[0]
+        rows.append([measure, "no worse" if pd.isna(goal) else f"{goal:g}", *map(cell_of, own.itertuples())])
+    return rows
+
+
+def draw(by_case: pd.DataFrame, path: Path) -> None:
+    healthy = by_case[by_case.group.isin(["healthy rough", "recordings"]) & (by_case.figure == "baseless")]
+    detectors = healthy.detector.unique()
+    figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 5), sharex=True, sharey=True,
+                                     squeeze=False)
+    for axes, detector in zip(panels, detectors):
+        own = healthy[healthy.detector == detector]
+        for shift, (side, colour) in zip((-0.2, 0.2), COLOURS.items()):
+            bars = own[own.side == side]
+            drawn = axes.barh([place + shift for place in range(len(bars))], bars.part / bars.whole, 0.4,
+                              color=colour, label="before" if side == "shipped" else side)
+            axes.bar_label(drawn, fmt="%.0f", padding=2, fontsize=8)
+            axes.set_yticks(range(len(bars)), bars.case)
+        axes.set(title=detector, xlabel="baseless incidents in a healthy hour")
+    panels[0].invert_yaxis()
+    panels[0].legend()
+    figure.tight_layout()
+    save(figure, path)
+
+
+def main(snakemake: Any) -> None:
+    folder = Path(snakemake.output.tables).parent
+    scores = pd.concat(map(pd.read_csv, snakemake.input))
+    verdicts = pd.concat(pd.DataFrame(verdicts_of(own)).assign(detector=detector)
+                         for detector, own in scores.groupby("detector", sort=False))
+    by_case = scores.groupby(["detector", "group", "case", "figure", "side"], sort=False, as_index=False)
+    sums = by_case[["part", "whole"]].sum()
+    presets.write_tables(folder, {"acceptance.csv": verdicts, "cases.csv": sums})
+    recordings = ", ".join(scores.case[scores.group == "recordings"].unique())
+    presets.write_page(folder, {"acceptance": table_of(verdicts)}, [
+        "A cell leads from the shipped model to the new one. *Worse* means beyond chance on the same runs. "
+        f"The recordings and JVM logs are: {recordings}."])
+    draw(sums, folder / "acceptance.png")
+
+
+if __name__ == "__main__":
+    main(snakemake)

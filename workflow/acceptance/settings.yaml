@@ -1,0 +1,80 @@
+# New models beside the shipped ones, on the same runs: scripts/workflow.sh acceptance
+
+acceptance:
+  new: results/models # folders with vitals.ncm and lstm-vitals.ncm
+  shipped: models
+  first_seed: 200
+  runs: {neural: 6, lstm: 2} # of each case and listed fault; a run of lstm takes several times as long
+  warm_up_s: 310 # features remember five minutes
+  duration_s: 300
+  cases: [standard, rough] # of compare
+
+  # Healthy deployments of a kind that training leaves out. A case with {data} needs that folder.
+  data: ""
+  recordings:
+    zookeeper: --host-stalls=examples/zookeeper-pauses.csv.gz
+    server1: --topology=multi-az --nodes=3 --host-stalls={data}/pauses/server1.csv
+    apptio: --host-stalls={data}/pauses/apptio.csv
+    rightmove: --topology=wan --host-stalls={data}/pauses/rightmove.csv
+    us-drive: --topology=round-trips:{data}/recordings/us-drive.csv.gz
+    china-5g: --topology={data}/recordings/china-5g.csv.gz
+    starlink-lossy: --topology=round-trips:{data}/recordings/starlink-lossy.csv.gz
+  validators: --topology=wan --servers=tendermint --nodes=7 --jitter=20ms
+  swarm: --nodes=5 --warm-up=30s --duration=120s --random-faults # of the program a-swarm; "" leaves it out
+
+  # Each of these faults has runs of its own on each topology, every second one after a warm-up.
+  topologies: [lan, wan]
+  fault_s: 15
+  listed:
+    - host-crash:node=2
+    - process-crash:node=2
+    - minority-crash
+    - cascade
+    - pause:node=2
+    - slow-cpu:node=2
+    - slow-cpu:node=2,delay=200ms
+    - slow-cpu:node=2,ramp=9s
+    - slow-disk:node=2
+    - slow-disk:node=2,factor=1000,bout=2s,gap=2s
+    - disk-stall:node=2
+    - slow-link:node=2
+    - slow-link:node=2,delay=500ms
+    - slow-link:cut=2-3,delay=100ms
+    - omission:node=2
+    - omission:node=2,loss=0.5
+    - omission:node=2,loss=0.8
+    - omission:node=2,direction=in
+    - omission:node=2,direction=both,loss=0.15
+    - omission:node=2,to=3,loss=0.5
+    - partition:node=2
+    - partition:node=2,direction=in
+    - partition:cut=2>1/2>3
+    - partition:groups=1.2|3.4.5
+    - flapping:node=2
+    - flapping:cut=2-3,period=6s
+    - blackout:node=2
+    - degrade:node=2
+    - degrade:node=2,resource=cpu
+    - degrade:node=2,resource=nic,direction=in
+    - degrade:node=2,resource=disk
+    - degrade:node=2,resource=queue
+    - byzantine-lying:node=2
+    - byzantine-lying:node=2,to=3,share=0.5
+    - byzantine-equivocating:node=2
+    - byzantine-twin:node=2
+    - byzantine-term-inflation:node=2
+    - byzantine-stale-replay:node=2
+  lasting_s: 200
+  lasting: ["slow-cpu:node=2", "slow-disk:node=2", "slow-link:node=2", "omission:node=2"]
+
+acceptance_smoke:
+  new: results/models_smoke
+  runs: {neural: 2, lstm: 0}
+  warm_up_s: 5
+  duration_s: 20
+  cases: [standard]
+  swarm: ""
+  topologies: [lan]
+  listed: ["host-crash:node=2", "byzantine-lying:node=2"]
+  lasting_s: 20
+  lasting: ["slow-cpu:node=2"]
