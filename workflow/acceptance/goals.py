@@ -26,7 +26,9 @@ class Measure(NamedTuple):
 
 
 MEASURES = [
-    Measure("runs without a liar that accuse a server", "listed|validators", "accused", FEWER, 0.01),
+    Measure("runs without a liar that accuse a server", "listed|lasting", "accused", FEWER, 0.01),
+    Measure("healthy runs of Tendermint that accuse a server", "healthy rough|validators", "accused", FEWER,
+            0.01, ".*validators"),
     Measure("baseless incidents an hour: rough cases", "healthy rough", "baseless", FEWER, 3),
     Measure("baseless incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
     Measure("baseless incidents an hour: worst case", "healthy rough|recordings", "baseless", FEWER, 10,
@@ -44,6 +46,8 @@ MEASURES = [
     Measure("lasting faults named to their end", "lasting", "named_to_the_end", MORE),
     Measure("faults named: a-swarm", "swarm", "faults_named", MORE),
     Measure("baseless incidents in a run: a-swarm", "swarm", "baseless", FEWER),
+    Measure("faults named: real etcd", "etcd", "faults_named", MORE),
+    Measure("baseless incidents in a run: real etcd", "etcd", "baseless", FEWER),
 ]
 
 
@@ -54,6 +58,7 @@ class Verdict(NamedTuple):
     goal: float | None
     misses_goal: bool
     is_worse: bool  # beyond chance
+    runs: int
     worst_case: str  # of the new model, if the measure asks for it
 
 
@@ -92,7 +97,7 @@ def verdict_of(measure: Measure, scores: pd.DataFrame) -> Verdict:
         case, margin = "", margin_of(new_without - shipped_without)
     misses_goal = measure.goal is not None and measure.better * (new - measure.goal) < 0
     return Verdict(measure.name, shipped, new, measure.goal, misses_goal,
-                   measure.better * (shipped - new) > margin, case)
+                   measure.better * (shipped - new) > margin, scores.groupby(RUN).ngroups, case)
 
 
 def verdicts_of(scores: pd.DataFrame) -> Iterator[Verdict]:

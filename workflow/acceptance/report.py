@@ -10,12 +10,15 @@ from neural_consensus.plot_style import plt, save
 from workflow.acceptance.goals import verdicts_of
 from workflow.shared import presets
 
+FEW_RUNS = 5  # with fewer, even a large loss is within chance
 COLOURS = {"shipped": "#aaaaaa", "new": "#0072b2"}
 
 
 def cell_of(verdict: Any) -> str:
     remarks = ["misses the goal"] * verdict.misses_goal + ["worse"] * verdict.is_worse
     values = f"{verdict.shipped:.3g} to {verdict.new:.3g}"
+    if verdict.runs < FEW_RUNS:
+        values += f" (only {verdict.runs} run{'s' * (verdict.runs > 1)})"
     return f"**{values}, {', '.join(remarks)}**" if remarks else values
 
 

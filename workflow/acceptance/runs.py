@@ -2,6 +2,7 @@
 """Lets a new and a shipped model observe the same runs. The runs judge their incidents themselves."""
 
 import argparse
+import shutil
 import sys
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -110,6 +111,9 @@ def measure(settings: Settings, sides: Sides, seeds: range, folder: Path, cores:
     tables = [scores_of_trials("Healthy clusters", runner, list(healthy_trials(settings, seeds)), sides),
               scores_of_trials("Listed faults", runner, list(trials_of_faults(settings, seeds)), sides),
               *(scores_of_cases(group, runner, settings, seeds, sides) for group in settings["cases"])]
+    if settings["etcd"] and shutil.which("etcd"):
+        trials = [Trial("etcd", case_of("etcd", settings["etcd"]), seed) for seed in seeds]
+        tables.append(scores_of_trials("Real etcd, in real time", runner, trials, sides))
     if settings["swarm"]:
         trials = [Trial("swarm", case_of("a-swarm", settings["swarm"]), seed) for seed in seeds]
         runner = Runner(folder / "swarm", f"{PROGRAMS}/a-swarm", how)

@@ -21,6 +21,10 @@ acceptance:
     starlink-lossy: --topology=round-trips:{data}/recordings/starlink-lossy.csv.gz
   validators: --topology=wan --servers=tendermint --nodes=7 --jitter=20ms
   swarm: --nodes=5 --warm-up=30s --duration=120s --random-faults # of the program a-swarm; "" leaves it out
+  # Only where scripts/install-deps.sh --real has installed it.
+  etcd: --servers=etcd --nodes=3 --duration=75s --fault=slow-disk@15s+7s:node=1,factor=100
+    --fault=slow-cpu@27s+7s:node=2,factor=100 --fault=partition@39s+7s:cut=1-3 --fault=disk-stall@51s+7s:node=3
+    --fault=host-crash@63s+7s:node=2
 
   # Each of these faults has runs of its own on each topology, every second one after a warm-up.
   topologies: [lan, wan]
@@ -74,6 +78,7 @@ acceptance_smoke:
   duration_s: 20
   cases: [standard]
   swarm: ""
+  etcd: ""
   topologies: [lan]
   listed: ["host-crash:node=2", "byzantine-lying:node=2"]
   lasting_s: 20

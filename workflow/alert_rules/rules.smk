@@ -13,8 +13,10 @@ wildcard_constraints:
 
 
 def runs_for_alert_rules(wildcards):
-    corpus = ALERT_RULES[wildcards.alert_rules]["corpus"]
-    return {name: CORPUS_RUNS[corpus][name]["options"] for name in names_of_runs(corpus, ["validation"], WITH_FAULTS["parts"])}
+    settings = ALERT_RULES[wildcards.alert_rules]
+    names = names_of_runs(settings["corpus"], ["validation"], WITH_FAULTS["parts"])
+    runs = {name: CORPUS_RUNS[settings["corpus"]][name]["options"] for name in names}
+    return {name: options for name, options in runs.items() if not re.search(settings["left_out"], options)}
 
 
 rule alert_rules:

@@ -1,10 +1,11 @@
 # Tunes the alert rules on the models' validation runs: scripts/workflow.sh alert_rules
 
 alert_rules:
-  corpus: corpus
+  corpus: corpus_varied
+  left_out: --error-model|--transport=tcp|--topology=(csma|leaf-spine|wifi) # runs on the IP stack take too long
   model: neural # the rules may have as many baseless incidents as this detector
-  factors: [0.7, 0.85, 1, 1.2, 1.4] # of a cause's thresholds
-  holds_s: [0, 1.2, 2.2, 4.2]       # hosts take their readings once a second
+  factors: [0.85, 1.2, 1.7, 2.4] # of a cause's thresholds
+  holds_s: [0, 1.2, 4.2]         # hosts take their readings once a second
 
 alert_rules_smoke:
   corpus: corpus_smoke

@@ -25,12 +25,13 @@ def fitting_of(settings: Settings, name: str, out: str) -> str:
     return f"--fit-rules={out} --report-price={settings['report_prices'][name]}" if is_fitted else ""
 
 
-def forecast_option(settings: Settings, name: str) -> str:
+def training_with_forecast(settings: Settings, name: str) -> str:
     """Names the pinned forecast, unless the recipe has its own."""
-    if "--forecast=" in training_of(settings, name):
-        return ""
+    training = training_of(settings, name)
+    if "--forecast=" in training:
+        return training
     source = settings["forecast"]["model"]
     if sha256_of(f"models/{source}.ncm") != settings["shipped"][source]["sha256"]:
         print(f"workflow.sh: models/{source}.ncm is not the pinned file, so {name} may get another forecast "
               "than its card says", file=sys.stderr)
-    return f"--forecast=models/{source}.ncm"
+    return f"{training} --forecast=models/{source}.ncm"

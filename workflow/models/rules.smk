@@ -42,7 +42,8 @@ def shards_as_data(wildcards, input):
 
 
 def shards_of_card(wildcards):
-    splits = [MODELS[wildcards.models]["split"]]
+    split = MODELS[wildcards.models]["split"]
+    splits = [split] if split in corpus_plan.OPEN_SPLITS else corpus_plan.OPEN_SPLITS
     return shards_of(corpora_of_model(wildcards)[0], splits=splits, parts=WITH_FAULTS["parts"])
 
 
@@ -73,13 +74,12 @@ rule train_model:
         history="results/{models}/{shipped}.csv",
     params:
         build=BUILD,
-        training=lambda wildcards: recipes.training_of(MODELS[wildcards.models], wildcards.shipped),
-        forecast=lambda wildcards: recipes.forecast_option(MODELS[wildcards.models], wildcards.shipped),
+        training=lambda wildcards: recipes.training_with_forecast(MODELS[wildcards.models], wildcards.shipped),
         data=shards_as_data,
     message:
-        "Training {wildcards.shipped}"
+        "Training {output.model}"
     shell:
-        "{PROGRAMS}/train-detector {params.training} {params.forecast} {params.data}"
+        "{PROGRAMS}/train-detector {params.training} {params.data}"
         " --out={output.model} --history={output.history}"
 
 

@@ -102,7 +102,7 @@ use rule corpus_shard as observation_noisy_shard with:
         shard="results/{noisy}/{noise}/{run}.h5",
     params:
         build=BUILD,
-        options=lambda wildcards: f"{run_of_noise(wildcards)['options']} --ns3::HostVitals::Noise={wildcards.noise}",
+        options=lambda wildcards: f"{run_of_noise(wildcards)['options']} --ns3::HostVitals::Noise={wildcards.noise}".split(),
         attributes=lambda wildcards: attributes_of(run_of_noise(wildcards)),
         thinning=lambda wildcards: CORPORA[corpus_of_noise(wildcards)]["thinning"],
 

@@ -85,7 +85,7 @@ use rule adapt_to_family as plan_adapt with:
     priority: 1
 
 
-use rule evaluate_model as plan_evaluate with:
+rule plan_evaluate:
     input:
         model=lambda wildcards: (
             plan_settings.SHIPPED if wildcards.scored == "core" else f"results/{wildcards.plan}/models/{wildcards.scored}.ncm"
@@ -94,9 +94,10 @@ use rule evaluate_model as plan_evaluate with:
     output:
         "results/{plan}/scores/{plan_set}/{scored}/evaluation.json",
     params:
-        split="test",
         data=plan_data,
         folder=folder_of_output,
+    shell:
+        "{PROGRAMS}/evaluate-detector --model={input.model} {params.data} --out={params.folder}"
 
 
 def plan_scores(wildcards):

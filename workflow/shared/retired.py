@@ -14,6 +14,7 @@ BY_GENERATOR = "the runs are drawn as workflow/generator says"
 MERGED_FAMILIES = ("paced-lan paced-wan paced-internet paced-lte chain-lan chain-wan chain-internet "
                    "lasting-lan lasting-wan lasting-starlink warm-lan pausing-lan links-lan links-wan "
                    "links-starlink").split()
+OF_UNDRAWN_FAMILIES = ("clusters", "fault_mixes", "fault_lanes", "network", "draws", "fault_gap")
 # By study the paths of the keys, in which * stands for any name, and the reason.
 RETIRED = {
     "demo": ("families faults sizes.*.families sizes.*.duration sizes.*.train_seeds sizes.*.test_seeds "
@@ -66,6 +67,18 @@ def merge_families(corpus: Any) -> None:
         corpus["families"] = list(dict.fromkeys(names))
 
 
+def warn_of_undrawn_keys(corpus: Any) -> None:
+    """These keys still work for a family that is not drawn."""
+    if not isinstance(corpus, dict):
+        return
+    catalogue = corpus.get("catalogue")
+    families = catalogue.values() if isinstance(catalogue, dict) else []
+    tables = [corpus, *(each for each in families if isinstance(each, dict) and "drawn" not in each)]
+    if found := [key for key in OF_UNDRAWN_FAMILIES if any(key in table for table in tables)]:
+        print(f"workflow.sh: corpus_varied reads {', '.join(found)} only for new families, and for those "
+              f"with drawn: 0. Otherwise {BY_GENERATOR}", file=sys.stderr)
+
+
 def without_retired(given: dict[str, Any], warns: bool = True) -> dict[str, Any]:
     """The settings as the studies read them today."""
     rest = copy.deepcopy(given)
@@ -75,6 +88,8 @@ def without_retired(given: dict[str, Any], warns: bool = True) -> dict[str, Any]
             rename_networks(settings)
         if study == "corpus_varied":
             merge_families(settings)
+            if warns:
+                warn_of_undrawn_keys(settings)
         paths, reason = RETIRED.get(study, ("", ""))
         above = ["plan"] if name == "plan_smoke" else []
         found = [path for path in paths.split() if remove(settings, [*above, *path.split(".")])]
