@@ -253,7 +253,7 @@ TEST(SuspicionCore, StopsBelievingALiarAndLaterForgives)
     EXPECT_EQ(server.At(20).Told(3, 16).Told(4, 7).GetsProbeReply().Until(99), Transcript{});
     server.Live(3min);
     EXPECT_EQ(server.At(20).Told(3, 16).Told(4, 7).Until(99),
-              (Transcript{"20 probes", "20 suspects: other observers"}));
+              (Transcript{"20 probes", "22 suspects: other observers"}));
 }
 
 TEST(SuspicionCore, KeepsItsOwnDeadlineWhateverOthersSay)
@@ -271,10 +271,10 @@ TEST(SuspicionCore, LearnsThatThePathsOfOnePeerFailTogetherAndForgetsIt)
     StallOften(server);
     server.At(50).Told(4, 5).Told(5, 5).Told(4, 5, -90, 3).Told(5, 5, -90, 3);
     EXPECT_EQ(server.Until(99, 2), Transcript{});
-    EXPECT_EQ(server.Until(99, 3), Transcript{"50 suspects: other observers"});
+    EXPECT_EQ(server.Until(99, 3), (Transcript{"50 probes", "52 suspects: other observers"}));
     server.Live(2h);
     EXPECT_EQ(server.At(50).Told(4, 5).Told(5, 5).Until(99),
-              Transcript{"50 suspects: other observers"});
+              (Transcript{"50 probes", "52 suspects: other observers"}));
 }
 
 TEST(SuspicionCore, LearnsNothingFromACutOrACrash)
@@ -286,7 +286,7 @@ TEST(SuspicionCore, LearnsNothingFromACutOrACrash)
         server.sequences[2] = restarts ? 0 : server.sequences[2] + 50;
         server.Live(1s);
         EXPECT_EQ(server.At(40).Told(3, 3).Told(4, 3).Until(99),
-                  Transcript{"40 suspects: other observers"});
+                  (Transcript{"40 probes", "42 suspects: other observers"}));
     }
 }
 
@@ -324,7 +324,7 @@ TEST(SuspicionCore, CopesWithAStepOfThePeersClock)
         server.At(40).Told(3, 5).peersClockError = step;
         server.Live(1ms);
         EXPECT_EQ(server.At(40).Told(4, 5).At(50).Told(3, 5).Until(99),
-                  Transcript{"50 suspects: other observers"});
+                  (Transcript{"50 probes", "52 suspects: other observers"}));
     }
 }
 

@@ -94,8 +94,13 @@ TEST(ScenarioSwim, TheSameSeedGivesTheSameBytes)
     const TemporaryFolder folder;
     const std::string line = "consensus-scenario --quiet --duration=40s --loss=0.05 --nodes=7 "
                              "--random-faults --detector=swim --RngRun=3 --out=";
-    RunWell(line + (folder / "a"));
-    RunWell(line + (folder / "b"));
+    for (const char* name : {"a", "b"})
+    {
+        const auto result = RunProgramLine(line + (folder / name));
+        ASSERT_EQ(result.status, 0) << result.errors;
+        EXPECT_EQ(result.errors.find("warning: a follower lacks entries"), 0U)
+            << "one is byzantine";
+    }
     const auto files = ReadFolder(folder / "a");
     EXPECT_GT(ReadJudged(folder / "a").size(), 0U);
     EXPECT_EQ(files, ReadFolder(folder / "b"));

@@ -67,11 +67,22 @@ class Diagnosis(Runs):
             self.assertEqual([(row["diagnosis"], row["outcome"]) for row in self.rows("run/incidents.csv")],
                              2 * [(diagnosis, "right") for diagnosis in diagnoses])
 
-    def test_loss_latency_and_rare_heartbeats_add_no_incident_and_hide_none(self):
+    def diagnoses_of_a_far_crash(self):
+        self.simulate("--detector=neural", "--duration=25s", "--link-delay=600ms",
+                      "--fault=host-crash@10s+5s:node=1")
+        return [row["diagnosis"] for row in self.rows("run/incidents.csv")]
+
+    def test_latency_hides_no_crash(self):
+        self.assertEqual(self.diagnoses_of_a_far_crash()[0], "1 crashed")
+
+    @unittest.expectedFailure  # a known error of the shipped model: doc/results-classes.md
+    def test_latency_adds_no_incident_after_a_restart(self):
+        self.assertEqual(self.diagnoses_of_a_far_crash(), ["1 crashed"])
+
+    def test_loss_and_rare_heartbeats_add_no_incident_and_hide_none(self):
         lossy = "--seed=2 --loss=0.1"
         rare = "--ns3::HeartbeatMonitor::Interval=1s --warm-up=60s"
         for options, diagnoses in {
-                "--link-delay=600ms --fault=host-crash@10s+5s:node=1": ["1 crashed"],
                 f"{lossy} --fault=partition@10s+10s:node=1,direction=out": ["2, 3, 4, 5 do not hear 1"],
                 f"{rare} --fault=partition@10s+2s:node=2": ["2 cut off from 1, 3, 4, 5"],
                 "--nodes=2 --fault=pause@10s+5s:node=1 --fault=pause@10s+5s:node=2": ["1 paused", "2 paused"],

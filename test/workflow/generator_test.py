@@ -53,6 +53,7 @@ class Generator(unittest.TestCase):
 
     def test_troubles_occur_together(self):
         for parts in (["--loss=", "--host-stalls="], ["tendermint", "--burst-loss="], ["--watch=", "--loss="],
+                      ["--duration=600s", "slow-disk@", "--fault-splits="],
                       ["--error-model=", "--warm-up=310s"], ["Interval=", "--node-spread=", "--warm-up=0s"]):
             self.assertTrue(any(all(part in run for part in parts) for run in TRAINING), parts)
 

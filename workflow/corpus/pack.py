@@ -142,9 +142,10 @@ def pack_rows(shard, folder, faults, servers, thinning, seed, observers):
     shard.add("rows/label", rows["label"], CLASS_TYPE)
     shard.add_names("rows/subtype", rows["subtype"].astype(str).tolist())
     shard.add("rows/seconds_to_crash", numbers(rows["seconds_to_crash"]))
-    for name in ("predictable", "identifiable", "grace", "identifiable_core", "identifiable_vitals", "identifiable_v2",
-                 "natural_silence"):
+    for name in ("predictable", "identifiable", "grace", "identifiable_core", "identifiable_vitals", "identifiable_v2"):
         shard.add(f"rows/{name}", rows[name], np.uint8)
+    if "natural_silence" in rows:  # older runs lack it
+        shard.add("rows/natural_silence", rows["natural_silence"], np.uint8)
     shard.add("rows/weight", rows["weight"], np.float32)
     for name in oracle:
         if name == "oracle_class":

@@ -63,10 +63,14 @@ def runs_of(settings):
                     + SPLITS.index(split) * SEEDS_OF_SPLIT
                     + 1
                 )
-                for seed in range(first, first + count_of(number, family, settings)):
-                    duration = family.get("run_s", settings["run_s"])
-                    if family.get("drawn") and part == "faults":
-                        generator = overlaid(settings["generator"], family.get("generator", {}))
+                is_drawn = family.get("drawn") and part == "faults"
+                shapes = [family] * count_of(number, family, settings)
+                if is_drawn:
+                    shapes += [settings["long"]] * round(len(shapes) * settings["long"]["share"])
+                for seed, shape in enumerate(shapes, first):
+                    duration = shape.get("run_s", settings["run_s"])
+                    if is_drawn:
+                        generator = overlaid(settings["generator"], shape.get("generator", {}))
                         options = [*draw_training_run(generator, name, duration, seed), plan["options"]]
                     else:
                         options = options_in_turn(settings, family, part, seed, place, turn)

@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 9          # of this configuration: raise it whenever a corpus made by it would change
+  version: 10         # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -107,6 +107,22 @@ corpus_varied:
   run_s: 240
   thinning: 1
   observers: 2 # of each peer are kept; the others see much the same
+  # Further runs of each family, which outlast the five minutes that features remember.
+  long:
+    share: 0.06
+    run_s: 600
+    generator:
+      protocols: [raft]
+      servers: [4, 5, 5, 5]
+      warm_ups_s: [100]
+      conditions: {error-model: {share: 0}, transport: {share: 0}} # these need the slow IP stack
+      kinds: {slow-disk: 2, slow-cpu: 1, slow-link: 1, omission: 1}
+      gaps_s: [130]
+      lengths_s: [200..600]
+      plans: 1
+      plan_gaps_s: [8..15]
+      plan_weights: ["partition:16"]
+      plan_splits: 0.8
   parts:
     faults:
       options: --oracle --observations --profile=vitals --detector=fixed-timeout

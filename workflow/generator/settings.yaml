@@ -40,6 +40,9 @@ generator:
   # The faults of a training run. workflow/generator/faults.py has their kinds and keys.
   plans: 0.7 # share of the runs with --random-faults
   plan_gaps_s: [5..25]
+  plan_weights: [] # of --fault-weights
+  plan_splits: 0 # of --fault-splits
+  kinds: {} # weights of the other faults, in place of those in faults.py
   gaps_s: [12..100] # between the starts of the other faults, on average
   lengths_s: [0.3..4, 0.3..4, 4..40, 4..40, 4..40, 4..40, 4..40, 4..40, 4..40, 60..240]
   unlearned: # kinds that training leaves out, and why

@@ -23,6 +23,7 @@ def faults_of(settings: dict[str, Any], deployment: Deployment, run_s: float,
               draws: random.Random) -> list[str]:
     weights = {name: kind.weight for name, kind in KINDS.items()
                if name not in settings["unlearned"] and (deployment.is_raft or not kind.is_only_of_raft)}
+    weights = settings["kinds"] or weights
     gap_s = float(draw_value(settings["gaps_s"], draws))
     options = []
     start_s: float = FIRST_FAULT_S
@@ -40,6 +41,9 @@ def draw_training_run(settings: dict[str, Any], topology: str, run_s: float, see
     deployment = draw_deployment(settings, topology, run_s, draws)
     options = [*deployment.options, *faults_of(settings, deployment, run_s, draws)]
     if draws.random() < settings["plans"]:
+        weights = [*settings["plan_weights"], *(f"{kind}:0" for kind in settings["unlearned"])]
         options += ["--random-faults", f"--fault-gap={draw_value(settings['plan_gaps_s'], draws)}s",
-                    "--fault-weights=" + ",".join(f"{kind}:0" for kind in settings["unlearned"])]
+                    f"--fault-weights={','.join(weights)}"]
+        if settings["plan_splits"]:
+            options.append(f"--fault-splits={settings['plan_splits']}")
     return options

@@ -3,7 +3,7 @@
 models:
   # Options of train-detector. `training` is for the profiles core and witness.
   vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
-    --input-noise=0.2 --learning-rate=0.003 --type=streaming --observers=2 --epochs=7 --dropout=0
+    --input-noise=0.2 --learning-rate=0.003 --type=streaming --observers=2 --epochs=6 --dropout=0
     --weight-decay=0.1
   lstm-vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
     --input-noise=0.2 --learning-rate=0.003 --type=lstm-autoencoder --forecast-decides=1 --observers=1
@@ -21,8 +21,9 @@ models:
 
   # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
   shipped:
-    vitals: {sha256: a3dd2007d3f155f15e02cbaeec597ad80c94b6ed012e2f516daca9a6ff6f7e6a}
-    lstm-vitals: {sha256: 4a08413d74b45e5b256873e4708844ac82bc4ad4dc1fdde00ef5ba35cfbd4412}
+    vitals: {sha256: 80cf1f0fe45b2649c2c7cd10c3d6efb639a7424432280bf74da4e8e488d3928d}
+    # Trained on version 9, which is today's data with --config corpus_varied='{"long": {"share": 0}}'.
+    lstm-vitals: {sha256: 23633d58984f39c611be834d1ee7ade394c59810dced2a320210086017b7bbf4}
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}

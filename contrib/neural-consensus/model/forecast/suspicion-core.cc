@@ -383,7 +383,8 @@ SuspicionCore::AddUp(Peer& peer, Nanos now) const
     {
         return {0, state.own.surprise, state.own.surprise};
     }
-    const bool isOfMinority = state.own.surprise == 0 && 2 * surprises.size() <= m_reported.size();
+    const bool isOfMinority =
+        state.wasHeard && state.own.surprise == 0 && 2 * surprises.size() <= m_reported.size();
     const int strongest =
         std::exchange(*std::max_element(surprises.begin(), surprises.end()), state.own.surprise);
     std::sort(surprises.begin(), surprises.end(), std::greater<>());

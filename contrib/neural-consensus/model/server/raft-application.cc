@@ -366,12 +366,18 @@ RaftApplication::CarryOut(const Update& update, const Work& work)
                                 << ": " << rejection.reason);
         m_rejectedTrace(m_serverId, rejection.reason);
     }
-    if (update.lostEntriesAt != NO_SERVER && !std::exchange(m_hasWarnedOfLostEntries, true))
+    if (update.lostEntriesAt != NO_SERVER)
     {
-        std::cerr << "warning: at " << Simulator::Now().GetSeconds() << " s, server "
-                  << update.lostEntriesAt << " lacks entries that it has acknowledged. Server "
-                  << m_serverId << " sends them again, but committed entries may be lost"
-                  << std::endl;
+        NS_LOG_WARN("At time " << Simulator::Now().As(Time::S) << " server " << update.lostEntriesAt
+                               << " lacks entries that it has acknowledged");
+        if (!std::exchange(m_hasWarnedOfLostEntries, true))
+        {
+            // Without time and ids, so that tools which make many runs show it once.
+            std::cerr
+                << "warning: a follower lacks entries that it has acknowledged, as after a "
+                   "byzantine fault. Its leader sends them again, but committed entries may be lost"
+                << std::endl;
+        }
     }
     for (const auto& action : update.actions)
     {
