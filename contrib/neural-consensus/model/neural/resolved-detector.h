@@ -12,7 +12,7 @@
 /**
  * @file
  * Turns what a user says about a neural detector into its model and its decider. Options, the
- * helper and the summary of a run all ask here. doc/training.md#which-network-decides has the
+ * helper and the summary of a run all ask here. doc/training.md has the
  * results.
  */
 namespace ns3::neural
