@@ -49,6 +49,11 @@ class Links(unittest.TestCase):
         ]
         self.assertEqual("\n".join(missing), "")
 
+    def test_of_the_contents_lead_to_every_page(self):
+        contents = ROOT / "doc/README.md"
+        pages = {page.name for page in ROOT.glob("doc/*.md") if page != contents}
+        self.assertEqual(pages - set(LINK.findall(text_of(contents))), set())
+
     def test_doxygens_group_for_users_has_the_helpers_and_the_headers_of_the_examples(self):
         headers = {path.name for path in ROOT.glob("contrib/neural-consensus/**/*.h")}
         included = {name for path in ROOT.glob("examples/*.cc")
