@@ -2,6 +2,7 @@
 """adapt trains, chooses and tests on different data, and its model has the parts that it has chosen."""
 
 import os
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
@@ -15,7 +16,7 @@ from neural_consensus.adapt.changes import AFTER
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Part
 from neural_consensus.adapt.recipes import ADAPTED
-from neural_consensus.adapt.workshop import CHOICE, TEST, Workshop, adapt_detector
+from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Workshop, adapt_detector
 
 MODELS = Path(__file__).resolve().parents[2] / "models"
 QUICK = ("--from-scratch", "--epochs=1")  # a training of the forecast
@@ -68,6 +69,36 @@ class Stages(unittest.TestCase):
             self.assertEqual(len(set.union(*seeds)), sum(map(len, seeds)))
             self.assertEqual(stretches, ({"--stretch=0:0.5"}, {"--stretch=0.5:0.75"}, {"--stretch=0.75:1"}))
 
+    def test_each_recorded_pause_serves_one_stage(self):
+        # A pause of n ms begins in second n, and follows a reading of n % of the heap.
+        rows = [f"{n - 1},0,{n}%\n{n - 0.5},{n}ms," for n in range(1, 9)]
+        Path("pauses.csv").write_text("\n".join(["start_s,pause_s,young_before", *rows, ""]))
+        Path("hosts.ini").write_text("host-stalls = 2=pauses.csv\n")
+        workshop, _ = self.plan("--host-stalls=pauses.csv", "--config=hosts.ini")
+
+        def pauses_with(*options):
+            subprocess.run([workshop.runner.given.simulator, *options, "--duration=9s", "--detector=neural",
+                            "--heartbeat-trace", "--quiet", "--out=run"], check=True)
+            pauses = pd.read_csv("run/pauses.csv")
+            return pauses.assign(ms=(1000 * pauses.pause_s).round()).groupby("server")
+
+        for stage, expected in [(TRAINING, {1, 2, 3, 4}), (CHOICE, {5, 6}), (TEST, {7, 8})]:
+            options = workshop.at(stage, 1).cases[0].options
+            self.assertEqual(list(pauses_with(*options).ms.agg(set)), [expected] * 3)
+            self.assertEqual(set((100 * pd.read_csv("run/heartbeats.csv").young.dropna()).round()), expected)
+        starts = [pauses_with(*options, f"--RngRun={seed}").start_s.first()[2] for seed in (1, 2)]
+        self.assertNotEqual(*starts, "runs would see only the beginning of a server's own file")
+        uncut = pauses_with("--nodes=3", "--config=hosts.ini", "--stretch=0.5:1").get_group(2)
+        self.assertEqual(list(uncut.ms), [*range(1, 9), 1])
+
+    def test_only_a_long_file_of_pauses_adapts_the_forecast(self):
+        forecasts = {}
+        for hours in (6, 7):
+            Path("pauses.csv").write_text(f"start_s,pause_s\n0,0.3\n{1800 * hours},0.3\n")
+            _, forecasts[hours] = self.plan("--host-stalls=pauses.csv", f"--work={hours}")
+        self.assertRegex(forecasts[6].reason, "360 minutes .* 7 hours")
+        self.assertIsInstance(forecasts[7], Part)
+
     def test_each_heartbeat_of_a_recording_serves_one_stage(self):
         _, forecast = self.plan("--recording=beats.csv", "--jobs=1")
 
@@ -106,7 +137,7 @@ class Stages(unittest.TestCase):
         (job,) = [workshop.job_of(sample.healthy()) for sample in workshop.training_samples(60, 0)]
         recipe = [*QUICK, f"--recording={job.place}/heartbeats.csv"]
         for pause_s, is_trained in [(0.3, True), (0.3, False), (0.9, True)]:
-            Path("pauses.csv").write_text(f"start_s,pause_s\n1,0.3\n5,{pause_s}\n")
+            Path("pauses.csv").write_text(f"start_s,pause_s\n1,{pause_s}\n5,0.3\n")
             (model,) = workshop.trained(FORECAST, [recipe], [job])
             self.assertEqual(model.read_bytes() != b"seen", is_trained)
             model.write_bytes(b"seen")

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: MIT
 """adapt keeps a part only for a sure gain, and adapt-detector does what its options say."""
 
+import multiprocessing
 import os
 import random
 import re
-import subprocess
+import runpy
 import sys
 import tempfile
 import unittest
@@ -13,6 +14,7 @@ from pathlib import Path
 import pandas as pd
 from scipy import stats
 
+import neural_consensus.adapt.files  # noqa: F401 (loads Matplotlib once for all commands)
 from neural_consensus.adapt import changes, decisions, report
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.parts import FORECAST
@@ -118,10 +120,22 @@ class Commands(unittest.TestCase):
         (self.place / "beats.csv").write_text("\n".join(["seq,sent_s,arrived_s", *rows, ""]))
 
     def call(self, line, status=0):
-        done = subprocess.run([sys.executable, ROOT / "scripts/neural-consensus", *line.split()],
-                              cwd=self.place, capture_output=True, text=True)
-        self.assertEqual(done.returncode, status, done.stderr)
-        return " ".join((done.stdout + done.stderr).split())
+        """In a fork, since most commands take less time than the import of their libraries."""
+        def command():
+            os.chdir(self.place)
+            for descriptor, file in enumerate((out, errors), 1):
+                os.dup2(file.fileno(), descriptor)
+            sys.stdout, sys.stderr = sys.__stdout__, sys.__stderr__
+            sys.argv = [str(ROOT / "scripts/neural-consensus"), *line.split()]
+            runpy.run_path(sys.argv[0], run_name="__main__")
+
+        with tempfile.NamedTemporaryFile() as out, tempfile.NamedTemporaryFile() as errors:
+            process = multiprocessing.get_context("fork").Process(target=command)
+            process.start()
+            process.join()
+            said = Path(out.name).read_text() + Path(errors.name).read_text()
+        self.assertEqual(process.exitcode, status, said)
+        return " ".join(said.split())
 
     def assert_original(self, name):
         self.assertEqual((self.place / name).read_bytes(), (ROOT / "models/vitals.ncm").read_bytes())
@@ -139,9 +153,8 @@ class Commands(unittest.TestCase):
 
     def test_options_that_the_user_has_not_given_are_no_obstacle(self):
         for options, words in [("--nodes=2 --topology=lan", "random faults, which lan cannot have"),
-                               ("--preset=bnb --host-stalls=pauses.csv", "the same pauses")]:
+                               ("--preset=bnb --nodes=2", "a recording of 7 pair-hours")]:
             with self.subTest(options):
-                (self.place / "pauses.csv").write_text("start_s,pause_s\n1,0.3\n5,0.3\n")
                 self.assertIn(words, self.call(f"adapt --recording=beats.csv --out=mine.ncm {options}"))
 
     def test_neural_is_the_shipped_model_beside_a_file_of_its_name(self):
@@ -193,13 +206,6 @@ class Commands(unittest.TestCase):
         self.assertTrue((self.place / "mine.ncm.png").exists())
         self.assertNotRegex(self.call(line), "fine-tuning|[1-9] to do")
 
-    def test_recorded_pauses_change_nothing_since_the_test_would_replay_them(self):
-        (self.place / "pauses.csv").write_text("start_s,pause_s\n1,0.3\n5,0.3\n9,0.3\n")
-        said = self.call("adapt --host-stalls=2=pauses.csv --nodes=3 --minutes=1 --runs=1 --warm-up=5s "
-                         "--duration=10s --out=mine.ncm")
-        self.assertEqual(said.count("would replay the same pauses"), 2, said)
-        self.assert_original("mine.ncm")
-
     def test_a_stretch_replays_no_other_time_of_a_recording(self):
         for stretch, delay in (("0:0.5", 0.01), ("0.5:1", 0.04)):
             self.call(f"consensus-scenario --topology=beats.csv --stretch={stretch} --duration=5s "
@@ -207,6 +213,7 @@ class Commands(unittest.TestCase):
             beats = pd.read_csv(self.place / "run/heartbeats.csv").dropna()
             self.assertEqual(set((beats.arrived_s - beats.sent_s).round(2)), {delay})
         self.assertIn("two rising shares", self.call("consensus-scenario --stretch=0.5:0.2", status=2))
+        self.assertIn("sets this option", self.call("adapt --stalls-stretch=0:1 --out=mine.ncm", status=2))
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_faults_are_not_taken_for_health(self):

@@ -3,6 +3,7 @@
 
 import argparse
 import json
+import math
 import subprocess
 import tempfile
 from collections.abc import Iterable, Sequence
@@ -12,9 +13,10 @@ from typing import Any
 import pandas as pd
 
 from neural_consensus.adapt.adaptation import Outcome, outcome_of
+from neural_consensus.adapt.decisions import LEAST_FALSE_POSITIVES
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
 from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
-from neural_consensus.adapt.workshop import Workshop
+from neural_consensus.adapt.workshop import CHOICE, STRETCH_OPTIONS, Workshop
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.options import Options
@@ -32,8 +34,10 @@ each of them only if held-out data show a gain. doc/adapt.md has the method. For
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
+  neural-consensus adapt --host-stalls=pauses.csv --out=jvm.ncm
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm"""
 AFTER = """\
+Recordings and files of pauses are split by time: half trains, a quarter chooses, a quarter tests.
 Runs with faults always have random ones, beside any of your own.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
 interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
@@ -76,7 +80,7 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
 def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str, Any]:
     """Of a run that ends at once. Options that cannot be used end the program."""
     config = case.value_of("config") or ""
-    for name in ("stretch", "detector"):  # the detectors of a preset give way
+    for name in (*STRETCH_OPTIONS, "detector"):  # the detectors of a preset give way
         if any(option.startswith(f"--{name}=") for option in case.options):
             stop(f"--{name}: adapt sets this option itself")
         if dict(options_behind(("config", config), shipped_with(given.simulator))).get(name):
@@ -85,7 +89,7 @@ def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str
     of_compare.check(case, given, [detector], own_faults)
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([given.simulator, *case.options, f"--detector={detector}", "--duration=1ms",
-                        f"--out={folder}"], check=True, capture_output=True)
+                        "--stalls-stretch=0:1", f"--out={folder}"], check=True, capture_output=True)
         return json.loads(Path(folder, "summary.json").read_bytes())
 
 
@@ -107,10 +111,20 @@ def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
         return None
 
 
-def replays_pauses(summary: dict[str, Any]) -> bool:
-    given = summary["options"].get("host-stalls", [])
-    values = [given] if isinstance(given, str) else given
-    return any(value.rpartition("=")[2] != "random" for value in values)
+def files_of_pauses(summaries: Iterable[dict[str, Any]]) -> dict[str, float]:
+    """The seconds that each file lasts."""
+    return {file: time_s for each in summaries for file, time_s in each.get("stalls_stretch_s", {}).items()}
+
+
+def lack_of_pauses(files: dict[str, float], target: float) -> str:
+    """Why these are too short for the forecast, or nothing. Further runs would only repeat their pauses."""
+    begin, end = CHOICE.stretch
+    hours = LEAST_FALSE_POSITIVES / target / (end - begin)
+    for file, time_s in files.items():
+        if time_s < 3600 * hours:
+            return (f"the {round(time_s / 60, 1):g} minutes of {file} prove nothing. To decide, it takes "
+                    f"the pauses of about {math.ceil(hours)} hours")
+    return ""
 
 
 def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
@@ -118,9 +132,6 @@ def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
     for summary in summaries:
         if summary["detectors"][detector]["decider"] != "forecast":
             return "this model's classifier decides on suspicions, so only adapt-detector can fine-tune it"
-        if replays_pauses(summary):
-            return ("training and test would replay the same pauses. In place of their file, give "
-                    "--host-stalls=random, or the hosts' heartbeats as --recording")
     return ""
 
 
@@ -131,6 +142,8 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
         beats = read_recordings(given.recording)
     elif any("trace_start_s" in summary["network"]["parameters"] for summary in summaries.values()):
         beats = heartbeats_behind(workshop.comparison.cases)
+    elif reason := lack_of_pauses(files_of_pauses(summaries.values()), workshop.target):
+        return Outcome(FORECAST, False, reason)
     else:
         return Forecast(workshop, {case: int(each["options"]["nodes"]) for case, each in summaries.items()})
     if beats is None:
@@ -139,9 +152,9 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
     return outcome_of(part, lack) if (lack := part.lack()) else part
 
 
-def classifier_of(workshop: Workshop, given: argparse.Namespace) -> Part | Outcome:
+def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: bool) -> Part | Outcome:
     case = workshop.comparison.cases[0]
-    if given.recording and not (given.program or given.cases or case.value_of("topology")):
+    if given.recording and not (given.program or given.cases or case.value_of("topology") or has_pauses):
         return Outcome(CLASSIFIER, False, "a recording has no faults to learn from")
     for each in workshop.comparison.cases:
         if complaint := of_compare.complaint_about(each, given, *workshop.comparison.faults):
@@ -172,4 +185,5 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                         Runner(given.work, given.simulator, given))
     if reason := obstacle_in(summaries.values(), workshop.detector):
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
-    return workshop, [forecast_of(workshop, given, summaries), classifier_of(workshop, given)]
+    has_pauses = bool(files_of_pauses(summaries.values()))
+    return workshop, [forecast_of(workshop, given, summaries), classifier_of(workshop, given, has_pauses)]

@@ -25,7 +25,7 @@ from neural_consensus.sweep.runner import Job, Runner
 
 
 class Stage(NamedTuple):
-    """Stages share no seed, with each other or with `compare`, and no time of a recording."""
+    """Stages share no seed, with each other or with `compare`, and no time of a recording of any kind."""
 
     name: str
     first_seed: int
@@ -35,6 +35,7 @@ class Stage(NamedTuple):
 TRAINING = Stage("training", 700_000, (0, 0.5))
 CHOICE = Stage("choice", 800_000, (0.5, 0.75))
 TEST = Stage("test", 900_000, (0.75, 1))
+STRETCH_OPTIONS = ("stretch", "stalls-stretch")  # cut a recorded network, and files of pauses
 
 
 @dataclass(frozen=True)
@@ -53,8 +54,8 @@ class Workshop:
         return f"{self.detector}:model={model}"
 
     def at(self, stage: Stage, runs: int) -> Comparison:
-        stretch = "--stretch={:g}:{:g}".format(*stage.stretch)
-        cases = [dataclasses.replace(case, options=(*case.options, stretch))
+        stretches = ["--{}={:g}:{:g}".format(name, *stage.stretch) for name in STRETCH_OPTIONS]
+        cases = [dataclasses.replace(case, options=(*case.options, *stretches))
                  for case in self.comparison.cases]
         first = stage.first_seed + self.comparison.seeds.start
         return dataclasses.replace(self.comparison, cases=tuple(cases), seeds=range(first, first + runs))

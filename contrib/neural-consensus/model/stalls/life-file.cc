@@ -167,7 +167,7 @@ class LifeTable
 } // namespace
 
 HostLife
-ReadHostLife(const std::string& path, CalmStart calm)
+ReadHostLife(const std::string& path, CalmStart calm, LifeStretch stretch)
 {
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error))
@@ -199,11 +199,21 @@ ReadHostLife(const std::string& path, CalmStart calm)
                   << " s, and the host does not pause until then" << std::endl;
     }
     const Nanos length = span + std::max(gap, rows.front().start - origin + Nanos(1));
+    const Nanos begin = std::chrono::round<Nanos>(stretch.from * length);
+    const Nanos end = stretch.to < 1 ? std::chrono::round<Nanos>(stretch.to * length) : length;
+    if (end - begin < std::min<Nanos>(length, std::chrono::milliseconds(100)))
+    {
+        throw std::runtime_error(path + ": the stretch is too short, expected at least 0.1 s");
+    }
     std::vector<Pause> pauses;
     std::vector<TimedReading> readings;
     for (Pause& row : rows)
     {
-        row.start -= origin;
+        row.start -= origin + begin;
+        if (row.start < Nanos(0) || row.start >= end - begin)
+        {
+            continue;
+        }
         if (row.length > Nanos(0))
         {
             pauses.push_back(row);
@@ -213,7 +223,7 @@ ReadHostLife(const std::string& path, CalmStart calm)
             readings.push_back({row.start, {*row.youngBefore, row.oldAfter.value_or(0)}});
         }
     }
-    return {std::move(pauses), std::move(readings), length};
+    return {std::move(pauses), std::move(readings), end - begin};
 }
 
 } // namespace ns3::stalls

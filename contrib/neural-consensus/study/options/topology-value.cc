@@ -39,21 +39,28 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
     }
 }
 
-void
-ReadStretchValue(const std::string& text, TopologyOptions& topology)
+std::pair<double, double>
+ReadStretchShares(const std::string& option, const std::string& text)
 {
     const char* expected = "two rising shares from 0 to 1, as 0.5:1";
     const std::size_t colon = text.find(':');
     if (colon == std::string::npos)
     {
-        RefuseValue("stretch", text, expected);
+        RefuseValue(option, text, expected);
     }
-    const double from = ReadNumberValue("stretch", text.substr(0, colon), 0, 1, expected);
-    const double to = ReadNumberValue("stretch", text.substr(colon + 1), 0, 1, expected);
+    const double from = ReadNumberValue(option, text.substr(0, colon), 0, 1, expected);
+    const double to = ReadNumberValue(option, text.substr(colon + 1), 0, 1, expected);
     if (from >= to)
     {
-        RefuseValue("stretch", text, expected);
+        RefuseValue(option, text, expected);
     }
+    return {from, to};
+}
+
+void
+ReadStretchValue(const std::string& text, TopologyOptions& topology)
+{
+    const auto [from, to] = ReadStretchShares("stretch", text);
     if (topology.file && to - from < 1)
     {
         topology.file = std::make_shared<const TopologyFile>(StretchOf(*topology.file, from, to));

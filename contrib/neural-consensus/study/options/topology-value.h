@@ -5,6 +5,7 @@
 #include "ns3/consensus-topology.h"
 
 #include <string>
+#include <utility>
 
 namespace ns3
 {
@@ -23,6 +24,12 @@ inline constexpr const char* TOPOLOGY_HELP =
  * @throws std::exception in one line that names what is wrong
  */
 void ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& topology);
+
+/**
+ * @return the two rising shares of a value FROM:TO
+ * @throws std::invalid_argument in one line that names the option
+ */
+std::pair<double, double> ReadStretchShares(const std::string& option, const std::string& text);
 
 /**
  * Reads --stretch, and cuts the topology's trace or recording to it.

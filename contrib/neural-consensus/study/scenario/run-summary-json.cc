@@ -241,6 +241,14 @@ RunSummary::WriteJson(std::ostream& out,
     {
         summary["network"]["partitions"] = m_log.faults.size() - m_faults.size();
     }
+    for (const StallSource& source : options.stalls)
+    {
+        if (source.isStretch)
+        {
+            summary["stalls_stretch_s"][source.file] =
+                SecondsOf(std::optional(source.life->Length()));
+        }
+    }
     if (options.areReal)
     {
         summary["system"] = options.protocol;

@@ -213,6 +213,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           List(raw.hostStalls, "[ID=]FILE|random"),
           "pauses of healthy hosts, recorded or synthetic: for all servers, each from another "
           "offset, or for server ID from the beginning (doc/host-stalls.md)"},
+         {"stalls-stretch",
+          Text(raw.stallsStretch, "FROM:TO"),
+          "the part of each file of --host-stalls that is replayed, as 0.5:1 for its second half; "
+          "the seed then also chooses the offset of server ID"},
          {"transport",
           Text(raw.transport, "NAME", "udp"),
           "transport of servers and clients: udp or tcp"},

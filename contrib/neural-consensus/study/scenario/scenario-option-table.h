@@ -18,7 +18,7 @@ struct RawScenarioOptions
     std::vector<std::string> detectors, faults;
     std::vector<std::string> operations, hostStalls;
     std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;
-    std::string actOn, stack, stretch, electionTimeout, latencyLimit;
+    std::string actOn, stack, stretch, stallsStretch, electionTimeout, latencyLimit;
     std::string protocol, servers, blockSize, commitDelay, powers, preset;
     std::string timeCompression, warmUp, loadStart, loadShift, nodeSpread, labelStrategy;
     bool writeConfig{false};

@@ -499,7 +499,7 @@ ParseScenarioOptions(int argc, char* argv[])
     ReadDetection(raw, options);
     ReadLabelStrategies(raw, options);
     options.inputs = {raw.faultFile, options.model};
-    options.stalls = ReadStallSources(raw.hostStalls, options.topology.servers);
+    options.stalls = ReadStallSources(raw.hostStalls, options.topology.servers, raw.stallsStretch);
     for (const StallSource& source : options.stalls)
     {
         options.inputs.push_back(source.file);

@@ -12,11 +12,13 @@
 #include "study/files/atomic-file.h"
 #include "study/files/row-writer.h"
 #include "study/options/option-values.h"
+#include "study/options/topology-value.h"
 
 #include "ns3/random-variable-stream.h"
 
 #include <algorithm>
 #include <chrono>
+#include <tuple>
 
 namespace ns3
 {
@@ -36,8 +38,15 @@ SourceOf(const std::vector<StallSource>& sources, uint32_t server)
 } // namespace
 
 std::vector<StallSource>
-ReadStallSources(const std::vector<std::string>& texts, uint32_t servers)
+ReadStallSources(const std::vector<std::string>& texts,
+                 uint32_t servers,
+                 const std::string& stretch)
 {
+    stalls::LifeStretch shares;
+    if (!stretch.empty())
+    {
+        std::tie(shares.from, shares.to) = ReadStretchShares("stalls-stretch", stretch);
+    }
     std::vector<StallSource> sources;
     for (const std::string& text : texts)
     {
@@ -60,9 +69,12 @@ ReadStallSources(const std::vector<std::string>& texts, uint32_t servers)
         }
         else
         {
+            // Stretches of a file have the same bounds with and without an ID.
+            source.isStretch = !stretch.empty();
+            const auto calm =
+                id && !source.isStretch ? stalls::CalmStart::KEEP : stalls::CalmStart::SKIP;
             source.life = std::make_shared<stalls::HostLife>(
-                stalls::ReadHostLife(neural::OwnOrShippedFile(source.file),
-                                     id ? stalls::CalmStart::KEEP : stalls::CalmStart::SKIP));
+                stalls::ReadHostLife(neural::OwnOrShippedFile(source.file), calm, shares));
         }
         sources.push_back(source);
     }
@@ -87,7 +99,8 @@ InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& serv
         if (source && source->life)
         {
             // Servers that share a file are spread evenly over it.
-            const double share = own ? 0 : phase + static_cast<double>(i) / servers.GetN();
+            const double first = own && !own->isStretch ? 0 : phase;
+            const double share = first + (own ? 0 : static_cast<double>(i) / servers.GetN());
             HostStalls::Install(servers.Get(i),
                                 source->life,
                                 std::chrono::round<stalls::Nanos>(share * source->life->Length()));

@@ -22,14 +22,18 @@ struct StallSource
     uint32_t server{0};                           //!< 0 for all that have none of their own
     std::string file;                             //!< empty for random hosts
     std::shared_ptr<const stalls::HostLife> life; //!< of the file
+    bool isStretch{false};                        //!< whether --stalls-stretch has cut the file
 };
 
 /**
  * @param texts FILE, random, ID=FILE or ID=random each
  * @param servers of the cluster
+ * @param stretch the value of --stalls-stretch, or empty
  * @throws std::exception with one line that names the option or the file, and what was expected
  */
-std::vector<StallSource> ReadStallSources(const std::vector<std::string>& texts, uint32_t servers);
+std::vector<StallSource> ReadStallSources(const std::vector<std::string>& texts,
+                                          uint32_t servers,
+                                          const std::string& stretch = "");
 
 /** Has the hosts of the servers pause for as long as a run lasts. */
 void InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& servers, Time end);
