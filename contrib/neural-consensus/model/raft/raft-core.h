@@ -189,6 +189,7 @@ class RaftCore
     bool NamesSuccessors() const;
     Duration LeastTenure() const;
     void MeasureRoundTrip(Peer& peer, Index acknowledged);
+    void NoteOwnElection();
     void PublishSuccession();
     bool HasOrder() const;
     std::size_t PlaceInOrder(ServerId id) const;
@@ -325,11 +326,13 @@ class RaftCore
     bool m_asksLeader{false}; //!< pre-candidate: does so now
 
     // Succession. It only sets times, so any values keep the cluster safe.
-    std::vector<ServerId> m_preference; //!< as the host told last
-    Succession m_succession;            //!< outlives its term, until a leader publishes another
-    TimePoint m_orderExpires{};         //!< a while after this server last led or heard a leader
-    ServerId m_lastLeader{NO_SERVER};   //!< that leader, which may be this server
-    Term m_ledTerm{0};                  //!< its term; at most m_term
+    std::vector<ServerId> m_preference;   //!< as the host told last
+    Succession m_succession;              //!< outlives its term, until a leader publishes another
+    TimePoint m_orderExpires{};           //!< a while after this server last led or heard a leader
+    std::optional<TimePoint> m_electedAt; //!< last; nothing once it has heard another leader
+    TimePoint m_ignoresOrderUntil{TimePoint::min()};
+    ServerId m_lastLeader{NO_SERVER};        //!< that leader, which may be this server
+    Term m_ledTerm{0};                       //!< its term; at most m_term
     TimePoint m_trustedAt{TimePoint::min()}; //!< last message of a leader that it would not replace
     std::optional<TimePoint> m_agreedAt;     //!< when it last asked for a pre-vote or granted one
     std::optional<TimePoint> m_supportedAt;  //!< pre-candidate: since when a majority backs it

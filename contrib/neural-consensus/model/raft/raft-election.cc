@@ -23,6 +23,10 @@ void
 RaftCore::ResetElectionTimer()
 {
     m_electionDeadline = m_now + m_config.electionTimeoutMin + DrawCandidacyDelay();
+    if (m_now < m_ignoresOrderUntil)
+    {
+        m_electionDeadline += m_config.electionTimeoutMax - m_config.electionTimeoutMin;
+    }
 }
 
 bool
@@ -164,6 +168,7 @@ RaftCore::CountVotes()
 void
 RaftCore::BecomeLeader()
 {
+    NoteOwnElection();
     m_role = Role::LEADER;
     m_leader = m_config.id;
     m_leaseRevoked = m_clockBehind;

@@ -73,6 +73,21 @@ RaftCore::MeasureRoundTrip(Peer& peer, Index acknowledged)
             : (std::min(took, 2 * peer.roundTrip) - peer.roundTrip) / ROUND_TRIPS_IN_THE_MEAN;
 }
 
+/**
+ * A server that keeps losing leadership to a leader that it never hears lets all others go
+ * first. With the votes of a twin, both would otherwise depose each other for ever.
+ */
+void
+RaftCore::NoteOwnElection()
+{
+    const Duration span = 2 * m_config.electionTimeoutMax;
+    if (NamesSuccessors() && m_electedAt && m_now < *m_electedAt + span)
+    {
+        m_ignoresOrderUntil = m_now + span;
+    }
+    m_electedAt = m_now;
+}
+
 void
 RaftCore::PublishSuccession()
 {
@@ -112,7 +127,7 @@ RaftCore::PublishSuccession()
 bool
 RaftCore::HasOrder() const
 {
-    return !m_succession.order.empty() && m_now < m_orderExpires;
+    return !m_succession.order.empty() && m_now < m_orderExpires && m_now >= m_ignoresOrderUntil;
 }
 
 /** @return 0 for the first successor, and the size of the order for a server that is not in it */
