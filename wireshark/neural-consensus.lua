@@ -624,6 +624,8 @@ declare {
     {"heartbeat.fitness.fresh_clients", "u16", "Clients whose latest probe has arrived"},
     {"heartbeat.fitness.heard_clients", "u16", "Clients heard in the last seconds"},
     {"heartbeat.fitness.chosen", "u8", "The operator has chosen the receiver"},
+    {"heartbeat.fitness.condition", "u8", "Condition of the sender",
+        names = {[0] = "healthy", "failing", "impaired"}},
 
     {"swim.type", "u8", "Type", names = SWIM_TYPES},
     {"swim.statements", "u8", "Number of statements"},
@@ -1042,6 +1044,7 @@ local FITNESS = {
     when(function(m) return m.section_length > 17 end, { -- or here
         "heartbeat.fitness.fresh_clients", "heartbeat.fitness.heard_clients", "heartbeat.fitness.chosen",
     }),
+    when(function(m) return m.section_length > 22 end, {"heartbeat.fitness.condition"}), -- or here
 }
 
 WORDS.section = function(item)

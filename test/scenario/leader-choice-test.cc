@@ -79,6 +79,23 @@ TEST_F(LeaderChoice, ALeaderThatPausesDoesNotLeaveForAServerThatCrashesAgainAndA
     EXPECT_EQ(roles.find(",1,leader", roles.find(",2,leader")), std::string::npos) << roles;
 }
 
+TEST_F(LeaderChoice, ATwinCausesNoStormOfElections)
+{
+    for (int seed = 1; seed <= 8; ++seed)
+    {
+        const auto summary = Run("--nodes=3 --topology=wan --duration=60s --act-on=none "
+                                 "--fault=byzantine-twin@20s:node=leader --seed=" +
+                                 std::to_string(seed));
+        EXPECT_LE(summary["raft"]["elections_won"], 10) << "seed " << seed;
+    }
+}
+
+TEST_F(LeaderChoice, MovesForBurstsOfLossAtTheClientsDieOut)
+{
+    const auto summary = Run("--duration=600s --burst-loss=0.05:2s --clients=5 --act-on=none");
+    EXPECT_LE(summary["raft"]["elections_won"], 10);
+}
+
 TEST_F(LeaderChoice, RemovedServersDoNotCountForTheMajority)
 {
     Run("--nodes=5 --duration=25s --act-on=neural --operation=transfer@3s:node=1 "

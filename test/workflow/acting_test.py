@@ -13,6 +13,8 @@ PROGRAM = Path(os.environ.get("NC_PROGRAMS", "build/bin")) / "consensus-scenario
 NO_HOLD = "--ns3::ElectionAdviser::OperatorHold=0s"
 # The client is beside server 1.
 NEAR_ONE = "ms,rtt,1,2,3,client-4\n1,0.2,20,20,1\n2,20,0.2,20,80\n3,20,20,0.2,80\nclient-4,1,80,80,0.2\n"
+BESIDE_TWO = ("ms,rtt,1,2,3,client-4\n1,0.2,60,60,30\n2,60,0.2,60,1\n3,60,60,0.2,30\n"
+              "client-4,30,1,30,0.2\n")
 OFFICE = ("from,to,delay,rate,loss\n1,office,0.1ms,{rate},\nclient-4,office,0.1ms,,\n"
           "office,2,40ms,,\noffice,3,40ms,,\n")
 
@@ -48,6 +50,35 @@ class Acting(unittest.TestCase):
                            "--fault=slow-disk@1s:node=1,bout=2s,gap=4s,factor=1000",
                            "--ns3::RaftApplication::LeaderWritesFirst=true")
         self.assertIn(len(changes), (2, 4, 6))
+
+    def test_moves_for_a_disk_that_costs_clients_nothing_die_out(self):
+        changes = self.act(NEAR_ONE, NO_HOLD, "--duration=300s",
+                           "--fault=slow-disk@1s:node=1,bout=4s,gap=8s,factor=1500", detector="none")
+        self.assertLessEqual(len(changes), 10)
+
+    def test_a_leader_leaves_for_a_farther_server_before_its_crash_or_until_it_recovers(self):
+        def changes(outcome, detector="neural"):
+            return self.act(BESIDE_TWO, NO_HOLD, "--duration=80s",
+                            f"--fault=degrade@20s+30s:node=2,outcome={outcome}", detector=detector)
+
+        ((_, left),) = changes("crash")
+        crashed = self.summary["faults"][1]["start_s"]
+        self.assertTrue(30 < left < crashed - 5, (left, crashed))
+        _, (back, returned) = changes("recover")
+        self.assertEqual(back, 2)
+        self.assertGreater(returned, left + 15)
+        self.assertEqual(changes("recover", "neural:classes=0"), [])
+
+    def test_a_leader_with_inbound_loss_leaves_though_the_operator_chose_it(self):
+        ((_, left),) = self.act(BESIDE_TWO, "--duration=40s",
+                                "--fault=omission@20s:node=2,direction=in", detector="neural")
+        self.assertGreater(left, 30)
+
+    def test_the_best_server_leads_if_all_are_slow_alike(self):
+        faults = [f"--fault=slow-cpu@{20 if server == 1 else 23}s:node={server},delay=2ms"
+                  for server in (1, 2, 3)]
+        leader, _ = self.act(NEAR_ONE, NO_HOLD, "--duration=45s", *faults, detector="neural")[-1]
+        self.assertEqual(leader, 1)
 
     def test_leadership_does_not_move_to_a_server_that_a_client_cannot_reach(self):
         network = OFFICE.format(rate="") + "client-5,office,0.1ms,,\n"

@@ -16,12 +16,6 @@ using detection::FailureClass;
 namespace
 {
 
-/** A transfer takes a message to the successor, a vote and a first entry. */
-constexpr int TRANSFER_ROUNDS = 3;
-
-/** An election takes a pre-vote more. */
-constexpr int ELECTION_ROUNDS = 4;
-
 /** Estimates of equal servers differ by chance. A better one has at most this share of the loss. */
 constexpr double CLEARLY_BETTER = 0.25;
 
@@ -33,6 +27,9 @@ constexpr int WRITES_BY_CHANCE = 3;
 
 /** Queues come and go: on `internet`, equal servers differ by up to so many times their jitter. */
 constexpr int JITTERS_BY_CHANCE = 80;
+
+/** A leader that has recovered returns if that saves this share of the loss. */
+constexpr double WORTH_A_RETURN = 0.1;
 
 /** A report of `pre-failure` means a crash within about 5 s, in about half of the cases. */
 constexpr double PRE_FAILURE_LOSS = 0.15;
@@ -53,7 +50,6 @@ constexpr Nanos NO_MAJORITY = FAILOVER;
 // this share worse than that of another.
 constexpr Nanos TRIAL = std::chrono::seconds(20);
 constexpr int JUDGED_REPORTS = 2;
-constexpr double MOST_REQUESTS = 0.5;
 constexpr double FAILED_EXCESS = 0.01;
 
 } // namespace
@@ -64,7 +60,8 @@ ClusterEstimate::ClusterEstimate(const Settings& settings,
     : m_settings(settings),
       m_forecaster(std::move(forecaster)),
       m_paths(std::move(paths)),
-      m_own(settings.period)
+      m_own(settings.period),
+      m_diagnosis(settings.period)
 {
 }
 
@@ -76,6 +73,8 @@ ClusterEstimate::Start(Nanos now)
         m_own.AddFailure(now);
     }
     m_own.Restart();
+    m_diagnosis = OwnDiagnosis(m_settings.period); // the crash has proved it right
+    m_own.fitness.condition = Condition::HEALTHY;
     m_own.fitness.commit = m_own.fitness.commitAsSuccessor = NO_MAJORITY;
     for (auto& [id, peer] : m_peers)
     {
@@ -104,7 +103,8 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.clients = readings.clients;
     m_own.fitness.freshClients = readings.freshClients;
     m_own.fitness.heardClients = readings.heardClients;
-    m_own.report = ReportOfMajority();
+    m_own.report = ReportOfMajority(now);
+    m_own.fitness.condition = m_diagnosis.Review(now, m_own.report, m_own.Leads());
     CountClients(now, readings.knownClients);
     return silence;
 }
@@ -168,6 +168,12 @@ ClusterEstimate::VotingPeers() const
     return voters;
 }
 
+bool
+ClusterEstimate::Answers(const ServerRecord& peer, Nanos now) const
+{
+    return peer.LastMessage() && now - *peer.LastMessage() < ANSWERS_WITHIN * m_settings.period;
+}
+
 /** @return the time until the own disk and those of the quickest peers have an entry */
 Nanos
 ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
@@ -176,9 +182,7 @@ ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
     times.reserve(m_peers.size());
     for (const ServerRecord* peer : VotingPeers())
     {
-        const auto heard = peer->LastMessage();
-        const bool answers = heard && now - *heard < ANSWERS_WITHIN * m_settings.period &&
-                             (countsLeader || !peer->Leads());
+        const bool answers = Answers(*peer, now) && (countsLeader || !peer->Leads());
         const auto roundTrip = answers ? peer->RoundTrip() : std::nullopt;
         if (m_watchesAll)
         {
@@ -202,15 +206,17 @@ ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
 
 /** @return what the detectors of a majority of the cluster report of this server */
 FailureClass
-ClusterEstimate::ReportOfMajority() const
+ClusterEstimate::ReportOfMajority(Nanos now) const
 {
     const std::vector<const ServerRecord*> voters = VotingPeers();
     std::size_t failing = 0;
     std::size_t slow = 0;
     for (const ServerRecord* peer : voters)
     {
-        failing += peer->fitness.report == FailureClass::PRE_FAILURE ? 1 : 0;
-        slow += peer->fitness.report == FailureClass::SLOW ? 1 : 0;
+        const FailureClass report =
+            Answers(*peer, now) ? peer->fitness.report : FailureClass::HEALTHY;
+        failing += report == FailureClass::PRE_FAILURE ? 1 : 0;
+        slow += report == FailureClass::SLOW ? 1 : 0;
     }
     if (2 * (failing + slow) <= voters.size() + 1)
     {
@@ -252,7 +258,7 @@ ClusterEstimate::Peers() const
 Loss
 ClusterEstimate::LastingLoss(const ServerRecord& server, Nanos now) const
 {
-    // The classifier takes a pause for one of these two, but it counts among the silences.
+    // The classifier may take a pause for one of these two, but it counts among the silences.
     const FailureClass report = server.WasSilent(now) ? FailureClass::HEALTHY : server.report;
     return {LossOfDelay(server.fitness.commit) + (report == FailureClass::SLOW ? SLOW_LOSS : 0),
             report == FailureClass::PRE_FAILURE ? PRE_FAILURE_LOSS : 0};
@@ -265,6 +271,7 @@ ClusterEstimate::OwnLoss(Nanos now) const
     loss.slowness +=
         LossOfDelay(m_own.fitness.clients) + LOSS_OF_LATE_REQUESTS * UnheardShare(m_own);
     loss.silences += m_own.FailureLoss(now);
+    loss.crashRisk = m_own.report == FailureClass::HEALTHY ? 0 : CrashRisk(m_own, now);
     // The forecast distrusts any heap that fills, but a host that has never paused keeps leading.
     loss.silences += m_own.SilencesInHorizon(now) ? SilenceLoss(m_own, now) : 0;
     return loss;
@@ -287,6 +294,7 @@ ClusterEstimate::LeastLossUnder(const ServerRecord& peer, Nanos now) const
     }
     loss.slowness += LOSS_OF_LATE_REQUESTS * UnheardShare(peer);
     loss.silences += peer.FailureLoss(now);
+    loss.crashRisk = CrashRisk(peer, now);
     return loss;
 }
 
@@ -355,8 +363,8 @@ ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
     return didBetter(&m_own) || std::any_of(voters.begin(), voters.end(), didBetter);
 }
 
-bool
-ClusterEstimate::IsClearGain(const Loss& from, const Loss& to) const
+double
+ClusterEstimate::GainByChance() const
 {
     Nanos write{0};
     Nanos jitter = m_peers.empty() ? Nanos(0) : Nanos::max();
@@ -365,15 +373,34 @@ ClusterEstimate::IsClearGain(const Loss& from, const Loss& to) const
         write = std::max(write, peer.fitness.write);
         jitter = std::min(jitter, peer.LastHeartbeat() ? peer.Jitter() : FAILOVER);
     }
-    const double margin = std::max({CLEARLY_LESS,
-                                    WRITES_BY_CHANCE * LossOfDelay(write),
-                                    JITTERS_BY_CHANCE * LossOfDelay(jitter)});
+    return std::max(WRITES_BY_CHANCE * LossOfDelay(write), JITTERS_BY_CHANCE * LossOfDelay(jitter));
+}
+
+bool
+ClusterEstimate::MayReturnTo(const ServerRecord& peer, Nanos now) const
+{
+    return peer.HasLeftFailing() &&
+           (peer.fitness.condition == Condition::HEALTHY || IsTroubleCommon(now));
+}
+
+bool
+ClusterEstimate::IsWorthReturn(const Loss& from, const Loss& to) const
+{
+    const double cost = InSeconds(TransferCost()) / InSeconds(AFTERMATH);
+    return from.Total() - to.Total() >
+           std::max({cost, GainByChance(), WORTH_A_RETURN * from.Total()});
+}
+
+bool
+ClusterEstimate::IsClearGain(const Loss& from, const Loss& to) const
+{
+    const double margin = std::max(CLEARLY_LESS, GainByChance());
     const double gain = from.Total() - to.Total();
     const double cost = InSeconds(TransferCost()) / InSeconds(HORIZON);
     const bool hasFewerSilences =
         to.silences <= CLEARLY_BETTER * from.silences && from.silences - to.silences > cost;
-    return gain > cost &&
-           (hasFewerSilences || to.Total() <= CLEARLY_BETTER * from.Total() || gain >= margin);
+    return gain > cost && (hasFewerSilences || to.crashRisk < from.crashRisk ||
+                           to.Total() <= CLEARLY_BETTER * from.Total() || gain >= margin);
 }
 
 std::optional<Nanos>
@@ -386,52 +413,6 @@ ClusterEstimate::PatienceWith(const ServerRecord& peer) const
     const double cost = forecast::Ratio(ElectionCost(), m_settings.period);
     const double periods = m_forecaster->Ask(peer.Path().Describe()).Patience(cost);
     return std::chrono::round<Nanos>(periods * m_settings.period);
-}
-
-Nanos
-ClusterEstimate::Round() const
-{
-    Nanos farthest{0};
-    for (const ServerRecord* peer : VotingPeers())
-    {
-        farthest = std::max(farthest, peer->RoundTrip().value_or(Nanos(0)));
-    }
-    return farthest + m_own.fitness.write;
-}
-
-Nanos
-ClusterEstimate::TransferCost() const
-{
-    return m_settings.changeCost + TRANSFER_ROUNDS * Round();
-}
-
-Nanos
-ClusterEstimate::ElectionCost() const
-{
-    Nanos farthest{0};
-    std::vector<Nanos> writes{m_own.fitness.write};
-    for (const ServerRecord* peer : VotingPeers())
-    {
-        farthest = std::max(farthest, peer->Distance());
-        if (!peer->Leads())
-        {
-            writes.push_back(peer->fitness.write);
-        }
-    }
-    // A majority without the leader has to write its votes.
-    std::sort(writes.begin(), writes.end());
-    const Nanos round =
-        Round() + writes[std::min((VotingPeers().size() + 1) / 2, writes.size() - 1)];
-    // Without an order, the winner may be far from the clients.
-    const auto relocation = std::chrono::round<Nanos>(LossOfDelay(farthest) * HORIZON);
-    return m_settings.changeCost + ELECTION_ROUNDS * round + m_own.fitness.clients +
-           m_settings.clientRetry + (m_settings.namesSuccessors ? Nanos(0) : relocation);
-}
-
-bool
-ClusterEstimate::MayChange(Nanos now) const
-{
-    return !m_changed || now - *m_changed >= m_settings.changeInterval;
 }
 
 } // namespace ns3::leadership

@@ -3,6 +3,7 @@
 #define CLUSTER_ESTIMATE_H
 
 #include "model/forecast/forecaster.h"
+#include "own-diagnosis.h"
 #include "server-record.h"
 
 #include <cstdint>
@@ -17,12 +18,13 @@ namespace ns3::leadership
 /** The loss under one server as leader in the next seconds, by cause. */
 struct Loss
 {
-    double slowness{0}; //!< by the time of a request, and by reports of `slow`
-    double silences{0}; //!< by the forecast, failures, and reports of `pre-failure`
+    double slowness{0};  //!< by the time of a request, and by reports of `slow`
+    double silences{0};  //!< by the forecast, failures, and reports of `pre-failure`
+    double crashRisk{0}; //!< by the diagnosis of a failing resource
 
     double Total() const
     {
-        return slowness + silences;
+        return slowness + silences + crashRisk;
     }
 };
 
@@ -118,6 +120,12 @@ class ClusterEstimate
     /** @return whether one loss is so far below another that a change of the leader is worth it */
     bool IsClearGain(const Loss& from, const Loss& to) const;
 
+    /** @return whether a peer has left for a diagnosis, which no longer speaks against it */
+    bool MayReturnTo(const ServerRecord& peer, Nanos now) const;
+
+    /** @return whether a smaller gain is worth the return to a leader that has recovered */
+    bool IsWorthReturn(const Loss& from, const Loss& to) const;
+
     /** @return how long waiting for a late heartbeat of a peer is expected to pay */
     std::optional<Nanos> PatienceWith(const ServerRecord& peer) const;
 
@@ -138,12 +146,17 @@ class ClusterEstimate
     void CountClients(Nanos now, uint16_t known);
     std::vector<const ServerRecord*> VotingPeers() const;
     Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
-    detection::FailureClass ReportOfMajority() const;
+    detection::FailureClass ReportOfMajority(Nanos now) const;
+    bool Answers(const ServerRecord& peer, Nanos now) const;
+    bool IsTroubleCommon(Nanos now) const;
+    double CrashRisk(const ServerRecord& server, Nanos now) const;
+    double GainByChance() const;
 
     Settings m_settings;
     std::shared_ptr<forecast::Forecaster> m_forecaster;
     std::shared_ptr<forecast::ObserverRecord> m_paths; //!< of the peers, or null
     ServerRecord m_own;
+    OwnDiagnosis m_diagnosis;
     std::map<uint32_t, ServerRecord> m_peers;
     bool m_watchesAll{true};          //!< all servers of the cluster are in m_peers
     uint64_t m_timers{0};             //!< so far; numbers the own heartbeats

@@ -4,7 +4,6 @@
 #include "model/host/host-stalls.h"
 #include "model/host/nanos.h"
 #include "model/neural/forecast-factory.h"
-#include "model/server/client-table.h"
 #include "model/watch/heap-section.h"
 
 #include "ns3/abort.h"
@@ -32,9 +31,6 @@ NS_LOG_COMPONENT_DEFINE("ElectionAdviser");
 
 namespace
 {
-
-/** The time of a write is a fading mean of about so many. */
-constexpr int WRITES_IN_THE_MEAN = 8;
 
 /** A ranking asks the forecast of each peer, so it is not made in each period. */
 constexpr Nanos RANKING_LASTS = std::chrono::seconds(1);
@@ -194,6 +190,7 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
                            model.empty() ? nullptr : m_detector->GetPaths());
         m_patience.emplace(*m_estimate);
     }
+    m_backOff.emplace(m_estimate->GetSettings().period);
     m_estimate->Start(m_clock->Monotonic());
     for (const uint32_t peer : m_monitor->GetWatched())
     {
@@ -296,7 +293,8 @@ ElectionAdviser::OpinionOf(uint32_t server) const
     if (server == m_monitor->GetHostId())
     {
         const leadership::Loss loss = estimate.OwnLoss(m_clock->Monotonic());
-        const bool isSlow = loss.slowness > loss.silences && m_basis != Basis::HEAP;
+        const bool isSlow =
+            loss.slowness > loss.silences + loss.crashRisk && m_basis != Basis::HEAP;
         opinion.failureClass = isSlow ? FailureClass::SLOW : FailureClass::HEALTHY;
     }
     const auto wait = m_waits.find(server);
@@ -352,52 +350,10 @@ ElectionAdviser::OnTick()
     RecordOutcomes(now);
     ReviewSuccessors(now);
     ReviewHold(now);
+    m_backOff->WatchLeaders(*m_estimate, now);
     if (m_estimate->Own().Leads() && m_transfer)
     {
         ConsiderTransfer(now);
-    }
-}
-
-/** @return null for a real server */
-Ptr<RaftApplication>
-ElectionAdviser::FindRaft() const
-{
-    return DynamicCast<RaftApplication>(ConsensusServer::Of(m_monitor->GetNode()));
-}
-
-leadership::OwnReadings
-ElectionAdviser::ReadOwnHost()
-{
-    leadership::OwnReadings readings{m_monitor->GetStatus(), ToNanos(WriteTime())};
-    readings.heap = m_stalls ? m_stalls->ReadHeap() : std::nullopt;
-    if (const auto server = FindRaft(); server && server->GetClients())
-    {
-        const ClientTable& clients = *server->GetClients();
-        const Nanos now = m_clock->Monotonic();
-        readings.wait = clients.Wait();
-        readings.clients = clients.RoundTrip(now).value_or(Nanos(0));
-        readings.freshClients = clients.CountFresh(now);
-        readings.heardClients = clients.CountHeard(now);
-        readings.knownClients = static_cast<uint16_t>(clients.Clients(now).size());
-    }
-    return readings;
-}
-
-void
-ElectionAdviser::RecordOutcomes(Nanos now)
-{
-    const auto server = FindRaft();
-    if (!server || !server->GetClients())
-    {
-        return;
-    }
-    for (const auto& [leader, outcome] : server->GetClients()->GetOutcomes())
-    {
-        if (Watches(leader) || leader == m_monitor->GetHostId())
-        {
-            auto& record = Watches(leader) ? m_estimate->Peer(leader) : m_estimate->Own();
-            record.asLeader.TakeReports(now, outcome.requests, outcome.late);
-        }
     }
 }
 
@@ -415,37 +371,6 @@ ElectionAdviser::ReviewSuccessors(Nanos now)
         m_ranking = leadership::RankSuccessors(estimate, m_ranking, now);
         FindRaft()->PreferSuccessors(m_ranking);
     }
-}
-
-/** Heartbeats go on between all hosts, whatever the membership. That of real servers is fixed. */
-void
-ElectionAdviser::MarkVoters()
-{
-    const auto server = FindRaft();
-    const raft::RaftCore* core = server ? server->GetCore() : nullptr;
-    for (const uint32_t peer : m_monitor->GetWatched())
-    {
-        m_estimate->Peer(peer).votes = !core || core->GetMembership().IsVoter(peer);
-    }
-}
-
-void
-ElectionAdviser::OnWritten(Time took)
-{
-    m_write += m_write.IsZero() ? took : (took - m_write) / WRITES_IN_THE_MEAN;
-    m_diskMoved = Simulator::Now();
-}
-
-/** @return the usual time of a write, or how long the disk has been seen to hang */
-Time
-ElectionAdviser::WriteTime()
-{
-    if (m_disk->GetBacklog() == 0)
-    {
-        m_diskMoved = Simulator::Now();
-    }
-    // The open write may have begun just now, after the last tick.
-    return std::max(m_write, Simulator::Now() - m_diskMoved - m_monitor->GetInterval());
 }
 
 /** @return the server that the operator has asked this one to transfer to in the last periods, or 0
@@ -476,10 +401,11 @@ void
 ElectionAdviser::ConsiderTransfer(Nanos now)
 {
     const leadership::ClusterEstimate& estimate = *m_estimate;
-    const leadership::Advice advice =
+    const leadership::Advice proposed =
         m_hold.Holds()           ? leadership::Advice{{}, "the operator has chosen this leader"}
         : m_basis == Basis::HEAP ? leadership::AdviseByHeap(estimate, now)
                                  : leadership::AdviseTransfer(estimate, now);
+    const leadership::Advice advice = m_backOff->Restrain(proposed, estimate, now);
     if (std::exchange(m_loggedReason, advice.reason) != advice.reason)
     {
         NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server "
@@ -492,6 +418,7 @@ ElectionAdviser::ConsiderTransfer(Nanos now)
     {
         if (m_transfer(successor))
         {
+            m_backOff->OnTransfer(advice.motive);
             return;
         }
     }

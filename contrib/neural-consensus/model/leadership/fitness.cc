@@ -25,6 +25,7 @@ Fitness::Write(std::string& out) const
     codec::WriteNumber(out, freshClients);
     codec::WriteNumber(out, heardClients);
     codec::WriteNumber(out, static_cast<uint8_t>(isChosen));
+    codec::WriteNumber(out, static_cast<uint8_t>(condition));
 }
 
 std::optional<Fitness>
@@ -39,9 +40,10 @@ Fitness::Read(std::string_view bytes)
                           time(),
                           in.Number<uint16_t>(),
                           in.Number<uint16_t>(),
-                          in.Number<uint8_t>() != 0};
-    const bool isValid =
-        in.AtEnd() && static_cast<std::size_t>(fitness.report) < detection::CLASS_COUNT;
+                          in.Number<uint8_t>() != 0,
+                          Condition{in.Number<uint8_t>()}};
+    const bool isValid = in.AtEnd() && fitness.condition <= Condition::IMPAIRED &&
+                         static_cast<std::size_t>(fitness.report) < detection::CLASS_COUNT;
     return isValid ? std::optional(fitness) : std::nullopt;
 }
 

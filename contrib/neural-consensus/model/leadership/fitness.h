@@ -15,6 +15,14 @@ namespace ns3::leadership
 
 using detection::Nanos;
 
+/** What the reports of a majority say of a server. */
+enum class Condition : uint8_t
+{
+    HEALTHY,
+    FAILING, //!< a resource may be running out
+    IMPAIRED //!< slow for a long time, without a crash
+};
+
 /** What a server that takes part in the choice of a leader tells a peer with each heartbeat. */
 struct Fitness
 {
@@ -27,6 +35,7 @@ struct Fitness
     uint16_t freshClients{0};  //!< whose latest probe it has got
     uint16_t heardClients{0};  //!< that it has heard in the last seconds
     bool isChosen{false};      //!< whether the operator has just asked the receiver to lead
+    Condition condition{Condition::HEALTHY}; //!< of the sender
 
     /** Appends the bytes of doc/wire-formats.md. */
     void Write(std::string& out) const;

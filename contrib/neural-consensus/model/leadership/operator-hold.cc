@@ -48,6 +48,10 @@ OperatorHold::Review(const ClusterEstimate& estimate, Nanos now)
     {
         end = "clients lose requests";
     }
+    else if (own.fitness.condition == Condition::FAILING)
+    {
+        end = "a majority reports a failing resource";
+    }
     m_since = end ? std::nullopt : m_since;
     return end;
 }

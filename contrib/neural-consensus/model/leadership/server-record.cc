@@ -12,12 +12,6 @@ namespace ns3::leadership
 namespace
 {
 
-/** Failures count e times less after this time. */
-constexpr Nanos MEMORY = std::chrono::minutes(5);
-
-/** The classifier goes on reporting a server for about this long after a pause. */
-constexpr Nanos AFTERMATH = std::chrono::seconds(15);
-
 /** A failure counts like this much downtime, since the requests that meet it wait for long. */
 constexpr Nanos FAILURE_COST = std::chrono::seconds(10);
 
@@ -201,6 +195,17 @@ ServerRecord::SetFitness(const Fitness& told)
     m_jitterSamples = std::min(m_jitterSamples + 1, HEARTBEATS_OF_JITTER);
     m_jitter += (change - m_jitter) / m_jitterSamples;
     fitness = told;
+    // The transfer may be over before the first heartbeat that tells of the diagnosis.
+    if (std::exchange(m_didLead, Leads()) || Leads())
+    {
+        m_hasLeftFailing = told.condition == Condition::FAILING;
+    }
+}
+
+bool
+ServerRecord::HasLeftFailing() const
+{
+    return m_hasLeftFailing;
 }
 
 Nanos

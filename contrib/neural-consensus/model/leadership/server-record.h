@@ -74,6 +74,9 @@ class ServerRecord
     /** Takes what it has told with a heartbeat. */
     void SetFitness(const Fitness& told);
 
+    /** @return whether a diagnosis has ended its last term */
+    bool HasLeftFailing() const;
+
     /** @return by how much its time of a commit usually changes from one heartbeat to the next */
     Nanos Jitter() const;
 
@@ -118,6 +121,8 @@ class ServerRecord
     Nanos m_distance{}; //!< at most each of m_roundTrips
     Nanos m_jitter{};
     int m_jitterSamples{0}; //!< up to the length of its fading mean
+    bool m_didLead{false};  //!< when it told its last Fitness
+    bool m_hasLeftFailing{false};
     float m_heapGrowth{0};
     FadingCount m_failures;
     FadingCount m_silences;

@@ -2,6 +2,7 @@
 #include "transfer-rule.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace ns3::leadership
@@ -59,6 +60,23 @@ LossOfMoving(Loss estimated, const TrackRecord& leader, const TrackRecord& peer,
     return estimated;
 }
 
+/** @return the advice to move for a gain, without successors */
+Advice
+Explain(const ClusterEstimate& estimate, const Loss& from, const Loss& to)
+{
+    if (to.crashRisk < from.crashRisk)
+    {
+        return {{}, "a majority reports a failing resource here"};
+    }
+    if (from.silences - to.silences >= from.slowness - to.slowness)
+    {
+        return {{}, "a pause or a failure is likelier here"};
+    }
+    return estimate.UnheardShare(estimate.Own()) > 0
+               ? Advice{{}, "some clients do not reach this server", Motive::LOST_CLIENTS}
+               : Advice{{}, "requests would be clearly quicker there", Motive::LATENCY};
+}
+
 } // namespace
 
 Advice
@@ -70,33 +88,43 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
     }
     const Loss own = estimate.OwnLoss(now);
     std::vector<std::pair<double, uint32_t>> better;
+    std::map<uint32_t, Advice> whyLeave;
     const char* whyStay = "no peer would be a clearly better leader";
-    const char* whyLeave = estimate.UnheardShare(estimate.Own()) > 0
-                               ? "some clients do not reach this server"
-                           : own.slowness > own.silences ? "requests would be clearly quicker there"
-                                                         : "a pause or a failure is likelier here";
     for (const auto& [id, peer] : estimate.Peers())
     {
+        const bool mayReturn = estimate.MayReturnTo(peer, now);
+        const auto pays = [&estimate, mayReturn](const Loss& from, const Loss& to) {
+            return estimate.IsClearGain(from, to) ||
+                   (mayReturn && estimate.IsWorthReturn(from, to));
+        };
         const Loss here = LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
         Loss estimated = estimate.LeastLossUnder(peer, now);
-        if (!peer.votes || !peer.IsAwake(now) || !estimate.IsClearGain(here, estimated))
+        if (!peer.votes || !peer.IsAwake(now) || !pays(here, estimated))
         {
             continue;
         }
         estimated.silences += estimate.SilenceLoss(peer, now);
         const Loss there = LossOfMoving(estimated, estimate.Own().asLeader, peer.asLeader, now);
-        const bool seemsBetter = estimate.IsClearGain(own, estimated);
-        if (estimate.IsClearGain(here, there))
+        const bool seemsBetter = pays(own, estimated);
+        if (pays(here, there))
         {
             better.emplace_back(there.Total() - here.Total(), id);
-            whyLeave = seemsBetter ? whyLeave : "clients have lost less under an earlier leader";
+            whyLeave[id] = seemsBetter
+                               ? Explain(estimate, own, estimated)
+                               : Advice{{}, "clients have lost less under an earlier leader"};
         }
         else if (seemsBetter)
         {
             whyStay = "a peer seems better, but clients have lost more under it";
         }
     }
-    return {InOrder(better), better.empty() ? whyStay : whyLeave};
+    if (better.empty())
+    {
+        return {{}, whyStay};
+    }
+    const std::vector<uint32_t> successors = InOrder(better);
+    const Advice& best = whyLeave.at(successors.front());
+    return {successors, best.reason, best.motive};
 }
 
 Advice

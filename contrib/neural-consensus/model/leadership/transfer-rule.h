@@ -10,11 +10,20 @@
 namespace ns3::leadership
 {
 
+/** What a transfer is to spare the clients. */
+enum class Motive : uint8_t
+{
+    DOWNTIME, //!< a pause, a crash, or what they have really lost under this leader
+    LOST_CLIENTS,
+    LATENCY
+};
+
 /** To which peers a leader should transfer leadership. */
 struct Advice
 {
     std::vector<uint32_t> successors; //!< the best one first; mostly none
     const char* reason{""};           //!< also for none; a literal sentence
+    Motive motive{Motive::DOWNTIME};
 };
 
 /** @return for a leader: the peers under which clients would clearly lose less */

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: MIT
+#include "transfer-back-off.h"
+
+namespace ns3::leadership
+{
+
+namespace
+{
+
+/** Bursts of loss are mostly over by then, and a client that is cut off has no service meanwhile.
+ */
+constexpr Nanos LONGEST_WAIT_FOR_CLIENTS = std::chrono::seconds(4);
+
+} // namespace
+
+TransferBackOff::TransferBackOff(Nanos period)
+    : m_lostClients(period, LONGEST_WAIT_FOR_CLIENTS),
+      m_latency(period, MEMORY)
+{
+}
+
+Advice
+TransferBackOff::Restrain(const Advice& advice, const ClusterEstimate& estimate, Nanos now)
+{
+    if (advice.successors.empty() || advice.motive == Motive::DOWNTIME)
+    {
+        return advice;
+    }
+    const ServerRecord& own = estimate.Own();
+    const bool isDue =
+        advice.motive == Motive::LOST_CLIENTS
+            ? m_lostClients.Observe(now) || estimate.UnheardShare(own) >= MOST_REQUESTS
+            : m_latency.Observe(now) || own.asLeader.LostInLast(1) >= MOST_REQUESTS;
+    if (isDue)
+    {
+        return advice;
+    }
+    return {{}, "this reason has moved leadership before, and has to last longer now"};
+}
+
+void
+TransferBackOff::WatchLeaders(const ClusterEstimate& estimate, Nanos now)
+{
+    for (const auto& [id, peer] : estimate.Peers())
+    {
+        if (peer.Leads())
+        {
+            m_leaders.insert(id);
+        }
+        else if (m_leaders.erase(id) > 0 && estimate.UnheardShare(peer) > 0)
+        {
+            m_lostClients.Observe(now);
+            m_lostClients.CountMove();
+        }
+    }
+}
+
+void
+TransferBackOff::OnTransfer(Motive motive)
+{
+    if (motive != Motive::DOWNTIME)
+    {
+        (motive == Motive::LOST_CLIENTS ? m_lostClients : m_latency).CountMove();
+    }
+}
+
+} // namespace ns3::leadership

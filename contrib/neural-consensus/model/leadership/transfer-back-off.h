@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: MIT
+#ifndef TRANSFER_BACK_OFF_H
+#define TRANSFER_BACK_OFF_H
+
+#include "recurring-reason.h"
+#include "transfer-rule.h"
+
+#include <set>
+
+namespace ns3::leadership
+{
+
+/** Delays a leader's transfers for a motive that keeps coming back, unless clients need them. */
+class TransferBackOff
+{
+  public:
+    /** @param period of the heartbeats */
+    explicit TransferBackOff(Nanos period);
+
+    /** Takes the advice of each period. @return that advice, or the advice to stay for now */
+    Advice Restrain(const Advice& advice, const ClusterEstimate& estimate, Nanos now);
+
+    /** Called once a period. Any leader may lose a client, so such transfers of peers count, too.
+     */
+    void WatchLeaders(const ClusterEstimate& estimate, Nanos now);
+
+    /** The server has begun a transfer. */
+    void OnTransfer(Motive motive);
+
+  private:
+    RecurringReason m_lostClients;
+    RecurringReason m_latency;
+    std::set<uint32_t> m_leaders; //!< the peers that claimed to lead in the last period
+};
+
+} // namespace ns3::leadership
+
+#endif /* TRANSFER_BACK_OFF_H */
