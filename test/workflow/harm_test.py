@@ -11,6 +11,7 @@ import yaml
 from workflow.generator.faults import KINDS
 from workflow.harm.clusters import draw_cluster
 from workflow.harm.compare import harms, mean_latency_ms
+from workflow.harm.report import elects_in_vain
 
 ROOT = Path(__file__).parents[2]
 SETTINGS = {}
@@ -33,6 +34,11 @@ class Harm(unittest.TestCase):
     def test_a_request_without_an_answer_counts_with_its_wait(self):
         requests = [{"call": 10, "ret": 10.5}, {"call": 20, "ret": -1}, {"call": 59.5, "ret": -1}]
         self.assertEqual(mean_latency_ms(requests, run_s=60), 2000)
+
+    def test_many_further_elections_are_flagged_unless_clients_gain(self):
+        clusters = pd.DataFrame([(1, 75, 1.0, 0.95), (1, 75, 1.0, 0.5), (70, 75, 1.0, 1.0)], columns=[
+            "default_elections", "acting_elections", "latency_ms_ratio", "lost_s_per_hour_ratio"])
+        self.assertEqual(list(elects_in_vain(clusters, 1.1)), [True, False, False])
 
     def test_harm_is_a_rise_that_is_large_and_beyond_chance(self):
         for acting, harmed, why in [([13, 26, 39, 52], True, "each seed is 30 % worse"),

@@ -10,16 +10,22 @@ from neural_consensus.plot_style import COLOURS, plt, save
 from neural_consensus.texts import markdown
 
 TITLES = {"latency_ms": "mean latency, ms", "lost_s_per_hour": "lost time, s an hour"}
+MANY_ELECTIONS = 10  # more than without acting, in one run
 
 
 def worst_ratio(clusters: pd.DataFrame) -> pd.Series:
     return clusters[[f"{name}_ratio" for name in TITLES]].max(axis=1)
 
 
-def summary(clusters: pd.DataFrame, tolerated: float) -> list[str]:
+def elects_in_vain(clusters: pd.DataFrame, tolerated: float) -> pd.Series:
+    gains = clusters[[f"{name}_ratio" for name in TITLES]].min(axis=1) < 1 / tolerated
+    return (clusters.acting_elections - clusters.default_elections > MANY_ELECTIONS) & ~gains
+
+
+def counts_of(clusters: pd.DataFrame, tolerated: float) -> dict[str, float]:
     first = clusters[[f"first_{name}_ratio" for name in TITLES]]
     more_lost = clusters.acting_lost_s_per_hour - clusters.default_lost_s_per_hour
-    counts = {
+    return {
         "all": len(clusters),
         "better by over a tenth with the first seed, and not worse":
             ((first.min(axis=1) < 1 / tolerated) & (first.max(axis=1) <= tolerated)).sum(),
@@ -30,8 +36,18 @@ def summary(clusters: pd.DataFrame, tolerated: float) -> list[str]:
         "of these, harmed twofold": (clusters.harmed & (worst_ratio(clusters) >= 2)).sum(),
         "of the harmed, those that lose over 60 s an hour more":
             (clusters.harmed & (more_lost > 60)).sum(),
+        "the most that a harmed cluster loses more, s an hour": max([0, *more_lost[clusters.harmed]]),
+        f"*restless*: over {MANY_ELECTIONS} further elections, and not better by a tenth":
+            elects_in_vain(clusters, tolerated).sum(),
     }
-    return markdown([["clusters", "number"], *([what, str(count)] for what, count in counts.items())])
+
+
+def summary(clusters: pd.DataFrame, tolerated: float) -> list[str]:
+    """Twins have a column of their own, since Raft does not tolerate them."""
+    has_twin = clusters.options.str.contains("byzantine-twin")
+    others, twins = counts_of(clusters[~has_twin], tolerated), counts_of(clusters[has_twin], tolerated)
+    return markdown([["clusters", "without a twin", "with a twin"],
+                     *([what, f"{others[what]:.0f}", f"{twins[what]:.0f}"] for what in others)])
 
 
 def means(clusters: pd.DataFrame) -> list[str]:
@@ -46,12 +62,15 @@ def means(clusters: pd.DataFrame) -> list[str]:
 
 
 def worst(clusters: pd.DataFrame, listed: int) -> list[str]:
-    """Harmed clusters come first."""
-    ranked = clusters.assign(ratio=worst_ratio(clusters)).sort_values(["harmed", "ratio"], ascending=False)
+    """Harmed clusters come first, and then the restless ones."""
+    ranked = clusters.assign(ratio=worst_ratio(clusters)).sort_values(["harmed", "restless", "ratio"],
+                                                                      ascending=False)
     return markdown([
-        ["harmed", "seeds", "mean latency over the default's", "lost time over the default's", "options"],
+        ["harmed", "seeds", "mean latency over the default's", "lost time over the default's", "options",
+         "further elections"],
         *(["yes" if row.harmed else "no", str(row.seeds), f"{row.latency_ms_ratio:.2f}",
-           f"{row.lost_s_per_hour_ratio:.2f}", f"`{row.options}`"]
+           f"{row.lost_s_per_hour_ratio:.2f}", f"`{row.options}`",
+           f"{row.acting_elections - row.default_elections:.0f}"]
           for row in ranked.head(listed).itertuples())])
 
 
@@ -78,6 +97,7 @@ def draw(clusters: pd.DataFrame, acting: str, path: str) -> None:
 if "snakemake" in globals():
     settings = snakemake.params.settings
     table = pd.concat(map(pd.read_csv, snakemake.input), ignore_index=True)
+    table["restless"] = elects_in_vain(table, settings["tolerated"])
     table.to_csv(snakemake.output.clusters, index=False)
     Path(snakemake.output.tables).write_text("\n".join([
         "<!-- harm-summary -->", *summary(table, settings["tolerated"]), "",

@@ -2,7 +2,7 @@
 
 harm:
   clusters: 300
-  first_seed: 73000000
+  first_seed: 75000000
   run_s: 300
   acting: --act-on=neural --ns3::ElectionAdviser::OperatorHold=0s # a transfer places the first leader
 
@@ -41,6 +41,7 @@ harm:
   batch: 10 # clusters in one step of the workflow
 
 harm_smoke:
+  first_seed: 73000000
   clusters: 8
   run_s: 40
   servers: [3]
