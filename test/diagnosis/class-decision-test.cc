@@ -24,6 +24,7 @@ Say(char letter)
         {'S', {0.01F, 0, 0, 0, 0, 0.99F}},
         {'C', {0, 0, 0.99F, 0, 0.01F, 0}},
         {'P', {0, 0, 0.01F, 0, 0.99F, 0}},
+        {'p', {0.00001F, 0, 0, 0, 0.99F, 0.01F}},
         {'F', {0.01F, 0.8F, 0, 0, 0, 0.19F}},
         {'f', {0.01F, 0.33F, 0, 0, 0, 0.66F}}};
     return words.at(letter);
@@ -91,6 +92,14 @@ TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
     EXPECT_EQ(Decide("SSHHHsss", tuned), "HSHHHHSS") << "a relapse";
     EXPECT_EQ(Decide("ffffFffS", tuned), "HSSSFFFS");
     EXPECT_EQ(Decide("SSSSSSSS", tuned, 0.003), "HHHHHSSS");
+}
+
+TEST(NeuralDecision, APartitionGivesNoEvidenceOfSlowness)
+{
+    Calibration tuned;
+    tuned.reportRules.emplace().fill({2, 3, 0, 3});
+    EXPECT_EQ(Decide("pppphhhh", tuned), "PPPPHHHH");
+    EXPECT_EQ(Decide("ppppSSSS", tuned), "PPPPSSSS");
 }
 
 TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatRunsOut)

@@ -28,6 +28,13 @@ constexpr int RELAPSE_TICKS = 30;
 constexpr int LONGEST_CAUSE_LEAD = 5; //!< ticks
 constexpr std::chrono::seconds LONG_SUSPICION{1};
 
+bool
+IsSilence(std::size_t failureClass)
+{
+    const auto named = static_cast<FailureClass>(failureClass);
+    return named == FailureClass::CRASHED || named == FailureClass::PARTITIONED;
+}
+
 } // namespace
 
 ClassReporter::ClassReporter(const Calibration& calibration, double falseAlarms)
@@ -75,7 +82,10 @@ ClassReporter::ChooseClass(const Probabilities& probability)
     std::size_t best = NO_FAULT;
     for (std::size_t i = m_isTuned ? WARNING + 1 : WARNING; i < CLASS_COUNT; ++i)
     {
-        AddEvidence(i, LogOdds(probability, i, NO_FAULT));
+        // Of a silent peer, `slow` and `healthy` are both unlikely, and their odds mean nothing.
+        const bool isHidden = m_isTuned && IsSilence(m_reported) && !IsSilence(i);
+        const bool isStillSilent = isHidden && probability[m_reported] > probability[NO_FAULT];
+        AddEvidence(i, LogOdds(probability, i, isStillSilent ? m_reported : NO_FAULT));
         if (m_raised[i] && (best == NO_FAULT || weights[i] > weights[best]))
         {
             best = i;
