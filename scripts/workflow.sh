@@ -74,15 +74,16 @@ flock --nonblock 9 || {
   echo "workflow.sh: another run is under way in this folder" >&2
   exit 2
 }
-snakemake+=("$@" --snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
+common=(--snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
 if [[ "$1" = models && ! " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   # The corpus has hundreds of like steps. The later steps are few and long, and show their own progress.
-  scripts/progress.py "The training data" "${snakemake[@]}" --until corpus_shard
-  "${snakemake[@]}" --quiet
+  scripts/progress.py "The training data" "${snakemake[@]}" data_of_models "${@:2}" "${common[@]}"
+  "${snakemake[@]}" "$@" "${common[@]}" --quiet
   echo "Models:   results/models/"
   echo "Picture:  results/acceptance/acceptance.png"
   exec cat results/acceptance/tables.md
 fi
+snakemake+=("$@" "${common[@]}")
 # The plan is the first study of many users: it shows one line of progress, unless options ask for more.
 if [ "$1" != plan ] || [[ " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   exec "${snakemake[@]}"

@@ -67,17 +67,10 @@ class Diagnosis(Runs):
             self.assertEqual([(row["diagnosis"], row["outcome"]) for row in self.rows("run/incidents.csv")],
                              2 * [(diagnosis, "right") for diagnosis in diagnoses])
 
-    def diagnoses_of_a_far_crash(self):
+    def test_latency_hides_no_crash_and_adds_no_incident_after_the_restart(self):
         self.simulate("--detector=neural", "--duration=25s", "--link-delay=600ms",
                       "--fault=host-crash@10s+5s:node=1")
-        return [row["diagnosis"] for row in self.rows("run/incidents.csv")]
-
-    def test_latency_hides_no_crash(self):
-        self.assertEqual(self.diagnoses_of_a_far_crash()[0], "1 crashed")
-
-    @unittest.expectedFailure  # a known error of the shipped model: doc/results-classes.md
-    def test_latency_adds_no_incident_after_a_restart(self):
-        self.assertEqual(self.diagnoses_of_a_far_crash(), ["1 crashed"])
+        self.assertEqual([row["diagnosis"] for row in self.rows("run/incidents.csv")], ["1 crashed"])
 
     def test_loss_and_rare_heartbeats_add_no_incident_and_hide_none(self):
         lossy = "--seed=2 --loss=0.1"

@@ -3,7 +3,7 @@
 acceptance:
   new: results/models # folders with vitals.ncm and lstm-vitals.ncm
   shipped: models
-  first_seed: 200
+  first_seed: 300
   runs: {neural: 6, lstm: 2} # of each case and listed fault; a run of lstm takes several times as long
   warm_up_s: 310 # features remember five minutes
   duration_s: 300

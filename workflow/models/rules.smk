@@ -55,6 +55,11 @@ rule models:
         "results/acceptance/tables.md",
 
 
+rule data_of_models:
+    input:
+        [shards_of(corpus, **WITH_FAULTS) for corpus in recipes.corpora_of(MODELS["models"], "vitals")],
+
+
 rule older_models:
     input:
         results_of_models("models", "core", "witness", "lstm"),

@@ -6,8 +6,8 @@ models:
     --input-noise=0.2 --learning-rate=0.003 --type=streaming --observers=2 --epochs=6 --dropout=0
     --weight-decay=0.1
   lstm-vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
-    --input-noise=0.2 --learning-rate=0.003 --type=lstm-autoencoder --forecast-decides=1 --observers=1
-    --epochs=12 --windows-per-epoch=200000 --batch-size=128 --cosine=1 --dropout=0.1 --weight-decay=0.15
+    --input-noise=0.2 --learning-rate=0.003 --type=lstm-autoencoder --forecast-decides=1 --observers=2
+    --epochs=16 --windows-per-epoch=200000 --batch-size=128 --cosine=1 --dropout=0.1 --weight-decay=0.15
     --reconstruction-weight=0.5
   training: --type=streaming --observers=2 --epochs=8 --learning-rate=0.002 --weight-decay=0.05
   lstm: --type=lstm-autoencoder --epochs=40 --windows-per-epoch=100000 --batch-size=128 --learning-rate=0.002
@@ -21,9 +21,8 @@ models:
 
   # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
   shipped:
-    vitals: {sha256: 80cf1f0fe45b2649c2c7cd10c3d6efb639a7424432280bf74da4e8e488d3928d}
-    # Trained on version 9, which is today's data with --config corpus_varied='{"long": {"share": 0}}'.
-    lstm-vitals: {sha256: 23633d58984f39c611be834d1ee7ade394c59810dced2a320210086017b7bbf4}
+    vitals: {sha256: a6498dd8bd83829ffd098214d0af68239c3606db010ccffbb166609f1cafb34c}
+    lstm-vitals: {sha256: 78495d433a39a3415f2ec2f76e65993dda4556280b2fd1e1d255ae8fa798431f}
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}
