@@ -19,7 +19,7 @@ if(python_tests)
   add_test(NAME install.tools
            COMMAND ${NC_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/workflow/run_tests.py" installed_tools)
   set_tests_properties(install.tools PROPERTIES
-    FIXTURES_REQUIRED installed ENVIRONMENT "NC_INSTALLED=${installed}")
+    FIXTURES_REQUIRED installed ENVIRONMENT "NC_INSTALLED=${installed}" COST 100)
 endif()
 
 # Other projects use the module, installed or as a part of them. The second takes the objects of this
@@ -32,7 +32,7 @@ function(nc_test_consumer name build options)
                    --build-options ${options}
                    --test-command consumer ${ARGN})
   set_tests_properties(install.${name} PROPERTIES
-    PASS_REGULAR_EXPRESSION "server 1 suspects server 3" PROCESSORS 2)
+    PASS_REGULAR_EXPRESSION "server 1 suspects server 3" COST 100)
 endfunction()
 nc_test_consumer(find-package "${PROJECT_BINARY_DIR}/consumer/installed"
                  "-DCMAKE_PREFIX_PATH=${installed}" ${model})

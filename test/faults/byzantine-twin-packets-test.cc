@@ -12,7 +12,7 @@ namespace
 {
 
 ClusterRun
-Play(std::vector<std::string> faults, double seconds = 20, double requestRate = 0)
+PlayTwins(std::vector<std::string> faults, double seconds = 20, double requestRate = 0)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -24,7 +24,7 @@ Play(std::vector<std::string> faults, double seconds = 20, double requestRate = 
 uint32_t
 Leader()
 {
-    static const uint32_t leader = Play({}, 9).leaders.at(8);
+    static const uint32_t leader = PlayTwins({}, 9).leaders.at(8);
     return leader;
 }
 
@@ -43,7 +43,7 @@ Hears(const std::string& targets, uint32_t peer)
 
 /** All that a status says. */
 std::tuple<uint64_t, uint64_t, uint64_t, bool>
-Fields(const Seen& seen)
+TwinFields(const Seen& seen)
 {
     const detection::PeerStatus& status = seen.heartbeat.GetStatus();
     return {status.attempt, status.progress, status.settled, status.coordinator};
@@ -82,8 +82,8 @@ TEST(ByzantineTwin, OfALeaderSplitsTheIdentityIntoTwoStateMachines)
     const uint32_t leader = Leader();
     ASSERT_NE(leader, 0u);
     const std::string targets = TwoOthers(leader);
-    const ClusterRun run =
-        Play({"byzantine-twin@8+8:node=" + std::to_string(leader) + ",to=" + targets + ",exact=1"});
+    const ClusterRun run = PlayTwins(
+        {"byzantine-twin@8+8:node=" + std::to_string(leader) + ",to=" + targets + ",exact=1"});
     std::map<bool, std::set<raft::Term>> appended; // to the twin's side, to the other
     for (const SeenMessage& seen : run.messages)
     {
@@ -106,7 +106,7 @@ TEST(ByzantineTwin, OfALeaderSplitsTheIdentityIntoTwoStateMachines)
             const auto heardByOne = run.From(leader, one, 12, 12.5, Kind::HEARTBEAT);
             const auto heardByOther = run.From(leader, other, 12, 12.5, Kind::HEARTBEAT);
             ASSERT_FALSE(heardByOne.empty() || heardByOther.empty()) << "both twins send";
-            differ |= Fields(heardByOne[0]) != Fields(heardByOther[0]);
+            differ |= TwinFields(heardByOne[0]) != TwinFields(heardByOther[0]);
         }
     }
     EXPECT_TRUE(differ) << "one identity, two states";
@@ -120,8 +120,8 @@ TEST(ByzantineTwin, MayLeadBothHalvesInDifferentTerms)
     for (const int seed : {1, 2, 3, 4, 5, 6})
     {
         const ClusterRun run =
-            Play({"byzantine-twin@8+8:node=" + std::to_string(leader) + ",to=" + targets +
-                  ",seed=" + std::to_string(seed) + ",exact=1"});
+            PlayTwins({"byzantine-twin@8+8:node=" + std::to_string(leader) + ",to=" + targets +
+                       ",seed=" + std::to_string(seed) + ",exact=1"});
         std::map<bool, std::set<raft::Term>> sides;
         for (const auto& [peer, terms] : Leading(run, leader, 8.5, 16))
         {
@@ -134,7 +134,7 @@ TEST(ByzantineTwin, MayLeadBothHalvesInDifferentTerms)
 
 TEST(ByzantineTwin, DeviatesTowardsItsSideOnlyAndEndsWithItsFault)
 {
-    const ClusterRun run = Play({"byzantine-twin@8+4:node=2,to=4,exact=1"});
+    const ClusterRun run = PlayTwins({"byzantine-twin@8+4:node=2,to=4,exact=1"});
     ASSERT_FALSE(run.log.deviations.empty());
     for (const faults::Deviation& deviation : run.log.deviations)
     {
@@ -153,7 +153,7 @@ TEST(ByzantineTwin, DeviatesTowardsItsSideOnlyAndEndsWithItsFault)
     const auto end = run.From(2, 4, 19, 20, Kind::HEARTBEAT);
     const auto other = run.From(2, 5, 19, 20, Kind::HEARTBEAT);
     ASSERT_FALSE(end.empty() || other.empty());
-    EXPECT_EQ(Fields(end.back()), Fields(other.back())) << "one server again";
+    EXPECT_EQ(TwinFields(end.back()), TwinFields(other.back())) << "one server again";
 }
 
 TEST(ByzantineTwin, DiesAndRestartsWithItsHost)
@@ -161,8 +161,8 @@ TEST(ByzantineTwin, DiesAndRestartsWithItsHost)
     const uint32_t leader = Leader();
     const std::string node = std::to_string(leader);
     const ClusterRun run =
-        Play({"byzantine-twin@8+9:node=" + node + ",to=" + TwoOthers(leader) + ",exact=1",
-              "process-crash@11+2:node=" + node + ",exact=1"});
+        PlayTwins({"byzantine-twin@8+9:node=" + node + ",to=" + TwoOthers(leader) + ",exact=1",
+                   "process-crash@11+2:node=" + node + ",exact=1"});
     int before = 0;
     int after = 0;
     for (const faults::Deviation& deviation : run.log.deviations)
@@ -179,15 +179,15 @@ TEST(ByzantineTwin, DiesAndRestartsWithItsHost)
 TEST(ByzantineTwin, TakesTheSameCourseForTheSameSeed)
 {
     const std::string fault = "byzantine-twin@8+8:node=leader";
-    const auto first = Course(Play({fault}, 20, 20));
+    const auto first = Course(PlayTwins({fault}, 20, 20));
     EXPECT_GT(first.size(), 1000u);
-    EXPECT_EQ(first, Course(Play({fault}, 20, 20)));
+    EXPECT_EQ(first, Course(PlayTwins({fault}, 20, 20)));
 }
 
 TEST(ByzantineTwin, MayStartWhereNoProcessRuns)
 {
     const ClusterRun run =
-        Play({"process-crash@7+3:node=2,exact=1", "byzantine-twin@8+8:node=2,to=4,exact=1"});
+        PlayTwins({"process-crash@7+3:node=2,exact=1", "byzantine-twin@8+8:node=2,to=4,exact=1"});
     EXPECT_FALSE(run.log.deviations.empty()) << "it wakes with the first";
     EXPECT_GE(run.log.deviations.front().at, std::chrono::seconds(10));
 }

@@ -25,7 +25,7 @@ Draw(uint64_t seed, const DegradationOptions& options = {})
 }
 
 DegradationOptions
-Options(Resource resource, Outcome outcome = Outcome::RANDOM, double severity = 0.5)
+ProcessOptions(Resource resource, Outcome outcome = Outcome::RANDOM, double severity = 0.5)
 {
     DegradationOptions options;
     options.resource = resource;
@@ -61,8 +61,8 @@ TEST(DegradationProcess, RepeatsItsPathForTheSameNumbers)
 {
     for (const Resource resource : RESOURCES)
     {
-        const DegradationProcess a = Draw(5, Options(resource));
-        const DegradationProcess b = Draw(5, Options(resource));
+        const DegradationProcess a = Draw(5, ProcessOptions(resource));
+        const DegradationProcess b = Draw(5, ProcessOptions(resource));
         EXPECT_EQ(a.End(), b.End());
         ASSERT_EQ(a.Symptoms().size(), b.Symptoms().size());
         for (std::size_t i = 0; i < a.Symptoms().size(); ++i)
@@ -71,7 +71,7 @@ TEST(DegradationProcess, RepeatsItsPathForTheSameNumbers)
             EXPECT_EQ(a.Symptoms()[i].length, b.Symptoms()[i].length);
             EXPECT_EQ(Weight(a.Symptoms()[i]), Weight(b.Symptoms()[i]));
         }
-        EXPECT_NE(a.End(), Draw(6, Options(resource)).End());
+        EXPECT_NE(a.End(), Draw(6, ProcessOptions(resource)).End());
     }
 }
 
@@ -92,8 +92,8 @@ TEST(DegradationProcess, EndsAsThePlanAsks)
     {
         for (const Resource resource : RESOURCES)
         {
-            EXPECT_TRUE(Draw(seed, Options(resource, Outcome::CRASH)).EndsInCrash());
-            EXPECT_FALSE(Draw(seed, Options(resource, Outcome::RECOVER)).EndsInCrash());
+            EXPECT_TRUE(Draw(seed, ProcessOptions(resource, Outcome::CRASH)).EndsInCrash());
+            EXPECT_FALSE(Draw(seed, ProcessOptions(resource, Outcome::RECOVER)).EndsInCrash());
         }
     }
 }
@@ -102,7 +102,7 @@ TEST(DegradationProcess, RisesToTheTurningPointAndFallsToNothingAfterIt)
 {
     for (uint64_t seed = 0; seed < 200; ++seed)
     {
-        const DegradationProcess process = Draw(seed, Options(Resource::HEAP));
+        const DegradationProcess process = Draw(seed, ProcessOptions(Resource::HEAP));
         double before = 0;
         for (Nanos t{}; t <= process.TurningPoint(); t += 100ms)
         {
@@ -149,7 +149,7 @@ TEST(DegradationProcess, ShowsSymptomsBeforeItCrashesAndNoneBeforeTheirLevel)
         int silent = 0;
         for (uint64_t seed = 0; seed < 500; ++seed)
         {
-            const DegradationProcess process = Draw(seed, Options(resource, Outcome::CRASH));
+            const DegradationProcess process = Draw(seed, ProcessOptions(resource, Outcome::CRASH));
             silent += !process.Onset();
             Nanos last{};
             for (const Symptom& symptom : process.Symptoms())
@@ -180,7 +180,7 @@ TEST(DegradationProcess, GetsWorseAsItGoesOn)
         double late = 0;
         for (uint64_t seed = 0; seed < 300; ++seed)
         {
-            const DegradationProcess process = Draw(seed, Options(resource, Outcome::CRASH));
+            const DegradationProcess process = Draw(seed, ProcessOptions(resource, Outcome::CRASH));
             const Nanos onset = process.Onset().value_or(process.End());
             const Nanos middle = onset + (process.End() - onset) / 2;
             early += Weakness(process, onset, middle);
@@ -198,8 +198,8 @@ TEST(DegradationProcess, GrowsItsSymptomsWithSeverity)
         double severe = 0;
         for (uint64_t seed = 0; seed < 100; ++seed)
         {
-            mild += Weakness(Draw(seed, Options(resource, Outcome::CRASH, 0.2)), 0s, 1h);
-            severe += Weakness(Draw(seed, Options(resource, Outcome::CRASH, 1)), 0s, 1h);
+            mild += Weakness(Draw(seed, ProcessOptions(resource, Outcome::CRASH, 0.2)), 0s, 1h);
+            severe += Weakness(Draw(seed, ProcessOptions(resource, Outcome::CRASH, 1)), 0s, 1h);
         }
         EXPECT_GT(severe, 2 * mild) << ResourceName(resource);
     }
@@ -209,14 +209,14 @@ TEST(DegradationProcess, KeepsTheTimeOfItsEndWhateverTheSeverity)
 {
     for (uint64_t seed = 0; seed < 100; ++seed)
     {
-        EXPECT_EQ(Draw(seed, Options(Resource::HEAP, Outcome::RANDOM, 0.1)).End(),
-                  Draw(seed, Options(Resource::HEAP, Outcome::RANDOM, 1)).End());
+        EXPECT_EQ(Draw(seed, ProcessOptions(Resource::HEAP, Outcome::RANDOM, 0.1)).End(),
+                  Draw(seed, ProcessOptions(Resource::HEAP, Outcome::RANDOM, 1)).End());
     }
 }
 
 TEST(DegradationProcess, ThrottlesTheCpuForWholePeriodsOf100Ms)
 {
-    const DegradationProcess process = Draw(3, Options(Resource::CPU, Outcome::CRASH));
+    const DegradationProcess process = Draw(3, ProcessOptions(Resource::CPU, Outcome::CRASH));
     ASSERT_GT(process.Symptoms().size(), 3u);
     for (std::size_t i = 0; i + 1 < process.Symptoms().size(); ++i)
     {
@@ -232,7 +232,7 @@ TEST(DegradationProcess, RaisesTheOraclesChanceUntilTheCrash)
 {
     for (uint64_t seed = 0; seed < 200; ++seed)
     {
-        DegradationOptions options = Options(Resource::NIC, Outcome::CRASH);
+        DegradationOptions options = ProcessOptions(Resource::NIC, Outcome::CRASH);
         options.length = 20s;
         const DegradationProcess process = Draw(seed, options);
         double before = 0;
@@ -252,7 +252,7 @@ TEST(DegradationProcess, RaisesTheOraclesChanceUntilTheCrash)
 
 TEST(DegradationProcess, SeesNoDangerInARecovery)
 {
-    const DegradationProcess process = Draw(4, Options(Resource::HEAP, Outcome::RECOVER));
+    const DegradationProcess process = Draw(4, ProcessOptions(Resource::HEAP, Outcome::RECOVER));
     EXPECT_EQ(process.HazardProbability(process.TurningPoint() + 1ms, 5s), 0);
 }
 
@@ -268,7 +268,7 @@ TEST(DegradationProcess, HasACalibratedOracle)
         std::array<int, bins> count{};
         for (uint64_t seed = 0; seed < 3 * SEEDS; ++seed)
         {
-            const DegradationProcess process = Draw(seed, Options(resource));
+            const DegradationProcess process = Draw(seed, ProcessOptions(resource));
             // One moment per path, so that they are independent.
             const Nanos t = Nanos(30s) * (seed % 97) / 97;
             if (t >= process.TurningPoint())

@@ -12,7 +12,7 @@ namespace
 {
 
 ClusterRun
-Play(std::vector<std::string> faults, double requestRate = 0)
+PlayLies(std::vector<std::string> faults, double requestRate = 0)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -66,7 +66,7 @@ Bystander(const ClusterRun& run)
 
 TEST(ByzantineLying, PutsOtherBytesOnTheWireInItsShareOfMessagesAndLogsEachOfThem)
 {
-    const ClusterRun run = Play({"byzantine-lying@8+6:node=2,share=0.5,magnitude=50,exact=1"});
+    const ClusterRun run = PlayLies({"byzantine-lying@8+6:node=2,share=0.5,magnitude=50,exact=1"});
     ASSERT_NE(run.leaders.at(9), 2u) << "the seed makes another one lead";
     const uint32_t peer = Bystander(run);
     const auto lies = Lies(run, peer, 8, 15);
@@ -93,7 +93,7 @@ TEST(ByzantineLying, PutsOtherBytesOnTheWireInItsShareOfMessagesAndLogsEachOfThe
 
 TEST(ByzantineLying, LiesToItsLeaderAboutWhatItHolds)
 {
-    const ClusterRun run = Play({"byzantine-lying@8+6:node=2,exact=1"}, 20);
+    const ClusterRun run = PlayLies({"byzantine-lying@8+6:node=2,exact=1"}, 20);
     std::map<bool, int> beyond; // of server 2, of others
     raft::Index last = 0;
     for (const SeenMessage& seen : run.messages)
@@ -115,7 +115,7 @@ TEST(ByzantineLying, LiesToItsLeaderAboutWhatItHolds)
 
 TEST(ByzantineLying, MayShiftItsClockStampsAndStillGetsItsAnswers)
 {
-    const ClusterRun run = Play({"byzantine-lying@8+6:node=2,clock=1,share=1,exact=1"});
+    const ClusterRun run = PlayLies({"byzantine-lying@8+6:node=2,clock=1,share=1,exact=1"});
     const auto heartbeats = run.From(2, Bystander(run), 8.1, 14, Kind::HEARTBEAT);
     ASSERT_FALSE(heartbeats.empty());
     for (const Seen& seen : heartbeats)
@@ -127,8 +127,8 @@ TEST(ByzantineLying, MayShiftItsClockStampsAndStillGetsItsAnswers)
 
 TEST(ByzantineSelective, IsSilentTowardsSomeAndNormalToTheOthers)
 {
-    const ClusterRun quiet = Play({});
-    const ClusterRun run = Play({"byzantine-selective@8+6:node=2,to=3.4,exact=1"});
+    const ClusterRun quiet = PlayLies({});
+    const ClusterRun run = PlayLies({"byzantine-selective@8+6:node=2,to=3.4,exact=1"});
     for (const uint32_t ignored : {3u, 4u})
     {
         EXPECT_EQ(run.From(2, ignored, 8.01, 14, Kind::HEARTBEAT).size(), 0u);
@@ -144,7 +144,7 @@ TEST(ByzantineSelective, IsSilentTowardsSomeAndNormalToTheOthers)
 
 TEST(ByzantineSelective, PicksHalfOfTheOthersWhereThePlanNamesNone)
 {
-    const ClusterRun run = Play({"byzantine-selective@8+6:node=2,exact=1"});
+    const ClusterRun run = PlayLies({"byzantine-selective@8+6:node=2,exact=1"});
     int ignored = 0;
     for (const uint32_t peer : {1u, 3u, 4u, 5u})
     {
@@ -155,7 +155,7 @@ TEST(ByzantineSelective, PicksHalfOfTheOthersWhereThePlanNamesNone)
 
 TEST(ByzantineEquivocating, TellsTwoHalvesDifferentThings)
 {
-    const ClusterRun run = Play({"byzantine-equivocating@8+6:node=2,magnitude=40,exact=1"});
+    const ClusterRun run = PlayLies({"byzantine-equivocating@8+6:node=2,magnitude=40,exact=1"});
     std::map<uint64_t, int> versions; // last index -> how many peers hear it
     uint64_t truth = 0;
     for (const uint32_t peer : {1u, 3u, 4u, 5u})
@@ -174,7 +174,7 @@ TEST(ByzantineEquivocating, TellsTwoHalvesDifferentThings)
 
 TEST(ByzantineEquivocating, AsALeaderSendsOtherCommandsUnderTheSameTermAndIndex)
 {
-    const ClusterRun run = Play({"byzantine-equivocating@8+3:node=leader,exact=1"}, 30);
+    const ClusterRun run = PlayLies({"byzantine-equivocating@8+3:node=leader,exact=1"}, 30);
     const uint32_t leader = run.Target();
     std::map<std::pair<raft::Term, raft::Index>, std::map<std::string, std::set<uint32_t>>> told;
     for (const SeenMessage& seen : run.messages)
@@ -204,7 +204,7 @@ TEST(ByzantineEquivocating, AsALeaderSendsOtherCommandsUnderTheSameTermAndIndex)
 
 TEST(ByzantineTermInflation, UnseatsLeadersWhomPreVoteDoesNotProtect)
 {
-    const ClusterRun run = Play({"byzantine-term-inflation@8+8:node=2,period=1s,exact=1"});
+    const ClusterRun run = PlayLies({"byzantine-term-inflation@8+8:node=2,period=1s,exact=1"});
     std::map<bool, std::set<raft::Term>> ruled; // before the fault and after it, while it lasts
     for (const SeenMessage& seen : run.messages)
     {
@@ -258,14 +258,14 @@ TEST(Byzantine, BehavesTheSameForTheSameSeed)
         return list;
     };
     const std::string fault = "byzantine-lying@8+6:node=2,share=0.4,exact=1";
-    const auto first = deviations(Play({fault}));
+    const auto first = deviations(PlayLies({fault}));
     EXPECT_GT(first.size(), 50u);
-    EXPECT_EQ(first, deviations(Play({fault})));
+    EXPECT_EQ(first, deviations(PlayLies({fault})));
 }
 
 TEST(Byzantine, CombinesTwoBehavioursOfOneServer)
 {
-    const ClusterRun run = Play(
+    const ClusterRun run = PlayLies(
         {"byzantine-lying@8+6:node=2,exact=1", "byzantine-selective@10+2:node=2,to=3,exact=1"});
     EXPECT_FALSE(Lies(run, 3, 8.1, 10).empty());
     EXPECT_EQ(run.From(2, 3, 10.01, 12, Kind::HEARTBEAT).size(), 0u);

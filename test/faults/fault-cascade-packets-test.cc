@@ -14,7 +14,7 @@ namespace
 {
 
 ClusterRun
-Play(std::vector<std::string> faults, double seconds = 20, uint32_t seed = 1)
+PlayCascade(std::vector<std::string> faults, double seconds = 20, uint32_t seed = 1)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -48,7 +48,7 @@ MostDown(const FaultLog& log)
 
 TEST(MinorityCrash, SilencesAMinorityTogetherAndRestartsItTogether)
 {
-    const ClusterRun run = Play({"minority-crash@8+4"});
+    const ClusterRun run = PlayCascade({"minority-crash@8+4"});
     ASSERT_EQ(run.log.faults.size(), 2u) << "a row for each crash";
     EXPECT_NE(run.log.faults[0].target, run.log.faults[1].target);
     for (const faults::FaultRecord& crash : run.log.faults)
@@ -68,19 +68,21 @@ TEST(MinorityCrash, SilencesAMinorityTogetherAndRestartsItTogether)
 
 TEST(MinorityCrash, CountsThoseThatAreDownAlreadyUnlessItIsToldHowMany)
 {
-    const ClusterRun careful = Play({"host-crash@6+8:node=3,exact=1", "minority-crash@8+4"});
+    const ClusterRun careful = PlayCascade({"host-crash@6+8:node=3,exact=1", "minority-crash@8+4"});
     EXPECT_EQ(careful.log.faults.size(), 2u);
     EXPECT_EQ(MostDown(careful.log), 2u);
-    const ClusterRun told = Play({"host-crash@6+8:node=3,exact=1", "minority-crash@8+4:count=3"});
+    const ClusterRun told =
+        PlayCascade({"host-crash@6+8:node=3,exact=1", "minority-crash@8+4:count=3"});
     EXPECT_EQ(told.log.faults.size(), 4u);
     EXPECT_EQ(MostDown(told.log), 4u);
-    const ClusterRun all = Play({"host-crash@6+8:node=3,exact=1", "minority-crash@8+4:count=5"});
+    const ClusterRun all =
+        PlayCascade({"host-crash@6+8:node=3,exact=1", "minority-crash@8+4:count=5"});
     EXPECT_EQ(MostDown(all.log), 5u) << "no more than there are";
 }
 
 TEST(Cascade, CrashesOneHostAfterTheOtherAndRestartsAllAtItsEnd)
 {
-    const ClusterRun run = Play({"cascade@8+9:count=4,gap=1s,exact=1"});
+    const ClusterRun run = PlayCascade({"cascade@8+9:count=4,gap=1s,exact=1"});
     ASSERT_EQ(run.log.faults.size(), 4u);
     std::set<std::string> targets;
     for (std::size_t i = 0; i < 4; ++i)
@@ -104,7 +106,7 @@ TEST(Cascade, HasGapsOfTheMeanThatIsAskedFor)
     int gaps = 0;
     for (uint32_t seed = 1; seed <= 12; ++seed)
     {
-        const ClusterRun run = Play({"cascade@1:count=5,gap=1s,down=10s"}, 15, seed);
+        const ClusterRun run = PlayCascade({"cascade@1:count=5,gap=1s,down=10s"}, 15, seed);
         for (std::size_t i = 1; i < run.log.faults.size(); ++i)
         {
             sum += Seconds(run.log.faults[i].span.start - run.log.faults[i - 1].span.start);
@@ -117,7 +119,7 @@ TEST(Cascade, HasGapsOfTheMeanThatIsAskedFor)
 
 TEST(Cascade, RestartsEachHostAfterItsDowntime)
 {
-    const ClusterRun run = Play({"cascade@6:count=5,gap=500ms,down=2s,exact=1"}, 25);
+    const ClusterRun run = PlayCascade({"cascade@6:count=5,gap=500ms,down=2s,exact=1"}, 25);
     ASSERT_EQ(run.log.faults.size(), 5u);
     for (const faults::FaultRecord& crash : run.log.faults)
     {
@@ -129,7 +131,8 @@ TEST(Cascade, NeverTakesMoreThanAMinorityUnlessItIsToldTo)
 {
     for (uint32_t seed = 1; seed <= 6; ++seed)
     {
-        const ClusterRun run = Play({"host-crash@5+8:node=2", "cascade@6+8:gap=400ms"}, 15, seed);
+        const ClusterRun run =
+            PlayCascade({"host-crash@5+8:node=2", "cascade@6+8:gap=400ms"}, 15, seed);
         EXPECT_EQ(MostDown(run.log), 2u) << seed;
     }
 }
@@ -138,7 +141,7 @@ TEST(Cascade, HasTheSameCourseWhoeverLeadsAndWhateverElseFails)
 {
     const auto course = [](std::vector<std::string> others) {
         others.insert(others.begin(), "cascade@6+10:count=3,gap=1s");
-        const ClusterRun run = Play(std::move(others));
+        const ClusterRun run = PlayCascade(std::move(others));
         std::vector<std::pair<Nanos, std::string>> crashes;
         for (const faults::FaultRecord& fault : run.log.faults)
         {

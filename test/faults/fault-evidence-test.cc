@@ -13,7 +13,7 @@ namespace
 {
 
 ClusterRun
-Play(std::vector<std::string> faults, uint32_t seed = 1)
+PlaySigned(std::vector<std::string> faults, uint32_t seed = 1)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -55,7 +55,7 @@ Convicted(const ClusterRun& run)
 
 TEST(FaultEvidence, AnEquivocatingLeaderIsConvictedByEverybodyWithinASecond)
 {
-    const ClusterRun run = Play({"byzantine-equivocating@8:node=leader,exact=1"});
+    const ClusterRun run = PlaySigned({"byzantine-equivocating@8:node=leader,exact=1"});
     const uint32_t liar = run.Target();
     EXPECT_EQ(Finders(run, evidence::Rule::TWO_ENTRIES, liar, 8, 9),
               (std::set<uint32_t>{1, 2, 3, 4, 5}));
@@ -67,7 +67,8 @@ TEST(FaultEvidence, AFollowerThatAcknowledgesAheadIsConvictedByEverybodyWithinAS
     std::size_t ahead = 0;
     for (uint32_t seed = 1; seed <= 4; ++seed)
     {
-        const ClusterRun run = Play({"byzantine-lying@8:node=follower,magnitude=4,exact=1"}, seed);
+        const ClusterRun run =
+            PlaySigned({"byzantine-lying@8:node=follower,magnitude=4,exact=1"}, seed);
         const uint32_t liar = run.Target();
         const auto finders = Finders(run, evidence::Rule::FALSE_ACK, liar, 8, 9);
         ahead += finders.size() == 5 ? 1 : 0;
@@ -86,7 +87,7 @@ TEST(FaultEvidence, SilenceSlownessAndCrashesConvictNobody)
                               "omission@6+8:node=leader,loss=0.5",
                               "clock-skew@6+8:node=leader,offset=3s"})
     {
-        EXPECT_TRUE(Play({fault}).proofs.empty()) << fault;
+        EXPECT_TRUE(PlaySigned({fault}).proofs.empty()) << fault;
     }
 }
 
@@ -95,10 +96,10 @@ TEST(FaultEvidence, ALyingWitnessConvictsNobodyButItselfThroughCrashesOfOthers)
     std::size_t lies = 0;
     for (uint32_t seed = 1; seed <= 4; ++seed)
     {
-        const ClusterRun run = Play({"byzantine-lying@4:node=2,exact=1",
-                                     "process-crash@7+2:node=3",
-                                     "host-crash@11+3:node=4"},
-                                    seed);
+        const ClusterRun run = PlaySigned({"byzantine-lying@4:node=2,exact=1",
+                                           "process-crash@7+2:node=3",
+                                           "host-crash@11+3:node=4"},
+                                          seed);
         for (const Seen& seen : run.packets)
         {
             lies += seen.from == 2 && !seen.heartbeat.GetSection(HeartbeatSection::EVIDENCE).empty()

@@ -11,7 +11,7 @@ namespace
 {
 
 ClusterRun
-Play(std::vector<std::string> faults, double seconds = 20)
+PlayGradual(std::vector<std::string> faults, double seconds = 20)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -45,7 +45,7 @@ TEST(RampStrength, GrowsInTenEqualStepsAndStays)
 TEST(SlowLink, GrowsWhereARampIsAskedFor)
 {
     const ClusterRun run =
-        Play({"slow-link@4+14:cut=1>2,delay=100ms,jitter=0s,ramp=9s,exact=1"}, 20);
+        PlayGradual({"slow-link@4+14:cut=1>2,delay=100ms,jitter=0s,ramp=9s,exact=1"}, 20);
     for (int step = 0; step < 10; ++step)
     {
         EXPECT_NEAR(MeanTransit(run, 1, 2, 4.15 + step, 5 + step),
@@ -59,7 +59,8 @@ TEST(SlowLink, GrowsWhereARampIsAskedFor)
 
 TEST(SlowCpu, GrowsWhereARampIsAskedFor)
 {
-    const ClusterRun run = Play({"slow-cpu@4+14:node=2,factor=1,delay=50ms,ramp=9s,exact=1"}, 20);
+    const ClusterRun run =
+        PlayGradual({"slow-cpu@4+14:node=2,factor=1,delay=50ms,ramp=9s,exact=1"}, 20);
     const double early = run.MeanRoundTrip(1, 2, 4, 6);
     const double middle = run.MeanRoundTrip(1, 2, 8, 10);
     const double late = run.MeanRoundTrip(1, 2, 13, 18);
@@ -71,13 +72,14 @@ TEST(SlowCpu, GrowsWhereARampIsAskedFor)
 TEST(Ramp, EndsWithItsFaultInTheMiddleOfIt)
 {
     const ClusterRun run =
-        Play({"slow-link@4+4:cut=1>2,delay=100ms,jitter=0s,ramp=9s,exact=1"}, 16);
+        PlayGradual({"slow-link@4+4:cut=1>2,delay=100ms,jitter=0s,ramp=9s,exact=1"}, 16);
     EXPECT_NEAR(MeanTransit(run, 1, 2, 8.2, 16), 0.002, 0.0005);
 }
 
 TEST(Ramp, IsSlowFromTheFirstStepAndIdentifiableFromWhereItCanBeSeen)
 {
-    const ClusterRun run = Play({"slow-link@4+14:node=2,delay=20ms,jitter=0s,ramp=9s,exact=1"}, 20);
+    const ClusterRun run =
+        PlayGradual({"slow-link@4+14:node=2,delay=20ms,jitter=0s,ramp=9s,exact=1"}, 20);
     EXPECT_STREQ(LabelAt(run, 4s, 1, 2).label, "slow");
     EXPECT_FALSE(LabelAt(run, 5500ms, 1, 2).identifiable) << "4 ms of 20";
     EXPECT_TRUE(LabelAt(run, 6500ms, 1, 2).identifiable) << "6 ms";
@@ -86,8 +88,8 @@ TEST(Ramp, IsSlowFromTheFirstStepAndIdentifiableFromWhereItCanBeSeen)
 
 TEST(Omission, OfWhatIsReceivedTakesAnswersAndLeavesHeartbeats)
 {
-    const ClusterRun quiet = Play({});
-    const ClusterRun run = Play({"omission@5+14:node=2,loss=0.5,direction=in,exact=1"});
+    const ClusterRun quiet = PlayGradual({});
+    const ClusterRun run = PlayGradual({"omission@5+14:node=2,loss=0.5,direction=in,exact=1"});
     const double all = quiet.From(2, 1, 5, 19, Kind::REPLY).size();
     EXPECT_TRUE(SameHeartbeats(quiet, run, 2, 1)) << "what it sends of its own accord";
     EXPECT_NEAR(run.From(2, 1, 5, 19, Kind::REPLY).size() / all, 0.5, 0.13);
@@ -104,8 +106,8 @@ TEST(Omission, OfWhatIsReceivedTakesAnswersAndLeavesHeartbeats)
 
 TEST(Omission, OfWhatIsReceivedFromSomeLeavesTheOthers)
 {
-    const ClusterRun quiet = Play({});
-    const ClusterRun run = Play({"omission@5+14:node=2,to=3,loss=0.5,direction=in,exact=1"});
+    const ClusterRun quiet = PlayGradual({});
+    const ClusterRun run = PlayGradual({"omission@5+14:node=2,to=3,loss=0.5,direction=in,exact=1"});
     EXPECT_LT(run.From(3, 2, 5, 19, Kind::HEARTBEAT).size(),
               quiet.From(3, 2, 5, 19, Kind::HEARTBEAT).size() - 30);
     EXPECT_TRUE(SameHeartbeats(quiet, run, 1, 2));
@@ -115,7 +117,7 @@ TEST(Omission, OfWhatIsReceivedFromSomeLeavesTheOthers)
 
 TEST(Omission, InBothDirectionsTakesMoreOfTheAnswers)
 {
-    const ClusterRun run = Play({"omission@5+14:node=2,loss=0.5,direction=both,exact=1"});
+    const ClusterRun run = PlayGradual({"omission@5+14:node=2,loss=0.5,direction=both,exact=1"});
     const auto lost = [&](Kind kind) { return 1 - run.From(2, 1, 5, 19, kind).size() / 140.0; };
     EXPECT_NEAR(lost(Kind::HEARTBEAT), 0.5, 0.13);
     EXPECT_NEAR(lost(Kind::REPLY), 0.75, 0.13);

@@ -352,7 +352,7 @@ const std::vector<KindCase> CASES{
 };
 
 ClusterRun
-Play(const KindCase& test, bool withFault)
+PlayKind(const KindCase& test, bool withFault)
 {
     ClusterOptions options;
     options.topology = "mesh";
@@ -412,8 +412,8 @@ TEST(FaultKinds, AreAllInTheTable)
 TEST_P(EveryFaultKind, ShowsInPacketsAtAPeerAndLeavesOtherPairsAsTheyWere)
 {
     const KindCase& test = GetParam();
-    const ClusterRun quiet = Play(test, false);
-    const ClusterRun run = Play(test, true);
+    const ClusterRun quiet = PlayKind(test, false);
+    const ClusterRun run = PlayKind(test, true);
     ASSERT_NE(quiet.leaders.at(8), 2u) << "the seed makes another one lead";
     test.effect(quiet, run);
 

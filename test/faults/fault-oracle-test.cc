@@ -12,7 +12,7 @@ namespace
 {
 
 LabelOptions
-Options()
+OptionsOfOracle()
 {
     LabelOptions options;
     options.servers = 3;
@@ -63,7 +63,7 @@ TEST(FaultOracle, CallsDangerWhatItSeesAndNotWhatComes)
     for (uint64_t seed = 0; seed < 300; ++seed)
     {
         const FaultLog log = Degraded(seed, Resource::HEAP, 1);
-        const FaultLabeller labels(log, Options());
+        const FaultLabeller labels(log, OptionsOfOracle());
         const FaultOracle oracle(labels);
         const DegradationProcess& process = *log.degradations[0].process;
         for (Nanos t{}; t < process.End(); t += 100ms)
@@ -96,7 +96,7 @@ TEST(FaultOracle, IsRightMoreOftenThanNotForEveryResource)
         for (uint64_t seed = 0; seed < 1500; ++seed)
         {
             const FaultLog log = Degraded(seed, resource, 1);
-            const FaultLabeller labels(log, Options());
+            const FaultLabeller labels(log, OptionsOfOracle());
             const FaultOracle oracle(labels);
             const DegradationProcess& process = *log.degradations[0].process;
             // The first alarm of each path, so that they are independent.
@@ -126,7 +126,7 @@ TEST(FaultOracle, TakesTheSilentForCrashedAndTheRestForHealthyWhereNobodyCouldTe
     }
     log.deviations.push_back({20s, 2, 1, FaultKind::BYZANTINE_LYING, false, 3});
     log.deviations.push_back({30s, 2, 1, FaultKind::BYZANTINE_LYING, false, 300});
-    const FaultLabeller labels(log, Options());
+    const FaultLabeller labels(log, OptionsOfOracle());
     const FaultOracle oracle(labels);
     EXPECT_STREQ(labels.At(5s, 1, 2).label, "partitioned");
     EXPECT_STREQ(oracle.At(5s, 1, 2), "crashed") << "cut from everybody";
@@ -148,7 +148,7 @@ TEST(FaultOracle, DoesNotKnowThatACutWillBeBrief)
             {
                 log.cuts.push_back({{1s, 1s + length}, cut});
             }
-            const FaultLabeller labels(log, Options());
+            const FaultLabeller labels(log, OptionsOfOracle());
             EXPECT_STREQ(FaultOracle(labels).At(1s + 10ms, 1, 2), "partitioned")
                 << FormatCuts(cuts) << " for " << length.count() << " ns";
             EXPECT_EQ(labels.At(1s + 10ms, 1, 2).identifiable, length >= 300ms);
@@ -159,7 +159,7 @@ TEST(FaultOracle, DoesNotKnowThatACutWillBeBrief)
 TEST(FaultOracle, IsWrittenByTimeObserverAndTarget)
 {
     const FaultLog log = Degraded(3, Resource::HEAP, 1, Outcome::CRASH);
-    const FaultLabeller labels(log, Options());
+    const FaultLabeller labels(log, OptionsOfOracle());
     const FaultOracle oracle(labels);
     std::ostringstream out;
     WriteOracle(out, oracle, {{2s, 1, 2}, {1s, 3, 2}, {1s, 1, 2}});
@@ -183,7 +183,7 @@ TEST(StateLabels, KnowUpDownAndCutAndNothingElse)
     log.downs[0].span.end = crash + 5s;
     log.cuts.push_back({{100s, 110s}, {1, 2}});
     log.deviations.push_back({120s, 2, 1, FaultKind::BYZANTINE_LYING, false, 300});
-    const FaultLabeller labels(log, Options());
+    const FaultLabeller labels(log, OptionsOfOracle());
     const FaultOracle oracle(labels);
     EXPECT_STREQ(oracle.StateAt(crash - 1ms, 1, 2), "healthy") << "whatever its heap is like";
     EXPECT_STREQ(oracle.StateAt(crash, 1, 2), "crashed");

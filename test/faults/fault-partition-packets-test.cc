@@ -10,7 +10,7 @@ namespace
 constexpr double PATH = 0.01;
 
 ClusterRun
-Play(std::vector<std::string> faults)
+PlayCuts(std::vector<std::string> faults)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -28,7 +28,7 @@ Passed(const ClusterRun& run, uint32_t from, uint32_t to)
 
 TEST(Partition, LosesAllInOneDirectionAndHeals)
 {
-    const ClusterRun run = Play({"partition@8+4:cut=1>2,exact=1"});
+    const ClusterRun run = PlayCuts({"partition@8+4:cut=1>2,exact=1"});
     EXPECT_FALSE(Passed(run, 1, 2));
     EXPECT_EQ(run.From(2, 1, 8 + PATH, 12, Kind::REPLY).size(), 0u) << "nothing to answer";
     EXPECT_GT(run.From(2, 1, 8, 12, Kind::HEARTBEAT).size(), 35u);
@@ -37,8 +37,8 @@ TEST(Partition, LosesAllInOneDirectionAndHeals)
 
 TEST(Partition, LeavesPairsThatAreNotCutAsTheyWere)
 {
-    const ClusterRun quiet = Play({});
-    const ClusterRun run = Play({"partition@8+4:cut=1-2,exact=1"});
+    const ClusterRun quiet = PlayCuts({});
+    const ClusterRun run = PlayCuts({"partition@8+4:cut=1-2,exact=1"});
     EXPECT_FALSE(Passed(run, 1, 2));
     EXPECT_FALSE(Passed(run, 2, 1));
     for (uint32_t from = 1; from <= 5; ++from)
@@ -55,7 +55,7 @@ TEST(Partition, LeavesPairsThatAreNotCutAsTheyWere)
 
 TEST(Partition, SeparatesGroupsFromEachOtherAndNotWithin)
 {
-    const ClusterRun run = Play({"partition@8+4:groups=1.2|3.4,exact=1"});
+    const ClusterRun run = PlayCuts({"partition@8+4:groups=1.2|3.4,exact=1"});
     for (uint32_t from = 1; from <= 5; ++from)
     {
         for (uint32_t to = 1; to <= 5; ++to)
@@ -71,9 +71,9 @@ TEST(Partition, SeparatesGroupsFromEachOtherAndNotWithin)
 
 TEST(Partition, IsolatesANodeInTheDirectionAsked)
 {
-    const ClusterRun deaf = Play({"partition@8+4:node=3,direction=in,exact=1"});
-    const ClusterRun mute = Play({"partition@8+4:node=3,direction=out,exact=1"});
-    const ClusterRun alone = Play({"partition@8+4:node=3,exact=1"});
+    const ClusterRun deaf = PlayCuts({"partition@8+4:node=3,direction=in,exact=1"});
+    const ClusterRun mute = PlayCuts({"partition@8+4:node=3,direction=out,exact=1"});
+    const ClusterRun alone = PlayCuts({"partition@8+4:node=3,exact=1"});
     for (const uint32_t peer : {1u, 2u, 4u, 5u})
     {
         EXPECT_TRUE(Passed(deaf, 3, peer));
@@ -88,7 +88,7 @@ TEST(Partition, IsolatesANodeInTheDirectionAsked)
 TEST(Partition, KeepsACutThatAnotherOneStillHolds)
 {
     const ClusterRun run =
-        Play({"partition@6+4:cut=1>2/1>3,exact=1", "partition@8+6:cut=1>2,exact=1"});
+        PlayCuts({"partition@6+4:cut=1>2/1>3,exact=1", "partition@8+6:cut=1>2,exact=1"});
     EXPECT_EQ(run.From(1, 2, 6 + PATH, 14).size(), 0u);
     EXPECT_EQ(run.From(1, 3, 6 + PATH, 10).size(), 0u);
     EXPECT_GT(run.From(1, 3, 10 + PATH, 11, Kind::HEARTBEAT).size(), 7u);
@@ -101,7 +101,7 @@ TEST(Partition, KeepsACutThatAnotherOneStillHolds)
 
 TEST(Flapping, CutsAndMendsInItsRhythm)
 {
-    const ClusterRun run = Play({"flapping@6+9:cut=1>2,period=3s,duty=0.5,exact=1"});
+    const ClusterRun run = PlayCuts({"flapping@6+9:cut=1>2,period=3s,duty=0.5,exact=1"});
     for (const double cut : {6.0, 9.0, 12.0})
     {
         EXPECT_EQ(run.From(1, 2, cut + PATH, cut + 1.5).size(), 0u) << cut;
@@ -113,7 +113,7 @@ TEST(Flapping, CutsAndMendsInItsRhythm)
 
 TEST(Flapping, EndsMendedInTheMiddleOfACut)
 {
-    const ClusterRun run = Play({"flapping@6+3.5:cut=1>2,period=3s,duty=0.5,exact=1"});
+    const ClusterRun run = PlayCuts({"flapping@6+3.5:cut=1>2,period=3s,duty=0.5,exact=1"});
     EXPECT_EQ(run.From(1, 2, 9 + PATH, 9.5).size(), 0u);
     EXPECT_GT(run.From(1, 2, 9.5 + PATH, 10.5, Kind::HEARTBEAT).size(), 7u);
     ASSERT_EQ(run.log.cuts.size(), 2u);

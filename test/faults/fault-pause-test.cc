@@ -11,7 +11,7 @@ namespace
 {
 
 ClusterRun
-Play(std::vector<std::string> faults)
+PlayPauses(std::vector<std::string> faults)
 {
     ClusterOptions options;
     options.faults = std::move(faults);
@@ -19,7 +19,7 @@ Play(std::vector<std::string> faults)
 }
 
 faults::LabelOptions
-Options()
+PauseOptions()
 {
     faults::LabelOptions options;
     options.servers = 5;
@@ -27,9 +27,9 @@ Options()
 }
 
 std::string
-LabelAt(const ClusterRun& run, faults::Nanos t, uint32_t observer, uint32_t target)
+PauseLabelAt(const ClusterRun& run, faults::Nanos t, uint32_t observer, uint32_t target)
 {
-    const faults::FaultLabeller labels(run.log, Options());
+    const faults::FaultLabeller labels(run.log, PauseOptions());
     const faults::FaultLabel label = labels.At(t, observer, target);
     return label.subtype.empty() ? label.label : label.label + ("/" + label.subtype);
 }
@@ -38,7 +38,7 @@ LabelAt(const ClusterRun& run, faults::Nanos t, uint32_t observer, uint32_t targ
 
 TEST(Pause, OfALeaderMakesAnotherOneLeadAndTakesNothingFromIt)
 {
-    const ClusterRun run = Play({"pause@8+4:node=leader,exact=1"});
+    const ClusterRun run = PlayPauses({"pause@8+4:node=leader,exact=1"});
     const uint32_t paused = run.Target();
     const uint32_t peer = paused % 5 + 1;
     EXPECT_EQ(run.leaders.at(8), paused);
@@ -48,10 +48,10 @@ TEST(Pause, OfALeaderMakesAnotherOneLeadAndTakesNothingFromIt)
     EXPECT_TRUE(run.From(paused, 0, 8.01, 12).empty());
     EXPECT_GT(run.From(paused, peer, 12.01, 13, Kind::HEARTBEAT).size(), 8u);
 
-    EXPECT_EQ(LabelAt(run, 10s, peer, paused), "slow/pause");
-    EXPECT_EQ(LabelAt(run, 10s, paused, peer), "") << "who stands still has nothing to say";
-    EXPECT_EQ(LabelAt(run, 13s, peer, paused), "healthy");
-    const faults::FaultLabeller labels(run.log, Options());
+    EXPECT_EQ(PauseLabelAt(run, 10s, peer, paused), "slow/pause");
+    EXPECT_EQ(PauseLabelAt(run, 10s, paused, peer), "") << "who stands still has nothing to say";
+    EXPECT_EQ(PauseLabelAt(run, 13s, peer, paused), "healthy");
+    const faults::FaultLabeller labels(run.log, PauseOptions());
     EXPECT_FALSE(labels.At(10s, peer, paused).identifiable) << "a dead host is as silent";
     EXPECT_STREQ(faults::FaultOracle(labels).At(10s, peer, paused), "crashed");
     EXPECT_FALSE(labels.At(13s, paused, peer).identifiableCore) << "all peers were late for it";
@@ -60,13 +60,14 @@ TEST(Pause, OfALeaderMakesAnotherOneLeadAndTakesNothingFromIt)
 
 TEST(Pause, IsOverWhereTheProcessDies)
 {
-    const ClusterRun run = Play({"pause@5+10:node=2,exact=1", "process-crash@7+1:node=2,exact=1"});
+    const ClusterRun run =
+        PlayPauses({"pause@5+10:node=2,exact=1", "process-crash@7+1:node=2,exact=1"});
     EXPECT_TRUE(run.From(2, 1, 5.01, 7, Kind::HEARTBEAT).empty());
     EXPECT_GT(run.From(2, 1, 8.01, 15, Kind::HEARTBEAT).size(), 60u) << "what restarts is awake";
-    EXPECT_EQ(LabelAt(run, 6s, 1, 2), "slow/pause");
-    EXPECT_EQ(LabelAt(run, 7500ms, 1, 2), "crashed/process");
-    EXPECT_EQ(LabelAt(run, 9s, 1, 2), "healthy");
-    EXPECT_EQ(LabelAt(run, 9s, 2, 1), "healthy");
+    EXPECT_EQ(PauseLabelAt(run, 6s, 1, 2), "slow/pause");
+    EXPECT_EQ(PauseLabelAt(run, 7500ms, 1, 2), "crashed/process");
+    EXPECT_EQ(PauseLabelAt(run, 9s, 1, 2), "healthy");
+    EXPECT_EQ(PauseLabelAt(run, 9s, 2, 1), "healthy");
     EXPECT_EQ(run.log.faults.at(0).span.end, faults::Nanos(7s)) << "faults.csv has what was so";
 }
 
@@ -82,16 +83,17 @@ TEST(Pause, IsSilenceWhateverElseSlowsTheServerDown)
     const uint32_t peer = paused % 5 + 1;
     ASSERT_EQ(run.log.faults.at(2).node, paused);
     EXPECT_TRUE(run.From(paused, 0, 8.01, 12).empty()) << "not even when its disk has written";
-    const faults::FaultLabeller labels(run.log, Options());
-    EXPECT_EQ(LabelAt(run, 7s, peer, paused), "slow/disk");
-    EXPECT_EQ(LabelAt(run, 10s, peer, paused), "slow/pause");
+    const faults::FaultLabeller labels(run.log, PauseOptions());
+    EXPECT_EQ(PauseLabelAt(run, 7s, peer, paused), "slow/disk");
+    EXPECT_EQ(PauseLabelAt(run, 10s, peer, paused), "slow/pause");
     EXPECT_FALSE(labels.At(10s, peer, paused).identifiable);
     EXPECT_STREQ(faults::FaultOracle(labels).At(10s, peer, paused), "crashed");
 }
 
 TEST(Pause, OfWhatIsDownIsNone)
 {
-    const ClusterRun run = Play({"process-crash@5+2:node=2,exact=1", "pause@6+9:node=2,exact=1"});
+    const ClusterRun run =
+        PlayPauses({"process-crash@5+2:node=2,exact=1", "pause@6+9:node=2,exact=1"});
     EXPECT_TRUE(run.log.pauses.empty());
     EXPECT_EQ(run.log.faults.at(1).span.end, run.log.faults.at(1).span.start);
     EXPECT_GT(run.From(2, 1, 7.01, 15, Kind::HEARTBEAT).size(), 70u);

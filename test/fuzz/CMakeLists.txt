@@ -17,6 +17,9 @@ file(GLOB raft_sources CONFIGURE_DEPENDS "${module}/model/codec/*.cc"
      "${module}/model/store/*.cc" "${module}/model/raft/*.cc"
      "${module}/model/tendermint/*.cc" "${module}/model/evidence/*.cc")
 add_library(nc-fuzz-raft STATIC ${raft_sources})
+include("${module}/unity.cmake")
+list(TRANSFORM nc_apart PREPEND "${module}/")
+nc_unite(nc-fuzz-raft ${raft_sources})
 target_link_libraries(nc-fuzz-raft PUBLIC nc-fuzz-options PRIVATE ZLIB::ZLIB)
 
 file(GLOB swim_sources CONFIGURE_DEPENDS "${module}/model/detection/swim-*.cc")

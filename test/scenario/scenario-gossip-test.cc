@@ -11,8 +11,8 @@ using namespace nctest;
 namespace
 {
 
-const std::string RUN = "consensus-scenario --quiet --duration=20s"
-                        " --detector=fixed-timeout,fixed-timeout:gossip=2 ";
+const std::string GOSSIP_RUN = "consensus-scenario --quiet --duration=20s"
+                               " --detector=fixed-timeout,fixed-timeout:gossip=2 ";
 
 /** @return rows of suspicions.csv of one detector about one target: time, observer, suspected */
 std::vector<Row>
@@ -36,7 +36,7 @@ Suspicions(const std::string& options, const std::string& detector, const std::s
 
 TEST(ScenarioGossip, TwoWitnessesAreNotDeceivedByTheOneWhoIsCutOff)
 {
-    const std::string cut = RUN + "'--fault=partition@5s+5s:cut=2>1'";
+    const std::string cut = GOSSIP_RUN + "'--fault=partition@5s+5s:cut=2>1'";
     EXPECT_TRUE(Suspicions(cut, "fixed-timeout:gossip=2", "2").empty());
     const std::vector<Row> alone = Suspicions(cut, "fixed-timeout", "2");
     ASSERT_EQ(alone.size(), 2U);
@@ -47,7 +47,7 @@ TEST(ScenarioGossip, TwoWitnessesAreNotDeceivedByTheOneWhoIsCutOff)
 
 TEST(ScenarioGossip, ACrashIsSuspectedByAllSoonAfterTheSecondWhoSuspectsIt)
 {
-    const std::string crash = RUN + "--fault=host-crash@5s:node=2";
+    const std::string crash = GOSSIP_RUN + "--fault=host-crash@5s:node=2";
     const std::vector<Row> alone = Suspicions(crash, "fixed-timeout", "2");
     const std::vector<Row> combined = Suspicions(crash, "fixed-timeout:gossip=2", "2");
     ASSERT_EQ(alone.size(), 4U);
@@ -67,8 +67,8 @@ TEST(ScenarioGossip, ACrashIsSuspectedByAllSoonAfterTheSecondWhoSuspectsIt)
 TEST(ScenarioGossip, TheSameSeedGivesTheSameBytes)
 {
     const TemporaryFolder folder;
-    const std::string run = RUN + "--random-faults --fault-gap=2s --heartbeat-trace --pcap"
-                                  " --loss=0.05 --RngRun=3 --out=";
+    const std::string run = GOSSIP_RUN + "--random-faults --fault-gap=2s --heartbeat-trace --pcap"
+                                         " --loss=0.05 --RngRun=3 --out=";
     ASSERT_EQ(RunProgramLine(run + (folder / "a")).status, 0);
     ASSERT_EQ(RunProgramLine(run + (folder / "b")).status, 0);
     const auto a = ReadFolder(folder / "a");
