@@ -21,8 +21,9 @@ struct Incident
 {
     explicit Incident(const std::string& name)
     {
-        const auto run = RunProgramLine("consensus-scenario --quiet --config=" + CONFIGS +
-                                        "/chains/" + name + ".ini --out=" + (folder / "run"));
+        const auto run =
+            RunProgramLine("consensus-scenario --quiet --stack=auto --config=" + CONFIGS +
+                           "/chains/" + name + ".ini --out=" + (folder / "run"));
         EXPECT_EQ(run.status, 0);
         summary = nlohmann::json::parse(ReadAll(folder / "run/summary.json"));
     }

@@ -42,8 +42,9 @@ ReadBody(const std::string& path)
 NamedRun::NamedRun(const std::string& name, const std::string& options)
 {
     const TemporaryFolder folder;
-    const auto result = RunProgramLine("consensus-scenario --quiet --config=" NC_SCENARIOS "/" +
-                                       name + ".ini --out=" + (folder / "r") + " " + options);
+    const auto result =
+        RunProgramLine("consensus-scenario --quiet --stack=auto --config=" NC_SCENARIOS "/" + name +
+                       ".ini --out=" + (folder / "r") + " " + options);
     EXPECT_EQ(result.status, 0) << name << ": " << result.errors;
     if (result.status != 0)
     {

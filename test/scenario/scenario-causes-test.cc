@@ -11,11 +11,12 @@ using namespace nctest;
 namespace
 {
 
-const std::string PLAN = "consensus-scenario --quiet --duration=45s --fault-gap=3s --random-faults"
-                         " --RngRun=4 --fault=slow-disk@20s+20s:node=2,bout=1s,gap=1s"
-                         " --fault=byzantine-lying@10s+10s:node=1"
-                         " --fault=byzantine-selective@25s+9s:node=3,share=0.5"
-                         " --fault=degrade@22s:node=4,resource=queue,down=5s ";
+const std::string PLAN =
+    "consensus-scenario --quiet --stack=auto --duration=45s --fault-gap=3s --random-faults"
+    " --RngRun=4 --fault=slow-disk@20s+20s:node=2,bout=1s,gap=1s"
+    " --fault=byzantine-lying@10s+10s:node=1"
+    " --fault=byzantine-selective@25s+9s:node=3,share=0.5"
+    " --fault=degrade@22s:node=4,resource=queue,down=5s ";
 
 std::string
 FileOf(const std::string& options, const char* file)
@@ -58,7 +59,8 @@ TEST(ScenarioCauses, AreTheSameFaultsForEveryDetectorRaftSettingTransportAndLoad
 
 TEST(ScenarioCauses, ALoadShiftsByAFactorAndOnlyIfAsked)
 {
-    const std::string run = "consensus-scenario --quiet --duration=120s --request-rate=50 ";
+    const std::string run =
+        "consensus-scenario --quiet --stack=auto --duration=120s --request-rate=50 ";
     const auto perTenSeconds = [](const std::string& history) {
         std::vector<int> counts(12);
         std::istringstream lines(history);
@@ -88,7 +90,8 @@ TEST(ScenarioCauses, LoadBeginsWhenAsked)
 
 TEST(ScenarioCauses, NodesDifferWhereAsked)
 {
-    const std::string run = "consensus-scenario --quiet --duration=20s --observations ";
+    const std::string run =
+        "consensus-scenario --quiet --stack=auto --duration=20s --observations ";
     const auto latency = [](const std::string& observations) {
         std::map<std::string, double> sum; // by target, of response_time
         for (const auto& row : ReadCsv(observations))
@@ -115,9 +118,10 @@ TEST(ScenarioCauses, NodesDifferWhereAsked)
 TEST(ScenarioCauses, TheOracleSaysWhatIsSoAndForeseesSomeCrashesWithoutKnowingThem)
 {
     const TemporaryFolder folder;
-    const std::string run = "consensus-scenario --quiet --duration=300s --random-faults"
-                            " --fault-gap=4s --oracle --label-strategy=plan,state,symptom"
-                            " --observations --out=";
+    const std::string run =
+        "consensus-scenario --quiet --stack=auto --duration=300s --random-faults"
+        " --fault-gap=4s --oracle --label-strategy=plan,state,symptom"
+        " --observations --out=";
     ASSERT_EQ(RunProgramLine(run + (folder / "r")).status, 0);
     const auto labels = ReadCsv(ReadAll(folder / "r/labels.csv"));
     const auto oracle = ReadCsv(ReadAll(folder / "r/oracle.csv"));
@@ -166,7 +170,7 @@ TEST(ScenarioCauses, TheOracleSaysWhatIsSoAndForeseesSomeCrashesWithoutKnowingTh
 TEST(ScenarioCauses, TimeCompressionIsOnRecordAndDecidesHowLongDegradationsTake)
 {
     const TemporaryFolder folder;
-    const std::string run = "consensus-scenario --quiet --duration=40s"
+    const std::string run = "consensus-scenario --quiet --stack=auto --duration=40s"
                             " --fault=degrade@1s:node=2,exact=1 --out=";
     ASSERT_EQ(RunProgramLine(run + (folder / "usual")).status, 0);
     ASSERT_EQ(RunProgramLine(run + (folder / "fast") + " --time-compression=120").status, 0);

@@ -12,8 +12,8 @@ using Json = nlohmann::json;
 namespace
 {
 
-const std::string CRASH =
-    "consensus-scenario --quiet --duration=80s --fault=host-crash@10s+50s:node=2,exact=1 ";
+const std::string CRASH = "consensus-scenario --quiet --stack=auto --duration=80s "
+                          "--fault=host-crash@10s+50s:node=2,exact=1 ";
 
 void
 RunWell(const std::string& line)

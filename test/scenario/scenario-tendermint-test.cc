@@ -198,8 +198,8 @@ TEST(ScenarioTendermint, OneLiarVotesTwiceAndNobodyDecidesTwoThings)
     {
         const TemporaryFolder folder;
         const auto result = RunProgramLine(
-            RUN + "--duration=15s --nodes=4 --raft-trace --check-invariants --fault=" + kind +
-            "@2s:node=3 --out=" + (folder / "r"));
+            RUN + "--stack=auto --duration=15s --nodes=4 --raft-trace --check-invariants --fault=" +
+            kind + "@2s:node=3 --out=" + (folder / "r"));
         ASSERT_EQ(result.status, 0) << result.errors;
         const Votes votes(folder / "r");
         EXPECT_EQ(votes.Liars(), std::set<std::string>{"3"}) << kind;
@@ -219,11 +219,11 @@ TEST(ScenarioTendermint, ProvesWithinSecondsWhoSaysTwoThingsAndNobodyElse)
         {
             // The others crash, restart, are cut off and keep silent towards some.
             const TemporaryFolder folder;
-            const auto result =
-                RunProgramLine(RUN + "--duration=25s --nodes=7 --loss=0.01 --fault=" + kind +
-                               "@3s:node=3 --fault=process-crash@6s+3s:node=5"
-                               " --fault=byzantine-selective@4s+8s:node=6 --RngRun=" +
-                               seed + " --out=" + (folder / "r"));
+            const auto result = RunProgramLine(
+                RUN + "--stack=auto --duration=25s --nodes=7 --loss=0.01 --fault=" + kind +
+                "@3s:node=3 --fault=process-crash@6s+3s:node=5"
+                " --fault=byzantine-selective@4s+8s:node=6 --RngRun=" +
+                seed + " --out=" + (folder / "r"));
             ASSERT_EQ(result.status, 0) << result.errors;
             const auto convicted = Convicted(folder / "r");
             ASSERT_EQ(convicted.size(), 1U) << kind << seed;
@@ -275,11 +275,11 @@ TEST(ScenarioTendermint, ProvesNothingAgainstWhoOnlyBreaksOrKeepsSilent)
     for (const char* seed : {"1", "2", "3", "4", "5", "6"})
     {
         const TemporaryFolder folder;
-        const auto result =
-            RunProgramLine(RUN +
-                           "--duration=40s --nodes=7 --random-faults --fault-gap=2s --loss=0.01"
-                           " --fault-weights=byzantine-equivocating:0,byzantine-twin:0 --RngRun=" +
-                           seed + " --out=" + (folder / "r"));
+        const auto result = RunProgramLine(
+            RUN +
+            "--stack=auto --duration=40s --nodes=7 --random-faults --fault-gap=2s --loss=0.01"
+            " --fault-weights=byzantine-equivocating:0,byzantine-twin:0 --RngRun=" +
+            seed + " --out=" + (folder / "r"));
         ASSERT_EQ(result.status, 0) << result.errors;
         EXPECT_TRUE(Convicted(folder / "r").empty()) << seed;
     }

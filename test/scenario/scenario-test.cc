@@ -297,7 +297,8 @@ TEST(Scenario, AServerThatTellsTwoStoriesIsProvenGuiltyUnlessNobodySigns)
 TEST(Scenario, FaultTimesDoNotDependOnDetectorsLoadOrRaftSettings)
 {
     const TemporaryFolder folder;
-    const std::string same = "consensus-scenario --quiet --duration=60s --random-faults --out=";
+    const std::string same =
+        "consensus-scenario --quiet --stack=auto --duration=60s --random-faults --out=";
     ASSERT_EQ(RunProgramLine(same + (folder / "a")).status, 0);
     ASSERT_EQ(RunProgramLine(same + (folder / "b") +
                              " --detector=phi-gaussian --request-rate=100 --clients=2"
