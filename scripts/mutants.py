@@ -23,16 +23,29 @@ def say(text):
         print(text, file=out)
 
 
-def compile_one(source, target, include, protocol):
+def compile_one(source, target, include, protocol, seeds):
+    level = "-O2" if seeds > 100 else "-O0"  # a few seeds take less time than the optimiser
     # The core's header is precompiled: most of the time goes into the standard library's.
-    flags = ["-std=c++17", "-O2", "-w", f"-I{include}", f"-I{include / 'ns3'}", f"-I{MODULE}", f"-I{TESTS}",
+    flags = ["-std=c++17", level, "-w", f"-I{include}", f"-I{include / 'ns3'}", f"-I{MODULE}", f"-I{TESTS}",
              f"-I{TESTS / protocol}"]
     flags += ["-x", "c++-header"] if source.suffix == ".h" else ["-include", f"{protocol}-core.h"]
     subprocess.run(["g++", *flags, "-c", str(source), "-o", str(target)], check=True)
 
 
-def build_unchanged(folder, protocol, layers):
-    """Compiles a copy of the core, and the torments, as they are."""
+def units_of(sources, mutated):
+    """By name, the files that are compiled together, as in the build. A file with a mutant stays apart."""
+    apart = (MODULE / "unity.cmake").read_text()
+    units = {}
+    for source in sorted(sources):
+        protocol = next((name for name in ("raft", "tendermint") if source.name.startswith(name)), "")
+        is_apart = source.name in mutated or f"/{source.name}" in apart
+        name = source.name if is_apart else f"{source.parents[1].name}-{source.parent.name}-{protocol}.cc"
+        units.setdefault(name, []).append(source)
+    return units
+
+
+def build_unchanged(folder, protocol, layers, mutated, seeds):
+    """Compiles the core and the torments as they are."""
     include = folder / "include"
     (include / "ns3").mkdir(parents=True)
     for layer in layers:
@@ -40,14 +53,16 @@ def build_unchanged(folder, protocol, layers):
             shutil.copy(source, include / "ns3")
     sources = [s for part in ("cluster", "network", "torment")
                for s in (TESTS / protocol).glob(f"{protocol}-{part}*.cc") if not s.name.endswith("-test.cc")]
-    sources += [*(include / "ns3").glob("*.cc"),
+    sources += [*(s for layer in layers for s in (MODULE / "model" / layer).glob("*.cc")),
                 TESTS / "torment/torment-program.cc", TESTS / f"torment/{protocol}-torment-program.cc"]
     header = include / "ns3" / f"{protocol}-core.h"
-    compile_one(header, header.with_suffix(".h.gch"), include, protocol)
+    compile_one(header, header.with_suffix(".h.gch"), include, protocol, seeds)
     objects = {}
-    for source in sorted(sources):
-        objects[source.name] = folder / (source.stem + ".o")
-        compile_one(source, objects[source.name], include, protocol)
+    for name, parts in units_of(sources, mutated).items():
+        unit = folder / name
+        unit.write_text("".join(f'#include "{part}"\n' for part in parts))
+        objects[name] = unit.with_suffix(".o")
+        compile_one(unit, objects[name], include, protocol, seeds)
     return objects, include
 
 
@@ -60,7 +75,7 @@ def first_failure(folder, objects, include, protocol, mutant, seeds):
     source = folder / name
     source.write_text(text.replace(old, new))
     mutated = folder / "mutated.o"
-    compile_one(source, mutated, include, protocol)
+    compile_one(source, mutated, include, protocol, seeds)
     program = folder / "torment"
     linked = [mutated if n == name else o for n, o in objects.items()]
     subprocess.run(["g++", *map(str, linked), "-lz", "-o", str(program)], check=True)
@@ -91,7 +106,8 @@ def main(doc, protocol, layers, mutants):
     survived = 0
     with tempfile.TemporaryDirectory() as temporary:
         folder = pathlib.Path(temporary)
-        objects, include = build_unchanged(folder, protocol, layers)
+        mutated = {file for file, _, _ in chosen.values()}
+        objects, include = build_unchanged(folder, protocol, layers, mutated, seeds)
         for name, mutant in chosen.items():
             failure = first_failure(folder, objects, include, protocol, mutant, seeds)
             survived += failure is None

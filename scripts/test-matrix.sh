@@ -64,17 +64,21 @@ syntax() ( # a subshell, for the trap
     g++ -std=c++17 -M -MG -I"$headers" -I"$module" "$source" | tr ' ' '\n' | grep ns3/ |
       grep -vF "$headers" >/dev/null || sources+=("$source")
   done
-  # One of the two passes is enough to notice a missing #include, so the other reads them only once.
-  printf '#include <%s>\n' algorithm array chrono cmath functional map memory optional string vector \
-    >"$headers/common.h"
+  # One of the two passes is enough to notice a missing #include, so the other unites files as the build does.
+  for source in "${sources[@]}"; do
+    name=${source#"$module"/}
+    unit=${name%/*}
+    [[ ! $name =~ /(raft|tendermint)- ]] || unit+=-${BASH_REMATCH[1]}
+    ! grep -qF "$name" "$module/unity.cmake" || unit=$name
+    echo "#include \"$name\"" >>"$headers/${unit//\//-}.cc"
+  done
   options=(-Wall -Wextra -Wpedantic -Werror -I"$headers" -I"$module")
-  g++ -std=c++20 "${options[@]}" "$headers/common.h"
   for standard in 20 23; do
-    common=()
-    [ "$standard" != 20 ] || common=(-include "$headers/common.h")
+    units=("${sources[@]}")
+    [ "$standard" != 20 ] || units=("$headers"/*.cc)
     say "syntax: ${#sources[@]} files as C++$standard"
-    printf '%s\0' "${sources[@]}" |
-      xargs -0 -P "$(nproc)" -n 1 g++ -std="c++$standard" -fsyntax-only "${options[@]}" "${common[@]}" ||
+    printf '%s\0' "${units[@]}" |
+      xargs -0 -P "$(nproc)" -n 1 g++ -std="c++$standard" -fsyntax-only "${options[@]}" ||
       fail "not everything compiles as C++$standard"
   done
 )
