@@ -15,6 +15,8 @@ if [ "${1:-}" = --all ]; then
   scripts/install-deps.sh studies
 fi
 scripts/build.sh
+# The tests start the tools hundreds of times. Under PYTHONDONTWRITEBYTECODE, each start would compile them anew.
+/usr/bin/python3 -m compileall -q python &>/dev/null || true
 status=0
 ctest --test-dir build --parallel "$(nproc)" --output-on-failure --no-tests=error "${left_out[@]}" "$@" ||
   status=$?
