@@ -2,6 +2,7 @@
 """The command neural-consensus, which lists and runs all tools."""
 
 import difflib
+import gc
 import os
 import runpy
 import sys
@@ -49,6 +50,7 @@ def run_module(module: str) -> None:
     """In a checkout, a library that is missing is installed first."""
     # Parallelism comes from processes: a second pool of threads in each would only get in the way.
     os.environ.update(OPENBLAS_NUM_THREADS="1", OMP_NUM_THREADS="1")
+    gc.set_threshold(50_000)  # or it searches the objects of pandas and matplotlib many times while they load
     for is_last in (False, True):
         try:
             runpy.run_module(f"neural_consensus.{module}", run_name="__main__")

@@ -1,7 +1,7 @@
 """How sure a measured figure is: intervals of 95 %."""
 
 import numpy as np
-from scipy import stats
+from scipy import special
 
 SEED = 1  # of the bootstrap
 
@@ -10,6 +10,8 @@ def wilson(hits, total):
     """Of a share that was measured as `hits` of `total` (Wilson, 1927)."""
     if total == 0:
         return 0.0, 1.0
+    from scipy import stats  # it takes much longer to load than scipy.special
+
     interval = stats.binomtest(int(hits), int(total)).proportion_ci(method="wilson")
     return float(interval.low), float(interval.high)
 
@@ -33,13 +35,13 @@ def ratio_interval(numerators, denominators, draws):
 
 def upper_rate(mistakes, hours):
     """The rate that so few mistakes rule out at 95 %, were they Poisson: 3 / hours without any."""
-    return float(stats.chi2.ppf(0.95, 2 * mistakes + 2) / 2 / hours)
+    return float(special.gammaincinv(mistakes + 1, 0.95) / hours)
 
 
 def rate_interval(count, hours):
     """Of a rate of events that come independently, by the exact limits for a Poisson count."""
-    low = stats.chi2.ppf(0.025, 2 * count) / 2 if count else 0.0
-    return float(low / hours), float(stats.chi2.ppf(0.975, 2 * count + 2) / 2 / hours)
+    low = special.gammaincinv(count, 0.025) if count else 0.0
+    return float(low / hours), float(special.gammaincinv(count + 1, 0.975) / hours)
 
 
 def clustered_rate_interval(count: float, squares: float, hours: float, size: float) -> tuple[float, float]:
@@ -47,7 +49,7 @@ def clustered_rate_interval(count: float, squares: float, hours: float, size: fl
     `squares` is the sum of the clusters' squared sizes. The upper end allows for one more cluster: a typical
     one of those seen, and at least one of this `size`."""
     def quantile(share: float, mean: float, variance: float) -> float:
-        return float(stats.gamma.ppf(share, mean ** 2 / variance, scale=variance / mean)) / hours
+        return float(special.gammaincinv(mean ** 2 / variance, share) * (variance / mean)) / hours
 
     if count == 0:
         return 0.0, quantile(0.975, size, size ** 2)
@@ -61,7 +63,7 @@ def mean_interval(values):
     values = np.asarray(values, float)
     if len(values) < 2:
         return float("nan"), float("nan")
-    half = stats.t.ppf(0.975, len(values) - 1) * values.std(ddof=1) / np.sqrt(len(values))
+    half = special.stdtrit(len(values) - 1, 0.975) * values.std(ddof=1) / np.sqrt(len(values))
     return float(values.mean() - half), float(values.mean() + half)
 
 

@@ -6,7 +6,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from neural_consensus.adapt import picture, report
+from neural_consensus.adapt import report
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.importers.output import output, set_aside
@@ -33,6 +33,8 @@ def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], table
     tried = [outcome for outcome in outcomes if outcome.scores is not None]
     if not tried:
         return f"Card: {card}"
+    from neural_consensus.adapt import picture  # matplotlib takes half a second to load
+
     picture.draw(tried, workshop.target, drawing)
     return f"Card: {card}, picture: {drawing}"
 

@@ -2,9 +2,6 @@
 """The tool compare: do the neural detectors beat timeouts on a network?"""
 
 from neural_consensus.compare import options
-from neural_consensus.compare.engine import Engine
-from neural_consensus.compare.report import files, terminal
-from neural_consensus.compare.report.notes import notes_of
 from neural_consensus.importers.output import output
 from neural_consensus.importers.program import stop
 from neural_consensus.sweep.runner import Runner, has_other_results
@@ -15,6 +12,11 @@ def main() -> None:
     comparison = options.comparison_of(given)
     if has_other_results(given.out):
         stop(f"{given.out} has other results: name another folder with --out")
+    # These load SciPy and matplotlib, for which help and refusals need not wait.
+    from neural_consensus.compare.engine import Engine
+    from neural_consensus.compare.report import files, terminal
+    from neural_consensus.compare.report.notes import notes_of
+
     engine = Engine(comparison, Runner(given.out, given.simulator, given))
     result = engine.compare()
     notes = notes_of(result, engine.made)

@@ -13,7 +13,7 @@ from neural_consensus.importers.options import Options
 from neural_consensus.importers.output import set_aside, spare
 from neural_consensus.importers.program import note, prepare_output, refusing, stop
 from neural_consensus.programs import program
-from neural_consensus.timeouts import picture, trials
+from neural_consensus.timeouts import trials
 from neural_consensus.timeouts.answer import Answer, Tried
 from neural_consensus.timeouts.copy import round_trips, write_copy
 from neural_consensus.timeouts.files import read
@@ -133,6 +133,8 @@ def main() -> None:
             said = trials.checked(answer, network, rows["recommended"])
         show_progress("")
         print(f"\n{said}")
+    from neural_consensus.timeouts import picture  # matplotlib takes half a second to load
+
     picture.draw(answer, tried, rows, given.out / "settings.png")
     write_table(tried, given.out / "settings.csv")
     print(f"\nPicture: {given.out}/settings.png   All settings: {given.out}/settings.csv")
