@@ -62,7 +62,8 @@ class Diagnosis(Runs):
                 "partition@20s+10s:cut=1-2 partition@20s+10s:cut=1-3": ["1 cut off from 2, 3"],
                 "slow-cpu@20s:node=2 host-crash@25s:node=2": ["2 slow: processor", "2 crashed"],
                 " ".join(f"host-crash@20s:node={node}" for node in "123"): ["all servers down"]}.items():
-            self.simulate("--detector=neural,alert-rules", "--nodes=3", "--duration=40s",
+            self.simulate("--detector=neural", "--detector=alert-rules:processor-hold=1.2s",
+                          "--nodes=3", "--duration=40s",
                           *(f"--fault={fault}" for fault in faults.split()))
             self.assertEqual([(row["diagnosis"], row["outcome"]) for row in self.rows("run/incidents.csv")],
                              2 * [(diagnosis, "right") for diagnosis in diagnoses])
@@ -95,7 +96,7 @@ class Diagnosis(Runs):
         self.assertEqual(set(silent.time_s.round()), set(range(20, 31)))
 
     def test_alert_rules_name_causes_after_their_hold_time_and_can_act(self):
-        self.simulate("--act-on=alert-rules:disk-hold=5s", "--warm-up=60s", "--duration=70s",
+        self.simulate("--act-on=alert-rules:disk-hold=5s,missed=5,link=1.4", "--warm-up=60s", "--duration=70s",
                       "--election-timeout=5s", "--fault=host-crash@2s+8s:node=leader",
                       "--fault=slow-disk@20s+10s:node=2", "--fault=slow-link@40s+10s:node=3",
                       "--fault=byzantine-lying@60s+5s:node=4")

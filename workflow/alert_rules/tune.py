@@ -16,17 +16,19 @@ from workflow.shared import presets
 from workflow.shared.programs import PROGRAMS
 
 CAUSES = ("processor", "memory", "disk", "link", "none")  # the last of crashes, cuts and lies
+BASE_MISSED = 8  # heartbeats, at a factor of 1
 OF_CORPUS_ONLY = ("--detector", "--oracle", "--observations", "--heartbeat-trace")
 
 Point = tuple[float, float]  # the factor of the thresholds, and the hold time in seconds
 
 
 def text_of(points: Sequence[Point]) -> str:
-    """The detector with a point for each cause. The alert on lies has no threshold."""
-    *of_resources, (_, lie_hold_s) = points
+    """The detector with a point for each cause. The last one sets `missed`, and the hold time of lies."""
+    *of_resources, (of_silences, lie_hold_s) = points
     keys = [f"{cause}={factor:g},{cause}-hold={hold_s:g}s"
             for cause, (factor, hold_s) in zip(CAUSES, of_resources)]
-    return f"alert-rules:{','.join(keys)},lie-hold={lie_hold_s:g}s"
+    missed = round(BASE_MISSED * of_silences)
+    return f"alert-rules:{','.join(keys)},missed={missed},lie-hold={lie_hold_s:g}s"
 
 
 def counts_of(title: str, runner: Runner, runs: Mapping[str, str], detectors: list[str]) -> pd.DataFrame:

@@ -47,12 +47,13 @@ constexpr std::array<Alert, 12> ALERTS{{
 
 /** For each cause, the factor of its thresholds and its hold time, from the study alert_rules. */
 const std::map<FailureCause, std::pair<double, milliseconds>> TUNED_ALERTS{
-    {FailureCause::PROCESSOR, {1.2, milliseconds(1200)}},
-    {FailureCause::MEMORY, {0.85, milliseconds(1200)}},
+    {FailureCause::PROCESSOR, {1.2, milliseconds(4200)}},
+    {FailureCause::MEMORY, {1.2, milliseconds(1200)}},
     {FailureCause::DISK, {1.2, milliseconds(0)}},
-    {FailureCause::LINK, {1.4, milliseconds(4200)}},
+    {FailureCause::LINK, {2.4, milliseconds(1200)}},
 };
 constexpr milliseconds TUNED_LIE_HOLD{4200};
+constexpr int TUNED_MISSED = 10;
 
 /** A proof lasts for ever, so the alert also asks for a sign of a lie in the last 2 s. */
 bool
@@ -70,7 +71,7 @@ class AlertRules : public PeerScorer
         : m_tick(tick)
     {
         detection::DetectorParameterReader reader(ALERT_RULES, keys);
-        m_missed = reader.Count("missed", 5, 2, 20);
+        m_missed = reader.Count("missed", TUNED_MISSED, 2, 20);
         for (Alert& alert : m_alerts)
         {
             const auto [factor, hold] = TUNED_ALERTS.at(alert.cause);
