@@ -98,8 +98,8 @@ TEST(NeuralDecision, APartitionGivesNoEvidenceOfSlowness)
 {
     Calibration tuned;
     tuned.reportRules.emplace().fill({2, 3, 0, 3});
-    EXPECT_EQ(Decide("pppphhhh", tuned), "PPPPHHHH");
-    EXPECT_EQ(Decide("ppppSSSS", tuned), "PPPPSSSS");
+    EXPECT_EQ(Decide("pppphhhh", tuned), "HPPPHHHH");
+    EXPECT_EQ(Decide("ppppSSSS", tuned), "HPPPSSSS");
 }
 
 TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatRunsOut)

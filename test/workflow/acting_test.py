@@ -74,9 +74,8 @@ class Acting(unittest.TestCase):
                                 "--fault=omission@20s:node=2,direction=in", detector="neural")
         self.assertGreater(left, 30)
 
-    def test_the_best_server_leads_if_all_are_slow_alike(self):
-        faults = [f"--fault=slow-cpu@{20 if server == 1 else 23}s:node={server},delay=2ms"
-                  for server in (1, 2, 3)]
+    def test_the_best_server_soon_leads_again_if_all_are_slow_alike(self):
+        faults = [f"--fault=slow-cpu@20s:node={server}" for server in (1, 2, 3)]
         leader, _ = self.act(NEAR_ONE, NO_HOLD, "--duration=45s", *faults, detector="neural")[-1]
         self.assertEqual(leader, 1)
 

@@ -9,12 +9,13 @@ import runpy
 import sys
 import tempfile
 import unittest
+import warnings
 from pathlib import Path
 
 import pandas as pd
 from scipy import stats
 
-import neural_consensus.adapt.files  # noqa: F401 (loads Matplotlib once for all commands)
+import neural_consensus.adapt.picture  # noqa: F401 (loads Matplotlib once for all commands)
 from neural_consensus.adapt import changes, decisions, report
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.parts import FORECAST
@@ -122,6 +123,7 @@ class Commands(unittest.TestCase):
     def call(self, line, status=0):
         """In a fork, since most commands take less time than the import of their libraries."""
         def command():
+            warnings.simplefilter("ignore", ResourceWarning)  # as Python does outside of unittest
             os.chdir(self.place)
             for descriptor, file in enumerate((out, errors), 1):
                 os.dup2(file.fileno(), descriptor)
