@@ -96,8 +96,8 @@ class Diagnosis(Runs):
         self.assertEqual(set(silent.time_s.round()), set(range(20, 31)))
 
     def test_alert_rules_name_causes_after_their_hold_time_and_can_act(self):
-        self.simulate("--act-on=alert-rules:disk-hold=5s,missed=5,link=1.4", "--warm-up=60s", "--duration=70s",
-                      "--election-timeout=5s", "--fault=host-crash@2s+8s:node=leader",
+        self.simulate("--act-on=alert-rules:disk-hold=5s,missed=5,link=1.4", "--warm-up=60s",
+                      "--duration=70s", "--election-timeout=5s", "--fault=host-crash@2s+8s:node=leader",
                       "--fault=slow-disk@20s+10s:node=2", "--fault=slow-link@40s+10s:node=3",
                       "--fault=byzantine-lying@60s+5s:node=4")
         rows = [row for row in self.rows("run/incidents.csv") if row["outcome"] == "right"]
