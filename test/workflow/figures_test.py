@@ -68,6 +68,7 @@ class Figures(unittest.TestCase):
                                      ("classes", "doc/results-classes.md", "standard-classes"),
                                      ("incidents", "doc/results-classes.md", "diagnosis"),
                                      ("warnings", "doc/results-classes.md", "standard-warnings"),
+                                     ("foresight", "doc/results-end-to-end.md", "foresight"),
                                      ("waits", "doc/results-end-to-end.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
             own = ["neural", "lstm", "lstm:threshold=0.5", "alert-rules"]
