@@ -626,6 +626,8 @@ declare {
     {"heartbeat.fitness.chosen", "u8", "The operator has chosen the receiver"},
     {"heartbeat.fitness.condition", "u8", "Condition of the sender",
         names = {[0] = "healthy", "failing", "impaired"}},
+    {"heartbeat.fitness.motive", "u8", "Motive of the sender's recent transfer",
+        names = {[0] = "none, or downtime", "lost clients", "latency"}},
 
     {"swim.type", "u8", "Type", names = SWIM_TYPES},
     {"swim.statements", "u8", "Number of statements"},
@@ -1045,6 +1047,7 @@ local FITNESS = {
         "heartbeat.fitness.fresh_clients", "heartbeat.fitness.heard_clients", "heartbeat.fitness.chosen",
     }),
     when(function(m) return m.section_length > 22 end, {"heartbeat.fitness.condition"}), -- or here
+    when(function(m) return m.section_length > 23 end, {"heartbeat.fitness.motive"}), -- or here
 }
 
 WORDS.section = function(item)

@@ -79,6 +79,7 @@ class ElectionAdviser::Section : public HeartbeatSection
                 estimate.NoteUnwatchedPeer();
             }
             fitness.isChosen = m_adviser.OperatorsChoice() == to;
+            fitness.motive = m_adviser.m_backOff->RecentMotive(m_adviser.m_clock->Monotonic());
             fitness.Write(out);
         }
     }
@@ -418,7 +419,7 @@ ElectionAdviser::ConsiderTransfer(Nanos now)
     {
         if (m_transfer(successor))
         {
-            m_backOff->OnTransfer(advice.motive);
+            m_backOff->OnTransfer(advice.motive, now);
             return;
         }
     }

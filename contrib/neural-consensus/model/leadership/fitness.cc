@@ -26,6 +26,7 @@ Fitness::Write(std::string& out) const
     codec::WriteNumber(out, heardClients);
     codec::WriteNumber(out, static_cast<uint8_t>(isChosen));
     codec::WriteNumber(out, static_cast<uint8_t>(condition));
+    codec::WriteNumber(out, static_cast<uint8_t>(motive));
 }
 
 std::optional<Fitness>
@@ -41,8 +42,10 @@ Fitness::Read(std::string_view bytes)
                           in.Number<uint16_t>(),
                           in.Number<uint16_t>(),
                           in.Number<uint8_t>() != 0,
-                          Condition{in.Number<uint8_t>()}};
+                          Condition{in.Number<uint8_t>()},
+                          Motive{in.Number<uint8_t>()}};
     const bool isValid = in.AtEnd() && fitness.condition <= Condition::IMPAIRED &&
+                         fitness.motive <= Motive::LATENCY &&
                          static_cast<std::size_t>(fitness.report) < detection::CLASS_COUNT;
     return isValid ? std::optional(fitness) : std::nullopt;
 }

@@ -23,6 +23,14 @@ enum class Condition : uint8_t
     IMPAIRED //!< slow for a long time, without a crash
 };
 
+/** What a transfer is to spare the clients. */
+enum class Motive : uint8_t
+{
+    DOWNTIME, //!< a pause, a crash, or what they have really lost under this leader
+    LOST_CLIENTS,
+    LATENCY
+};
+
 /** What a server that takes part in the choice of a leader tells a peer with each heartbeat. */
 struct Fitness
 {
@@ -36,6 +44,7 @@ struct Fitness
     uint16_t heardClients{0};  //!< that it has heard in the last seconds
     bool isChosen{false};      //!< whether the operator has just asked the receiver to lead
     Condition condition{Condition::HEALTHY}; //!< of the sender
+    Motive motive{Motive::DOWNTIME};         //!< of a transfer that the sender has just begun
 
     /** Appends the bytes of doc/wire-formats.md. */
     void Write(std::string& out) const;

@@ -15,7 +15,8 @@ constexpr Nanos LONGEST_WAIT_FOR_CLIENTS = std::chrono::seconds(4);
 
 TransferBackOff::TransferBackOff(Nanos period)
     : m_lostClients(period, LONGEST_WAIT_FOR_CLIENTS),
-      m_latency(period, MEMORY)
+      m_latency(period, MEMORY),
+      m_toldFor(HORIZON + period)
 {
 }
 
@@ -47,20 +48,35 @@ TransferBackOff::WatchLeaders(const ClusterEstimate& estimate, Nanos now)
         {
             m_leaders.insert(id);
         }
-        else if (m_leaders.erase(id) > 0 && estimate.UnheardShare(peer) > 0)
+        else if (m_leaders.erase(id) > 0)
         {
-            m_lostClients.Observe(now);
-            m_lostClients.CountMove();
+            CountMove(peer.fitness.motive, now);
         }
     }
 }
 
 void
-TransferBackOff::OnTransfer(Motive motive)
+TransferBackOff::OnTransfer(Motive motive, Nanos now)
+{
+    CountMove(motive, now);
+    m_motive = motive;
+    m_transferredAt = now;
+}
+
+Motive
+TransferBackOff::RecentMotive(Nanos now) const
+{
+    return now - m_transferredAt < m_toldFor ? m_motive : Motive::DOWNTIME;
+}
+
+void
+TransferBackOff::CountMove(Motive motive, Nanos now)
 {
     if (motive != Motive::DOWNTIME)
     {
-        (motive == Motive::LOST_CLIENTS ? m_lostClients : m_latency).CountMove();
+        RecurringReason& reason = motive == Motive::LOST_CLIENTS ? m_lostClients : m_latency;
+        reason.Observe(now);
+        reason.CountMove();
     }
 }
 

@@ -20,17 +20,24 @@ class TransferBackOff
     /** Takes the advice of each period. @return that advice, or the advice to stay for now */
     Advice Restrain(const Advice& advice, const ClusterEstimate& estimate, Nanos now);
 
-    /** Called once a period. Any leader may lose a client, so such transfers of peers count, too.
-     */
+    /** Called once a period. Transfers of peers count, too, or each server would have its turn. */
     void WatchLeaders(const ClusterEstimate& estimate, Nanos now);
 
     /** The server has begun a transfer. */
-    void OnTransfer(Motive motive);
+    void OnTransfer(Motive motive, Nanos now);
+
+    /** @return the Fitness::motive to tell the peers; DOWNTIME without a recent transfer */
+    Motive RecentMotive(Nanos now) const;
 
   private:
+    void CountMove(Motive motive, Nanos now);
+
     RecurringReason m_lostClients;
     RecurringReason m_latency;
-    std::set<uint32_t> m_leaders; //!< the peers that claimed to lead in the last period
+    std::set<uint32_t> m_leaders;      //!< the peers that claimed to lead in the last period
+    Motive m_motive{Motive::DOWNTIME}; //!< of the last own transfer
+    Nanos m_transferredAt{};
+    Nanos m_toldFor; //!< how long heartbeats carry that motive
 };
 
 } // namespace ns3::leadership

@@ -10,14 +10,6 @@
 namespace ns3::leadership
 {
 
-/** What a transfer is to spare the clients. */
-enum class Motive : uint8_t
-{
-    DOWNTIME, //!< a pause, a crash, or what they have really lost under this leader
-    LOST_CLIENTS,
-    LATENCY
-};
-
 /** To which peers a leader should transfer leadership. */
 struct Advice
 {
