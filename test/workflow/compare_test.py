@@ -37,6 +37,10 @@ class Cases(unittest.TestCase):
         given = options.parse(options.parser(), ["--cases=rough", "--question=classes"])
         self.assertEqual(len(options.comparison_of(given).cases), 8)
 
+    def test_built_in_detectors_can_be_left_out(self):
+        given = options.parse(options.parser(), ["--without=LSTM", "--detector=swim"])
+        self.assertEqual(list(options.comparison_of(given).detectors), ["neural", "alert-rules", "swim"])
+
     def test_ten_turns_have_each_resource_with_each_outcome(self):
         comparison = Comparison(tuple(cases.of_topologies(["lan"])), {}, range(3, 5), duration_s=250)
         faults = {option.partition(":")[2] for sample in samples_of(comparison)

@@ -37,6 +37,7 @@ Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an in
 NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
 OFF = (None, "", "false", "0")
 LONGEST = "10000d"  # of the simulator's times
+BESIDE_NEURAL = ("lstm", "alert-rules")
 MOST_CASES = 1000
 MANY_CASES = 20  # whose check takes long enough to be announced
 MOST_SAMPLES = 100_000  # cases times seeds
@@ -73,6 +74,8 @@ def parser() -> Options:
     add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")
     add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
     add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
+    add("--without", action="append", default=[], metavar="NAMES",
+        help=f"saves time by leaving out {' or '.join(BESIDE_NEURAL)}")
     add("--out", type=Path, default="results/compare", metavar="DIR", help="default: results/compare")
     return options
 
@@ -121,6 +124,14 @@ def questions_of(given: argparse.Namespace) -> tuple[str, ...]:
         if name not in QUESTIONS:
             stop(f"--question: '{name}' is not one of {', '.join(QUESTIONS)}")
     return tuple(name for name in QUESTIONS if name in asked or not asked)
+
+
+def built_in_detectors(given: argparse.Namespace) -> list[str]:
+    left_out = [name for text in given.without for name in text.lower().split(",")]
+    for name in left_out:
+        if name not in BESIDE_NEURAL:
+            stop(f"--without: '{name}' is not one of {', '.join(BESIDE_NEURAL)}")
+    return ["neural", *(name for name in BESIDE_NEURAL if name not in left_out)]
 
 
 def faults_of(given: argparse.Namespace) -> tuple[str, ...]:
@@ -199,7 +210,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
             note(f"without the clients' waits: {cause}")
         found = [dataclasses.replace(case, has_waits=not cause) for case, cause in zip(found, causes)]
 
-    built_in = ["neural", "lstm", "alert-rules"]
+    built_in = built_in_detectors(given)
     with_each_profile = {case.value_of("profile"): case for case in found}.values()
     for name in built_in[1:]:
         if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):
