@@ -21,8 +21,8 @@ def git(*arguments):
 
 
 def uncommitted(log):
-    """Files that differ from the commit, but for the log, which each opening changes."""
-    return git("status", "--porcelain", "--", ".", f":(exclude){log}")
+    """Files that differ from the commit, but for the log and the manual, which take results."""
+    return git("status", "--porcelain", "--", ".", f":(exclude){log}", ":(exclude)doc")
 
 
 def append(path, entry):

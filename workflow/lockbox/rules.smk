@@ -26,6 +26,12 @@ def evaluation_of(wildcards):
     return LOCKBOXES[wildcards.lockbox]["evaluations"][wildcards.evaluation]
 
 
+def shards_known_to(wildcards):
+    if corpus := evaluation_of(wildcards).get("known"):
+        return shards_of(corpus, **WITH_FAULTS)
+    return shards_learnt_from(wildcards.lockbox.replace("lockbox", "models"))
+
+
 rule lockbox:
     input:
         openings_of("lockbox"),
@@ -41,7 +47,7 @@ rule lockbox_opening:
     input:
         ancient(lambda wildcards: ["results/corpus/frozen"] if wildcards.lockbox == "lockbox" else []),
         ancient(lambda wildcards: evaluation_of(wildcards)["needs"]),
-        known=ancient(lambda wildcards: shards_learnt_from(wildcards.lockbox.replace("lockbox", "models"))),
+        known=ancient(shards_known_to),
         tests=ancient(lambda wildcards: shards_of(corpus_of_lockbox(wildcards), **WITH_FAULTS | {"splits": ["test"]})),
     output:
         "results/{lockbox}/{evaluation}/opening.csv",

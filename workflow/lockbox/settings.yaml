@@ -16,5 +16,16 @@ lockbox:
         $PYTHON -m workflow.classes.classification $OUT test $CORES "$OBSERVATION" $KNOWN $TESTS &&
         $PYTHON -m workflow.classes.prediction $OUT 24 $OUT
       needs: [models/core.ncm, models/witness.ncm, models/vitals.ncm]
+    # The two default classifiers beside boosted trees. With `known`, $KNOWN has only that corpus.
+    defaults:
+      known: corpus_varied
+      command: >-
+        for model in vitals lstm-vitals; do
+        build/bin/evaluate-detector --model=models/$model.ncm --split=test --replicates=0 --data=$FOLDER/faults
+        --data=$FOLDER/degradations --out=$OUT/$model --scores=$OUT/$model.h5 || exit; done;
+        $PYTHON -m workflow.lockbox.defaults $OUT "$OBSERVATION" $KNOWN $TESTS
+      needs: [models/vitals.ncm, models/lstm-vitals.ncm]
 
-lockbox_smoke: {}
+lockbox_smoke:
+  evaluations:
+    defaults: {known: corpus_smoke}
