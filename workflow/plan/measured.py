@@ -24,11 +24,11 @@ class Measured:
     deciders: str  # a sentence
 
 
-def f1_of(evaluation: dict[str, Any], scope: str = "identifiable") -> tuple[float, float, float]:
-    """The mean F1 of five classes, and the ends of its interval."""
-    scoring = evaluation[scope]["window"]
-    low, high = scoring["five_class_f1_ci95"] or [float("nan")] * 2
-    return scoring["five_class_f1"], low, high
+def f1_of(evaluation: dict[str, Any]) -> tuple[float, float, float]:
+    """The mean F1 of the six classes over all moments, and the ends of its interval."""
+    scoring = evaluation["all"]["window"]
+    low, high = scoring["macro_f1_ci95"] or [float("nan")] * 2
+    return scoring["macro_f1"], low, high
 
 
 def sizes_of(settings: Settings) -> str:

@@ -53,12 +53,12 @@ def false_positives(measured: Measured) -> Rows:
 
 
 def classification(measured: Measured) -> Rows:
-    rows = [["model", "five classes, all moments", "five classes", *CLASSES]]
+    rows = [["model", "F1", *CLASSES]]
     for model, scores in measured.scores.items():
         home = scores["home"]
-        each = [home["identifiable"]["window"]["classes"][name]["f1"] for name in CLASSES]
+        each = [home["all"]["window"]["classes"][name]["f1"] for name in CLASSES]
         cells = ["-" if f1 is None else f"{f1:.2f}" for f1 in each]
-        rows.append([NAMES[model], interval(*f1_of(home, "all")), interval(*f1_of(home)), *cells])
+        rows.append([NAMES[model], interval(*f1_of(home)), *cells])
     return rows
 
 
@@ -103,13 +103,12 @@ def page_of(measured: Measured) -> str:
         "once, even if it never ends.",
         table("wrong-classes", cases_by_detectors(measured.false_positives, "healthy_wrong_reports")),
         "## 3. Classification",
-        f"F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. All columns but the "
-        "first leave out the moments at which the inputs cannot tell the class. "
-        "The mean of five classes leaves out pre-failure. Each model's classifier decides.",
+        f"F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. It is the mean of "
+        "the six classes over all moments, for the raw output of each classifier.",
         table("classes", classification(measured)),
         "![Confusion matrices](confusion_matrix.png)",
         "## 4. Transfer",
-        "The mean F1 of five classes. The shipped detector has learned from both kinds of networks.",
+        "The same F1. The shipped detector has learned from both kinds of networks.",
         table("transfer", transfer(measured)),
         "![F1 in the other network](transfer_performance.png)",
         "## 5. End to end",
