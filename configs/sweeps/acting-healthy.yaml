@@ -20,5 +20,5 @@ options:
     lte-driving: {topology: lte-driving}
   warm-up: 5min
   duration: 10min
-seeds: [321, 322]
+seeds: [421, 422]
 plot: {x: case, y: [elections, lost_s_per_hour]}

@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: MIT
+# Where each table and picture of the manual comes from. scripts/published.sh reads the measurements.
+#
+#   minutes     of processor time, roughly, or of real time with `in_real_time`
+#   parts       of the files in models/ that the figures depend on; all files have the same forecast
+#   reference   a run of reference_runs.py that uses the same code
+#   tables      by file in results/, the marked tables that go into `page`, or into the CSV files that it links
+#   files       by file in results/, its copy in doc/
+
+measurements:
+  speed:
+    command: scripts/neural-consensus compare --cases=standard --question=speed --runs=20 --seed=21
+      --without=lstm,alert-rules --detector=lstm:threshold=0.5 --out=results/speed
+    minutes: 120
+    parts: [vitals.forecast, lstm.classifier]
+    reference: suspicions
+    page: results.md
+    tables: {speed/compare.md: [compare-speed]}
+    files: {speed/compare.csv: tables/compare.csv}
+  first_minutes:
+    command: scripts/workflow.sh first_minutes
+    minutes: 17
+    parts: [vitals.forecast]
+    reference: suspicions
+    page: results.md
+    tables: {first_minutes/tables.md: [first-minutes, first-controls]}
+    files: {first_minutes/first_minutes.png: images/first_minutes.png}
+  false_positives:
+    command: scripts/workflow.sh false_positives
+    minutes: 5
+    parts: [vitals.forecast]
+    reference: suspicions
+    page: results.md
+    tables: {false_positives/tables.md: [false-positives]}
+  phones:
+    command: scripts/workflow.sh phones
+    minutes: 2
+    parts: [core.forecast]
+    reference: suspicions
+    page: results.md
+    tables: {phones/tables.md: [phones]}
+  classes:
+    command: scripts/neural-consensus compare --cases=standard --cases=rough --question=classes,warnings
+      --runs=4 --seed=401 --out=results/classes
+    minutes: 70
+    parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
+    reference: classes
+    page: results-classes.md
+    tables: {classes/compare.md: [compare-incidents]}
+    files: {classes/compare.csv: tables/diagnosis.csv}
+  lockbox:
+    command: scripts/workflow.sh results/lockbox/defaults/opening.csv
+    minutes: 60
+    parts: [vitals.classifier, lstm-vitals.classifier]
+    reference: classes
+    page: results-classes.md
+    tables: {lockbox/defaults/tables.md: [lockbox]}
+    files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
+  transfer:
+    command: scripts/workflow.sh unseen_pauses
+    minutes: 40
+    parts: &neural [vitals.forecast, vitals.classifier]
+    reference: classes
+    page: results-transfer.md
+    tables: {unseen_pauses/tables.md: [unseen_pauses]}
+    files: {unseen_pauses/unseen_pauses.png: images/transfer_performance.png}
+  radios:
+    command: scripts/workflow.sh radios
+    minutes: 25
+    parts: *neural
+    reference: classes
+    page: results-transfer.md
+    files: {radios/radios.csv: tables/radios.csv}
+  waits:
+    command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
+      --runs=6 --seed=410 --without=lstm --out=results/waits
+    minutes: 55
+    parts: *neural
+    reference: acting
+    page: results-end-to-end.md
+    tables: {waits/compare.md: [compare-waits, compare-foresight]}
+    files: {waits/compare.csv: tables/standard-waits.csv}
+  harm:
+    command: scripts/workflow.sh harm
+    minutes: 70
+    parts: [vitals.forecast, vitals.classifier, core.classifier, witness.classifier]
+    reference: acting
+    page: leader-choice.md
+    tables: {harm/tables.md: [harm-summary, harm-means, harm-worst]}
+    files: {harm/harm.png: images/harm.png}
+  acting_healthy:
+    command: scripts/neural-consensus sweep configs/sweeps/acting-healthy.yaml
+    minutes: 9
+    parts: *neural
+    reference: acting
+    page: leader-choice.md
+    files: {acting-healthy/means.csv: tables/acting-healthy.csv}
+  plan:
+    command: scripts/workflow.sh plan
+    minutes: 17
+    parts: &core [core.forecast, core.classifier]
+    reference: classes
+    page: plan.md
+    tables: {plan/tables.md: [plan-speed, plan-false, plan-wrong-classes, plan-classes, plan-transfer, plan-end]}
+    files: {plan/transfer_performance.png: images/plan-transfer.png}
+  safety:
+    command: scripts/workflow.sh safety
+    minutes: 15
+    parts: *core
+    reference: acting
+    page: verification.md
+    files: {safety/scenarios.csv: tables/safety-scenarios.csv, safety/safety.png: images/safety.png}
+  stalls: # also records a ZooKeeper for two hours
+    command: scripts/workflow.sh stalls
+    minutes: 45
+    parts: [vitals.forecast, vitals.classifier, core.classifier]
+    reference: acting
+    page: host-stalls.md
+    tables: {stalls/tables.md: [stalls-summary, stalls-hosts, stalls-detectors, stalls-clients]}
+    files: {stalls/stalls.png: images/stalls.png}
+  real_classes:
+    command: scripts/workflow.sh real_classes
+    minutes: 22
+    in_real_time: true
+    parts: *neural
+    reference: classes
+    page: real-servers.md
+    tables: {real_classes/tables.md: [real-classes]}
+  real_servers:
+    command: scripts/workflow.sh real_servers
+    minutes: 95
+    in_real_time: true
+    parts: *core
+    reference: acting
+    page: real-servers.md
+    tables: {real_servers/tables.md: [real-elections, real-systems, real-acting]}
+    files: {real_servers/real_servers.png: images/real_servers.png}
+
+# The training draws these, so only a new model changes them.
+of_the_training:
+  lstm.png: {lstm-vitals.classifier: 0356ba5302235dc1}
+
+# Tests draw these with the shipped models, or from the tables above: see test/workflow/pictures_test.py.
+drawn_by_tests: [report.png, summary.png, three-faults.png, timeline.png]
+
+without_models: [
+  detection_frontier.png, duration-cost.csv, failover.png, fault-cost.csv, frontier-targets.csv, likeness.csv,
+  proofs.csv, random-hosts.png, recorded-silences.png, scenario-cloudflare.png, scenario-stalled-disk.png,
+  scenarios.csv, simulation-cost.csv, tendermint.csv, tendermint.png, thesis-lan.csv, thesis-lan.png,
+  thesis-splits.csv, thesis-splits.png, thesis-sweep.csv, thesis-sweep.png, thesis-wan.csv, thesis-wan.png,
+  timeout-elections.csv, timeout-pauses, timeouts.png, topologies.csv, topologies.png, topology-defaults.csv,
+  topology-events.csv, topology-queues.csv, wifi-delays.csv]
