@@ -11,6 +11,7 @@ from neural_consensus.compare.baselines import Trial, Tuning
 from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, estimate_of, percentile_99,
                                               ratio_of)
 from neural_consensus.compare.report.answers import percent_of, verdict_of
+from neural_consensus.compare.report.tables import sections_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
 from neural_consensus.compare.settings import TIMEOUT, Cluster, Setting, untuned_timeout
@@ -116,6 +117,15 @@ class Intervals(unittest.TestCase):
         for share, text in [(0, "0"), (0.0034, "0.34"), (0.691, "69")]:
             figures = Figures([Figure("lan", "neural", "", "share", Estimate(share, 0, 1, 100))])
             self.assertEqual(percent_of(figures, "neural", "share").split(), [text, "%"])
+
+
+class Tables(unittest.TestCase):
+    def test_that_of_speed_has_lstm_only_where_it_differs_from_neural(self):
+        for time, shown in [(0.1, ["neural"]), (0.2, ["neural", "lstm"])]:
+            figures = Figures([Figure("lan", name, name, "detection_s", Estimate(value, 0, 1, 5))
+                               for name, value in (("neural", 0.1), ("lstm", time))])
+            (section,) = sections_of(figures, ["neural", "lstm"])
+            self.assertEqual([row[0] for row in section.rows[1:]], shown)
 
 
 if __name__ == "__main__":

@@ -97,6 +97,12 @@ def of_several_cases(figures: Figures, detectors: list[str], question: Question)
     return rows
 
 
+def lstm_repeats_neural(figures: Figures, question: Question) -> bool:
+    """With the default profile, one forecast decides on the suspicions of both."""
+    return all(cell(figures.get(case, "lstm", figure)) == cell(figures.get(case, "neural", figure))
+               for case in figures.cases for figure in (question.gain, question.beside))
+
+
 def sections_of(figures: Figures, own: list[str]) -> list[Section]:
     """For each question that has figures. `own` names the detectors under test, the reference first."""
     sections = []
@@ -107,13 +113,17 @@ def sections_of(figures: Figures, own: list[str]) -> list[Section]:
             detectors = [detector for detector in detectors if detector in (*own, *question.baselines)]
         if not detectors:
             continue
+        answer = question.answer(figures, own[0])
+        if name == "speed" and "lstm" in detectors and lstm_repeats_neural(figures, question):
+            detectors.remove("lstm")
+            answer += " The figures of neural are also those of lstm."
         if len(figures.cases) == 1:
             legend = ""
             rows = of_one_case(figures, detectors, columns)
         else:
             legend = f"{HEADS[question.gain]} ({HEADS[question.beside]})"
             rows = of_several_cases(figures, detectors, question)
-        sections.append(Section(name, question.title, legend, rows, question.answer(figures, own[0])))
+        sections.append(Section(name, question.title, legend, rows, answer))
     return sections
 
 
