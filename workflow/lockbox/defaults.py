@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Sets the two default classifiers beside boosted trees that are trained on the same runs.
+"""Sets the two default classifiers beside boosted trees that are trained on a sample of the same runs.
 
 python3 -m workflow.lockbox.defaults FOLDER SETTINGS SHARD...
 
@@ -26,7 +26,8 @@ from workflow.shared.shard import CLASSES
 
 MODELS = {"neural": "vitals", "lstm": "lstm-vitals"}
 TREES = "boosted trees"
-NOTE = "Each classifier gives its most probable class, without report rules. Intervals are of 95 %."
+NOTE = ("Each classifier gives its most probable class, without report rules. Grace periods do not count, "
+        "nor does a crash or a cut after its first 5 s. Intervals are of 95 %.")
 
 
 def outputs_of(folder: Path, windows: Any, settings: dict[str, Any]) -> pd.DataFrame:
@@ -41,7 +42,8 @@ def outputs_of(folder: Path, windows: Any, settings: dict[str, Any]) -> pd.DataF
         outputs = pd.DataFrame({key: getattr(scored, key) for key in KEY})
         outputs["run"] = pd.Categorical.from_codes(scored.run, scored.runs)
         outputs[name] = scored.probability.argmax(axis=1)
-        table = table.merge(outputs, on=["run", *KEY])
+        table = table.merge(outputs, on=["run", *KEY], validate="one_to_one")
+    print(f"All classifiers have scored {len(table)} of {is_test.sum()} sampled windows.")
     return table
 
 
@@ -74,6 +76,7 @@ def draw(table: pd.DataFrame, path: Path) -> None:
 
 def main(folder: Path, settings: dict[str, Any], shards: list[str]) -> None:
     table = outputs_of(folder, Windows(shards, settings["windows"]), settings)
+    table.to_csv(folder / "outputs.csv", index=False)  # a new table then needs no further opening
     write_page(folder, {"lockbox": rows_of(table)}, [NOTE])
     draw(table, folder / "confusion_matrix.png")
 

@@ -21,8 +21,7 @@ def draw(history: pd.DataFrame, scores: dict[str, Any], path: str) -> None:
     panels[0].legend()
     windows = scores["all"]["window"]
     draw_matrix(panels[2], windows["confusion"])
-    panels[2].set_title(f"{scores['runs']} validation runs, all moments\n"
-                        f"mean F1 of five classes {windows['five_class_f1']:.2f}")
+    panels[2].set_title(f"{scores['runs']} validation runs")
     figure.tight_layout()
     save(figure, path)
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Lists the manual's measurements that depend on the models, and says which may be outdated. With --measure,
-it repeats these, and puts their tables and pictures into doc/. Call it again after an interruption."""
+it repeats these, and puts their tables and pictures into doc/. Call it again after an interruption.
+Each measurement of `lockbox` is logged as a use of the held-out test runs."""
 
 import argparse
 import subprocess
@@ -39,7 +40,8 @@ def main(root: Path) -> int:
     parser = argparse.ArgumentParser("scripts/published.sh", description=__doc__, epilog=EXIT_STATUS)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"of {', '.join(known)} (default: all)")
     parser.add_argument("--measure", action="store_true", help="repeat those that may be outdated")
-    parser.add_argument("--all", action="store_true", help="with --measure, also repeat the current ones")
+    parser.add_argument("--all", action="store_true",
+                        help="with --measure, also the current ones; finished runs in results/ are used again")
     given = parser.parse_intermixed_args()
     if unknown := [name for name in given.names if name not in known]:
         raise ValueError(f"'{unknown[0]}' is not one of {', '.join(known)}")
@@ -50,6 +52,7 @@ def main(root: Path) -> int:
         raise ValueError("the simulator is missing: run scripts/build.sh programs")
 
     chosen = [known[name] for name in dict.fromkeys(given.names or known)]
+    print("Making the reference runs", file=sys.stderr)
     digests = {name: digest_of(name, simulator) for name in {each.reference for each in chosen}}
     record, due = Record(root), []
     for each in chosen:

@@ -49,7 +49,7 @@ measurements:
     tables: {classes/compare.md: [compare-incidents]}
     files: {classes/compare.csv: tables/diagnosis.csv}
   lockbox:
-    command: scripts/workflow.sh results/lockbox/defaults/opening.csv
+    command: scripts/workflow.sh results/lockbox/defaults/opening.csv --force
     minutes: 60
     parts: [vitals.classifier, lstm-vitals.classifier]
     reference: classes

@@ -25,7 +25,9 @@ def digest_of(name: str, simulator: Path) -> str:
     for deployment in DEPLOYMENTS:
         with tempfile.TemporaryDirectory(prefix="reference-") as folder:
             scenario = f"{COMMON} {deployment} {options}".split()
-            subprocess.run([simulator, *IN_BULK, *scenario, f"--out={folder}"],
-                           check=True, capture_output=True)
+            done = subprocess.run([simulator, *IN_BULK, *scenario, f"--out={folder}"],
+                                  capture_output=True, text=True)
+            if done.returncode != 0:
+                raise ValueError(f"the reference run '{name}' failed: {done.stderr.strip()}")
             written += b"".join(Path(folder, file).read_bytes() for file in files)
     return short_hash(written)

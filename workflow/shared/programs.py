@@ -14,9 +14,9 @@ BUILT = [f"bin/{name}" for name in (
 
 
 def build_of_programs() -> str:
-    """A digest of the programs that simulate and judge, and of their library."""
+    """A digest of the programs that simulate and judge, of their library, and of the shipped models."""
     digest = hashlib.sha256()
-    for pattern in (*BUILT, "lib/libneural-consensus*.so"):
+    for pattern in (*BUILT, "lib/libneural-consensus*.so", "share/neural-consensus/models/*.ncm"):
         for path in sorted(Path("build").glob(pattern)):
             digest.update(path.read_bytes())
     return digest.hexdigest()
