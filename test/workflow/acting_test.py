@@ -93,8 +93,9 @@ class Acting(unittest.TestCase):
 
     def test_a_transfer_holds_for_its_time_or_until_clients_lose_requests(self):
         self.assertEqual(self.act(NEAR_ONE, "--duration=60s"), [])
+        # Leadership has moved for latency in the warm-up, so that reason now has to last for 2 s.
         for option, earliest, latest in [(NO_HOLD, 12, 13),
-                                         ("--ns3::ElectionAdviser::OperatorHold=20s", 30, 32),
+                                         ("--ns3::ElectionAdviser::OperatorHold=20s", 32, 34),
                                          ("--fault=slow-link@10s:node=2,delay=150ms,jitter=0s", 20, 25),
                                          ("--fault=host-crash@10s:node=2", 20, 21)]:
             _, moved = self.act(NEAR_ONE, "--duration=30s", option)[0]
