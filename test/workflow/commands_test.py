@@ -11,6 +11,7 @@ ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 PAGES = ["README.md", "doc/getting-started.md", "doc/neural-detector.md", "doc/diagnosis.md",
          "doc/host-stalls.md"]
+HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 OWN = {"my-detector": "a-detector-of-your-own"}  # a copy that a reader of getting-started has built by then
 
 
@@ -35,6 +36,8 @@ class Commands(unittest.TestCase):
     def test_of_the_first_pages_run_as_pasted(self):
         for page in PAGES:
             with self.subTest(page=page), tempfile.TemporaryDirectory() as folder:
+                if page == "README.md" and not HAS_LIBTORCH:
+                    self.skipTest("needs LibTorch")
                 (Path(folder) / "build").mkdir()
                 (Path(folder) / "build/bin").symlink_to(PROGRAMS)
                 for name in ("configs", "examples", "models", "scripts", "workflow"):

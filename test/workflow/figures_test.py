@@ -65,10 +65,8 @@ class Figures(unittest.TestCase):
 
     def test_of_the_comparison_are_those_of_its_file(self):
         for question, page, file in [("speed", "doc/results.md", "compare"),
-                                     ("classes", "doc/results-classes.md", "standard-classes"),
                                      ("incidents", "doc/results-classes.md", "diagnosis"),
-                                     ("warnings", "doc/results-classes.md", "standard-warnings"),
-                                     ("foresight", "doc/results-end-to-end.md", "foresight"),
+                                     ("foresight", "doc/results-end-to-end.md", "standard-waits"),
                                      ("waits", "doc/results-end-to-end.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
             own = ["neural", "lstm", "lstm:threshold=0.5", "alert-rules"]
@@ -130,9 +128,6 @@ class Excerpts(unittest.TestCase):
 
     def test_of_delays(self):
         self.assert_excerpt("topologies.md", "| simulated p50", "topologies.csv", slice(1, 2))
-
-    def test_of_unlike_clusters(self):
-        self.assert_excerpt("results-transfer.md", "| condition |", "shifts.csv", slice(1, None))
 
     def test_of_random_scenarios(self):
         with open(ROOT / "doc/tables/safety-scenarios.csv") as file:

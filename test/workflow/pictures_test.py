@@ -14,12 +14,13 @@ import matplotlib
 import pandas as pd
 from matplotlib.image import imread
 
-from commands_test import commands_in
+from commands_test import HAS_LIBTORCH, commands_in
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import summary_picture
 
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+BY_ROUNDING = 0.0002  # of the pixels: LibTorch on another processor may move a class by a tick
 OF_STUDIES = {"scenario-cloudflare.png": "results/scenarios/cloudflare-2020-11-02.png",
               "scenario-stalled-disk.png": "results/scenarios/hanging-disk.png",
               "tendermint.png": "results/tendermint/tendermint.png",
@@ -56,24 +57,25 @@ class Pictures(unittest.TestCase):
                 self.assert_published(name, drawn)
 
     def test_of_the_standard_cases(self):
-        tables = [pd.read_csv(ROOT / f"doc/tables/{name}.csv")
-                  for name in ("compare", "standard-classes", "standard-waits")]
-        summary_picture.draw(Figures.from_table(pd.concat(tables)), ["neural"], self.folder / "summary.png",
-                             "20 runs for detection, 8 to 26 for naming, 8 for waits; intervals are of 95 %.")
+        speed, classes, waits = (pd.read_csv(ROOT / f"doc/tables/{name}.csv")
+                                 for name in ("compare", "diagnosis", "standard-waits"))
+        table = pd.concat([speed, classes[classes.network.isin(speed.network)], waits])
+        summary_picture.draw(Figures.from_table(table), ["neural"], self.folder / "summary.png",
+                             "20 runs for detection, 4 for naming, 6 for waits; intervals are of 95 %.")
         self.assert_published("summary.png", "summary.png")
 
+    @unittest.skipUnless(HAS_LIBTORCH, "needs LibTorch")
     def test_of_the_readme(self):
         for command in commands_in("README.md"):
             self.call("sh", "-c", command)
-        self.assert_published("three-faults.png", "results/faults/timeline.png")
+        self.assert_published("three-faults.png", "results/faults/timeline.png", differing=BY_ROUNDING)
 
-    @unittest.skipUnless(list(PROGRAMS.parent.glob("lib/libneural-consensus-torch.so")), "needs LibTorch")
+    @unittest.skipUnless(HAS_LIBTORCH, "needs LibTorch")
     def test_of_the_demo(self):
         self.call("build/bin/consensus-scenario", "--stack=auto", "--config=configs/live-five-regions.ini",
                   "--detector=lstm", "--out=live")
         self.call(sys.executable, "scripts/neural-consensus", "timeline", "live")
-        # LibTorch rounds differently on other processors, which may move a class by a tick.
-        self.assert_published("timeline.png", "live/timeline.png", differing=0.0002)
+        self.assert_published("timeline.png", "live/timeline.png", differing=BY_ROUNDING)
 
 
 if __name__ == "__main__":

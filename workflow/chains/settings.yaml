@@ -1,5 +1,5 @@
 # What the target `chains` measures: the shipped detectors on validators of Tendermint,
-# beside the monitors that operators of chains use. doc/validators.md has what came out.
+# beside the monitors that operators of chains use.
 
 chains:
   first_seed: 24000000

@@ -139,7 +139,7 @@ def time_of(named):
 
 
 def tables_of(named, trees, times, calibration, anomaly):
-    """What doc/results-classes.md shows, by name."""
+    """The tables, by name."""
     profiles = list(dict.fromkeys(named.profile))
     shown = [f"`{name}`" for name in profiles]
     by = named.set_index(["rules", "from_s", "family", "who", "profile", "unit"])

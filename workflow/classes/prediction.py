@@ -138,7 +138,7 @@ def number(value, digits=2):
 
 
 def table_of(lines):
-    """What doc/results-classes.md shows."""
+    """The tables."""
     rows = [["", "area", "share of the oracle's", "crashes warned of", "median lead", "true alarms", "false a node-day", "95 % bound", "sudden crashes"]]
     for line in lines.itertuples():
         share = "1"

@@ -1,5 +1,5 @@
 # What the target `end_to_end` measures: what clients notice of a leader's crash, by what drives
-# elections. doc/results-end-to-end.md has what came out. Options on the command line, for example:
+# elections. Options on the command line, for example:
 #   scripts/workflow.sh end_to_end --config end_to_end='{"crash": {"runs": 30}}'
 
 end_to_end:

@@ -53,7 +53,7 @@ def card(model, scores, profile, settings, version):
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",
         f"F1 on the {scores['runs']} {split} runs of `{corpora[0]}`, which helped to choose the epoch and the offsets of its classes."
-        + ("" if profile not in ("core", "witness") else " [On runs for tests](../doc/results-classes.md) it is lower."),
+        + ("" if profile not in ("core", "witness") else " On held-out test runs, it is lower."),
         "",
         "| windows | five classes | " + " | ".join(classes) + " |",
         "|---|" + "---:|" * (len(classes) + 1),

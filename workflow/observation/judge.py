@@ -60,7 +60,7 @@ class Judge:
 
 
 def report_on(windows, asked_split, settings):
-    """Everything that the study says; see doc/results-classes.md."""
+    """Everything that the study says."""
     learn, ask = windows.split == "train", windows.split == asked_split
     held_out = {held: np.isin(windows.family, held.split("+")) for held in settings["held_out"]}
     can = {profile: getattr(windows, flag) for profile, flag in FLAGS.items()}

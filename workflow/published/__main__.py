@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Lists the manual's measurements that depend on the models, and says which may be outdated. With --measure,
-it repeats these, and puts their tables and pictures into doc/. Call it again after an interruption.
-Each measurement of `lockbox` is logged as a use of the held-out test runs."""
+it repeats these, and puts their tables and pictures into doc/. Call it again after an interruption."""
 
 import argparse
 import subprocess

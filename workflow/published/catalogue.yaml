@@ -48,33 +48,17 @@ measurements:
     page: results-classes.md
     tables: {classes/compare.md: [compare-incidents]}
     files: {classes/compare.csv: tables/diagnosis.csv}
-  lockbox:
-    command: scripts/workflow.sh results/lockbox/defaults/opening.csv --force
-    minutes: 60
-    parts: [vitals.classifier, lstm-vitals.classifier]
-    reference: classes
-    page: results-classes.md
-    tables: {lockbox/defaults/tables.md: [lockbox]}
-    files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
-  transfer:
-    command: scripts/workflow.sh unseen_pauses
-    minutes: 40
-    parts: &neural [vitals.forecast, vitals.classifier]
-    reference: classes
-    page: results-transfer.md
-    tables: {unseen_pauses/tables.md: [unseen_pauses]}
-    files: {unseen_pauses/unseen_pauses.png: images/transfer_performance.png}
   radios:
     command: scripts/workflow.sh radios
     minutes: 25
-    parts: *neural
+    parts: &neural [vitals.forecast, vitals.classifier]
     reference: classes
     page: results-transfer.md
     files: {radios/radios.csv: tables/radios.csv}
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
       --runs=6 --seed=410 --without=lstm --out=results/waits
-    minutes: 55
+    minutes: 45
     parts: *neural
     reference: acting
     page: results-end-to-end.md
@@ -82,7 +66,7 @@ measurements:
     files: {waits/compare.csv: tables/standard-waits.csv}
   harm:
     command: scripts/workflow.sh harm
-    minutes: 70
+    minutes: 135
     parts: [vitals.forecast, vitals.classifier, core.classifier, witness.classifier]
     reference: acting
     page: leader-choice.md
@@ -95,6 +79,12 @@ measurements:
     reference: acting
     page: leader-choice.md
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
+  acting_pauses: # the page's table is copied by hand
+    command: scripts/neural-consensus sweep configs/sweeps/acting-pauses.yaml
+    minutes: 15
+    parts: *neural
+    reference: acting
+    page: leader-choice.md
   plan:
     command: scripts/workflow.sh plan
     minutes: 17

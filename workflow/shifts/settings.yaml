@@ -1,5 +1,5 @@
 # What the target `shifts` asks the shipped detectors: runs that differ in one thing from those that they
-# learnt from. doc/results-transfer.md has what came out.
+# learnt from.
 
 shifts:
   families: [lan, internet]

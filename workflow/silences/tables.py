@@ -1,4 +1,4 @@
-"""Writes the tables of doc/results.md: the neural detector beside its rivals, and its promise.
+"""Writes the tables: the neural detector beside its rivals, and its promise.
 
 python3 -m workflow.silences.tables CURVES RATIOS RESTARTS TABLES
 """

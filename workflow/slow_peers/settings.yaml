@@ -1,5 +1,5 @@
 # What the target `slow_peers` measures: how soon a detector notices that messages of a peer take longer,
-# at one false alarm a node-day. doc/results-classes.md has what came out.
+# at one false alarm a node-day.
 
 slow_peers:
   options: --nodes=5 --profile=witness --heartbeat-trace --ns3::NeuralFailureDetector::SlownessAlarm=true

@@ -1,5 +1,5 @@
 # What the target `transfer` asks: how good a detector is in networks that it never learnt from, and
-# what it gains from recordings of them. doc/results-transfer.md has what came out.
+# what it gains from recordings of them.
 
 transfer:
   profiles: [witness]

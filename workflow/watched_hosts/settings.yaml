@@ -1,5 +1,4 @@
 # Whether real watch-hosts processes do what simulated observers do: scripts/workflow.sh watched_hosts. The page
-# doc/watch-hosts.md has what came out.
 
 watched_hosts:
   first_seed: 71000000
