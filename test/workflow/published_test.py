@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The manual's figures are those of the shipped models, and scripts/published.sh keeps them so."""
+"""The manual's figures are those of the shipped models, and workflow/published.sh keeps them so."""
 
 import os
 import re
@@ -34,7 +34,7 @@ class Manual(unittest.TestCase):
     def assert_shipped_models(self, names):
         measurements, record = measurements_in(ROOT), Record(ROOT)
         outdated = [name for name in sorted(names) if record.replaced_parts(measurements[name])]
-        self.assertEqual(outdated, [], "run scripts/published.sh --measure with these names")
+        self.assertEqual(outdated, [], "run workflow/published.sh --measure with these names")
 
     def test_each_measurement_has_used_the_shipped_models(self):
         self.assert_shipped_models(measurements_in(ROOT).keys() - OF_EARLIER_MODELS)

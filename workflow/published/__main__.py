@@ -36,11 +36,11 @@ def measure(root: Path, due: list[Measurement], digests: dict[str, str]) -> None
 
 def main(root: Path) -> int:
     known = measurements_in(root)
-    parser = argparse.ArgumentParser("scripts/published.sh", description=__doc__, epilog=EXIT_STATUS)
+    parser = argparse.ArgumentParser("workflow/published.sh", description=__doc__, epilog=EXIT_STATUS)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"of {', '.join(known)} (default: all)")
     parser.add_argument("--measure", action="store_true", help="repeat those that may be outdated")
     parser.add_argument("--all", action="store_true",
-                        help="with --measure, also the current ones; finished runs in results/ are used again")
+                        help="with --measure, also the current ones; finished runs in results/ are kept")
     given = parser.parse_intermixed_args()
     if unknown := [name for name in given.names if name not in known]:
         raise ValueError(f"'{unknown[0]}' is not one of {', '.join(known)}")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# Where each table and picture of the manual comes from. scripts/published.sh reads the measurements.
+# Where each table and picture of the manual comes from. workflow/published.sh reads the measurements.
 #
 #   minutes     of processor time, roughly, or of real time with `in_real_time`
 #   parts       of the files in models/ that the figures depend on; all files have the same forecast
