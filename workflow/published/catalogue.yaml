@@ -87,7 +87,7 @@ measurements:
     page: leader-choice.md
   plan:
     command: scripts/workflow.sh plan
-    minutes: 17
+    minutes: 26
     parts: &core [core.forecast, core.classifier]
     reference: classes
     page: plan.md
