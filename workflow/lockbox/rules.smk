@@ -2,6 +2,8 @@
 # Each evaluation leaves a line in openings.csv; see doc/corpus.md. With lockbox_smoke, on the small
 # corpus, the line is among the results.
 
+from workflow.shared.shard import sha256_of
+
 
 configfile: "workflow/lockbox/settings.yaml"
 
@@ -27,8 +29,9 @@ def evaluation_of(wildcards):
 
 
 def shards_known_to(wildcards):
-    if corpus := evaluation_of(wildcards).get("known"):
-        return shards_of(corpus, **WITH_FAULTS)
+    evaluation = evaluation_of(wildcards)
+    if "known" in evaluation:
+        return shards_of(evaluation["known"], **WITH_FAULTS | {"splits": ["train"]})[::evaluation.get("one_in", 1)]
     return shards_learnt_from(wildcards.lockbox.replace("lockbox", "models"))
 
 
@@ -37,12 +40,17 @@ rule lockbox:
         openings_of("lockbox"),
 
 
+rule lockbox_defaults:
+    input:
+        "results/lockbox/defaults/opening.csv",
+
+
 rule lockbox_smoke:
     input:
         openings_of("lockbox_smoke"),
 
 
-# Files that changed since don't open it again; another command does, or to remove what is there.
+# A file with a later date does not open it again. Another command or model does, or removing the results.
 rule lockbox_opening:
     input:
         ancient(lambda wildcards: ["results/corpus/frozen"] if wildcards.lockbox == "lockbox" else []),
@@ -56,6 +64,7 @@ rule lockbox_opening:
         corpus=lambda wildcards: corpus_plan.digest_of(CORPORA[corpus_of_lockbox(wildcards)]),
         log=lambda wildcards: f"{'workflow' if wildcards.lockbox == 'lockbox' else 'results'}/{wildcards.lockbox}/openings.csv",
         command=lambda wildcards: evaluation_of(wildcards)["command"],
+        needs=lambda wildcards: [sha256_of(file) for file in evaluation_of(wildcards)["needs"] if os.path.isfile(file)],
         observation=lambda wildcards: json.dumps(OBSERVATIONS[wildcards.lockbox.replace("lockbox", "observation")]),
         tests=lambda wildcards: f"results/{corpus_of_lockbox(wildcards)}/lockbox",
         folder=folder_of_output,

@@ -16,9 +16,11 @@ lockbox:
         $PYTHON -m workflow.classes.classification $OUT test $CORES "$OBSERVATION" $KNOWN $TESTS &&
         $PYTHON -m workflow.classes.prediction $OUT 24 $OUT
       needs: [models/core.ncm, models/witness.ncm, models/vitals.ncm]
-    # The two default classifiers beside boosted trees. With `known`, $KNOWN has only that corpus.
+    # The two default classifiers beside boosted trees. With `known`, $KNOWN has only training runs of that
+    # corpus, one in `one_in`. The study unseen_pauses takes its runs from the same third.
     defaults:
       known: corpus_varied
+      one_in: 3
       command: >-
         for model in vitals lstm-vitals; do
         build/bin/evaluate-detector --model=models/$model.ncm --split=test --replicates=0 --data=$FOLDER/faults
@@ -28,4 +30,4 @@ lockbox:
 
 lockbox_smoke:
   evaluations:
-    defaults: {known: corpus_smoke}
+    defaults: {known: corpus_smoke, one_in: 1}

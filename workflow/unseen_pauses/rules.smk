@@ -8,9 +8,8 @@ configfile: "workflow/unseen_pauses/settings.yaml"
 
 
 def shards_without_pauses(split, one_in):
-    names = [name for name in names_of_runs("corpus_varied", splits=[split])
-             if "--host-stalls" not in CORPUS_RUNS["corpus_varied"][name]["options"]]
-    return [f"results/corpus_varied/{name}.h5" for name in names[::one_in]]
+    return [f"results/corpus_varied/{name}.h5" for name in names_of_runs("corpus_varied", splits=[split])[::one_in]
+            if "--host-stalls" not in CORPUS_RUNS["corpus_varied"][name]["options"]]
 
 
 for study, settings in sizes_of(config, "unseen_pauses").items():

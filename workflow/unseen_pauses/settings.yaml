@@ -2,7 +2,7 @@
 # Transfer to a kind of deployment that the training has left out: scripts/workflow.sh unseen_pauses
 
 unseen_pauses:
-  one_in: 3 # the model is trained on one in so many runs of corpus_varied whose hosts do not pause
+  one_in: 3 # of so many runs of corpus_varied, the model is trained on one, unless its hosts pause
   minutes: [5, 15, 60] # of training data on each recording, simulated on its first half
   options: --seed=301 --warm-up=310s --runs=4 # of the tool adapt; features remember five minutes
   # Further options for each recording; "" leaves one out. The study `stalls` names the logs of troubled JVMs.
