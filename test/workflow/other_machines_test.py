@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: MIT
-"""What other machines have in place of Debian's LibTorch breaks neither the build nor ns-3."""
+"""What other machines lack, or have in place of Debian's LibTorch, breaks neither the build nor ns-3."""
 
 import os
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -35,6 +36,20 @@ class OtherMachines(unittest.TestCase):
                                       cwd=folder, capture_output=True, text=True)
                 self.assertEqual(done.returncode, 0, done.stderr)
                 self.assertRegex(done.stdout, f"LibTorch is left out: {reason}.*micromamba create")
+
+    @unittest.skipUnless(LIBRARY.exists(), "an ns-3 tree is configured by its own script")
+    def test_a_python_without_the_libraries_of_the_tools_only_leaves_out_their_tests(self):
+        """The demo configures the build before it has all of them."""
+        cache = (LIBRARY.parents[1] / "CMakeCache.txt").read_text()
+        places = [f"-D{line}" for line in cache.splitlines() if line.startswith("CMAKE_PREFIX_PATH:")]
+        with tempfile.TemporaryDirectory() as folder:
+            python = Path(folder, "python3")
+            python.write_text(f'#!/bin/sh\nexec {sys.executable} -I -S "$@"\n')
+            python.chmod(0o755)
+            done = subprocess.run(["cmake", "-GNinja", f"-S{ROOT}", "-Bbuild", f"-DNC_PYTHON={python}",
+                                   "-DNC_TORCH=OFF", *places], cwd=folder, capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertRegex(done.stdout, "Tests left out, for want of Python's lxml.* ns3_tree")
 
     @unittest.skipUnless(LIBRARY.exists(), "the library has another name inside an ns-3 tree")
     def test_the_library_names_only_libraries_that_it_links(self):
