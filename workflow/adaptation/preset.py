@@ -69,7 +69,8 @@ def main(snakemake: Any) -> None:
         write_tables(Path(snakemake.output.picture).parent / key,
                      deprecated_files.tables_of(of_classifier, of_forecast, workshop.target))
     table, picture = pd.DataFrame(points), Path(snakemake.output.picture)
-    write_tables(picture.parent, {f"{picture.stem}.csv": table})
+    write_tables(picture.parent, {f"{picture.stem}.csv": table,
+                                  "forecasts.csv": table[table.measure == TIME]})
     write_page(picture.parent, {picture.stem: rows_of(points)})
     draw(table, picture)
 

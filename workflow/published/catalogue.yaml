@@ -48,18 +48,34 @@ measurements:
     page: results-classes.md
     tables: {classes/compare.md: [compare-incidents]}
     files: {classes/compare.csv: tables/diagnosis.csv}
+  lockbox:
+    command: scripts/workflow.sh lockbox_defaults
+    minutes: 50
+    parts: [vitals.classifier, lstm-vitals.classifier]
+    reference: classes
+    page: results-classes.md
+    tables: {lockbox/defaults/tables.md: [lockbox]}
+    files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
+  unseen_pauses:
+    command: scripts/workflow.sh unseen_pauses
+    minutes: 70
+    parts: [vitals.forecast, vitals.classifier]
+    reference: classes
+    page: results-transfer.md
+    tables: {unseen_pauses/tables.md: [unseen_pauses]}
+    files: {unseen_pauses/unseen_pauses.png: images/unseen_pauses.png}
   radios:
     command: scripts/workflow.sh radios
     minutes: 25
-    parts: &neural [vitals.forecast, vitals.classifier]
-    reference: classes
+    parts: [vitals.forecast]
+    reference: suspicions
     page: results-transfer.md
-    files: {radios/radios.csv: tables/radios.csv}
+    files: {radios/forecasts.csv: tables/radios.csv}
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
       --runs=6 --seed=410 --without=lstm --out=results/waits
     minutes: 45
-    parts: *neural
+    parts: &neural [vitals.forecast, vitals.classifier]
     reference: acting
     page: results-end-to-end.md
     tables: {waits/compare.md: [compare-waits, compare-foresight]}
@@ -100,14 +116,23 @@ measurements:
     reference: acting
     page: verification.md
     files: {safety/scenarios.csv: tables/safety-scenarios.csv, safety/safety.png: images/safety.png}
-  stalls: # also records a ZooKeeper for two hours
-    command: scripts/workflow.sh stalls
+  stalls:
+    command: >-
+      scripts/workflow.sh stalls --config stalls='{"collectors": []}'
     minutes: 45
     parts: [vitals.forecast, vitals.classifier, core.classifier]
     reference: acting
     page: host-stalls.md
     tables: {stalls/tables.md: [stalls-summary, stalls-hosts, stalls-detectors, stalls-clients]}
     files: {stalls/stalls.png: images/stalls.png}
+  zookeeper_pauses:
+    command: scripts/workflow.sh zookeeper_pauses
+    minutes: 120
+    in_real_time: true
+    parts: [core.forecast]
+    reference: suspicions
+    page: host-stalls.md
+    tables: {zookeeper_pauses/tables.md: [stalls-zookeeper]}
   real_classes:
     command: scripts/workflow.sh real_classes
     minutes: 22

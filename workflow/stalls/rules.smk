@@ -1,6 +1,7 @@
 # Detectors and elections on hosts that stall: scripts/workflow.sh stalls. It clones ten logs of JVMs, and
 # records ZooKeeper for two hours (scripts/install-deps.sh --real, and Debian's default-jdk-headless).
-# stalls_smoke is the same with little of everything, on a recording in examples/.
+# stalls_smoke is the same with little of everything, on a recording in examples/. zookeeper_pauses makes only
+# the recordings of ZooKeeper, and detects crashes on them.
 
 from workflow.stalls import plan as stall_plan
 
@@ -40,6 +41,15 @@ rule stalls:
 rule stalls_smoke:
     input:
         results_of_stalls("stalls_smoke"),
+
+
+rule zookeeper_pauses:
+    input:
+        expand("results/stalls/detection/ZooKeeper-{collector}.csv", collector=STALLS["stalls"]["collectors"]),
+    output:
+        tables="results/zookeeper_pauses/tables.md",
+    script:
+        "zookeeper.py"
 
 
 rule clone_gc_logs:
