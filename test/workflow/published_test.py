@@ -19,7 +19,7 @@ from workflow.published.reference_runs import RUNS, digest_of
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 LISTED = yaml.safe_load((ROOT / CATALOGUE).read_text())
-OF_EARLIER_MODELS = {"real_classes", "stalls"}
+OF_EARLIER_MODELS = {"stalls"}
 # Stands in for the simulator, and writes the content of the file `behaviour`.
 SIMULATOR = '#!/bin/bash\nout=${!#}\ncp behaviour "${out#--out=}/suspicions.csv"\n'
 

@@ -50,7 +50,7 @@ measurements:
     files: {classes/compare.csv: tables/diagnosis.csv}
   lockbox:
     command: scripts/workflow.sh lockbox_defaults
-    minutes: 50
+    minutes: 80
     parts: [vitals.classifier, lstm-vitals.classifier]
     reference: classes
     page: results-classes.md
@@ -58,7 +58,7 @@ measurements:
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
   unseen_pauses:
     command: scripts/workflow.sh unseen_pauses
-    minutes: 70
+    minutes: 50
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results-transfer.md

@@ -21,6 +21,7 @@ rule real_faults_to_adapt_with:
         run=directory("results/real_classes/{real_system}/taught"),
     threads: CORES
     params:
+        build=BUILD,
         options=lambda wildcards: real_class_study.options_of(REAL_CLASSES, wildcards.real_system, "taught"),
     shell:
         "{PROGRAMS}/consensus-scenario --quiet {params.options:q} --observations --out={output.run}"
