@@ -60,9 +60,10 @@ class Pictures(unittest.TestCase):
         speed, classes, waits = (pd.read_csv(ROOT / f"doc/tables/{name}.csv")
                                  for name in ("compare", "diagnosis", "standard-waits"))
         table = pd.concat([speed, classes[classes.network.isin(speed.network)], waits])
-        summary_picture.draw(Figures.from_table(table), ["neural", "alert-rules"], self.folder / "summary.png",
-                             "20 runs for detection, 4 for naming, 6 for waits, each with its own tuning of "
-                             "the baselines. Intervals are of 95 %.")
+        note = ("20 runs for detection, 4 for naming, 6 for waits, each with its own tuning of "
+                "the baselines. Intervals are of 95 %.")
+        summary_picture.draw(Figures.from_table(table), ["neural", "alert-rules"],
+                             self.folder / "summary.png", note)
         self.assert_published("summary.png", "summary.png")
 
     @unittest.skipUnless(HAS_LIBTORCH, "needs LibTorch")
