@@ -53,10 +53,10 @@ rule lockbox_smoke:
 # A file with a later date does not open it again. Another command or model does, or removing the results.
 rule lockbox_opening:
     input:
-        ancient(lambda wildcards: ["results/corpus/frozen"] if wildcards.lockbox == "lockbox" else []),
-        ancient(lambda wildcards: evaluation_of(wildcards)["needs"]),
-        known=ancient(shards_known_to),
-        tests=ancient(lambda wildcards: shards_of(corpus_of_lockbox(wildcards), **WITH_FAULTS | {"splits": ["test"]})),
+        lambda wildcards: ancient(["results/corpus/frozen"] if wildcards.lockbox == "lockbox" else []),
+        lambda wildcards: ancient(evaluation_of(wildcards)["needs"]),
+        known=lambda wildcards: ancient(shards_known_to(wildcards)),
+        tests=lambda wildcards: ancient(shards_of(corpus_of_lockbox(wildcards), **WITH_FAULTS | {"splits": ["test"]})),
     output:
         "results/{lockbox}/{evaluation}/opening.csv",
     threads: CORES
