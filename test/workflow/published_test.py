@@ -19,7 +19,6 @@ from workflow.published.reference_runs import RUNS, digest_of
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 LISTED = yaml.safe_load((ROOT / CATALOGUE).read_text())
-OF_EARLIER_MODELS = {"stalls"}
 # Stands in for the simulator, and writes the content of the file `behaviour`.
 SIMULATOR = '#!/bin/bash\nout=${!#}\ncp behaviour "${out#--out=}/suspicions.csv"\n'
 
@@ -31,17 +30,10 @@ def with_flipped_bit(model, place):
 
 
 class Manual(unittest.TestCase):
-    def assert_shipped_models(self, names):
-        measurements, record = measurements_in(ROOT), Record(ROOT)
-        outdated = [name for name in sorted(names) if record.replaced_parts(measurements[name])]
-        self.assertEqual(outdated, [], "run workflow/published.sh --measure with these names")
-
     def test_each_measurement_has_used_the_shipped_models(self):
-        self.assert_shipped_models(measurements_in(ROOT).keys() - OF_EARLIER_MODELS)
-
-    @unittest.expectedFailure
-    def test_so_have_those_whose_pages_name_an_earlier_model(self):
-        self.assert_shipped_models(OF_EARLIER_MODELS)
+        record = Record(ROOT)
+        outdated = [name for name, each in measurements_in(ROOT).items() if record.replaced_parts(each)]
+        self.assertEqual(outdated, [], "run workflow/published.sh --measure with these names")
 
     def test_pictures_of_the_training_show_the_shipped_models(self):
         for picture, parts in LISTED["of_the_training"].items():
