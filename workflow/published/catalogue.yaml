@@ -119,7 +119,7 @@ measurements:
   stalls:
     command: >-
       scripts/workflow.sh stalls --config stalls='{"collectors": []}'
-    minutes: 75
+    minutes: 90
     parts: [vitals.forecast, vitals.classifier, core.classifier]
     reference: acting
     page: host-stalls.md
