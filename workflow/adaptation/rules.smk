@@ -18,6 +18,7 @@ for study, settings in ADAPTATIONS.items():
             re.findall(r"results/recordings/[\w-]+\.csv", str(settings)),
         output:
             tables=f"results/{study}/tables.md",
+            forecasts=f"results/{study}/forecasts.csv",
             picture=f"results/{study}/{study.removesuffix('_smoke')}.png",
             deprecated=[
                 f"results/{study}/{key}/{name}.csv"
