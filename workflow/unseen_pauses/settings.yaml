@@ -13,7 +13,7 @@ unseen_pauses:
     apptio: --host-stalls=results/recordings/pauses/apptio.pauses
 
 unseen_pauses_smoke:
-  one_in: 150
+  one_in: 50 # leaves a run without pauses in both splits
   minutes: [1, 2]
   options: --nodes=3 --warm-up=5s --duration=30s --runs=2
   recordings: {server1: "", apptio: ""}
