@@ -253,11 +253,14 @@ if(NC_PYTHON)
     get_filename_component(name "${python_test}" NAME_WE)
     add_test(NAME workflow.${name} COMMAND ${NC_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/workflow/run_tests.py" ${name})
     set(root "${CMAKE_CURRENT_SOURCE_DIR}/..")
-    set_tests_properties(workflow.${name} PROPERTIES
-      ENVIRONMENT "PYTHONPATH=${root}:${root}/python;NC_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+    # Only tests with the label can import the studies, since only --all installs their libraries.
+    set(packages "${root}/python")
     if(name MATCHES "^(${long_tests})_test$")
       set_tests_properties(workflow.${name} PROPERTIES LABELS all)
+      string(PREPEND packages "${root}:")
     endif()
+    set_tests_properties(workflow.${name} PROPERTIES
+      ENVIRONMENT "PYTHONPATH=${packages};NC_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
     # The longest tests begin, so that no core is idle at the end of the first call.
     if(name MATCHES "^(adapt|commands|compare|figures|mutants|pictures|resolved_detectors|timeouts)_test$")
       set_tests_properties(workflow.${name} PROPERTIES COST 100)

@@ -1,47 +1,19 @@
 # SPDX-License-Identifier: MIT
 """What neural and lstm show with their defaults."""
 
-import csv
-import json
 import os
 import shutil
 import subprocess
 import sys
-import tempfile
 import unittest
-from pathlib import Path
 
 import yaml
 
 from neural_consensus.sweep.figures import rows_of
+from simulating import PROGRAMS, ROOT, Runs
 from workflow.models.card import header_of
 
-ROOT = Path(__file__).parents[2]
-PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 PARTITION = "--fault=partition@20s+10s:groups=1.2|3.4.5"
-
-
-class Runs(unittest.TestCase):
-    stack = "direct"
-
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.place = Path(folder.name)
-
-    def call(self, *options, **more):
-        return subprocess.run([PROGRAMS / "consensus-scenario", f"--stack={self.stack}", *options],
-                              cwd=self.place, capture_output=True, text=True, **more)
-
-    def simulate(self, *options, out="run"):
-        run = self.call(*options, f"--out={out}")
-        self.assertEqual(run.returncode, 0, run.stderr)
-        self.printed = " ".join(run.stdout.split())
-        return json.loads((self.place / out / "summary.json").read_text())
-
-    def rows(self, name):
-        with (self.place / name).open() as rows:
-            return list(csv.DictReader(rows))
 
 
 class Neural(Runs):

@@ -5,7 +5,7 @@ import re
 import unittest
 
 import pandas as pd
-from default_detectors_test import Runs
+from simulating import Runs
 
 
 class Diagnosis(Runs):

@@ -6,7 +6,7 @@ import struct
 import subprocess
 import unittest
 
-from default_detectors_test import PROGRAMS, Runs
+from simulating import PROGRAMS, Runs
 
 CRASH = ("--duration=20s", "--fault=host-crash@8s+5s:node=leader", "--detector=neural,phi-gaussian")
 

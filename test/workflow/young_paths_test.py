@@ -4,7 +4,7 @@
 import subprocess
 import unittest
 
-from default_detectors_test import PROGRAMS, Runs
+from simulating import PROGRAMS, Runs
 
 
 class FirstMinute(Runs):
