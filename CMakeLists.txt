@@ -95,6 +95,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   return() # another project takes the module alone
 endif()
 add_subdirectory(scratch)
+include(precompile-examples)
 add_subdirectory(examples)
 if(NC_REAL_SERVERS)
   add_subdirectory(contrib/neural-consensus/study/real/slow-disk)

@@ -35,6 +35,7 @@ foreach(source IN LISTS sources)
   add_executable(${name} ${source})
   # Older programs use what is in study/ now.
   target_link_libraries(${name} PRIVATE neural-consensus-study nc-options ${libraries})
+  nc_compile_example(${name} "${source}" -O1) # a run spends its time in the libraries
   if(name STREQUAL "reading-a-corpus")
     nc_use_hdf5(${name})
   elseif(name STREQUAL "a-model-in-libtorch")

@@ -2,6 +2,8 @@
 # What runs on real hosts: the detectors as a library for any program, and watch-hosts. Neither needs
 # ns-3 or LibTorch.
 enable_language(ASM)
+# The files of this folder wait for input and output. The detectors come as fully optimised objects.
+add_compile_options($<$<CONFIG:Release>:-O1>)
 
 set(folder ../contrib/neural-consensus/model/neural)
 add_library(heartbeat-detector SHARED

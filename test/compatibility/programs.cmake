@@ -1,4 +1,5 @@
 # Examples as they were at earlier commits (README.md here), built with what is offered today.
+include("${CMAKE_CURRENT_LIST_DIR}/../../cmake/precompile-examples.cmake")
 set(older "${CMAKE_CURRENT_BINARY_DIR}/compatibility")
 file(GLOB sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/compatibility" CONFIGURE_DEPENDS
      compatibility/examples-*/*.cc)
@@ -36,7 +37,7 @@ foreach(source IN LISTS sources)
   set_target_properties(${target} PROPERTIES
     OUTPUT_NAME "${name}" RUNTIME_OUTPUT_DIRECTORY "${older}/${folder}")
   target_link_libraries(${target} PRIVATE ${module_library} ${radios})
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
+  nc_compile_example(${target} "compatibility/${source}" -O0)
   if(name STREQUAL "reading-a-corpus")
     nc_use_hdf5(${target})
   elseif(name STREQUAL "a-model-in-libtorch")

@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: MIT
+# Most examples spend two thirds of their compilation on the same headers. These are precompiled once, but only
+# for an example that includes them all, so that a missing #include is still an error.
+include_guard()
+
+# nc_compile_example(<target> <source> <optimisation of a release build, such as -O1>)
+function(nc_compile_example target source optimisation)
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${optimisation}>)
+  if(NOT NC_UNITY OR COMMAND build_lib)
+    return()
+  endif()
+  set(headers ns3/consensus-topology.h ns3/raft-helper.h ns3/simulator.h iostream)
+  file(STRINGS "${source}" includes REGEX "^#include ")
+  foreach(header IN LISTS headers)
+    if(NOT includes MATCHES "[\"<]${header}[\">]")
+      return()
+    endif()
+  endforeach()
+  set(shared nc-example-headers${optimisation})
+  if(NOT TARGET ${shared})
+    set(empty "${CMAKE_CURRENT_BINARY_DIR}/empty.cc")
+    file(CONFIGURE OUTPUT "${empty}" CONTENT "")
+    add_library(${shared} OBJECT "${empty}")
+    set_target_properties(${shared} PROPERTIES POSITION_INDEPENDENT_CODE OFF) # programs have -fPIE
+    target_compile_options(${shared} PRIVATE -fPIE $<$<CONFIG:Release>:${optimisation}>)
+    target_link_libraries(${shared} PRIVATE neural-consensus nc-options)
+    list(TRANSFORM headers REPLACE ".+" "<\\0>")
+    target_precompile_headers(${shared} PRIVATE ${headers})
+  endif()
+  target_precompile_headers(${target} REUSE_FROM ${shared})
+endfunction()
