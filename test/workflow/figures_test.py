@@ -69,7 +69,7 @@ class Figures(unittest.TestCase):
                                      ("foresight", "doc/results-end-to-end.md", "standard-waits"),
                                      ("waits", "doc/results-end-to-end.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
-            own = ["neural", "lstm", "lstm:threshold=0.5", "alert-rules"]
+            own = ["neural", "lstm", "alert-rules"]
             tables = tables_in(page_of(figures, own, notes=[]))
             self.assertIn(tables[f"compare-{question}"], (ROOT / page).read_text())
 

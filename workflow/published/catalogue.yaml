@@ -10,9 +10,9 @@
 measurements:
   speed:
     command: scripts/neural-consensus compare --cases=standard --question=speed --runs=20 --seed=21
-      --without=lstm,alert-rules --detector=lstm:threshold=0.5 --out=results/speed
+      --without=lstm,alert-rules --out=results/speed
     minutes: 120
-    parts: [vitals.forecast, lstm.classifier]
+    parts: [vitals.forecast]
     reference: suspicions
     page: results.md
     tables: {speed/compare.md: [compare-speed]}
@@ -23,7 +23,7 @@ measurements:
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
-    tables: {first_minutes/tables.md: [first-minutes, first-controls]}
+    tables: {first_minutes/tables.md: [first-minutes]}
     files: {first_minutes/first_minutes.png: images/first_minutes.png}
   false_positives:
     command: scripts/workflow.sh false_positives
@@ -95,12 +95,6 @@ measurements:
     reference: acting
     page: leader-choice.md
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
-  acting_pauses: # the page's table is copied by hand
-    command: scripts/neural-consensus sweep configs/sweeps/acting-pauses.yaml
-    minutes: 15
-    parts: *neural
-    reference: acting
-    page: leader-choice.md
   plan:
     command: scripts/workflow.sh plan
     minutes: 26
