@@ -11,7 +11,7 @@ measurements:
   speed:
     command: scripts/neural-consensus compare --cases=standard --question=speed --runs=20 --seed=21
       --without=lstm,alert-rules --out=results/speed
-    minutes: 120
+    minutes: 125
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
@@ -19,7 +19,7 @@ measurements:
     files: {speed/compare.csv: tables/compare.csv}
   first_minutes:
     command: scripts/workflow.sh first_minutes
-    minutes: 17
+    minutes: 36
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
@@ -27,7 +27,7 @@ measurements:
     files: {first_minutes/first_minutes.png: images/first_minutes.png}
   false_positives:
     command: scripts/workflow.sh false_positives
-    minutes: 5
+    minutes: 7
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
@@ -105,7 +105,7 @@ measurements:
     files: {plan/transfer_performance.png: images/plan-transfer.png}
   safety:
     command: scripts/workflow.sh safety
-    minutes: 15
+    minutes: 35
     parts: *core
     reference: acting
     page: verification.md
@@ -121,8 +121,7 @@ measurements:
     files: {stalls/stalls.png: images/stalls.png}
   zookeeper_pauses:
     command: scripts/workflow.sh zookeeper_pauses
-    minutes: 120
-    in_real_time: true
+    minutes: 2
     parts: [core.forecast]
     reference: suspicions
     page: host-stalls.md
@@ -135,15 +134,14 @@ measurements:
     reference: classes
     page: real-servers.md
     tables: {real_classes/tables.md: [real-classes]}
-  real_servers:
-    command: scripts/workflow.sh real_servers
-    minutes: 95
+  real_acting:
+    command: scripts/workflow.sh real_acting
+    minutes: 9
     in_real_time: true
     parts: *core
     reference: acting
     page: real-servers.md
-    tables: {real_servers/tables.md: [real-elections, real-systems, real-acting]}
-    files: {real_servers/real_servers.png: images/real_servers.png}
+    tables: {real_acting/tables.md: [real-acting]}
 
 # The training draws these, so only a new model changes them.
 of_the_training:
@@ -154,7 +152,8 @@ drawn_by_tests: [report.png, summary.png, three-faults.png, timeline.png]
 
 without_models: [
   detection_frontier.png, duration-cost.csv, failover.png, fault-cost.csv, frontier-targets.csv, likeness.csv,
-  proofs.csv, random-hosts.png, recorded-silences.png, scenario-cloudflare.png, scenario-stalled-disk.png,
+  proofs.csv, random-hosts.png, real-elections.csv, real-systems.csv, real_servers.png,
+  recorded-silences.png, scenario-cloudflare.png, scenario-stalled-disk.png,
   scenarios.csv, simulation-cost.csv, tendermint.csv, tendermint.png, thesis-lan.csv, thesis-lan.png,
   thesis-splits.csv, thesis-splits.png, thesis-sweep.csv, thesis-sweep.png, thesis-wan.csv, thesis-wan.png,
   timeout-elections.csv, timeout-pauses, timeouts.png, topologies.csv, topologies.png, topology-defaults.csv,

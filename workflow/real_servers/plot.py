@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""One picture: how long clients wait after the leader's host crashed, for real and simulated servers; how
-long after other faults, by system; and what a detector that acts is worth."""
+"""One picture: how long clients wait after the leader's host crashed, for real and simulated servers, and
+how long after other faults, by system."""
 
 import textwrap
 from typing import Any
@@ -10,9 +10,8 @@ import pandas as pd
 
 from neural_consensus.plot_style import plt, save
 
-REAL = "#d55e00"
 COLOURS = {
-    "etcd": REAL, "simulated": "#0072b2", "ovsdb": "#009e73", "zookeeper": "#cc79a7", "nats": "#e69f00",
+    "etcd": "#d55e00", "simulated": "#0072b2", "ovsdb": "#009e73", "zookeeper": "#cc79a7", "nats": "#e69f00",
 }
 
 
@@ -37,20 +36,9 @@ def by_system(faults: pd.DataFrame, group: str) -> dict[str, list[tuple[str, pd.
             for name, there in faults.groupby(group, sort=False)}
 
 
-def bars(axis: Any, acted: pd.DataFrame) -> None:
-    """What clients get while a leader is slow."""
-    answers = acted.groupby("acts").answers_per_s.median()
-    for row, (acts, colour) in enumerate({"no": "#999999", "yes": REAL}.items()):
-        axis.barh(row, answers[acts], height=0.6, color=colour)
-        axis.text(answers[acts], row, f" {answers[acts]:.0f}", va="center")
-    axis.set_yticks([0, 1], ["the detector\nwatches", "the detector\nacts"])
-    axis.set_ylim(1.8, -0.8)
-    axis.set_xlim(0, 1.2 * answers.max())
-
-
 def draw(faults: pd.DataFrame, settings: dict[str, Any], path: str) -> None:
     """The picture."""
-    figure, (left, middle, right) = plt.subplots(1, 3, figsize=(12.5, 4.6), width_ratios=[4, 4, 2.2])
+    figure, (left, right) = plt.subplots(1, 2, figsize=(9.3, 4.6))
     crashes = faults[(faults.part == "elections") & (faults.led == 1)]
     strips(left, by_system(crashes, "network"))
     left.set_xlim(left=0)
@@ -58,22 +46,18 @@ def draw(faults: pd.DataFrame, settings: dict[str, Any], path: str) -> None:
     left.set_title("real etcd and simulated Raft", loc="left")
 
     compared = faults[faults.part == "systems_compared"]
-    strips(middle, by_system(compared, "fault"))
+    strips(right, by_system(compared, "fault"))
     ticks = [0.1, 0.3, 1, 3, 10]
-    middle.set_xscale("log")
-    middle.set_xticks(ticks, [f"{tick:g}" for tick in ticks])
-    middle.minorticks_off()
-    middle.set_xlabel("s without a committed write")
-    middle.set_title("five servers on lan, by fault", loc="left")
-
-    bars(right, faults[(faults.part == "acting") & (faults.fault == "slow processor")])
-    right.set_xlabel("answers a second")
-    right.set_title("etcd's leader has a slow processor", loc="left")
+    right.set_xscale("log")
+    right.set_xticks(ticks, [f"{tick:g}" for tick in ticks])
+    right.minorticks_off()
+    right.set_xlabel("s without a committed write")
+    right.set_title("five servers on lan, by fault", loc="left")
 
     systems = dict.fromkeys([*crashes.system, *compared.system])
     for system in systems:
-        middle.plot([], [], "o", color=COLOURS[system], label=settings["systems"][system]["name"])
-    figure.legend(*middle.get_legend_handles_labels(), loc="lower center", ncols=len(systems))
+        right.plot([], [], "o", color=COLOURS[system], label=settings["systems"][system]["name"])
+    figure.legend(*right.get_legend_handles_labels(), loc="lower center", ncols=len(systems))
     figure.tight_layout(rect=(0, 0.06, 1, 1))
     save(figure, path)
 

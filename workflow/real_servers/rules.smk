@@ -1,6 +1,7 @@
 # Unchanged consensus servers on the simulated networks, beside simulated ones:
 # scripts/workflow.sh real_servers. real_servers_smoke is the same with little of each. They need
-# scripts/install-deps.sh --real, and a machine that is otherwise quiet.
+# scripts/install-deps.sh --real, and a machine that is otherwise quiet. real_acting makes only the runs
+# that show what a detector that acts is worth.
 
 from workflow.real_servers import plan as real_plan
 
@@ -10,6 +11,7 @@ configfile: "workflow/real_servers/settings.yaml"
 
 REAL_SERVERS = sizes_of(config, "real_servers")
 REAL_SERIES = {size: {each.name: each for each in real_plan.series_of(settings)} for size, settings in REAL_SERVERS.items()}
+REAL_ACTING = [each for each in REAL_SERIES["real_servers"].values() if each.part == "acting"]
 
 
 wildcard_constraints:
@@ -32,6 +34,17 @@ rule real_servers:
 rule real_servers_smoke:
     input:
         "results/real_servers_smoke/real_servers.png",
+
+
+rule real_acting:
+    input:
+        [f"results/real_servers/runs/{each.name}.json" for each in REAL_ACTING],
+    output:
+        tables="results/real_acting/tables.md",
+    params:
+        series=REAL_ACTING,
+    script:
+        "acting.py"
 
 
 rule real_run:

@@ -26,6 +26,11 @@ def rows_of(series: Any, path: str) -> list[dict[str, Any]]:
     return rows
 
 
+def faults_of(series: list[Any], paths: list[str]) -> pd.DataFrame:
+    """The faults of several series."""
+    return pd.DataFrame([row for each, path in zip(series, paths) for row in rows_of(each, path)])
+
+
 def spread(values: pd.Series) -> str:
     """Median and range, in seconds."""
     values = values.dropna()
@@ -121,7 +126,7 @@ def acting(faults: pd.DataFrame) -> str:
 if "snakemake" in globals():
     all_series, inputs = snakemake.params.series, list(snakemake.input)
     labels = {system: each["name"] for system, each in snakemake.params.settings["systems"].items()}
-    table = pd.DataFrame([row for each, path in zip(all_series, inputs) for row in rows_of(each, path)])
+    table = faults_of(all_series, inputs)
     table.to_csv(snakemake.output.faults, index=False, float_format="%.4f")
     Path(snakemake.output.tables).write_text("".join(f"<!-- {name} -->\n{text}\n\n" for name, text in {
         "real-elections": elections(table, labels),

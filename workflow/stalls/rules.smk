@@ -1,7 +1,7 @@
 # Detectors and elections on hosts that stall: scripts/workflow.sh stalls. It clones ten logs of JVMs, and
 # records ZooKeeper for two hours (scripts/install-deps.sh --real, and Debian's default-jdk-headless).
-# stalls_smoke is the same with little of everything, on a recording in examples/. zookeeper_pauses makes only
-# the recordings of ZooKeeper, and detects crashes on them.
+# stalls_smoke is the same with little of everything, on a recording in examples/. zookeeper_pauses detects
+# crashes on the two recordings of ZooKeeper in recordings/, which the rule import_zookeeper has written.
 
 from workflow.stalls import plan as stall_plan
 
@@ -45,7 +45,7 @@ rule stalls_smoke:
 
 rule zookeeper_pauses:
     input:
-        expand("results/stalls/detection/ZooKeeper-{collector}.csv", collector=STALLS["stalls"]["collectors"]),
+        expand("results/zookeeper_pauses/ZooKeeper-{collector}.csv", collector=["Parallel", "G1"]),
     output:
         tables="results/zookeeper_pauses/tables.md",
     script:
@@ -118,6 +118,19 @@ rule notice_stalling_host:
     params:
         build=BUILD,
         seed=lambda wildcards: stall_settings(wildcards)["first_seed"],
+    script:
+        "detection.py"
+
+
+rule replay_zookeeper:
+    input:
+        pauses="workflow/stalls/recordings/{stalling}.csv.gz",
+        model=STALLS["stalls"]["models"]["core"],
+    output:
+        table="results/zookeeper_pauses/{stalling}.csv",
+    params:
+        build=BUILD,
+        seed=STALLS["stalls"]["first_seed"],
     script:
         "detection.py"
 
