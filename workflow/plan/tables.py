@@ -53,7 +53,7 @@ def false_positives(measured: Measured) -> Rows:
 
 
 def classification(measured: Measured) -> Rows:
-    rows = [["model", "F1", *CLASSES]]
+    rows = [["model", "raw F1", *CLASSES]]
     for model, scores in measured.scores.items():
         home = scores["home"]
         each = [home["all"]["window"]["classes"][name]["f1"] for name in CLASSES]
@@ -103,14 +103,14 @@ def page_of(measured: Measured) -> str:
         "once, even if it never ends.",
         table("wrong-classes", cases_by_detectors(measured.false_positives, "healthy_wrong_reports")),
         "## 3. Classification",
-        f"F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. It is the mean of "
-        "the six classes over all moments, for the raw output of each classifier.",
+        f"The raw F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. It is the "
+        "mean of the six classes over all moments, for the raw output of each classifier.",
         table("classes", classification(measured)),
         "![Confusion matrices](confusion_matrix.png)",
         "## 4. Transfer",
-        "The same F1. The shipped detector has learned from both kinds of networks.",
+        "The same raw F1. The shipped detector has learned from both kinds of networks.",
         table("transfer", transfer(measured)),
-        "![F1 in the other network](transfer_performance.png)",
+        "![The raw F1 in the other network](transfer_performance.png)",
         "## 5. End to end",
         "The seconds that a request at the worst moment waits when the leader crashes. The classical "
         f"detectors are tuned for each network. {deciders}",
