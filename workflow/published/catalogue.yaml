@@ -66,7 +66,7 @@ measurements:
     files: {unseen_pauses/unseen_pauses.png: images/unseen_pauses.png}
   radios:
     command: scripts/workflow.sh radios
-    minutes: 25
+    minutes: 45
     parts: [vitals.forecast]
     reference: suspicions
     page: results-transfer.md
