@@ -13,7 +13,7 @@ from workflow.plan.settings import MODELS, NAMES
 from workflow.plan.tables import interval, ways_of
 from workflow.shared.confusion import draw_matrix
 
-COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00"}
+COLOURS = {"lstm": "#d55e00", "streaming": "#e69f00", "core": "#0072b2"}
 TRAINING, VALIDATION = "#0072b2", "#d55e00"
 
 
@@ -73,12 +73,14 @@ def draw_latency(measured: Measured, path: str) -> None:
 def draw_transfer(measured: Measured, path: str) -> None:
     networks, ways = measured.settings["networks"], ways_of(measured)
     names = [f"in {networks['training']}, where it was trained",
-             *(f"in {networks['other']}: {name}" for name in ways.values())]
-    figure, panels = plt.subplots(1, len(MODELS), figsize=(11, 3.4), sharey=True)
+             *(f"in {networks['other']}: {name}" for name in ways.values()),
+             f"in {networks['other']}: {NAMES['core']}, which knows both networks"]
+    shipped = f1_of(measured.scores["core"]["unchanged"])
+    figure, panels = plt.subplots(1, len(MODELS), figsize=(11, 3.8), sharey=True)
     for axes, model in zip(panels, MODELS):
         found = [f1_of(measured.scores[model][way]) for way in ("home", *ways)]
         colours = ["#555555", *(COLOURS[model] if way != "scratch" else "#bbbbbb" for way in ways)]
-        bars(axes, found, colours, ".2f")
+        bars(axes, [*found, shipped], [*colours, COLOURS["core"]], ".2f")
         axes.set_xlim(0, 1.05)
         axes.set_xlabel("raw F1")
         axes.set_title(NAMES[model], fontweight="bold")

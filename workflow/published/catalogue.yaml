@@ -97,7 +97,7 @@ measurements:
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
   plan:
     command: scripts/workflow.sh plan
-    minutes: 26
+    minutes: 30
     parts: &core [core.forecast, core.classifier]
     reference: classes
     page: plan.md
