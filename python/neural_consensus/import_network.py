@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Protocol, TextIO
 
 from neural_consensus.importers import (atlas, brite, mtr, ndnsim, nested_json, network_graphs, ping,
-                                        prometheus, repetita, sndlib, topology_read, web_tables)
+                                        prometheus, repetita, sndlib, statuses, topology_read, web_tables)
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
 from neural_consensus.importers.options import Parser
@@ -109,6 +109,7 @@ def parsed_options() -> Namespace:
     add("--rate-unit", metavar="UNIT", help="unit of rates that have none, such as Mbps")
     add("--time-unit", choices=MS_PER_TIME, help="unit of times that are numbers")
     add("--loss-unit", choices=["percent", "share"], help="whether a loss of 0.4 is 0.4 %% or 40 %%")
+    add("--lost-status", action="append", metavar="TEXT", help=statuses.HELP)
     add("--source", metavar="NAME", help="host that sent all pings")
     add = parser.add_argument_group("columns of a list, or attributes of links in GML and GraphML, where "
                                     "their names do not tell them").add_argument

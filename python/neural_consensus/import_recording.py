@@ -4,6 +4,7 @@ from argparse import Namespace
 from collections.abc import Iterator
 from typing import TextIO
 
+from neural_consensus.importers import statuses
 from neural_consensus.importers.clock import SHIFTS
 from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.options import Parser
@@ -51,6 +52,7 @@ def parsed_options() -> Namespace:
     add("--target", metavar="COLUMN", help="server that sent it; or the number of one for all rows")
     add("--unit", choices=SHIFTS, help="unit of times, where neither the columns nor the times tell it")
     add("--lost", metavar="TEXT", help="what stands for the arrival of a lost heartbeat, such as 0")
+    add("--lost-status", action="append", metavar="TEXT", help=statuses.HELP)
     add("--interval", metavar="SECONDS", type=float,
         help="time between pings, where a log does not tell it (default: 1)")
     options = parser.parse_args()

@@ -21,7 +21,8 @@ from neural_consensus.importers.text import read_log_or_lines, unpacking
 KINDS = {"observer": "int32", "target": "int32", "seq": "int64", "sent_s": "float64", "arrived_s": "float64"}
 HEADER = ",".join(KINDS).encode() + b"\n"
 PAIR = ["observer", "target"]
-NO_OPTIONS = Namespace(**dict.fromkeys("sent arrived seq observer target unit lost interval".split()))
+NO_OPTIONS = Namespace(**dict.fromkeys(
+    "sent arrived seq observer target unit lost lost_status interval".split()))
 ROWS = 200_000  # of a piece
 BYTES = 50 * ROWS
 

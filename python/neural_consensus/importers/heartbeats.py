@@ -11,6 +11,7 @@ from .clock import Clock
 from .columns import chosen_unit, column_of, listed
 from .program import Refusal, at_line, note
 from .servers import Servers
+from .statuses import Statuses, is_failure
 from .table import read_rows
 from .values import is_missing, unit_in
 
@@ -25,11 +26,8 @@ OWN_NAMES = ("observer", "target", "seq", "sent_s", "arrived_s")
 # Columns that tell whose heartbeats are whose, if the user says so.
 HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "address", "ip", "from", "to",
          "source", "src", "sender", "destination", "dest", "dst", "receiver"}
-# Parts of the name of a column that may say that a probe failed, and the letters of cells that do.
-STATUS = re.compile("status|state|result|outcome|response|reply|error", re.IGNORECASE)
-FAILED = {"timeout", "timedout", "requesttimeout", "requesttimedout", "deadlineexceeded", "lost", "dropped",
-          "noreply", "noresponse", "unreachable", "hostunreachable", "destinationhostunreachable", "fail",
-          "failed", "failure", "error"}
+# Besides what is missing, these stand for the arrival of a lost heartbeat. As a status they may mean success.
+NO_ARRIVAL = re.compile(r"0[.,]?0*|-[\d.,]+|false|no", re.IGNORECASE)
 
 Pair = tuple[int, ...]  # observer and target, or nothing
 
@@ -76,18 +74,14 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     pasts: defaultdict[Pair, _Past] = defaultdict(_Past)
     hosts = {column: "" for column, name in enumerate(header)
              if not has_pairs and name.lower() in HOSTS and column not in columns.values()}
-    unused = {column: name for column, name in enumerate(header) if name and column not in columns.values()}
-    statuses = [column for column, name in unused.items() if STATUS.search(name)]
-    answered: dict[int, set[str]] = {column: set() for column in statuses}
+    with at_line(line):
+        unused = ["" if column in columns.values() else name for column, name in enumerate(header)]
+        statuses = Statuses(unused, options.lost_status)
 
     def has_failed(cells: list[str]) -> bool:
-        for column in (each for each in statuses if each < len(cells) and cells[each]):
-            if re.sub("[^a-z0-9]", "", cells[column].lower()) in FAILED or cells[column] == options.lost:
-                note("rows with a {} such as {!r} count as lost", header[column], cells[column])
-                unused.pop(column, None)
-                return True
-            answered[column].add(cells[column])
-        return False
+        if options.lost and options.lost in statuses.of(cells).values():
+            _take_as_status(options.lost, options.lost_status, statuses)
+        return statuses.has_failed(cells)
 
     def read(cells: list[str], may_be_cut: bool) -> str:
         if len(cells) <= max(columns.values()) or any(cells[len(header):]):
@@ -130,14 +124,25 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
             note("the last row is cut off, and left out")
     if not pasts:
         raise Refusal("no heartbeats, expected a row for each below the header")
-    for column, others in answered.items():
-        if names_unused and others and column not in unused:
-            note(f"these values of {header[column]} count as answered: {listed(sorted(others))}")
-    if names_unused and unused:
-        note(f"columns that are left out: {listed(list(unused.values()))}")
+    if names_unused:
+        statuses.note_answered()
+        if statuses.left_out():
+            note(f"columns that are left out: {listed(statuses.left_out())}")
     if known.names:
         names = ", ".join(f"{number} is {name}" for name, number in known.names.items())
         note(f"servers have numbers: {names}")
+
+
+def _take_as_status(lost: str, chosen: list[str] | None, statuses: Statuses) -> None:
+    """Older command lines name a status with --lost. That holds where the text cannot mean success."""
+    if is_failure(lost, chosen):
+        return
+    if is_missing(lost) or NO_ARRIVAL.fullmatch(lost):
+        note("--lost is for arrivals, so a status of {0!r} counts as answered; --lost-status={0} makes it "
+             "lost", lost)
+    else:
+        note("--lost for a status is deprecated, expected --lost-status={}", lost)
+        statuses.add_failure(lost)
 
 
 def _columns(header: list[str], options: Namespace) -> tuple[dict[str, int], dict[str, int]]:

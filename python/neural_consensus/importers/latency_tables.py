@@ -11,6 +11,7 @@ from .matrix import read_matrix
 from .names import source_in
 from .pair_list import PairList
 from .program import Refusal, note
+from .statuses import STATUS, is_failure
 from .table import Row
 from .trace import Trace
 from .values import LIKE_A_LATENCY, TIME_UNITS, Numbers, date, is_missing, words_of
@@ -126,14 +127,16 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
     are_plain = all(set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in latencies)
     is_single = len(latencies) == 1 and len(header) > 2
     has_measures = is_told or (latencies and (are_plain or options.end or is_single))
-    return time if has_measures and not _may_have_several_paths(rows, time) else None
+    return time if has_measures and not _may_have_several_paths(rows, time, options) else None
 
 
-def _may_have_several_paths(rows: list[Row], time: str) -> bool:
+def _may_have_several_paths(rows: list[Row], time: str, options: Namespace) -> bool:
     """Whether a time comes twice, or a column has several texts, which may be places."""
     (_, header), *rest = rows
     for column, name in enumerate(header):
         cells = {cells[column] for _, cells in rest}
+        if STATUS.search(name):
+            cells = {cell for cell in cells if not is_failure(cell, options.lost_status)}
         if len(cells) < len(rest) if name.lower() == time.lower() else sum(map(_is_text, cells)) > 1:
             return True
     return False

@@ -11,6 +11,7 @@ from .latencies import Latencies, Pair, link_between
 from .misspellings import name_misspelt
 from .names import Spellings
 from .program import Refusal, at_line, note
+from .statuses import Statuses
 from .table import Row
 from .times import Times
 from .trace import Sample, Trace
@@ -45,14 +46,18 @@ class PairList:
         is_plain = set(words_of(names[found])) <= set(LATENCY) and sum(map(names_latency, names)) < 2
         if not options.latency and not is_plain:
             note(f"latencies are read from {names[found]!r}; --latency of import-network names the column")
+        with at_line(line):
+            statuses = Statuses(self._without(names, found), options.lost_status)
+        self._failed = [statuses.has_failed(cells) for _, cells in self._rows]
+        statuses.note_answered()
         if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
             note("min, avg, max and mdev are those of ping: round trips in ms")
             options = Namespace(unit="ms", kind=options.kind or "rtt")
-        unread = [name for name in self._without(names, found) if name]
-        if unread:
+        if unread := statuses.left_out():
             note(f"columns that are left out: {listed(unread)}; --latency, --loss, --rate and --time of "
                  "import-network name those to read")
-        example = first_latency(self._rows, slice(found, found + 1))
+        answered = [row for row, has_failed in zip(self._rows, self._failed) if not has_failed]
+        example = first_latency(answered, slice(found, found + 1))
         self._unit, self._kind = unit_and_kind(names[found], *example, options)
 
     @staticmethod
@@ -64,7 +69,7 @@ class PairList:
         spellings = Spellings()
         samples: dict[Pair, list[Sample]] = {}
         rates: dict[Pair, int | None] = {}
-        for line, cells in self._rows:
+        for (line, cells), has_failed in zip(self._rows, self._failed):
             pair = spellings.first(cells[self._start]), spellings.first(cells[self._end])
             if self._is_own and cells == self._header:
                 continue  # files of several hosts, one behind the other
@@ -73,7 +78,7 @@ class PairList:
             if self._time is not None and not self._cell(cells, self._time):
                 note("rows without a time count from time 0, as in line {}", line)
             with at_line(line):
-                samples.setdefault(pair, []).append(self._sample(cells))
+                samples.setdefault(pair, []).append(self._sample(cells, has_failed))
                 speed = self._cell(cells, self._rate)
                 rates[pair] = rate(speed, self._rate_unit) if speed else None
         self._times.judge()
@@ -96,11 +101,11 @@ class PairList:
     def _cell(self, cells: list[str], column: int | None) -> str:
         return "" if column is None or is_missing(cells[column]) else cells[column]
 
-    def _sample(self, cells: list[str]) -> Sample:
+    def _sample(self, cells: list[str], has_failed: bool) -> Sample:
         text, lost, at = (self._cell(cells, column) for column in (self._latency, self._loss, self._time))
-        found = latency(text, self._unit, self._numbers) if text else None
+        found = latency(text, self._unit, self._numbers) if text and not has_failed else None
         share = loss(lost, self._header[self._loss or 0], self._loss_unit) if lost else Decimal(0)
-        if at and found is None:
+        if has_failed or (at and found is None):
             share = Decimal(1)  # what was sent and has no latency did not arrive
         return Sample(self._times.read(at) if at else Decimal(0), found, share)
 

@@ -16,7 +16,7 @@ from .program import Refusal, note
 Heartbeat = tuple[float, float | None]  # when it was sent and when it arrived, in seconds
 UNKNOWN = float("nan")
 LONG_BREAK = 60  # seconds without a ping that the user should know of
-COLUMNS = ("sent", "arrived", "seq", "unit", "lost")
+COLUMNS = ("sent", "arrived", "seq", "unit", "lost", "lost_status")
 
 
 class PingRecording:
@@ -25,7 +25,7 @@ class PingRecording:
     def __init__(self, options: Namespace) -> None:
         for name in COLUMNS:
             if getattr(options, name):
-                raise Refusal(f"a log of ping has no columns, expected no --{name}")
+                raise Refusal(f"a log of ping has no columns, expected no --{name.replace('_', '-')}")
         self._observer = _number(options, "observer") or 1
         self._target = _number(options, "target")
         if self._target == self._observer:
