@@ -5,8 +5,9 @@ from argparse import Namespace
 from collections.abc import Callable
 from typing import Protocol, TextIO
 
-from neural_consensus.importers import (atlas, brite, mtr, ndnsim, nested_json, network_graphs, ping,
-                                        prometheus, repetita, sndlib, statuses, topology_read, web_tables)
+from neural_consensus.importers import (adjacency, atlas, brite, mtr, ndnsim, nested_json, network_graphs,
+                                        ping, prometheus, repetita, sndlib, statuses, topology_read,
+                                        web_tables)
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
 from neural_consensus.importers.options import Parser
@@ -32,6 +33,8 @@ forms, with an example each for neural-consensus; all print to stdout, so add > 
   BRITE, Repetita                        import-network topology.brite
   ns-3 topology-read: Inet, Orbis,
     Rocketfuel (maps, weights)           import-network --delay=5ms inet.txt
+  adjacency matrix of 0 and 1, as in
+    ns-3's example matrix-topology       import-network --delay=2ms adjacency_matrix.txt
   Rocketfuel with latencies as weights   import-network --unit=ms latencies.intra
   list of pairs, as CSV or JSON          import-network --kind=rtt pairs.csv
   the same with unusual column names     import-network --from=a --to=b --latency=t --unit=ms \\
@@ -42,6 +45,7 @@ forms, with an example each for neural-consensus; all print to stdout, so add > 
   table of a web page, Markdown or HTML  import-network --kind=rtt page.html
   list of pings from one host, as CSV    import-network --source=Paris --kind=rtt pings.csv
   output of ping (any system) or fping   import-network --source=Paris ping.log
+  output of ns-3's Ping or V4Ping        import-network --source=Paris ns3.log
   mtr, as a report, CSV or JSON          import-network --source=Paris mtr.csv
   output of irtt                         import-network --source=Paris irtt.log
   one path over time, as a dish has it   import-network --source=dish --to=pop --kind=rtt history.csv
@@ -92,6 +96,7 @@ FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] =
     (brite.is_brite, brite.read_brite),
     (repetita.is_repetita, repetita.read_repetita),
     (ndnsim.is_ndnsim, ndnsim.read_ndnsim),
+    (adjacency.is_adjacency, adjacency.read_adjacency),
     (topology_read.is_map, topology_read.read_map),
     (topology_read.is_inet, topology_read.read_inet),
     (topology_read.is_list, topology_read.read_list),

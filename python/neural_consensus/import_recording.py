@@ -19,9 +19,9 @@ Reads a recording of heartbeats or probes, a table with a row for each, and prin
 heartbeats.csv for replay-detectors --recording=FILE (doc/files.md). Times keep all their digits,
 and memory use does not grow with the file.
 
-It also reads logs of ping, of any system, and of fping. Each ping becomes a heartbeat that
-arrives when its answer does, and each host that was pinged a target. Several runs of ping, in
-one log or in several, follow one another without the time between them."""
+It also reads logs of ping, of any system and of ns-3, and of fping. Each ping becomes a heartbeat
+that arrives when its answer does, and each host that was pinged a target. Several runs of ping,
+in one log or in several, follow one another without the time between them."""
 
 EXAMPLES = """\
 examples, each after neural-consensus:
@@ -54,7 +54,7 @@ def parsed_options() -> Namespace:
     add("--lost", metavar="TEXT", help="what stands for the arrival of a lost heartbeat, such as 0")
     add("--lost-status", action="append", metavar="TEXT", help=statuses.HELP)
     add("--interval", metavar="SECONDS", type=float,
-        help="time between pings, where a log does not tell it (default: 1)")
+        help="time between pings, where a log does not tell it or is of ns-3 (default: 1)")
     options = parser.parse_args()
     if options.interval is not None and not 0 < options.interval < 3600:
         parser.error(f"--interval={options.interval:g}, expected seconds such as 0.2")

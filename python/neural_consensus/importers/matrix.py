@@ -20,6 +20,9 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
     places = [spellings.first(place) for place in places]
     rows = [(line, [spellings.first(start), *cells]) for line, (start, *cells) in rows]
     if len(set(places)) < len(places):
+        if corner.isdecimal():
+            raise Refusal("numbers in the first row, expected names of places, or only 0 and 1 in all cells "
+                          "of an adjacency matrix", first)
         raise Refusal("two columns for one place, expected a column for each place", first)
     example, line = first_latency(rows, slice(1, None))
     is_square = any(cells[0] in places for _, cells in rows)

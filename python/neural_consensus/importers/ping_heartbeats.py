@@ -42,7 +42,8 @@ class PingRecording:
                           f"{self._target}")
         for run in runs:
             run.count_from_1()
-            run.interval = run.interval or self._interval or 0
+            if self._interval and (run.is_of_ns3 or not run.interval):
+                run.interval = self._interval
             host = "" if self._target else hosts[run.host]
             self._runs.setdefault(host, []).append(self._heartbeats(run))
         if not runs:

@@ -22,6 +22,7 @@ class Run:
     duration: float = 0  # s from the first ping to the last, if the summary says it
     interval: float = 0  # s, the same
     counts_from_0: bool = False
+    is_of_ns3: bool = False  # whose summary tells the interval only roughly
     is_cut: bool = False  # whether the log may lack its first pings
 
     def answers(self) -> list[Ping]:

@@ -1,8 +1,9 @@
-"""Output of ping on Linux (iputils, BusyBox), macOS and BSD, in any language, and of irtt."""
+"""Output of ping on Linux (iputils, BusyBox), macOS and BSD, in any language, and of irtt and ns-3."""
 
 import re
 from decimal import Decimal
 
+from . import ping_ns3
 from .ping_run import Ping, Run
 from .program import Refusal, note
 from .values import DATE, date
@@ -11,7 +12,8 @@ BEGIN = re.compile(r"(?:^|\s)PING(?:6?\s+(?P<host>[^\s(]+).*|6\(.* --> (?P<host6
                    r"|^\[Connecting\] connecting to (?P<irtt>\S+)")
 COLON = re.compile(r"PING6\(|\S: \d+ ")  # macOS, BSD and BusyBox, which count from 0
 NUMBERED = re.compile(r"\b(?:icmp_)?[sr]eq[= ](\d+)")
-TIME = re.compile(r"(\w*) ?[=<] ?(\d+(?:[.,]\d+)?) ?([^\W\d]+)\b(?! ?[=<])")  # name, number and unit
+# Name, number and unit.
+TIME = re.compile(r"(\w*) ?[=<] ?\+?(\d+(?:[.,]\d+)?(?:e[+-]\d+)?) ?([^\W\d]+)\b(?! ?[=<])")
 MS_PER = {"s": 1000, "µs": 1e-3, "μs": 1e-3, "us": 1e-3, "ns": 1e-6}  # any other word is for milliseconds
 SECONDS = re.compile(r"\[(\d+\.\d+)\]")  # as ping -D writes them
 ADDRESS = re.compile(r"\d+(?:\.\d+){3}"
@@ -21,7 +23,7 @@ AVERAGE = re.compile(r"= ?[\d.]+/[\d.]+/")
 
 
 def is_unix(text: str) -> bool:
-    return re.search(r"^\s*PING |\sPING .*\(|\b(icmp_)?[sr]eq=\d+ .*=[\d.,]+ ?[^\W\d]", text,
+    return re.search(r"^\s*PING |\sPING .*\(|\b(icmp_)?[sr]eq=\d+ .*=\+?[\d.,]+ ?[^\W\d]", text,
                      re.MULTILINE) is not None
 
 
@@ -39,7 +41,7 @@ def read_unix(text: str) -> list[Run]:
         elif "--- " in line:
             log.find_run(line)
         elif summary:
-            log.end_run(summary)
+            log.end_run(summary, place)
         elif AVERAGE.search(line) and not log.latest.answers():
             raise Refusal(f"only a summary for {log.latest.host}, expected a line for each answer, "
                           "as ping prints them without -q")
@@ -59,8 +61,9 @@ class _Log:
         self._is_open = False  # between the first line of a run and its summary
 
     def begin_run(self, line: re.Match[str]) -> None:
-        self.latest = Run(line["host"] or line["host6"] or line["irtt"],
-                          counts_from_0=bool(COLON.search(line[0])))
+        is_of_ns3 = bool(ping_ns3.BEGIN.search(line[0]))
+        self.latest = Run(line["host"] or line["host6"] or line["irtt"], is_of_ns3=is_of_ns3,
+                          counts_from_0=is_of_ns3 or bool(COLON.search(line[0])))
         self.runs.append(self.latest)
         self._named |= dict.fromkeys([self.latest.host, *ADDRESS.findall(line[0])], self.latest)
         self._bare.clear()
@@ -85,8 +88,12 @@ class _Log:
         """Reads the line above a summary, which names the host."""
         self.latest = next((self._named[word] for word in line.split() if word in self._named), self.latest)
 
-    def end_run(self, summary: re.Match[str]) -> None:
-        self.latest.sent, self.latest.duration = int(summary["sent"]), int(summary["duration"] or 0) / 1000
+    def end_run(self, summary: re.Match[str], place: int) -> None:
+        run, sent = self.latest, int(summary["sent"])
+        if run.is_of_ns3 or ping_ns3.is_summary(summary.string):
+            ping_ns3.end_run(run, sent, summary.string, place)
+        else:
+            run.sent, run.duration = sent, int(summary["duration"] or 0) / 1000
         self._is_open = False
 
 
