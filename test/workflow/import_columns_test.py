@@ -95,6 +95,20 @@ class Columns(Importing):
         self.assertEqual((done.status, done.lines), (2, []))
         self.assertIn("FILE:2: time '05/31/2024 12:00:00', expected seconds, or a date", done.said)
 
+    def test_pings_of_one_path_may_share_a_second(self):
+        options = "--source=me --to=isp --kind=rtt --unit=ms".split()
+        for text in ("date,latency\n0,46\n10,49\n10,44\n",
+                     "date,icmp_seq,latency,ttl,loss\n0,1,46,60,0\n10,2,49,60,0\n10,3,44,60,0\n",
+                     "date,latency,status\n0,46,OK\n10,49,ok\n10,44,OK.\n"):
+            with self.subTest(text):
+                self.assertEqual(run(self.program, text, *options).lines,
+                                 [TRACE, "0,me,isp,46ms,", "10,me,isp,49ms,", "10.001,me,isp,44ms,"])
+        for rows in ("0,7,46\n0,8,49\n", "0,hill,46\n10,lake,49\n"):
+            with self.subTest(rows):
+                done = run(self.program, f"date,probe,latency\n{rows}", *options)
+                self.assertEqual((done.status, done.lines), (2, []))
+                self.assertRegex(done.said, r"\A.*no column 'isp'.* --to=probe.* --latency=COLUMN.*\n\Z")
+
     def test_exports_of_influxdb(self):
         self.check("name,time,host,url,average_response_ms\nping,1717156800000000000,east,hill,9\n"
                    "ping,1717156860000000000,east,hill,8\n", "--source=me --kind=rtt",

@@ -18,6 +18,7 @@ from .values import LIKE_A_LATENCY, TIME_UNITS, Numbers, date, is_missing, words
 
 SUMMARIES = {"average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "sum", "total", "stdev",
              "mittelwert", "durchschnitt", "summe", "gesamt", "moyenne", "somme", "promedio", "suma", "media"}
+OF_A_PING = {"seq", "sequence", "ttl", "bytes"}
 DIRECTIONS = {"directed", "undirected"}
 HOST_NAME = re.compile(r"\w+([.-]\w+)+")  # such as ping-1 or speed.example.com
 HOST_UNIT = re.compile(r"(?:[(\[]|_(?!us))([mun]?s)[)\]]?$")  # as in "Oslo (us)" or oslo_ms, but not east_us
@@ -127,19 +128,27 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
     are_plain = all(set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in latencies)
     is_single = len(latencies) == 1 and len(header) > 2
     has_measures = is_told or (latencies and (are_plain or options.end or is_single))
-    return time if has_measures and not _may_have_several_paths(rows, time, options) else None
+    paths = _column_of_paths(rows, time, options) if has_measures else None
+    if paths and options.end and options.end.lower() not in map(str.lower, header):
+        raise Refusal(f"no column {options.end!r}, and {paths!r} may tell several paths apart, expected "
+                      f"--to={paths} if it does, or --time=COLUMN --latency=COLUMN for one path", rows[0][0])
+    return time if has_measures and paths is None else None
 
 
-def _may_have_several_paths(rows: list[Row], time: str, options: Namespace) -> bool:
-    """Whether a time comes twice, or a column has several texts, which may be places."""
+def _column_of_paths(rows: list[Row], time: str, options: Namespace) -> str | None:
+    """A column that may tell paths apart: it has several texts, or differs between rows of one time."""
     (_, header), *rest = rows
+    at = column_of(header, TIME, time, "--time") or 0
     for column, name in enumerate(header):
-        cells = {cells[column] for _, cells in rest}
+        found = {(cells[at], cells[column]) for _, cells in rest}
         if STATUS.search(name):
-            cells = {cell for cell in cells if not is_failure(cell, options.lost_status)}
-        if len(cells) < len(rest) if name.lower() == time.lower() else sum(map(_is_text, cells)) > 1:
-            return True
-    return False
+            found = {(moment, cell.casefold().rstrip(".")) for moment, cell in found
+                     if not is_failure(cell, options.lost_status)}
+        is_measure = is_other_measure(name) or set(words_of(name)) & {*LATENCY, *SUMMARIES, *OF_A_PING}
+        differs = not is_measure and len(found) > len(dict(found))
+        if column != at and (differs or sum(map(_is_text, {cell for _, cell in found})) > 1):
+            return name
+    return None
 
 
 def _is_text(cell: str) -> bool:
