@@ -56,6 +56,11 @@ def written(folder, name, throughput, pairs=""):
     return place
 
 
+def nested_merges(levels, uses=8):
+    anchors = [f"&a{level + 1} {{<<: [{', '.join([f'*a{level}'] * uses)}]}}" for level in range(levels)]
+    return f"options: {{<<: [&a0 {{nodes: 3}}, {', '.join(anchors)}]}}"
+
+
 class File(unittest.TestCase):
     def test_all_values_are_combined_with_each_other_and_the_seeds(self):
         runs = list(plan.read(FILE).runs())
@@ -106,8 +111,14 @@ class File(unittest.TestCase):
         self.assertEqual(plan.read(options).plot, plan.Plot("loss", [], "clients"))
         self.assertEqual(plan.read(options + "plot: {x: nodes, y: detection_s}").plot.y, ["detection_s"])
 
+    def test_merges_may_be_nested(self):
+        self.assertEqual([run.options for run in plan.read(nested_merges(30)).runs()],
+                         [["--nodes=3", "--RngRun=1"]])
+
     def test_a_mistake_is_told_with_its_line(self):
         for text, said in (
+            (nested_merges(1100, uses=1), "1: options: too many levels of <<"),
+            ("options: " + "[" * 1100, "1: too many levels"),
             ("", "1: the file is empty"),
             ("options: [1", "1: expected"),
             ("options:\n  loss: 0\n\tnodes: 3", "3: found character"),

@@ -143,6 +143,17 @@ def merged_into(node: yaml.Node, merge: yaml.Node) -> list[yaml.Node]:
 
 
 def entries(node: yaml.Node, what: str, known: tuple[str, ...] | None = None) -> dict[str, yaml.Node]:
+    try:
+        return _entries(node, what, known, {})
+    except RecursionError:
+        raise mistake(node, f"{what}: too many levels of <<") from None
+
+
+def _entries(node: yaml.Node, what: str, known: tuple[str, ...] | None,
+             expanded: dict[yaml.Node, dict[str, yaml.Node]]) -> dict[str, yaml.Node]:
+    """Expands each node once, however often it is merged."""
+    if node in expanded:
+        return expanded[node]
     if not isinstance(node, yaml.MappingNode):
         raise mistake(node, f"{what}: expected lines NAME: VALUE")
     found: dict[str, yaml.Node] = {}
@@ -150,7 +161,7 @@ def entries(node: yaml.Node, what: str, known: tuple[str, ...] | None = None) ->
     for key, value in node.value:
         if key.tag == "tag:yaml.org,2002:merge":
             for source in reversed(merged_into(node, value)):  # the first one wins
-                merged |= entries(source, what, known)
+                merged |= _entries(source, what, known, expanded)
             continue
         name = text_of(key, what)
         if known and name not in known:
@@ -158,7 +169,8 @@ def entries(node: yaml.Node, what: str, known: tuple[str, ...] | None = None) ->
         if name in found:
             raise mistake(key, f"{what}: '{name}' is there twice")
         found[name] = value
-    return merged | found
+    expanded[node] = merged | found
+    return expanded[node]
 
 
 def options_of(node: yaml.Node, what: str) -> dict[str, yaml.Node]:
@@ -259,6 +271,8 @@ def root_of(text: str, expected: str) -> yaml.Node:
         raise Mistake(f"{mark.line + 1 if mark else 1}: {error.problem}") from None
     except yaml.YAMLError as error:
         raise Mistake(f"1: {str(error).splitlines()[0]}") from None
+    except RecursionError:
+        raise Mistake("1: too many levels of lists or keys within each other") from None
     if root is None:
         raise Mistake(f"1: the file is empty, expected {expected}")
     return root
