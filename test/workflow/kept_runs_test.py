@@ -14,6 +14,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+from neural_consensus.importers.program import forget_notes
 from neural_consensus.programs import program
 from neural_consensus.sweep.runner import Job, Runner
 
@@ -28,9 +29,10 @@ def write(name, content):
     Path(name).write_bytes(content)
 
 
-def call(*more, then=()):
+def call(*more, then=(), simulator=SIMULATOR):
     options = ["--nodes=3", "--duration=1ms", *more]
-    runner = Runner(Path("results"), SIMULATOR, argparse.Namespace(jobs=1, slurm=False, per_job=1))
+    forget_notes()
+    runner = Runner(Path("results"), simulator, argparse.Namespace(jobs=1, slurm=False, per_job=1))
     with runner.lock, contextlib.redirect_stdout(io.StringIO()) as printed:
         failed = runner.complete("runs", [Job("run", options, runner.place_of(options), then)])
     return failed or re.search(r"\d to do", printed.getvalue())[0]
@@ -84,6 +86,32 @@ class KeptRuns(unittest.TestCase):
     def test_an_edit_during_the_run_counts(self):
         call("--config=s.ini", then=["sh", "-c", "echo host-crash@2s >faults.txt"])
         self.assertEqual([call("--config=s.ini"), call("--config=s.ini")], [MADE, KEPT])
+
+    def test_a_path_that_leads_elsewhere_during_the_run_counts(self):
+        for number, (name, switch) in enumerate([
+                ("link/faults.txt", "ln -sfn b link"), ("chain/faults.txt", "ln -sfn b link"),
+                ("file", "ln -sfn b/faults.txt file"), ("file", "ln -sfn b link"),
+                ("a/faults.txt", "mv a old; mv b a")]):
+            with self.subTest(name=name, switch=switch):
+                subprocess.run(f"mkdir {number}; cd {number}; mkdir a b; ln -s a link; ln -s link chain; "
+                               "ln -s link/faults.txt file; echo host-crash@1s >a/faults.txt; "
+                               "echo host-crash@2s >b/faults.txt", shell=True, check=True)
+                write("s.ini", f"fault-file = {number}/{name}".encode())
+                with contextlib.redirect_stderr(io.StringIO()) as said:
+                    call("--config=s.ini", then=["sh", "-c", f"cd {number}; {switch}"])
+                self.assertEqual([call("--config=s.ini"), call("--config=s.ini")], [MADE, KEPT])
+                self.assertIn(f"{name} has changed during the runs", said.getvalue())
+
+    def test_a_link_to_the_program_counts(self):
+        Path("own").symlink_to(SIMULATOR)
+        own = str(Path("own").absolute())
+        call(simulator=own, then=["sh", "-c", 'ln -sfn "$0" own', SIMULATOR])
+        self.assertEqual([call(simulator=own), call(simulator=own)], [MADE, KEPT])
+
+    def test_a_new_file_beside_an_input_does_not_count(self):
+        write("a/faults.txt", b"host-crash@1s")
+        call("--fault-file=a/faults.txt", then=["sh", "-c", "touch a/notes.txt notes.txt"])
+        self.assertEqual(call("--fault-file=a/faults.txt"), KEPT)
 
     def test_a_copy_of_the_folder_follows_its_own_files(self):
         call("--config=s.ini")

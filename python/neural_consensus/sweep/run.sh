@@ -11,7 +11,8 @@ trap 'rm -rf "$temporary"' EXIT
 whole=$temporary/$(basename "$folder") # by which a report calls the run
 mkdir "$whole"
 export NC_USED_FILES=$temporary/used-files.list # for used_files.py
-touch "$folder/started" "$NC_USED_FILES"
+touch "$folder/started"
+printf '%s\0' "$(pwd -P)" "$1" >"$NC_USED_FILES" # the program itself names only the target of a link
 status=0
 NC_MODEL_INPUTS=$temporary/model-inputs.ndjson "$@" --quiet --out="$whole" 2>"$whole/errors.txt" || status=$?
 cp "$whole/errors.txt" "$temporary/warnings.txt"

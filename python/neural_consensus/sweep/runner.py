@@ -224,7 +224,11 @@ class Runner:
                 came_to_end = simulate(label, command_for(self.folder, self.given), log, len(jobs))
             remove_jobs(self.folder)
             for place in filter(is_complete, (run.place for run in to_do)):
-                used_files.keep(place, used_files.states_in(place))
+                states = used_files.states_in(place)
+                used_files.keep(place, states)
+                for name in (name for name, state in states.items() if state == used_files.CHANGED):
+                    note(f"{name} has changed during the runs, so the results may mix its versions; the next "
+                         "call repeats the earlier runs")
                 self._made.add(place)
             if not came_to_end:
                 cancel(self.folder / "snakemake.log")

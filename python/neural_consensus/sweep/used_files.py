@@ -8,6 +8,7 @@ later compares them, since the nodes of a cluster may have other system librarie
 import json
 import os
 import shutil
+import stat
 from pathlib import Path
 
 from neural_consensus.sweep.plan import digest_of
@@ -17,6 +18,9 @@ VARIABLE = "NC_USED_FILES"  # names the list
 STARTED, LIST, RECORD = "started", "used-files.list", "used-files.json"
 SYSTEM = ("/lib/", "/lib64/", "/usr/lib/", "/usr/lib64/")  # too large to read at each call
 PYTHON = "<python>"  # in place of a file: what decides on the modules that a model in Python finds
+CHANGED = "changed since the start"  # a state that no file has
+KINDS = (stat.S_IFREG, stat.S_IFLNK, stat.S_IFDIR)  # without pipes and devices, which change all the time
+MOST_LINKS = 40  # on a path, as in Linux
 
 States = dict[str, str]  # by the name of a file
 
@@ -52,12 +56,25 @@ def states_in(place: Path) -> States:
     if not (place / STARTED).exists():
         return json.loads((place / RECORD).read_bytes())
     started = (place / STARTED).stat().st_mtime_ns
+    states = {name: state_of(name) for name in sorted(listed_in(place))}  # first, or a change may slip by
+    return {name: CHANGED if has_changed(Path(name), started) else state for name, state in states.items()}
 
-    def is_newer(name: str) -> bool:
-        return os.path.isfile(name) and os.stat(name).st_ctime_ns > started
 
-    return {name: "changed since the start" if is_newer(name) else state_of(name)
-            for name in sorted(listed_in(place))}
+def has_changed(path: Path, since: int, links: int = 0) -> bool:
+    """Whether the file was written, or a link or folder on its path was replaced, after a time in ns. A
+    folder's own time does not tell that, since each new file in it counts. But a rename spares its mtime."""
+    for step in (*reversed(path.parents), path):
+        try:
+            status = step.lstat()
+        except OSError:
+            continue
+        has_new_entry = stat.S_ISDIR(status.st_mode) and status.st_ctime_ns - status.st_mtime_ns < 1e6
+        if status.st_ctime_ns > since and not has_new_entry and stat.S_IFMT(status.st_mode) in KINDS:
+            return True
+        if stat.S_ISLNK(status.st_mode) and links < MOST_LINKS:
+            rest = path.relative_to(step)
+            return has_changed(step.parent / step.readlink() / rest, since, links + 1)
+    return False
 
 
 def keep(place: Path, states: States) -> None:
