@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.output import set_aside, spare
+from neural_consensus.importers.output import replacing_result, set_aside, spare
 from neural_consensus.importers.program import refusing, stop
 from neural_consensus.programs import program
 from neural_consensus.recording import pairs_of, read_recording
@@ -106,9 +106,9 @@ def main() -> None:
         print(frame.to_string(float_format=lambda value: f"{value:.3g}"))
         if options.out:
             Path(options.out).mkdir(parents=True, exist_ok=True)
-            set_aside(Path(options.out, "silences.csv"), b"measure,")
             set_aside(Path(options.out, "silences.png"))
-            frame.to_csv(f"{options.out}/silences.csv", index_label="measure", float_format="%.4g")
+            with replacing_result(Path(options.out, "silences.csv")) as path:
+                frame.to_csv(path, index_label="measure", float_format="%.4g")
             draw(named, f"{options.out}/silences.png")
 
 

@@ -23,6 +23,12 @@ def call(line, name, content):
         return done.returncode, done.stdout + done.stderr, Path(folder, name).read_bytes() == content
 
 
+def taken(path):
+    content = path.read_bytes()
+    path.unlink()
+    return content
+
+
 class UsersFiles(unittest.TestCase):
     def test_an_output_replaces_no_input_and_no_other_output(self):
         for line, name, content in [
@@ -56,6 +62,35 @@ class UsersFiles(unittest.TestCase):
                 run(line)
                 files = [path.read_bytes() for path in Path(folder).rglob("*") if path.is_file()]
                 self.assertEqual(files.count(notes), len(names))
+
+    def test_a_table_is_replaced_only_as_the_tool_has_left_it(self):
+        for line, tables in [
+                ("compare-silences a.csv --with=b.csv", {"silences.csv": b"measure,value\nloss,0.1\n"}),
+                ("recommend-timeouts three.csv --system=cometbft",
+                 {"network.csv": b"time,from,to,delay,loss\n0,a,b,10ms,0\n",
+                  "settings.csv": b"timeout,needless_in_recording,remark\n1,0,mine\n"})]:
+            with self.subTest(line), tempfile.TemporaryDirectory() as folder:
+                def set_aside_by_a_call():
+                    command = [sys.executable, ROOT / "scripts/neural-consensus", *line.split(), "--out=."]
+                    subprocess.run(command, cwd=folder, capture_output=True, check=True)
+                    paths = Path(folder).glob("*-1.*")
+                    return {path.name.replace("-1", ""): taken(path) for path in paths}
+
+                pairs = [f"{pair},{row}\n" for pair in ("1,2", "1,3", "2,3") for row in ROWS]
+                three = "".join(["observer,target,seq,sent_s,arrived_s\n", *pairs]).encode()
+                for name, content in {"a.csv": BEATS, "b.csv": BEATS, "three.csv": three, **tables}.items():
+                    Path(folder, name).write_bytes(content)
+                self.assertEqual(set_aside_by_a_call(), tables)
+                self.assertEqual(set_aside_by_a_call(), {})
+                edited = {name: Path(folder, name).read_bytes() + b"my row\n" for name in tables}
+                for name, content in edited.items():
+                    Path(folder, name).write_bytes(content)
+                self.assertEqual(set_aside_by_a_call(), edited)
+
+    def test_a_lock_alone_does_not_make_a_folder_one_of_results(self):
+        status, said, _ = call("compare --out=.", ".lock", b"")
+        self.assertEqual(status, 2, said)
+        self.assertIn("has other", said)
 
     def test_a_model_may_be_changed_in_place(self):
         status, said, _ = call("adapt-detector --model=a.ncm --forecast=neural --out=a.ncm", "a.ncm", MODEL)

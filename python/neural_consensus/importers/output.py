@@ -1,6 +1,7 @@
 """Where programs print: standard output, or a file that appears whole or not at all."""
 
 import contextlib
+import hashlib
 import itertools
 import os
 import shutil
@@ -38,18 +39,40 @@ def spare(sources: Iterable[str], *paths: str | None) -> None:
             stop(f"{source}: is also the output, expected another file")
 
 
-def set_aside(path: Path, mark: bytes = b"Software\0neural-consensus") -> None:
-    """Renames a file that has the name of a result, unless its head has the mark of an earlier result. The
-    default is that of pictures."""
-    if not path.is_file():
-        return
+def set_aside(picture: Path) -> None:
+    """Renames a file that has the name of a picture, unless a tool has drawn it."""
+    if picture.is_file():
+        with picture.open("rb") as file:
+            is_own = b"Software\0neural-consensus" in file.read(4096)
+        if not is_own:
+            _rename(picture)
+
+
+@contextlib.contextmanager
+def replacing_result(path: Path) -> Iterator[Path]:
+    """For writing a table. Users write the same headers, and edit results. So a hidden file beside it keeps
+    its digest, and a file with another digest is renamed first."""
+    record = path.with_name(f".{path.name}.sha256")
+    if path.is_file() and not (record.is_file() and record.read_bytes() == _digest_of(path)):
+        _rename(path)
+    yield path
+    if path.is_file():
+        record.write_bytes(_digest_of(path))
+
+
+def _digest_of(path: Path) -> bytes:
+    digest = hashlib.sha256()
     with path.open("rb") as file:
-        if mark in file.read(4096):
-            return
+        while piece := file.read(1 << 20):
+            digest.update(piece)
+    return f"{digest.hexdigest()}  {path.name}\n".encode()
+
+
+def _rename(path: Path) -> None:
     names = (path.with_stem(f"{path.stem}-{number}") for number in itertools.count(1))
     free = next(name for name in names if not os.path.lexists(name))
     path.rename(free)
-    note(f"{path} is not from this tool, and is now {free}")
+    note(f"{path} may be your own file, and is now {free}")
 
 
 def _is_same(source: str, path: str | None) -> bool:

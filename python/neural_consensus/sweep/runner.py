@@ -42,7 +42,9 @@ def own_program(name: str) -> str | None:
 
 
 def has_other_results(folder: Path) -> bool:
-    return folder.exists() and any(folder.iterdir()) and not (folder / ".lock").exists()
+    """Other programs leave a .lock, too. The user may have removed the runs to save room."""
+    names = {path.name for path in folder.iterdir()} if folder.exists() else set()
+    return bool(names) and not (".lock" in names and names & {"runs", "snakemake.log"})
 
 
 def warnings_of(place: Path) -> list[str]:

@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.output import set_aside, spare
+from neural_consensus.importers.output import replacing_result, set_aside, spare
 from neural_consensus.importers.program import note, prepare_output, refusing, stop
 from neural_consensus.programs import program
 from neural_consensus.timeouts import trials
@@ -39,7 +39,8 @@ A FILE is one of these, and at least one has to be of the network:
   another network                 a matrix, an edge list, or a name as wan:frankfurt,dublin,virginia"""
 AFTER = """\
 --out gets the table (settings.csv), the picture (settings.png) and a copy of the network (network.csv) for
-consensus-scenario --topology=FILE. Exit status: 0, or 2 where something has to be put right."""
+consensus-scenario --topology=FILE. A file of yours with such a name is renamed, and so is a table that you
+have edited. Exit status: 0, or 2 where something has to be put right."""
 
 
 def arguments() -> argparse.Namespace:
@@ -113,11 +114,9 @@ def main() -> None:
     program("election-trials")  # before the long reading
     measured = read(given.file, left_out, show_progress)
     given.out.mkdir(parents=True, exist_ok=True)
-    network = given.out / "network.csv"
-    set_aside(network, b"time,from,to,delay,loss")
-    set_aside(given.out / "settings.csv", b"needless_in_recording")
     set_aside(given.out / "settings.png")
-    write_copy(measured.network, network)
+    with replacing_result(given.out / "network.csv") as network:
+        write_copy(measured.network, network)
     answer = Answer(system, today, measured, given.a_month)
     with refusing(given.file[0]):
         tried = with_pauses(answer, network)
@@ -136,7 +135,8 @@ def main() -> None:
     from neural_consensus.timeouts import picture  # matplotlib takes half a second to load
 
     picture.draw(answer, tried, rows, given.out / "settings.png")
-    write_table(tried, given.out / "settings.csv")
+    with replacing_result(given.out / "settings.csv") as table:
+        write_table(tried, table)
     print(f"\nPicture: {given.out}/settings.png   All settings: {given.out}/settings.csv")
 
 
