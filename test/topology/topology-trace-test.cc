@@ -30,6 +30,37 @@ TEST(TopologyTrace, MayBeInAnyOrderWithSeveralValuesAtOneTimeAndDates)
     EXPECT_EQ(samples[1].delay, MilliSeconds(30));
 }
 
+TEST(TopologyTrace, HalvesARoundTripUnlessItHasWaitedForTheEndOfAStall)
+{
+    const struct
+    {
+        const char* what;
+        const char* rows;
+        std::vector<int64_t> oneWayMs;
+    } cases[] = {
+        {"a longer route", "0,a,b,4ms,\n10,a,b,46ms,\n60,a,b,46ms,\n", {2, 23, 23}},
+        {"a queue that is full for a while",
+         "0,a,b,20ms,\n1,a,b,300ms,\n2,a,b,20ms,\n",
+         {10, 150, 10}},
+        {"a stall",
+         "0,a,b,20ms,\n1,a,b,2520ms,\n2,a,b,1520ms,\n3,a,b,520ms,\n3.5,a,b,20ms,\n",
+         {10, 2510, 1510, 510, 10}},
+        {"a stall on the longer route", "0,a,b,4ms,\n1,a,b,1100ms,\n2,a,b,100ms,\n", {2, 1050, 50}},
+        {"a stall before a loss", "0,a,b,1520ms,\n1,a,b,,1\n2,a,b,20ms,\n", {1510, 760, 10}},
+    };
+
+    for (const auto& each : cases)
+    {
+        const auto file = Parse(std::string("time,from,to,rtt,loss\n") + each.rows);
+        std::vector<int64_t> delays;
+        for (const auto& sample : file.samples[1])
+        {
+            delays.push_back(Time(sample.delay).GetMilliSeconds());
+        }
+        EXPECT_EQ(delays, each.oneWayMs) << each.what;
+    }
+}
+
 TEST(TopologyTrace, MayHaveTheUnitOfItsTimesInTheHeader)
 {
     const std::string files[] = {

@@ -5,26 +5,32 @@
 #include "topology-parser.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 #include <utility>
 
 namespace ns3
 {
 
-/** Gives each direction its part of round trips. */
+/**
+ * Gives each direction its part of round trips, which is half: a longer route or a full queue
+ * delays both. A stall differs in that it is over when the answer returns. The request has then
+ * waited alone, and gets all of the round trip but the answer's usual half.
+ */
 void
 TopologyParser::HalveRoundTrips(std::vector<Sample>& samples)
 {
-    const int64_t least =
-        std::min_element(samples.begin(), samples.end(), [](const Sample& a, const Sample& b) {
-            return a.delay < b.delay;
-        })->delay;
-    for (Sample& sample : samples)
+    const auto isBefore = [](int64_t at, const Sample& sample) { return at < sample.at; };
+    const auto arrives = [](const Sample& sample) { return sample.loss < 1.0; };
+    for (auto sample = samples.begin(); sample != samples.end(); ++sample)
     {
-        // What a queue adds, it adds to both directions. But what waits for a stall to end does so
-        // once: its answer, which leaves after the stall, does not wait again.
-        const int64_t more = sample.delay - least;
-        sample.delay = least / 2 + (more > least ? more : more / 2);
+        const int64_t roundTrip = sample->delay;
+        const auto atReturn =
+            std::prev(std::upper_bound(sample, samples.end(), sample->at + roundTrip, isBefore));
+        const auto after =
+            arrives(*sample) ? std::find_if(atReturn, samples.end(), arrives) : samples.end();
+        const bool isStall = after != samples.end() && roundTrip > 2 * after->delay;
+        sample->delay = isStall ? roundTrip - after->delay / 2 : roundTrip / 2;
     }
 }
 
