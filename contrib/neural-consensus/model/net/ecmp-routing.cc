@@ -1,12 +1,12 @@
 #include "ecmp-routing.h"
 
+#include "protocol-numbers.h"
+
 #include "ns3/abort.h"
 #include "ns3/ipv4-header.h"
 #include "ns3/ipv4.h"
 #include "ns3/net-device.h"
 #include "ns3/packet.h"
-#include "ns3/tcp-l4-protocol.h"
-#include "ns3/udp-l4-protocol.h"
 
 namespace ns3
 {
@@ -108,7 +108,7 @@ EcmpRouting::HashOf(Ptr<const Packet> packet, const Ipv4Header& header) const
     const uint8_t protocol = header.GetProtocol();
     uint64_t ports = 0;
     const bool whole = header.IsLastFragment() && header.GetFragmentOffset() == 0;
-    if (whole && (protocol == UdpL4Protocol::PROT_NUMBER || protocol == TcpL4Protocol::PROT_NUMBER))
+    if (whole && (protocol == protocol_number::UDP || protocol == protocol_number::TCP))
     {
         // Both protocols begin with the source's and the destination's port.
         uint8_t bytes[4] = {};

@@ -3,6 +3,7 @@
 
 #include "host-network.h"
 #include "node-addresses.h"
+#include "protocol-numbers.h"
 
 #include "ns3/arp-l3-protocol.h"
 #include "ns3/icmpv6-header.h"
@@ -16,7 +17,6 @@
 #include "ns3/loopback-net-device.h"
 #include "ns3/ndisc-cache.h"
 #include "ns3/simulator.h"
-#include "ns3/udp-l4-protocol.h"
 
 #include <algorithm>
 #include <array>
@@ -43,7 +43,7 @@ IsRoutingOrDiscovery(const IpEnvelope& envelope, const Packet& payload)
                first[0] <= Icmpv6Header::ICMPV6_ND_REDIRECTION;
     }
     const uint16_t port = first[0] << 8 | first[1];
-    return envelope.protocol == UdpL4Protocol::PROT_NUMBER &&
+    return envelope.protocol == protocol_number::UDP &&
            std::find(ROUTING_PORTS.begin(), ROUTING_PORTS.end(), port) != ROUTING_PORTS.end();
 }
 
@@ -149,11 +149,11 @@ IpGate::SetDown(bool down)
     // The handlers through which the IP stack hears of packets, as AddInterface() registers them.
     std::vector<std::pair<uint16_t, Ptr<NetDevice>>> handled;
     ForEachInterface<Ipv4L3Protocol>(m_host, [&](Ipv4Interface& interface) {
-        handled.emplace_back(uint16_t{Ipv4L3Protocol::PROT_NUMBER}, interface.GetDevice());
-        handled.emplace_back(uint16_t{ArpL3Protocol::PROT_NUMBER}, interface.GetDevice());
+        handled.emplace_back(protocol_number::IPV4, interface.GetDevice());
+        handled.emplace_back(protocol_number::ARP, interface.GetDevice());
     });
     ForEachInterface<Ipv6L3Protocol>(m_host, [&](Ipv6Interface& interface) {
-        handled.emplace_back(uint16_t{Ipv6L3Protocol::PROT_NUMBER}, interface.GetDevice());
+        handled.emplace_back(protocol_number::IPV6, interface.GetDevice());
     });
     ForEachInterface<Ipv6L3Protocol>(m_host, &NdiscAccess::CancelProbes);
     const Node::ProtocolHandler handler = MakeCallback(&TrafficControlLayer::Receive, m_control);
