@@ -2,9 +2,11 @@
 """A forecast in TorchScript decides in replays and in simulations."""
 
 import json
+import os
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 import pandas as pd
 import torch
@@ -57,6 +59,14 @@ class OwnForecast(Replaying):
         self.assertEqual(crash["named_by"][own], crash["named_by"]["neural"])
         self.assertEqual(summary["detectors"][own]["decided_by"], f"the forecast of {path}")
         self.assertIn(str(path), summary["models"])
+
+    def test_a_run_records_the_module_that_the_attribute_names(self):
+        path = self.saved(torch.jit.script(NeverLaterThan(6)))
+        with mock.patch.dict(os.environ, NC_USED_FILES=str(self.place / "used")):
+            run("consensus-scenario", "--quiet", "--duration=1s", "--detector=neural:classes=0",
+                f"--ns3::NeuralFailureDetector::Forecast={path}", f"--out={self.place}/run")
+        self.assertIn(str(path), (self.place / "used").read_text().split("\0"))
+        self.assertIn(str(path), json.loads((self.place / "run/summary.json").read_text())["models"])
 
     def test_a_module_that_is_no_forecast_is_refused_in_one_line(self):
         write_hour(self.trace)

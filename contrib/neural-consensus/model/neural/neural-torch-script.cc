@@ -2,6 +2,7 @@
 
 #include "calibration.h"
 #include "model-config.h"
+#include "model/codec/used-files.h"
 
 #include <algorithm>
 #include <array>
@@ -225,6 +226,7 @@ class ScriptScorer : public PeerScorer
 torch::jit::Module
 ReadModule(const std::string& path)
 {
+    codec::NoteUsedFile(path);
     try
     {
         return torch::jit::load(path, torch::kCPU);

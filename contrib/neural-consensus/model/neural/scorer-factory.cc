@@ -2,6 +2,7 @@
 #include "scorer-factory.h"
 
 #include "model-file.h"
+#include "model/codec/used-files.h"
 #include "neural-backend.h"
 #include "python-scorer.h"
 #include "shipped-file.h"
@@ -20,6 +21,7 @@ namespace ns3::neural
 bool
 IsScript(const std::string& path)
 {
+    codec::NoteUsedFile(path);
     std::array<char, 4> first{};
     std::ifstream(path, std::ios::binary).read(first.data(), first.size());
     return first == std::array<char, 4>{'P', 'K', '\x03', '\x04'};

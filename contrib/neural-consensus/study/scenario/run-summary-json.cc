@@ -236,6 +236,14 @@ RunSummary::WriteJson(std::ostream& out,
             }
         }
     }
+    for (const auto& [label, model] : m_models) // the attribute Forecast may name a further file
+    {
+        const std::string& file = model.detector.forecast;
+        if (!file.empty() && !forecast::MakeControlForecast(file))
+        {
+            models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
+        }
+    }
     summary["network"] = DescribeNetwork(network);
     if (network.IsAdopted())
     {
