@@ -1,10 +1,11 @@
 #include "neural-failure-detector-helper.h"
 
 #include "heartbeat-monitor-helper.h"
+#include "model/detection/detector-list.h"
 #include "model/diagnosis/alert-rules.h"
 #include "model/host/nanos.h"
 #include "model/net/host-id.h"
-#include "model/neural/resolved-detector.h"
+#include "model/neural/detector-keys.h"
 #include "model/neural/scorer-factory.h"
 #include "model/watch/doubt-section.h"
 #include "model/watch/heap-section.h"
@@ -20,6 +21,7 @@
 #include "ns3/string.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <stdexcept>
 
@@ -28,6 +30,37 @@ namespace ns3
 
 namespace
 {
+
+/** Keys of a detector, and the attributes that they set. */
+constexpr std::pair<const char*, const char*> ATTRIBUTES_OF_KEYS[] = {
+    {"classes", "Classes"},
+    {"false-alarms", "FalseAlarms"},
+    {"forecast", "Forecast"},
+    {"mistakes", "Mistakes"},
+    {"threshold", "SuspicionThreshold"},
+    {"timeout", "HardTimeout"},
+};
+
+/** @return the detector of a text that only chooses a model; the name of a file may have commas */
+std::optional<detection::DetectorSpec>
+SpecOfModelFile(const std::string& text)
+{
+    if (text.empty())
+    {
+        return {{"neural", {}}};
+    }
+    if (!neural::NamesDetector(text))
+    {
+        return {{"neural", {{"model", text}}}};
+    }
+    const std::string lstm = "lstm:model=";
+    std::error_code error;
+    if (text.rfind(lstm, 0) == 0 && std::filesystem::exists(text.substr(lstm.size()), error))
+    {
+        return {{neural::LSTM_DETECTOR, {{"model", text.substr(lstm.size())}}}};
+    }
+    return std::nullopt;
+}
 
 void
 ForwardSent(Ptr<NeuralObserver> observer, uint32_t, uint32_t to, uint64_t sequence)
@@ -226,7 +259,7 @@ NeuralFailureDetectorHelper::DefaultProfile(const NodeContainer& nodes) const
 }
 
 neural::DetectorChoice
-NeuralFailureDetectorHelper::Choose(const NodeContainer& nodes, const std::string& model) const
+NeuralFailureDetectorHelper::Choose(const NodeContainer& nodes) const
 {
     StringValue forecast;
     DoubleValue threshold;
@@ -235,7 +268,7 @@ NeuralFailureDetectorHelper::Choose(const NodeContainer& nodes, const std::strin
     detector->GetAttribute("Forecast", forecast);
     detector->GetAttribute("SuspicionThreshold", threshold);
     detector->GetAttribute("Mistakes", mistakes);
-    neural::DetectorChoice choice = neural::ChoiceIn(model);
+    neural::DetectorChoice choice;
     choice.profile = DefaultProfile(nodes);
     if (!forecast.Get().empty())
     {
@@ -254,15 +287,62 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      const std::string& model,
                                      const std::string& device) const
 {
-    const neural::DetectorChoice choice = Choose(nodes, model);
-    if (choice.name == neural::ALERT_RULES)
+    if (const auto spec = SpecOfModelFile(model))
     {
-        const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
-        const auto keys = detection::ParseDetectorSpec(model).parameters;
-        return InstallChoice(nodes, choice, neural::MakeAlertRules(keys, ToNanos(tick)));
+        return InstallDetector(nodes, *spec, device);
     }
-    const auto load = choice.name == neural::LSTM_DETECTOR ? neural::LoadLstm : neural::LoadScorer;
-    return InstallChoice(nodes, choice, load(neural::ModelFileOf(choice), device));
+    std::vector<std::string> texts;
+    detection::AppendDetectors(model, texts);
+    std::set<std::string> names;
+    std::vector<Ptr<NeuralFailureDetector>> detectors;
+    for (const std::string& text : texts)
+    {
+        const detection::DetectorSpec spec = detection::ParseDetectorSpec(text);
+        const bool isFirstOfName = names.insert(spec.name).second;
+        for (const auto& detector : InstallDetector(nodes, spec, device))
+        {
+            detector->SetLabel(isFirstOfName ? spec.name : text);
+            detectors.push_back(detector);
+        }
+    }
+    return detectors;
+}
+
+std::vector<Ptr<NeuralFailureDetector>>
+NeuralFailureDetectorHelper::InstallDetector(const NodeContainer& nodes,
+                                             const detection::DetectorSpec& spec,
+                                             const std::string& device) const
+{
+    neural::DetectorChoice choice = Choose(nodes);
+    if (spec.name == neural::ALERT_RULES)
+    {
+        choice.name = spec.name;
+        const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
+        return InstallChoice(nodes, choice, neural::MakeAlertRules(spec.parameters, ToNanos(tick)));
+    }
+    const neural::KeySource source{"NeuralFailureDetectorHelper"};
+    const bool isLstm = spec.name == neural::LSTM_DETECTOR;
+    if (!isLstm && spec.name != "neural")
+    {
+        throw std::invalid_argument(source.name + ": detector '" + spec.name +
+                                    "': expected neural, lstm or alert-rules");
+    }
+    const neural::DetectorChoice named = neural::ReadDetectorKeys(spec, choice, source);
+    NeuralFailureDetectorHelper withKeys = *this;
+    for (const auto& [key, attribute] : ATTRIBUTES_OF_KEYS)
+    {
+        if (const auto given = spec.parameters.find(key); given != spec.parameters.end())
+        {
+            withKeys.SetDetectorAttribute(attribute, StringValue(given->second));
+        }
+    }
+    const std::string file = neural::ModelFileOf(named);
+    choice = withKeys.Choose(nodes);
+    choice.name = spec.name;
+    // A threshold of 0 chooses the file as any other does, but Choose() takes it for none.
+    choice.model = named.threshold == choice.threshold ? named.model : file;
+    const auto load = isLstm ? neural::LoadLstm : neural::LoadScorer;
+    return withKeys.InstallChoice(nodes, choice, load(file, device));
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
@@ -270,7 +350,7 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      std::unique_ptr<neural::PeerScorer> scorer) const
 {
     NS_ABORT_MSG_IF(!scorer, "a neural failure detector needs a model");
-    neural::DetectorChoice choice = Choose(nodes, "");
+    neural::DetectorChoice choice = Choose(nodes);
     choice.model = ""; // no file, not even a shipped one
     return InstallChoice(nodes, choice, std::move(scorer));
 }

@@ -1,6 +1,7 @@
 #ifndef NEURAL_FAILURE_DETECTOR_HELPER_H
 #define NEURAL_FAILURE_DETECTOR_HELPER_H
 
+#include "ns3/failure-detector.h"
 #include "ns3/neural-failure-detector.h"
 #include "ns3/neural-inference-service.h"
 #include "ns3/neural-observer.h"
@@ -61,18 +62,28 @@ class NeuralFailureDetectorHelper
     /**
      * Attaches observers and detectors.
      * @param nodes as above
-     * @param model empty for the shipped model of the profile, which is VITALS unless one was named
-     *        or the nodes watch others than themselves. Or a model file, or a Python file
-     *        (doc/own-model.md). Or "lstm" for the shipped LSTM autoencoder of that profile,
-     *        and "lstm:model=FILE" for another one (doc/lstm.md). LibTorch runs these.
-     *        Or "alert-rules" for the baseline without a network (doc/diagnosis.md).
+     * @param model what --detector takes for these detectors (doc/options.md): "neural", "lstm" for
+     *        the LSTM autoencoder in LibTorch, or "alert-rules" for the baseline without a network.
+     *        Each may have keys, as in "neural:mistakes=1,classes=0" or "lstm:model=FILE", and
+     *        commas join several detectors. Empty means "neural". Any other text is a model file or
+     *        a Python file (doc/own-model.md), and so is a file with one of these names.
+     *        Pretrained models are those of the profile, which is VITALS unless one was named or
+     *        the nodes watch others than themselves.
      * @param device "cpu" or "cuda"
+     * @return a detector for each node; of several, those of the first name come first
      * @throws std::runtime_error in one line where the model cannot be loaded
-     * @throws std::invalid_argument where it sees more than the profile that was named
+     * @throws std::invalid_argument for a bad key, or where it sees more than the profile that was
+     * named
      */
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
                                                     const std::string& model = "",
                                                     const std::string& device = "cpu") const;
+
+    /** As above, for one detector whose name and keys are already apart. */
+    std::vector<Ptr<NeuralFailureDetector>> InstallDetector(
+        const NodeContainer& nodes,
+        const detection::DetectorSpec& spec,
+        const std::string& device = "cpu") const;
 
     /** As above, with a model of one's own that decides on suspicions: see neural::BatchScorer. */
     std::vector<Ptr<NeuralFailureDetector>> Install(
@@ -83,8 +94,8 @@ class NeuralFailureDetectorHelper
     static std::vector<Ptr<NeuralFailureDetector>> DetectorsOf(Ptr<Node> node);
 
   private:
-    /** @return the choice that `model`, the profile and the attributes make together */
-    neural::DetectorChoice Choose(const NodeContainer& nodes, const std::string& model) const;
+    /** @return the choice that the profile and the attributes make together */
+    neural::DetectorChoice Choose(const NodeContainer& nodes) const;
     std::vector<Ptr<NeuralFailureDetector>> InstallChoice(
         const NodeContainer& nodes,
         const neural::DetectorChoice& choice,

@@ -19,14 +19,6 @@ IsAlertRules(const std::string& name)
     return name == "alert-rules";
 }
 
-/** A user's own file with the name of a detector is meant first. */
-bool
-MeansDetector(const std::string& text, const std::string& name)
-{
-    std::error_code error;
-    return text == name && !std::filesystem::is_regular_file(text, error);
-}
-
 /** @return whether the model has a forecast that the detector of this name uses */
 bool
 OffersForecast(const std::string& model, const std::string& name)
@@ -89,37 +81,30 @@ ModelFileOf(const DetectorChoice& choice)
                        ".ncm");
 }
 
-DetectorChoice
-ChoiceIn(const std::string& text)
+bool
+NamesDetector(const std::string& text)
 {
-    const std::string name = text.substr(0, text.find(':'));
-    const std::string lstmWithModel = "lstm:model=";
-    DetectorChoice choice;
-    if (IsAlertRules(name) || MeansDetector(text, LSTM_DETECTOR))
-    {
-        choice.name = name;
-    }
-    else if (text.rfind(lstmWithModel, 0) == 0)
-    {
-        choice.name = name;
-        choice.model = text.substr(lstmWithModel.size());
-    }
-    else if (!text.empty())
-    {
-        choice.model = text;
-    }
-    return choice;
+    const std::string name = text.substr(0, text.find_first_of(":,"));
+    std::error_code error;
+    return (name == "neural" || name == LSTM_DETECTOR || IsAlertRules(name)) &&
+           !std::filesystem::is_regular_file(text, error);
 }
 
 std::string
 ModelFileIn(const std::string& text)
 {
-    if (MeansDetector(text, "neural"))
+    if (!NamesDetector(text))
     {
-        return ModelFileOf({});
+        return text;
     }
-    const DetectorChoice choice = ChoiceIn(text);
-    return choice.name == LSTM_DETECTOR ? ModelFileOf(choice) : text;
+    if (text == "neural" || text == LSTM_DETECTOR)
+    {
+        DetectorChoice shipped;
+        shipped.name = text;
+        return ModelFileOf(shipped);
+    }
+    const std::string lstmWithModel = "lstm:model=";
+    return text.rfind(lstmWithModel, 0) == 0 ? text.substr(lstmWithModel.size()) : text;
 }
 
 std::string

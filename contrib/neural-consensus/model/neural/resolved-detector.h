@@ -50,8 +50,8 @@ ResolvedDetector ResolveDetector(const DetectorChoice& choice);
 /** @return ResolvedDetector::model, without reading the file */
 std::string ModelFileOf(const DetectorChoice& choice);
 
-/** @return the name and the model in a text that NeuralFailureDetectorHelper::Install() takes */
-DetectorChoice ChoiceIn(const std::string& text);
+/** @return whether a text begins with `neural`, `lstm` or `alert-rules`, and is no file's name */
+bool NamesDetector(const std::string& text);
 
 /** @return the file that `neural`, `lstm` or `lstm:model=FILE` stands for; other texts unchanged */
 std::string ModelFileIn(const std::string& text);

@@ -1,8 +1,8 @@
 #include "detector-options.h"
 
+#include "model/detection/detector-list.h"
 #include "model/diagnosis/alert-rules.h"
-#include "model/neural/forecast-factory.h"
-#include "model/neural/resolved-detector.h"
+#include "model/neural/detector-keys.h"
 #include "option-values.h"
 
 #include "ns3/attribute.h"
@@ -11,7 +11,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <sstream>
 #include <stdexcept>
 #include <utility>
 
@@ -20,31 +19,6 @@ namespace ns3
 
 namespace
 {
-
-/** Splits NAME[:key=value,...][,NAME...]; a part with '=' and no ':' belongs to the name before. */
-void
-Split(const std::string& text, std::vector<std::string>& specifications)
-{
-    std::istringstream parts(text);
-    std::string part;
-    while (std::getline(parts, part, ','))
-    {
-        const auto equals = part.find('=');
-        const bool continues = equals != std::string::npos && part.find(':') > equals;
-        if (!continues)
-        {
-            specifications.push_back(part);
-        }
-        else if (!specifications.empty())
-        {
-            specifications.back() += "," + part;
-        }
-        else
-        {
-            RefuseValue("detector", text, "NAME[:key=value,...][,NAME...]");
-        }
-    }
-}
 
 DetectorKind
 KindOf(const std::string& name, const DetectorOption& option)
@@ -81,45 +55,25 @@ NeuralDefault(const std::string& name)
     return attribute.initialValue->SerializeToString(attribute.checker);
 }
 
-/** Gives a neural detector its key `model`. @return what has chosen the model */
-neural::DetectorChoice
+/** Refuses bad keys of `neural` and `lstm`, and gives them the key `model`. */
+void
 ChooseModel(detection::DetectorSpec& spec, const DefaultModels& models, const std::string& option)
 {
-    const bool isLstm = spec.name == neural::LSTM_DETECTOR;
-    detection::DetectorParameters& keys = spec.parameters;
     neural::DetectorChoice choice;
-    choice.name = spec.name;
     choice.profile = models.profile;
-    if (keys.count("model") > 0)
-    {
-        choice.model = keys.at("model");
-    }
-    else if (!isLstm && !models.file.empty())
+    if (spec.name != neural::LSTM_DETECTOR && !models.file.empty())
     {
         choice.model = models.file;
     }
-    if (keys.count("threshold") > 0)
-    {
-        choice.threshold =
-            ReadNumberValue(option, keys.at("threshold"), 0, 1, "a threshold from 0 to 1");
-    }
-    else if (const std::string attribute = NeuralDefault("SuspicionThreshold"); attribute != "0")
+    if (const std::string attribute = NeuralDefault("SuspicionThreshold"); attribute != "0")
     {
         choice.threshold = std::strtod(attribute.c_str(), nullptr);
     }
-    const std::string& model = keys["model"] = neural::ModelFileOf(choice);
-    if (model.empty())
-    {
-        throw std::invalid_argument(
-            "option --" + option + ": " + spec.name +
-            " has an empty model: expected a file that train-detector wrote");
-    }
-    if (!isLstm && neural::ChoiceIn(model).name == neural::LSTM_DETECTOR)
-    {
-        throw std::invalid_argument("the model of neural is '" + model +
-                                    "': expected a file, or the detector lstm in its place");
-    }
-    return choice;
+    const neural::KeySource source{
+        "option --" + option,
+        option == "act-on" ? ", delay, replace, avoid, change-cost, change-interval" : ""};
+    const std::string model = neural::ModelFileOf(neural::ReadDetectorKeys(spec, choice, source));
+    spec.parameters["model"] = model;
 }
 
 void
@@ -139,7 +93,6 @@ void
 CheckParameters(DetectorRequest& request, const DefaultModels& models, const std::string& option)
 {
     detection::DetectorParameters& parameters = request.spec.parameters;
-    const bool isLstm = request.spec.name == neural::LSTM_DETECTOR;
     switch (request.kind)
     {
     case DetectorKind::CLASSICAL:
@@ -159,61 +112,7 @@ CheckParameters(DetectorRequest& request, const DefaultModels& models, const std
             CheckAlertRules(request, models.profile, option);
             break;
         }
-        const neural::DetectorChoice choice = ChooseModel(request.spec, models, option);
-        for (const auto& [key, value] : parameters)
-        {
-            if (isLstm && (key == "forecast" || key == "mistakes") &&
-                (parameters.count("threshold") > 0 ||
-                 neural::ResolveDetector(choice).scorerDecidesAlone))
-            {
-                RefuseValue(option,
-                            request.text,
-                            "no key " + key + ", since its classifier decides");
-            }
-            else if (key == "classes")
-            {
-                if (value != "0" && value != "1")
-                {
-                    RefuseValue(option, "classes=" + value, "classes=0 or classes=1");
-                }
-            }
-            else if (key == "false-alarms")
-            {
-                ReadNumberValue(option, value, 1e-6, 1e6, "false-alarms from 1e-6 to 1e6");
-            }
-            else if (key == "mistakes")
-            {
-                ReadNumberValue(option, value, 0, 1e6, "mistakes from 0 to 1e6");
-            }
-            else if (key == "timeout")
-            {
-                if (ReadTimeValue(option, value) < MicroSeconds(1))
-                {
-                    RefuseValue(option, "timeout=" + value, "a timeout of 1us or more");
-                }
-            }
-            else if (key == "forecast")
-            {
-                if (parameters.count("threshold") > 0)
-                {
-                    RefuseValue(
-                        option,
-                        request.text,
-                        "either a forecast, or a threshold at which the classifier decides");
-                }
-                neural::ForecasterOf(value); // refuses a file without one
-            }
-            else if (key != "model" && key != "threshold")
-            {
-                throw std::invalid_argument(
-                    "option --" + option + ": " + request.spec.name + " has no key '" + key +
-                    "', expected model, forecast, threshold, mistakes, timeout, classes, "
-                    "false-alarms" +
-                    (option == "act-on" ? ", delay, replace, avoid, change-cost, change-interval"
-                                        : "") +
-                    " or an attribute of ns3::NeuralFailureDetector as an option");
-            }
-        }
+        ChooseModel(request.spec, models, option);
         break;
     }
 }
@@ -274,7 +173,10 @@ SplitDetectors(const std::vector<std::string>& texts)
     std::vector<std::string> detectors;
     for (const auto& text : texts)
     {
-        Split(text, detectors);
+        if (!detection::AppendDetectors(text, detectors))
+        {
+            RefuseValue("detector", text, "NAME[:key=value,...][,NAME...]");
+        }
     }
     return detectors;
 }

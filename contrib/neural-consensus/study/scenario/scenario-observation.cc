@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-observation.h"
 
-#include "model/diagnosis/alert-rules.h"
 #include "scenario-streams.h"
 #include "study/files/run-files.h"
 
@@ -22,16 +21,6 @@ namespace ns3
 
 namespace
 {
-
-/** Keys of a neural detector, and the attributes of its own that they set. */
-const std::map<std::string, std::string> NEURAL_ATTRIBUTES = {
-    {"classes", "Classes"},
-    {"false-alarms", "FalseAlarms"},
-    {"forecast", "Forecast"},
-    {"mistakes", "Mistakes"},
-    {"threshold", "SuspicionThreshold"},
-    {"timeout", "HardTimeout"},
-};
 
 /** @return whether a server may lie, which heartbeats prove */
 bool
@@ -123,24 +112,13 @@ InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& serv
         {
             continue;
         }
-        const auto& keys = detector.spec.parameters;
         NeuralFailureDetectorHelper own = neural;
-        for (const auto& [key, attribute] : NEURAL_ATTRIBUTES)
+        if (detector.spec.name == "lstm" && !options.Writes("verdicts.csv") && !options.setUp)
         {
-            if (const auto given = keys.find(key); given != keys.end())
-            {
-                own.SetDetectorAttribute(attribute, StringValue(given->second));
-            }
+            own.SetDetectorAttribute("AnomalyScores",
+                                     StringValue("false")); // nobody would see them
         }
-        const bool isLstm = detector.spec.name == "lstm";
-        if (isLstm && !options.Writes("verdicts.csv") && !options.setUp) // nobody would see them
-        {
-            own.SetDetectorAttribute("AnomalyScores", StringValue("false"));
-        }
-        const std::string model = detector.spec.name == neural::ALERT_RULES
-                                      ? detector.text
-                                      : (isLstm ? "lstm:model=" : "") + keys.at("model");
-        for (const auto& installed : own.Install(servers, model, options.device))
+        for (const auto& installed : own.InstallDetector(servers, detector.spec, options.device))
         {
             installed->SetLabel(detector.label);
         }

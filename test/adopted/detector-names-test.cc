@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: MIT
+// NeuralFailureDetectorHelper::Install() takes the texts of the option --detector.
+#include "adopted-fixture.h"
+#include "model/neural/neural-backend.h"
+#include "model/neural/shipped-file.h"
+#include "support/temporary-folder.h"
+
+#include <filesystem>
+#include <sstream>
+
+namespace nctest
+{
+
+namespace
+{
+
+class DetectorNames : public AdoptedTest
+{
+  protected:
+    /** @return the label, model and attributes of each neural detector of a node */
+    static std::string Describe(Ptr<Node> node)
+    {
+        std::ostringstream text;
+        for (const auto& detector : NeuralFailureDetectorHelper::DetectorsOf(node))
+        {
+            text << detector->Label() << ' ' << detector->GetModelFile();
+            for (const char* name : {"Classes",
+                                     "FalseAlarms",
+                                     "Forecast",
+                                     "Mistakes",
+                                     "SuspicionThreshold",
+                                     "HardTimeout",
+                                     "SlownessAlarm"})
+            {
+                StringValue value;
+                detector->GetAttribute(name, value);
+                text << ' ' << name << '=' << value.Get();
+            }
+            text << '\n';
+        }
+        return text.str();
+    }
+
+    static std::string OfHelper(const std::string& text)
+    {
+        const NodeContainer servers = BuildTopology({}).Servers();
+        RaftHelper().InstallServers(servers);
+        NeuralFailureDetectorHelper().Install(servers, text);
+        std::string description = Describe(servers.Get(0));
+        Simulator::Destroy();
+        return description;
+    }
+
+    static std::string OfOption(const std::string& text)
+    {
+        std::string arguments[] = {"my-program", "--quiet", "--duration=1ms", "--detector=" + text};
+        char* words[] = {arguments[0].data(),
+                         arguments[1].data(),
+                         arguments[2].data(),
+                         arguments[3].data()};
+        std::string description;
+        ConsensusScenarioMain(4, words, [&description](const ApplicationContainer& servers) {
+            description = Describe(servers.Get(0)->GetNode());
+        });
+        return description;
+    }
+};
+
+TEST_F(DetectorNames, GiveTheDetectorsOfTheOption)
+{
+    std::vector<std::string> texts{"neural",
+                                   "neural:classes=0",
+                                   "neural:mistakes=1,false-alarms=2,timeout=700ms",
+                                   "neural:model=models/core.ncm,threshold=0.7",
+                                   "neural:forecast=models/core.ncm",
+                                   "alert-rules:missed=5",
+                                   "neural,neural:mistakes=1,classes=0,alert-rules"};
+    if (RefusalOf([] { neural::LoadBackend(); }).empty())
+    {
+        texts.insert(texts.end(),
+                     {"lstm", "lstm:mistakes=1", "lstm:threshold=0.6", "lstm:threshold=0"});
+    }
+    for (const std::string& text : texts)
+    {
+        const std::string expected = OfOption(text);
+        EXPECT_NE(expected, "") << text;
+        EXPECT_EQ(OfHelper(text), expected) << text;
+    }
+    EXPECT_NE(OfHelper("neural:mistakes=7").find("Mistakes=7"), std::string::npos);
+}
+
+TEST_F(DetectorNames, WithABadKeyAreRefusedInOneLine)
+{
+    const std::pair<const char*, const char*> cases[] = {
+        {"neural:clases=0", "no key 'clases'"},
+        {"neural:classes=2", "classes=0 or classes=1"},
+        {"neural:timeout=soon", "a timeout"},
+        {"neural:model=alert-rules", "the detector alert-rules in its place"},
+        {"neural,phi-gaussian", "expected neural, lstm or alert-rules"},
+    };
+    for (const auto& [text, cause] : cases)
+    {
+        const std::string refusal = RefusalOf([text = text] { OfHelper(text); });
+        EXPECT_NE(refusal.find(cause), std::string::npos) << refusal;
+        Simulator::Destroy();
+    }
+}
+
+TEST_F(DetectorNames, GiveWayToAFileOfThatName)
+{
+    const TemporaryFolder folder;
+    const auto before = std::filesystem::current_path();
+    std::filesystem::current_path(folder.path);
+    for (const std::string name : {"neural", "neural:2", "a,b=c.ncm"})
+    {
+        std::filesystem::copy_file(neural::ShippedFile("models/core.ncm"), name);
+        EXPECT_EQ(OfHelper(name).rfind("neural " + name + " ", 0), 0U) << name;
+    }
+    std::filesystem::current_path(before);
+}
+
+} // namespace
+
+} // namespace nctest
