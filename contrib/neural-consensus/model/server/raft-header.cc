@@ -391,6 +391,30 @@ RaftHeader::Print(std::ostream& os) const
         os << " prev=" << append->prevLogIndex << " entries=" << append->entries.size()
            << " commit=" << append->commitIndex;
     }
+    else if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body))
+    {
+        os << (reply->success ? " match=" : " refused conflict=")
+           << (reply->success ? reply->matchIndex : reply->conflictIndex);
+    }
+    else if (const auto* request = std::get_if<RequestVote>(&message.body))
+    {
+        os << (request->preVote ? " pre-vote" : " vote") << " last=" << request->lastLogIndex
+           << " lastTerm=" << request->lastLogTerm << (request->disruptLeader ? " transfer" : "");
+    }
+    else if (const auto* vote = std::get_if<RequestVoteReply>(&message.body))
+    {
+        os << (vote->preVote ? " pre-vote" : " vote") << (vote->granted ? " granted" : " refused");
+    }
+    else if (const auto* chunk = std::get_if<InstallSnapshot>(&message.body))
+    {
+        os << " last=" << chunk->lastIndex << " offset=" << chunk->offset
+           << (chunk->done ? " done" : "");
+    }
+    else if (const auto* held = std::get_if<InstallSnapshotReply>(&message.body))
+    {
+        os << " last=" << held->lastIndex << " offset=" << held->offset
+           << (held->installed ? " installed" : "");
+    }
 }
 
 } // namespace ns3

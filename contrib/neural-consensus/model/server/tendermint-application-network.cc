@@ -2,6 +2,7 @@
 
 #include "raft-client-header.h"
 #include "tendermint-application.h"
+#include "tendermint-header.h"
 
 #include <algorithm>
 #include <utility>
@@ -26,9 +27,11 @@ IsGenuine(const evidence::KeyRing& keys, const TendermintPurpose& purpose)
 }
 
 Ptr<Packet>
-MakePacket(const std::string& bytes)
+MakePacket(const TendermintMessage& message)
 {
-    return Create<Packet>(reinterpret_cast<const uint8_t*>(bytes.data()), bytes.size());
+    const Ptr<Packet> packet = Create<Packet>();
+    packet->AddHeader(TendermintHeader(message));
+    return packet;
 }
 
 } // namespace
@@ -140,7 +143,7 @@ TendermintApplication::Broadcast(const TendermintMessage& message)
         }
         return;
     }
-    const Ptr<Packet> packet = MakePacket(EncodeTendermint(message));
+    const Ptr<Packet> packet = MakePacket(message);
     for (const uint32_t peer : m_peers)
     {
         m_txTrace(m_serverId, peer, message);
@@ -185,7 +188,7 @@ TendermintApplication::SendPastInterceptor(uint32_t to, TendermintMessage messag
         }
     }
     m_txTrace(m_serverId, to, message);
-    m_transport->Send(to, MakePacket(EncodeTendermint(message)));
+    m_transport->Send(to, MakePacket(message));
 }
 
 } // namespace ns3
