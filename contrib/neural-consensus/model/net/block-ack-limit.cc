@@ -38,7 +38,7 @@ namespace
 {
 
 void
-DropFramesFor(Mac48Address receiver, const WifiMac* sender)
+DropFramesFor(Mac48Address receiver, WifiMac* sender)
 {
     constexpr uint8_t TRAFFIC_IDS = 8;
     for (uint8_t id = 0; id < TRAFFIC_IDS; ++id)
@@ -50,6 +50,7 @@ DropFramesFor(Mac48Address receiver, const WifiMac* sender)
             access->GetBaManager()->NotifyDiscardedMpdu(frame); // moves the transmit window on
             if (frame->IsQueued())
             {
+                sender->NotifyTxDrop(frame->GetPacket());
                 queue->Remove(frame);
             }
         }

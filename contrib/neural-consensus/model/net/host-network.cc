@@ -243,7 +243,10 @@ HostNetwork::SetDown(bool down)
     }
     for (const auto& port : m_ports)
     {
-        port->SetDown(down);
+        for (const auto& item : port->SetDown(down))
+        {
+            ReportLoss(item, NetemQueueDisc::DOWN);
+        }
     }
     m_downTrace(down);
 }

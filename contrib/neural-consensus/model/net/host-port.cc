@@ -23,15 +23,19 @@ constexpr const char* POWER_ATTRIBUTES[] = {"TxPowerStart", "TxPowerEnd"};
 
 /** The children first, since a shaping disc holds their packets back. */
 void
-Drain(Ptr<QueueDisc> disc)
+Drain(Ptr<QueueDisc> disc, std::vector<Ptr<QueueDiscItem>>& drained)
 {
     for (std::size_t i = 0; i < disc->GetNQueueDiscClasses(); ++i)
     {
-        Drain(disc->GetQueueDiscClass(i)->GetQueueDisc());
+        Drain(disc->GetQueueDiscClass(i)->GetQueueDisc(), drained);
     }
     // Only its children take packets out of a disc for several queues.
-    while (disc->GetWakeMode() == QueueDisc::WAKE_ROOT && disc->Dequeue())
+    if (disc->GetWakeMode() == QueueDisc::WAKE_ROOT)
     {
+        while (const Ptr<QueueDiscItem> item = disc->Dequeue())
+        {
+            drained.push_back(item);
+        }
     }
 }
 
@@ -73,12 +77,13 @@ HostPort::GetDevice() const
     return m_device;
 }
 
-void
+std::vector<Ptr<QueueDiscItem>>
 HostPort::SetDown(bool down)
 {
+    std::vector<Ptr<QueueDiscItem>> drained;
     if (down && m_ring)
     {
-        EmptyUsersDisc();
+        drained = EmptyUsersDisc();
         // The ring first: its packets are ahead of those in the disc.
         Departures departures(Simulator::Now(), GetRate());
         EmptyRing(departures);
@@ -98,25 +103,28 @@ HostPort::SetDown(bool down)
     }
     if (!m_receiver)
     {
-        return;
+        return drained;
     }
     down ? CloseGate() : OpenGate();
     if (!m_ring)
     {
         down ? MuteRadio() : UnmuteRadio();
     }
+    return drained;
 }
 
-void
+std::vector<Ptr<QueueDiscItem>>
 HostPort::EmptyUsersDisc()
 {
+    std::vector<Ptr<QueueDiscItem>> drained;
     const Ptr<Node> node = m_device->GetNode();
     const auto control = node ? node->GetObject<TrafficControlLayer>() : nullptr;
     const auto disc = control ? control->GetRootQueueDiscOnDevice(m_device) : nullptr;
     if (disc && disc != m_disc)
     {
-        Drain(disc);
+        Drain(disc, drained);
     }
+    return drained;
 }
 
 void

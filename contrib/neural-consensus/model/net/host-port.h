@@ -14,6 +14,7 @@
 #include "ns3/queue.h"
 
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -37,13 +38,17 @@ class HostPort
 
     Ptr<NetDevice> GetDevice() const;
 
-    /** See HostNetwork::SetDown(). @param down other than before */
-    void SetDown(bool down);
+    /**
+     * See HostNetwork::SetDown().
+     * @param down other than before
+     * @return the packets that it has taken out of the user's queue disc, which traces no drop
+     */
+    std::vector<Ptr<QueueDiscItem>> SetDown(bool down);
 
   private:
     void CloseGate();
     void OpenGate();
-    void EmptyUsersDisc();
+    std::vector<Ptr<QueueDiscItem>> EmptyUsersDisc();
     void EmptyRing(Departures& departures);
     DataRate GetRate() const;
     void MuteRadio();

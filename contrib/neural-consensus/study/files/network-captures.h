@@ -6,11 +6,12 @@
 #include "ns3/flow-monitor.h"
 #include "ns3/ptr.h"
 
-#include <memory>
 #include <string>
 
 namespace ns3
 {
+
+class ClusterFlowProbe;
 
 /**
  * To be called after Simulator::Destroy(), which completes captures: ns-3 doesn't tell where it
@@ -43,6 +44,7 @@ class NetworkCaptures
     /**
      * Prints the packets of every device of every host, one a line: ascii/server-1-0.tr. In lan a
      * line is t (left the sender) or r (arrived at the receiver), the time in seconds, the packet.
+     * A drop is a line that begins with d, between the hosts in ascii/network.tr.
      * @throws std::runtime_error if the folder can't be made
      */
     void EnableAscii(const ConsensusTopology& topology);
@@ -64,8 +66,7 @@ class NetworkCaptures
     std::string SubFolder(const std::string& name) const;
 
     std::string m_folder;
-    std::unique_ptr<FlowMonitorHelper> m_flowMonitorHelper; //!< it owns what the monitor needs
-    Ptr<FlowMonitor> m_flowMonitor;
+    Ptr<ClusterFlowProbe> m_flows;
 };
 
 using ConsensusTraceHelper = NetworkCaptures; //!< its name in older programs
