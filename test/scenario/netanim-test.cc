@@ -29,13 +29,12 @@ TEST(NetAnim, ShowsHostsRolesFaultsAndPacketsAndChangesNoOtherFile)
     const std::string trace = ReadAll(folder / "run/netanim.xml");
     EXPECT_EQ(trace.rfind("<anim ver=\"netanim-3.108\" filetype=\"animation\" >\n", 0), 0U);
     EXPECT_EQ(trace.substr(trace.size() - 8), "</anim>\n");
-    for (const char* part : {"<node id=\"1\" sysId=\"0\" locX=\"50\" locY=\"10\" />",
-                             "<node id=\"6\" sysId=\"0\" locX=\"50\" locY=\"50\" />",
+    for (const char* part : {"<node id=\"0\" sysId=\"0\" locX=\"50\" locY=\"10\" />",
                              "descr=\"client-6\"",
                              " leader\" />",
                              " down, host-crash\" />",
                              "<nu p=\"c\" t=\"5.000000000\" id=\"",
-                             "<p fId=\"6\" fbTx=\""})
+                             "<p fId=\"5\" fbTx=\""})
     {
         EXPECT_NE(trace.find(part), std::string::npos) << part;
     }

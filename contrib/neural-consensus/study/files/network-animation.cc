@@ -3,12 +3,12 @@
 
 #include "model/host/warm-up-end.h"
 #include "model/net/host-id.h"
+#include "network-layout.h"
 #include "row-writer.h"
 
 #include "ns3/ipv4-l3-protocol.h"
 #include "ns3/simulator.h"
 
-#include <cmath>
 #include <stdexcept>
 
 namespace ns3
@@ -23,29 +23,10 @@ constexpr const char* FOLLOWER = R"(r="86" g="180" b="233")";
 constexpr const char* FAULTY = R"(r="213" g="94" b="0")";
 constexpr const char* DOWN = R"(r="153" g="153" b="153")";
 constexpr const char* CLIENT = R"(r="240" g="228" b="66")";
+constexpr const char* INFRASTRUCTURE = R"(r="68" g="68" b="68")";
 
-/** Writes hosts first..last on a circle, the first at the top. */
-void
-PlaceHosts(std::ostream& out,
-           const ConsensusTopology& topology,
-           uint32_t first,
-           uint32_t last,
-           double radius,
-           const char* colour)
-{
-    constexpr double CENTRE = 50;
-    for (uint32_t id = first; id <= last; ++id)
-    {
-        const double angle = 2 * M_PI * (id - first) / (last + 1 - first);
-        out << "<node id=\"" << id << "\" sysId=\"0\" locX=\""
-            << std::lround(CENTRE + radius * std::sin(angle)) << "\" locY=\""
-            << std::lround(CENTRE - radius * std::cos(angle)) << "\" />\n"
-            << "<nu p=\"s\" t=\"0\" id=\"" << id << "\" w=\"3\" h=\"3\" />\n"
-            << "<nu p=\"d\" t=\"0\" id=\"" << id << "\" descr=\"" << topology.HostName(id)
-            << "\" />\n"
-            << "<nu p=\"c\" t=\"0\" id=\"" << id << "\" " << colour << " />\n";
-    }
-}
+/** Time between two positions of a node that moves, as in ns-3's AnimationInterface. */
+constexpr double POSITION_INTERVAL_SECONDS = 0.25;
 
 /** @return the servers that a fault is at, or whose links it is at */
 std::set<uint32_t>
@@ -77,12 +58,9 @@ NetworkAnimation::NetworkAnimation(const std::string& path,
         throw std::invalid_argument("option --netanim: expected hosts with IPv4, or ns-3's own "
                                     "AnimationInterface in its place");
     }
-    const uint32_t servers = topology.Servers().GetN();
-    const uint32_t hosts = topology.HostCount();
     m_file.Stream() << "<anim ver=\"netanim-3.108\" filetype=\"animation\" >\n";
-    PlaceHosts(m_file.Stream(), topology, 1, servers, 40, FOLLOWER);
-    PlaceHosts(m_file.Stream(), topology, servers + 1, hosts, hosts - servers > 1 ? 15 : 0, CLIENT);
-    for (uint32_t host = 1; host <= hosts; ++host)
+    Draw(topology);
+    for (uint32_t host = 1; host <= topology.HostCount(); ++host)
     {
         const Ptr<Ipv4L3Protocol> ip = topology.Host(host)->GetObject<Ipv4L3Protocol>();
         ip->TraceConnectWithoutContext("SendOutgoing", MakeBoundCallback(&OnSent, this, host));
@@ -92,6 +70,76 @@ NetworkAnimation::NetworkAnimation(const std::string& path,
                                          MakeCallback(&NetworkAnimation::OnFaultStart, this));
     injector->TraceConnectWithoutContext("FaultEnd",
                                          MakeCallback(&NetworkAnimation::OnFaultEnd, this));
+}
+
+void
+NetworkAnimation::Draw(const ConsensusTopology& topology)
+{
+    const NetworkLayout layout = LayOutNetwork(topology);
+    std::ostream& out = m_file.Stream();
+    for (std::size_t id = 0; id < layout.symbols.size(); ++id)
+    {
+        const NetworkLayout::Symbol& symbol = layout.symbols[id];
+        const bool isHost = id < topology.HostCount();
+        const std::string size = FormatFileNumber(layout.extent / (isHost ? 25 : 40));
+        const std::string update = "\" t=\"0\" id=\"" + std::to_string(id) + "\" ";
+        out << "<node id=\"" << id << "\" sysId=\"0\" locX=\""
+            << FormatFileNumber(symbol.position.x) << "\" locY=\""
+            << FormatFileNumber(symbol.position.y) << "\" />\n"
+            << "<nu p=\"s" << update << "w=\"" << size << "\" h=\"" << size << "\" />\n"
+            << "<nu p=\"d" << update << "descr=\"" << symbol.label << "\" />\n"
+            << "<nu p=\"c" << update
+            << (id < m_servers.size() ? FOLLOWER
+                : isHost              ? CLIENT
+                                      : INFRASTRUCTURE)
+            << " />\n";
+        if (const auto mobility = symbol.node ? symbol.node->GetObject<MobilityModel>() : nullptr)
+        {
+            OnCourseChange(id, *mobility);
+            mobility->TraceConnectWithoutContext("CourseChange",
+                                                 Callback<void, Ptr<const MobilityModel>>(
+                                                     [this, id](Ptr<const MobilityModel> changed) {
+                                                         OnCourseChange(id, *changed);
+                                                     }));
+        }
+    }
+    for (const auto& [from, to] : layout.links)
+    {
+        out << "<link fromId=\"" << from << "\" toId=\"" << to << "\" fd=\"\" td=\"\" ld=\"\" />\n";
+    }
+}
+
+/** Positions are not polled: that changes how models round them, and so may change the run. */
+void
+NetworkAnimation::OnCourseChange(std::size_t symbol, const MobilityModel& mobility)
+{
+    const Course next{Simulator::Now(), mobility.GetPosition(), mobility.GetVelocity()};
+    if (const auto known = m_courses.find(symbol); known != m_courses.end())
+    {
+        ShowCourse(symbol, known->second);
+    }
+    m_courses[symbol] = next;
+}
+
+/** Writes the positions on a course from its start, or from the end of the warm-up, until now. */
+void
+NetworkAnimation::ShowCourse(std::size_t symbol, const Course& course)
+{
+    for (Time at = Max(course.since, WarmUpEnd()); at < Simulator::Now();
+         at += Seconds(POSITION_INTERVAL_SECONDS))
+    {
+        const double seconds = (at - course.since).GetSeconds();
+        m_file.Stream() << "<nu p=\"p\" t=\"" << FormatFileTime(at) << "\" id=\"" << symbol
+                        << "\" x=\""
+                        << FormatFileNumber(course.position.x + course.velocity.x * seconds)
+                        << "\" y=\""
+                        << FormatFileNumber(course.position.y + course.velocity.y * seconds)
+                        << "\" />\n";
+        if (course.velocity.GetLength() == 0)
+        {
+            return;
+        }
+    }
 }
 
 void
@@ -105,6 +153,10 @@ NetworkAnimation::WatchServer(Ptr<ConsensusServer> server)
 void
 NetworkAnimation::Commit()
 {
+    for (const auto& [symbol, course] : m_courses)
+    {
+        ShowCourse(symbol, course);
+    }
     m_file.Stream() << "</anim>\n";
     m_file.Commit();
 }
@@ -145,8 +197,8 @@ NetworkAnimation::OnDelivered(NetworkAnimation* self,
     }
     const std::string from = FormatFileTime(sent->second.time);
     const std::string to = FormatFileTime(Simulator::Now());
-    self->m_file.Stream() << "<p fId=\"" << sent->second.host << "\" fbTx=\"" << from
-                          << "\" lbTx=\"" << from << "\" tId=\"" << host << "\" fbRx=\"" << to
+    self->m_file.Stream() << "<p fId=\"" << sent->second.host - 1 << "\" fbTx=\"" << from
+                          << "\" lbTx=\"" << from << "\" tId=\"" << host - 1 << "\" fbRx=\"" << to
                           << "\" lbRx=\"" << to << "\" />\n";
     self->m_underWay.erase(sent);
 }
@@ -213,7 +265,7 @@ NetworkAnimation::Show(uint32_t id)
     }
     server.shown = text + colour;
     const std::string when = "\" t=\"" + FormatFileTime(Max(Simulator::Now(), WarmUpEnd())) +
-                             "\" id=\"" + std::to_string(id) + "\" ";
+                             "\" id=\"" + std::to_string(id - 1) + "\" ";
     m_file.Stream() << "<nu p=\"d" << when << "descr=\"" << text << "\" />\n"
                     << "<nu p=\"c" << when << colour << " />\n";
 }

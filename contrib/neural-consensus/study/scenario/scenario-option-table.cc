@@ -159,6 +159,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.radios, "K"),
           "in lte, lte-driving and starlink: only the first K servers have a radio or dish, the "
           "other hosts are wired (default: every host has one)"},
+         {"distance",
+          Text(raw.distance, "METRES"),
+          "in wifi: distance of the stations from the access point, around which they stand in a "
+          "circle (default: 5)"},
          {"background-load",
           Text(raw.backgroundLoad, "SHARE"),
           "cross traffic in leaf-spine and wifi, 0 to 1 (default: the topology's)"},
