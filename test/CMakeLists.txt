@@ -154,6 +154,8 @@ if(NOT COMMAND build_lib)
 endif()
 if(user_libraries)
   nc_test(adopted ${module_library} ${user_libraries})
+  target_compile_definitions(nc-test-adopted PRIVATE
+    NC_MODULE_PAGE="${PROJECT_SOURCE_DIR}/contrib/neural-consensus/doc/neural-consensus.rst")
 else()
   message(STATUS "Tests left out, for want of ns-3's installed ${user_modules}: adopted networks")
 endif()

@@ -81,6 +81,7 @@ set(nc_headers
   model/neural/model-config.h
   model/features/neural-features.h
   model/features/neural-peer-history.h
+  model/features/neural-silence.h
   model/features/neural-types.h
   model/neural/peer-scorer.h
   model/neural/window-scorer.h

@@ -13,7 +13,7 @@ file(CONFIGURE OUTPUT "${nc_include_dir}/ns3/neural-consensus-module.h" CONTENT 
      @ONLY)
 
 set(nc_ns3_targets)
-foreach(module IN ITEMS core network internet bridge point-to-point csma traffic-control
+foreach(module IN ITEMS core network stats internet bridge point-to-point csma traffic-control
                         flow-monitor mobility propagation applications wifi)
   list(APPEND nc_ns3_targets ns3::${module})
 endforeach()

@@ -6,6 +6,7 @@
 
 #include "ns3/fault-plan.h"
 #include "ns3/node-list.h"
+#include "ns3/object-vector.h"
 #include "ns3/tendermint-application.h"
 
 #include <algorithm>
@@ -19,26 +20,40 @@ namespace ns3
 namespace
 {
 
-/** Keeps injectors alive, on each of their servers. Disposing of one leaves the node alone. */
-class InjectorsOfNode : public Object
+/**
+ * Keeps injectors alive, on each of their servers. They are not aggregated themselves, since a node
+ * may have several, and disposing of one must leave the node alone.
+ */
+class NodeFaults : public Object
 {
   public:
     static TypeId GetTypeId()
     {
-        static TypeId tid =
-            TypeId("ns3::InjectorsOfNode").SetParent<Object>().SetGroupName("NeuralConsensus");
+        static TypeId tid = TypeId("ns3::NodeFaults")
+                                .SetParent<Object>()
+                                .SetGroupName("NeuralConsensus")
+                                .AddAttribute("InjectorList",
+                                              "The fault injectors whose first server is this node",
+                                              TypeId::ATTR_GET,
+                                              ObjectVectorValue(),
+                                              MakeObjectVectorAccessor(&NodeFaults::listed),
+                                              MakeObjectVectorChecker<FaultInjector>());
         return tid;
     }
 
     std::vector<FaultInjectorHelper::Installed> injectors;
+    std::vector<Ptr<FaultInjector>> listed; //!< on one node each, so that a wildcard connects once
 
   private:
     void DoDispose() override
     {
         injectors.clear();
+        listed.clear();
         Object::DoDispose();
     }
 };
+
+NS_OBJECT_ENSURE_REGISTERED(NodeFaults);
 
 /** @return what was expected in place of such a fault, empty if the servers can have it */
 std::string
@@ -113,12 +128,13 @@ FaultInjectorHelper::Install(const NodeContainer& servers,
     injector->Start();
     for (auto node = servers.Begin(); node != servers.End(); ++node)
     {
-        if (!(*node)->GetObject<InjectorsOfNode>())
+        if (!(*node)->GetObject<NodeFaults>())
         {
-            (*node)->AggregateObject(CreateObject<InjectorsOfNode>());
+            (*node)->AggregateObject(CreateObject<NodeFaults>());
         }
-        (*node)->GetObject<InjectorsOfNode>()->injectors.emplace_back(servers, injector);
+        (*node)->GetObject<NodeFaults>()->injectors.emplace_back(servers, injector);
     }
+    servers.Get(0)->GetObject<NodeFaults>()->listed.push_back(injector);
     return injector;
 }
 
@@ -131,7 +147,7 @@ FaultInjectorHelper::InstallFault(const NodeContainer& servers, const std::strin
 Ptr<FaultInjector>
 FaultInjectorHelper::InjectorOf(const NodeContainer& servers)
 {
-    const auto kept = servers.GetN() > 0 ? servers.Get(0)->GetObject<InjectorsOfNode>() : nullptr;
+    const auto kept = servers.GetN() > 0 ? servers.Get(0)->GetObject<NodeFaults>() : nullptr;
     for (std::size_t i = 0; kept && i < kept->injectors.size(); ++i)
     {
         const auto& [nodes, injector] = kept->injectors[i];
@@ -149,7 +165,7 @@ FaultInjectorHelper::InjectorsOfRelays()
     std::vector<Installed> found;
     for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
     {
-        const auto kept = (*node)->GetObject<InjectorsOfNode>();
+        const auto kept = (*node)->GetObject<NodeFaults>();
         for (std::size_t i = 0; kept && i < kept->injectors.size(); ++i)
         {
             const NodeContainer& nodes = kept->injectors[i].first;
@@ -168,7 +184,7 @@ FaultInjectorHelper::RequireOneLog(const NodeContainer& servers)
 {
     for (auto node = servers.Begin(); node != servers.End(); ++node)
     {
-        const auto kept = (*node)->GetObject<InjectorsOfNode>();
+        const auto kept = (*node)->GetObject<NodeFaults>();
         if (kept && kept->injectors.size() > (InjectorOf(servers) ? 1 : 0))
         {
             throw std::invalid_argument(

@@ -5,6 +5,7 @@ cpp_examples = [
     ("first-cluster", "True", "True"),
     ("losing-the-leader", "True", "True"),
     ("attaching-a-detector", "True", "True"),
+    ("plotting-a-failover", "True", "True"),
     ("a-fault-of-your-own", "True", "True"),
     ("a-topology-of-your-own", "True", "True"),
     ("an-election-policy-of-your-own", "True", "True"),

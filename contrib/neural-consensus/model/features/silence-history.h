@@ -2,6 +2,7 @@
 #define SILENCE_HISTORY_H
 
 #include "histogram-bins.h"
+#include "neural-silence.h"
 
 #include "ns3/peer-arrival.h"
 
@@ -48,13 +49,6 @@ class SilenceHistogram
     Nanos m_faded{};              //!< when counts were last lowered
     HistogramBins<double> m_bins; //!< counts, by length
 };
-
-/**
- * Lengths that a silence of a peer is compared with, in s: exceeded by 1, 2, 4, 8, 16, 32 and 128
- * silences of any peer in the last twenty minutes and by 1 and 4 in the last one, by 1, 4, 16 and
- * 64 of this peer and by 1 and 4 in the last minute, and the heartbeat period.
- */
-using SilenceScales = std::array<double, 16>;
 
 /** The silences of all peers of one observer. Pure: time comes with the calls. */
 class SilenceHistory

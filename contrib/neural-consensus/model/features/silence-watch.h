@@ -8,13 +8,6 @@
 namespace ns3::neural
 {
 
-/** A silence that has ended, and what it was to be compared with when it began. */
-struct Silence
-{
-    double seconds{0};
-    SilenceScales scales{};
-};
-
 /**
  * For how long peers have given no sign of life to an observer: since a message of theirs, or since
  * others say that they heard them. Pure: time comes with the calls, on the observer's clock.

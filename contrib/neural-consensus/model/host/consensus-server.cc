@@ -36,12 +36,33 @@ ConsensusServer::GetTypeId()
                             "A message arrived, and waits for the server's processor.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_messageReceivedTrace),
                             "ns3::ConsensusServer::TrafficCallback")
+            .AddTraceSource("Tx",
+                            "The packet of MessageSent.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_txPacketTrace),
+                            "ns3::Packet::TracedCallback")
+            .AddTraceSource("Rx",
+                            "The packet of MessageReceived.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_rxPacketTrace),
+                            "ns3::Packet::TracedCallback")
+            .AddTraceSource("CommitIndex",
+                            "The commit index, or Tendermint's last decided height; 0 from a crash "
+                            "until the next commit.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_commitIndex),
+                            "ns3::TracedValueCallback::Uint32")
             .AddTraceSource("Votes",
                             "Tendermint only: the validator begins the next height, and knows "
                             "which validators voted at the last.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_votesTrace),
                             "ns3::ConsensusServer::VotesCallback");
     return tid;
+}
+
+ConsensusServer::ConsensusServer()
+{
+    m_commitTrace.ConnectWithoutContext(Callback<void, uint32_t, uint64_t>(
+        [this](uint32_t, uint64_t settled) { m_commitIndex = static_cast<uint32_t>(settled); }));
+    m_lifeTrace.ConnectWithoutContext(
+        Callback<void, uint32_t, bool>([this](uint32_t, bool) { m_commitIndex = 0; }));
 }
 
 Ptr<ConsensusServer>

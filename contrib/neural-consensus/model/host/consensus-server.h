@@ -3,7 +3,9 @@
 
 #include "host-process.h"
 
+#include "ns3/packet.h"
 #include "ns3/traced-callback.h"
+#include "ns3/traced-value.h"
 
 #include <cstdint>
 #include <string>
@@ -42,12 +44,15 @@ struct ConsensusStanding
  * A server of a consensus protocol, as those see it who know no protocol by name: faults,
  * heartbeats and the files of a run.
  *
- * Traces: Standing, Commit, Life, Malformed, Votes, MessageSent, MessageReceived.
+ * Traces: Standing, Commit, Life, Malformed, Votes, MessageSent, MessageReceived, Tx, Rx,
+ * CommitIndex.
  */
 class ConsensusServer : public HostProcess
 {
   public:
     static TypeId GetTypeId();
+
+    ConsensusServer();
 
     /** @return the server on a node, null if there is none */
     static Ptr<ConsensusServer> Of(Ptr<Node> node);
@@ -90,6 +95,11 @@ class ConsensusServer : public HostProcess
     TracedCallback<uint32_t, uint64_t> m_commitTrace;                   //!< Commit
     TracedCallback<uint32_t, bool> m_lifeTrace;                         //!< Life
     TracedCallback<uint32_t, const char*> m_malformedTrace;             //!< Malformed
+    TracedCallback<Ptr<const Packet>> m_txPacketTrace;                  //!< Tx
+    TracedCallback<Ptr<const Packet>> m_rxPacketTrace;                  //!< Rx
+
+  private:
+    TracedValue<uint32_t> m_commitIndex{0}; //!< CommitIndex; ns-3 has no probe for 64 bits
 };
 
 /**

@@ -41,6 +41,7 @@ class NodeTransport : public MessageTransport
           m_port(setup.port),
           m_id(colocated::IdOf(m_network->GetHostId(), setup.slot)),
           m_sent(setup.sent),
+          m_sentPacket(setup.sentPacket),
           m_sockets(OpenSockets(setup))
     {
         m_network->LocalReceiverOf(m_port, m_id) = setup.receiver;
@@ -56,6 +57,10 @@ class NodeTransport : public MessageTransport
         if (m_sent)
         {
             m_sent(to, message->GetSize());
+        }
+        if (m_sentPacket)
+        {
+            m_sentPacket(message);
         }
         if (to == m_id || colocated::HostOf(to) != colocated::HostOf(m_id))
         {
@@ -80,6 +85,7 @@ class NodeTransport : public MessageTransport
     uint16_t m_port;
     uint32_t m_id;
     decltype(Setup::sent) m_sent;
+    decltype(Setup::sentPacket) m_sentPacket;
     std::unique_ptr<MessageTransport> m_sockets;
 };
 

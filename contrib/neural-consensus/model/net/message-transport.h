@@ -47,6 +47,8 @@ class MessageTransport
         Ptr<HostNetwork> network{}; //!< null for that of the node
         /** Is told of each message that is sent; may be empty. */
         std::function<void(uint32_t to, uint32_t bytes)> sent{};
+        /** Gets each message that is sent, before the transport frames it; may be empty. */
+        std::function<void(Ptr<const Packet> message)> sentPacket{};
     };
 
     virtual ~MessageTransport() = default;

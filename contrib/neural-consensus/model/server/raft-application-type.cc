@@ -163,6 +163,15 @@ RaftApplication::GetTypeId()
                           BooleanValue(false),
                           MakeBooleanAccessor(&RaftApplication::m_tagMessages),
                           MakeBooleanChecker())
+            .AddTraceSource("Term",
+                            "The server's current term.",
+                            MakeTraceSourceAccessor(&RaftApplication::m_tracedTerm),
+                            "ns3::TracedValueCallback::Uint32")
+            .AddTraceSource(
+                "Leader",
+                "The id of the leader that the server knows; 0 if it knows none or is down.",
+                MakeTraceSourceAccessor(&RaftApplication::m_tracedLeader),
+                "ns3::TracedValueCallback::Uint32")
             .AddTraceSource("RoleChange",
                             "The server changed its role, term or known leader.",
                             MakeTraceSourceAccessor(&RaftApplication::m_roleTrace),

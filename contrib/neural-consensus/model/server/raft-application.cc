@@ -236,6 +236,7 @@ RaftApplication::Crash()
     m_pendingSnapshot = Compact{};
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server " << m_serverId
                            << " is down");
+    m_tracedLeader = raft::NO_SERVER;
     m_lifeTrace(m_serverId, false);
 }
 
@@ -352,6 +353,8 @@ RaftApplication::CarryOut(const Update& update, const Work& work)
         NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server " << m_serverId << " is "
                                << RoleName(change.role) << " in term " << change.term << ": "
                                << change.reason);
+        m_tracedTerm = static_cast<uint32_t>(change.term);
+        m_tracedLeader = change.leader;
         m_roleTrace(m_serverId, change);
         m_standingTrace(m_serverId,
                         {RoleName(change.role), change.term, change.role == Role::LEADER});

@@ -307,6 +307,8 @@ class RaftApplication : public ReplicaApplication
     bool m_hasWarnedOfLostEntries{false};
 
     TracedCallback<uint32_t, const raft::RoleChange&> m_roleTrace;
+    TracedValue<uint32_t> m_tracedTerm{0};   //!< Term
+    TracedValue<uint32_t> m_tracedLeader{0}; //!< Leader
     TracedCallback<uint32_t, const raft::Applied&> m_applyTrace;
     TracedCallback<const raft::Message&, uint64_t> m_txTrace;
     TracedCallback<const raft::Message&, uint64_t> m_rxTrace;

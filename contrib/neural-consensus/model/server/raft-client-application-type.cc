@@ -108,7 +108,7 @@ RaftClientApplication::GetTypeId()
             .AddTraceSource("Operation",
                             "An operation ended.",
                             MakeTraceSourceAccessor(&RaftClientApplication::m_operationTrace),
-                            "ns3::ClientOperationCallback")
+                            "ns3::RaftClientApplication::OperationCallback")
             .AddTraceSource("Malformed",
                             "A malformed reply was dropped.",
                             MakeTraceSourceAccessor(&RaftClientApplication::m_malformedTrace),

@@ -170,6 +170,7 @@ ReplicaApplication::Listen(uint32_t sendBuffer)
 {
     const auto receive = [this](uint32_t from, Ptr<Packet> packet) {
         m_messageReceivedTrace(from, m_serverId, packet->GetSize());
+        m_rxPacketTrace(packet);
         m_cpu->Execute([this, life = m_life, from, packet, arrived = Simulator::Now()] {
             if (life == m_life && IsUp())
             {
@@ -190,6 +191,7 @@ ReplicaApplication::Listen(uint32_t sendBuffer)
                                   complain,
                                   sendBuffer};
     setup.sent = [this](uint32_t to, uint32_t bytes) { m_messageSentTrace(m_serverId, to, bytes); };
+    setup.sentPacket = [this](Ptr<const Packet> message) { m_txPacketTrace(message); };
     m_transport = MessageTransport::Open(std::move(setup));
 }
 

@@ -90,6 +90,10 @@ TendermintApplication::GetTypeId()
                           TimeValue(MilliSeconds(500)),
                           MakeTimeAccessor(&TendermintApplication::m_relayInterval),
                           MakeTimeChecker(NanoSeconds(1)))
+            .AddTraceSource("Round",
+                            "The validator's round at its current height, from 0.",
+                            MakeTraceSourceAccessor(&TendermintApplication::m_tracedRound),
+                            "ns3::TracedValueCallback::Uint32")
             .AddTraceSource("Transition",
                             "The validator went on to another height, round or step.",
                             MakeTraceSourceAccessor(&TendermintApplication::m_transitionTrace),

@@ -264,6 +264,7 @@ TendermintApplication::CarryOut(const Update& update)
                                << " is at " << StepName(transition.step) << " of height "
                                << transition.height << ", round " << transition.round << ": "
                                << transition.reason);
+        m_tracedRound = static_cast<uint32_t>(transition.round);
         m_transitionTrace(m_serverId, transition);
         TellVotes(transition.height);
     }

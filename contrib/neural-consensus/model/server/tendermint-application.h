@@ -202,6 +202,7 @@ class TendermintApplication : public ReplicaApplication
     std::string m_buffer; //!< of what arrives, reused
 
     TracedCallback<uint32_t, const tendermint::Transition&> m_transitionTrace;
+    TracedValue<uint32_t> m_tracedRound{0}; //!< Round
     TracedCallback<uint32_t, const tendermint::Commit&> m_decisionTrace;
     TracedCallback<uint32_t, uint64_t, const store::Command&> m_applyTrace;
     TracedCallback<uint32_t, uint32_t, const TendermintMessage&> m_txTrace;

@@ -58,6 +58,11 @@ FailureDetectorBank::GetTypeId()
             .SetParent<Object>()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<FailureDetectorBank>()
+            .AddTraceSource(
+                "SuspectedPeers",
+                "The number of peers that the first detector suspects; 0 while the process is down",
+                MakeTraceSourceAccessor(&FailureDetectorBank::m_suspectedPeers),
+                "ns3::TracedValueCallback::Uint32")
             .AddTraceSource("Suspicion",
                             "A detector suspects a peer, or trusts it again",
                             MakeTraceSourceAccessor(&FailureDetectorBank::m_suspicionTrace),
@@ -170,6 +175,16 @@ FailureDetectorBank::SetUp(bool up)
     {
         m_kinds[i]->kept = memories[i].kept;
     }
+    CountSuspected();
+}
+
+void
+FailureDetectorBank::CountSuspected()
+{
+    const auto count = std::count_if(m_watches.begin(), m_watches.end(), [](const Watch& watch) {
+        return watch.kind == 0 && watch.suspected;
+    });
+    m_suspectedPeers = m_up ? static_cast<uint32_t>(count) : 0;
 }
 
 void
@@ -361,6 +376,10 @@ FailureDetectorBank::Report(std::size_t index, Basis basis)
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " " << kind.Label() << " at server "
                            << m_observer << (suspected ? " suspects" : " trusts") << " server "
                            << watch.target << " at level " << level);
+    if (watch.kind == 0)
+    {
+        CountSuspected();
+    }
     m_suspicionTrace(Simulator::Now(), m_observer, watch.target, kind.Label(), suspected, level);
     kind.Announce(watch.target, {suspected, level, std::nullopt, watch.since});
 }

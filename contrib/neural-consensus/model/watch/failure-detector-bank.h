@@ -10,6 +10,7 @@
 #include "ns3/suspicion-gossip.h"
 #include "ns3/suspicion-source.h"
 #include "ns3/traced-callback.h"
+#include "ns3/traced-value.h"
 
 #include <cstdint>
 #include <functional>
@@ -155,6 +156,7 @@ class FailureDetectorBank : public Object
 
     void Revise(std::size_t watch, Basis basis = Basis::PRESENT);
     void Report(std::size_t watch, Basis basis);
+    void CountSuspected();
     bool ReadsFirst(std::size_t watch, Basis basis);
     double LevelOf(const Watch& watch) const;
     void Report(const std::vector<detection::SuspicionGossip::Change>& changes);
@@ -179,6 +181,7 @@ class FailureDetectorBank : public Object
     std::unique_ptr<detection::SuspicionGossip> m_gossip;
     std::function<void()> m_onNews; //!< may be null
     TracedCallback<Time, uint32_t, uint32_t, const std::string&, bool, double> m_suspicionTrace;
+    TracedValue<uint32_t> m_suspectedPeers{0}; //!< SuspectedPeers
 };
 
 } // namespace ns3

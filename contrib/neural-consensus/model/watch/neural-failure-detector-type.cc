@@ -4,6 +4,7 @@
 
 #include "ns3/boolean.h"
 #include "ns3/double.h"
+#include "ns3/pointer.h"
 #include "ns3/string.h"
 
 #include <sstream>
@@ -98,6 +99,16 @@ NeuralFailureDetector::GetTypeId()
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&NeuralFailureDetector::m_inferenceCost),
                           MakeTimeChecker(Time(0)))
+            .AddAttribute("Service",
+                          "The inference service, which the detectors of one Install() share",
+                          TypeId::ATTR_GET,
+                          PointerValue(),
+                          MakePointerAccessor(&NeuralFailureDetector::m_service),
+                          MakePointerChecker<NeuralInferenceService>())
+            .AddTraceSource("SuspectedPeers",
+                            "The number of peers that are suspected; 0 while the process is down",
+                            MakeTraceSourceAccessor(&NeuralFailureDetector::m_suspectedPeers),
+                            "ns3::TracedValueCallback::Uint32")
             .AddTraceSource("Unfamiliar",
                             "The model has long reported most peers as faulty, so the cluster is "
                             "unlike its training data",

@@ -167,6 +167,7 @@ NeuralFailureDetector::OnLiveness(bool up)
     {
         m_rule->SetUp(up);
     }
+    CountSuspected();
 }
 
 void
@@ -272,10 +273,20 @@ NeuralFailureDetector::Decide(Target& target, bool suspected, double level)
                                << target.host << " at level " << level
                                << (suspected ? ", by the " : "")
                                << (suspected ? detection::ReasonName(target.reason) : ""));
+        CountSuspected();
         m_suspicionTrace.now(now, self, target.host, Label(), suspected, level);
         m_suspicionTrace.before(now, self, target.host, suspected, level);
         Announce(target.host, OpinionOf(target.host));
     }
+}
+
+void
+NeuralFailureDetector::CountSuspected()
+{
+    const auto count = std::count_if(m_targets.begin(), m_targets.end(), [](const Target& target) {
+        return target.suspected;
+    });
+    m_suspectedPeers = m_up ? static_cast<uint32_t>(count) : 0;
 }
 
 std::size_t

@@ -12,6 +12,7 @@
 #include "ns3/ptr.h"
 #include "ns3/suspicion-source.h"
 #include "ns3/traced-callback.h"
+#include "ns3/traced-value.h"
 
 #include <array>
 #include <chrono>
@@ -82,8 +83,9 @@ struct NeuralVerdict
  * rows are scored only where suspicions depend on them.
  *
  * Attributes: Classes, AnomalyScores, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold,
- * SuspectClasses, HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost.
- * Traces: Verdict, Suspicion, Deadline, Anomaly, Unfamiliar.
+ * SuspectClasses, HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost,
+ * Service.
+ * Traces: Verdict, Suspicion, Deadline, Anomaly, Unfamiliar, SuspectedPeers.
  */
 class NeuralFailureDetector : public Object,
                               public detection::SuspicionSource,
@@ -222,6 +224,7 @@ class NeuralFailureDetector : public Object,
     void Suspect(Target& target, detection::Reason reason, double level);
     void Trust(Target& target, double level = 0);
     void Decide(Target& target, bool suspected, double level);
+    void CountSuspected();
     std::size_t IndexOf(uint32_t host) const;
     const Target* Find(uint32_t host) const;
 
@@ -261,6 +264,7 @@ class NeuralFailureDetector : public Object,
     TracedCallback<const NeuralVerdict&, bool> m_anomalyTrace;   //!< Anomaly
     TracedCallback<uint32_t, detection::Reason> m_deadlineTrace; //!< Deadline
     TracedCallback<uint32_t> m_unfamiliarTrace;                  //!< Unfamiliar
+    TracedValue<uint32_t> m_suspectedPeers{0};                   //!< SuspectedPeers
     //! Suspicion; also takes callbacks without the detector's name
     DualTrace<void(Time, uint32_t, uint32_t, const std::string&, bool, double),
               void(Time, uint32_t, uint32_t, bool, double)>

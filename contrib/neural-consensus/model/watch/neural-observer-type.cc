@@ -4,6 +4,7 @@
 #include "model/features/silence-watch.h"
 #include "neural-observer.h"
 
+#include "ns3/object-vector.h"
 #include "ns3/uinteger.h"
 
 namespace ns3
@@ -46,6 +47,12 @@ NeuralObserver::GetTypeId()
                           MakeUintegerChecker<uint32_t>(1),
                           TypeId::SupportLevel::DEPRECATED,
                           "it has no effect, since each model says how many rows it sees")
+            .AddAttribute("FurtherDetectors",
+                          "The node's neural detectors after the first, which is aggregated to it",
+                          TypeId::ATTR_GET,
+                          ObjectVectorValue(),
+                          MakeObjectVectorAccessor(&NeuralObserver::m_adopted),
+                          MakeObjectVectorChecker<Object>())
             .AddTraceSource("Observation",
                             "The features of one peer at a tick",
                             MakeTraceSourceAccessor(&NeuralObserver::m_observationTrace),

@@ -5,6 +5,7 @@
 
 #include "ns3/event-id.h"
 #include "ns3/neural-features.h"
+#include "ns3/neural-silence.h"
 #include "ns3/neural-types.h"
 #include "ns3/nstime.h"
 #include "ns3/object.h"
@@ -29,7 +30,6 @@ struct WitnessReports;
 namespace neural
 {
 class PeerPanel;
-struct Silence;
 class SilenceWatch;
 } // namespace neural
 

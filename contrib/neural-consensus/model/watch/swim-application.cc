@@ -83,6 +83,11 @@ SwimApplication::GetTypeId()
                           UintegerValue(1400),
                           MakeUintegerAccessor(&SwimApplication::m_maxMessageSize),
                           MakeUintegerChecker<uint32_t>(smallest, largest))
+            .AddTraceSource(
+                "SuspectedPeers",
+                "The number of members that are suspected or dead; 0 while the process is down",
+                MakeTraceSourceAccessor(&SwimApplication::m_suspectedPeers),
+                "ns3::TracedValueCallback::Uint32")
             .AddTraceSource("Suspicion",
                             "A member is suspected, declared dead, or trusted again",
                             MakeTraceSourceAccessor(&SwimApplication::m_suspicionTrace),
@@ -170,6 +175,7 @@ SwimApplication::End()
     m_timer.Cancel();
     m_tickWaits = false;
     m_core = nullptr;
+    m_suspectedPeers = 0;
 }
 
 void
@@ -246,6 +252,10 @@ SwimApplication::Report(uint32_t member, SwimStatus status)
         reported.since = m_clock->Monotonic();
     }
     reported.status = status;
+    m_suspectedPeers = static_cast<uint32_t>(
+        std::count_if(m_reported.begin(), m_reported.end(), [](const auto& each) {
+            return each.second.status != SwimStatus::ALIVE;
+        }));
     const detection::Opinion opinion = OpinionOf(member);
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " " << Label() << " at server "
                            << m_self

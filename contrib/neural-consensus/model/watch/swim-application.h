@@ -10,6 +10,7 @@
 #include "ns3/suspicion-source.h"
 #include "ns3/swim-core.h"
 #include "ns3/traced-callback.h"
+#include "ns3/traced-value.h"
 
 #include <cstdint>
 #include <map>
@@ -104,6 +105,7 @@ class SwimApplication : public DatagramProcess, public detection::SuspicionSourc
 
     TracedCallback<Time, uint32_t, uint32_t, const std::string&, bool, double> m_suspicionTrace;
     TracedCallback<uint32_t, uint32_t, uint32_t> m_txTrace;
+    TracedValue<uint32_t> m_suspectedPeers{0};
 };
 
 } // namespace ns3
