@@ -7,7 +7,7 @@
 
 using namespace nctest;
 
-TEST(Ns3Habits, PrintHelpIsHelp)
+TEST(Ns3Habits, PrintHelpHasTheFormOfNs3)
 {
     for (const std::string program : {"consensus-scenario",
                                       "replay-detectors",
@@ -19,8 +19,8 @@ TEST(Ns3Habits, PrintHelpIsHelp)
     {
         const ProgramResult help = RunProgramLine(program + " --PrintHelp");
         EXPECT_EQ(help.status, 0) << program;
-        EXPECT_NE(help.output, "") << program;
-        EXPECT_EQ(help.output, RunProgramLine(program + " --help").output);
+        EXPECT_NE(help.output.find("\nProgram Options:\n    --"), std::string::npos) << program;
+        EXPECT_NE(help.output.find("]\n\nGeneral Arguments:\n"), std::string::npos) << program;
     }
 }
 

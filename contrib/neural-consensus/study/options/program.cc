@@ -4,6 +4,7 @@
 #include "model/codec/text-values.h"
 #include "model/neural/shipped-file.h"
 #include "nearest-option.h"
+#include "ns3-command-line.h"
 #include "repeated-settings.h"
 
 #include "ns3/simulator.h"
@@ -22,7 +23,6 @@ namespace ns3
 {
 
 namespace po = boost::program_options;
-using namespace std::string_literals;
 
 namespace
 {
@@ -150,6 +150,11 @@ RunProgram(const char* name, const std::function<int()>& body, const char* memor
         std::cout << name << ' ' << NC_VERSION << std::endl;
         return 0;
     }
+    catch (const HelpAsked& help)
+    {
+        std::cout << help.text << std::flush;
+        return 0;
+    }
     catch (const std::bad_alloc& e) // no string can be made now
     {
         std::cerr << name << ": " << CauseOf(e) << memoryHint << std::endl;
@@ -174,11 +179,15 @@ ParseAndStore(int argc,
 {
     namespace style = po::command_line_style;
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
-    std::replace(arguments.begin(), arguments.end(), "--PrintHelp"s, "--help"s); // as ns-3 has it
+    if (std::find(arguments.begin(), arguments.end(), "--PrintHelp") != arguments.end())
+    {
+        throw HelpAsked{HelpInFormOfNs3(std::filesystem::path(argv[0]).filename(), options)};
+    }
     if (std::find(arguments.begin(), arguments.end(), "--version") != arguments.end())
     {
         throw VersionAsked();
     }
+    const std::vector<po::option> switches = TakeFormsOfNs3(arguments, options);
     po::command_line_parser parser(arguments);
     parser.options(options);
     parser.style(style::unix_style & ~style::allow_guessing);
@@ -194,7 +203,8 @@ ParseAndStore(int argc,
     }
 
     po::variables_map values;
-    const po::parsed_options commandLine = parser.run();
+    po::parsed_options commandLine = parser.run();
+    commandLine.options.insert(commandLine.options.end(), switches.begin(), switches.end());
     po::store(commandLine, values);
     const auto take = [&](const po::parsed_options& file) {
         po::store(file, values); // what is there already wins, and lists grow
@@ -285,15 +295,7 @@ WriteConfig(const std::string& name, const po::options_description& options)
                 line = "#";
             }
         }
-        // The only way to a default's text: Boost shows it as NAME (=DEFAULT).
-        const std::string value = option->semantic()->name();
-        const std::size_t begin = value.find("(=");
-        const bool isSwitch = option->semantic()->max_tokens() == 0;
-        out << line << "\n#" << key << " = "
-            << (isSwitch                     ? "false"
-                : begin == std::string::npos ? ""
-                                             : value.substr(begin + 2, value.size() - begin - 3))
-            << '\n';
+        out << line << "\n#" << key << " = " << DefaultTextOf(*option).value_or("") << '\n';
     }
     return out.str();
 }

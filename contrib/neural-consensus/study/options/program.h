@@ -30,6 +30,12 @@ struct VersionAsked
 {
 };
 
+/** Ends a program that got --PrintHelp. RunProgram() prints the text. */
+struct HelpAsked
+{
+    std::string text;
+};
+
 /** @return the message of an exception, in words also where memory has run out */
 const char* CauseOf(const std::exception& error);
 
@@ -48,7 +54,7 @@ int RunProgram(const char* name, const std::function<int()>& body, const char* m
  * Reads options from the command line and, where `--config=FILE` is given and an option of that
  * name is described, from an INI file with the same names. FILE may also be one that came with the
  * module, such as `configs/scenarios/leader-crash.ini`. The command line wins; names are never
- * guessed from a prefix.
+ * guessed from a prefix. The command line may also have the forms of ns3-command-line.h.
  *
  * @param argc as in main()
  * @param argv as in main()
