@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The files of a run for a program of one's own: by the helper, or by a registered topology.
 #include "adopted-fixture.h"
+#include "study/files/run-files.h"
 #include "study/scenario/scenario-streams.h"
 #include "support/temporary-folder.h"
 
@@ -171,6 +172,51 @@ TEST_P(Results, EachNetworkHasCommitsLabelsScoresCapturesAndAReport)
     EXPECT_EQ(Label("run", "11.000000000,1,2"), "healthy,");
     EXPECT_GT(ReadAll(m_folder / "run/pcap/server-1-0.pcap").size(), 10000U);
     EXPECT_GT(ReadAll(m_folder / "run/report.html").size(), 100000U);
+}
+
+TEST_F(Results, OnlyFilesOfHeartbeatsChangeTheRun)
+{
+    const std::set<std::string> leaveTheRun{"report",
+                                            "oracle",
+                                            "replication-trace",
+                                            "raft-trace",
+                                            "pcap",
+                                            "ascii",
+                                            "flowmon",
+                                            "netanim"};
+    const std::set<std::string> needHeartbeats{"observations",
+                                               "incidents",
+                                               "heartbeat-trace",
+                                               "round-trip-trace",
+                                               "silence-trace"};
+    const auto historyWith = [this](const std::string& option) {
+        TopologyOptions lossy;
+        lossy.impairment.loss = 0.05;
+        ConsensusTopology topology = BuildTopology(lossy);
+        topology.AssignStreams(NETWORK_STREAMS);
+        const NodeContainer& servers = topology.Servers();
+        RaftHelper::AssignStreams(RaftHelper().InstallServers(servers), PROTOCOL_STREAMS);
+        RaftHelper::AssignStreams(RaftHelper().InstallClients(topology.Clients(), servers),
+                                  LOAD_STREAMS);
+        FaultInjectorHelper().Install(servers,
+                                      {faults::ParseFault("host-crash@4s:node=leader", 5)},
+                                      FAULT_STREAMS);
+        ConsensusResultsHelper(m_folder / option).Enable("quiet").Enable(option).Install(topology);
+        RunUntil(Seconds(8));
+        Simulator::Destroy();
+        return ReadAll(m_folder / option + "/history.ndjson");
+    };
+    const std::string plain = historyWith("quiet");
+    for (const RunFile& file : RunFiles())
+    {
+        if (*file.option != '\0')
+        {
+            ASSERT_EQ(leaveTheRun.count(file.option) + needHeartbeats.count(file.option), 1U)
+                << file.option;
+            EXPECT_EQ(historyWith(file.option) == plain, leaveTheRun.count(file.option) > 0)
+                << file.option;
+        }
+    }
 }
 
 TEST_F(Results, TheHelperWritesTheSameBytesAsConsensusScenario)

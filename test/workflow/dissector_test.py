@@ -55,7 +55,8 @@ def scenario(*options):
     """The folder of a run."""
     folder = tempfile.TemporaryDirectory()
     unittest.addModuleCleanup(folder.cleanup)
-    subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--pcap", f"--out={folder.name}", *options],
+    subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--pcap", "--heartbeat-trace",
+                    f"--out={folder.name}", *options],
                    check=True, capture_output=True)
     return Path(folder.name)
 

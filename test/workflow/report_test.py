@@ -277,6 +277,23 @@ class Report(unittest.TestCase):
         self.assertEqual(self.text("h1"), "alone")
         self.assertIn("1 Raft server ", self.text("#setting"))
 
+    def test_without_heartbeats_the_network_shows_the_faults(self):
+        folder = simulate(self.place / "plain", "--nodes=3", "--duration=15s",
+                          "--fault=partition@4s+2s:node=1", "--fault=slow-link@8s+2s:node=2",
+                          "--fault=host-crash@12s:node=3")
+        self.open(folder / "report.html")
+        for time, states in [(2, ["no fault"] * 3), (5, ["partition", "partition", "no fault"]),
+                             (9, ["slow-link", "no fault", "slow-link"]),
+                             (13, ["no fault", "a server is down", "a server is down"])]:
+            shown = self.browser.execute_script("""
+                const slider = document.getElementById("moment");
+                slider.value = arguments[0] * 1e6;
+                slider.dispatchEvent(new Event("input"));
+                const titles = [...document.querySelectorAll("#networks line title")];
+                return titles.map((each) => each.textContent);""", time)
+            self.assertEqual([text.split(": ")[1] for text in shown], states, time)
+        self.assertIn("--heartbeat-trace", self.text("#networks"))
+
     def test_shows_tendermint(self):
         folder = simulate(self.place / "blocks", "--protocol=tendermint", "--powers=3,1,1,1,1,1,1",
                           "--duration=20s", "--fault=host-crash@8s+4s:node=2")

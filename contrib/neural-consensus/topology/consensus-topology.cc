@@ -132,6 +132,15 @@ Check(const TopologyOptions& options, const Family& family)
         reject(std::to_string(*options.radios) +
                " radios, expected at most one for each server, in lte, lte-driving or starlink");
     }
+    if (options.distanceMetres && family.name != "wifi")
+    {
+        reject("distance given, but only the stations of wifi have positions");
+    }
+    if (options.distanceMetres && !(*options.distanceMetres > 0.0))
+    {
+        reject("distance is " + std::to_string(*options.distanceMetres) +
+               " m, expected more than 0");
+    }
     if (options.backgroundLoad && !family.hasLoad)
     {
         reject("background load given, but the family has no traffic of others");

@@ -55,6 +55,7 @@ struct TopologyOptions
     };
 
     Stack stack{Stack::IP};
+    std::optional<double> distanceMetres{}; ///< of wifi's stations from the access point, usually 5
 };
 
 /**

@@ -39,15 +39,13 @@ const Ipv4Mask NEIGHBOUR_MASK("255.255.255.0");
 
 /** Puts the access point into the middle of a circle of hosts and whoever is next door. */
 void
-Place(const NodeContainer& hosts, Ptr<Node> accessPoint)
+Place(const NodeContainer& hosts, Ptr<Node> accessPoint, double radiusMetres)
 {
     Ptr<ListPositionAllocator> positions = CreateObject<ListPositionAllocator>();
     for (uint32_t i = 0; i < hosts.GetN(); ++i)
     {
         const double angle = FULL_TURN * i / hosts.GetN();
-        positions->Add(Vector(ROOM_RADIUS_METRES * std::cos(angle),
-                              ROOM_RADIUS_METRES * std::sin(angle),
-                              1.0));
+        positions->Add(Vector(radiusMetres * std::cos(angle), radiusMetres * std::sin(angle), 1.0));
     }
     positions->Add(Vector(0.0, 0.0, 1.0));
     MobilityHelper mobility;
@@ -122,7 +120,9 @@ BuildWifi(ConsensusTopologyBuilder& builder)
     {
         neighbours.Add(builder.AddRouter());
     }
-    Place(NodeContainer(hosts, neighbours), accessPoint);
+    Place(NodeContainer(hosts, neighbours),
+          accessPoint,
+          builder.Options().distanceMetres.value_or(ROOM_RADIUS_METRES));
 
     YansWifiPhyHelper phy;
     phy.SetChannel(YansWifiChannelHelper::Default().Create());

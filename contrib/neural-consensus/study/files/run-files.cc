@@ -7,6 +7,7 @@ namespace ns3
 const std::vector<RunFile>&
 RunFiles()
 {
+    using Needs = RunFile::Needs;
     static const std::vector<RunFile> files{
         {"summary.json", "", ""},
         {"faults.csv", "", ""},
@@ -32,37 +33,58 @@ RunFiles()
         {"observations.csv",
          "observations",
          "observations.csv: the neural detector's features of --profile, for every pair every 100 "
-         "ms"},
+         "ms",
+         Needs::HEARTBEATS},
         {"oracle.csv",
          "oracle",
          "oracle.csv: the output of an ideal detector that knows the hidden state of all servers, "
          "but not the future"},
         {"incidents.csv",
          "incidents",
-         "incidents.csv: a diagnosis also by detectors without classes, and by --oracle"},
+         "incidents.csv: a diagnosis also by detectors without classes, and by --oracle",
+         Needs::HEARTBEATS},
         {"heartbeats.csv",
          "heartbeat-trace",
-         "heartbeats.csv: every heartbeat's sending and arrival"},
+         "heartbeats.csv: every heartbeat's sending and arrival",
+         Needs::HEARTBEATS},
         {"round-trips.csv",
          "round-trip-trace",
-         "round-trips.csv: every heartbeat's sending, and the arrival of its reply"},
+         "round-trips.csv: every heartbeat's sending, and the arrival of its reply",
+         Needs::HEARTBEATS},
         {"replication.csv",
          "replication-trace",
          "replication.csv: when each server logged, stored and committed each operation"},
         {"silences.csv",
          "silence-trace",
-         "silences.csv: the gaps between a peer's messages, beside the longest recent ones"},
+         "silences.csv: the gaps between a peer's messages, beside the longest recent ones",
+         Needs::HEARTBEATS},
         {"raft-trace.ndjson",
          "raft-trace",
          "raft-trace.ndjson, or tendermint-trace.ndjson: every step of every server, large"},
-        {"pcap/", "pcap", "pcap/: a capture of every host's device", true},
-        {"ascii/", "ascii", "ascii/: ns-3's text trace of every host", true},
-        {"flowmon.xml", "flowmon", "flowmon.xml: ns-3's flow statistics", true},
+        {"pcap/", "pcap", "pcap/: a capture of every host's device", Needs::IP_STACK},
+        {"ascii/",
+         "ascii",
+         "ascii/: ns-3's text trace of every host, and of packets lost between them",
+         Needs::IP_STACK},
+        {"flowmon.xml", "flowmon", "flowmon.xml: ns-3's flow statistics", Needs::IP_STACK},
         {"netanim.xml",
          "netanim",
-         "netanim.xml: packets, roles and faults as an animation for NetAnim",
-         true}};
+         "netanim.xml: network, packets, roles and faults as an animation for NetAnim",
+         Needs::IP_STACK}};
     return files;
+}
+
+const RunFile*
+FirstThatNeeds(RunFile::Needs need, const std::set<std::string>& names)
+{
+    for (const RunFile& file : RunFiles())
+    {
+        if (file.needs == need && names.count(file.name) > 0)
+        {
+            return &file;
+        }
+    }
+    return nullptr;
 }
 
 } // namespace ns3

@@ -98,11 +98,21 @@ ReadSummary(codec::TextLines& lines, const std::string& path, const po::options_
     {
         text.append(line) += '\n';
     }
-    const Json summary = Json::parse(text, nullptr, false);
+    Json summary = Json::parse(text, nullptr, false);
     if (!summary.is_object() || !summary.contains("options") || !summary.contains("seed"))
     {
         throw std::runtime_error("configuration " + path +
                                  ": expected lines NAME=VALUE, or the summary.json of a run");
+    }
+    const std::string command = summary.value("command", Json()).dump();
+    for (const auto& [name, zero] : IMPAIRMENTS_OF_TOPOLOGY)
+    {
+        Json& given = summary["options"];
+        if (given.contains(name) && given[name] == zero &&
+            command.find(std::string(" --") + name + "=") == std::string::npos)
+        {
+            given.erase(name);
+        }
     }
     std::vector<po::option> options;
     const auto add = [&](const std::string& name, const Json& value) {

@@ -5,10 +5,19 @@
 #include <boost/program_options/option.hpp>
 #include <boost/program_options/options_description.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
 {
+
+/**
+ * Options that a topology chooses unless they are given. A summary then has these values for them,
+ * so only its command tells whether a 0 was given.
+ */
+constexpr std::pair<const char*, const char*> IMPAIRMENTS_OF_TOPOLOGY[] = {{"jitter", "0s"},
+                                                                           {"loss", "0"},
+                                                                           {"burst-loss", "0"}};
 
 /**
  * Reads options from a file of lines NAME=VALUE. Comments begin with # or ;, values may be in

@@ -92,8 +92,7 @@ ProvideObservation(const ScenarioOptions& options, const NodeContainer& servers)
     {
         NeuralFailureDetectorHelper().InstallObservers(servers);
     }
-    if (options.Writes("heartbeats.csv") || options.Writes("round-trips.csv") ||
-        options.Writes("incidents.csv"))
+    if (FirstThatNeeds(RunFile::Needs::HEARTBEATS, options.files))
     {
         HeartbeatMonitorHelper::InstallIfMissing(servers);
     }

@@ -25,7 +25,8 @@ class ConsensusResultsHelper
     explicit ConsensusResultsHelper(std::string folder);
 
     /**
-     * Asks for a further result.
+     * Asks for a further result. This leaves the run as it is, with one exception: observations,
+     * incidents, heartbeat-trace, round-trip-trace and silence-trace install missing heartbeats.
      * @param option of `consensus-scenario`, without dashes: report, pcap, observations and the
      *        others that name a file; or quiet, to print nothing
      * @throws std::invalid_argument listing the options, if it is none of them

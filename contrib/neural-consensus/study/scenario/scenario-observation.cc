@@ -12,8 +12,6 @@
 #include "ns3/swim-helper.h"
 
 #include <algorithm>
-#include <array>
-#include <map>
 #include <string>
 
 namespace ns3
@@ -32,31 +30,15 @@ MayHaveLiars(const ScenarioOptions& options)
            });
 }
 
+/** @return whether detectors, evidence or a file that was asked for need heartbeats */
 bool
-ShowsPackets(const ScenarioOptions& options)
+NeedsHeartbeats(const ScenarioOptions& options)
 {
-    return std::any_of(RunFiles().begin(), RunFiles().end(), [&](const RunFile& file) {
-        return file.showsPackets && options.Writes(file.name);
-    });
-}
-
-/** @return whether detectors, evidence, files or what records all packets want heartbeats */
-bool
-HasListeners(const ScenarioOptions& options)
-{
-    constexpr std::array FILES = {"heartbeats.csv",
-                                  "incidents.csv",
-                                  "round-trips.csv",
-                                  "observations.csv",
-                                  "silences.csv"};
     return options.areReal || !options.detectors.empty() ||
            (options.actOn &&
             (options.actOn->detector == "heap" || options.actOn->policy->NamesSuccessors())) ||
            options.profile != neural::Profile::CORE ||
-           (options.evidence && MayHaveLiars(options)) || ShowsPackets(options) ||
-           std::any_of(FILES.begin(), FILES.end(), [&](const char* file) {
-               return options.Writes(file);
-           });
+           (options.evidence && MayHaveLiars(options)) || options.recordsHeartbeats;
 }
 
 void
@@ -68,7 +50,7 @@ InstallMonitors(const ScenarioOptions& options, const ConsensusTopology& topolog
     ApplicationContainer monitors = helper.Install(topology.Servers());
     HeartbeatMonitorHelper::AssignStreams(topology.Servers(), OBSERVATION_STREAMS);
     // Heartbeats take most of the time of a run: none are sent where nobody would notice.
-    monitors.Start(HasListeners(options) ? topology.WarmUp() : options.End() + Seconds(1));
+    monitors.Start(NeedsHeartbeats(options) ? topology.WarmUp() : options.End() + Seconds(1));
 }
 
 void
@@ -130,7 +112,9 @@ InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& serv
     if (isRecorded ||
         (observer ? observer->GetProfile() : options.profile) != neural::Profile::CORE)
     {
-        neural.InstallObservers(servers, isRecorded || ShowsPackets(options));
+        const bool showsPackets =
+            FirstThatNeeds(RunFile::Needs::IP_STACK, options.files) != nullptr;
+        neural.InstallObservers(servers, isRecorded || showsPackets);
         for (uint32_t i = 0; i < servers.GetN(); ++i)
         {
             HostVitals::Of(servers.Get(i))->AssignStreams(VITALS_STREAMS + 2 * i);

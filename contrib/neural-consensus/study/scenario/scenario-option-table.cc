@@ -167,13 +167,15 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.backgroundLoad, "SHARE"),
           "cross traffic in leaf-spine and wifi, 0 to 1 (default: the topology's)"},
          {"jitter",
-          Text(raw.jitter, "TIME", "0s"),
-          "standard deviation of a log-normal extra delay per packet"},
-         {"loss", Text(raw.loss, "SHARE", "0"), "packets lost independently, 0 to 1"},
+          Text(raw.jitter, "TIME"),
+          "standard deviation of a log-normal extra delay per packet (default: the topology's)"},
+         {"loss",
+          Text(raw.loss, "SHARE"),
+          "packets lost independently, 0 to 1 (default: the topology's)"},
          {"burst-loss",
-          Text(raw.burstLoss, "SHARE[:TIME|:PACKETS]", "0"),
+          Text(raw.burstLoss, "SHARE[:TIME|:PACKETS]"),
           "packets lost in bursts (Gilbert-Elliott) of this mean time or number of packets, 4 "
-          "packets by default"},
+          "packets unless given (default: the topology's)"},
          {"error-model",
           Text(options.errorModel, "TYPE[...]"),
           "an ErrorModel of ns-3 for each receiving device, as "
@@ -242,7 +244,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "add@TIME:node=ID, remove@TIME:node=ID or transfer@TIME[:node=ID], any number: a change "
           "of membership is retried until it is committed, a leadership transfer is tried once"},
          {"evidence",
-          po::value<bool>(&options.evidence)->default_value(true)->value_name("0|1"),
+          po::value<bool>(&options.evidence)->default_value(true, "true")->value_name("0|1"),
           "whether servers sign their messages and look for proofs of byzantine behaviour "
           "(doc/evidence.md)"},
          {"check-invariants",
@@ -291,18 +293,21 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "other servers report of it; vitals, also its resources. auto is what the models need, "
           "vitals for neural, but core in observations.csv (doc/neural-detector.md)"}});
     std::vector<Line> results;
+    std::vector<Line> ofHeartbeats;
     for (const RunFile& file : RunFiles())
     {
         if (*file.option != '\0')
         {
-            results.push_back({file.option, SwitchOf(options.files, file.name), file.help});
+            (file.needs == RunFile::Needs::HEARTBEATS ? ofHeartbeats : results)
+                .push_back({file.option, SwitchOf(options.files, file.name), file.help});
         }
     }
     results.push_back({"label-strategy",
                        Text(raw.labelStrategy, "NAMES", "plan"),
                        "plan[,state][,symptom]: further labels, for comparison, in "
                        "labels-NAME.csv"});
-    AddGroup(all, "Further results, in the output folder", results);
+    AddGroup(all, "Further results in the output folder, which leave the run as it is", results);
+    AddGroup(all, "Further results that switch heartbeats on", ofHeartbeats);
     return all;
 }
 

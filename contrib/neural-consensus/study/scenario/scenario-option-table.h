@@ -14,7 +14,8 @@ namespace ns3
 struct RawScenarioOptions
 {
     std::string topology, nodes, linkRate, linkDelay, jitter, loss, burstLoss, duplicate, reorder;
-    std::string radios, backgroundLoad, duration, clients, requestRate, transport, watch, profile;
+    std::string radios, distance, backgroundLoad, duration, clients, requestRate, transport, watch,
+        profile;
     std::vector<std::string> detectors, faults;
     std::vector<std::string> operations, hostStalls;
     std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;

@@ -11,6 +11,7 @@
 #include "scenario-option-table.h"
 #include "scenario-record.h"
 #include "study/files/run-files.h"
+#include "study/options/attribute-variable.h"
 #include "study/options/detector-options.h"
 #include "study/options/nearest-option.h"
 #include "study/options/ns3-options.h"
@@ -74,15 +75,32 @@ ReadTopology(const RawScenarioOptions& raw,
     {
         topology.backgroundLoad = ReadShareValue("background-load", raw.backgroundLoad);
     }
-    topology.impairment.jitter = ReadTimeValue("jitter", raw.jitter);
-    topology.impairment.loss = ReadShareValue("loss", raw.loss);
-    topology.impairment.burstLoss = ReadBurstLossValue("burst-loss", raw.burstLoss);
+    if (!raw.distance.empty())
+    {
+        topology.distanceMetres = ReadNumberValue("distance",
+                                                  raw.distance,
+                                                  0.1,
+                                                  1e5,
+                                                  "a number of metres, 0.1 to 100000");
+    }
+    topology.fixed = {values.count("jitter") > 0,
+                      values.count("loss") > 0,
+                      values.count("burst-loss") > 0};
+    if (topology.fixed.jitter)
+    {
+        topology.impairment.jitter = ReadTimeValue("jitter", raw.jitter);
+    }
+    if (topology.fixed.loss)
+    {
+        topology.impairment.loss = ReadShareValue("loss", raw.loss);
+    }
+    if (topology.fixed.burstLoss)
+    {
+        topology.impairment.burstLoss = ReadBurstLossValue("burst-loss", raw.burstLoss);
+    }
     topology.impairment.duplicate = ReadShareValue("duplicate", raw.duplicate);
     topology.impairment.reorder = ReadShareValue("reorder", raw.reorder);
     topology.impairment.Validate();
-    topology.fixed = {!values["jitter"].defaulted(),
-                      !values["loss"].defaulted(),
-                      !values["burst-loss"].defaulted()};
 }
 
 void
@@ -350,12 +368,9 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
 std::string
 WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
 {
-    for (const RunFile& file : RunFiles())
+    if (const RunFile* file = FirstThatNeeds(RunFile::Needs::IP_STACK, options.files))
     {
-        if (file.showsPackets && options.Writes(file.name))
-        {
-            return std::string("--") + file.option;
-        }
+        return std::string("--") + file->option;
     }
     if (!options.errorModel.empty())
     {
@@ -404,7 +419,10 @@ ChooseFiles(ScenarioOptions& options)
     const bool hasClasses =
         std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
     options.diagnosesAll = options.Writes("incidents.csv");
-    const bool hasReport = options.Writes("report.html"); // which shows heartbeats and replication
+    options.recordsHeartbeats =
+        FirstThatNeeds(RunFile::Needs::HEARTBEATS, options.files) != nullptr;
+    // A report shows replication, and heartbeats if the run has any.
+    const bool hasReport = options.Writes("report.html");
     const std::pair<const char*, bool> others[] = {
         {"summary.json", true},
         {"faults.csv", true},
@@ -459,7 +477,10 @@ ParseScenarioOptions(int argc, char* argv[])
         return options;
     }
     RefuseOwnAttributes(unknown, OwnAttributes(), "in a scenario");
-    PassToNs3(unknown, argv[0], NamesOf(description));
+    const std::vector<std::string> ofVariable = ArgumentsOfAttributeVariable(OwnAttributes());
+    std::vector<std::string> forNs3 = unknown;
+    forNs3.insert(forNs3.end(), ofVariable.begin(), ofVariable.end());
+    PassToNs3(forNs3, argv[0], NamesOf(description));
     ReadTopology(raw, values, options);
     CheckErrorModel(options.errorModel);
     options.duration = ReadTimeValue("duration", raw.duration);
@@ -509,12 +530,15 @@ ParseScenarioOptions(int argc, char* argv[])
         options.inputs.push_back(raw.topology);
     }
     ChooseFiles(options);
-    ReadStackValue(raw.stack, WhatNeedsIp(raw, options), unknown, options.topology);
+    ReadStackValue(raw.stack,
+                   WhatNeedsIp(raw, options),
+                   raw.stack == "direct" ? unknown : forNs3, // the variable is no reason to refuse
+                   options.topology);
     if (IsRegisteredTopology(raw.topology)) // which consensus-scenario does not have
     {
         options.command = std::filesystem::path(argv[0]).filename();
     }
-    RecordOptions(description, values, unknown, options);
+    RecordOptions(description, values, forNs3, options);
     return options;
 }
 

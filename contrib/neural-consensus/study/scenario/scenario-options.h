@@ -63,6 +63,7 @@ struct ScenarioOptions
     std::set<std::string> files;     //!< to write there, by the names in RunFiles()
     std::vector<std::string> inputs; //!< files that the run reads
     bool diagnosesAll{false};        //!< also detectors without classes, and the oracle
+    bool recordsHeartbeats{false};   //!< a file that was asked for needs them
     bool evidence{true};             //!< servers sign, and look for proofs against each other
     bool checkInvariants{false};     //!< check the protocol's safety after every step
     bool requestAtFaults{false};     //!< clients send a request at the start of each fault

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-record.h"
 
+#include "study/options/config-file.h"
+
 #include <boost/program_options/parsers.hpp>
+#include <map>
 #include <set>
 
 namespace ns3
@@ -60,20 +63,28 @@ RecordOptions(const po::options_description& description,
     po::variables_map defaults; // a value given may be the default one, as from summary.json
     po::store(po::command_line_parser(std::vector<std::string>()).options(description).run(),
               defaults);
+    std::map<std::string, std::vector<std::string>> recorded;
+    for (const auto& [name, zero] : IMPAIRMENTS_OF_TOPOLOGY)
+    {
+        recorded[name] = {zero};
+    }
     for (const auto& [name, value] : values)
+    {
+        recorded[name] = TextsOf(value);
+    }
+    recorded["nodes"] = {std::to_string(options.topology.servers)};
+    // Without --nodes, powers and regions give the number of servers.
+    const bool hasOtherCount =
+        values.count("powers") > 0 || options.topology.name.rfind("wan:", 0) == 0;
+    for (const auto& [name, texts] : recorded)
     {
         if (LEFT_OUT.count(name) > 0)
         {
             continue;
         }
-        std::vector<std::string> texts = TextsOf(value);
-        bool isDefault = defaults.count(name) > 0 && TextsOf(defaults[name]) == texts;
-        if (name == "nodes" &&
-            values.count("powers") > 0) // whose number counts where no other does
-        {
-            texts = {std::to_string(options.topology.servers)};
-            isDefault = false;
-        }
+        const bool isDefault = values.count(name) == 0 ||
+                               (defaults.count(name) > 0 && TextsOf(defaults[name]) == texts &&
+                                !(name == "nodes" && hasOtherCount));
         const bool isSwitch = description.find(name, false).semantic()->max_tokens() == 0;
         for (const std::string& text : texts)
         {

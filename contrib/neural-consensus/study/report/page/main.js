@@ -191,7 +191,9 @@ function explainColours(runs) {
     rows[`Class by ${name}`] = CLASSES.map((each) => [each.colour, each.name]);
   }
   rows.Latency = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
-  rows.Network = [[COLOUR.candidate, "slow heartbeats"], [COLOUR.fault, "- - no heartbeats"]];
+  rows.Network = runs.every((run) => run.hasHeartbeats)
+    ? [[COLOUR.candidate, "slow heartbeats"], [COLOUR.fault, "- - no heartbeats"]]
+    : [[COLOUR.candidate, "slow or lossy"], [COLOUR.fault, "- - cut or down"]];
   for (const [title, entries] of Object.entries(rows)) {
     const line = d3.select("#legend").append("p");
     line.append("b").text(`${title}: `);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 
 // The cluster at one moment: servers on a circle, and how heartbeats fare between them.
+// A run without heartbeats shows the paths that its faults are at.
 
 const ROLE = {
   leader: { colour: COLOUR.leader, text: "leads" },
@@ -49,14 +50,13 @@ class Network {
   }
 
   #drawLink(a, b, time) {
-    const { state, delay } = this.run.linkAt(a.id, b.id, time);
+    const { state, text } = this.run.linkAt(a.id, b.id, time);
     if (state === "unused") {
       return;
     }
     const { colour, width, dashes } = LINK[state];
     const line = this.svg.append("line").attr("x1", a.x).attr("y1", a.y).attr("x2", b.x).attr("y2", b.y);
     line.attr("stroke", colour).attr("stroke-width", width).attr("stroke-dasharray", dashes);
-    const text = state === "silent" ? "heartbeats are lost" : `heartbeats take ${inWords(delay)}`;
     line.append("title").text(`${a.id} and ${b.id}: ${text}`);
   }
 
@@ -94,7 +94,9 @@ class Network {
     return [
       leader ? `Server ${leader} ${verb}.` : "No server leads.",
       broken ? `Broken: ${broken}.` : "Nothing is broken.",
-      suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",
+      run.detectors.length === 0 ? "No detector watches."
+        : suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",
+      ...(run.hasHeartbeats ? [] : ["The lines show injected faults; with --heartbeat-trace, they show delays."]),
       ...(liars.size > 0 ? [`Proven liars: ${[...liars].join(", ")}.`] : []),
     ].join(" ");
   }

@@ -23,6 +23,9 @@ function inWords(micros) {
   return `${(micros / SECOND).toFixed(size < 100 * SECOND ? 2 : 1)} s`;
 }
 
+const CUTTING_FAULTS = ["partition", "blackout"];
+const IMPAIRING_FAULTS = ["slow-link", "omission", "flapping"];
+
 class Run {
   constructor(data) {
     this.name = data.name;
@@ -49,6 +52,7 @@ class Run {
     }
     this.votes = data.votes && { time: timesOf(data.votes.time), margin: data.votes.margin };
     this.links = new Map(Object.entries(data.links || {}));
+    this.hasHeartbeats = this.links.size > 0;
     for (const link of this.links.values()) {
       link.usual = d3.median(link.delay.filter((delay) => delay >= 0));
     }
@@ -231,23 +235,44 @@ class Run {
     });
   }
 
-  /** How heartbeats between two servers fared in the second of this moment, in the worse way. */
+  /** The state of the path between two servers at a moment, and its description. */
   linkAt(a, b, time) {
+    return this.hasHeartbeats ? this.#linkByHeartbeats(a, b, time) : this.#linkByFaults(a, b, time);
+  }
+
+  /** What the injected faults do to a path. */
+  #linkByFaults(a, b, time) {
+    if ([a, b].some((id) => this.roleAt(id, time).role === "down")) {
+      return { state: "silent", text: "a server is down" };
+    }
+    const isOnPath = ({ kind, server, links }) => links.length > 0
+      ? links.some((way) => way.includes(a) && way.includes(b))
+      : [a, b].includes(server) && [...CUTTING_FAULTS, ...IMPAIRING_FAULTS].includes(kind);
+    const kinds = this.faultsAt(time).filter(isOnPath).map(({ kind }) => kind);
+    if (kinds.length === 0) {
+      return { state: "usual", text: "no fault" };
+    }
+    return { state: kinds.some((kind) => CUTTING_FAULTS.includes(kind)) ? "silent" : "slow", text: kinds.join(", ") };
+  }
+
+  /** How heartbeats between two servers fared in the second of this moment, in the worse way. */
+  #linkByHeartbeats(a, b, time) {
+    const silent = { state: "silent", text: "heartbeats are lost" };
     const second = Math.floor((time - this.begin) / SECOND);
     const ways = [`${a}>${b}`, `${b}>${a}`].map((way) => this.links.get(way)).filter(Boolean);
     if (ways.length > 0 && [a, b].some((id) => this.roleAt(id, time).role === "down")) {
-      return { state: "silent" };
+      return silent;
     }
     const sent = ways.filter(({ delay, lost }) => delay[second] >= 0 || lost[second] > 0);
     if (sent.length === 0) {
       return { state: "unused" };
     }
     if (sent.some(({ delay }) => delay[second] < 0)) {
-      return { state: "silent" };
+      return silent;
     }
     const delay = d3.max(sent, (way) => way.delay[second]);
     const usual = d3.max(sent, (way) => way.usual);
     const isSlow = delay > 2 * usual && delay > usual + 1000;
-    return { state: isSlow ? "slow" : "usual", delay };
+    return { state: isSlow ? "slow" : "usual", text: `heartbeats take ${inWords(delay)}` };
   }
 }
