@@ -21,7 +21,8 @@ constexpr double NEEDED = 2.0 / 3;
 } // namespace
 
 VotingPower::VotingPower(std::vector<uint64_t> powers)
-    : m_powers(std::move(powers))
+    : m_powers(std::move(powers)),
+      m_quorums(m_powers)
 {
 }
 
@@ -29,6 +30,10 @@ void
 VotingPower::Watch(Ptr<ConsensusServer> server)
 {
     server->TraceConnectWithoutContext("Votes", MakeCallback(&VotingPower::OnVotes, this));
+    if (const auto validator = DynamicCast<TendermintApplication>(server))
+    {
+        m_quorums.Watch(validator);
+    }
 }
 
 void
@@ -78,6 +83,10 @@ VotingPower::Write(const std::string& path) const
 std::optional<double>
 VotingPower::GetLeastMargin() const
 {
+    if (const auto share = m_quorums.GetShareInWorstHalt())
+    {
+        return *share - NEEDED;
+    }
     std::optional<double> least;
     for (const auto& [number, height] : m_heights)
     {

@@ -2,6 +2,8 @@
 #ifndef VOTING_POWER_H
 #define VOTING_POWER_H
 
+#include "quorum-watch.h"
+
 #include "ns3/consensus-server.h"
 #include "ns3/nstime.h"
 
@@ -31,7 +33,10 @@ class VotingPower
     /** @param path of votes.csv */
     void Write(const std::string& path) const;
 
-    /** @return the least margin of any height, as a share of all power; nothing before the first */
+    /**
+     * @return the least margin of any height, as a share of all power; nothing before the first. It
+     *         is 0 or less if the chain has halted for want of a quorum.
+     */
     std::optional<double> GetLeastMargin() const;
 
   private:
@@ -47,6 +52,7 @@ class VotingPower
 
     std::vector<uint64_t> m_powers;
     std::map<uint64_t, Height> m_heights;
+    QuorumWatch m_quorums;
 };
 
 } // namespace ns3

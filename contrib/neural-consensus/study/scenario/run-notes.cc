@@ -35,6 +35,10 @@ WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& 
     {
         return "the network had no path between servers, see faults.csv";
     }
+    if (!setting.fullBus.empty())
+    {
+        return "the full bus";
+    }
     if (setting.roundTrip >= least)
     {
         return "a round trip takes up to " + InSeconds(setting.roundTrip) +
@@ -50,8 +54,10 @@ WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& 
     {
         return "all servers have the same election timeout, so their votes split";
     }
+    const std::string options =
+        setting.hasDistance ? "--distance and --loss" : "--loss and --link-rate";
     return (setting.errorModel.empty() ? "" : setting.errorModel + ", or ") +
-           (log.faults.empty() ? "no majority could exchange votes, see --loss and --link-rate"
+           (log.faults.empty() ? "no majority could exchange votes, see " + options
                                : "the faults may have left no majority that can exchange votes");
 }
 
@@ -68,6 +74,21 @@ NoteErrorModel(const RunSetting& setting,
     {
         notes.push_back("Likely cause of the unanswered requests: " + setting.errorModel +
                         ", or other losses of the network");
+    }
+}
+
+void
+NoteShortTimeout(const RunSetting& setting,
+                 const ClientFigures& clients,
+                 std::vector<std::string>& notes)
+{
+    if (setting.clientTimeout.value_or(Time::Max()) < setting.healthyWait &&
+        clients.availability.value_or(1) < 1)
+    {
+        notes.push_back("Clients give a request up after " + InSeconds(*setting.clientTimeout) +
+                        ", but it may need " + InSeconds(setting.healthyWait) +
+                        " without any fault. That lowers their availability: see "
+                        "--ns3::RaftClientApplication::Timeout");
     }
 }
 
@@ -116,6 +137,11 @@ NotesOn(const RunRecord& record,
         const ClusterOutages* outages)
 {
     std::vector<std::string> notes;
+    if (!setting.fullBus.empty())
+    {
+        notes.push_back(setting.fullBus);
+    }
+    NoteShortTimeout(setting, clients, notes);
     if (outages == nullptr)
     {
         if (!record.firstCommit)
@@ -133,7 +159,10 @@ NotesOn(const RunRecord& record,
     const auto elected = std::find_if(record.standings.begin(), record.standings.end(), leads);
     if (elected == record.standings.end())
     {
-        return {"No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting)};
+        const std::string note =
+            "No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting);
+        return setting.fullBus.empty() ? std::vector{note}
+                                       : std::vector{note + ". " + setting.fullBus};
     }
     if (setting.firstFaultOfLeader && *setting.firstFaultOfLeader < elected->time)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "run-results.h"
 
+#include "bus-load.h"
 #include "cluster-observation.h"
 #include "delay-meter.h"
 #include "heartbeat-gaps.h"
@@ -68,6 +69,7 @@ class RunResults::Recording
     void Animate();
     std::vector<faults::FaultRecord> FaultsOfRelays() const;
     faults::FaultLog CompleteLog() const;
+    double HeartbeatsPerSecond() const;
     void WriteFiles(const faults::FaultLabeller& labels,
                     const judge::NaturalSilences& silences,
                     const RunQos& qos,
@@ -82,6 +84,7 @@ class RunResults::Recording
     ClusterObservation m_observation;
     UnexplainedSilences m_silences;
     HeartbeatGaps m_gaps;
+    BusLoad m_buses;
     RunDiagnosis m_diagnosis;
     Ptr<FaultInjector> m_injector;
     std::vector<FaultInjectorHelper::Installed> m_relays;
@@ -104,6 +107,7 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
       m_observation(topology.Servers()),
       m_silences(m_cluster->Servers(), m_observation),
       m_gaps(m_observation),
+      m_buses(topology),
       m_diagnosis(options, m_observation),
       m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
 {
@@ -235,6 +239,18 @@ RunResults::Recording::CompleteLog() const
     return log;
 }
 
+/** @return the heartbeats and replies that the servers send; 0 in a run without heartbeats */
+double
+RunResults::Recording::HeartbeatsPerSecond() const
+{
+    const auto& monitors = m_observation.Monitors();
+    const bool areSent = std::any_of(monitors.begin(), monitors.end(), [](const auto& monitor) {
+        return monitor->IsUp();
+    });
+    const auto pairs = static_cast<double>(m_observation.Pairs().size());
+    return areSent ? 2 * pairs / m_observation.Period().GetSeconds() : 0;
+}
+
 Time
 RunResults::Recording::EndOfServers() const
 {
@@ -283,6 +299,7 @@ RunResults::Recording::Finish()
                                   FaultsOfRelays(),
                                   m_options.duration - (endsWithFault ? Time(0) : jitter.Get()));
     m_silences.AddNote(log, span, setting);
+    setting.fullBus = m_buses.Describe(HeartbeatsPerSecond());
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     const neural::TimeSpan run{ToNanos(span.begin), ToNanos(span.end)};
     const judge::NaturalSilences silences = judge::FindNaturalSilences(m_gaps.Finish(),

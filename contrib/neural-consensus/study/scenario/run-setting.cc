@@ -59,8 +59,9 @@ SettingOf(const ScenarioOptions& options,
     RunSetting setting;
     setting.errorModel = DescribeErrorModel(options.errorModel);
     setting.roundTrip = 2 * topology.PathLatency();
-    setting.latencyLimit = options.latencyLimit.value_or(
-        DefaultLatencyLimit(options, 2 * topology.UsualLatency(), cluster));
+    setting.healthyWait = DefaultLatencyLimit(options, 2 * topology.UsualLatency(), cluster);
+    setting.latencyLimit = options.latencyLimit.value_or(setting.healthyWait);
+    setting.hasDistance = options.topology.distanceMetres.has_value();
     setting.electionTimeoutMin = TimeOf(cluster.Servers(), "ElectionTimeoutMin");
     setting.electionTimeoutMax = TimeOf(cluster.Servers(), "ElectionTimeoutMax");
     if (setting.electionTimeoutMax)
@@ -91,6 +92,7 @@ SettingOf(const ScenarioOptions& options,
     {
         setting.actsOn = options.actOn->detector.substr(0, options.actOn->detector.find(':'));
     }
+    setting.clientTimeout = TimeOf(cluster.Clients(), "Timeout");
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
     const ApplicationContainer& clients = cluster.Clients();
     if (std::all_of(clients.Begin(), clients.End(), [](Ptr<Application> client) {

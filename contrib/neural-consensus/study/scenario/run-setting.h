@@ -27,8 +27,12 @@ struct RunSetting
     std::optional<Time> electionTimeoutMax; //!< likewise
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
+    std::optional<Time> clientTimeout;      //!< after which simulated clients give a request up
+    Time healthyWait;                       //!< that a request may need without any fault
     std::optional<Time> thinkTime;          //!< if all clients run a closed loop
     std::string errorModel;                 //!< of the user, in words; or empty
+    std::string fullBus;                    //!< a note on a CSMA bus that was full; or empty
+    bool hasDistance{false};                //!< whether the user has moved the stations of wifi
     std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
     bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts

@@ -109,7 +109,13 @@ RunSummary::Print(std::ostream& out,
         out << "Tendermint: " << Counted(cluster.commits, "block", "blocks") << ", up to "
             << Counted(cluster.highestAttempt, "round", "rounds") << " for one, longest pause "
             << Rounded(cluster.longestPause.GetSeconds()) << " s";
-        if (m_record.leastMargin)
+        if (m_record.leastMargin && *m_record.leastMargin <= 0)
+        {
+            out << "; halted without a quorum, with the votes of "
+                << std::lround(1000 * (*m_record.leastMargin + 2.0 / 3)) / 10.0
+                << " % of the voting power where it needs over two thirds";
+        }
+        else if (m_record.leastMargin)
         {
             out << "; at least " << std::lround(1000 * *m_record.leastMargin) / 10.0
                 << " % of the voting power more than needed";
@@ -189,9 +195,12 @@ RunSummary::PrintClients(std::ostream& out, const ClientFigures& figures) const
     out << '\n';
     if (figures.lostShare)
     {
+        const bool givesUpEarlier =
+            m_setting.clientTimeout.value_or(Time::Max()) < m_setting.latencyLimit;
         out << "Clients lose " << std::lround(3600 * *figures.lostShare)
             << " s an hour in requests that wait over "
-            << 1000 * m_setting.latencyLimit.GetSeconds() << " ms (--latency-limit)\n";
+            << 1000 * m_setting.latencyLimit.GetSeconds() << " ms (--latency-limit)"
+            << (givesUpEarlier ? ", or that time out sooner\n" : "\n");
     }
 }
 
