@@ -21,26 +21,13 @@ endif()
 if(TARGET neural-consensus-hdf5)
   install(TARGETS neural-consensus-hdf5 EXPORT neural-consensus-targets)
 endif()
-install(DIRECTORY models configs python/neural_consensus/systems wireshark
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus PATTERN __pycache__ EXCLUDE)
-install(FILES python/neural_consensus/model_host.py python/neural_consensus/model_inputs.py
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus)
-install(DIRECTORY contrib/neural-consensus/study/report/page/
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus/report)
-# Programs find the data of the examples as they find models.
-install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus
-        FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN "a-model-in-python.py" PATTERN __pycache__ EXCLUDE)
+nc_install_shipped_files()
 # Debian's Python looks there below /usr; elsewhere the command finds the package by itself.
 install(DIRECTORY python/neural_consensus DESTINATION lib/python3/dist-packages PATTERN __pycache__ EXCLUDE)
 install(PROGRAMS scripts/neural-consensus TYPE BIN)
 # Where Wireshark looks for plugins by itself; on Debian that is below a folder for the architecture.
 install(FILES wireshark/neural-consensus.lua
         DESTINATION lib/${CMAKE_LIBRARY_ARCHITECTURE}/wireshark/plugins)
-if(NC_D3)
-  install(FILES "${NC_D3}" "${NC_D3_LICENCE}" DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus/d3)
-endif()
-install(FILES "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/../share/neural-consensus/commit"
-        DESTINATION ${CMAKE_INSTALL_DATADIR}/neural-consensus)
 # Beside its own licences, the file has that of the D3 that is installed: they differ by version.
 file(READ cmake/copyright copyright)
 if(NC_D3)

@@ -21,9 +21,9 @@ Usage: scripts/test-matrix.sh NAME...
                 GoogleTest: ./test.py passes, the scenario writes the same bytes
   tree-minimal  the same without these three, with a link to the module's folder
   tree-source   as a clone in a copy of the ns-3 source tree that the variable NS3_SOURCE names, with
-                this system's packages and LibTorch: the README's C++ lines, the tools, error models
-                and ./test.py work, and the scenario writes the same bytes. The variable NS3_OPTIONS
-                may have further options for ./ns3 configure.
+                this system's packages and LibTorch: the README's C++ lines, ./ns3 install, the tools,
+                error models and ./test.py work, and the scenario writes the same bytes. The variable
+                NS3_OPTIONS may have further options for ./ns3 configure.
   oldest        with the oldest CMake, Python and Python libraries that doc/install.md names, it
                 builds, lstm and a program with LibTorch run, and the tests of the tools pass
   newest        the same with the latest ones of conda-forge, and with its LibTorch
@@ -223,7 +223,7 @@ tree_source() {
     --enable-tests --filter-module-examples-and-tests=neural-consensus "${options[@]}" \
     -DNC_TESTS=OFF -UTorch_DIR
   ! grep -A 3 "^CMake Warning.*$module" "$cache/$name.log" || fail "$name: the module makes CMake warn"
-  for check in readme_lines missing_parts tools attributes test_py changed_module; do
+  for check in readme_lines installed missing_parts tools attributes test_py changed_module; do
     step "$name" "$check" "${there[@]}" "$module/test/in-tree.sh" "$check"
   done
   step "$name" "scenario" run_scenario "${there[@]}" ./ns3 run consensus-scenario --

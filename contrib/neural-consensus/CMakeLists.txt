@@ -28,9 +28,9 @@ get_filename_component(nc_repository "${nc_folder}/../.." ABSOLUTE)
 include(shipped.cmake)
 nc_link_shipped_folders()
 include(unity.cmake)
-include(study.cmake)
 include(old-headers.cmake)
 if(NOT COMMAND build_lib)
+  include(study.cmake)
   include(standalone.cmake)
   return()
 endif()
@@ -40,7 +40,7 @@ endif()
 include(in-tree.cmake)
 build_lib(
   LIBNAME neural-consensus
-  SOURCE_FILES ${nc_sources}
+  SOURCE_FILES ${nc_sources} ${nc_study_sources}
   HEADER_FILES ${nc_headers}
   LIBRARIES_TO_LINK
     ${libcore}
@@ -56,6 +56,7 @@ build_lib(
     ${libapplications}
     ${nc_optional_libraries}
     ${ZLIB_LIBRARIES}
+    ${nc_study_libraries}
     ${CMAKE_DL_LIBS}
   TEST_SOURCES ${nc_test_suite}
 )

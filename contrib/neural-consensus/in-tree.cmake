@@ -1,17 +1,28 @@
 # What ns-3's build_lib() does not do by itself. Included by CMakeLists.txt inside an ns-3 tree.
 
+if(NOT libneural-consensus)
+  message(FATAL_ERROR "ns-3 names a module after its folder: rename the clone to contrib/neural-consensus")
+endif()
+
 option(NC_TORCH "Build the neural part where LibTorch is found" ON)
 option(NC_TESTS "With ns-3's tests, also build the unit tests where GoogleTest is found" ON)
 if(POLICY CMP0167)
   cmake_policy(SET CMP0167 NEW)
 endif()
 find_package(Boost REQUIRED COMPONENTS program_options)
+find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
+
+# In a tree, study/ is a part of the module's library, since pkg-config and ns-3's Python bindings
+# know one library for a module. Its own libraries are paths, which ns-3 copies into the .pc file.
+get_target_property(nc_program_options Boost::program_options LOCATION)
+set(nc_study_libraries ${nc_program_options} ${OPENSSL_CRYPTO_LIBRARY})
 
 # Without wifi the module builds all topologies but that one.
 set(nc_optional_libraries)
 include(version.cmake)
-set(nc_definitions NC_VERSION="${nc_version}" NC_NS3_VERSION="${NS3_VER}" NC_IN_TREE)
+set(nc_definitions NC_VERSION="${nc_version}" NC_NS3_VERSION="${NS3_VER}" NC_IN_TREE
+                   $<$<BOOL:${NC_REAL_SERVERS}>:NC_REAL_SERVERS>)
 if("wifi" IN_LIST ns3-all-enabled-modules OR "wifi" IN_LIST libs_to_build)
   set(nc_optional_libraries ${libwifi})
   list(APPEND nc_definitions NC_HAVE_WIFI)
@@ -44,22 +55,32 @@ macro(nc_finish_in_tree)
       if(NOT nc_alias)
         target_compile_definitions(${target} PRIVATE ${nc_definitions})
         target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
+        target_include_directories(${target} SYSTEM PRIVATE ${Boost_INCLUDE_DIRS} ${OPENSSL_INCLUDE_DIR})
       endif()
     endif()
   endforeach()
 
-  nc_offer_old_headers(${libneural-consensus} "${CMAKE_CURRENT_BINARY_DIR}/old-headers")
-  nc_add_study_library(${libneural-consensus})
-  # Programs in ns-3's scratch/ link modules alone, and so get ConsensusResultsHelper and the like.
-  set_property(TARGET ${libneural-consensus} APPEND PROPERTY INTERFACE_LINK_LIBRARIES
-    "$<BUILD_INTERFACE:$<$<NOT:$<BOOL:$<TARGET_PROPERTY:NC_WITHOUT_STUDY>>>:neural-consensus-study>>")
+  nc_note_commit()
+  add_dependencies(${libneural-consensus} nc-commit)
+  nc_install_shipped_files()
+
+  # What programs in this tree need beside the library.
+  add_library(neural-consensus-study INTERFACE)
+  target_link_libraries(neural-consensus-study INTERFACE ${libneural-consensus} Boost::program_options)
+  nc_offer_old_headers(neural-consensus-study "${CMAKE_CURRENT_BINARY_DIR}/old-headers")
+  # Programs in ns-3's scratch/ link modules alone. This waits until ns-3 has written the .pc file.
+  cmake_language(EVAL CODE "
+    cmake_language(DEFER DIRECTORY [[${PROJECT_SOURCE_DIR}]] CALL
+      set_property TARGET ${libneural-consensus} APPEND PROPERTY INTERFACE_LINK_LIBRARIES
+      [[$<BUILD_INTERFACE:$<$<NOT:$<BOOL:$<TARGET_PROPERTY:NC_IS_PLUGIN>>>:neural-consensus-study>>]])")
   include(torch.cmake)
   nc_add_torch_library(${libneural-consensus})
   if(TARGET neural-consensus-torch)
-    # mold would copy parts of that static library in, whose types would then be registered twice.
-    set_target_properties(neural-consensus-torch PROPERTIES NC_WITHOUT_STUDY TRUE)
+    set_target_properties(neural-consensus-torch PROPERTIES NC_IS_PLUGIN TRUE)
+    target_include_directories(neural-consensus-torch PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
     # Any program may load it at run time, so ./ns3 run has to build it, too.
     add_dependencies(neural-consensus-study neural-consensus-torch)
+    install(TARGETS neural-consensus-torch DESTINATION ${CMAKE_INSTALL_LIBDIR})
   endif()
 
   # Without ns-3's own shared libraries, programs are linked with nothing but ns-3.
@@ -73,6 +94,9 @@ macro(nc_finish_in_tree)
         SOURCE_FILES ${program}
         LIBRARIES_TO_LINK neural-consensus-study
         EXECUTABLE_DIRECTORY_PATH ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/contrib/neural-consensus)
+      if(program MATCHES "/scratch/[^/]+$")
+        install(TARGETS ${name} DESTINATION ${CMAKE_INSTALL_BINDIR})
+      endif()
     endforeach()
     nc_offer_example(a-detector-of-your-own)
   endif()

@@ -40,3 +40,25 @@ function(nc_note_commit)
             -P "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/commit.cmake"
     COMMENT "" VERBATIM)
 endfunction()
+
+# Installs copies of what nc_link_shipped_folders() and nc_note_commit() put beside the libraries.
+function(nc_install_shipped_files)
+  get_filename_component(folder "${CMAKE_CURRENT_FUNCTION_LIST_DIR}" REALPATH)
+  get_filename_component(repository "${folder}/../.." ABSOLUTE)
+  set(data ${CMAKE_INSTALL_DATADIR}/neural-consensus)
+  set(python "${repository}/python/neural_consensus")
+  install(DIRECTORY "${repository}/models" "${repository}/configs" "${repository}/wireshark"
+                    "${python}/systems"
+          DESTINATION ${data} PATTERN __pycache__ EXCLUDE)
+  install(FILES "${python}/model_host.py" "${python}/model_inputs.py"
+                "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/../share/neural-consensus/commit"
+          DESTINATION ${data})
+  install(DIRECTORY "${folder}/study/report/page/" DESTINATION ${data}/report)
+  # Programs find the data of the examples as they find models.
+  install(DIRECTORY "${repository}/examples" DESTINATION ${data}
+          FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN "a-model-in-python.py"
+          PATTERN __pycache__ EXCLUDE)
+  if(NC_D3)
+    install(FILES "${NC_D3}" "${NC_D3_LICENCE}" DESTINATION ${data}/d3)
+  endif()
+endfunction()

@@ -1,4 +1,4 @@
-# What the programs in scratch/ are made of, beside the module's library: users of the module alone
+# What the programs in scratch/ are made of, beside an installed ns-3: users of the module alone
 # need neither its code nor Boost.Program_options. Programs with something of their own, such as
 # examples/a-detector-of-your-own.cc, link it.
 #
@@ -10,9 +10,8 @@ function(nc_add_study_library module)
   add_library(neural-consensus-study STATIC EXCLUDE_FROM_ALL ${nc_study_sources})
   nc_unite(neural-consensus-study ${nc_study_sources})
   nc_read_headers_once(neural-consensus-study)
-  if(NOT COMMAND build_lib) # a run spends its time in the module's library
-    target_compile_options(neural-consensus-study PRIVATE $<$<CONFIG:Release>:-O1>)
-  endif()
+  # A run spends its time in the module's library.
+  target_compile_options(neural-consensus-study PRIVATE $<$<CONFIG:Release>:-O1>)
   # Private headers are spelled by their path from here.
   target_include_directories(neural-consensus-study
     PUBLIC "$<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>")
