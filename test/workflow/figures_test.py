@@ -114,6 +114,11 @@ class Figures(unittest.TestCase):
             self.skipTest("this Wireshark runs no plugins for root")
         self.assertEqual(printed.split(), block_of("captures.md", "asks 1 for").split())
 
+    def test_of_lost_packets(self):
+        lines, lost = self.shell(block_of("captures.md", "lostPackets=")).split()
+        self.assertEqual(lines, lost)
+        self.assertGreater(int(lost), 100)
+
 
 class Excerpts(unittest.TestCase):
     """Of the CSV files that studies have written."""
