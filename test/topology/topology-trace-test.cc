@@ -1,3 +1,4 @@
+#include "model/net/netem-series.h"
 #include "topology/topology-file.h"
 
 #include <gtest/gtest.h>
@@ -46,7 +47,10 @@ TEST(TopologyTrace, HalvesARoundTripUnlessItHasWaitedForTheEndOfAStall)
          "0,a,b,20ms,\n1,a,b,2520ms,\n2,a,b,1520ms,\n3,a,b,520ms,\n3.5,a,b,20ms,\n",
          {10, 2510, 1510, 510, 10}},
         {"a stall on the longer route", "0,a,b,4ms,\n1,a,b,1100ms,\n2,a,b,100ms,\n", {2, 1050, 50}},
-        {"a stall before a loss", "0,a,b,1520ms,\n1,a,b,,1\n2,a,b,20ms,\n", {1510, 760, 10}},
+        {"the end of a full queue",
+         "0,a,b,1500ms,\n1,a,b,1500ms,\n2,a,b,1500ms,\n3,a,b,20ms,\n",
+         {750, 750, 750, 10}},
+        {"a stall before a loss", "0,a,b,1520ms,\n1,a,b,,1\n2,a,b,20ms,\n", {1510, 10, 10}},
     };
 
     for (const auto& each : cases)
@@ -58,6 +62,40 @@ TEST(TopologyTrace, HalvesARoundTripUnlessItHasWaitedForTheEndOfAStall)
             delays.push_back(Time(sample.delay).GetMilliSeconds());
         }
         EXPECT_EQ(delays, each.oneWayMs) << each.what;
+    }
+}
+
+TEST(TopologyTrace, HasTheLongestRoundTripOfItsFile)
+{
+    const std::string plateau = "__" + std::string(100, '-') + std::string(300, '_');
+    const std::string changing = "_-_--_---__-_--_____-_-__--_-" + std::string(300, '_');
+    const std::pair<int64_t, std::string> traces[] = // time between rows in ms, and the high rows
+        {{20, plateau},
+         {200, plateau},
+         {1000, plateau},
+         {20, changing},
+         {200, changing},
+         {1000, changing}};
+    for (const int64_t high : {45, 300, 600, 1500})
+    {
+        for (const auto& [period, rows] : traces)
+        {
+            std::string text = "time_ms,from,to,rtt_ms\n";
+            for (std::size_t row = 0; row < rows.size(); ++row)
+            {
+                text += std::to_string(row * period) + ",a,b," +
+                        std::to_string(rows[row] == '-' ? high : 20) + "\n";
+            }
+            const TopologyFile file = Parse(text);
+            NetemSeries path(file.samples[1], file.period, Time(0), Time(0));
+            Time longest;
+            for (Time sent; sent < file.period / 2; sent += MilliSeconds(period) / 7)
+            {
+                const Time there = path.Meet(sent).delay;
+                longest = Max(longest, there + path.Meet(sent + there).delay);
+            }
+            EXPECT_NEAR(longest.GetMilliSeconds(), high, 20) << period << " ms: " << rows;
+        }
     }
 }
 

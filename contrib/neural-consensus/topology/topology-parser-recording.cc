@@ -6,31 +6,90 @@
 
 #include <algorithm>
 #include <iterator>
+#include <list>
+#include <optional>
 #include <string>
 #include <utility>
 
 namespace ns3
 {
 
+namespace
+{
+
+using PlainSamples = std::vector<NetemSamples::Plain>;
+
+/** @return the time until which a sample holds; the last one is taken for a moment */
+int64_t
+EndOfSample(const PlainSamples& samples, std::size_t i)
+{
+    return i + 1 < samples.size() ? samples[i + 1].at : samples[i].at + 1;
+}
+
+/** @return the longest round trip while the answers of a sample return; nothing if all are lost */
+std::optional<int64_t>
+RoundTripAtReturn(const PlainSamples& samples, std::size_t i)
+{
+    const auto isBefore = [](int64_t at, const auto& sample) { return at < sample.at; };
+    const int64_t roundTrip = samples[i].delay;
+    auto later = std::prev(
+        std::upper_bound(samples.begin(), samples.end(), samples[i].at + roundTrip, isBefore));
+    std::optional<int64_t> longest;
+    for (; later != samples.end() && (!longest || later->at < EndOfSample(samples, i) + roundTrip);
+         ++later)
+    {
+        if (later->loss < 1.0)
+        {
+            longest = std::max(longest.value_or(0), later->delay);
+        }
+    }
+    return longest;
+}
+
+/** The requests of one sample, whose answers take the delay of later samples. */
+struct Requests
+{
+    int64_t firstArrival;
+    int64_t lastArrival;
+    int64_t delay;
+    int64_t roundTrip;
+};
+
+} // namespace
+
 /**
  * Gives each direction its part of round trips, which is half: a longer route or a full queue
- * delays both. A stall differs in that it is over when the answer returns. The request has then
- * waited alone, and gets all of the round trip but the answer's usual half.
+ * delays both. A stall differs in that it is over when the answer returns, so a packet waits for
+ * all of it in one direction. No request and its answer together take longer than was measured.
  */
 void
 TopologyParser::HalveRoundTrips(std::vector<Sample>& samples)
 {
-    const auto isBefore = [](int64_t at, const Sample& sample) { return at < sample.at; };
-    const auto arrives = [](const Sample& sample) { return sample.loss < 1.0; };
-    for (auto sample = samples.begin(); sample != samples.end(); ++sample)
+    std::list<Requests> underWay;
+    for (std::size_t i = 0; i < samples.size(); ++i)
     {
-        const int64_t roundTrip = sample->delay;
-        const auto atReturn =
-            std::prev(std::upper_bound(sample, samples.end(), sample->at + roundTrip, isBefore));
-        const auto after =
-            arrives(*sample) ? std::find_if(atReturn, samples.end(), arrives) : samples.end();
-        const bool isStall = after != samples.end() && roundTrip > 2 * after->delay;
-        sample->delay = isStall ? roundTrip - after->delay / 2 : roundTrip / 2;
+        Sample& sample = samples[i];
+        const int64_t roundTrip = sample.delay;
+        const int64_t end = EndOfSample(samples, i);
+        const auto after = sample.loss < 1.0 ? RoundTripAtReturn(samples, i) : std::nullopt;
+        const bool isStall =
+            after && roundTrip > 2 * *after && sample.at + roundTrip - *after / 2 >= end;
+        sample.delay = isStall ? roundTrip - *after / 2 : roundTrip / 2;
+        underWay.remove_if(
+            [&sample](const Requests& each) { return each.lastArrival <= sample.at; });
+        for (const Requests& requests : underWay)
+        {
+            if (requests.firstArrival < end)
+            {
+                sample.delay = std::min(sample.delay,
+                                        std::max(roundTrip, requests.roundTrip) - requests.delay);
+            }
+        }
+        if (sample.loss < 1.0)
+        {
+            underWay.push_back(
+                {sample.at + sample.delay, end + sample.delay, sample.delay, roundTrip});
+        }
     }
 }
 
