@@ -26,6 +26,21 @@ class Statuses(unittest.TestCase):
                 self.assertEqual((done.status, found), (0, lost), done.said)
                 self.assertIn(said, done.said)
 
+    def test_a_text_for_lost_arrivals_that_is_also_the_status_of_success(self):
+        for rows, options, lost in [("1,<NA>,x 2,2.5,<NA>", [], [0]),
+                                    ("1,1.5,<NA> 2,<NA>,x 3,3.5,<NA>", [], None),
+                                    ("1,1.5,<NA> 2,2.5,<NA>", [], None),
+                                    ("1,1.5,<NA> 2,<NA>,x 3,3.5,<NA>", ["--lost-status=x"], [1])]:
+            with self.subTest(rows=rows, options=options):
+                text = "\n".join(["sent_s,arrived_s,error", *rows.split(), ""])
+                done = run("import-recording", text, "--lost=<NA>", *options)
+                if lost is None:
+                    self.assertEqual(done.status, 2)
+                    self.assertIn("expected --lost-status", done.said)
+                else:
+                    found = [row for row, line in enumerate(done.lines[1:]) if line.endswith(",")]
+                    self.assertEqual((done.status, found), (0, lost), done.said)
+
     def test_a_failed_ping_is_lost_whatever_its_latency(self):
         for column, good, bad, latency, options in [
                 ("Status", "OK", "Timeout", "2000", PINGS),

@@ -78,10 +78,19 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         unused = ["" if column in columns.values() else name for column, name in enumerate(header)]
         statuses = Statuses(unused, options.lost_status)
 
-    def has_failed(cells: list[str]) -> bool:
-        if options.lost and options.lost in statuses.of(cells).values():
-            _take_as_status(options.lost, options.lost_status, statuses)
-        return statuses.has_failed(cells)
+    lost_marks: set[str] = set()  # "arrival" and "status", once the text of --lost has marked one
+
+    def has_failed(cells: list[str], arrival: str) -> bool:
+        if arrival == options.lost:
+            lost_marks.add("arrival")
+        elif is_missing(arrival):
+            return True
+        elif options.lost and not lost_marks and options.lost in statuses.of(cells).values():
+            if _take_as_status(options.lost, options.lost_status, statuses):
+                lost_marks.add("status")
+        if len(lost_marks) > 1:
+            raise _ambiguous(options.lost)
+        return arrival == options.lost or statuses.has_failed(cells)
 
     def read(cells: list[str], may_be_cut: bool) -> str:
         if len(cells) <= max(columns.values()) or any(cells[len(header):]):
@@ -96,7 +105,7 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         if past.sent is not None and sent < past.sent and number >= past.number:
             raise Refusal(f"sent at {sent} after {past.sent}, expected rows in the order of sending, or seq "
                           "in that order")
-        is_lost = is_missing(named["arrived"]) or named["arrived"] == options.lost or has_failed(cells)
+        is_lost = has_failed(cells, named["arrived"])
         arrived = None if is_lost else clock.read("arrived", named["arrived"])
         is_short = may_be_cut and len(named["arrived"]) < past.digits
         if is_short and arrived is not None and arrived - sent < past.least:
@@ -124,6 +133,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
             note("the last row is cut off, and left out")
     if not pasts:
         raise Refusal("no heartbeats, expected a row for each below the header")
+    if "status" in lost_marks and all(past.arrived is None for past in pasts.values()):
+        raise _ambiguous(options.lost)
     if names_unused:
         statuses.note_answered()
         if statuses.left_out():
@@ -133,16 +144,22 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         note(f"servers have numbers: {names}")
 
 
-def _take_as_status(lost: str, chosen: list[str] | None, statuses: Statuses) -> None:
+def _ambiguous(lost: str) -> Refusal:
+    return Refusal(f"--lost={lost} is also the status of heartbeats that arrive, expected "
+                   "--lost-status with a status that marks a loss")
+
+
+def _take_as_status(lost: str, chosen: list[str] | None, statuses: Statuses) -> bool:
     """Older command lines name a status with --lost. That holds where the text cannot mean success."""
     if is_failure(lost, chosen):
-        return
-    if is_missing(lost) or NO_ARRIVAL.fullmatch(lost):
+        return False
+    if chosen or is_missing(lost) or NO_ARRIVAL.fullmatch(lost):
         note("--lost is for arrivals, so a status of {0!r} counts as answered; --lost-status={0} makes it "
              "lost", lost)
-    else:
-        note("--lost for a status is deprecated, expected --lost-status={}", lost)
-        statuses.add_failure(lost)
+        return False
+    note("--lost for a status is deprecated, expected --lost-status={}", lost)
+    statuses.add_failure(lost)
+    return True
 
 
 def _columns(header: list[str], options: Namespace) -> tuple[dict[str, int], dict[str, int]]:
