@@ -27,6 +27,11 @@ class TextTraces(Runs):
         split_vote = ["--duration=3s", "--election-timeout=1s..1s", "--topology=mesh"]
         self.assert_printed(split_vote, [r"RequestVoteReply \d>\d term=1 vote refused"])
 
+    def test_the_end_of_a_run_drops_nothing(self):
+        self.simulate("--ascii", "--transport=tcp", "--duration=3s")
+        for file in (self.place / "run/ascii").iterdir():
+            self.assertEqual(re.findall(r"^d .*", file.read_text(), re.M), [])
+
     def test_tendermint_shows_its_messages_whatever_follows_them_in_the_frame(self):
         for network in (["--topology=lan"], ["--topology=csma"], ["--transport=tcp"]):
             self.assert_printed(

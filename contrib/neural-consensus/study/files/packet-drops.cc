@@ -255,8 +255,15 @@ WatchAdoptedHostDrops(Ptr<Node> owner, const DropListener& listener)
 } // namespace
 
 void
-WatchDrops(Ptr<Node> node, const DropListener& listener)
+WatchDrops(Ptr<Node> node, const DropListener& duringRun)
 {
+    // Simulator::Destroy() takes a node's devices away, and TCP then tries to send its FINs.
+    const DropListener listener = [duringRun, owner = PeekPointer(node)](const PacketDrop& drop) {
+        if (owner->GetNDevices() > 0)
+        {
+            duringRun(drop);
+        }
+    };
     for (uint32_t i = 0; i < node->GetNDevices(); ++i)
     {
         WatchDeviceDrops(node->GetDevice(i), listener);
