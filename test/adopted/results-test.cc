@@ -174,6 +174,16 @@ TEST_P(Results, EachNetworkHasCommitsLabelsScoresCapturesAndAReport)
     EXPECT_GT(ReadAll(m_folder / "run/report.html").size(), 100000U);
 }
 
+TEST_F(Results, AChainThatStopsBeforeTheSimulatorHasNotHalted)
+{
+    const ConsensusTopology topology = BuildTopology({});
+    TendermintHelper().Install(topology.Servers()).Stop(Seconds(5));
+    ConsensusResultsHelper(m_folder / "run").Enable("quiet").Install(topology);
+    RunUntil(Seconds(40));
+    Simulator::Destroy();
+    EXPECT_GT(Summary("run")["tendermint"]["least_margin"], 0.3);
+}
+
 TEST_F(Results, OnlyFilesOfHeartbeatsChangeTheRun)
 {
     const std::set<std::string> leaveTheRun{"report",

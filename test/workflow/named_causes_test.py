@@ -39,6 +39,10 @@ class NamedCauses(Runs):
                 self.assertEqual("halted without a quorum" in self.printed, share < 2 / 3)
                 self.assertEqual("more than needed" in self.printed, share > 2 / 3)
 
+    def test_a_slow_chain_has_not_halted(self):
+        summary = self.simulate(*CHAIN, "--topology=mesh", "--link-delay=2s")
+        self.assertGreater(summary["tendermint"]["least_margin"], 0)
+
     def test_clients_that_do_not_wait_for_a_block(self):
         timeout = "--ns3::RaftClientApplication::Timeout"
         self.assertIn(timeout, self.notes(*CHAIN, "--commit-delay=6s"))

@@ -12,9 +12,10 @@
 namespace ns3
 {
 
-QuorumWatch::QuorumWatch(std::vector<uint64_t> powers)
+QuorumWatch::QuorumWatch(std::vector<uint64_t> powers, Time roundTrip)
     : m_powers(std::move(powers)),
-      m_totalPower(std::accumulate(m_powers.begin(), m_powers.end(), uint64_t{0}))
+      m_totalPower(std::accumulate(m_powers.begin(), m_powers.end(), uint64_t{0})),
+      m_roundTrip(roundTrip)
 {
 }
 
@@ -29,6 +30,10 @@ QuorumWatch::Watch(Ptr<TendermintApplication> validator)
     m_timeouts = Max(m_timeouts, timeOf("ProposeTimeout") + timeOf("PrevoteTimeout"));
     m_increment = Max(m_increment, 2 * timeOf("TimeoutIncrement"));
     m_commitDelay = Max(m_commitDelay, timeOf("CommitDelay"));
+    ++m_unstopped;
+    validator->TraceConnectWithoutContext("Stopped", Callback<void>([this] {
+                                              m_end = --m_unstopped == 0 ? Simulator::Now() : m_end;
+                                          }));
     for (const char* source : {"TxMessage", "RxMessage"})
     {
         validator->TraceConnectWithoutContext(source, MakeCallback(&QuorumWatch::OnMessage, this));
@@ -84,10 +89,10 @@ QuorumWatch::GetShareInWorstHalt() const
     {
         return std::nullopt;
     }
-    const Time timeouts = m_timeouts + m_increment * std::get<1>(*m_step);
+    const Time timeouts = m_timeouts + m_increment * std::get<1>(*m_step) + m_roundTrip;
     // After a quorum, the next step has to begin. Otherwise no validator votes any more.
     const Time limit = HasQuorum() ? m_commitDelay + 2 * timeouts : timeouts;
-    if (Simulator::Now() - Max(m_waitBegan, WarmUpEnd()) <= limit || Simulator::Now() < WarmUpEnd())
+    if (Min(Simulator::Now(), m_end) - Max(m_waitBegan, WarmUpEnd()) <= limit)
     {
         return m_worstShare;
     }

@@ -22,8 +22,12 @@ namespace ns3
 class QuorumWatch
 {
   public:
-    /** @param powers of validators 1, 2, 3, ... */
-    explicit QuorumWatch(std::vector<uint64_t> powers);
+    /**
+     * @param powers of validators 1, 2, 3, ...
+     * @param roundTrip the longest one between validators, which a step may take beyond its
+     * timeouts
+     */
+    QuorumWatch(std::vector<uint64_t> powers, Time roundTrip);
 
     void Watch(Ptr<TendermintApplication> validator);
 
@@ -51,6 +55,9 @@ class QuorumWatch
     Time m_timeouts;  //!< of a proposal and of prevotes, in round 0
     Time m_increment; //!< of these two, in each further round
     Time m_commitDelay;
+    Time m_roundTrip;
+    uint32_t m_unstopped{0}; //!< validators that have not stopped for good
+    Time m_end{Time::Max()}; //!< when the last one did
     std::optional<Step> m_step;
     Time m_waitBegan; //!< for the quorum of the step, or after that for the next step
     std::map<uint32_t, Tally> m_tallies; //!< by the validator that has the votes

@@ -69,9 +69,9 @@ RunRecorder::WriteLastingSuspicions()
 }
 
 void
-RunRecorder::WatchVotes(std::vector<uint64_t> powers)
+RunRecorder::WatchVotes(std::vector<uint64_t> powers, Time roundTrip)
 {
-    m_power = std::make_unique<VotingPower>(std::move(powers));
+    m_power = std::make_unique<VotingPower>(std::move(powers), roundTrip);
 }
 
 void

@@ -40,7 +40,7 @@ class RunRecorder
     RunRecorder& operator=(const RunRecorder&) = delete;
 
     /** Has the votes of a chain counted; before its servers are watched. */
-    void WatchVotes(std::vector<uint64_t> powers);
+    void WatchVotes(std::vector<uint64_t> powers, Time roundTrip = Time(0));
     void WatchServer(Ptr<ConsensusServer> server);
     /** @param client with the trace sources Operation and Malformed */
     void WatchClient(Ptr<Application> client);

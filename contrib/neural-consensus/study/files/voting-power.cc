@@ -20,9 +20,9 @@ constexpr double NEEDED = 2.0 / 3;
 
 } // namespace
 
-VotingPower::VotingPower(std::vector<uint64_t> powers)
+VotingPower::VotingPower(std::vector<uint64_t> powers, Time roundTrip)
     : m_powers(std::move(powers)),
-      m_quorums(m_powers)
+      m_quorums(m_powers, roundTrip)
 {
 }
 

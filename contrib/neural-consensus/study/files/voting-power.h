@@ -24,8 +24,8 @@ namespace ns3
 class VotingPower
 {
   public:
-    /** @param powers of servers 1, 2, 3, ... */
-    explicit VotingPower(std::vector<uint64_t> powers);
+    /** The parameters are those of QuorumWatch. */
+    explicit VotingPower(std::vector<uint64_t> powers, Time roundTrip = Time(0));
 
     /** @param server with the trace source Votes */
     void Watch(Ptr<ConsensusServer> server);

@@ -148,7 +148,7 @@ RunResults::Recording::Record()
     }
     if (m_options.protocol == "tendermint")
     {
-        m_recorder->WatchVotes(m_options.powers);
+        m_recorder->WatchVotes(m_options.powers, 2 * m_topology.PathLatency());
     }
     for (auto at = m_cluster->Servers().Begin(); at != m_cluster->Servers().End(); ++at)
     {

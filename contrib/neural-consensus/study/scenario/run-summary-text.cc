@@ -118,7 +118,7 @@ RunSummary::Print(std::ostream& out,
         else if (m_record.leastMargin)
         {
             out << "; at least " << std::lround(1000 * *m_record.leastMargin) / 10.0
-                << " % of the voting power more than needed";
+                << " % of the voting power more than needed for these blocks";
         }
         out << '\n';
     }
