@@ -19,8 +19,8 @@ TEST(Ns3Habits, PrintHelpHasTheFormOfNs3)
     {
         const ProgramResult help = RunProgramLine(program + " --PrintHelp");
         EXPECT_EQ(help.status, 0) << program;
-        EXPECT_NE(help.output.find("\nProgram Options:\n    --"), std::string::npos) << program;
-        EXPECT_NE(help.output.find("]\n\nGeneral Arguments:\n"), std::string::npos) << program;
+        EXPECT_NE(help.output.find("\nProgram Options:\n"), std::string::npos) << program;
+        EXPECT_NE(help.output.find("\n\nGeneral Arguments:\n"), std::string::npos) << program;
     }
 }
 

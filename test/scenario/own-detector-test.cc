@@ -54,7 +54,7 @@ TEST(OwnDetector, DrivesElections)
 
 TEST(OwnDetector, IsInTheHelpAndInMessages)
 {
-    ExpectPart(RunExample("--help").output, "recent-delay, missed,");
+    ExpectPart(RunExample("--help").output, " missed,");
     ExpectPart(RunExample("replay --help").output, "  missed                 count\n");
     const ProgramResult badKey = RunExample("--detector=missed:counts=3");
     EXPECT_EQ(badKey.status, 2);

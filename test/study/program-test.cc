@@ -191,7 +191,7 @@ TEST(ParseOptions, RefusesInOneLineThatNamesTheThing)
         {{"--nodes=-1"}, "-1"},
         {{"--nodes=5", "--nodes=6"}, "--nodes"},
         {{"--nodes=201"}, "201"}, // from the notifier, unchanged
-        {{"--quiet=1"}, "--quiet"},
+        {{"--quiet=2"}, "--quiet"},
         {{"--config=/no/such.ini"}, "/no/such.ini"},
         {{"--config=" + folder.path}, folder.path},
         {{"--config=" + (folder / "line.ini")}, "line.ini"},

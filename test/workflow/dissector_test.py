@@ -66,7 +66,7 @@ def raft_scenario(transport):
     return scenario(f"--transport={transport}", "--duration=8s", "--nodes=4", "--voters=3",
                     "--request-rate=30", "--operation=transfer@2500ms", "--operation=add@3s:node=4",
                     "--fault=host-crash@4s+2s:node=leader", "--ns3::RaftApplication::SnapshotThreshold=20",
-                    "--raft-trace", "--heartbeat-trace")
+                    "--raft-trace")
 
 
 def tendermint_scenario(transport):

@@ -57,7 +57,7 @@ class Campaigns(Runs):
                 self.assertEqual((done.returncode, done.stdout == ""), (0, is_quiet))
         refused = self.call("--quiet=perhaps")
         self.assertEqual(refused.returncode, 2)
-        self.assertIn("'perhaps' is not true or false", refused.stderr)
+        self.assertIn("'perhaps': expected true or false", refused.stderr)
 
 
 @unittest.skipUnless((PROGRAMS / "plotting-a-failover").exists(), "the examples are not built")

@@ -48,10 +48,13 @@ class RepeatedRuns(Runs):
                 self.assert_repeats(first)
 
     def test_a_setting_that_the_summary_cannot_repeat_gets_a_warning(self):
+        self.stack = "direct"
         for variable, warning in [
                 ("ns3::HeartbeatMonitor::Intervall=400ms", "has no effect"),
+                ("ns3::Ipv4L3Protocol::DefaultTtl=9", "is not recorded"),
                 ("ns3::TendermintApplication::CommitDelay=2s", "is not recorded"),
                 ("ns3::SimpleNetDevice::ReceiveErrorModel=ns3::RateErrorModel", "is not recorded")]:
             with self.subTest(variable):
                 self.files("--duration=1s", variable=variable)
                 self.assertIn(f"{variable} in NS_ATTRIBUTE_DEFAULT {warning}", self.done.stderr)
+                self.files("--config=run/summary.json")

@@ -43,7 +43,7 @@ CheckModelKey(const DetectorChoice& choice, const KeySource& source)
             source.name + ": " + choice.name +
             " has an empty model: expected a file that train-detector wrote");
     }
-    if (NamesDetector(model))
+    if (model != choice.name && NamesDetector(model))
     {
         throw std::invalid_argument("the model of " + choice.name + " is '" + model +
                                     "': expected a file, or the detector " +

@@ -59,7 +59,7 @@ WorksAsArgument(const AttributeChecker& checker, const std::string& value)
 } // namespace
 
 std::vector<std::string>
-ArgumentsOfAttributeVariable(const std::map<std::string, std::string>& refused)
+ArgumentsOfAttributeVariable(const std::function<bool(const std::string&)>& isRefused)
 {
     const char* variable = std::getenv("NS_ATTRIBUTE_DEFAULT");
     std::vector<std::string> arguments;
@@ -87,7 +87,7 @@ ArgumentsOfAttributeVariable(const std::map<std::string, std::string>& refused)
         {
             warn("has no effect, since an earlier setting has this name");
         }
-        else if (refused.count("--" + name) > 0 ||
+        else if (isRefused("--" + setting) ||
                  !WorksAsArgument(*checker, setting.substr(equals + 1)))
         {
             warn("is not recorded in summary.json: set the variable again to repeat this run");

@@ -2,11 +2,11 @@
 #include "ns3-command-line.h"
 
 #include "model/codec/text-table.h"
-#include "option-values.h"
 
 #include <boost/algorithm/string/replace.hpp>
 #include <iomanip>
 #include <sstream>
+#include <stdexcept>
 #include <utility>
 
 namespace ns3
@@ -36,7 +36,8 @@ ReadSwitchValue(const std::string& name, const std::string& text)
     }
     if (value != "false" && value != "f" && value != "0")
     {
-        RefuseValue(name, text, "true or false");
+        throw std::runtime_error("option --" + name + " has the value '" + text +
+                                 "': expected true or false");
     }
     return false;
 }

@@ -10,10 +10,6 @@
 namespace ns3
 {
 
-namespace
-{
-
-/** @return whether an argument sets an attribute of ns-3's sockets, protocols, queues or devices */
 bool
 TunesIpStack(const std::string& argument)
 {
@@ -31,8 +27,6 @@ TunesIpStack(const std::string& argument)
     return asksForTcp ||
            (type.GetGroupName() != "NeuralConsensus" && type.GetGroupName() != "Core");
 }
-
-} // namespace
 
 void
 ReadStackValue(const std::string& text,

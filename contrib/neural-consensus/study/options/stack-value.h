@@ -16,6 +16,9 @@ inline constexpr const char* STACK_HELP =
     "fast, but only for UDP without captures; or auto, direct wherever it applies "
     "(doc/topologies.md#two-stacks)";
 
+/** @return whether an argument sets an attribute of ns-3's sockets, protocols, queues or devices */
+bool TunesIpStack(const std::string& argument);
+
 /**
  * Reads --stack.
  * @param text the value

@@ -86,7 +86,9 @@ BusLoad::Describe(double heartbeatsPerSecond) const
          << fullest->GetDataRate().GetBitRate() / 1e6 << " Mbit/s (--link-rate) and "
          << 1000 * fullest->GetDelay().GetSeconds() << " ms (--link-delay), it carries about "
          << std::lround(1 / (sending + fullest->GetDelay()).GetSeconds())
-         << " small frames a second, since ns-3 keeps it busy while a frame propagates";
+         << " small frames a second"
+         << (fullest->GetDelay() > sending ? ", since ns-3 keeps it busy while a frame propagates"
+                                           : "");
     if (heartbeatsPerSecond > 0)
     {
         note << ". Heartbeats and their replies need " << std::lround(heartbeatsPerSecond)

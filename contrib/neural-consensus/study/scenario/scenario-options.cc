@@ -477,7 +477,11 @@ ParseScenarioOptions(int argc, char* argv[])
         return options;
     }
     RefuseOwnAttributes(unknown, OwnAttributes(), "in a scenario");
-    const std::vector<std::string> ofVariable = ArgumentsOfAttributeVariable(OwnAttributes());
+    const std::vector<std::string> ofVariable =
+        ArgumentsOfAttributeVariable([&raw](const std::string& argument) {
+            return OwnAttributes().count(argument.substr(0, argument.find('='))) > 0 ||
+                   (raw.stack == "direct" && TunesIpStack(argument));
+        });
     std::vector<std::string> forNs3 = unknown;
     forNs3.insert(forNs3.end(), ofVariable.begin(), ofVariable.end());
     PassToNs3(forNs3, argv[0], NamesOf(description));
@@ -530,10 +534,7 @@ ParseScenarioOptions(int argc, char* argv[])
         options.inputs.push_back(raw.topology);
     }
     ChooseFiles(options);
-    ReadStackValue(raw.stack,
-                   WhatNeedsIp(raw, options),
-                   raw.stack == "direct" ? unknown : forNs3, // the variable is no reason to refuse
-                   options.topology);
+    ReadStackValue(raw.stack, WhatNeedsIp(raw, options), forNs3, options.topology);
     if (IsRegisteredTopology(raw.topology)) // which consensus-scenario does not have
     {
         options.command = std::filesystem::path(argv[0]).filename();

@@ -133,6 +133,7 @@ UnexplainedSilences::AddNote(const faults::FaultLog& log, const RunSpan& span, R
             "Healthy servers did not hear each other, and no fault or known partition explains it. "
             "Likely causes: " +
             (setting.errorModel.empty() ? "" : setting.errorModel + ", ") +
+            (setting.hasDistance ? "the stations' --distance, " : "") +
             "an outage of a link or relay, heartbeats that fill the network (see "
             "--watch or SetWatch()), other traffic, or a socket on the same port. In this run: " +
             first.str() + "; silent paths in all: " + std::to_string(pairs.size()));
