@@ -113,7 +113,7 @@ ClusterFlowProbe::Install(const ConsensusTopology& topology)
     const auto ipv6 = Create<Ipv6FlowClassifier>();
     monitor->AddFlowClassifier(ipv4);
     monitor->AddFlowClassifier(ipv6);
-    const auto probe = Create<ClusterFlowProbe>(monitor);
+    const auto probe = CreateObject<ClusterFlowProbe>(monitor);
     std::set<Ptr<Node>> hosts;
     for (uint32_t id = 1; id <= topology.HostCount(); ++id)
     {
