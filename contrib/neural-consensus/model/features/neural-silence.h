@@ -4,7 +4,10 @@
 
 #include <array>
 
-/** @file What the trace source Silence of a NeuralObserver reports. */
+/**
+ * @file
+ * What the trace source Silence of a NeuralObserver reports.
+ */
 namespace ns3::neural
 {
 

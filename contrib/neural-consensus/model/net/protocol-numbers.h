@@ -4,7 +4,10 @@
 
 #include <cstdint>
 
-/** @file Numbers that IANA has assigned. ns-3's names for them differ between its versions. */
+/**
+ * @file
+ * Numbers that IANA has assigned. ns-3's names for them differ between its versions.
+ */
 namespace ns3::protocol_number
 {
 
