@@ -31,7 +31,7 @@ SinkOf(void (*)(Arguments...))
 #define NC_SOURCE(path, name, signature)                                                           \
     DocumentedSource                                                                               \
     {                                                                                              \
-        path, name, "ns3::" #signature, SinkOf(signature{})                                        \
+        path, name, "ns3::" #signature, SinkOf(static_cast<signature>(nullptr))                    \
     }
 
 std::string

@@ -159,7 +159,7 @@ ClusterFlowProbe::Watch(Ptr<Node> node, Ptr<Classifier> classifier, bool isHost)
     if (isHost)
     {
         connect("SendOutgoing",
-                [self, ip, classifier](const IpHeader& header, Ptr<const Packet> payload) {
+                [self, ip, classifier](const IpHeader& header, const Ptr<const Packet>& payload) {
                     Pending pending;
                     if (IsUnicast(*ip, header) &&
                         classifier->Classify(header, payload, &pending.flow, &pending.packet))
@@ -170,13 +170,13 @@ ClusterFlowProbe::Watch(Ptr<Node> node, Ptr<Classifier> classifier, bool isHost)
                     }
                 });
     }
-    connect("UnicastForward", [self](const IpHeader& header, Ptr<const Packet> payload) {
+    connect("UnicastForward", [self](const IpHeader& header, const Ptr<const Packet>& payload) {
         if (!IsFragment(header))
         {
             self->OnForwarded(*payload, header.GetDestination());
         }
     });
-    connect("LocalDeliver", [self](const IpHeader& header, Ptr<const Packet> payload) {
+    connect("LocalDeliver", [self](const IpHeader& header, const Ptr<const Packet>& payload) {
         self->OnDelivered(*payload, header.GetDestination());
     });
 }
