@@ -115,6 +115,22 @@ TEST(IncidentJudge, GoesByTheStateOfTheClusterAndNotByOneFault)
     });
 }
 
+TEST(IncidentJudge, AnIncidentTellsOfNoFaultOfAnotherServerOnTheirSharedLink)
+{
+    ExpectTruths({
+        {"omission@5s+20s:node=2,loss=0.001 slow-link@10s+10s:node=3,delay=200ms",
+         {{{11s, 20s}, Class::SLOW, 3, {}, Cause::LINK}},
+         "missed: 2 slow: link (not identifiable); right, after 1.0 s"},
+        {"slow-link@10s+30s:node=2,delay=200ms slow-link@19s+21s:node=3,delay=200ms",
+         {{{21s, 40s}, Class::SLOW, 2, {}, Cause::LINK},
+          {{30s, 40s}, Class::SLOW, 3, {}, Cause::LINK}},
+         "right, after 11.0 s; right, after 11.0 s"},
+        {"partition@10s+30s:node=2 partition@19s+21s:node=3",
+         {CutOff({21s, 40s}, 2, {1, 3, 4, 5}), CutOff({30s, 40s}, 3, {1, 2, 4, 5})},
+         "right, after 11.0 s; right, after 11.0 s"},
+    });
+}
+
 TEST(IncidentJudge, AFaultExplainsOnlyWhatItCanHaveCaused)
 {
     ExpectTruths({

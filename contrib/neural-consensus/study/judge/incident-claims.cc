@@ -12,8 +12,36 @@ using neural::FailureCause;
 using neural::FailureClass;
 using neural::Incident;
 
+namespace
+{
+
+/** @return the server of an incident, or the one at which its several links meet; otherwise 0 */
+uint32_t
+CentreOf(const Incident& incident)
+{
+    const std::set<neural::Link> links = LinksOf(incident.paths);
+    if (links.size() < 2)
+    {
+        return incident.server;
+    }
+    for (const uint32_t end : {links.begin()->first, links.begin()->second})
+    {
+        const auto endsThere = [end](const neural::Link& link) {
+            return link.first == end || link.second == end;
+        };
+        if (std::all_of(links.begin(), links.end(), endsThere))
+        {
+            return end;
+        }
+    }
+    return 0;
+}
+
+} // namespace
+
 IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& truth)
     : m_truth(truth),
+      m_centre(CentreOf(incident)),
       m_span{incident.span.start, incident.span.end + Nanos(1)}
 {
     if (incident.detail == Incident::Detail::ALL_DOWN)
@@ -147,6 +175,15 @@ IncidentClaims::PartsOf(const TrueFact& fact) const
         }
     }
     return parts;
+}
+
+bool
+IncidentClaims::TellsOf(const TrueFact& fact) const
+{
+    // Two servers share a link, but an incident about one of them says nothing of the other.
+    const uint32_t centre = CentreOf(fact.incident);
+    const bool isOfAnotherServer = centre != 0 && m_centre != 0 && centre != m_centre;
+    return !isOfAnotherServer && !PartsOf(fact).empty();
 }
 
 std::string

@@ -22,8 +22,10 @@ class IncidentClaims
     bool HaveHeld() const;
     /** @return such as "only from 10.0 s" if one did not hold throughout; otherwise nothing */
     std::string WrongTime() const;
-    /** @return the parts of a fact that the incident tells of */
+    /** @return the parts of a fact that the incident covers */
     std::set<Condition> PartsOf(const TrueFact& fact) const;
+    /** @return whether it covers a part of the fact, and is not about another server */
+    bool TellsOf(const TrueFact& fact) const;
 
   private:
     struct Claim
@@ -37,6 +39,7 @@ class IncidentClaims
     void AddSlowServer(uint32_t server, neural::FailureCause cause);
 
     const ClusterTruth& m_truth;
+    uint32_t m_centre; //!< the server that the incident is about, or 0
     TimeSpan m_span;
     std::vector<Claim> m_claims;
     std::set<Condition> m_told;

@@ -171,7 +171,7 @@ Judge::Take(const Incident& incident)
     {
         for (const TrueFact* fact : FactsAround(incident))
         {
-            if (!claims.PartsOf(*fact).empty() && IsToldInFull(*fact) &&
+            if (claims.TellsOf(*fact) && IsToldInFull(*fact) &&
                 FaultOfWarning(incident, *fact).empty())
             {
                 named.push_back(fact);
@@ -234,7 +234,7 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
             incident.server != 0
                 ? incident.server == truth.server
                 : std::any_of(incident.paths.begin(), incident.paths.end(), isSentOverIt);
-        return std::tuple(!claims.PartsOf(*fact).empty(),
+        return std::tuple(claims.TellsOf(*fact),
                           hasPlace,
                           HasClassOf(incident, truth),
                           truth.span.Overlaps(incident.span),
@@ -243,7 +243,7 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     const TrueFact* best = nullptr;
     for (const TrueFact* fact : FactsAround(incident))
     {
-        const bool comesTrue = !fact->faults.empty() && !claims.PartsOf(*fact).empty();
+        const bool comesTrue = !fact->faults.empty() && claims.TellsOf(*fact);
         if ((comesTrue || Explains(*fact, incident)) && (!best || rank(fact) > rank(best)))
         {
             best = fact;
