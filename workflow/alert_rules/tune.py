@@ -19,16 +19,17 @@ CAUSES = ("processor", "memory", "disk", "link", "none")  # the last of crashes,
 BASE_MISSED = 8  # heartbeats, at a factor of 1
 OF_CORPUS_ONLY = ("--detector", "--oracle", "--observations", "--heartbeat-trace")
 
-Point = tuple[float, float]  # the factor of the thresholds, and the hold time in seconds
+Point = tuple[float, float, float]  # the factor of the thresholds, and the seconds to hold and to keep firing
 
 
 def text_of(points: Sequence[Point]) -> str:
-    """The detector with a point for each cause. The last one sets `missed`, and the hold time of lies."""
-    *of_resources, (of_silences, lie_hold_s) = points
-    keys = [f"{cause}={factor:g},{cause}-hold={hold_s:g}s"
-            for cause, (factor, hold_s) in zip(CAUSES, of_resources)]
-    missed = round(BASE_MISSED * of_silences)
-    return f"alert-rules:{','.join(keys)},missed={missed},lie-hold={lie_hold_s:g}s"
+    """The detector with a point for each cause. The last one sets `missed`, and the times of lies."""
+    *of_resources, (of_silences, lie_hold_s, lie_keep_s) = points
+    keys = [f"{cause}={factor:g},{cause}-hold={hold_s:g}s,{cause}-keep-firing={keep_s:g}s"
+            for cause, (factor, hold_s, keep_s) in zip(CAUSES, of_resources)]
+    keys += [f"missed={round(BASE_MISSED * of_silences)}", f"lie-hold={lie_hold_s:g}s",
+             f"lie-keep-firing={lie_keep_s:g}s"]
+    return f"alert-rules:{','.join(keys)}"
 
 
 def counts_of(title: str, runner: Runner, runs: Mapping[str, str], detectors: list[str]) -> pd.DataFrame:
@@ -47,6 +48,15 @@ def counts_of(title: str, runner: Runner, runs: Mapping[str, str], detectors: li
     return rows.groupby(["detector", "cause"])[["named", "baseless"]].sum().reindex(every, fill_value=0)
 
 
+def undominated(counts: Mapping[Point, tuple[int, ...]]) -> list[Point]:
+    """The points at which more faults can be named only with more baseless incidents."""
+    points: list[Point] = []
+    for point in sorted(counts, key=lambda point: (counts[point][1], -counts[point][0])):
+        if not points or counts[point][0] > counts[points[-1]][0]:
+            points.append(point)
+    return points
+
+
 def best_points(tried: Sequence[Mapping[Point, tuple[int, ...]]], most_baseless: int) -> list[Point]:
     """`tried` has, for each cause, the faults named and the baseless incidents at each point. If no choice
     keeps to the limit, the one with the fewest baseless incidents wins."""
@@ -54,8 +64,7 @@ def best_points(tried: Sequence[Mapping[Point, tuple[int, ...]]], most_baseless:
         named, baseless = map(sum, zip(*(counts[point] for counts, point in zip(tried, points))))
         return max(baseless, most_baseless), -named, baseless
 
-    distinct = [{outcome: point for point, outcome in counts.items()}.values() for counts in tried]
-    return list(min(itertools.product(*distinct), key=rank))
+    return list(min(itertools.product(*map(undominated, tried)), key=rank))
 
 
 def main(snakemake: Any) -> None:
@@ -64,7 +73,7 @@ def main(snakemake: Any) -> None:
     how = argparse.Namespace(jobs=snakemake.threads, slurm=False, per_job=1)
     runner = Runner(folder, f"{PROGRAMS}/consensus-scenario", how)
     grid = {point: text_of([point] * len(CAUSES))
-            for point in itertools.product(settings["factors"], settings["holds_s"])}
+            for point in itertools.product(settings["factors"], settings["holds_s"], settings["keeps_s"])}
     counts = counts_of("The grid (1 of 2)", runner, runs, [model, *grid.values()])
     counts.to_csv(snakemake.output.grid)
 

@@ -20,13 +20,48 @@ namespace
 
 using std::chrono::milliseconds;
 
-/** An alert fires when its feature has been above the threshold for the hold time. */
+/** In ticks, what Prometheus calls `for` and `keep_firing_for`. */
+struct AlertTiming
+{
+    std::size_t hold{0};
+    std::size_t keep{0};
+};
+
+/** Fires once a condition has held for the hold time, and until it has failed for the keep time. */
+class AlertState
+{
+  public:
+    void Take(bool holds, AlertTiming timing)
+    {
+        m_ticksHeld = holds ? m_ticksHeld + 1 : 0;
+        m_ticksFailed = holds ? 0 : m_ticksFailed + 1;
+        m_fires = m_fires ? m_ticksFailed <= timing.keep : m_ticksHeld > timing.hold;
+    }
+
+    bool Fires() const
+    {
+        return m_fires;
+    }
+
+    /** @return whether it fires, and its condition holds now */
+    bool IsActive() const
+    {
+        return m_fires && m_ticksHeld > 0;
+    }
+
+  private:
+    std::size_t m_ticksHeld{0};
+    std::size_t m_ticksFailed{0};
+    bool m_fires{false};
+};
+
+/** Its condition is that a feature is above the threshold. */
 struct Alert
 {
     FailureCause cause;
     std::size_t feature;
     double threshold;
-    std::size_t holdTicks{0};
+    AlertTiming timing{};
 };
 
 /** The first one that fires names the cause, so a resource comes before the delays it makes. */
@@ -45,14 +80,21 @@ constexpr std::array<Alert, 12> ALERTS{{
     {FailureCause::LINK, UNANSWERED_EXCESS, 0.3},
 }};
 
-/** For each cause, the factor of its thresholds and its hold time, from the study alert_rules. */
-const std::map<FailureCause, std::pair<double, milliseconds>> TUNED_ALERTS{
-    {FailureCause::PROCESSOR, {1.2, milliseconds(4200)}},
-    {FailureCause::MEMORY, {1.2, milliseconds(1200)}},
-    {FailureCause::DISK, {1.2, milliseconds(0)}},
-    {FailureCause::LINK, {2.4, milliseconds(1200)}},
+/** The keys that the study alert_rules has chosen. */
+struct TunedAlert
+{
+    double factor; //!< of the thresholds
+    milliseconds hold;
+    milliseconds keep;
 };
-constexpr milliseconds TUNED_LIE_HOLD{4200};
+
+const std::map<FailureCause, TunedAlert> TUNED_ALERTS{
+    {FailureCause::PROCESSOR, {1.2, milliseconds(4200), milliseconds(0)}},
+    {FailureCause::MEMORY, {1.2, milliseconds(1200), milliseconds(0)}},
+    {FailureCause::DISK, {1.2, milliseconds(0), milliseconds(0)}},
+    {FailureCause::LINK, {2.4, milliseconds(1200), milliseconds(0)}},
+};
+constexpr TunedAlert TUNED_LIE{1, milliseconds(4200), milliseconds(0)};
 constexpr int TUNED_MISSED = 10;
 
 /** A proof lasts for ever, so the alert also asks for a sign of a lie in the last 2 s. */
@@ -74,12 +116,12 @@ class AlertRules : public PeerScorer
         m_missed = reader.Count("missed", TUNED_MISSED, 2, 20);
         for (Alert& alert : m_alerts)
         {
-            const auto [factor, hold] = TUNED_ALERTS.at(alert.cause);
+            const TunedAlert& tuned = TUNED_ALERTS.at(alert.cause);
             const std::string& name = FailureCauseName(alert.cause);
-            alert.threshold *= reader.PositiveNumber(name, factor);
-            alert.holdTicks = reader.Duration(name + "-hold", hold, false) / tick;
+            alert.threshold *= reader.PositiveNumber(name, tuned.factor);
+            alert.timing = ReadTiming(reader, name, tuned);
         }
-        m_lieHoldTicks = reader.Duration("lie-hold", TUNED_LIE_HOLD, false) / tick;
+        m_lieTiming = ReadTiming(reader, "lie", TUNED_LIE);
         reader.Finish();
         m_config.profile = Profile::VITALS;
         m_config.window = 1;
@@ -120,7 +162,7 @@ class AlertRules : public PeerScorer
             Peer& peer = m_peers.at(peers[i]);
             const float* row = rows + i * VITALS_FEATURES;
             peer.sinceOutage = IsUnanswered(row) ? milliseconds(0) : peer.sinceOutage + m_tick;
-            peer.ticksLying = IsLyingWithProof(row) ? peer.ticksLying + 1 : 0;
+            peer.lie.Take(IsLyingWithProof(row), m_lieTiming);
             peer.scores = {};
             peer.scores.cause = FiringCause(peer, row);
             peer.scores.probability.at(static_cast<std::size_t>(ClassOf(peer, row))) = 1;
@@ -150,26 +192,42 @@ class AlertRules : public PeerScorer
 
     struct Peer
     {
-        std::array<std::size_t, ALERTS.size()> ticksAbove{};
-        std::size_t ticksLying{0};
+        std::array<AlertState, ALERTS.size()> alerts{};
+        AlertState lie;
         std::chrono::nanoseconds sinceOutage{AFTERMATH};
         Scores scores;
     };
 
+    /** Times are rounded up to ticks, since Prometheus looks at a rule only so often. */
+    AlertTiming ReadTiming(detection::DetectorParameterReader& reader,
+                           const std::string& alert,
+                           const TunedAlert& tuned) const
+    {
+        const auto ticksOf = [&](const std::string& key, milliseconds usual) -> std::size_t {
+            const std::chrono::nanoseconds time = reader.Duration(alert + key, usual, false);
+            return time / m_tick + (time % m_tick > std::chrono::nanoseconds{} ? 1 : 0);
+        };
+        return {ticksOf("-hold", tuned.hold), ticksOf("-keep-firing", tuned.keep)};
+    }
+
+    /** An alert that is only kept firing gives way to one whose condition holds. */
     FailureCause FiringCause(Peer& peer, const float* row) const
     {
-        FailureCause cause = FailureCause::NONE;
+        FailureCause active = FailureCause::NONE;
+        FailureCause kept = FailureCause::NONE;
         for (std::size_t i = 0; i < m_alerts.size(); ++i)
         {
-            const bool isAbove = !IsInhibited(m_alerts[i], peer, row) &&
-                                 row[m_alerts[i].feature] > m_alerts[i].threshold;
-            peer.ticksAbove[i] = isAbove ? peer.ticksAbove[i] + 1 : 0;
-            if (cause == FailureCause::NONE && peer.ticksAbove[i] > m_alerts[i].holdTicks)
+            const Alert& alert = m_alerts[i];
+            AlertState& state = peer.alerts[i];
+            state.Take(!IsInhibited(alert, peer, row) && row[alert.feature] > alert.threshold,
+                       alert.timing);
+            FailureCause& first = state.IsActive() ? active : kept;
+            if (first == FailureCause::NONE && state.Fires())
             {
-                cause = m_alerts[i].cause;
+                first = alert.cause;
             }
         }
-        return cause;
+        return active != FailureCause::NONE ? active : kept;
     }
 
     /** The readings of a silent peer are stale, and the losses of an outage count for a while. */
@@ -198,7 +256,7 @@ class AlertRules : public PeerScorer
             const bool isCut = row[WITNESS_SHARE] > 0 || row[SILENT_TOGETHER] > 0;
             return isCut ? FailureClass::PARTITIONED : FailureClass::CRASHED;
         }
-        if (peer.ticksLying > m_lieHoldTicks)
+        if (peer.lie.Fires())
         {
             return FailureClass::BYZANTINE;
         }
@@ -218,7 +276,7 @@ class AlertRules : public PeerScorer
     ModelConfig m_config;
     Calibration m_calibration;
     float m_missed{0}; //!< heartbeats in a row, after which a peer is silent
-    std::size_t m_lieHoldTicks{0};
+    AlertTiming m_lieTiming;
     std::array<Alert, ALERTS.size()> m_alerts{ALERTS};
     std::vector<Peer> m_peers;
 };
