@@ -1,6 +1,7 @@
 # What ns-3 installs as ns3/NAME.h: headers for those who write programs with the module, and what
 # these headers include. All others are private, and spelled by their path from this folder.
 set(nc_headers
+  helper/cluster-diagnosis-helper.h
   helper/failure-detector-bank-helper.h
   helper/fault-injector-helper.h
   helper/heartbeat-monitor-helper.h
@@ -32,6 +33,7 @@ set(nc_headers
   model/server/tendermint-message.h
   model/server/tendermint-storage.h
   model/server/uncommitted-requests.h
+  model/watch/cluster-diagnosis.h
   model/watch/datagram-process.h
   model/watch/dual-trace.h
   model/watch/failure-detector-bank.h
@@ -74,6 +76,7 @@ set(nc_headers
   model/host/node-disk.h
   model/host/node-service-queue.h
   model/learning/neural-corpus.h
+  model/diagnosis/incident.h
   model/neural/batch-scorer.h
   model/neural/calibration.h
   model/neural/class-decision.h

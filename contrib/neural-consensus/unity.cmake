@@ -17,6 +17,7 @@ set(nc_apart
   model/server/raft-client-application.cc
   model/server/tendermint-storage.cc
   model/tendermint/tendermint-core.cc
+  model/watch/cluster-diagnosis.cc
   model/watch/failure-detector-bank.cc
   model/watch/heartbeat-monitor.cc
   model/watch/neural-failure-detector.cc

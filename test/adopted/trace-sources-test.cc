@@ -3,6 +3,7 @@
 #include "adopted-fixture.h"
 #include "support/temporary-folder.h"
 
+#include "ns3/cluster-diagnosis-helper.h"
 #include "ns3/config.h"
 
 #include <set>
@@ -91,6 +92,9 @@ DocumentedSources()
         NC_SOURCE(observer, "Silence", NeuralObserver::SilenceCallback),
         NC_SOURCE(observer, "Liveness", NeuralObserver::LivenessCallback),
         NC_SOURCE(service, "Batch", NeuralInferenceService::BatchCallback),
+        NC_SOURCE("/NodeList/*/$ns3::ClusterDiagnosis",
+                  "Incident",
+                  ClusterDiagnosis::IncidentCallback),
         NC_SOURCE(injector, "FaultStart", FaultInjector::FaultCallback),
         NC_SOURCE(injector, "FaultEnd", FaultInjector::FaultCallback),
         NC_SOURCE("/NodeList/*/$ns3::NodeDisk", "Written", NodeDisk::WrittenCallback),
@@ -145,6 +149,7 @@ class TraceSources : public AdoptedTest
         bank.Install(m_servers);
         SwimHelper().Install(m_servers);
         NeuralFailureDetectorHelper().Install(m_servers, "neural,alert-rules");
+        ClusterDiagnosisHelper().Install(m_servers);
         FaultInjectorHelper().InstallFault(m_servers, "host-crash@5s+20s:node=leader,exact=1");
     }
 

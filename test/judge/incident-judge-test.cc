@@ -31,14 +31,31 @@ CutOff(TimeSpan span, uint32_t server, const std::vector<uint32_t>& peers)
     return cut;
 }
 
+/** Unless a case says otherwise, an incident has its words from its start. */
+std::vector<JudgedIncident>
+Judged(std::vector<Incident> incidents, const ClusterTruth& truth)
+{
+    for (Incident& incident : incidents)
+    {
+        incident.known = std::max(incident.known, incident.span.start);
+    }
+    return JudgeIncidents({incidents.begin(), incidents.end()}, truth);
+}
+
+Incident
+KnownAt(Nanos time, Incident incident)
+{
+    incident.known = time;
+    return incident;
+}
+
 void
 ExpectTruths(const std::vector<JudgeCase>& cases, const NaturalSilences& silences = {})
 {
     for (const JudgeCase& c : cases)
     {
         std::string truth;
-        for (const JudgedIncident& row :
-             JudgeIncidents(c.incidents, FaultyRun(c.plan, silences).truth))
+        for (const JudgedIncident& row : Judged(c.incidents, FaultyRun(c.plan, silences).truth))
         {
             truth += (truth.empty() ? "" : "; ") + row.truth;
             EXPECT_EQ(row.isBaseless, row.truth == "wrong: no fault");
@@ -55,6 +72,7 @@ TEST(IncidentJudge, ComparesClassPlaceCauseAndTime)
     const std::string disk = "slow-disk@10s+10s:node=2";
     ExpectTruths({
         {crash, {{{11s, 20s}, Class::CRASHED, 2}}, "right, after 1.0 s"},
+        {crash, {KnownAt(14s, {{11s, 20s}, Class::CRASHED, 2})}, "right, after 4.0 s"},
         {crash, {{{11s, 20s}, Class::SLOW, 2}}, "wrong: 2 crashed"},
         {crash, {{{11s, 20s}, Class::CRASHED, 3}}, "missed: 2 crashed; wrong: no fault"},
         {crash, {{{25s, 30s}, Class::CRASHED, 2}}, "missed: 2 crashed; wrong: no fault"},
@@ -82,11 +100,12 @@ TEST(IncidentJudge, AWarningCountsFromItsCrash)
 {
     const FaultyRun run("degrade@10s+20s:node=2,resource=memory,outcome=crash");
     const Nanos crash = run.log.downs.at(0).span.start;
-    for (const auto& [start, truth] : {std::pair(crash - 3s, "right, 3.0 s before the crash"),
+    for (const auto& [known, truth] : {std::pair(crash - 3s, "right, 3.0 s before the crash"),
                                        std::pair(crash, "wrong: too late")})
     {
-        const Incident warning{{start, crash + 1s}, Class::PRE_FAILURE, 2, {}, Cause::MEMORY};
-        EXPECT_EQ(JudgeIncidents({warning}, run.truth).at(0).truth, truth);
+        const Incident warning =
+            KnownAt(known, {{known - 1s, crash + 1s}, Class::PRE_FAILURE, 2, {}, Cause::MEMORY});
+        EXPECT_EQ(Judged({warning}, run.truth).at(0).truth, truth);
     }
 }
 
@@ -129,6 +148,19 @@ TEST(IncidentJudge, AnIncidentTellsOfNoFaultOfAnotherServerOnTheirSharedLink)
          {CutOff({21s, 40s}, 2, {1, 3, 4, 5}), CutOff({30s, 40s}, 3, {1, 2, 4, 5})},
          "right, after 11.0 s; right, after 11.0 s"},
     });
+}
+
+TEST(IncidentJudge, AReopenedIncidentSaysNothingOfItsBreak)
+{
+    const FaultyRun run("slow-disk@5s+5s:node=2 slow-disk@13s+2s:node=2 slow-disk@30s+5s:node=2");
+    ToldIncident told(KnownAt(7s, {{6s, 35s}, Class::SLOW, 2, {}, Cause::DISK}));
+    EXPECT_EQ(JudgeIncidents({told}, run.truth).at(0).truth, "partly right: only until 15.0 s");
+    told.breaks.Add({10s, 31s});
+    const std::vector<JudgedIncident> rows = JudgeIncidents({told}, run.truth);
+    ASSERT_EQ(rows.size(), 2U);
+    EXPECT_EQ(rows[0].truth, "right, after 2.0 s");
+    EXPECT_EQ(rows[0].faults, (std::set<std::size_t>{0, 2}));
+    EXPECT_EQ(rows[1].truth, "missed: 2 slow: disk");
 }
 
 TEST(IncidentJudge, AFaultExplainsOnlyWhatItCanHaveCaused)

@@ -2,7 +2,9 @@
 // Merge and judge together, where each running observer reports its true label.
 
 #include "faulty-run.h"
-#include "model/diagnosis/cluster-diagnosis.h"
+#include "model/diagnosis/incident-merge.h"
+#include "model/watch/signs-of-life.h"
+#include "study/scenario/incident-table.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -22,63 +24,64 @@ constexpr auto TICK = 100ms;
 struct PerfectObservers
 {
     explicit PerfectObservers(const std::string& plan)
-        : run(plan, {}, [this](uint32_t server, auto& monitor) { Listen(server, monitor); })
+        : run(plan, {}, [this](uint32_t, auto& monitor) {
+              ListenToSignsOfLife(monitor,
+                                  [this](const SignOfLife& sign) { signs.push_back(sign); });
+          })
     {
-        ReportLog reports;
-        for (Nanos time = TICK; time < FaultyRun::SPAN.end; time += TICK)
+        Contacts contacts(FaultyRun::SERVERS, paths, TICK);
+        IncidentMerge merge(contacts);
+        std::vector<ns3::IncidentEvent> events;
+        auto sign = signs.begin();
+        for (Nanos now = TICK; now < FaultyRun::SPAN.end; now += TICK)
         {
+            for (; sign != signs.end() && sign->time < now; ++sign)
+            {
+                contacts.Take(*sign);
+            }
+            for (const auto& [change, incident] : merge.Step({{}, now}))
+            {
+                events.push_back({ns3::NanoSeconds(now.count()), "", change, incident});
+            }
             for (const Path path : paths)
             {
-                const auto label = run.labels.At(time, path.to, path.from);
-                if (run.labels.History().DownAt(time, path.to))
-                {
-                    reports.TakeStart(time, path.to);
-                }
-                else if (!std::string(label.label).empty())
-                {
-                    const Finding finding{ParseFailureClass(label.label),
-                                          CauseOfSubtype(label.subtype)};
-                    reports.TakeReport(time, path.to, path.from, finding);
-                    // A stopped server is told as that, and not as one behind a cut.
-                    const bool isPaused = run.labels.History().IsPaused(time, path.from);
-                    if (label.identifiableVitals && finding.first != FailureClass::HEALTHY &&
-                        !isPaused)
-                    {
-                        identifiable[{path, finding}].Add({time, time + TICK});
-                    }
-                }
+                Report(now, path, merge.GetReports());
             }
         }
-        incidents = Diagnose(contacts, reports, FaultyRun::SPAN);
+        rows = ns3::TableOf("", events, run.truth, FaultyRun::SPAN.end).rows;
+        for (const JudgedIncident& row : rows)
+        {
+            if (!row.IsMissed())
+            {
+                incidents.push_back(row.incident);
+            }
+        }
     }
 
-    void Listen(uint32_t server, ns3::HeartbeatMonitor& monitor)
+    void Report(Nanos time, Path path, Reports& reports)
     {
-        using ns3::Callback;
-        using ns3::detection::PeerArrival;
-        const auto now = [] { return Nanos(ns3::Simulator::Now().GetNanoSeconds()); };
-        const auto start = [this, server, now](uint32_t, bool isUp) {
-            if (isUp)
+        const auto label = run.labels.At(time, path.to, path.from);
+        if (run.labels.History().DownAt(time, path.to))
+        {
+            reports.TakeStart(time, path.to);
+        }
+        else if (!std::string(label.label).empty())
+        {
+            const Finding finding{ParseFailureClass(label.label), CauseOfSubtype(label.subtype)};
+            reports.Take(time, path, finding);
+            // A stopped server is told as that, and not as one behind a cut.
+            const bool isPaused = run.labels.History().IsPaused(time, path.from);
+            if (label.identifiableVitals && finding.first != FailureClass::HEALTHY && !isPaused)
             {
-                contacts.TakeStart(now(), server);
+                identifiable[{path, finding}].Add({time, time + TICK});
             }
-        };
-        const auto send = [this, server, now](uint32_t, uint32_t, uint64_t) {
-            contacts.TakeSent(now(), server);
-        };
-        const auto receive = [this, server, now](const PeerArrival& arrival) {
-            contacts.TakeArrival(now(), server, arrival);
-        };
-        monitor.TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
-        monitor.TraceConnectWithoutContext("Tx",
-                                           Callback<void, uint32_t, uint32_t, uint64_t>(send));
-        monitor.TraceConnectWithoutContext("Arrival", Callback<void, const PeerArrival&>(receive));
+        }
     }
 
     std::string Table() const
     {
         std::string text;
-        for (const JudgedIncident& row : JudgeIncidents(incidents, run.truth))
+        for (const JudgedIncident& row : rows)
         {
             text += "\n" + InTenths(row.incident.span.start) + "-" +
                     InTenths(row.incident.span.end) + " " + Describe(row.incident) + " | " +
@@ -88,9 +91,10 @@ struct PerfectObservers
     }
 
     std::set<Path> paths{FaultyRun::AllPaths()};
-    ContactLog contacts{FaultyRun::SERVERS, paths, TICK};
+    std::vector<SignOfLife> signs;
     FaultyRun run;
     std::map<std::pair<Path, Finding>, TimeSet> identifiable;
+    std::vector<JudgedIncident> rows;
     std::vector<Incident> incidents;
 };
 
@@ -215,7 +219,7 @@ TEST(PerfectObservers, TellIncidentsAsAnOperatorWould)
     {
         const PerfectObservers observers(plan);
         std::string told;
-        for (const JudgedIncident& row : JudgeIncidents(observers.incidents, observers.run.truth))
+        for (const JudgedIncident& row : observers.rows)
         {
             const auto [start, end] = row.incident.span;
             told += std::to_string(start / 1s) + "-" + std::to_string(end / 1s) + " " +
@@ -235,7 +239,7 @@ TEST(PerfectObservers, AreRightAndCompleteInOverlappingFaultsAndTheJudgeNoticesF
         const PerfectObservers observers(plan);
         SCOPED_TRACE(plan + observers.Table());
         const std::vector<Incident>& incidents = observers.incidents;
-        for (const JudgedIncident& row : JudgeIncidents(incidents, observers.run.truth))
+        for (const JudgedIncident& row : observers.rows)
         {
             // One fault may hide another for a while, which is then told again.
             EXPECT_TRUE(row.outcome == "right" || row.outcome == "repeated" || row.IsMissed())

@@ -6,6 +6,7 @@ cpp_examples = [
     ("losing-the-leader", "True", "True"),
     ("attaching-a-detector", "True", "True"),
     ("plotting-a-failover", "True", "True"),
+    ("reacting-to-incidents", "True", "True"),
     ("a-fault-of-your-own", "True", "True"),
     ("a-topology-of-your-own", "True", "True"),
     ("an-election-policy-of-your-own", "True", "True"),

@@ -6,152 +6,180 @@
 namespace ns3::neural
 {
 
-ClusterView::ClusterView(const ContactLog& contacts, const ReportLog& reports, TimeSpan run)
-    : m_contacts(contacts)
+ClusterView::ClusterView(const Contacts& contacts, const Reports& reports, TimeSpan run)
+    : m_contacts(contacts),
+      m_reports(reports),
+      m_run(run)
 {
-    for (uint32_t id = 1; id <= contacts.Servers(); ++id)
-    {
-        Server& server = m_servers[id];
-        server.absences = contacts.AbsencesOf(id, run);
-        for (const auto& [span, end] : server.absences)
-        {
-            server.absent.Add(span);
-            if (end != ContactLog::Absence::End::RESUMED || span.Length() >= SettlingTime())
-            {
-                server.away.Add(span);
-            }
-        }
-    }
-    for (auto& [id, server] : m_servers)
-    {
-        for (const auto& [observer, reported] : reports.About(id, run))
-        {
-            server.reports[observer] = Interpret(reported, m_servers.at(observer), server);
-        }
-    }
 }
 
-ReportLog::Findings
-ClusterView::Interpret(const ReportLog::Findings& reported,
-                       const Server& observer,
-                       const Server& target) const
+const Contacts&
+ClusterView::GetContacts() const
 {
-    TimeSet pauses;
-    TimeSet crashes;
-    for (const ContactLog::Absence& absence : target.absences)
+    return m_contacts;
+}
+
+const Reports&
+ClusterView::GetReports() const
+{
+    return m_reports;
+}
+
+Nanos
+ClusterView::Begin() const
+{
+    return m_run.start;
+}
+
+Nanos
+ClusterView::Now() const
+{
+    return m_run.end;
+}
+
+TimeSpan
+ClusterView::SilenceOf(uint32_t server) const
+{
+    return {std::max(m_contacts.LastSign(server), Begin()), Now()};
+}
+
+bool
+ClusterView::IsAbsent(uint32_t server) const
+{
+    return SilenceOf(server).Length() >= m_contacts.ShortestGap();
+}
+
+bool
+ClusterView::IsAway(uint32_t server) const
+{
+    return SilenceOf(server).Length() >= m_contacts.SettlingTime();
+}
+
+Nanos
+ClusterView::OverdueFrom(Nanos silentSince) const
+{
+    return silentSince + 2 * m_contacts.ShortestGap() / 3;
+}
+
+Nanos
+ClusterView::EndOfAftermath(const Absence& absence) const
+{
+    const auto [span, end] = absence;
+    if (end != Absence::End::RESUMED)
     {
-        (absence.end == ContactLog::Absence::End::RESUMED ? pauses : crashes)
-            .Add(WithAftermath(absence));
+        return span.end;
     }
-    ReportLog::Findings findings;
-    for (const auto& [finding, times] : reported)
+    const bool isBrief = span.Length() < m_contacts.SettlingTime();
+    return span.end + (isBrief ? m_contacts.Period() : LONGEST_BREAK);
+}
+
+/** A server that stands still, and then works off its backlog, may look like a slow one. */
+bool
+ClusterView::IsAboutPause(uint32_t target, const Reports::Report& report) const
+{
+    const auto [failureClass, cause] = report.finding;
+    if (failureClass != FailureClass::SLOW ||
+        (cause != FailureCause::NONE && cause != FailureCause::PROCESSOR))
     {
-        const auto [failureClass, cause] = finding;
-        const bool isSilence =
-            failureClass == FailureClass::CRASHED || failureClass == FailureClass::PARTITIONED;
-        const bool fitsPause = failureClass == FailureClass::SLOW &&
-                               (cause == FailureCause::NONE || cause == FailureCause::PROCESSOR);
-        const TimeSet whileRunning = times.Without(observer.away);
-        for (const TimeSpan span : whileRunning.Spans())
+        return false;
+    }
+    if (IsAway(target))
+    {
+        return report.since >= SilenceOf(target).start;
+    }
+    const std::vector<Absence>& absences = m_contacts.AbsencesOf(target);
+    return !absences.empty() && report.since >= absences.back().span.start &&
+           Now() <= EndOfAftermath(absences.back());
+}
+
+std::optional<Nanos>
+ClusterView::Since(Path path, const Reports::Report& report, Finding finding) const
+{
+    if (report.finding == NO_FINDING || IsAway(path.to))
+    {
+        return std::nullopt;
+    }
+    const Nanos observing = std::max(Begin(), m_contacts.BackSince(path.to));
+    if (report.finding == MISSING || IsAboutPause(path.from, report))
+    {
+        return finding == MISSING ? std::optional(std::max(report.since, observing)) : std::nullopt;
+    }
+    const bool isSlow = HasCause(report.finding.first) &&
+                        finding == Finding(FailureClass::SLOW, report.finding.second);
+    if (IsAway(path.from) || (!isSlow && finding != report.finding))
+    {
+        return std::nullopt;
+    }
+    return std::max(
+        {isSlow ? report.slowSince : report.since, observing, m_contacts.BackSince(path.from)});
+}
+
+std::set<Finding>
+ClusterView::FindingsAbout(uint32_t target) const
+{
+    std::set<Finding> findings;
+    for (const auto& [observer, report] : m_reports.About(target))
+    {
+        if (report.finding != NO_FINDING)
         {
-            const TimeSet standing(span);
-            if (isSilence || (fitsPause && standing.Without(pauses).IsEmpty()))
-            {
-                findings[MISSING].Add(standing);
-                continue;
-            }
-            findings[finding].Add(standing.Without(crashes));
-            if (failureClass == FailureClass::PRE_FAILURE)
-            {
-                findings[{FailureClass::SLOW, cause}].Add(standing.Without(crashes));
-            }
+            findings.insert(report.finding);
+        }
+        if (report.finding.first == FailureClass::PRE_FAILURE)
+        {
+            findings.emplace(FailureClass::SLOW, report.finding.second);
         }
     }
     return findings;
 }
 
-const ContactLog&
-ClusterView::Contacts() const
+std::optional<Nanos>
+ClusterView::ReportedSince(Path path, Finding finding) const
 {
-    return m_contacts;
+    const Reports::ByObserver& reports = m_reports.About(path.from);
+    const auto own = reports.find(path.to);
+    return own == reports.end() ? std::nullopt : Since(path, own->second, finding);
 }
 
-const std::map<uint32_t, ClusterView::Server>&
-ClusterView::Servers() const
+std::optional<Nanos>
+ClusterView::LastingSince(Path path, Finding finding, Nanos notBefore) const
 {
-    return m_servers;
-}
-
-ClusterView::Nanos
-ClusterView::SettlingTime() const
-{
-    return std::max<Nanos>(std::chrono::seconds(1), 5 * m_contacts.Period());
-}
-
-TimeSpan
-ClusterView::OverduePart(TimeSpan gap) const
-{
-    return {std::min(gap.start + 2 * m_contacts.ShortestGap() / 3, gap.end), gap.end};
-}
-
-TimeSpan
-ClusterView::WithAftermath(const ContactLog::Absence& absence) const
-{
-    const auto [span, end] = absence;
-    if (end != ContactLog::Absence::End::RESUMED)
+    const std::optional<Nanos> reported = ReportedSince(path, finding);
+    if (!reported)
     {
-        return span;
+        return std::nullopt;
     }
-    return {span.start,
-            span.end + (span.Length() >= SettlingTime() ? LONGEST_BREAK : m_contacts.Period())};
+    // The report of an observer that has just crashed still stands, but does not grow older.
+    const Nanos until = IsAbsent(path.to) ? m_contacts.LastSign(path.to) : Now();
+    const Nanos since = std::max(*reported, notBefore);
+    return until - since >= LASTING_REPORT ? std::optional(since) : std::nullopt;
 }
 
-const TimeSet&
-ClusterView::Reported(uint32_t observer, uint32_t target, Finding finding) const
+std::optional<Nanos>
+ClusterView::AgreedSince(uint32_t target, Finding finding) const
 {
-    static const TimeSet never;
-    const auto& reports = m_servers.at(target).reports;
-    const auto own = reports.find(observer);
-    return own != reports.end() && own->second.count(finding) > 0 ? own->second.at(finding) : never;
-}
-
-TimeSet
-ClusterView::Agreed(uint32_t target, Finding finding) const
-{
-    std::vector<TimeSet> votes;
-    for (const auto& [observer, findings] : m_servers.at(target).reports)
+    std::size_t running = 0;
+    std::size_t votes = 0;
+    Nanos latest = Now() - DIAGNOSIS_STEP;
+    for (const auto& [observer, report] : m_reports.About(target))
     {
-        votes.push_back(Reported(observer, target, finding));
-    }
-    return TimesWithVotes(votes, AbsencesOfObservers(target), [](auto yes, auto running) {
-        return yes == running || (yes >= 2 && 2 * yes >= running);
-    });
-}
-
-TimeSet
-ClusterView::Undisputed(uint32_t target) const
-{
-    std::vector<TimeSet> votes;
-    for (const auto& [observer, findings] : m_servers.at(target).reports)
-    {
-        TimeSet& faulty = votes.emplace_back();
-        for (const auto& [finding, times] : findings)
+        running += IsAway(observer) ? 0 : 1;
+        if (const std::optional<Nanos> since = Since({target, observer}, report, finding))
         {
-            faulty.Add(times);
+            ++votes;
+            latest = std::max(latest, *since);
         }
     }
-    return TimesWithVotes(votes, AbsencesOfObservers(target), std::equal_to<>());
+    const bool isAgreed = votes > 0 && (votes == running || (votes >= 2 && 2 * votes >= running));
+    return isAgreed ? std::optional(latest) : std::nullopt;
 }
 
-std::vector<TimeSet>
-ClusterView::AbsencesOfObservers(uint32_t target) const
+bool
+ClusterView::IsUndisputed(uint32_t target) const
 {
-    std::vector<TimeSet> absences;
-    for (const auto& [observer, findings] : m_servers.at(target).reports)
-    {
-        absences.push_back(m_servers.at(observer).away);
-    }
-    return absences;
+    const Reports::ByObserver& reports = m_reports.About(target);
+    return std::all_of(reports.begin(), reports.end(), [this](const auto& each) {
+        return each.second.finding != NO_FINDING || IsAway(each.first);
+    });
 }
 
 } // namespace ns3::neural

@@ -2,73 +2,73 @@
 #ifndef CLUSTER_VIEW_H
 #define CLUSTER_VIEW_H
 
-#include "contact-log.h"
-#include "report-log.h"
+#include "reports.h"
 
 namespace ns3::neural
 {
 
+/** The time between two steps of the diagnosis. */
+constexpr std::chrono::milliseconds DIAGNOSIS_STEP{100};
 /** A shorter report is a flicker. */
 constexpr std::chrono::milliseconds SHORTEST_REPORT{400};
-/** A fact that comes back within this time belongs to the same incident. */
+/** From this length on, a report needs no second observer, and a new cause is a new incident. */
+constexpr std::chrono::seconds LASTING_REPORT{2};
+/** A fact that comes back within this time has not ended. */
 constexpr std::chrono::seconds LONGEST_BREAK{2};
+/** Slowness that comes back within this time reopens its incident. */
+constexpr std::chrono::seconds LONGEST_RECOVERY{15};
 
-/** The state of each server over a run, as its observers know it together. */
+/**
+ * The state of the cluster at one moment, as its observers know it together. A server is *absent*
+ * once its silence counts, and *away* once that is more than a brief pause. No time that the view
+ * gives lies before the beginning of the diagnosis.
+ */
 class ClusterView
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
+    /**
+     * @param contacts have to live as long as this
+     * @param reports likewise
+     * @param run from the beginning of the diagnosis up to now
+     */
+    ClusterView(const Contacts& contacts, const Reports& reports, TimeSpan run);
 
-    /** Stands for `crashed` and `partitioned`, which the contacts tell apart better. */
-    static constexpr Finding MISSING{FailureClass::CRASHED, FailureCause::NONE};
+    const Contacts& GetContacts() const;
+    const Reports& GetReports() const;
+    Nanos Begin() const;
+    Nanos Now() const;
 
-    struct Server
-    {
-        std::vector<ContactLog::Absence> absences;
-        TimeSet absent; //!< during any of them
-        TimeSet away;   //!< the same without brief pauses
-        //! By observer, while that was not away. A warning also counts as `slow`.
-        std::map<uint32_t, ReportLog::Findings> reports;
-    };
+    /** @return the time since the server's last sign of life */
+    TimeSpan SilenceOf(uint32_t server) const;
+    bool IsAbsent(uint32_t server) const;
+    bool IsAway(uint32_t server) const;
+    /** @return when a heartbeat is overdue in a gap or an absence */
+    Nanos OverdueFrom(Nanos silentSince) const;
+    /** @return up to when observers may report an absence, or its backlog */
+    Nanos EndOfAftermath(const Absence& absence) const;
 
-    /** The contacts have to live as long as this. */
-    ClusterView(const ContactLog& contacts, const ReportLog& reports, TimeSpan run);
-
-    const ContactLog& Contacts() const;
-    /** @return by id */
-    const std::map<uint32_t, Server>& Servers() const;
-
-    /** @return how long a change may take to show on all paths: a second, and five periods */
-    Nanos SettlingTime() const;
-    /** @return the part of a gap or an absence in which a heartbeat is overdue */
-    TimeSpan OverduePart(TimeSpan gap) const;
-    /** @return the span in which observers may report an absence, or its backlog */
-    TimeSpan WithAftermath(const ContactLog::Absence& absence) const;
-
-    const TimeSet& Reported(uint32_t observer, uint32_t target, Finding finding) const;
-    /** @return when half of the running observers reported it, and two if there were so many */
-    TimeSet Agreed(uint32_t target, Finding finding) const;
-    /** @return when no running observer took the target for healthy */
-    TimeSet Undisputed(uint32_t target) const;
+    /** @return the findings about a server. A warning also counts as `slow`. */
+    std::set<Finding> FindingsAbout(uint32_t target) const;
+    /** @return since when the receiver of a path reports this of its sender, unless it is away */
+    std::optional<Nanos> ReportedSince(Path path, Finding finding) const;
+    /** @return since when a running observer reports it, if that has been for LASTING_REPORT */
+    std::optional<Nanos> LastingSince(Path path, Finding finding, Nanos notBefore = {}) const;
+    /**
+     * @return whether half of the running observers report it, and two if there are so many. The
+     * time is that of the last of these reports, but not before the previous step.
+     */
+    std::optional<Nanos> AgreedSince(uint32_t target, Finding finding) const;
+    /** @return whether no running observer takes the target for healthy */
+    bool IsUndisputed(uint32_t target) const;
 
   private:
-    ReportLog::Findings Interpret(const ReportLog::Findings& reported,
-                                  const Server& observer,
-                                  const Server& target) const;
-    std::vector<TimeSet> AbsencesOfObservers(uint32_t target) const;
+    bool IsAboutPause(uint32_t target, const Reports::Report& report) const;
+    std::optional<Nanos> Since(Path path, const Reports::Report& report, Finding finding) const;
 
-    const ContactLog& m_contacts;
-    std::map<uint32_t, Server> m_servers;
+    const Contacts& m_contacts;
+    const Reports& m_reports;
+    TimeSpan m_run;
 };
-
-/** @return the crashes, restarts and pauses (outage-incidents.cc) */
-std::vector<Incident> FindOutages(const ClusterView& view, const ReportLog& reports);
-
-/** @return the cuts between running servers (cut-incidents.cc) */
-std::vector<Incident> FindCuts(const ClusterView& view, const std::map<Path, TimeSet>& gaps);
-
-/** @return the slow links, and the servers that are slow, fail or lie (reported-incidents.cc) */
-std::vector<Incident> FindReported(const ClusterView& view, const ReportLog& reports);
 
 } // namespace ns3::neural
 

@@ -4,6 +4,7 @@
 #include "model/codec/text-values.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 namespace ns3::neural
@@ -146,6 +147,13 @@ DescribeOnce(const Incident& incident)
 
 } // namespace
 
+const char*
+IncidentChangeName(IncidentChange change)
+{
+    constexpr std::array<const char*, 3> NAMES{"opened", "changed", "closed"};
+    return NAMES.at(static_cast<std::size_t>(change));
+}
+
 std::set<Link>
 LinksOf(const std::set<Path>& paths)
 {
@@ -167,6 +175,19 @@ Describe(const Incident& incident)
     }
     // After a list of servers, a comma would make the count one of them.
     return DescribeOnce(incident) + (incident.paths.empty() ? ", " + count : " (" + count + ")");
+}
+
+std::string
+DescribeTimeLeft(const Incident& incident)
+{
+    if (!incident.timeLeft)
+    {
+        return "";
+    }
+    const auto seconds = std::chrono::round<std::chrono::seconds>(*incident.timeLeft).count();
+    return FailureCauseName(incident.cause) +
+           (incident.cause == FailureCause::MEMORY ? ", empty in " : ", exhausted in ") +
+           std::to_string(seconds) + " s at this rate";
 }
 
 } // namespace ns3::neural

@@ -2,17 +2,44 @@
 #ifndef INCIDENT_H
 #define INCIDENT_H
 
-#include "time-set.h"
-
 #include "ns3/neural-types.h"
 
+#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 
 namespace ns3::neural
 {
+
+/** The time from `start` up to `end`, which is not part of it. */
+struct TimeSpan
+{
+    std::chrono::nanoseconds start{};
+    std::chrono::nanoseconds end{};
+
+    std::chrono::nanoseconds Length() const
+    {
+        return end - start;
+    }
+
+    bool Overlaps(TimeSpan other) const
+    {
+        return start < other.end && other.start < end;
+    }
+
+    bool Covers(TimeSpan other) const
+    {
+        return start <= other.start && other.end <= end;
+    }
+
+    TimeSpan Widened(std::chrono::nanoseconds margin) const
+    {
+        return {start - margin, end + margin};
+    }
+};
 
 /** One direction between two servers. */
 struct Path
@@ -23,6 +50,11 @@ struct Path
     Path Reversed() const
     {
         return {to, from};
+    }
+
+    bool operator==(Path other) const
+    {
+        return from == other.from && to == other.to;
     }
 
     bool operator<(Path other) const
@@ -47,20 +79,40 @@ struct Incident
         PROVEN     //!< byzantine, with the first proof against this server
     };
 
-    TimeSpan span;
+    TimeSpan span; //!< from the first report, up to the last sign of the fact so far
     FailureClass failureClass{FailureClass::HEALTHY};
     uint32_t server{0};     //!< 0 if it concerns paths, or all servers
     std::set<Path> paths{}; //!< that are cut; of a slow link, both directions
     FailureCause cause{FailureCause::NONE};
     Detail detail{Detail::NONE};
     uint32_t times{1}; //!< that a crash, pause or cut has come in a row
+
+    uint32_t number{0};                   //!< from 1, among the incidents of one detector
+    std::chrono::nanoseconds known{};     //!< when the incident got its present words
+    std::chrono::nanoseconds lastStart{}; //!< of a fact that came back; otherwise the span's start
+    //! Until the resource of the cause is used up, if its trend goes on as a straight line
+    std::optional<std::chrono::nanoseconds> timeLeft{};
 };
+
+/** What can happen to an incident. */
+enum class IncidentChange : uint8_t
+{
+    OPENED,  //!< for the first time, or again under its number
+    CHANGED, //!< to other words, or to a time left that differs much
+    CLOSED
+};
+
+/** @return "opened", "changed" or "closed" */
+const char* IncidentChangeName(IncidentChange change);
 
 /** @return the links that the paths run on */
 std::set<Link> LinksOf(const std::set<Path>& paths);
 
 /** @return such as "1, 2 cut off from 3, 4, 5" or "1 about to crash: memory" */
 std::string Describe(const Incident& incident);
+
+/** @return such as "memory, empty in 40 s at this rate"; nothing without a time left */
+std::string DescribeTimeLeft(const Incident& incident);
 
 } // namespace ns3::neural
 

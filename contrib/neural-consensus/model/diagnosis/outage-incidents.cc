@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
-// Servers that gave no sign of life. How they came back tells a crash from a pause.
-
-#include "cluster-view.h"
+#include "outage-incidents.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -11,46 +10,11 @@ namespace ns3::neural
 namespace
 {
 
-using Absence = ContactLog::Absence;
-
-/** @return when no server was left to report another one */
-TimeSet
-TimesWithAllAbsent(const ClusterView& view, bool countsPauses)
-{
-    std::vector<TimeSet> downs;
-    for (const auto& [id, server] : view.Servers())
-    {
-        TimeSet& down = downs.emplace_back();
-        for (const auto& [span, end] : server.absences)
-        {
-            if ((countsPauses && span.Length() >= view.SettlingTime()) ||
-                end != Absence::End::RESUMED)
-            {
-                down.Add(view.OverduePart(span));
-            }
-        }
-    }
-    // A single server sends no heartbeats.
-    return downs.size() > 1 ? CommonTimes(downs).Lasting(SHORTEST_REPORT) : TimeSet();
-}
-
-/** @return from when observers missed the server because of this absence, if they did */
-std::optional<ClusterView::Nanos>
-FirstNotice(const ClusterView& view, const Absence& absence, const TimeSet& missed)
-{
-    const TimeSet reports = missed.Overlapping(view.OverduePart(view.WithAftermath(absence)));
-    const bool isBrief = absence.span.Length() < view.SettlingTime();
-    if (reports.IsEmpty() || (isBrief && reports.Hull().start < absence.span.start))
-    {
-        return std::nullopt;
-    }
-    return std::max(reports.Hull().start, view.OverduePart(absence.span).start);
-}
-
 Incident
-OutageOf(uint32_t server, const Absence& absence, ClusterView::Nanos start)
+OutageOf(uint32_t server, const Absence& absence, Nanos start)
 {
     Incident outage{{start, absence.span.end}, FailureClass::CRASHED, server};
+    outage.lastStart = start;
     if (absence.end == Absence::End::RESUMED)
     {
         outage.failureClass = FailureClass::SLOW;
@@ -64,51 +28,222 @@ OutageOf(uint32_t server, const Absence& absence, ClusterView::Nanos start)
     return outage;
 }
 
+bool
+FollowsClosely(const Absence& absence, const Incident& last)
+{
+    return last.number != 0 && absence.span.start <= last.span.end + LONGEST_BREAK;
+}
+
 } // namespace
 
-std::vector<Incident>
-FindOutages(const ClusterView& view, const ReportLog& reports)
+OutageIncidents::OutageIncidents(uint32_t servers)
+    : m_servers(servers + 1)
 {
-    std::vector<Incident> outages;
-    const TimeSet allDown = TimesWithAllAbsent(view, false);
-    const TimeSet allAbsent = TimesWithAllAbsent(view, true);
-    for (const TimeSpan span : allDown.Spans())
+}
+
+void
+OutageIncidents::Step(const ClusterView& view, IncidentBook& book)
+{
+    FollowAllDown(view, book);
+    for (uint32_t id = 1; id < m_servers.size(); ++id)
     {
-        outages.push_back(
-            {span, FailureClass::CRASHED, 0, {}, FailureCause::NONE, Incident::Detail::ALL_DOWN});
+        FollowServer(view, book, id);
     }
-    const TimeSet aroundAllDown = allDown.Widened(view.SettlingTime(), view.SettlingTime());
-    for (const auto& [id, server] : view.Servers())
+    if (Incident untaken = std::exchange(m_withdrawn, {}); untaken.number != 0)
     {
-        TimeSet missed = view.Agreed(id, ClusterView::MISSING).Lasting(SHORTEST_REPORT);
-        missed.Add(allAbsent);
-        for (const Absence& absence : server.absences)
+        book.Close(view.Now(), untaken);
+    }
+}
+
+void
+OutageIncidents::FollowAllDown(const ClusterView& view, IncidentBook& book)
+{
+    const Contacts& contacts = view.GetContacts();
+    bool areAllAway = contacts.Servers() > 1; // a single server sends no heartbeats
+    bool hasOneResumed = false;
+    TimeSpan silence{view.Begin(), view.Now()};
+    for (uint32_t id = 1; id <= contacts.Servers(); ++id)
+    {
+        areAllAway = areAllAway && view.IsAway(id);
+        silence.start = std::max(silence.start, contacts.LastSign(id));
+        if (const auto& absences = contacts.AbsencesOf(id);
+            absences.size() > m_servers[id].absences)
         {
-            const auto notice = FirstNotice(view, absence, missed);
-            const bool isRestart = absence.end == Absence::End::RESTARTED;
-            if ((!notice && !isRestart) ||
-                aroundAllDown.Overlapping(absence.span).Hull().Covers(absence.span))
-            {
-                continue;
-            }
-            const auto suspicion = std::max(reports.FirstSuspicion(id, absence.span),
-                                            view.OverduePart(absence.span).start);
-            const bool isInTime = notice && *notice < absence.span.end;
-            const Incident next = OutageOf(id, absence, isInTime ? *notice : suspicion);
-            Incident* last = outages.empty() ? nullptr : &outages.back();
-            if (!last || server.reports.empty() || last->server != id ||
-                last->failureClass != next.failureClass ||
-                absence.span.start > last->span.end + LONGEST_BREAK)
-            {
-                outages.push_back(next);
-                continue;
-            }
-            last->span.end = next.span.end;
-            last->detail = isRestart ? Incident::Detail::RESTARTED : next.detail;
-            ++last->times;
+            const Absence& ended = absences[m_servers[id].absences];
+            hasOneResumed = hasOneResumed || ended.end == Absence::End::RESUMED;
+            silence.end = std::min(silence.end, ended.span.end);
         }
     }
-    return outages;
+    if (areAllAway)
+    {
+        m_allAway = {view.OverdueFrom(silence.start), view.Now()};
+        if (!book.IsOpen(m_allDown))
+        {
+            m_allDown =
+                {{}, FailureClass::CRASHED, 0, {}, FailureCause::NONE, Incident::Detail::ALL_DOWN};
+        }
+        m_allDown.span = m_allAway;
+        m_allDown.lastStart = m_allAway.start;
+        book.Tell(view.Now(), m_allDown);
+    }
+    else if (book.IsOpen(m_allDown))
+    {
+        m_allDown.span.end = silence.end;
+        if (hasOneResumed)
+        {
+            m_withdrawn = std::exchange(m_allDown, {});
+        }
+        else
+        {
+            book.Close(view.Now(), m_allDown);
+        }
+    }
+}
+
+void
+OutageIncidents::FollowServer(const ClusterView& view, IncidentBook& book, uint32_t id)
+{
+    Server& server = m_servers[id];
+    const std::optional<Nanos> agreed = view.AgreedSince(id, MISSING);
+    server.missedSince =
+        agreed ? std::optional(server.missedSince.value_or(*agreed)) : std::nullopt;
+    if (server.missedSince && view.Now() - *server.missedSince >= SHORTEST_REPORT)
+    {
+        server.missed = {*server.missedSince, view.Now()};
+    }
+
+    if (const std::optional<Absence> pause = std::exchange(server.pause, std::nullopt))
+    {
+        TellReturn(view, book, id, *pause);
+    }
+    const std::vector<Absence>& absences = view.GetContacts().AbsencesOf(id);
+    for (; server.absences < absences.size(); ++server.absences)
+    {
+        if (Absence absence = absences[server.absences]; absence.span.end > view.Begin())
+        {
+            absence.span.start = std::max(absence.span.start, view.Begin());
+            TellReturn(view, book, id, absence);
+        }
+    }
+    if (view.IsAbsent(id))
+    {
+        server.pause.reset(); // further reports are about this silence
+        TellSilence(view, book, id);
+    }
+}
+
+/** @return from when the server was missed because of this absence, if it was */
+std::optional<Nanos>
+OutageIncidents::FirstNotice(const ClusterView& view, uint32_t id, const Absence& absence) const
+{
+    const TimeSpan reportable{view.OverdueFrom(absence.span.start), view.EndOfAftermath(absence)};
+    const bool isBrief = absence.span.Length() < view.GetContacts().SettlingTime();
+    for (const TimeSpan missed : {m_allAway, m_servers[id].missed})
+    {
+        if (missed.Overlaps(reportable) && !(isBrief && missed.start < absence.span.start))
+        {
+            return std::max(missed.start, reportable.start);
+        }
+    }
+    return std::nullopt;
+}
+
+bool
+OutageIncidents::IsPartOfAllDown(const ClusterView& view, TimeSpan absence) const
+{
+    return m_allDown.number != 0 &&
+           m_allDown.span.Widened(view.GetContacts().SettlingTime()).Covers(absence);
+}
+
+void
+OutageIncidents::TellSilence(const ClusterView& view, IncidentBook& book, uint32_t id)
+{
+    Server& server = m_servers[id];
+    const Absence absence{view.SilenceOf(id), Absence::End::UNKNOWN};
+    if (!book.IsOpen(server.last))
+    {
+        // One pause after another is likelier than a crash.
+        const bool mayBeNextPause = server.last.detail == Incident::Detail::PAUSED &&
+                                    FollowsClosely(absence, server.last) &&
+                                    absence.span.Length() < LONGEST_BREAK;
+        const std::optional<Nanos> notice = FirstNotice(view, id, absence);
+        if (!notice || mayBeNextPause || IsPartOfAllDown(view, absence.span))
+        {
+            return;
+        }
+        server.series = server.last;
+        Record(view, id, absence, *notice);
+    }
+    server.last.span.end = view.Now();
+    book.Tell(view.Now(), server.last);
+}
+
+void
+OutageIncidents::TellReturn(const ClusterView& view,
+                            IncidentBook& book,
+                            uint32_t id,
+                            const Absence& absence)
+{
+    Server& server = m_servers[id];
+    if (book.IsOpen(server.last))
+    {
+        const Incident open = std::exchange(server.last, server.series);
+        const bool isInSeries = open.number == server.series.number;
+        if (isInSeries && absence.end == Absence::End::RESUMED)
+        {
+            book.Close(view.Now(), server.series); // as it was, since a pause is no further crash
+        }
+        if (isInSeries)
+        {
+            Record(view, id, absence, open.lastStart);
+        }
+        else
+        {
+            server.last = OutageOf(id, absence, open.lastStart);
+            server.last.number = open.number;
+        }
+        book.Close(view.Now(), server.last);
+        return;
+    }
+    const std::optional<Nanos> notice = FirstNotice(view, id, absence);
+    if (!notice && absence.end != Absence::End::RESTARTED)
+    {
+        if (view.Now() <= view.EndOfAftermath(absence) + SHORTEST_REPORT)
+        {
+            server.pause = absence;
+        }
+        return;
+    }
+    if (!IsPartOfAllDown(view, absence.span))
+    {
+        const Nanos overdue = std::min(view.OverdueFrom(absence.span.start), absence.span.end);
+        const Nanos suspicion =
+            std::max(view.GetReports().FirstSuspicion(id, absence.span), overdue);
+        Record(view, id, absence, notice && *notice < absence.span.end ? *notice : suspicion);
+        book.Close(view.Now(), server.last);
+    }
+}
+
+/** Makes the absence the server's latest incident, or one more time of that one. */
+void
+OutageIncidents::Record(const ClusterView& view, uint32_t id, const Absence& absence, Nanos start)
+{
+    Incident& last = m_servers[id].last;
+    Incident next = OutageOf(id, absence, start);
+    if (view.GetContacts().Servers() > 1 && last.failureClass == next.failureClass &&
+        FollowsClosely(absence, last))
+    {
+        next.number = last.number;
+        next.span.start = last.span.start;
+        next.times = last.times + 1;
+        next.detail =
+            absence.end == Absence::End::RESTARTED ? Incident::Detail::RESTARTED : next.detail;
+    }
+    else
+    {
+        next.number = std::exchange(m_withdrawn, {}).number;
+    }
+    last = next;
 }
 
 } // namespace ns3::neural

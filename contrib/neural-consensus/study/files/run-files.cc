@@ -23,6 +23,7 @@ RunFiles()
         {"mistakes.csv", "", ""},
         {"votes.csv", "", ""},
         {"verdicts.csv", "", ""},
+        {"incident-log.csv", "", ""},
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "incident-judge.h"
 
-#include "incident-claims.h"
-
 #include <algorithm>
 
 namespace ns3::judge
@@ -74,7 +72,7 @@ std::string
 FaultOfWarning(const Incident& incident, const TrueFact& fact)
 {
     if (incident.failureClass != FailureClass::PRE_FAILURE ||
-        (fact.crash && incident.span.start < *fact.crash))
+        (fact.crash && incident.known < *fact.crash))
     {
         return "";
     }
@@ -84,10 +82,10 @@ FaultOfWarning(const Incident& incident, const TrueFact& fact)
 class Judge
 {
   public:
-    Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth);
+    Judge(const std::vector<ToldIncident>& incidents, const ClusterTruth& truth);
 
     /** Takes the incidents by their start. */
-    JudgedIncident Take(const Incident& incident);
+    JudgedIncident Take(const ToldIncident& told);
     /** @return the faults, or their rests, that none of the incidents concerns */
     std::vector<JudgedIncident> Missed();
 
@@ -112,15 +110,15 @@ class Judge
     std::map<const TrueFact*, std::string> m_words; //!< which take as long as the fact is
 };
 
-Judge::Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth)
+Judge::Judge(const std::vector<ToldIncident>& incidents, const ClusterTruth& truth)
     : m_truth(truth)
 {
-    for (const Incident& incident : incidents)
+    for (const ToldIncident& told : incidents)
     {
-        if (const IncidentClaims claims(incident, truth);
+        if (const IncidentClaims claims(told, truth);
             claims.HaveHeld() && claims.WrongTime().empty())
         {
-            for (const TrueFact* fact : FactsAround(incident))
+            for (const TrueFact* fact : FactsAround(told.incident))
             {
                 m_accounts[fact].told.merge(claims.PartsOf(*fact));
             }
@@ -163,9 +161,10 @@ Judge::WordsOf(const TrueFact& fact)
 }
 
 JudgedIncident
-Judge::Take(const Incident& incident)
+Judge::Take(const ToldIncident& told)
 {
-    const IncidentClaims claims(incident, m_truth);
+    const Incident& incident = told.incident;
+    const IncidentClaims claims(told, m_truth);
     Facts named;
     if (claims.HaveHeld() && claims.WrongTime().empty())
     {
@@ -187,7 +186,7 @@ Judge::Accept(const Incident& incident, const Facts& facts)
     Incident plain = incident;
     plain.times = 1;
     plain.detail = plain.detail == Incident::Detail::PROVEN ? Incident::Detail::NONE : plain.detail;
-    // The delay counts from the latest fault that had begun.
+    // The delay counts from the latest fault that had begun, until the final words were known.
     const auto rank = [&](const TrueFact* fact) {
         const Nanos start = fact->incident.span.start;
         return std::tuple(!fact->faults.empty(), start <= incident.span.start, start);
@@ -213,9 +212,9 @@ Judge::Accept(const Incident& incident, const Facts& facts)
     {
         return {incident,
                 "right",
-                "right, " + InTenths(*best->crash - incident.span.start) + " s before the crash"};
+                "right, " + InTenths(*best->crash - incident.known) + " s before the crash"};
     }
-    const Nanos delay = incident.span.start - best->incident.span.start;
+    const Nanos delay = incident.known - best->incident.span.start;
     return {incident,
             "right",
             delay < Nanos{} ? "right" : "right, after " + InTenths(delay) + " s"};
@@ -311,14 +310,14 @@ Judge::Missed()
 } // namespace
 
 std::vector<JudgedIncident>
-JudgeIncidents(const std::vector<Incident>& incidents, const ClusterTruth& truth)
+JudgeIncidents(const std::vector<ToldIncident>& incidents, const ClusterTruth& truth)
 {
     Judge judge(incidents, truth);
     std::vector<JudgedIncident> judged;
     judged.reserve(incidents.size());
-    for (const Incident& incident : incidents)
+    for (const ToldIncident& told : incidents)
     {
-        judged.push_back(judge.Take(incident));
+        judged.push_back(judge.Take(told));
     }
     const std::vector<JudgedIncident> missed = judge.Missed();
     judged.insert(judged.end(), missed.begin(), missed.end());

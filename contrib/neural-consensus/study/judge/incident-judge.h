@@ -2,7 +2,7 @@
 #ifndef INCIDENT_JUDGE_H
 #define INCIDENT_JUDGE_H
 
-#include "cluster-truth.h"
+#include "incident-claims.h"
 
 #include <string>
 
@@ -30,7 +30,7 @@ struct JudgedIncident
  * @param truth of the run
  * @return the incidents and the missed faults, by their start
  */
-std::vector<JudgedIncident> JudgeIncidents(const std::vector<neural::Incident>& incidents,
+std::vector<JudgedIncident> JudgeIncidents(const std::vector<ToldIncident>& incidents,
                                            const ClusterTruth& truth);
 
 } // namespace ns3::judge

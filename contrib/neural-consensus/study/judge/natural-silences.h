@@ -2,9 +2,9 @@
 #ifndef NATURAL_SILENCES_H
 #define NATURAL_SILENCES_H
 
-#include "model/diagnosis/incident.h"
 #include "study/truth/fault-history.h"
 #include "study/truth/truth-table.h"
+#include "time-set.h"
 
 #include <map>
 #include <vector>
@@ -14,8 +14,6 @@ namespace ns3::judge
 
 using faults::Nanos;
 using neural::Path;
-using neural::TimeSet;
-using neural::TimeSpan;
 
 /** The outages and pauses that no fault has caused. */
 struct NaturalSilences

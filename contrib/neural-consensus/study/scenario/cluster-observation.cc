@@ -216,6 +216,20 @@ ClusterObservation::Source(uint32_t observer, const std::string& label) const
             })->source;
 }
 
+std::map<uint32_t, detection::SuspicionSource*>
+ClusterObservation::Sources(const std::string& label) const
+{
+    std::map<uint32_t, detection::SuspicionSource*> sources;
+    for (const Detector& detector : m_detectors)
+    {
+        if (detector.source->Label() == label)
+        {
+            sources[detector.observer] = detector.source;
+        }
+    }
+    return sources;
+}
+
 const std::vector<ObserverPair>&
 ClusterObservation::Pairs() const
 {

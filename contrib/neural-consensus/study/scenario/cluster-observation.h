@@ -37,6 +37,9 @@ class ClusterObservation
     /** @return the detector with this label on a server */
     detection::SuspicionSource& Source(uint32_t observer, const std::string& label) const;
 
+    /** @return the detectors with this label, by the servers that have one */
+    std::map<uint32_t, detection::SuspicionSource*> Sources(const std::string& label) const;
+
     /** @return (observer, target) under watch, in order; all pairs where no heartbeats are sent */
     const std::vector<ObserverPair>& Pairs() const;
 

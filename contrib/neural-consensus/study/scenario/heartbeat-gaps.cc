@@ -59,7 +59,7 @@ HeartbeatGaps::EndGaps(neural::Path path, Received& last, bool isReply)
     last = {now, isReply ? now : last.reply};
 }
 
-std::map<neural::Path, neural::TimeSet>
+std::map<neural::Path, judge::TimeSet>
 HeartbeatGaps::Finish()
 {
     for (auto& [path, last] : m_received)

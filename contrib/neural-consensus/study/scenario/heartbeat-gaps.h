@@ -16,7 +16,7 @@ class HeartbeatGaps
     explicit HeartbeatGaps(const ClusterObservation& observation);
 
     /** Ends the record. */
-    std::map<neural::Path, neural::TimeSet> Finish();
+    std::map<neural::Path, judge::TimeSet> Finish();
 
   private:
     /** What one observer has last received from one peer. */
@@ -32,7 +32,7 @@ class HeartbeatGaps
     const std::vector<ObserverPair>& m_watched;
     faults::Nanos m_shortest;
     std::map<neural::Path, Received> m_received; //!< of the observers that have started
-    std::map<neural::Path, neural::TimeSet> m_gaps;
+    std::map<neural::Path, judge::TimeSet> m_gaps;
 };
 
 } // namespace ns3

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "incident-table.h"
 
+#include "model/host/nanos.h"
 #include "print-table.h"
 #include "study/files/row-writer.h"
 #include "study/judge/incident-claims.h"
+
+#include <algorithm>
 
 namespace ns3
 {
@@ -39,12 +42,73 @@ FaultRowsOf(const judge::JudgedIncident& judged)
     return rows;
 }
 
+/** Prints when a resource was first seen to run out, for the first incidents of that kind. */
+void
+PrintTimesLeft(std::ostream& out, const IncidentTable& table)
+{
+    constexpr std::size_t MOST_LINES = 3;
+    std::set<uint32_t> told;
+    for (const IncidentEvent& event : table.events)
+    {
+        const neural::Incident& incident = event.incident;
+        if (incident.timeLeft && told.size() < MOST_LINES && told.insert(incident.number).second)
+        {
+            out << "Server " << incident.server << " at " << judge::InTenths(ToNanos(event.time))
+                << " s: " << neural::DescribeTimeLeft(incident) << '\n';
+        }
+    }
+}
+
+/** Writes the columns class, target, cause and proven. */
+void
+WriteFact(std::ostream& out, const neural::Incident& incident)
+{
+    out << detection::FailureClassName(incident.failureClass) << ',' << TargetOf(incident) << ','
+        << neural::FailureCauseName(incident.cause) << ','
+        << (incident.detail == neural::Incident::Detail::PROVEN);
+}
+
 } // namespace
+
+IncidentTable
+TableOf(const std::string& detector,
+        std::vector<IncidentEvent> events,
+        const judge::ClusterTruth& truth,
+        faults::Nanos end)
+{
+    while (!events.empty() && ToNanos(events.back().time) > end)
+    {
+        events.pop_back();
+    }
+    std::map<uint32_t, judge::ToldIncident> byNumber;
+    for (const auto& [time, label, change, incident] : events)
+    {
+        judge::ToldIncident& told = byNumber.try_emplace(incident.number, incident).first->second;
+        if (change == neural::IncidentChange::OPENED)
+        {
+            told.breaks.Add({told.incident.span.end, incident.lastStart});
+        }
+        told.incident = incident;
+        told.incident.span.end = change == neural::IncidentChange::CLOSED ? incident.span.end : end;
+    }
+    std::vector<judge::ToldIncident> incidents;
+    incidents.reserve(byNumber.size());
+    for (const auto& [number, told] : byNumber)
+    {
+        incidents.push_back(told);
+    }
+    std::stable_sort(incidents.begin(), incidents.end(), [](const auto& a, const auto& b) {
+        return a.incident.span.start < b.incident.span.start;
+    });
+    return {detector, std::move(events), judge::JudgeIncidents(incidents, truth)};
+}
 
 void
 PrintIncidents(std::ostream& out, const IncidentTable& table)
 {
     constexpr std::size_t MOST_ROWS = 15;
+    // The truth knows no overload and no new route, so such an incident need not be wrong.
+    const std::string notInjected = "no injected fault";
     out << "\nDiagnosis by " << table.detector
         << (table.rows.empty() ? ": no incident\n" : ":\n\n");
     if (table.rows.empty())
@@ -55,12 +119,12 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
     std::map<std::string, std::size_t> outcomes;
     for (const judge::JudgedIncident& judged : table.rows)
     {
-        ++outcomes[judged.outcome];
+        ++outcomes[judged.isBaseless ? notInjected : judged.outcome];
         if (const auto [start, end] = judged.incident.span; cells.size() <= MOST_ROWS)
         {
             cells.push_back({judge::InTenths(start) + "-" + judge::InTenths(end),
                              judged.IsMissed() ? "-" : neural::Describe(judged.incident),
-                             judged.truth});
+                             judged.isBaseless ? notInjected : judged.truth});
         }
     }
     PrintTable(out, cells);
@@ -69,30 +133,57 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
         out << "and " << table.rows.size() - MOST_ROWS
             << " more in incidents.csv. In all: " << outcomes["right"] << " right, "
             << outcomes["repeated"] << " repeated, " << outcomes["partly right"]
-            << " partly right, " << outcomes["wrong"] << " wrong, " << outcomes["missed"]
-            << " missed\n";
+            << " partly right, " << outcomes["wrong"] << " wrong, " << outcomes[notInjected]
+            << " with " << notInjected << ", " << outcomes["missed"] << " missed\n";
     }
+    PrintTimesLeft(out, table);
 }
 
 void
 WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
 {
     out << "start_s,end_s,detector,class,target,cause,proven,diagnosis,outcome,truth,baseless,"
-           "faults\n";
-    for (const auto& [detector, rows] : tables)
+           "faults,known_s,incident\n";
+    for (const IncidentTable& table : tables)
     {
-        for (const judge::JudgedIncident& judged : rows)
+        for (const judge::JudgedIncident& judged : table.rows)
         {
             const neural::Incident& incident = judged.incident;
+            const bool isTold = !judged.IsMissed();
             out << faults::FormatSeconds(incident.span.start) << ','
-                << faults::FormatSeconds(incident.span.end) << ',' << FormatFileText(detector)
-                << ',' << detection::FailureClassName(incident.failureClass) << ','
-                << TargetOf(incident) << ',' << neural::FailureCauseName(incident.cause) << ','
-                << (incident.detail == neural::Incident::Detail::PROVEN) << ','
-                << (judged.IsMissed() ? "" : FormatFileText(neural::Describe(incident))) << ','
+                << faults::FormatSeconds(incident.span.end) << ',' << FormatFileText(table.detector)
+                << ',';
+            WriteFact(out, incident);
+            out << ',' << (isTold ? FormatFileText(neural::Describe(incident)) : "") << ','
                 << judged.outcome << ',' << FormatFileText(judged.truth) << ',' << judged.isBaseless
-                << ',' << FaultRowsOf(judged) << '\n';
+                << ',' << FaultRowsOf(judged) << ','
+                << (isTold ? faults::FormatSeconds(incident.known) : "") << ','
+                << (isTold ? std::to_string(incident.number) : "") << '\n';
         }
+    }
+}
+
+void
+WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    std::multimap<Time, const IncidentEvent*> events;
+    for (const IncidentTable& table : tables)
+    {
+        for (const IncidentEvent& event : table.events)
+        {
+            events.emplace(event.time, &event);
+        }
+    }
+    out << "time_s,detector,incident,change,diagnosis,time_left_s,class,target,cause,proven\n";
+    for (const auto& [time, event] : events)
+    {
+        const neural::Incident& incident = event->incident;
+        out << faults::FormatSeconds(ToNanos(time)) << ',' << FormatFileText(event->detector) << ','
+            << incident.number << ',' << neural::IncidentChangeName(event->change) << ','
+            << FormatFileText(neural::Describe(incident)) << ','
+            << (incident.timeLeft ? faults::FormatSeconds(*incident.timeLeft) : "") << ',';
+        WriteFact(out, incident);
+        out << '\n';
     }
 }
 

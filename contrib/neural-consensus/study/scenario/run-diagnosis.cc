@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "run-diagnosis.h"
 
+#include "model/diagnosis/incident-merge.h"
 #include "model/host/nanos.h"
-#include "model/net/host-id.h"
+#include "model/watch/signs-of-life.h"
 #include "scenario-options.h"
 #include "study/truth/fault-oracle.h"
-
-#include "ns3/simulator.h"
 
 namespace ns3
 {
 
 namespace
 {
+
+constexpr const char* ORACLE_LABEL = "oracle";
 
 std::set<neural::Path>
 WatchedPaths(const ClusterObservation& observation)
@@ -25,140 +26,102 @@ WatchedPaths(const ClusterObservation& observation)
     return paths;
 }
 
-neural::ReportLog
-ReportsOfOracle(const faults::FaultLabeller& labels,
-                const std::set<neural::Path>& watched,
-                neural::TimeSpan run)
+void
+TakeReportsOfOracle(const faults::FaultLabeller& labels,
+                    const std::set<neural::Path>& watched,
+                    faults::Nanos time,
+                    neural::Reports& reports)
 {
-    constexpr std::chrono::milliseconds TICK{100};
     const faults::FaultOracle oracle(labels);
-    neural::ReportLog reports;
-    for (faults::Nanos time = run.start; time < run.end; time += TICK)
+    for (const auto [target, observer] : watched)
     {
-        for (const auto [target, observer] : watched)
+        const std::string name = oracle.At(time, observer, target);
+        if (name.empty()) // the observer does not run
         {
-            const std::string name = oracle.At(time, observer, target);
-            if (name.empty()) // the observer does not run
-            {
-                continue;
-            }
-            const neural::FailureClass reported = neural::ParseFailureClass(name);
-            const std::string subtype =
-                neural::HasCause(reported) ? labels.SlowAt(time, observer, target).subtype : "";
-            reports.TakeReport(time, observer, target, {reported, neural::CauseOfSubtype(subtype)});
+            continue;
         }
+        const neural::FailureClass reported = neural::ParseFailureClass(name);
+        const std::string subtype =
+            neural::HasCause(reported) ? labels.SlowAt(time, observer, target).subtype : "";
+        reports.Take(time, {target, observer}, {reported, neural::CauseOfSubtype(subtype)});
     }
-    return reports;
 }
 
 } // namespace
 
-RunDiagnosis::RunDiagnosis(const ScenarioOptions& options, const ClusterObservation& observation)
-    : m_hasOracle(options.diagnosesAll && options.Writes("oracle.csv")),
+RunDiagnosis::RunDiagnosis(const ScenarioOptions& options,
+                           const ClusterObservation& observation,
+                           Time start)
+    : m_observation(observation),
       m_profile(options.hasNamedProfile ? options.profile : neural::Profile::VITALS),
-      m_watched(WatchedPaths(observation)),
-      m_contacts(options.topology.servers, m_watched, ToNanos(observation.Period()))
+      m_hasOracle(options.diagnosesAll && options.Writes("oracle.csv"))
 {
     for (const DetectorRequest& detector : options.detectors)
     {
         if (options.diagnosesAll || ReportsClasses(detector))
         {
-            m_detectors.push_back(detector);
+            m_detectors.push_back(detector.label);
         }
     }
-    if (m_detectors.empty() && !m_hasOracle)
+    if (!m_detectors.empty())
     {
-        return;
-    }
-    for (const Ptr<HeartbeatMonitor>& monitor : observation.Monitors())
-    {
-        Listen(monitor);
-    }
-    for (const Ptr<NeuralFailureDetector>& detector : observation.NeuralDetectors())
-    {
-        Listen(detector);
-    }
-}
-
-void
-RunDiagnosis::Listen(Ptr<HeartbeatMonitor> monitor)
-{
-    const uint32_t server = HostIdOf(monitor->GetNode());
-    const auto start = [this, server](uint32_t, bool isUp) {
-        if (!isUp) // a server that crashes does not say so
-        {
-            return;
-        }
-        m_contacts.TakeStart(ToNanos(Simulator::Now()), server);
-        for (auto& [detector, reports] : m_verdicts)
-        {
-            reports.TakeStart(ToNanos(Simulator::Now()), server);
-        }
-    };
-    const auto send = [this, server](uint32_t, uint32_t, uint64_t) {
-        m_contacts.TakeSent(ToNanos(Simulator::Now()), server);
-    };
-    const auto receive = [this, server](const detection::PeerArrival& arrival) {
-        m_contacts.TakeArrival(ToNanos(Simulator::Now()), server, arrival);
-    };
-    monitor->TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
-    monitor->TraceConnectWithoutContext("Tx", Callback<void, uint32_t, uint32_t, uint64_t>(send));
-    monitor->TraceConnectWithoutContext("Arrival",
-                                        Callback<void, const detection::PeerArrival&>(receive));
-}
-
-void
-RunDiagnosis::Listen(Ptr<NeuralFailureDetector> detector)
-{
-    const auto take = [reports = &m_verdicts[detector->Label()]](const NeuralVerdict& verdict) {
-        const faults::Nanos time = ToNanos(verdict.time);
-        reports->TakeReport(time,
-                            verdict.observer,
-                            verdict.target,
-                            {verdict.failureClass, verdict.cause});
-        if (verdict.isProvenLiar)
-        {
-            reports->TakeProof(time, verdict.target);
-        }
-    };
-    detector->TraceConnectWithoutContext("Verdict", Callback<void, const NeuralVerdict&>(take));
-}
-
-/** A detector without classes reports `crashed` while it suspects a peer. */
-neural::ReportLog
-RunDiagnosis::ReportsOf(const DetectorRequest& detector, const RunRecord& record) const
-{
-    const bool hasClasses = ReportsClasses(detector);
-    neural::ReportLog reports = hasClasses ? m_verdicts.at(detector.label) : neural::ReportLog();
-    for (const neural::Path path : m_watched)
-    {
-        const auto take = [&](faults::Nanos time, bool isSuspected) {
-            if (isSuspected)
-            {
-                reports.TakeSuspicion(time, path.from);
-            }
-            if (!hasClasses)
-            {
-                const auto reported =
-                    isSuspected ? neural::FailureClass::CRASHED : neural::FailureClass::HEALTHY;
-                reports.TakeReport(time,
-                                   path.to,
-                                   path.from,
-                                   {reported, neural::FailureCause::NONE});
-            }
+        m_diagnosis = CreateObjectWithAttributes<ClusterDiagnosis>("StartTime", TimeValue(start));
+        m_diagnosis->Setup(observation.Monitors());
+        const auto keep = [this](const IncidentEvent& event) {
+            m_events[event.detector].push_back(event);
         };
-        take({}, false);
-        for (const auto& [time, isSuspected] : record.MindOf(detector.label, {path.to, path.from}))
+        m_diagnosis->TraceConnectWithoutContext("Incident",
+                                                Callback<void, const IncidentEvent&>(keep));
+    }
+    for (const std::string& label : m_detectors)
+    {
+        for (const auto& [observer, source] : observation.Sources(label))
         {
-            take(time, isSuspected);
+            m_diagnosis->AddDetector(observer, *source);
         }
     }
-    return reports;
+    for (std::size_t i = 0; m_hasOracle && i < observation.Monitors().size(); ++i)
+    {
+        ListenToSignsOfLife(*observation.Monitors()[i],
+                            [this](const auto& sign) { m_signs.push_back(sign); });
+    }
+}
+
+RunDiagnosis::~RunDiagnosis()
+{
+    if (m_diagnosis)
+    {
+        m_diagnosis->Dispose();
+    }
+}
+
+/** Plays the run again to the same merge, with the oracle in the place of a detector. */
+std::vector<IncidentEvent>
+RunDiagnosis::EventsOfOracle(const faults::FaultLabeller& labels, neural::TimeSpan run) const
+{
+    const std::set<neural::Path> watched = WatchedPaths(m_observation);
+    neural::Contacts contacts = ContactsOf(m_observation.Monitors());
+    neural::IncidentMerge merge(contacts);
+    std::vector<IncidentEvent> events;
+    auto sign = m_signs.begin();
+    for (auto now = run.start + neural::DIAGNOSIS_STEP; now < run.end;
+         now += neural::DIAGNOSIS_STEP)
+    {
+        TakeReportsOfOracle(labels, watched, now - neural::DIAGNOSIS_STEP, merge.GetReports());
+        for (; sign != m_signs.end() && sign->time < now; ++sign)
+        {
+            contacts.Take(*sign);
+        }
+        for (const auto& [change, incident] : merge.Step({run.start, now}))
+        {
+            events.push_back({ToTime(now), ORACLE_LABEL, change, incident});
+        }
+    }
+    return events;
 }
 
 std::vector<IncidentTable>
-RunDiagnosis::Judge(const RunRecord& record,
-                    const faults::FaultLabeller& labels,
+RunDiagnosis::Judge(const faults::FaultLabeller& labels,
                     const judge::NaturalSilences& silences,
                     neural::TimeSpan run) const
 {
@@ -167,17 +130,19 @@ RunDiagnosis::Judge(const RunRecord& record,
     {
         return tables;
     }
-    const judge::ClusterTruth truth(labels, silences, m_watched, m_profile, run);
-    const auto add = [&](const std::string& name, const neural::ReportLog& reports) {
-        tables.push_back({name, judge::JudgeIncidents(Diagnose(m_contacts, reports, run), truth)});
-    };
-    for (const DetectorRequest& detector : m_detectors)
+    const judge::ClusterTruth truth(labels, silences, WatchedPaths(m_observation), m_profile, run);
+    for (const std::string& label : m_detectors)
     {
-        add(detector.label, ReportsOf(detector, record));
+        const auto events = m_events.find(label);
+        tables.push_back(
+            TableOf(label,
+                    events == m_events.end() ? std::vector<IncidentEvent>() : events->second,
+                    truth,
+                    run.end));
     }
     if (m_hasOracle)
     {
-        add("oracle", ReportsOfOracle(labels, m_watched, run));
+        tables.push_back(TableOf(ORACLE_LABEL, EventsOfOracle(labels, run), truth, run.end));
     }
     return tables;
 }

@@ -4,37 +4,43 @@
 
 #include "cluster-observation.h"
 #include "incident-table.h"
-#include "model/diagnosis/cluster-diagnosis.h"
+#include "model/diagnosis/contacts.h"
+
+#include "ns3/cluster-diagnosis.h"
+
+#include <deque>
 
 namespace ns3
 {
 
 struct ScenarioOptions;
 
-/** Collects what the observers of a run know, and has each detector's diagnosis judged. */
+/** Keeps the events of a run's diagnosis, and has each detector's incidents judged. */
 class RunDiagnosis
 {
   public:
     /** Begins to listen. It has to stay in place until the run has ended. */
-    RunDiagnosis(const ScenarioOptions& options, const ClusterObservation& observation);
+    RunDiagnosis(const ScenarioOptions& options, const ClusterObservation& observation, Time start);
+    RunDiagnosis(const RunDiagnosis&) = delete;
+    RunDiagnosis& operator=(const RunDiagnosis&) = delete;
+    ~RunDiagnosis();
 
     /** @return a table for each detector that reports classes, and with --incidents for all */
-    std::vector<IncidentTable> Judge(const RunRecord& record,
-                                     const faults::FaultLabeller& labels,
+    std::vector<IncidentTable> Judge(const faults::FaultLabeller& labels,
                                      const judge::NaturalSilences& silences,
                                      neural::TimeSpan run) const;
 
   private:
-    void Listen(Ptr<HeartbeatMonitor> monitor);
-    void Listen(Ptr<NeuralFailureDetector> detector);
-    neural::ReportLog ReportsOf(const DetectorRequest& detector, const RunRecord& record) const;
+    std::vector<IncidentEvent> EventsOfOracle(const faults::FaultLabeller& labels,
+                                              neural::TimeSpan run) const;
 
-    std::vector<DetectorRequest> m_detectors;
-    bool m_hasOracle;
+    const ClusterObservation& m_observation;
     neural::Profile m_profile;
-    std::set<neural::Path> m_watched;
-    neural::ContactLog m_contacts;
-    std::map<std::string, neural::ReportLog> m_verdicts; //!< by detector
+    bool m_hasOracle;
+    std::vector<std::string> m_detectors;
+    Ptr<ClusterDiagnosis> m_diagnosis; //!< its own, so that a program's diagnosis stays as it is
+    std::map<std::string, std::vector<IncidentEvent>> m_events; //!< by detector
+    std::deque<neural::SignOfLife> m_signs; //!< for the oracle, which reports after the run
 };
 
 } // namespace ns3

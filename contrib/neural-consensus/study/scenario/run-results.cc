@@ -108,7 +108,7 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
       m_silences(m_cluster->Servers(), m_observation),
       m_gaps(m_observation),
       m_buses(topology),
-      m_diagnosis(options, m_observation),
+      m_diagnosis(options, m_observation, Max(topology.WarmUp(), options.warmUp)),
       m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
 {
     FaultInjectorHelper::RequireOneLog(topology.Servers());
@@ -307,7 +307,7 @@ RunResults::Recording::Finish()
                                                                        log,
                                                                        labels.History().Options(),
                                                                        run.end);
-    summary.SetIncidents(m_diagnosis.Judge(record, labels, silences, run));
+    summary.SetIncidents(m_diagnosis.Judge(labels, silences, run));
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
     if (!m_options.out.empty())
@@ -341,8 +341,11 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
     if (m_options.Writes("incidents.csv"))
     {
         AtomicFile incidents(m_options.out + "/incidents.csv");
-        summary.WriteIncidents(incidents.Stream());
+        WriteIncidents(incidents.Stream(), summary.GetIncidents());
         incidents.Commit();
+        AtomicFile log(m_options.out + "/incident-log.csv");
+        WriteIncidentLog(log.Stream(), summary.GetIncidents());
+        log.Commit();
     }
     if (m_options.Writes("pauses.csv"))
     {

@@ -109,10 +109,10 @@ RunSummary::SetIncidents(std::vector<IncidentTable> tables)
     m_incidents = std::move(tables);
 }
 
-void
-RunSummary::WriteIncidents(std::ostream& out) const
+const std::vector<IncidentTable>&
+RunSummary::GetIncidents() const
 {
-    ns3::WriteIncidents(out, m_incidents);
+    return m_incidents;
 }
 
 void

@@ -84,6 +84,7 @@ class RunSummary
     void SetIncidents(std::vector<IncidentTable> tables);
 
     const std::vector<FaultOutcome>& GetFaults() const;
+    const std::vector<IncidentTable>& GetIncidents() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
 
     /** @param operations that changed who votes */
@@ -114,9 +115,6 @@ class RunSummary
     void Print(std::ostream& out,
                const std::string& protocol,
                const std::vector<RaftOperationOutcome>& operations) const;
-
-    /** Writes incidents.csv. */
-    void WriteIncidents(std::ostream& out) const;
 
   private:
     void PrintClients(std::ostream& out, const ClientFigures& figures) const;

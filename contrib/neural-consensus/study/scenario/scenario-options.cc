@@ -437,6 +437,7 @@ ChooseFiles(ScenarioOptions& options)
         {"mistakes.csv", !options.detectors.empty()},
         {"verdicts.csv", hasClasses},
         {"incidents.csv", hasClasses},
+        {"incident-log.csv", hasClasses || options.diagnosesAll},
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},

@@ -2,40 +2,17 @@
 #ifndef TIME_SET_H
 #define TIME_SET_H
 
+#include "ns3/incident.h"
+
 #include <chrono>
 #include <cstddef>
 #include <functional>
 #include <vector>
 
-namespace ns3::neural
+namespace ns3::judge
 {
 
-/** The time from `start` up to `end`, which is not part of it. */
-struct TimeSpan
-{
-    std::chrono::nanoseconds start{};
-    std::chrono::nanoseconds end{};
-
-    std::chrono::nanoseconds Length() const
-    {
-        return end - start;
-    }
-
-    bool Overlaps(TimeSpan other) const
-    {
-        return start < other.end && other.start < end;
-    }
-
-    bool Covers(TimeSpan other) const
-    {
-        return start <= other.start && other.end <= end;
-    }
-
-    TimeSpan Widened(std::chrono::nanoseconds margin) const
-    {
-        return {start - margin, end + margin};
-    }
-};
+using neural::TimeSpan;
 
 /**
  * The times at which something holds. An operation on a short set and a long one takes only the
@@ -91,6 +68,6 @@ TimeSet TimesWithVotes(const std::vector<TimeSet>& votes,
                        const std::vector<TimeSet>& absences,
                        const std::function<bool(std::size_t yes, std::size_t present)>& isEnough);
 
-} // namespace ns3::neural
+} // namespace ns3::judge
 
 #endif /* TIME_SET_H */

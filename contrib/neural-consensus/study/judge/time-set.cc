@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-namespace ns3::neural
+namespace ns3::judge
 {
 
 TimeSet::TimeSet(TimeSpan span)
@@ -205,4 +205,4 @@ TimesWithVotes(const std::vector<TimeSet>& votes,
     return enough;
 }
 
-} // namespace ns3::neural
+} // namespace ns3::judge

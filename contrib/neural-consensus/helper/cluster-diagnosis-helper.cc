@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: MIT
+#include "cluster-diagnosis-helper.h"
+
+#include "heartbeat-monitor-helper.h"
+#include "model/net/host-id.h"
+#include "neural-failure-detector-helper.h"
+
+#include "ns3/failure-detector-bank.h"
+#include "ns3/heartbeat-monitor.h"
+#include "ns3/swim-application.h"
+
+#include <stdexcept>
+
+namespace ns3
+{
+
+namespace
+{
+
+[[noreturn]] void
+RefuseDiagnosis(const std::string& reason)
+{
+    throw std::invalid_argument("ClusterDiagnosisHelper::Install(): " + reason);
+}
+
+/** @return the monitors in the order of their servers' ids */
+std::vector<Ptr<HeartbeatMonitor>>
+MonitorsById(const NodeContainer& servers)
+{
+    std::vector<Ptr<HeartbeatMonitor>> monitors(servers.GetN());
+    for (auto node = servers.Begin(); node != servers.End(); ++node)
+    {
+        const Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(*node);
+        if (!monitor)
+        {
+            RefuseDiagnosis("node " + std::to_string((*node)->GetId()) +
+                            " sends no heartbeats: expected a detector or a HeartbeatMonitor on "
+                            "each server before this call");
+        }
+        const uint32_t id = HostIdOf(*node);
+        if (id == 0 || id > monitors.size() || monitors[id - 1])
+        {
+            RefuseDiagnosis("expected all servers of one cluster, with the ids from 1");
+        }
+        monitors[id - 1] = monitor;
+    }
+    return monitors;
+}
+
+std::vector<detection::SuspicionSource*>
+AllDetectorsOf(Ptr<Node> node)
+{
+    std::vector<detection::SuspicionSource*> detectors;
+    for (const auto& detector : NeuralFailureDetectorHelper::DetectorsOf(node))
+    {
+        detectors.push_back(PeekPointer(detector));
+    }
+    if (const auto bank = node->GetObject<FailureDetectorBank>())
+    {
+        const auto& sources = bank->GetSources();
+        detectors.insert(detectors.end(), sources.begin(), sources.end());
+    }
+    if (const auto swim = FindApplication<SwimApplication>(node))
+    {
+        detectors.push_back(PeekPointer(swim));
+    }
+    return detectors;
+}
+
+} // namespace
+
+ClusterDiagnosisHelper::ClusterDiagnosisHelper()
+    : m_factory(ClusterDiagnosis::GetTypeId().GetName())
+{
+}
+
+void
+ClusterDiagnosisHelper::SetAttribute(const std::string& name, const AttributeValue& value)
+{
+    m_factory.Set(name, value);
+}
+
+Ptr<ClusterDiagnosis>
+ClusterDiagnosisHelper::Install(const NodeContainer& servers, const std::string& detector) const
+{
+    const std::vector<Ptr<HeartbeatMonitor>> monitors = MonitorsById(servers);
+    std::vector<std::pair<uint32_t, detection::SuspicionSource*>> chosen;
+    for (uint32_t id = 1; id <= monitors.size(); ++id)
+    {
+        for (detection::SuspicionSource* source : AllDetectorsOf(monitors[id - 1]->GetNode()))
+        {
+            if (detector.empty() || source->Label() == detector)
+            {
+                chosen.emplace_back(id, source);
+            }
+        }
+    }
+    if (chosen.empty())
+    {
+        RefuseDiagnosis("no server has " +
+                        (detector.empty() ? "a detector" : "the detector '" + detector + "'") +
+                        ": expected one before this call");
+    }
+    const Ptr<Node> first = monitors[0]->GetNode();
+    if (first->GetObject<ClusterDiagnosis>())
+    {
+        RefuseDiagnosis("the servers have a diagnosis already");
+    }
+    const auto diagnosis = m_factory.Create<ClusterDiagnosis>();
+    diagnosis->Setup(monitors);
+    for (const auto& [id, source] : chosen)
+    {
+        diagnosis->AddDetector(id, *source);
+    }
+    first->AggregateObject(diagnosis);
+    return diagnosis;
+}
+
+} // namespace ns3

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: MIT
+#ifndef CONTACTS_H
+#define CONTACTS_H
+
+#include "ns3/incident.h"
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace ns3::neural
+{
+
+using Nanos = std::chrono::nanoseconds;
+
+/** Something that the heartbeat monitor of a server has done. */
+struct SignOfLife
+{
+    enum class Kind : uint8_t
+    {
+        STARTED,
+        SENT,
+        GOT_HEARTBEAT,
+        GOT_REPLY
+    };
+
+    Nanos time{};
+    Kind kind{Kind::SENT};
+    uint32_t server{0};
+    uint32_t peer{0};  //!< that has sent the heartbeat or the reply
+    Nanos roundTrip{}; //!< of a reply
+};
+
+/** A time in which a server neither sent nor handled a heartbeat. */
+struct Absence
+{
+    enum class End : uint8_t
+    {
+        RESUMED,
+        RESTARTED,
+        UNKNOWN //!< the absence lasts, or the server had not run before
+    };
+
+    TimeSpan span;
+    End end{End::UNKNOWN};
+};
+
+/** What all observers know without a detector: when they ran, and when they heard each other. */
+class Contacts
+{
+  public:
+    /** What the receiver of one path has heard. */
+    struct Contact
+    {
+        bool isWatched{false};
+        Nanos lastHeard{};
+        Nanos lastGapEnd{};
+        Nanos lastHeartbeat{};
+        std::optional<Nanos> roundTrip; //!< the fastest one on its link
+        std::deque<TimeSpan> losses;    //!< a period for each recent lost heartbeat, but no outages
+    };
+
+    /**
+     * @param servers with the ids from 1
+     * @param watched paths from each peer to its observers
+     * @param period of the heartbeats
+     */
+    Contacts(uint32_t servers, const std::set<Path>& watched, Nanos period);
+
+    /** Takes the signs of all servers in the order of their times. */
+    void Take(const SignOfLife& sign);
+
+    uint32_t Servers() const;
+    Nanos Period() const;
+    /** @return from which length gaps and absences count: three periods, or fewer long ones */
+    Nanos ShortestGap() const;
+    /** @return how long a change may take to show on all paths: a second, and five periods */
+    Nanos SettlingTime() const;
+
+    /** @return 0 before the first one */
+    Nanos LastSign(uint32_t server) const;
+    /** @return the absences that have ended; a restart ends one of any length */
+    const std::vector<Absence>& AbsencesOf(uint32_t server) const;
+    /** @return the end of the server's last absence that was more than a brief pause */
+    Nanos BackSince(uint32_t server) const;
+
+    /** @return both paths of each watched link */
+    const std::map<Path, Contact>& Paths() const;
+    /** @return whether a link has lost at least three times as many heartbeats as the median path
+     */
+    bool StandsOutByLoss(Path path, Nanos since) const;
+
+  private:
+    struct Server
+    {
+        std::optional<Nanos> lastSign;
+        std::vector<Absence> absences;
+        Nanos backSince{};
+    };
+
+    void NoteRunning(const SignOfLife& sign);
+    void NoteHeartbeat(Contact& contact, Nanos time) const;
+    void Hear(Contact& contact, Nanos time) const;
+
+    Nanos m_period;
+    Nanos m_shortestGap;
+    std::vector<Server> m_servers; //!< by id
+    std::map<Path, Contact> m_contacts;
+};
+
+} // namespace ns3::neural
+
+#endif /* CONTACTS_H */

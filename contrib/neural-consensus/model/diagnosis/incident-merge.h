@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#ifndef INCIDENT_MERGE_H
+#define INCIDENT_MERGE_H
+
+#include "cut-incidents.h"
+#include "lie-incidents.h"
+#include "outage-incidents.h"
+#include "slow-link-incidents.h"
+#include "slow-server-incidents.h"
+
+namespace ns3::neural
+{
+
+/**
+ * Merges what all observers of one detector know into the incidents of their cluster, step by step
+ * (doc/diagnosis.md).
+ */
+class IncidentMerge
+{
+  public:
+    /** @param contacts of the observers; have to live as long as this */
+    explicit IncidentMerge(const Contacts& contacts);
+
+    /** @return where the caller keeps the detector's reports up to date */
+    Reports& GetReports();
+
+    /**
+     * To be called every DIAGNOSIS_STEP.
+     * @param run from the beginning of the diagnosis up to now
+     * @return what has happened to the incidents
+     */
+    std::vector<IncidentBook::Event> Step(TimeSpan run);
+
+    std::vector<Incident> OpenIncidents() const;
+
+  private:
+    const Contacts& m_contacts;
+    Reports m_reports;
+    IncidentBook m_book;
+    OutageIncidents m_outages;
+    CutIncidents m_cuts;
+    std::map<uint32_t, SlowServerIncidents> m_slowServers;
+    std::map<Link, SlowLinkIncidents> m_slowLinks;
+    std::vector<LieIncidents> m_lies;
+};
+
+} // namespace ns3::neural
+
+#endif /* INCIDENT_MERGE_H */

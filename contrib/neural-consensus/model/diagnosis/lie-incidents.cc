@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: MIT
+#include "lie-incidents.h"
+
+#include <algorithm>
+
+namespace ns3::neural
+{
+
+LieIncidents::LieIncidents(uint32_t server)
+    : m_server(server)
+{
+}
+
+void
+LieIncidents::Step(const ClusterView& view, IncidentBook& book)
+{
+    m_spell.Take(view.Now(), ReportedSince(view));
+    const std::optional<Nanos> proof = view.GetReports().ProofAgainst(m_server);
+    const bool hasNewProof = proof && !m_hasToldProof && *proof >= view.Begin();
+    m_hasToldProof = proof.has_value();
+    const bool isReported = m_spell.Holds() && m_spell.IsConfirmed();
+    if (!book.IsOpen(m_incident))
+    {
+        if (!isReported && !hasNewProof)
+        {
+            return;
+        }
+        const Nanos start = m_spell.Holds() ? m_spell.Span().start : proof.value_or(view.Now());
+        m_incident = {{start, start}, FailureClass::BYZANTINE, m_server};
+        m_incident.lastStart = start;
+    }
+    if (hasNewProof)
+    {
+        m_incident.detail = Incident::Detail::PROVEN;
+    }
+    if (m_spell.Holds() || hasNewProof)
+    {
+        m_incident.span.end = view.Now();
+        book.Tell(view.Now(), m_incident);
+    }
+    else if (view.Now() - m_incident.span.end > LONGEST_BREAK)
+    {
+        book.Close(view.Now(), m_incident);
+    }
+}
+
+std::optional<Nanos>
+LieIncidents::ReportedSince(const ClusterView& view) const
+{
+    constexpr Finding LIAR{FailureClass::BYZANTINE, FailureCause::NONE};
+    for (const auto& [observer, report] : view.GetReports().About(m_server))
+    {
+        // A lie may have a single victim.
+        if (const auto since = report.finding == LIAR
+                                   ? view.LastingSince({m_server, observer}, LIAR)
+                                   : std::nullopt)
+        {
+            return since;
+        }
+    }
+    return view.AgreedSince(m_server, LIAR);
+}
+
+} // namespace ns3::neural

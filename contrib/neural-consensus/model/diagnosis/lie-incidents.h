@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: MIT
+#ifndef LIE_INCIDENTS_H
+#define LIE_INCIDENTS_H
+
+#include "incident-book.h"
+#include "spell.h"
+
+namespace ns3::neural
+{
+
+/** Tells when one server lies. The first proof is an incident by itself, or part of the open one.
+ */
+class LieIncidents
+{
+  public:
+    explicit LieIncidents(uint32_t server);
+
+    void Step(const ClusterView& view, IncidentBook& book);
+
+  private:
+    std::optional<Nanos> ReportedSince(const ClusterView& view) const;
+
+    uint32_t m_server;
+    Spell m_spell;
+    bool m_hasToldProof{false};
+    Incident m_incident;
+};
+
+} // namespace ns3::neural
+
+#endif /* LIE_INCIDENTS_H */

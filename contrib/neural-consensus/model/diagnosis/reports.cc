@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: MIT
+#include "reports.h"
+
+#include <algorithm>
+
+namespace ns3::neural
+{
+
+void
+Reports::Take(Nanos time, Path path, Finding finding)
+{
+    if (finding.first == FailureClass::PARTITIONED)
+    {
+        finding = MISSING;
+    }
+    Report& report = m_reports[path.from][path.to];
+    if (finding != report.finding)
+    {
+        const bool staysSlow = HasCause(finding.first) && HasCause(report.finding.first) &&
+                               finding.second == report.finding.second;
+        report = {finding, time, staysSlow ? report.slowSince : time};
+    }
+}
+
+void
+Reports::TakeStart(Nanos time, uint32_t server)
+{
+    m_trends.erase(server);
+    for (const auto& [target, byObserver] : m_reports)
+    {
+        if (byObserver.count(server) > 0)
+        {
+            Take(time, {target, server}, NO_FINDING);
+        }
+    }
+}
+
+void
+Reports::TakeSuspicion(Nanos time, uint32_t target)
+{
+    m_suspicions.emplace(target, time);
+}
+
+void
+Reports::TakeProof(Nanos time, uint32_t liar)
+{
+    m_proofs.try_emplace(liar, time);
+}
+
+ResourceTrends&
+Reports::TrendsOf(uint32_t server)
+{
+    return m_trends[server];
+}
+
+const Reports::ByObserver&
+Reports::About(uint32_t target) const
+{
+    static const ByObserver none;
+    const auto found = m_reports.find(target);
+    return found == m_reports.end() ? none : found->second;
+}
+
+Nanos
+Reports::FirstSuspicion(uint32_t target, TimeSpan span) const
+{
+    const auto first = m_suspicions.lower_bound({target, span.start});
+    const bool isFound = first != m_suspicions.end() && first->first == target;
+    return isFound ? std::min(first->second, span.end) : span.end;
+}
+
+std::optional<Nanos>
+Reports::ProofAgainst(uint32_t server) const
+{
+    const auto found = m_proofs.find(server);
+    return found == m_proofs.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::optional<Nanos>
+Reports::TimeLeft(Nanos now, uint32_t server, FailureCause cause) const
+{
+    const auto found = m_trends.find(server);
+    return found == m_trends.end() ? std::nullopt : found->second.TimeLeft(now, cause);
+}
+
+} // namespace ns3::neural

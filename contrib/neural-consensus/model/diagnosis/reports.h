@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: MIT
+#ifndef REPORTS_H
+#define REPORTS_H
+
+#include "resource-trend.h"
+
+#include <map>
+#include <optional>
+
+namespace ns3::neural
+{
+
+/** A class, with its cause. */
+using Finding = std::pair<FailureClass, FailureCause>;
+
+constexpr Finding NO_FINDING{FailureClass::HEALTHY, FailureCause::NONE};
+/** Stands for `crashed` and `partitioned`, which the contacts tell apart better. */
+constexpr Finding MISSING{FailureClass::CRASHED, FailureCause::NONE};
+
+/** What the observers of one detector say of their peers now. */
+class Reports
+{
+  public:
+    struct Report
+    {
+        Finding finding{NO_FINDING};
+        Nanos since{};
+        Nanos slowSince{}; //!< the same, but a warning and slowness of one cause are one report
+    };
+
+    using ByObserver = std::map<uint32_t, Report>;
+
+    /** The finding stands until the next one. An observer has a vote from its first finding on. */
+    void Take(Nanos time, Path path, Finding finding);
+    /** A server that starts again has forgotten its findings, and has all of its resources. */
+    void TakeStart(Nanos time, uint32_t server);
+    /** An observer has begun to suspect the target. */
+    void TakeSuspicion(Nanos time, uint32_t target);
+    void TakeProof(Nanos time, uint32_t liar);
+    /** @return where the caller keeps the readings of a server up to date */
+    ResourceTrends& TrendsOf(uint32_t server);
+
+    const ByObserver& About(uint32_t target) const;
+    /** @return when the first suspicion in the span began; its end if none did */
+    Nanos FirstSuspicion(uint32_t target, TimeSpan span) const;
+    /** @return the time of the first proof against a server */
+    std::optional<Nanos> ProofAgainst(uint32_t server) const;
+    /** @return how long the resource of a cause lasts, if it is running out */
+    std::optional<Nanos> TimeLeft(Nanos now, uint32_t server, FailureCause cause) const;
+
+  private:
+    std::map<uint32_t, ByObserver> m_reports;          //!< by target
+    std::set<std::pair<uint32_t, Nanos>> m_suspicions; //!< target and time
+    std::map<uint32_t, Nanos> m_proofs;
+    std::map<uint32_t, ResourceTrends> m_trends;
+};
+
+} // namespace ns3::neural
+
+#endif /* REPORTS_H */

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: MIT
+#include "slow-link-incidents.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ns3::neural
+{
+
+SlowLinkIncidents::SlowLinkIncidents(Link link)
+    : m_path{link.first, link.second}
+{
+}
+
+void
+SlowLinkIncidents::Step(const ClusterView& view, IncidentBook& book, Nanos slowEnd)
+{
+    // The first observer of a slow server is ahead of the others, and the last one behind. So a
+    // report is about the link if it has lasted by itself, or has ended without such a server.
+    if (const std::optional<Nanos> since = ReportedSince(view))
+    {
+        m_reported = {m_reported ? m_reported->start : *since, view.Now()};
+        const TimeSpan own{std::max(m_reported->start, slowEnd), view.Now()};
+        const bool goesOn = book.IsOpen(m_incident) && slowEnd < m_reported->start;
+        if (goesOn || own.Length() >= LASTING_REPORT)
+        {
+            Tell(view, book, own);
+        }
+    }
+    else if (const std::optional<TimeSpan> ended = std::exchange(m_reported, std::nullopt);
+             ended && slowEnd < ended->start && ended->Length() >= SHORTEST_REPORT)
+    {
+        Tell(view, book, *ended);
+    }
+    if (book.IsOpen(m_incident) && view.Now() - m_incident.span.end > LONGEST_BREAK)
+    {
+        book.Close(view.Now(), m_incident);
+    }
+}
+
+std::optional<Nanos>
+SlowLinkIncidents::ReportedSince(const ClusterView& view) const
+{
+    constexpr Finding SLOW_LINK{FailureClass::SLOW, FailureCause::LINK};
+    constexpr Finding SLOW_WITHOUT_CAUSE{FailureClass::SLOW, FailureCause::NONE};
+    for (const Finding& finding : {SLOW_LINK, SLOW_WITHOUT_CAUSE})
+    {
+        const std::optional<Nanos> one = view.ReportedSince(m_path, finding);
+        const auto other = one ? view.ReportedSince(m_path.Reversed(), finding) : std::nullopt;
+        if (one && other)
+        {
+            return std::max(*one, *other);
+        }
+    }
+    for (const Path path : {m_path, m_path.Reversed()})
+    {
+        // Where all paths lose heartbeats, one of them always has a run of bad luck.
+        const std::optional<Nanos> since = view.LastingSince(path, SLOW_LINK);
+        if (since &&
+            (m_reported || view.GetContacts().StandsOutByLoss(path, *since - LASTING_REPORT)))
+        {
+            return since;
+        }
+    }
+    return std::nullopt;
+}
+
+void
+SlowLinkIncidents::Tell(const ClusterView& view, IncidentBook& book, TimeSpan slow)
+{
+    if (!book.IsOpen(m_incident))
+    {
+        if (m_incident.number == 0 || slow.start - m_incident.span.end > LONGEST_RECOVERY)
+        {
+            m_incident = {{slow.start, slow.start},
+                          FailureClass::SLOW,
+                          0,
+                          {m_path, m_path.Reversed()}};
+        }
+        m_incident.lastStart = std::max(slow.start, m_incident.span.end);
+    }
+    m_incident.span.end = slow.end;
+    book.Tell(view.Now(), m_incident);
+}
+
+} // namespace ns3::neural

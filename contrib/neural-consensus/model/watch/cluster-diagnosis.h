@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: MIT
+#ifndef CLUSTER_DIAGNOSIS_H
+#define CLUSTER_DIAGNOSIS_H
+
+#include "ns3/event-id.h"
+#include "ns3/incident.h"
+#include "ns3/nstime.h"
+#include "ns3/object.h"
+#include "ns3/suspicion-source.h"
+#include "ns3/traced-callback.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+
+class HeartbeatMonitor;
+class NeuralFailureDetector;
+
+namespace neural
+{
+class Contacts;
+class IncidentMerge;
+class Reports;
+struct SignOfLife;
+} // namespace neural
+
+/** An incident has been opened, changed or closed. */
+struct IncidentEvent
+{
+    Time time;            //!< of the simulator
+    std::string detector; //!< the label of the detector whose reports are merged
+    neural::IncidentChange change{neural::IncidentChange::OPENED}; //!< what has happened
+    neural::Incident incident;                                     //!< as it is known at this time
+};
+
+/**
+ * Merges the reports of all observers into incidents such as "3 crashed" or "2 slow: disk", while
+ * the simulation runs. Each detector has incidents of its own, which are revised every 100 ms.
+ *
+ * This is the view of a monitoring system that reaches all servers, even across a partition. It
+ * sends no packet and changes nothing, and no server acts on it.
+ *
+ * ClusterDiagnosisHelper installs it on the first server, where the path
+ * `/NodeList/0/$ns3::ClusterDiagnosis/Incident` finds it.
+ *
+ * Attributes: StartTime. Traces: Incident.
+ */
+class ClusterDiagnosis : public Object
+{
+  public:
+    static TypeId GetTypeId();
+
+    ClusterDiagnosis();
+    ~ClusterDiagnosis() override;
+
+    /** @param monitors of all servers, in the order of their ids from 1 */
+    void Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors);
+
+    /**
+     * Adds the detector of one server. One without classes reports a peer as missing while it
+     * suspects that peer. Detectors with the same label are merged.
+     * @param observer the id of the server
+     * @param detector has to live as long as the server's node
+     */
+    void AddDetector(uint32_t observer, detection::SuspicionSource& detector);
+
+    /**
+     * @param detector a label; if empty, that of the first detector
+     * @return the incidents that are open now, by their numbers
+     * @throws std::invalid_argument if no detector has this label
+     */
+    std::vector<neural::Incident> GetOpenIncidents(const std::string& detector = "") const;
+
+    /** @param event what has happened to an incident */
+    typedef void (*IncidentCallback)(const IncidentEvent& event);
+
+  protected:
+    void DoDispose() override;
+
+  private:
+    neural::Reports& ReportsOf(const std::string& detector);
+    void ListenToVerdicts(NeuralFailureDetector& detector, neural::Reports& reports);
+    void OnSignOfLife(const neural::SignOfLife& sign);
+    void ScheduleStep();
+    void Step();
+
+    Time m_startTime; //!< attribute StartTime
+    std::vector<Ptr<HeartbeatMonitor>> m_monitors;
+    std::unique_ptr<neural::Contacts> m_contacts;
+    //! With the label of each detector, in the order in which they were added
+    std::vector<std::pair<std::string, std::unique_ptr<neural::IncidentMerge>>> m_merges;
+    std::optional<Time> m_firstSign; //!< of life, of any server
+    Time m_lastSign;
+    std::optional<EventId> m_nextStep;
+    TracedCallback<const IncidentEvent&> m_incidentTrace; //!< Incident
+};
+
+} // namespace ns3
+
+#endif /* CLUSTER_DIAGNOSIS_H */
