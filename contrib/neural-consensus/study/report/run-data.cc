@@ -155,6 +155,35 @@ ReadIncidents(const std::string& path)
     return incidents;
 }
 
+Json
+ReadIncidentLog(const std::string& path)
+{
+    codec::CsvTable table(path,
+                          {"time_s",
+                           "detector",
+                           "incident",
+                           "change",
+                           "diagnosis",
+                           "time_left_s",
+                           "target",
+                           "cause",
+                           "proven"});
+    Json events = Json::array();
+    while (table.Next())
+    {
+        events.push_back({{"time", MicrosOf(table, 0)},
+                          {"detector", table.Cell(1)},
+                          {"incident", table.Cell(2)},
+                          {"change", table.Cell(3)},
+                          {"diagnosis", table.Cell(4)},
+                          {"timeLeft", table.Cell(5).empty() ? Json() : Json(MicrosOf(table, 5))},
+                          {"target", table.Cell(6)},
+                          {"cause", table.Cell(7)},
+                          {"proven", table.Cell(8) == "1"}});
+    }
+    return events;
+}
+
 /** The share of a chain's voting power that could still fail, in thousandths, height by height. */
 Json
 ReadMargins(const std::string& path)
@@ -378,6 +407,10 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     if (exists("incidents.csv"))
     {
         run["incidents"] = ReadIncidents(path("incidents.csv"));
+    }
+    if (exists("incident-log.csv"))
+    {
+        run["incidentLog"] = ReadIncidentLog(path("incident-log.csv"));
     }
     if (exists("votes.csv"))
     {

@@ -90,14 +90,27 @@ class Network {
     const verb = run.protocol === "raft" ? "leads" : "proposes";
     const broken = faults.map(({ title }) => title).join(", ");
     const suspected = [...new Set(suspicions.map(({ target }) => target))].sort(d3.ascending);
-    const liars = new Set((run.incidents ?? []).filter(({ proven, start }) => proven && start <= time).map(({ target }) => target));
+    const liars = run.provenLiarsAt(time);
     return [
       leader ? `Server ${leader} ${verb}.` : "No server leads.",
       broken ? `Broken: ${broken}.` : "Nothing is broken.",
       run.detectors.length === 0 ? "No detector watches."
         : suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",
+      ...(run.incidentLog ? this.#diagnosesAt(time) : []),
       ...(run.hasHeartbeats ? [] : ["The lines show injected faults; with --heartbeat-trace, they show delays."]),
       ...(liars.size > 0 ? [`Proven liars: ${[...liars].join(", ")}.`] : []),
     ].join(" ");
+  }
+
+  /** A sentence for each detector, in the words that it had at a time. */
+  #diagnosesAt(time) {
+    const wordsOf = (event) => {
+      const left = Math.round(Math.max(event.time + event.timeLeft - time, 0) / SECOND);
+      const end = event.cause === "memory" ? "empty" : "exhausted";
+      return event.timeLeft === null ? event.diagnosis : `${event.diagnosis}, ${end} in ${left} s at this rate`;
+    };
+    const open = d3.group(this.run.openIncidentsAt(time), ({ detector }) => detector);
+    return open.size === 0 ? ["No incident is open."]
+      : [...open].map(([detector, events]) => `Diagnosis by ${detector}: ${events.map(wordsOf).join("; ")}.`);
   }
 }

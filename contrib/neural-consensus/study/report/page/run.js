@@ -63,9 +63,25 @@ class Run {
       span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
     }
     this.incidents = data.incidents; // older runs have none
+    this.incidentLog = data.incidentLog; // likewise
     this.mistakes = data.mistakes || [];
     this.#readHeartbeats(data.heartbeats || {});
     this.#readOperations(data.operations, data.replication);
+  }
+
+  /** The last event of each incident that was open at a time. */
+  openIncidentsAt(time) {
+    const latest = new Map();
+    for (const event of this.incidentLog.filter((each) => each.time <= time)) {
+      latest.set(`${event.incident} ${event.detector}`, event);
+    }
+    return [...latest.values()].filter(({ change }) => change !== "closed");
+  }
+
+  /** The servers that were known to have lied at a time. */
+  provenLiarsAt(time) {
+    const known = this.incidentLog?.filter((event) => event.time <= time) ?? this.incidents?.filter(({ start }) => start <= time);
+    return new Set((known ?? []).filter(({ proven }) => proven).map(({ target }) => target));
   }
 
   /** Which servers, or which paths between servers, a fault is at: 5, or 1>2/3-4. */

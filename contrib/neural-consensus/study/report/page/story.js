@@ -69,7 +69,9 @@ function felt(run, fault) {
 function tellIncidents(place, run, course) {
   const MOST = 100;
   for (const name of new Set((run.incidents ?? []).map(({ detector }) => detector))) {
-    const own = run.incidents.filter(({ detector }) => detector === name);
+    // The truth knows no overload and no new route, so an incident without a fault need not be wrong.
+    const own = run.incidents.filter(({ detector }) => detector === name)
+      .map((row) => row.truth === "wrong: no fault" ? { ...row, outcome: "", truth: "no injected fault" } : row);
     const rows = own.slice(0, MOST).map(({ start, end, diagnosis, truth }) => {
       const text = `${(start / SECOND).toFixed(1)} to ${(end / SECOND).toFixed(1)} s`;
       return [{ text, choose: () => course.choose(run, undefined, start, true) }, diagnosis || "–", truth];
