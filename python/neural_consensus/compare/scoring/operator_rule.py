@@ -21,8 +21,8 @@ RULE = "predict-linear"
 GAUGES = ["memory_left", "quota_left", "link_left", "disk_left"]
 READINGS = [*GAUGES, "queue_length"]  # the last as a logarithm to the base 2
 WINDOWS_S = (3, 5, 10, 20)
-AHEAD_S = (1, 2, 4, 8, 60)
-BELOW = (0.1, 0.15, 0.25, 0.35, 0.5, 1)
+AHEAD_S = (1, 2, 4, 6, 8, 60)
+BELOW = (0.1, 0.15, 0.2, 0.25, 0.35, 0.5, 1)
 QUEUE = (4, 8, np.inf)
 
 
