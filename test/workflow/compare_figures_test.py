@@ -29,6 +29,15 @@ def runs_of(scores):
     return pd.DataFrame(scores).assign(seed=range(len(scores)))
 
 
+def warnings_in(case, seed, crashes=10, **counts):
+    """A run's scores from the true and all warnings of neural, and of each setting of the operator's rule."""
+    scores = []
+    for name, (true, warnings) in counts.items():
+        text = name if name == "neural" else f"predict-linear:{name}"
+        scores += [Score(text, "warned", true, crashes), Score(text, "precision", true, warnings)]
+    return pd.DataFrame(scores).assign(network=case, seed=seed)
+
+
 class Baselines(unittest.TestCase):
     def test_the_best_is_the_fastest_within_the_limit_or_the_fast_side_of_a_cliff(self):
         for rates, best, slow_side in [({0.19: 4, 0.2: 3, 0.21: 1, 0.9: 0}, 0.2, None),
@@ -60,12 +69,31 @@ class Baselines(unittest.TestCase):
                    for servers in (2, 3, 4, 5, 7, 15)}
         self.assertEqual(quorums, {2: 0, 3: 2, 4: 2, 5: 3, 7: 4, 15: 10})
 
-    def test_the_operators_rule_gets_its_best_f1(self):
-        scores = []
-        for name, true, warnings in [("eager", 9, 90), ("sound", 5, 8), ("shy", 1, 1)]:
-            scores += [Score(f"predict-linear:{name}", "warned", true, 10),
-                       Score(f"predict-linear:{name}", "precision", true, warnings)]
-        self.assertEqual(baselines.best_rule(pd.DataFrame(scores)), "predict-linear:sound")
+
+class OperatorsRule(unittest.TestCase):
+    def test_it_warns_of_most_crashes_with_the_precision_of_neural(self):
+        settings = {"eager": (9, 90), "noisy": (5, 10), "sound": (5, 8), "shy": (3, 4), "mute": (0, 0)}
+        for neural, best in [((1, 10), "eager"), ((2, 10), "sound"), ((5, 8), "sound"), ((7, 10), "shy"),
+                             ((9, 10), "shy"), ((0, 0), "eager")]:
+            with self.subTest(neural):
+                scores = warnings_in("lan", 1, neural=neural, **settings)
+                self.assertEqual(baselines.best_rule(scores, "neural"), f"predict-linear:{best}")
+
+    def test_a_seed_has_no_say_in_its_own_setting_unless_it_is_alone(self):
+        for true_of_a, true_of_b, warned, usual in [([9, 2], [1, 3], [1, 2], "b"),
+                                                    ([9, 2, 2], [1, 3, 3], [1, 2, 2], "a"),
+                                                    ([9], [1], [9], "a")]:
+            scores = pd.concat(warnings_in("lan", seed, neural=(1, 10), a=(a, 10), b=(b, 10))
+                               for seed, (a, b) in enumerate(zip(true_of_a, true_of_b)))
+            kept, text = baselines.with_tuned_rule(scores, "neural")
+            with self.subTest(true_of_a):
+                self.assertEqual(text, f"predict-linear:{usual}")
+                self.assertEqual(list(kept.part[(kept.detector == text) & (kept.figure == "warned")]), warned)
+
+    def test_a_case_without_readings_does_not_set_its_precision(self):
+        scores = pd.concat([warnings_in("lan", 1, neural=(5, 10), eager=(9, 90), sound=(5, 8)),
+                            warnings_in("core", 1, neural=(0, 90))])
+        self.assertEqual(baselines.with_tuned_rule(scores, "neural")[1], "predict-linear:sound")
 
 
 class Intervals(unittest.TestCase):

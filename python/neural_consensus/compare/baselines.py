@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Chooses the classical settings that the neural detectors have to beat. All studies choose here."""
 
+import statistics
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
@@ -121,12 +122,28 @@ def choices_of(tunings: Mapping[str, Tuning]) -> dict[str, dict[str, Choice]]:
     return choices
 
 
-def best_rule(scores: pd.DataFrame) -> str | None:
-    """The setting of the operator's rule whose warnings have the best F1 over all cases, in hindsight."""
-    tried = scores[scores.detector.str.startswith(f"{RULE}:")]
-    if tried.empty:
-        return None
-    crashes = tried[tried.figure == "warned"].groupby("detector")[["part", "whole"]].sum()
-    warnings = tried[tried.figure == "precision"].groupby("detector").whole.sum()
-    f1 = (2 * crashes.part / (crashes.whole + warnings)).fillna(0)
-    return str(min(f1.index, key=lambda setting: (-f1[setting], warnings[setting])))
+def best_rule(scores: pd.DataFrame, reference: str) -> str:
+    """The setting of the operator's rule that warns of most crashes with at least the precision of the
+    reference, or else the most precise one. Of equal ones, it is that with the fewest warnings."""
+    sums = scores[scores.figure == "precision"].groupby("detector")[["part", "whole"]].sum()
+    precision = sums.part / sums.whole.clip(lower=1)
+    sums["shortfall"] = (precision.get(reference, 0) - precision).clip(lower=0)
+    tried = sums[sums.index.str.startswith(f"{RULE}:")]
+    return str(tried.index[np.lexsort((tried.whole, -tried.part, tried.shortfall))[0]])
+
+
+def with_tuned_rule(scores: pd.DataFrame, reference: str) -> tuple[pd.DataFrame, str | None]:
+    """Keeps for each seed only the setting of the operator's rule that is best on all other seeds. A single
+    seed has to choose in hindsight. The kept scores all get the text of the most frequent setting."""
+    is_rule = scores.detector.str.startswith(f"{RULE}:")
+    if not is_rule.any():
+        return scores, None
+    tried = scores[is_rule]
+    counts = scores[scores.network.isin(tried.network) & (scores.figure == "precision")]
+    settings = {}
+    for seed in tried.seed.unique():
+        others = counts[counts.seed != seed]
+        settings[seed] = best_rule(counts if others.empty else others, reference)
+    usual = statistics.mode(settings.values())
+    kept = tried[tried.detector == tried.seed.map(settings)]
+    return pd.concat([scores[~is_rule], kept.assign(detector=usual)]), usual

@@ -106,6 +106,11 @@ class Engine:
         self.scores = pd.DataFrame(columns=[*Score._fields, "network", "seed"])
         self._tables: list[pd.DataFrame] = []
 
+    @property
+    def reference(self) -> str:
+        """The text of the reference detector."""
+        return self.comparison.detectors[self.comparison.reference]
+
     def compare(self) -> Result:
         runs = [run for sample in self.samples for run in first_runs(sample)]
         if self.comparison.questions == ("warnings",):
@@ -121,12 +126,11 @@ class Engine:
 
     def tune(self) -> dict[str, Tuning]:
         """By case, from the healthy runs so far."""
-        reference = self.comparison.detectors[self.comparison.reference]
         timeout_s = self.comparison.timeout_s
         tunings = {}
         for case in self.comparison.cases:
             scores = self.scores[self.scores.network == case.name]
-            tunings[case.name] = baselines.tuning_of(scores, reference, case.target, timeout_s)
+            tunings[case.name] = baselines.tuning_of(scores, self.reference, case.target, timeout_s)
         return tunings
 
     def simulate(self, label: str, runs: Sequence[Run]) -> None:
@@ -144,15 +148,14 @@ class Engine:
 
     def pool(self, lineups: Lineups) -> Figures:
         """The figures of all runs so far, for the comparison's own detectors and for those of `lineups`."""
-        rule = baselines.best_rule(self.scores)
+        scores, rule = baselines.with_tuned_rule(self.scores, self.reference)
         references = {**({OPERATOR: rule} if rule else {}), ORACLE: ORACLE, RAFT: RAFT}
         if any(run.scorer == "foresight" for run, _ in self.made):
             references[WITHOUT_CLASSES] = WITHOUT_CLASSES
         rows: list[Figure] = []
         for case in self.comparison.cases:
             detectors = {**self.comparison.detectors, **lineups.get(case.name, {}), **references}
-            scores = self.scores[self.scores.network == case.name]
-            rows += figures_of(self.comparison, case.name, scores, detectors)
+            rows += figures_of(self.comparison, case.name, scores[scores.network == case.name], detectors)
         return Figures(rows)
 
     def _job_of(self, run: Run) -> Job:

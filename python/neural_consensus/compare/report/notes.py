@@ -53,6 +53,13 @@ def of_baselines(result: Result) -> Iterator[str]:
         yield "The cases have no best single setting, since their heartbeats have different periods."
 
 
+def of_rule(result: Result) -> str:
+    if OPERATOR not in result.figures.detectors_with("false_warnings"):
+        return f"The {OPERATOR} is left out, since it needs the readings of --profile=vitals."
+    where = "on the other seeds" if len(result.comparison.seeds) > 1 else "in hindsight, for lack of seeds"
+    return f"The {OPERATOR} is tuned for the precision of {result.comparison.reference} {where}."
+
+
 def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
     """Each note once, with the cases that it concerns. Runs of one case may differ in its numbers."""
     names = short_names(list(dict.fromkeys(run.case.name for run, _ in made)))
@@ -80,8 +87,8 @@ def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     if len(result.comparison.cases) > 1:
         notes[1] = "Each case has its own faults. compare.md has the intervals, where (<x) is an upper end."
     notes += of_baselines(result)
-    if result.comparison.asks("warnings") and OPERATOR not in result.figures.detectors_with("false_warnings"):
-        notes.append(f"The {OPERATOR} is left out, since it needs the readings of --profile=vitals.")
+    if result.comparison.asks("warnings"):
+        notes.append(of_rule(result))
     if any(row.estimate.bound for row in result.figures.rows):
         notes.append(f"A value after > is a lower bound: a crashed server was back after {DOWN_S} s, before "
                      "it was detected or replaced. A ratio to it is an upper bound.")
