@@ -16,6 +16,15 @@ def wilson(hits, total):
     return float(interval.low), float(interval.high)
 
 
+def paired_interval(only_first: float, only_second: float, total: float) -> tuple[float, float]:
+    """Of the difference of two shares of the same events, from those that only one of them counts. Each side
+    gets one more such event, or the normal approximation would fail for small counts."""
+    difference = (only_first - only_second) / (total + 2)
+    variance = ((only_first + only_second + 2) / (total + 2) - difference ** 2) / (total + 2)
+    half = special.ndtri(0.975) * np.sqrt(variance)
+    return float(difference - half), float(difference + half)
+
+
 def draws_of(runs, replicates):
     """How often each run is drawn, a row for each replicate of the bootstrap."""
     return np.random.default_rng(SEED).multinomial(runs, np.full(runs, 1 / runs), size=replicates)

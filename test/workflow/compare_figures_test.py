@@ -2,15 +2,18 @@
 """How compare chooses baselines, and pools scores to figures with intervals."""
 
 import unittest
+from unittest import mock
 
 import numpy as np
 import pandas as pd
 
 from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import Trial, Tuning
-from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, estimate_of, percentile_99,
-                                              ratio_of)
-from neural_consensus.compare.report.answers import percent_of, verdict_of
+from neural_consensus.compare.comparison import Case, Comparison
+from neural_consensus.compare.engine import Engine
+from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, difference_of, estimate_of,
+                                              percentile_99, ratio_of)
+from neural_consensus.compare.report.answers import against_rule, percent_of, verdict_of
 from neural_consensus.compare.report.tables import sections_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
@@ -95,8 +98,34 @@ class OperatorsRule(unittest.TestCase):
                             warnings_in("core", 1, neural=(0, 90))])
         self.assertEqual(baselines.with_tuned_rule(scores, "neural")[1], "predict-linear:sound")
 
+    def test_the_verdict_pairs_the_runs_of_all_cases(self):
+        for crashes, ours, theirs, words in [(50, [15, 25, 35, 45], [5, 15, 25, 35], "wins: .* is [+]20.0 "),
+                                             (50, [5, 15, 25, 35], [15, 25, 35, 45], "loses: .* is -20.0 "),
+                                             (50, [45, 35, 25, 15], [5, 15, 25, 35], "ties: .* is [+]20.0 "),
+                                             (2, [1, 1, 1], [0, 0, 0], "ties: .* is [+]50.0 "),
+                                             (50, [45], [5], "Too few runs"),
+                                             (0, [0, 0], [0, 0], "^$")]:
+            cases = tuple(Case(f"case {number}", ()) for number in range(len(ours)))
+            engine = Engine(Comparison(cases, {"neural": "neural"}, range(1, 2)), mock.Mock())
+            engine.scores = pd.concat(warnings_in(case.name, 1, crashes, neural=(our, 50), rule=(their, 50))
+                                      for case, our, their in zip(cases, ours, theirs))
+            with self.subTest(ours=ours, theirs=theirs):
+                self.assertRegex(against_rule(engine.pool_warnings(), "neural"), words)
+
 
 class Intervals(unittest.TestCase):
+    def test_that_of_a_difference_covers_the_true_one(self):
+        random, repeats = np.random.default_rng(1), 200
+        for runs, crashes, only_ours, only_theirs in [(3, 2, 0.3, 0), (3, 10, 0.1, 0.1), (40, 10, 0.05, 0.1)]:
+            covered = 0
+            for _ in range(repeats):
+                outcomes = random.multinomial(crashes, [only_ours, only_theirs, 0.2, 0], runs)
+                ours, theirs = ([Score("a", "warned", run[side] + run[2], crashes) for run in outcomes]
+                                for side in (0, 1))
+                found = difference_of(runs_of(ours), runs_of(theirs))
+                covered += found.low <= only_ours - only_theirs <= found.high
+            self.assertGreaterEqual(covered / repeats, 0.93, (runs, crashes))
+
     def test_that_of_a_mean_is_that_of_student(self):
         found = estimate_of(runs_of([Score("a", "time", time) for time in (11, 12, 16)]), Kind.TIME)
         np.testing.assert_allclose(found[:3], [13, *mean_interval([11, 12, 16])])

@@ -154,6 +154,18 @@ class Command(unittest.TestCase):
             for detector in ("neural", "oracle"):
                 self.assertEqual(self.figures().value[detector, "faults_named"], 1, (detector, fault))
 
+    def test_warnings_are_pooled_and_the_rule_says_where_it_was_tuned(self):
+        asked = ["--question=warnings", "--without=lstm,alert-rules", "--fault=degrade@1s+15s:outcome=crash"]
+        for more, crashes, verdict, tuned in [([], 1, "Too few runs", "in hindsight"),
+                                              (["--runs=2"], 2, "neural ties", "on the other seeds"),
+                                              (["--topology=lan,wan"], 2, "neural ties", "in hindsight"),
+                                              (["--profile=core"], 0, "", "is left out")]:
+            with self.subTest(more):
+                printed = self.compare(*asked, *more)
+                self.assertRegex(printed, f"{verdict}.* {tuned}")
+                pooled = pd.read_csv(self.results / "warnings.csv").query("figure == 'warned'")
+                self.assertEqual(list(pooled.out_of), [crashes] * 3 if crashes else [])
+
     def test_names_stay_text_and_notes_come_once(self):
         trace = self.folder / "<i>*y*$x$東京.csv"
         trace.write_text("time,from,to,rtt,loss\n" + "".join(f"{time},a,b,9ms,\n" for time in range(10)))

@@ -4,7 +4,7 @@
 import json
 import sys
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pandas as pd
@@ -22,6 +22,7 @@ from neural_consensus.sweep.runner import Job, Runner
 RAFT = "Raft alone"  # no detector acts
 OPERATOR = "operator's rule"
 WITHOUT_CLASSES = "neural:classes=0"  # shows what acting owes to the classifier
+ALL_CASES = "all cases"
 HERE = Path(__file__).parent
 SCORING = [HERE / "settings.py", *sorted(HERE.glob("scoring/*.py"))]  # a change makes kept scores stale
 
@@ -34,6 +35,7 @@ class Result:
     tunings: dict[str, Tuning]  # by case
     baselines: Lineups
     figures: Figures
+    warnings: Figures = Figures([])  # of all cases together
 
 
 def untuned_name(comparison: Comparison) -> str:
@@ -115,14 +117,14 @@ class Engine:
         runs = [run for sample in self.samples for run in first_runs(sample)]
         if self.comparison.questions == ("warnings",):
             self.simulate("Runs with faults", runs)
-            return Result(self.comparison, {}, {}, self.pool({}))
+            return Result(self.comparison, {}, {}, self.pool({}), self.pool_warnings())
         self.simulate("Neural detectors (1 of 2)", runs)
         tunings = self.tune()
         lineups = baselines_of(self.comparison, tunings)
         runs = [run for sample in self.samples
                 for run in runs_with_baselines(sample, lineups[sample.case.name], tunings[sample.case.name])]
         self.simulate("Beside the baselines (2 of 2)", runs)
-        return Result(self.comparison, tunings, lineups, self.pool(lineups))
+        return Result(self.comparison, tunings, lineups, self.pool(lineups), self.pool_warnings())
 
     def tune(self) -> dict[str, Tuning]:
         """By case, from the healthy runs so far."""
@@ -157,6 +159,17 @@ class Engine:
             detectors = {**self.comparison.detectors, **lineups.get(case.name, {}), **references}
             rows += figures_of(self.comparison, case.name, scores[scores.network == case.name], detectors)
         return Figures(rows)
+
+    def pool_warnings(self) -> Figures:
+        """Of all cases that have the operator's rule together, since one case has few crashes."""
+        scores, rule = baselines.with_tuned_rule(self.scores, self.reference)
+        if not rule or not self.comparison.asks("warnings"):
+            return Figures([])
+        scores = scores[scores.network.isin(scores.network[scores.detector == rule])]
+        runs = scores.groupby(["network", "seed"]).ngroup()  # each has faults of its own
+        detectors = {**self.comparison.detectors, OPERATOR: rule, ORACLE: ORACLE}
+        comparison = replace(self.comparison, questions=("warnings",))
+        return Figures(figures_of(comparison, ALL_CASES, scores.assign(seed=runs), detectors))
 
     def _job_of(self, run: Run) -> Job:
         scoring = [run.scorer, json.dumps(run.arguments)]

@@ -11,7 +11,7 @@ import pandas as pd
 
 from neural_consensus.compare.scoring.outages import SAMPLE
 from neural_consensus.compare.scoring.truth import CLASSES
-from neural_consensus.intervals import clustered_rate_interval, jackknife_interval, wilson
+from neural_consensus.intervals import clustered_rate_interval, jackknife_interval, paired_interval, wilson
 
 LOWER, UPPER = "lower", "upper"  # the value is such a bound, since a run has capped it
 NO_VALUE = math.nan
@@ -129,6 +129,20 @@ def ratio_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
     return Estimate(value, np.maximum(low, 0), high, theirs.part.sum())
 
 
+def difference_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
+    """Of two shares of the same events. Few runs may agree by chance, so the interval is at least that of
+    independent events."""
+    pairs = ours.merge(theirs, on="seed", suffixes=("", "_theirs"))
+    events = pairs.whole.sum()
+    if events == 0:
+        return None
+    gains = pairs.part - pairs.part_theirs
+    value, low, high = jackknife_interval(gains.to_frame().to_numpy(float), pairs[["whole"]].to_numpy(float))
+    least, most = paired_interval(gains.clip(lower=0).sum(), -gains.clip(upper=0).sum(), events)
+    low, high = np.clip([np.minimum(low, least), np.maximum(high, most)], -1, 1)
+    return Estimate(value, low, high, events)
+
+
 def percentile_99(samples: pd.DataFrame) -> Estimate | None:
     if samples.empty:
         return None
@@ -159,6 +173,9 @@ def estimates_of(question: str, scores: pd.DataFrame, reference: pd.DataFrame | 
             yield figure, estimate_of(own, kind, 0 if figure in OF_WHOLE_CLUSTER else observers)
     if question == "classes":
         yield "mean_f1", mean_f1(scores)
+    if question == "warnings" and reference is not None:
+        yield "neural_minus_this", difference_of(reference[reference.figure == "warned"],
+                                                 scores[scores.figure == "warned"])
     if question == "speed":
         yield "detection_p99_s", percentile_99(scores[scores.figure == SAMPLE])
         if reference is not None:

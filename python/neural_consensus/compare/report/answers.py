@@ -4,7 +4,7 @@
 import math
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
-from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
+from neural_consensus.compare.engine import ALL_CASES, OPERATOR, RAFT, WITHOUT_CLASSES
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report.words import listed, number, short_names, span
 from neural_consensus.compare.scoring.score import ORACLE
@@ -85,6 +85,19 @@ def warnings(figures: Figures, reference: str) -> str:
         answer += (f" The {OPERATOR} warns of {percent_of(figures, OPERATOR, 'warned')}, and "
                    f"{percent_of(figures, OPERATOR, 'precision')} of its warnings are true.")
     return answer
+
+
+def against_rule(warnings: Figures, reference: str) -> str:
+    """From the warnings of all cases together."""
+    difference = warnings.get(ALL_CASES, OPERATOR, "neural_minus_this")
+    if not difference:
+        return ""
+    if math.isnan(difference.high):
+        return "Too few runs had such a crash to say which warns of more."
+    value, low, high = (f"{100 * share:+.1f}" for share in difference[:3])
+    verdict = "wins" if difference.low > 0 else "loses" if difference.high < 0 else "ties"
+    return (f"{reference} {verdict}: its share minus the rule's is {value} percentage points "
+            f"({low} to {high}).")
 
 
 def waits(figures: Figures, reference: str) -> str:

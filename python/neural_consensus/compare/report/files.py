@@ -21,9 +21,9 @@ def marked_table(name: str, rows: Rows, numbers_from: int = 1) -> str:
     return "\n".join([f"<!-- {name} -->", *markdown(cells, numbers_from)])
 
 
-def page_of(figures: Figures, own: list[str], notes: list[str]) -> str:
+def page_of(figures: Figures, own: list[str], notes: list[str], warnings: Figures = Figures([])) -> str:
     paragraphs = []
-    for section in sections_of(figures, own):
+    for section in sections_of(figures, own, warnings):
         paragraphs += [f"## {section.title}", without_markup(section.answer)]
         if section.legend:
             paragraphs.append(f"Cells: {section.legend}")
@@ -41,9 +41,10 @@ def tried_settings(tunings: dict[str, Tuning]) -> pd.DataFrame:
 
 def write(result: Result, notes: list[str], folder: Path) -> None:
     own = list(result.comparison.detectors)
-    page = page_of(result.figures, own, notes)
+    page = page_of(result.figures, own, notes, result.warnings)
     (folder / "compare.md").write_text(page, encoding="utf-8")
     save(result.figures.to_table(), folder / "compare.csv")
+    save(result.warnings.to_table(), folder / "warnings.csv")
     save(tried_settings(result.tunings), folder / "settings.csv")
     summary_picture.draw(result.figures, own, folder / "summary.png", size_of(result))
     detailed_picture.draw(result, folder / "compare.png", size_of(result))

@@ -103,8 +103,17 @@ def lstm_repeats_neural(figures: Figures, question: Question) -> bool:
                for case in figures.cases for figure in (question.gain, question.beside))
 
 
-def sections_of(figures: Figures, own: list[str]) -> list[Section]:
-    """For each question that has figures. `own` names the detectors under test, the reference first."""
+def of_all_cases(warnings: Figures, reference: str) -> Section:
+    question = QUESTIONS["warnings"]
+    columns = [question.gain, question.beside, *question.further]
+    rows = of_one_case(warnings, warnings.detectors_with(*columns), columns)
+    return Section("all-warnings", "The warnings of all cases together", "", rows,
+                   answers.against_rule(warnings, reference))
+
+
+def sections_of(figures: Figures, own: list[str], warnings: Figures = Figures([])) -> list[Section]:
+    """For each question that has figures. `own` names the detectors under test, the reference first.
+    `warnings` are those of all cases together."""
     sections = []
     for name, question in QUESTIONS.items():
         columns = [question.gain, question.beside, *question.further]
@@ -117,6 +126,8 @@ def sections_of(figures: Figures, own: list[str]) -> list[Section]:
         if name == "speed" and "lstm" in detectors and lstm_repeats_neural(figures, question):
             detectors.remove("lstm")
             answer += " The figures of neural are also those of lstm."
+        if name == "warnings" and len(figures.cases) == 1:
+            answer = f"{answer} {answers.against_rule(warnings, own[0])}".strip()
         if len(figures.cases) == 1:
             legend = ""
             rows = of_one_case(figures, detectors, columns)
@@ -124,6 +135,8 @@ def sections_of(figures: Figures, own: list[str]) -> list[Section]:
             legend = f"{HEADS[question.gain]} ({HEADS[question.beside]})"
             rows = of_several_cases(figures, detectors, question)
         sections.append(Section(name, question.title, legend, rows, answer))
+        if name == "warnings" and len(figures.cases) > 1 and warnings.rows:
+            sections.append(of_all_cases(warnings, own[0]))
     return sections
 
 

@@ -42,7 +42,7 @@ def table_lines(rows: Rows) -> list[str]:
 
 def lines_of(result: Result, notes: list[str]) -> list[str]:
     lines = []
-    for section in sections_of(result.figures, list(result.comparison.detectors)):
+    for section in sections_of(result.figures, list(result.comparison.detectors), result.warnings):
         title = f"{section.title} Cells: {section.legend}" if section.legend else section.title
         lines += ["", *wrapped(title), *table_lines(section.rows), *wrapped(section.answer)]
     lines.append("")
