@@ -13,8 +13,10 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.compare.engine import ALL_CASES, OPERATOR
 from neural_consensus.compare.figures import Figures as ComparedFigures
-from neural_consensus.compare.report.files import page_of
+from neural_consensus.compare.report.files import marked_table, page_of
+from neural_consensus.compare.report.tables import of_all_cases
 from workflow.shared.page import rows_of, tables_in
 
 ROOT = Path(__file__).parents[2]
@@ -72,6 +74,20 @@ class Figures(unittest.TestCase):
             own = ["neural", "lstm", "alert-rules"]
             tables = tables_in(page_of(figures, own, notes=[]))
             self.assertIn(tables[f"compare-{question}"], (ROOT / page).read_text())
+
+    def test_of_the_warnings_are_those_of_their_file(self):
+        figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/warnings.csv"))
+        section = of_all_cases(figures, "neural")
+        self.assertIn(marked_table("compare-all-warnings", section.rows),
+                      (ROOT / "doc/results-classes.md").read_text())
+        ours, theirs = (figures.get(ALL_CASES, name, "warned") for name in ("neural", OPERATOR))
+        difference = figures.get(ALL_CASES, OPERATOR, "neural_minus_this")
+        verdict = re.match(r"neural (\w+)", section.answer)[1]
+        for words in (f"`neural` {verdict}", f"{100 * ours.value:.0f} % of {ours.out_of:.0f} crashes",
+                      *(f"{100 * share:+.1f}" for share in difference[:3])):
+            self.assertIn(words, block_of("results-classes.md", "minus that of the rule"))
+        for words in (f"| of {100 * ours.value:.0f} % of", f"{100 * theirs.value:.0f} % | {verdict}"):
+            self.assertIn(words, block_of("../README.md", "[warning before a resource runs out]"))
 
     def test_of_gossip(self):
         printed = self.shell(block_of("detectors.md", "--out=results/gossip"))

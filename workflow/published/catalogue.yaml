@@ -48,6 +48,15 @@ measurements:
     page: results-classes.md
     tables: {classes/compare.md: [compare-incidents]}
     files: {classes/compare.csv: tables/diagnosis.csv}
+  warnings:
+    command: scripts/neural-consensus compare --cases=standard --question=warnings --without=lstm,alert-rules
+      --fault-lanes=3 --fault-weights=degrade:60 --duration=10min --runs=5 --seed=2101 --out=results/warnings
+    minutes: 18
+    parts: [vitals.forecast, vitals.classifier]
+    reference: classes
+    page: results-classes.md
+    tables: {warnings/compare.md: [compare-all-warnings]}
+    files: {warnings/warnings.csv: tables/warnings.csv}
   lockbox:
     command: scripts/workflow.sh lockbox_defaults
     minutes: 80
