@@ -40,7 +40,7 @@ measurements:
     page: results.md
     tables: {phones/tables.md: [phones]}
   classes:
-    command: scripts/neural-consensus compare --cases=standard --cases=rough --question=classes,warnings
+    command: scripts/neural-consensus compare --cases=standard --cases=rough --question=classes
       --runs=4 --seed=401 --out=results/classes
     minutes: 70
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
