@@ -1,8 +1,8 @@
 /**
  * @file
- * Reacting to incidents: the leader's disk becomes slow, and later a follower pauses. Prints each
- * event of the diagnosis, and transfers leadership from a slow leader to a server without an open
- * incident.
+ * Reacting to incidents: the leader's processor becomes slow, and later a follower pauses. Prints
+ * each event of the diagnosis, and transfers leadership from a slow leader to a server without an
+ * open incident.
  */
 
 #include "ns3/cluster-diagnosis-helper.h"
@@ -88,7 +88,7 @@ main(int argc, char* argv[])
         MakeBoundCallback(&RelieveSlowLeader, &servers, PeekPointer(diagnosis)));
 
     FaultInjectorHelper().Install(hosts,
-                                  {faults::ParseFault("slow-disk@20s+10s:node=leader", 5),
+                                  {faults::ParseFault("slow-cpu@20s+10s:node=leader", 5),
                                    faults::ParseFault("pause@35s+4s:node=follower", 5)},
                                   3000);
 

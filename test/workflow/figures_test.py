@@ -89,6 +89,17 @@ class Figures(unittest.TestCase):
         for words in (f"| of {100 * ours.value:.0f} % of", f"{100 * theirs.value:.0f} % | {verdict}"):
             self.assertIn(words, block_of("../README.md", "[warning before a resource runs out]"))
 
+    def test_of_the_time_left(self):
+        self.summary_of(block_of("results-classes.md", "--fault-weights=degrade:1000").rstrip())
+        faults = pd.read_csv(self.folder / "run/faults.csv", dtype={"target": str})
+        log = pd.read_csv(self.folder / "run/incident-log.csv", dtype={"target": str})
+        crashes = faults[faults.detail.str.contains("ended=crash", na=False)]
+        told = crashes.merge(log.dropna(subset="time_left_s"), on="target")
+        first = told.query("start_s <= time_s <= end_s").groupby(["target", "start_s"]).first()
+        shares = 100 * (first.end_s - first.time_s) / first.time_left_s
+        stated = re.findall(r"\d+", block_of("results-classes.md", "get a time left"))
+        self.assert_figures(stated, [len(crashes), len(first), *shares.quantile([0.5, 0.1, 0.9])])
+
     def test_of_gossip(self):
         printed = self.shell(block_of("detectors.md", "--out=results/gossip"))
         lines = {tuple(cells[:2]): cells for cells in map(str.split, printed.splitlines())}

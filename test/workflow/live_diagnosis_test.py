@@ -76,7 +76,7 @@ class LiveDiagnosis(Runs):
     @unittest.skipUnless((PROGRAMS / "reacting-to-incidents").exists(), "the examples are not built")
     def test_the_example_takes_the_leadership_from_a_slow_server(self):
         printed = subprocess.check_output([PROGRAMS / "reacting-to-incidents"], cwd=self.place, text=True)
-        self.assertRegex(printed, r"opened: (\d) slow: disk\n.*server \1 transfers leadership")
+        self.assertRegex(printed, r"opened: (\d) slow: processor\n.*server \1 transfers leadership")
         self.assertRegex(printed, r"opened: (\d) crashed\n.*changed: \1 paused")
         self.assertEqual(list(self.place.iterdir()), [])
 

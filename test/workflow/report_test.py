@@ -83,6 +83,12 @@ class Report(unittest.TestCase):
             const rows = [...document.querySelectorAll(`${arguments[0]} tr`)];
             return rows.map((row) => [...row.cells].map((cell) => cell.textContent).join(" "));""", selector)
 
+    def move_slider(self, time):
+        self.browser.execute_script("""
+            const slider = document.getElementById("moment");
+            slider.value = arguments[0] * 1e6;
+            slider.dispatchEvent(new Event("input"));""", time)
+
     def press(self, keys):
         from selenium.webdriver.common.action_chains import ActionChains
         ActionChains(self.browser).send_keys(keys).perform()
@@ -144,11 +150,21 @@ class Report(unittest.TestCase):
                 led.append((float(row["time_s"]), leader))
         self.assertGreater(len(led), 1)
         for time, leader in led:
-            self.browser.execute_script("""
-                const slider = document.getElementById("moment");
-                slider.value = arguments[0] * 1e6;
-                slider.dispatchEvent(new Event("input"));""", time + 0.2)
+            self.move_slider(time + 0.2)
             self.assertIn(f"Server {leader} leads.", self.text("#networks"))
+
+    def test_shows_the_diagnosis_as_it_was_known_at_the_chosen_moment(self):
+        folder = self.place / "pause"
+        simulate(folder, "--stack=direct", "--detector=neural", "--duration=60s",
+                 "--fault=pause@5s+5s:node=2", "--fault=degrade@12s+90s:node=4,resource=heap,outcome=crash")
+        self.open(folder / "report.html")
+        self.assertIn("2 paused", self.text("#diagnoses"))
+        leak = next(row for row in rows(folder / "incident-log.csv") if row["time_left_s"])
+        empty = f"4 slow: memory, empty in {float(leak['time_left_s']):.0f} s at this rate"
+        for time, words in [(5.2, "No incident is open."), (9, "Diagnosis by neural: 2 crashed."),
+                            (11, "No incident is open."), (float(leak["time_s"]) + 0.001, empty)]:
+            self.move_slider(time)
+            self.assertIn(words, self.text("#networks"))
 
     def test_goes_from_event_to_event_by_keyboard(self):
         self.open(self.crash / "report.html")
