@@ -60,7 +60,7 @@ for detector in detectors:
 lines.append(note_of_runs([summary]))
 if (folder / "live/incidents.csv").exists():
     incidents = pd.read_csv(folder / "live/incidents.csv").fillna({"diagnosis": "-"})
-    incidents.loc[incidents.baseless == 1, "truth"] = "no injected fault"
+    incidents.loc[incidents.truth == "wrong: no fault", "truth"] = "no injected fault"
     for detector, own in incidents.groupby("detector", sort=False):
         body = [[f"{row.start_s:.1f}-{row.end_s:.1f}", row.diagnosis, row.truth] for row in own.itertuples()]
         lines += ["", *aligned([["time, s", f"diagnosis by {detector}", "truth"], *body])]

@@ -39,7 +39,7 @@ Judged(std::vector<Incident> incidents, const ClusterTruth& truth)
     {
         incident.known = std::max(incident.known, incident.span.start);
     }
-    return JudgeIncidents({incidents.begin(), incidents.end()}, truth);
+    return JudgeIncidents(incidents, truth);
 }
 
 Incident
@@ -58,7 +58,7 @@ ExpectTruths(const std::vector<JudgeCase>& cases, const NaturalSilences& silence
         for (const JudgedIncident& row : Judged(c.incidents, FaultyRun(c.plan, silences).truth))
         {
             truth += (truth.empty() ? "" : "; ") + row.truth;
-            EXPECT_EQ(row.isBaseless, row.truth == "wrong: no fault");
+            EXPECT_EQ(row.isBaseless, row.truth.find("no fault") != std::string::npos);
         }
         EXPECT_EQ(truth, c.truth) << c.plan;
     }
@@ -150,17 +150,25 @@ TEST(IncidentJudge, AnIncidentTellsOfNoFaultOfAnotherServerOnTheirSharedLink)
     });
 }
 
-TEST(IncidentJudge, AReopenedIncidentSaysNothingOfItsBreak)
+TEST(IncidentJudge, EachSpellOfAReopenedIncidentIsJudgedByItself)
 {
-    const FaultyRun run("slow-disk@5s+5s:node=2 slow-disk@13s+2s:node=2 slow-disk@30s+5s:node=2");
-    ToldIncident told(KnownAt(7s, {{6s, 35s}, Class::SLOW, 2, {}, Cause::DISK}));
-    EXPECT_EQ(JudgeIncidents({told}, run.truth).at(0).truth, "partly right: only until 15.0 s");
-    told.breaks.Add({10s, 31s});
-    const std::vector<JudgedIncident> rows = JudgeIncidents({told}, run.truth);
-    ASSERT_EQ(rows.size(), 2U);
-    EXPECT_EQ(rows[0].truth, "right, after 2.0 s");
-    EXPECT_EQ(rows[0].faults, (std::set<std::size_t>{0, 2}));
-    EXPECT_EQ(rows[1].truth, "missed: 2 slow: disk");
+    const auto spell = [](Nanos start, Nanos end) {
+        Incident slow{{start, end}, Class::SLOW, 2, {}, Cause::DISK};
+        slow.number = 1;
+        return slow;
+    };
+    const std::string one = "slow-disk@20s+5s:node=2";
+    ExpectTruths({
+        {one, {spell(21s, 25s), spell(31s, 33s)}, "right, after 1.0 s; no fault at 31.0 s"},
+        {one, {spell(10s, 12s), spell(22s, 25s)}, "right, after 2.0 s; no fault at 10.0 s"},
+        {"", {spell(10s, 12s), spell(22s, 25s)}, "wrong: no fault"},
+        {"slow-disk@5s+5s:node=2 slow-disk@13s+2s:node=2 " + one,
+         {spell(6s, 10s), spell(21s, 25s)},
+         "right, after 1.0 s; missed: 2 slow: disk"},
+        {one + " slow-cpu@30s+5s:node=2",
+         {spell(21s, 25s), spell(31s, 35s)},
+         "right, after 1.0 s; missed: 2 slow: processor"},
+    });
 }
 
 TEST(IncidentJudge, AFaultExplainsOnlyWhatItCanHaveCaused)

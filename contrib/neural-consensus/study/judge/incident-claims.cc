@@ -39,13 +39,11 @@ CentreOf(const Incident& incident)
 
 } // namespace
 
-IncidentClaims::IncidentClaims(const ToldIncident& told, const ClusterTruth& truth)
+IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& truth)
     : m_truth(truth),
-      m_centre(CentreOf(told.incident)),
-      m_span{told.incident.span.start, told.incident.span.end + Nanos(1)},
-      m_spells(TimeSet(m_span).Without(told.breaks.Widened(Nanos(-1), {})))
+      m_centre(CentreOf(incident)),
+      m_span{incident.span.start, incident.span.end + Nanos(1)}
 {
-    const Incident& incident = told.incident;
     if (incident.detail == Incident::Detail::ALL_DOWN)
     {
         for (uint32_t server = 1; server <= truth.Servers(); ++server)
@@ -140,7 +138,8 @@ IncidentClaims::WrongTime() const
     {
         first = std::min(first, held.Hull().start);
         // The paths of one cut need not fail at the same moment.
-        const TimeSet untrue = m_spells.Without(held.Widened(REPORT_LAG, END_TOLERANCE))
+        const TimeSet untrue = TimeSet(m_span)
+                                   .Without(held.Widened(REPORT_LAG, END_TOLERANCE))
                                    .Without(hidden.Widened(REPORT_LAG, REPORT_LAG));
         if (!untrue.IsEmpty())
         {
@@ -158,32 +157,24 @@ IncidentClaims::PartsOf(const TrueFact& fact) const
     std::set<Condition> parts;
     for (const auto& [condition, times] : fact.parts)
     {
-        const TimeSet near = m_spells.Overlapping(times.Hull().Widened(REPORT_LAG));
-        const auto meets = [&, &part = condition, &held = times](TimeSpan spell) {
-            return Meets(spell, part, held);
-        };
-        if (m_told.count(condition) > 0 &&
-            std::any_of(near.Spans().begin(), near.Spans().end(), meets))
+        if (m_told.count(condition) == 0)
+        {
+            continue;
+        }
+        // The last moments of an incident do not tell of the next fault, nor the first of the last.
+        // Any detector learns of a restart, which is too late for a crash that it could have seen.
+        const bool isLongCrash =
+            condition.trouble == Condition::DOWN && times.Length() > 2 * REPORT_LAG;
+        const bool mayBeLate = !isLongCrash && !m_truth.When(condition).Contains(m_span.start);
+        const bool beginsWithIt = times.Overlaps(
+            {m_span.start - (mayBeLate ? REPORT_LAG : Nanos{}), m_span.start + Nanos(1)});
+        if (beginsWithIt ||
+            times.Within(m_span).Length() >= std::min<Nanos>(REPORT_LAG, times.Length() / 2))
         {
             parts.insert(condition);
         }
     }
     return parts;
-}
-
-/** @return whether one spell of the incident is about these times of a condition */
-bool
-IncidentClaims::Meets(TimeSpan spell, Condition condition, const TimeSet& times) const
-{
-    // The last moments of an incident do not tell of the next fault, nor the first of the last.
-    // Any detector learns of a restart, which is too late for a crash that it could have seen.
-    const bool isLongCrash =
-        condition.trouble == Condition::DOWN && times.Length() > 2 * REPORT_LAG;
-    const bool mayBeLate = !isLongCrash && !m_truth.When(condition).Contains(spell.start);
-    const bool beginsWithIt =
-        times.Overlaps({spell.start - (mayBeLate ? REPORT_LAG : Nanos{}), spell.start + Nanos(1)});
-    return beginsWithIt ||
-           times.Within(spell).Length() >= std::min<Nanos>(REPORT_LAG, times.Length() / 2);
 }
 
 bool

@@ -12,24 +12,11 @@ constexpr std::chrono::seconds REPORT_LAG{1};
 /** By so much, the ends of an incident and of its fault may differ. */
 constexpr std::chrono::seconds END_TOLERANCE{10};
 
-/** An incident in its final words. */
-struct ToldIncident
-{
-    /** Most incidents are closed only once. */
-    ToldIncident(neural::Incident told) // NOLINT(google-explicit-constructor)
-        : incident(std::move(told))
-    {
-    }
-
-    neural::Incident incident;
-    TimeSet breaks; //!< before each reopening, of which the incident says nothing
-};
-
 /** What an incident says about the state of the cluster, and whether that was so. */
 class IncidentClaims
 {
   public:
-    IncidentClaims(const ToldIncident& told, const ClusterTruth& truth);
+    IncidentClaims(const neural::Incident& incident, const ClusterTruth& truth);
 
     /** @return whether each claim held at some time of the incident */
     bool HaveHeld() const;
@@ -47,7 +34,6 @@ class IncidentClaims
         TimeSet hidden; //!< by a stopped server, so that the claim may stand
     };
 
-    bool Meets(TimeSpan spell, Condition condition, const TimeSet& times) const;
     void AddClaim(const std::vector<Condition>& anyOf);
     void AddPath(Path path, bool isCut);
     void AddSlowServer(uint32_t server, neural::FailureCause cause);
@@ -55,7 +41,6 @@ class IncidentClaims
     const ClusterTruth& m_truth;
     uint32_t m_centre; //!< the server that the incident is about, or 0
     TimeSpan m_span;
-    TimeSet m_spells; //!< the span without its breaks
     std::vector<Claim> m_claims;
     std::set<Condition> m_told;
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "incident-judge.h"
 
+#include "incident-claims.h"
+
 #include <algorithm>
 
 namespace ns3::judge
@@ -79,13 +81,33 @@ FaultOfWarning(const Incident& incident, const TrueFact& fact)
     return fact.crash ? "too late" : "only slow";
 }
 
+/** The judgement of one spell, and the facts that it accounts for. */
+struct Ruling
+{
+    JudgedIncident judged;
+    Facts facts;
+};
+
+/** @return 0 for a true incident, and more the less of it is true */
+int
+FalsityOf(const JudgedIncident& judged)
+{
+    if (judged.outcome == "wrong")
+    {
+        return judged.isBaseless ? 3 : 2;
+    }
+    return judged.outcome == "partly right" ? 1 : 0;
+}
+
 class Judge
 {
   public:
-    Judge(const std::vector<ToldIncident>& incidents, const ClusterTruth& truth);
+    Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth);
 
-    /** Takes the incidents by their start. */
-    JudgedIncident Take(const ToldIncident& told);
+    /** Takes the spells of all incidents by their start. */
+    Ruling Take(const Incident& incident);
+    /** @return the row of an incident, from the rulings on its spells */
+    JudgedIncident Conclude(const std::vector<Ruling>& spells);
     /** @return the faults, or their rests, that none of the incidents concerns */
     std::vector<JudgedIncident> Missed();
 
@@ -102,23 +124,23 @@ class Judge
     bool IsToldInFull(const TrueFact& fact);
     std::string WordsOf(const TrueFact& fact);
     JudgedIncident Accept(const Incident& incident, const Facts& facts);
-    JudgedIncident Reject(const Incident& incident, const IncidentClaims& claims);
-    JudgedIncident Notice(JudgedIncident judged, const Facts& facts);
+    Ruling Reject(const Incident& incident, const IncidentClaims& claims);
+    void Notice(const Ruling& spell, JudgedIncident& row);
 
     const ClusterTruth& m_truth;
     std::map<const TrueFact*, Account> m_accounts;
     std::map<const TrueFact*, std::string> m_words; //!< which take as long as the fact is
 };
 
-Judge::Judge(const std::vector<ToldIncident>& incidents, const ClusterTruth& truth)
+Judge::Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth)
     : m_truth(truth)
 {
-    for (const ToldIncident& told : incidents)
+    for (const Incident& incident : incidents)
     {
-        if (const IncidentClaims claims(told, truth);
+        if (const IncidentClaims claims(incident, truth);
             claims.HaveHeld() && claims.WrongTime().empty())
         {
-            for (const TrueFact* fact : FactsAround(told.incident))
+            for (const TrueFact* fact : FactsAround(incident))
             {
                 m_accounts[fact].told.merge(claims.PartsOf(*fact));
             }
@@ -160,11 +182,10 @@ Judge::WordsOf(const TrueFact& fact)
     return words;
 }
 
-JudgedIncident
-Judge::Take(const ToldIncident& told)
+Ruling
+Judge::Take(const Incident& incident)
 {
-    const Incident& incident = told.incident;
-    const IncidentClaims claims(told, m_truth);
+    const IncidentClaims claims(incident, m_truth);
     Facts named;
     if (claims.HaveHeld() && claims.WrongTime().empty())
     {
@@ -177,7 +198,7 @@ Judge::Take(const ToldIncident& told)
             }
         }
     }
-    return named.empty() ? Reject(incident, claims) : Notice(Accept(incident, named), named);
+    return named.empty() ? Reject(incident, claims) : Ruling{Accept(incident, named), named};
 }
 
 JudgedIncident
@@ -221,7 +242,7 @@ Judge::Accept(const Incident& incident, const Facts& facts)
 }
 
 /** Sets an incident that is not right beside the fact that explains it best. */
-JudgedIncident
+Ruling
 Judge::Reject(const Incident& incident, const IncidentClaims& claims)
 {
     const auto rank = [&](const TrueFact* fact) {
@@ -250,19 +271,19 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     }
     if (!best)
     {
-        return {incident, "wrong", "wrong: no fault", {}, true};
+        return {{incident, "wrong", "wrong: no fault", {}, true}, {}};
     }
     if (!HasClassOf(incident, best->incident))
     {
-        return Notice({incident, "wrong", "wrong: " + WordsOf(*best)}, {best});
+        return {{incident, "wrong", "wrong: " + WordsOf(*best)}, {best}};
     }
     if (incident.failureClass == FailureClass::PRE_FAILURE && best->mayStillCrash)
     {
-        return Notice({incident, "partly right", "partly right: the run ends first"}, {best});
+        return {{incident, "partly right", "partly right: the run ends first"}, {best}};
     }
     if (const std::string fault = FaultOfWarning(incident, *best); !fault.empty())
     {
-        return Notice({incident, "wrong", "wrong: " + fault}, {best});
+        return {{incident, "wrong", "wrong: " + fault}, {best}};
     }
     std::string truth = claims.HaveHeld() ? claims.WrongTime() : "";
     if (truth.empty())
@@ -271,23 +292,49 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
         truth =
             WordsOf(*best) + (incident.span.start >= end ? ", until " + InTenths(end) + " s" : "");
     }
-    return Notice({incident, "partly right", "partly right: " + truth}, {best});
+    return {{incident, "partly right", "partly right: " + truth}, {best}};
 }
 
-/** Notes that a row accounts for these facts, so that they are not missed. */
+/** An incident is as true as its best spells, but one spell without a cause makes it baseless. */
 JudgedIncident
-Judge::Notice(JudgedIncident judged, const Facts& facts)
+Judge::Conclude(const std::vector<Ruling>& spells)
 {
-    for (const TrueFact* fact : facts)
+    const auto isBetter = [](const Ruling& a, const Ruling& b) {
+        return std::pair(FalsityOf(a.judged), a.judged.outcome != "right") <
+               std::pair(FalsityOf(b.judged), b.judged.outcome != "right");
+    };
+    const JudgedIncident& best = std::min_element(spells.begin(), spells.end(), isBetter)->judged;
+    JudgedIncident row = best;
+    row.incident = spells.front().judged.incident;
+    row.incident.span.end = spells.back().judged.incident.span.end;
+    for (const Ruling& spell : spells)
     {
-        std::optional<Nanos>& until = m_accounts[fact].noticedUntil;
-        until = std::max(until.value_or(Nanos{}), judged.incident.span.end);
-        if (!fact->due.IsEmpty())
+        if (FalsityOf(spell.judged) == FalsityOf(best))
         {
-            judged.faults.insert(fact->faults.begin(), fact->faults.end());
+            Notice(spell, row);
+        }
+        if (spell.judged.isBaseless && !row.isBaseless)
+        {
+            row.isBaseless = true;
+            row.truth += "; no fault at " + InTenths(spell.judged.incident.span.start) + " s";
         }
     }
-    return judged;
+    return row;
+}
+
+/** Notes that a row accounts for the facts of a spell, so that they are not missed. */
+void
+Judge::Notice(const Ruling& spell, JudgedIncident& row)
+{
+    for (const TrueFact* fact : spell.facts)
+    {
+        std::optional<Nanos>& until = m_accounts[fact].noticedUntil;
+        until = std::max(until.value_or(Nanos{}), spell.judged.incident.span.end);
+        if (!fact->due.IsEmpty())
+        {
+            row.faults.insert(fact->faults.begin(), fact->faults.end());
+        }
+    }
 }
 
 std::vector<JudgedIncident>
@@ -310,14 +357,25 @@ Judge::Missed()
 } // namespace
 
 std::vector<JudgedIncident>
-JudgeIncidents(const std::vector<ToldIncident>& incidents, const ClusterTruth& truth)
+JudgeIncidents(const std::vector<Incident>& incidents, const ClusterTruth& truth)
 {
     Judge judge(incidents, truth);
-    std::vector<JudgedIncident> judged;
-    judged.reserve(incidents.size());
-    for (const ToldIncident& told : incidents)
+    std::vector<std::vector<Ruling>> rulings; // of each incident
+    std::map<uint32_t, std::size_t> places;   // by its number
+    for (const Incident& spell : incidents)
     {
-        judged.push_back(judge.Take(told));
+        if (spell.number == 0 || places.count(spell.number) == 0)
+        {
+            places[spell.number] = rulings.size();
+            rulings.emplace_back();
+        }
+        rulings[places[spell.number]].push_back(judge.Take(spell));
+    }
+    std::vector<JudgedIncident> judged;
+    judged.reserve(rulings.size());
+    for (const std::vector<Ruling>& spells : rulings)
+    {
+        judged.push_back(judge.Conclude(spells));
     }
     const std::vector<JudgedIncident> missed = judge.Missed();
     judged.insert(judged.end(), missed.begin(), missed.end());

@@ -2,7 +2,7 @@
 #ifndef INCIDENT_JUDGE_H
 #define INCIDENT_JUDGE_H
 
-#include "incident-claims.h"
+#include "cluster-truth.h"
 
 #include <string>
 
@@ -16,7 +16,7 @@ struct JudgedIncident
     std::string outcome;            //!< right, partly right, repeated, wrong or missed
     std::string truth;              //!< the outcome with its details, as "right, after 0.6 s"
     std::set<std::size_t> faults{}; //!< that it accounts for, by their places in the log
-    bool isBaseless{false};         //!< neither a fault nor a natural silence explains it
+    bool isBaseless{false};         //!< no fault or natural silence explains it, or one spell
 
     bool IsMissed() const
     {
@@ -26,11 +26,12 @@ struct JudgedIncident
 
 /**
  * Judges each incident by what was true at its time (doc/diagnosis.md).
- * @param incidents of one detector, by their start
+ * @param incidents of one detector, by their start. Those with one number are the spells of a
+ *        reopened incident, which are judged one by one and share a row.
  * @param truth of the run
  * @return the incidents and the missed faults, by their start
  */
-std::vector<JudgedIncident> JudgeIncidents(const std::vector<ToldIncident>& incidents,
+std::vector<JudgedIncident> JudgeIncidents(const std::vector<neural::Incident>& incidents,
                                            const ClusterTruth& truth);
 
 } // namespace ns3::judge

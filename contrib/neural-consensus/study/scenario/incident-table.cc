@@ -42,6 +42,38 @@ FaultRowsOf(const judge::JudgedIncident& judged)
     return rows;
 }
 
+/**
+ * @return each incident in its final words. Slowness may be reopened after a long break, so each
+ * of its spells stands apart, and is known from its own opening.
+ */
+std::vector<neural::Incident>
+SpellsOf(const std::vector<IncidentEvent>& events, faults::Nanos end)
+{
+    std::map<uint32_t, std::vector<neural::Incident>> byNumber;
+    for (const auto& [time, detector, change, incident] : events)
+    {
+        std::vector<neural::Incident>& own = byNumber[incident.number];
+        const bool isSlowness = neural::HasCause(incident.failureClass) &&
+                                incident.detail != neural::Incident::Detail::PAUSED;
+        if (own.empty() || (isSlowness && change == neural::IncidentChange::OPENED))
+        {
+            own.push_back(incident);
+            own.back().known = ToNanos(time);
+        }
+        const faults::Nanos opened = own.back().known;
+        own.back() = incident;
+        own.back().known = std::max(incident.known, opened);
+        own.back().span = {own.size() > 1 ? incident.lastStart : incident.span.start,
+                           change == neural::IncidentChange::CLOSED ? incident.span.end : end};
+    }
+    std::vector<neural::Incident> spells;
+    for (const auto& [number, own] : byNumber)
+    {
+        spells.insert(spells.end(), own.begin(), own.end());
+    }
+    return spells;
+}
+
 /** Prints when a resource was first seen to run out, for the first incidents of that kind. */
 void
 PrintTimesLeft(std::ostream& out, const IncidentTable& table)
@@ -80,27 +112,11 @@ TableOf(const std::string& detector,
     {
         events.pop_back();
     }
-    std::map<uint32_t, judge::ToldIncident> byNumber;
-    for (const auto& [time, label, change, incident] : events)
-    {
-        judge::ToldIncident& told = byNumber.try_emplace(incident.number, incident).first->second;
-        if (change == neural::IncidentChange::OPENED)
-        {
-            told.breaks.Add({told.incident.span.end, incident.lastStart});
-        }
-        told.incident = incident;
-        told.incident.span.end = change == neural::IncidentChange::CLOSED ? incident.span.end : end;
-    }
-    std::vector<judge::ToldIncident> incidents;
-    incidents.reserve(byNumber.size());
-    for (const auto& [number, told] : byNumber)
-    {
-        incidents.push_back(told);
-    }
-    std::stable_sort(incidents.begin(), incidents.end(), [](const auto& a, const auto& b) {
-        return a.incident.span.start < b.incident.span.start;
+    std::vector<neural::Incident> spells = SpellsOf(events, end);
+    std::stable_sort(spells.begin(), spells.end(), [](const auto& a, const auto& b) {
+        return a.span.start < b.span.start;
     });
-    return {detector, std::move(events), judge::JudgeIncidents(incidents, truth)};
+    return {detector, std::move(events), judge::JudgeIncidents(spells, truth)};
 }
 
 void
@@ -119,12 +135,13 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
     std::map<std::string, std::size_t> outcomes;
     for (const judge::JudgedIncident& judged : table.rows)
     {
-        ++outcomes[judged.isBaseless ? notInjected : judged.outcome];
+        const bool hasNoFault = judged.truth == "wrong: no fault";
+        ++outcomes[hasNoFault ? notInjected : judged.outcome];
         if (const auto [start, end] = judged.incident.span; cells.size() <= MOST_ROWS)
         {
             cells.push_back({judge::InTenths(start) + "-" + judge::InTenths(end),
                              judged.IsMissed() ? "-" : neural::Describe(judged.incident),
-                             judged.isBaseless ? notInjected : judged.truth});
+                             hasNoFault ? notInjected : judged.truth});
         }
     }
     PrintTable(out, cells);

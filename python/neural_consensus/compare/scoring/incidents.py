@@ -67,7 +67,7 @@ def of_healthy_run(detector: str, truth: Truth, rows: pd.DataFrame) -> Iterator[
 
 def of_run_with_faults(detector: str, truth: Truth, rows: pd.DataFrame) -> Iterator[Score]:
     incidents = rows[rows.outcome != "missed"]
-    right = incidents.outcome.isin(["right", "repeated"])
+    right = incidents.outcome.isin(["right", "repeated"]) & (incidents.baseless == 0)
     yield faults_named(detector, truth, rows)
     yield Score(detector, "incidents_right", right.sum(), len(incidents))
     yield healthy_called_faulty(detector, truth, incidents)
