@@ -47,6 +47,10 @@ RelieveSlowLeader(const ApplicationContainer* servers,
     for (const neural::Incident& open : diagnosis->GetOpenIncidents())
     {
         troubled.insert(open.server);
+        for (const neural::Path path : open.paths) // of a cut, or a slow link
+        {
+            troubled.insert({path.from, path.to});
+        }
     }
     const auto slow = DynamicCast<RaftApplication>(servers->Get(incident.server - 1));
     for (uint32_t successor = 1; successor <= servers->GetN(); ++successor)

@@ -75,6 +75,28 @@ TEST_F(ProgramsDiagnosis, HasTheOpenIncidentsOfEachDetector)
     EXPECT_THROW(diagnosis->GetOpenIncidents("swim"), std::invalid_argument);
 }
 
+TEST_F(ProgramsDiagnosis, TakesSuspicionsFromBeforeItsInstallation)
+{
+    RaftHelper().InstallServers(m_hosts);
+    InstallDetectors();
+    FaultInjectorHelper().InstallFault(m_hosts, "host-crash@2s:node=3");
+    RunUntil(Seconds(8));
+    const Ptr<ClusterDiagnosis> diagnosis = ClusterDiagnosisHelper().Install(m_hosts);
+    RunUntil(Seconds(10));
+    EXPECT_EQ(WordsOf(diagnosis->GetOpenIncidents("fixed-timeout")), "3 crashed. ");
+}
+
+TEST_F(ProgramsDiagnosis, NeedsNoHeartbeatsOnTheFirstServers)
+{
+    RaftHelper().InstallServers(m_hosts);
+    const NodeContainer watched(NodeContainer(m_hosts.Get(1)), NodeContainer(m_hosts.Get(2)));
+    NeuralFailureDetectorHelper().Install(watched);
+    const Ptr<ClusterDiagnosis> diagnosis = ClusterDiagnosisHelper().Install(watched);
+    FaultInjectorHelper().InstallFault(m_hosts, "host-crash@5s:node=3");
+    RunUntil(Seconds(10));
+    EXPECT_EQ(WordsOf(diagnosis->GetOpenIncidents()), "3 crashed. ");
+}
+
 TEST_F(ProgramsDiagnosis, EndsWithTheApplications)
 {
     ApplicationContainer monitors = HeartbeatMonitorHelper().Install(m_hosts);

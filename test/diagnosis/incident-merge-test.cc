@@ -231,6 +231,29 @@ TEST(IncidentMerge, ACutGrowsByAServerThatComesBackBehindIt)
                      "30 #1 closed 1, 2 cut off from 3, 4, 5"}));
 }
 
+TEST(IncidentMerge, AServerStaysCutOffWhenAPeerComesBack)
+{
+    EXPECT_EQ(Timeline()
+                  .Crash({1, 20, "2"})
+                  .CutPaths({5, 30, "3"})
+                  .CutPaths({5, 30, "1245", "3"})
+                  .Report({6, 30, "3"}, MISSING)
+                  .Events(),
+              Lines({"6.4 #1 opened 3 cut off from 1, 4, 5",
+                     "20 #2 opened 2 restarted",
+                     "20 #2 closed 2 restarted",
+                     "21.2 #1 changed 3 cut off from 1, 2, 4, 5",
+                     "30 #1 closed 3 cut off from 1, 2, 4, 5"}));
+}
+
+TEST(IncidentMerge, AllServersDownStandsForTheLastOneUntilThatIsTold)
+{
+    EXPECT_EQ(Timeline().Crash({5, 10, "1234"}).Crash({5, 60, "5"}).Events(),
+              Lines({"5.9 #1 opened all servers down",
+                     "11.1 #1 closed all servers down",
+                     "11.1 #2 opened 5 crashed"}));
+}
+
 TEST(IncidentMerge, AFewLostHeartbeatsAreNoPartOfACut)
 {
     EXPECT_EQ(Timeline()
@@ -340,6 +363,8 @@ TEST(IncidentMerge, TheTimeLeftIsThatOfAStraightLineAndIsRenewedWhenItDiffersMuc
               Lines({"30.4 #1 opened 1 slow: memory | memory, empty in 70 s at this rate"}));
     EXPECT_EQ(slow.Leak([](double) { return 0.8; }).Events(),
               Lines({"30.4 #1 opened 1 slow: memory"}));
+    EXPECT_EQ(slow.Leak([](double time) { return time < 40 ? time / 100 : 0; }).Events().at(1),
+              "40.1 #1 changed 1 slow: memory");
     const Lines faster =
         slow.Leak([](double time) { return std::min(std::max(time / 100, (time - 32) / 20), 1.0); })
             .Events();

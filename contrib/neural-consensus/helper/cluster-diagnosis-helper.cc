@@ -9,6 +9,8 @@
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/swim-application.h"
 
+#include <algorithm>
+#include <set>
 #include <stdexcept>
 
 namespace ns3
@@ -23,26 +25,29 @@ RefuseDiagnosis(const std::string& reason)
     throw std::invalid_argument("ClusterDiagnosisHelper::Install(): " + reason);
 }
 
-/** @return the monitors in the order of their servers' ids */
 std::vector<Ptr<HeartbeatMonitor>>
-MonitorsById(const NodeContainer& servers)
+MonitorsOfCluster(const NodeContainer& servers)
 {
-    std::vector<Ptr<HeartbeatMonitor>> monitors(servers.GetN());
+    std::vector<Ptr<HeartbeatMonitor>> monitors;
+    std::set<uint32_t> ids;
+    std::set<uint32_t> watched;
     for (auto node = servers.Begin(); node != servers.End(); ++node)
     {
         const Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(*node);
         if (!monitor)
         {
             RefuseDiagnosis("node " + std::to_string((*node)->GetId()) +
-                            " sends no heartbeats: expected a detector or a HeartbeatMonitor on "
-                            "each server before this call");
+                            " sends no heartbeats: expected HeartbeatMonitorHelper before this "
+                            "call, or a detector other than SWIM");
         }
-        const uint32_t id = HostIdOf(*node);
-        if (id == 0 || id > monitors.size() || monitors[id - 1])
-        {
-            RefuseDiagnosis("expected all servers of one cluster, with the ids from 1");
-        }
-        monitors[id - 1] = monitor;
+        monitors.push_back(monitor);
+        ids.insert(HostIdOf(*node));
+        watched.insert(monitor->GetWatched().begin(), monitor->GetWatched().end());
+    }
+    if (ids.size() < monitors.size() ||
+        !std::includes(ids.begin(), ids.end(), watched.begin(), watched.end()))
+    {
+        RefuseDiagnosis("expected all servers of one cluster");
     }
     return monitors;
 }
@@ -83,15 +88,15 @@ ClusterDiagnosisHelper::SetAttribute(const std::string& name, const AttributeVal
 Ptr<ClusterDiagnosis>
 ClusterDiagnosisHelper::Install(const NodeContainer& servers, const std::string& detector) const
 {
-    const std::vector<Ptr<HeartbeatMonitor>> monitors = MonitorsById(servers);
+    const std::vector<Ptr<HeartbeatMonitor>> monitors = MonitorsOfCluster(servers);
     std::vector<std::pair<uint32_t, detection::SuspicionSource*>> chosen;
-    for (uint32_t id = 1; id <= monitors.size(); ++id)
+    for (auto node = servers.Begin(); node != servers.End(); ++node)
     {
-        for (detection::SuspicionSource* source : AllDetectorsOf(monitors[id - 1]->GetNode()))
+        for (detection::SuspicionSource* source : AllDetectorsOf(*node))
         {
             if (detector.empty() || source->Label() == detector)
             {
-                chosen.emplace_back(id, source);
+                chosen.emplace_back(HostIdOf(*node), source);
             }
         }
     }
@@ -101,7 +106,7 @@ ClusterDiagnosisHelper::Install(const NodeContainer& servers, const std::string&
                         (detector.empty() ? "a detector" : "the detector '" + detector + "'") +
                         ": expected one before this call");
     }
-    const Ptr<Node> first = monitors[0]->GetNode();
+    const Ptr<Node> first = servers.Get(0);
     if (first->GetObject<ClusterDiagnosis>())
     {
         RefuseDiagnosis("the servers have a diagnosis already");

@@ -25,8 +25,8 @@ class ClusterDiagnosisHelper
      * @param detector the label of the one to diagnose by, such as "neural"; if empty, all that
      *        the servers have, the neural ones first
      * @return the diagnosis, which is aggregated to the first server
-     * @throws std::invalid_argument if the servers lack heartbeats or that detector, are not those
-     *         with the ids from 1, or have a diagnosis already
+     * @throws std::invalid_argument if the servers lack heartbeats or that detector, are not a
+     * whole cluster, or have a diagnosis already
      */
     Ptr<ClusterDiagnosis> Install(const NodeContainer& servers,
                                   const std::string& detector = "") const;

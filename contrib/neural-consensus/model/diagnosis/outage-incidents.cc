@@ -60,11 +60,13 @@ OutageIncidents::FollowAllDown(const ClusterView& view, IncidentBook& book)
 {
     const Contacts& contacts = view.GetContacts();
     bool areAllAway = contacts.Servers() > 1; // a single server sends no heartbeats
+    bool isOneAbsent = false;
     bool hasOneResumed = false;
     TimeSpan silence{view.Begin(), view.Now()};
     for (uint32_t id = 1; id <= contacts.Servers(); ++id)
     {
         areAllAway = areAllAway && view.IsAway(id);
+        isOneAbsent = isOneAbsent || view.IsAbsent(id);
         silence.start = std::max(silence.start, contacts.LastSign(id));
         if (const auto& absences = contacts.AbsencesOf(id);
             absences.size() > m_servers[id].absences)
@@ -74,26 +76,28 @@ OutageIncidents::FollowAllDown(const ClusterView& view, IncidentBook& book)
             silence.end = std::min(silence.end, ended.span.end);
         }
     }
+    const bool wereAllAway = m_allAway.end == view.Now() - DIAGNOSIS_STEP;
     if (areAllAway)
     {
         m_allAway = {view.OverdueFrom(silence.start), view.Now()};
         if (!book.IsOpen(m_allDown))
         {
-            m_allDown =
-                {{}, FailureClass::CRASHED, 0, {}, FailureCause::NONE, Incident::Detail::ALL_DOWN};
+            m_allDown = {m_allAway, FailureClass::CRASHED};
+            m_allDown.detail = Incident::Detail::ALL_DOWN;
+            m_allDown.lastStart = m_allAway.start;
         }
-        m_allDown.span = m_allAway;
-        m_allDown.lastStart = m_allAway.start;
+        m_allDown.span.end = view.Now();
         book.Tell(view.Now(), m_allDown);
     }
     else if (book.IsOpen(m_allDown))
     {
-        m_allDown.span.end = silence.end;
-        if (hasOneResumed)
+        m_allDown.span.end = wereAllAway ? silence.end : m_allDown.span.end;
+        if (wereAllAway && hasOneResumed)
         {
             m_withdrawn = std::exchange(m_allDown, {});
         }
-        else
+        // It stands for the servers that are still down, until they have incidents of their own.
+        else if (!isOneAbsent || !IsPartOfAllDown(view, {m_allDown.span.end, view.Now()}))
         {
             book.Close(view.Now(), m_allDown);
         }

@@ -90,7 +90,8 @@ ResourceTrends::TimeLeft(Nanos now, FailureCause cause) const
     }
     const double slope = (count * products - times * uses) / (count * squares - times * times);
     const double usedNow = (uses - slope * times) / count;
-    if (usedNow < GAUGES.at(cause).leastUsed || slope * -oldest < LEAST_RISE)
+    const bool hasRecovered = readings.back().used < usedNow - LEAST_RISE;
+    if (usedNow < GAUGES.at(cause).leastUsed || slope * -oldest < LEAST_RISE || hasRecovered)
     {
         return std::nullopt;
     }

@@ -89,7 +89,7 @@ SilentPaths::Step(const ClusterView& view)
         const bool isNewlyComplete = isComplete && !cut->isComplete;
         const bool isolates = !cut->isComplete && !cut->hasEnded && AddIsolations(view, *cut);
         const bool isJoined =
-            isNewlyComplete && !cut->hasEnded && !isolates && JoinsOlderCut(view, *cut);
+            isNewlyComplete && !cut->hasEnded && JoinsOlderCut(view, *cut, isolates);
         cut->isComplete = cut->isComplete || isComplete;
         cut = isJoined ? m_cuts.erase(cut) : std::next(cut);
     }
@@ -208,13 +208,18 @@ SilentPaths::AddIsolations(const ClusterView& view, Cut& cut) const
     return LinksOf(paths).size() > 1;
 }
 
-/** Paths show late if a server was away, or another cut has hidden them. */
+/**
+ * Paths show late if a server was away, or another cut has hidden them. But a server that is cut
+ * off from all is a fact of its own, unless the older cut has been just that.
+ */
 bool
-SilentPaths::JoinsOlderCut(const ClusterView& view, const Cut& cut)
+SilentPaths::JoinsOlderCut(const ClusterView& view, const Cut& cut, bool isolates)
 {
     const Nanos silentSince = SilentSince(cut) - view.GetContacts().SettlingTime() / 2;
+    const auto isShared = [&cut](const auto& path) { return cut.paths.count(path.first) > 0; };
     const auto older = std::find_if(m_cuts.rbegin(), m_cuts.rend(), [&](const Cut& each) {
-        return !each.hasEnded && each.number < cut.number && silentSince <= each.span.start;
+        return !each.hasEnded && each.number < cut.number && silentSince <= each.span.start &&
+               (!isolates || std::any_of(each.paths.begin(), each.paths.end(), isShared));
     });
     if (older != m_cuts.rend())
     {

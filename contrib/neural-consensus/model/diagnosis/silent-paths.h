@@ -32,7 +32,7 @@ class SilentPaths
     void FollowHealing(const ClusterView& view, Cut& cut);
     void Gather(const ClusterView& view);
     bool AddIsolations(const ClusterView& view, Cut& cut) const;
-    bool JoinsOlderCut(const ClusterView& view, const Cut& cut);
+    bool JoinsOlderCut(const ClusterView& view, const Cut& cut, bool isolates);
     std::size_t CutsWith(Path path) const;
 
     std::list<Cut> m_cuts;

@@ -200,7 +200,8 @@ SlowServerIncidents::Displaces(Trouble& next, Trouble& open, Nanos now, Incident
     {
         return false;
     }
-    if (next.incident.number == 0 && open.incident.span.Length() < LASTING_REPORT)
+    const bool isReopened = open.incident.lastStart > open.incident.span.start;
+    if (next.incident.number == 0 && !isReopened && open.incident.span.Length() < LASTING_REPORT)
     {
         next.incident.number = std::exchange(open.incident, {}).number;
     }

@@ -4,6 +4,7 @@
 #include "model/diagnosis/incident-merge.h"
 #include "model/host/nanos.h"
 #include "model/host/warm-up-end.h"
+#include "model/net/host-id.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
 #include "signs-of-life.h"
@@ -62,7 +63,11 @@ ClusterDiagnosis::Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors)
 void
 ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& detector)
 {
-    NS_ABORT_MSG_IF(observer == 0 || observer > m_monitors.size(), "expected a server of Setup()");
+    const auto monitor =
+        std::find_if(m_monitors.begin(), m_monitors.end(), [observer](const auto& each) {
+            return HostIdOf(each->GetNode()) == observer;
+        });
+    NS_ABORT_MSG_IF(monitor == m_monitors.end(), "expected a server of Setup()");
     neural::Reports& reports = ReportsOf(detector.Label());
     BooleanValue hasClasses(false);
     if (auto* classifier = dynamic_cast<NeuralFailureDetector*>(&detector))
@@ -93,9 +98,13 @@ ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& det
         }
     };
     detector.Listen(take);
-    for (const uint32_t peer : m_monitors[observer - 1]->GetWatched())
+    for (const uint32_t peer : (*monitor)->GetWatched())
     {
-        reports.Take(ToNanos(Simulator::Now()), {peer, observer}, neural::NO_FINDING);
+        const bool isMissing =
+            !hasClasses.Get() && (*monitor)->IsUp() && detector.OpinionOf(peer).suspected;
+        reports.Take(ToNanos(Simulator::Now()),
+                     {peer, observer},
+                     isMissing ? neural::MISSING : neural::NO_FINDING);
     }
 }
 

@@ -44,6 +44,8 @@ struct IncidentEvent
  * This is the view of a monitoring system that reaches all servers, even across a partition. It
  * sends no packet and changes nothing, and no server acts on it.
  *
+ * It ends when all heartbeat monitors have been stopped, and leaves open what was open then.
+ *
  * ClusterDiagnosisHelper installs it on the first server, where the path
  * `/NodeList/0/$ns3::ClusterDiagnosis/Incident` finds it.
  *
@@ -57,7 +59,7 @@ class ClusterDiagnosis : public Object
     ClusterDiagnosis();
     ~ClusterDiagnosis() override;
 
-    /** @param monitors of all servers, in the order of their ids from 1 */
+    /** @param monitors of the servers of one cluster */
     void Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors);
 
     /**

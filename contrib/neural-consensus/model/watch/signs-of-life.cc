@@ -6,6 +6,8 @@
 
 #include "ns3/simulator.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 
@@ -41,20 +43,19 @@ ListenToSignsOfLife(HeartbeatMonitor& monitor,
 neural::Contacts
 ContactsOf(const std::vector<Ptr<HeartbeatMonitor>>& monitors)
 {
+    uint32_t servers = 0;
     std::set<neural::Path> watched;
     for (const Ptr<HeartbeatMonitor>& monitor : monitors)
     {
+        const uint32_t observer = HostIdOf(monitor->GetNode());
+        servers = std::max(servers, observer);
         for (const uint32_t peer : monitor->GetWatched())
         {
-            if (peer <= monitors.size())
-            {
-                watched.insert({peer, HostIdOf(monitor->GetNode())});
-            }
+            servers = std::max(servers, peer);
+            watched.insert({peer, observer});
         }
     }
-    return {static_cast<uint32_t>(monitors.size()),
-            watched,
-            ToNanos(monitors.at(0)->GetInterval())};
+    return {servers, watched, ToNanos(monitors.at(0)->GetInterval())};
 }
 
 } // namespace ns3

@@ -15,7 +15,7 @@ void ListenToSignsOfLife(HeartbeatMonitor& monitor,
                          const std::function<void(const neural::SignOfLife&)>& listener);
 
 /**
- * @param monitors of the servers with the ids from 1
+ * @param monitors of one cluster; at least one
  * @return their contacts before the first sign of life
  */
 neural::Contacts ContactsOf(const std::vector<Ptr<HeartbeatMonitor>>& monitors);

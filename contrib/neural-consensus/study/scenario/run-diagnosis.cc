@@ -65,7 +65,10 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options,
     }
     if (!m_detectors.empty())
     {
-        m_diagnosis = CreateObjectWithAttributes<ClusterDiagnosis>("StartTime", TimeValue(start));
+        m_diagnosis = CreateObject<ClusterDiagnosis>();
+        TimeValue asked;
+        m_diagnosis->GetAttribute("StartTime", asked);
+        m_diagnosis->SetAttribute("StartTime", TimeValue(Max(start, asked.Get())));
         m_diagnosis->Setup(observation.Monitors());
         const auto keep = [this](const IncidentEvent& event) {
             m_events[event.detector].push_back(event);
