@@ -26,7 +26,7 @@ declare -A may=(
                   model/net"
   [model/watch]="ns3 model/codec model/detection model/forecast model/neural model/host model/net
                  model/features model/diagnosis"
-  [model/leadership]="ns3 model/codec model/detection model/forecast model/neural model/host model/server model/watch"
+  [model/leadership]="ns3 model/codec model/detection model/features model/forecast model/neural model/host model/server model/watch"
   [model/legacy]="ns3 model/neural model/host model/watch model/features"
   [model/faults]="ns3 model/codec model/detection model/host model/net"
   [model/faults/kinds]="ns3 model/faults"

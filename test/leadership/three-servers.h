@@ -49,6 +49,7 @@ struct ThreeServers
     Nanos Step()
     {
         const PeerArrival timer = own.Next();
+        m_term += std::exchange(m_leaderOfTerm, leader) != leader ? 1 : 0;
         for (Peer& peer : peers)
         {
             for (; peer.coming.arrived <= timer.arrived; peer.coming = peer.host.Next())
@@ -72,6 +73,7 @@ struct ThreeServers
     detection::PeerStatus StatusOf(uint32_t server) const
     {
         detection::PeerStatus status;
+        status.attempt = m_term;
         status.coordinator = server == leader;
         return status;
     }
@@ -91,6 +93,9 @@ struct ThreeServers
         reply.roundTrip = peer.roundTrip;
         estimate.OnMessage(reply);
     }
+
+    uint64_t m_term{1};
+    uint32_t m_leaderOfTerm{1};
 };
 
 } // namespace ns3::leadership::test

@@ -112,5 +112,38 @@ class Acting(unittest.TestCase):
         self.assertLess(self.summary["clients"]["latency_s"]["max"], 0.4)
 
 
+class Load(unittest.TestCase):
+    """From 65 s on, the requests keep the link or the processor of each leader busy."""
+
+    LINK = ("--link-rate=10Mbps", "--ns3::RaftClientApplication::ValueSize=10000")
+    BUSY = {"link": ("--nodes=3", "--request-rate=70", *LINK),
+            "link of five servers": ("--nodes=5", "--request-rate=35", *LINK),
+            "processor": ("--nodes=3", "--request-rate=200", "--ns3::NodeCpu::MessageCost=1ms")}
+
+    def tables(self, *options):
+        """Returns the rows of the leaders and those of the faults."""
+        with tempfile.TemporaryDirectory() as folder:
+            subprocess.run([PROGRAM, "--quiet", "--stack=auto", "--warm-up=1min", "--load-start=5s",
+                            "--act-on=neural", f"--out={folder}", *options], check=True)
+            roles, faults = (list(csv.DictReader(Path(folder, name).read_text().splitlines()))
+                             for name in ("roles.csv", "faults.csv"))
+        return [row for row in roles if row["role"] == "leader"], faults
+
+    def test_the_leader_stays_after_a_few_tries(self):
+        for busy, options in self.BUSY.items():
+            with self.subTest(busy):
+                (_, *elected), _ = self.tables(*options, "--duration=90s")
+                self.assertLessEqual(len(elected), 6)
+
+    def test_a_busy_leader_still_leaves_before_it_crashes(self):
+        for busy, resource in [("link", "cpu"), ("link", "nic"), ("link", "disk"), ("processor", "heap")]:
+            with self.subTest(busy=busy, resource=resource):
+                leaders, (_, crash) = self.tables(
+                    *self.BUSY[busy], "--duration=60s",
+                    f"--fault=degrade@30s+30s:node=leader,resource={resource},outcome=crash")
+                before = [row["server"] for row in leaders if float(row["time_s"]) < float(crash["start_s"])]
+                self.assertNotEqual(before[-1], crash["target"])
+
+
 if __name__ == "__main__":
     unittest.main()

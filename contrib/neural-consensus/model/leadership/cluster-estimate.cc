@@ -4,6 +4,7 @@
 #include "silence-forecast.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <utility>
 #include <vector>
@@ -70,7 +71,7 @@ ClusterEstimate::Start(Nanos now)
 {
     if (m_own.LastHeartbeat())
     {
-        m_own.AddFailure(now);
+        m_own.AddCrash(now);
     }
     m_own.Restart();
     m_diagnosis = OwnDiagnosis(m_settings.period); // the crash has proved it right
@@ -104,6 +105,12 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.freshClients = readings.freshClients;
     m_own.fitness.heardClients = readings.heardClients;
     m_own.report = ReportOfMajority(now);
+    m_own.cause = CauseOfMajority(now);
+    ReviewLoad(now);
+    if (m_own.report == FailureClass::SLOW && m_own.Leads() && IsLeaderLoaded(now))
+    {
+        m_own.report = FailureClass::HEALTHY; // the next leader would get the same report
+    }
     m_own.fitness.condition = m_diagnosis.Review(now, m_own.report, m_own.Leads());
     CountClients(now, readings.knownClients);
     return silence;
@@ -225,6 +232,24 @@ ClusterEstimate::ReportOfMajority(Nanos now) const
     return failing >= slow ? FailureClass::PRE_FAILURE : FailureClass::SLOW;
 }
 
+/** @return the cause on which these detectors agree, or NONE */
+neural::FailureCause
+ClusterEstimate::CauseOfMajority(Nanos now) const
+{
+    const std::vector<const ServerRecord*> voters = VotingPeers();
+    std::array<std::size_t, neural::CAUSE_COUNT + 1> counts{};
+    for (const ServerRecord* peer : voters)
+    {
+        const neural::FailureCause cause = peer->fitness.cause;
+        if (Answers(*peer, now) &&
+            2 * ++counts.at(static_cast<std::size_t>(cause)) > voters.size() + 1)
+        {
+            return cause;
+        }
+    }
+    return neural::FailureCause::NONE;
+}
+
 const Settings&
 ClusterEstimate::GetSettings() const
 {
@@ -258,8 +283,7 @@ ClusterEstimate::Peers() const
 Loss
 ClusterEstimate::LastingLoss(const ServerRecord& server, Nanos now) const
 {
-    // The classifier may take a pause for one of these two, but it counts among the silences.
-    const FailureClass report = server.WasSilent(now) ? FailureClass::HEALTHY : server.report;
+    const FailureClass report = server.ReportBesidePauses(now); // these count among the silences
     return {LossOfDelay(server.fitness.commit) + (report == FailureClass::SLOW ? SLOW_LOSS : 0),
             report == FailureClass::PRE_FAILURE ? PRE_FAILURE_LOSS : 0};
 }
@@ -349,7 +373,7 @@ ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
 {
     const bool isOnTrial = m_changed && now - *m_changed < TRIAL &&
                            now - m_termSince > JUDGED_REPORTS * TrackRecord::STEP;
-    if (!peer.Leads() || !isOnTrial || !MayChange(now) ||
+    if (!peer.Leads() || !isOnTrial || !MayChange(now) || IsLeaderLoaded(now) ||
         peer.asLeader.LostInLast(JUDGED_REPORTS) < JUDGED_REPORTS * MOST_REQUESTS)
     {
         return false;

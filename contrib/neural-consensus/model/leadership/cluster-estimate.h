@@ -117,6 +117,12 @@ class ClusterEstimate
      */
     bool IsFailedLeader(const ServerRecord& peer, Nanos now) const;
 
+    /**
+     * @return whether the leader is slow only because it leads. Slowness of this cause has then
+     *         followed the leadership twice, and the delays are not much longer than before.
+     */
+    bool IsLeaderLoaded(Nanos now) const;
+
     /** @return whether one loss is so far below another that a change of the leader is worth it */
     bool IsClearGain(const Loss& from, const Loss& to) const;
 
@@ -144,9 +150,12 @@ class ClusterEstimate
 
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
     void CountClients(Nanos now, uint16_t known);
+    void ReviewLoad(Nanos now);
+    void ForgetPastSlowness(Nanos now);
     std::vector<const ServerRecord*> VotingPeers() const;
     Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
     detection::FailureClass ReportOfMajority(Nanos now) const;
+    neural::FailureCause CauseOfMajority(Nanos now) const;
     bool Answers(const ServerRecord& peer, Nanos now) const;
     bool IsTroubleCommon(Nanos now) const;
     double CrashRisk(const ServerRecord& server, Nanos now) const;
@@ -163,8 +172,10 @@ class ClusterEstimate
     std::optional<uint32_t> m_leader; //!< the latest one that was seen
     uint64_t m_term{0};               //!< of that leader
     Nanos m_termSince{};
-    std::optional<Nanos> m_changed; //!< when it followed another one
-    uint16_t m_clients{0};          //!< that a leader should hear
+    std::optional<Nanos> m_changed;  //!< when it followed another one
+    std::optional<Nanos> m_slowAt;   //!< when a leader was last slow
+    std::optional<Nanos> m_loadedAt; //!< when load last explained the leader's delays
+    uint16_t m_clients{0};           //!< that a leader should hear
 };
 
 } // namespace ns3::leadership

@@ -15,7 +15,8 @@
  * 1. ElectionAdviser takes it from the host's HeartbeatMonitor, with the sender's Fitness.
  * 2. ServerRecord adds it to what is known of the sender. OwnDiagnosis takes its report.
  * 3. ClusterEstimate turns these records into the loss under each server as leader. What clients
- *    really got under a server, its TrackRecord, outweighs that estimate.
+ *    really got under a server, its TrackRecord, outweighs that estimate. These records
+ *    also show whether a leader is slow only because it leads.
  * 4. On the leader, RankSuccessors() orders the peers and AdviseTransfer() names a better one,
  * which TransferBackOff may delay. On a follower, PatienceRule limits the wait for a silent leader.
  * 5. The server's core gets this advice, and decides (raft-health.cc, raft-succession.cc).

@@ -73,6 +73,7 @@ class ElectionAdviser::Section : public HeartbeatSection
             if (m_adviser.Watches(to))
             {
                 fitness.report = estimate.Peer(to).report;
+                fitness.cause = estimate.Peer(to).cause;
             }
             else
             {
@@ -263,8 +264,11 @@ ElectionAdviser::Review(uint32_t peer)
     }
     if (m_detector)
     {
-        m_estimate->Peer(peer).report =
-            m_detector->OpinionOf(peer).failureClass.value_or(FailureClass::HEALTHY);
+        leadership::ServerRecord& record = m_estimate->Peer(peer);
+        record.report = m_detector->OpinionOf(peer).failureClass.value_or(FailureClass::HEALTHY);
+        const auto verdict =
+            neural::HasCause(record.report) ? m_detector->GetVerdict(peer) : std::nullopt;
+        record.cause = verdict ? verdict->cause : neural::FailureCause::NONE;
     }
     const detection::Opinion opinion = OpinionOf(peer);
     if (ActedOn(opinion) != ActedOn(std::exchange(m_waits[peer].announced, opinion)))

@@ -10,6 +10,14 @@
 namespace ns3::leadership
 {
 
+namespace
+{
+
+/** A report has one byte, with the class in these lowest bits and the cause above them. */
+constexpr int BITS_OF_A_CLASS = 4;
+
+} // namespace
+
 void
 Fitness::Write(std::string& out) const
 {
@@ -19,7 +27,9 @@ Fitness::Write(std::string& out) const
     };
     add(write);
     add(commit);
-    codec::WriteNumber(out, static_cast<uint8_t>(report));
+    codec::WriteNumber(out,
+                       static_cast<uint8_t>(static_cast<int>(cause) << BITS_OF_A_CLASS |
+                                            static_cast<int>(report)));
     add(commitAsSuccessor);
     add(clients);
     codec::WriteNumber(out, freshClients);
@@ -34,18 +44,22 @@ Fitness::Read(std::string_view bytes)
 {
     codec::ByteReader in(bytes);
     const auto time = [&in] { return Nanos(std::chrono::microseconds(in.Number<uint32_t>())); };
-    const Fitness fitness{time(),
-                          time(),
-                          detection::FailureClass{in.Number<uint8_t>()},
-                          time(),
-                          time(),
-                          in.Number<uint16_t>(),
-                          in.Number<uint16_t>(),
-                          in.Number<uint8_t>() != 0,
-                          Condition{in.Number<uint8_t>()},
-                          Motive{in.Number<uint8_t>()}};
+    Fitness fitness;
+    fitness.write = time();
+    fitness.commit = time();
+    const auto report = in.Number<uint8_t>();
+    fitness.report = static_cast<detection::FailureClass>(report % (1 << BITS_OF_A_CLASS));
+    fitness.cause = static_cast<neural::FailureCause>(report >> BITS_OF_A_CLASS);
+    fitness.commitAsSuccessor = time();
+    fitness.clients = time();
+    fitness.freshClients = in.Number<uint16_t>();
+    fitness.heardClients = in.Number<uint16_t>();
+    fitness.isChosen = in.Number<uint8_t>() != 0;
+    fitness.condition = Condition{in.Number<uint8_t>()};
+    fitness.motive = Motive{in.Number<uint8_t>()};
     const bool isValid = in.AtEnd() && fitness.condition <= Condition::IMPAIRED &&
                          fitness.motive <= Motive::LATENCY &&
+                         static_cast<std::size_t>(fitness.cause) <= neural::CAUSE_COUNT &&
                          static_cast<std::size_t>(fitness.report) < detection::CLASS_COUNT;
     return isValid ? std::optional(fitness) : std::nullopt;
 }

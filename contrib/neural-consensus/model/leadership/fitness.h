@@ -3,6 +3,7 @@
 #define FITNESS_H
 
 #include "ns3/failure-class.h"
+#include "ns3/neural-types.h"
 #include "ns3/peer-arrival.h"
 
 #include <cstdint>
@@ -45,6 +46,7 @@ struct Fitness
     bool isChosen{false};      //!< whether the operator has just asked the receiver to lead
     Condition condition{Condition::HEALTHY}; //!< of the sender
     Motive motive{Motive::DOWNTIME};         //!< of a transfer that the sender has just begun
+    neural::FailureCause cause{neural::FailureCause::NONE}; //!< of `report`
 
     /** Appends the bytes of doc/wire-formats.md. */
     void Write(std::string& out) const;

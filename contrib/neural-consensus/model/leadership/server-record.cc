@@ -42,6 +42,7 @@ ServerRecord::Restart()
     m_heartbeat.reset();
     m_message.reset();
     fitness.report = report = detection::FailureClass::HEALTHY;
+    fitness.cause = cause = neural::FailureCause::NONE;
 }
 
 Nanos
@@ -55,7 +56,7 @@ ServerRecord::Add(const detection::PeerArrival& message)
     const bool isReply = message.kind == detection::PeerArrival::Kind::REPLY;
     if (!isReply && AddHeartbeat(message))
     {
-        AddFailure(now);
+        AddCrash(now);
         return {};
     }
     if (silence > Nanos(0))
@@ -66,7 +67,7 @@ ServerRecord::Add(const detection::PeerArrival& message)
     }
     if (silence >= FAILOVER + m_period)
     {
-        AddFailure(now);
+        m_failures.Add(now);
     }
     if (isReply)
     {
@@ -98,9 +99,10 @@ ServerRecord::AddHeartbeat(const detection::PeerArrival& heartbeat)
 }
 
 void
-ServerRecord::AddFailure(Nanos now)
+ServerRecord::AddCrash(Nanos now)
 {
     m_failures.Add(now);
+    asLeader.ForgetSlowness(); // it may have come from the fault
 }
 
 void
@@ -155,6 +157,18 @@ bool
 ServerRecord::WasSilent(Nanos now) const
 {
     return m_silenceEnd && now - *m_silenceEnd < AFTERMATH;
+}
+
+detection::FailureClass
+ServerRecord::ReportBesidePauses(Nanos now) const
+{
+    return WasSilent(now) ? detection::FailureClass::HEALTHY : report;
+}
+
+double
+ServerRecord::DelayLoss() const
+{
+    return LossOfDelay(fitness.commit + fitness.clients);
 }
 
 float

@@ -42,7 +42,7 @@ class ServerRecord
     Nanos Add(const detection::PeerArrival& message);
 
     /** Counts a crash of the host's process. Add() finds those of peers, and long silences. */
-    void AddFailure(Nanos now);
+    void AddCrash(Nanos now);
 
     /** @return the last heartbeat in this life of the observer */
     const std::optional<detection::PeerArrival>& LastHeartbeat() const;
@@ -58,6 +58,12 @@ class ServerRecord
 
     /** @return whether a silence has ended in the last seconds */
     bool WasSilent(Nanos now) const;
+
+    /** @return the report, or `healthy` after a silence, which a classifier may mistake for it */
+    detection::FailureClass ReportBesidePauses(Nanos now) const;
+
+    /** @return the loss by the time that a request takes if it leads, as it has told last */
+    double DelayLoss() const;
 
     /** @return by how much its young heap has grown in a period of late */
     float HeapGrowth() const;
@@ -91,6 +97,7 @@ class ServerRecord
     Fitness fitness; //!< as it told last
     //! What the observer's detector reports of it
     detection::FailureClass report{detection::FailureClass::HEALTHY};
+    neural::FailureCause cause{neural::FailureCause::NONE}; //!< of `report`
 
   private:
     /** Counts events, each of which counts e times less after `memory`. */

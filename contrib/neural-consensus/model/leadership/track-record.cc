@@ -99,6 +99,37 @@ TrackRecord::IsShort() const
     return m_lateShares.size() < SECONDS_KEPT / 10;
 }
 
+void
+TrackRecord::AddSlowness(uint64_t term, neural::FailureCause cause, double loss)
+{
+    for (const auto each : {cause, neural::FailureCause::NONE})
+    {
+        Terms& terms = m_slowTerms[each];
+        terms.count += std::exchange(terms.last, term) != term ? 1 : 0;
+    }
+    m_worstSlowness = std::max(m_worstSlowness, loss);
+}
+
+void
+TrackRecord::ForgetSlowness()
+{
+    m_slowTerms.clear();
+    m_worstSlowness = 0;
+}
+
+int
+TrackRecord::SlowTerms(neural::FailureCause cause) const
+{
+    const auto terms = m_slowTerms.find(cause);
+    return terms == m_slowTerms.end() ? 0 : terms->second.count;
+}
+
+double
+TrackRecord::WorstSlowness() const
+{
+    return m_worstSlowness;
+}
+
 bool
 TrackRecord::IsBad() const
 {

@@ -4,9 +4,13 @@
 
 #include "costs.h"
 
+#include "ns3/neural-types.h"
+
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
+#include <optional>
 
 namespace ns3::leadership
 {
@@ -17,6 +21,8 @@ namespace ns3::leadership
  *
  * A bad record expires after a back-off, so that the server gets another chance. The back-off grows
  * with the time that clients lost, and doubles with each chance that ends badly.
+ *
+ * The record also has the recent terms in which the server was slow, which tell load from a fault.
  */
 class TrackRecord
 {
@@ -45,15 +51,40 @@ class TrackRecord
     /** @return whether the server has led for only a few seconds */
     bool IsShort() const;
 
+    /**
+     * Takes a moment at which the server leads and is slow.
+     * @param term in which it leads
+     * @param cause that is reported, or NONE
+     * @param loss by its delays
+     */
+    void AddSlowness(uint64_t term, neural::FailureCause cause, double loss);
+
+    /** Drops what AddSlowness() has taken. */
+    void ForgetSlowness();
+
+    /** @return the number of terms in which the server was slow for a cause; NONE for any */
+    int SlowTerms(neural::FailureCause cause) const;
+
+    /** @return the highest loss by its delays in these terms */
+    double WorstSlowness() const;
+
   private:
+    struct Terms
+    {
+        int count{0};
+        std::optional<uint64_t> last;
+    };
+
     bool IsBad() const;
 
     std::deque<double> m_lateShares; //!< by second, the oldest first
     double m_lost{0};                //!< their sum without the worst, which any election may cause
     Nanos m_ledAt{};
-    uint64_t m_requests{0}; //!< of the reports that were added
-    uint64_t m_late{0};     //!< likewise
-    int m_badChances{0};    //!< in a row
+    uint64_t m_requests{0};                            //!< of the reports that were added
+    uint64_t m_late{0};                                //!< likewise
+    int m_badChances{0};                               //!< in a row
+    std::map<neural::FailureCause, Terms> m_slowTerms; //!< NONE has those of all causes
+    double m_worstSlowness{0};
 };
 
 } // namespace ns3::leadership

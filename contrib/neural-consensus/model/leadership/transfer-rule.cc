@@ -89,7 +89,9 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
     const Loss own = estimate.OwnLoss(now);
     std::vector<std::pair<double, uint32_t>> better;
     std::map<uint32_t, Advice> whyLeave;
-    const char* whyStay = "no peer would be a clearly better leader";
+    const bool isLoaded = estimate.IsLeaderLoaded(now);
+    const char* whyStay =
+        isLoaded ? "load makes each leader slow" : "no peer would be a clearly better leader";
     for (const auto& [id, peer] : estimate.Peers())
     {
         const bool mayReturn = estimate.MayReturnTo(peer, now);
@@ -97,8 +99,14 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
             return estimate.IsClearGain(from, to) ||
                    (mayReturn && estimate.IsWorthReturn(from, to));
         };
-        const Loss here = LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
+        const Loss here =
+            isLoaded ? own : LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
         Loss estimated = estimate.LeastLossUnder(peer, now);
+        if (isLoaded)
+        {
+            // The delays would move with the leadership, and so would the late requests.
+            estimated.slowness += std::max(0.0, estimate.Own().DelayLoss() - peer.DelayLoss());
+        }
         if (!peer.votes || !peer.IsAwake(now) || !pays(here, estimated))
         {
             continue;

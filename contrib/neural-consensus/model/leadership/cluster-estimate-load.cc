@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: MIT
+// Whether a leader is slow only because it leads.
+
+#include "cluster-estimate.h"
+
+#include <algorithm>
+#include <chrono>
+#include <vector>
+
+namespace ns3::leadership
+{
+
+namespace
+{
+
+/** With so many slow terms, slowness has followed the leadership twice. */
+constexpr int SLOW_TERMS_OF_LOAD = 3;
+
+/** The earlier terms were short, so load explains delays of up to this factor times their worst. */
+constexpr double MARGIN_OF_LOAD = 1.5;
+
+/** Load comes in bursts. It is over when the leader has not been slow for this long. */
+constexpr Nanos LONGEST_GAP_IN_LOAD = std::chrono::minutes(1);
+
+} // namespace
+
+bool
+ClusterEstimate::IsLeaderLoaded(Nanos now) const
+{
+    return m_loadedAt && now - *m_loadedAt < HORIZON; // a queue may be longer for a moment
+}
+
+/** Adds the leader's slowness to its record, and compares it with that of the earlier leaders. */
+void
+ClusterEstimate::ReviewLoad(Nanos now)
+{
+    using detection::FailureClass;
+    ForgetPastSlowness(now);
+    const uint32_t id = m_leader.value_or(OWN);
+    ServerRecord& leader = id == OWN ? m_own : Peer(id);
+    if (!leader.Leads())
+    {
+        return;
+    }
+    std::vector<const ServerRecord*> followers = VotingPeers();
+    followers.push_back(&m_own);
+    const auto isNoFollower = [&](const ServerRecord* each) {
+        return each == &leader || !Answers(*each, now);
+    };
+    followers.erase(std::remove_if(followers.begin(), followers.end(), isNoFollower),
+                    followers.end());
+
+    double quickest = leader.DelayLoss();
+    Nanos slowestWrite{};
+    int slowTerms = 0;
+    double load = 0;
+    for (const ServerRecord* follower : followers)
+    {
+        quickest = std::min(quickest, follower->DelayLoss());
+        slowestWrite = std::max(slowestWrite, follower->fitness.write);
+        // Load leaves a server together with the leadership, and a fault stays.
+        if (follower->report == FailureClass::HEALTHY)
+        {
+            slowTerms += follower->asLeader.SlowTerms(leader.cause);
+            load = std::max(load, follower->asLeader.WorstSlowness() - follower->DelayLoss());
+        }
+    }
+    if (leader.ReportBesidePauses(now) == FailureClass::SLOW ||
+        IsClearGain({leader.DelayLoss()}, {quickest}))
+    {
+        m_slowAt = now;
+        leader.asLeader.AddSlowness(m_term, leader.cause, leader.DelayLoss());
+    }
+    slowTerms += leader.asLeader.SlowTerms(leader.cause);
+
+    // Followers write the same entries, so load does not slow down the leader's disk alone.
+    if (slowTerms < SLOW_TERMS_OF_LOAD ||
+        IsClearGain({LossOfDelay(leader.fitness.write)}, {LossOfDelay(slowestWrite)}))
+    {
+        m_loadedAt.reset();
+    }
+    else if (leader.DelayLoss() - quickest <= MARGIN_OF_LOAD * load)
+    {
+        m_loadedAt = now;
+    }
+}
+
+/** Slowness that reaches the next leader only after a while has not followed the leadership. */
+void
+ClusterEstimate::ForgetPastSlowness(Nanos now)
+{
+    if (m_slowAt && now - *m_slowAt >= (IsLeaderLoaded(now) ? LONGEST_GAP_IN_LOAD : AFTERMATH))
+    {
+        m_slowAt.reset();
+        m_own.asLeader.ForgetSlowness();
+        for (auto& [id, peer] : m_peers)
+        {
+            peer.asLeader.ForgetSlowness();
+        }
+    }
+}
+
+} // namespace ns3::leadership
