@@ -71,6 +71,26 @@ ElectionAdviser::RecordOutcomes(Nanos now)
     }
 }
 
+/** @return whether the own server's core bears out a claim to lead; true for a real server */
+bool
+ElectionAdviser::MayLead(const detection::PeerArrival& arrival) const
+{
+    const auto server = FindRaft();
+    const raft::RaftCore* core = server ? server->GetCore() : nullptr;
+    if (!core)
+    {
+        return true;
+    }
+    if (core->GetLeader() != raft::NO_SERVER)
+    {
+        return core->GetLeader() == arrival.peer && core->GetTerm() == arrival.status.attempt;
+    }
+    // During an election the last leader still counts, so what is held against it stays.
+    const auto known = m_estimate->Peers().find(arrival.peer);
+    return known != m_estimate->Peers().end() && known->second.Leads() &&
+           known->second.Term() == arrival.status.attempt;
+}
+
 /** Heartbeats go on between all hosts, whatever the membership. That of real servers is fixed. */
 void
 ElectionAdviser::MarkVoters()

@@ -217,6 +217,7 @@ ElectionAdviser::OnArrival(const detection::PeerArrival& arrival)
     }
     detection::PeerArrival delivered = arrival; // a pause of the own host is none of the peer
     delivered.arrived -= arrival.waited;
+    delivered.status.coordinator = arrival.status.coordinator && MayLead(arrival);
     Wait& wait = m_waits[arrival.peer];
     ++wait.arrivals;
     wait.patience = m_patience->OnMessage(delivered);

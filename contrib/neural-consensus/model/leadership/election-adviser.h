@@ -88,6 +88,7 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     void AwaitTick();
     void OnTick();
     Ptr<RaftApplication> FindRaft() const;
+    bool MayLead(const detection::PeerArrival& arrival) const;
     void MarkVoters();
     leadership::OwnReadings ReadOwnHost();
     void RecordOutcomes(leadership::Nanos now);

@@ -147,6 +147,12 @@ ServerRecord::Leads() const
     return m_heartbeat && m_heartbeat->status.coordinator;
 }
 
+uint64_t
+ServerRecord::Term() const
+{
+    return m_heartbeat ? m_heartbeat->status.attempt : 0;
+}
+
 bool
 ServerRecord::IsAwake(Nanos now) const
 {

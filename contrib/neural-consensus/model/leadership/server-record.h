@@ -53,6 +53,9 @@ class ServerRecord
     /** @return whether its last heartbeat claims that it leads */
     bool Leads() const;
 
+    /** @return the term in its last heartbeat, or 0 */
+    uint64_t Term() const;
+
     /** @return whether it was heard, and its next heartbeat is not late */
     bool IsAwake(Nanos now) const;
 

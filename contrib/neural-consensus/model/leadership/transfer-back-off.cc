@@ -44,12 +44,14 @@ TransferBackOff::WatchLeaders(const ClusterEstimate& estimate, Nanos now)
 {
     for (const auto& [id, peer] : estimate.Peers())
     {
+        const auto led = m_terms.find(id);
         if (peer.Leads())
         {
-            m_leaders.insert(id);
+            m_terms[id] = peer.Term();
         }
-        else if (m_leaders.erase(id) > 0)
+        else if (led != m_terms.end() && led->second < estimate.Own().Term())
         {
+            m_terms.erase(led); // a term ends only once, whatever its leader claims
             CountMove(peer.fitness.motive, now);
         }
     }

@@ -5,7 +5,8 @@
 #include "recurring-reason.h"
 #include "transfer-rule.h"
 
-#include <set>
+#include <cstdint>
+#include <map>
 
 namespace ns3::leadership
 {
@@ -34,7 +35,8 @@ class TransferBackOff
 
     RecurringReason m_lostClients;
     RecurringReason m_latency;
-    std::set<uint32_t> m_leaders;      //!< the peers that claimed to lead in the last period
+    //! The terms in which peers have claimed to lead, until their moves are counted
+    std::map<uint32_t, uint64_t> m_terms;
     Motive m_motive{Motive::DOWNTIME}; //!< of the last own transfer
     Nanos m_transferredAt{};
     Nanos m_toldFor; //!< how long heartbeats carry that motive
