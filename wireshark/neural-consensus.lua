@@ -200,10 +200,12 @@ function KINDS.flag(row, name, key, label)
     return proto_field, {proto_field = proto_field, key = key, mask = row.mask}
 end
 
--- The remaining high bits of such a byte, as a number. `mask` is the lowest of them.
-function KINDS.high_bits(row, name, key, label)
-    local proto_field = ProtoField.uint8(name, label, base.DEC, nil, 256 - row.mask)
-    return proto_field, {proto_field = proto_field, key = key, mask = row.mask, is_number = true}
+-- Several bits of such a byte, as a number. `mask` is the lowest of them, and `width` their count.
+function KINDS.bits(row, name, key, label)
+    local values = math.floor(2 ^ row.width)
+    local proto_field = ProtoField.uint8(name, label, base.DEC, row.names, (values - 1) * row.mask)
+    return proto_field, {proto_field = proto_field, key = key, mask = row.mask, values = values,
+                         names = row.names, label = label}
 end
 
 -- A number that is not in the bytes of the message, or in other words there.
@@ -307,10 +309,13 @@ local function flags(names)
         local value = byte(r.raw, at + 1)
         local undefined = value
         for _, flag in ipairs(known) do
-            local bits = math.floor(value / flag.mask) % (flag.is_number and 256 or 2)
-            m[flag.key] = flag.is_number and bits or bits == 1
+            local bits = math.floor(value / flag.mask) % (flag.values or 2)
+            m[flag.key] = flag.values and bits or bits == 1
             undefined = undefined - bits * flag.mask
             show(r, tree, flag.proto_field, at, 1)
+            if flag.names and not flag.names[bits] then
+                fail(r, ("%s is %.0f"):format(flag.label, bits))
+            end
         end
         if undefined ~= 0 then
             fail(r, ("undefined flags in 0x%02x"):format(value))
@@ -596,7 +601,7 @@ declare {
      unit = "ms"},
     {"heartbeat.witness.coordinator", "flag", "Says that it is the coordinator", mask = 1},
     {"heartbeat.witness.guilty", "flag", "Proven to lie", mask = 2},
-    {"heartbeat.witness.delay", "high_bits", "Grade of its delay", mask = 4},
+    {"heartbeat.witness.delay", "bits", "Grade of its delay", mask = 4, width = 6},
     {"heartbeat.witness.attempt", "i8", "Its attempt minus the sender's"},
     {"heartbeat.witness.progress", "i16", "Its progress minus the sender's"},
     {"heartbeat.witness.settled", "i16", "Its settled minus the sender's"},
@@ -618,7 +623,9 @@ declare {
     {"heartbeat.heap.old", "u16", "Old heap in use (of 10,000)", most = 10000},
     {"heartbeat.fitness.write", "u32", "Time of a write (us)"},
     {"heartbeat.fitness.commit", "u32", "Time of a commit as the leader (us)"},
-    {"heartbeat.fitness.report", "u8", "Class of the receiver", names = FAILURE_CLASSES},
+    {"heartbeat.fitness.report", "bits", "Class of the receiver", mask = 1, width = 4, names = FAILURE_CLASSES},
+    {"heartbeat.fitness.cause", "bits", "Cause of that class", mask = 16, width = 4,
+     names = {[0] = "none", "processor", "memory", "disk", "link"}},
     {"heartbeat.fitness.commit_as_successor", "u32", "Time of a commit without the present leader (us)"},
     {"heartbeat.fitness.clients", "u32", "Round trip of clients (us)"},
     {"heartbeat.fitness.fresh_clients", "u16", "Clients whose latest probe has arrived"},
@@ -1039,7 +1046,8 @@ local VITALS = {
 local HEAP = {"heartbeat.heap.young", "heartbeat.heap.old"}
 
 local FITNESS = {
-    "heartbeat.fitness.write", "heartbeat.fitness.commit", "heartbeat.fitness.report",
+    "heartbeat.fitness.write", "heartbeat.fitness.commit",
+    flags{"heartbeat.fitness.report", "heartbeat.fitness.cause"},
     when(function(m) return m.section_length > 9 end, { -- older captures end here
         "heartbeat.fitness.commit_as_successor", "heartbeat.fitness.clients",
     }),

@@ -209,13 +209,13 @@ class Captures(unittest.TestCase):
     def test_show_measurements_in_their_units(self):
         vitals = bytes([16, 80, 255, 254, 50, 60, 70, 80])
         heap = struct.pack(">BHHH", 6, 4, 9500, 4000)
-        fitness = struct.pack(">BHIIB", 7, 9, 200, 1200, 5)
+        fitness = struct.pack(">BHIIB", 7, 9, 200, 1200, 0x35)
         self.write_datagrams([heartbeat(5, 1, sections=b"\4\0\x08" + vitals + heap + fitness)])
         text = tshark(self.file, "-V")
         for line in ("Time of a disk write: 0.01 ms", "Lateness of timers: 3.1 ms",
                      "Queue of the processor: at least 601 tasks", "Remaining disk (%): 80",
                      "Young heap in use (of 10,000): 9500", "Time of a commit as the leader (us): 1200",
-                     "Class of the receiver: slow"):
+                     "Class of the receiver: slow", "Cause of that class: disk"):
             self.assertIn(line, text)
         self.assertNotIn("Frames with errors", text)  # 255 means that the sender does not know
 
