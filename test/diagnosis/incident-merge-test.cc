@@ -313,6 +313,8 @@ TEST(IncidentMerge, OnlyALastingChangeOfTheCauseIsANewIncident)
                      "8.1 #1 closed 3 slow: disk"}));
     EXPECT_EQ(Timeline(disk).Report({3, 60, "3"}, SLOW_MEMORY).Events(),
               Lines({"2.4 #1 opened 3 slow: disk", "4.1 #1 changed 3 slow: memory"}));
+    EXPECT_EQ(Timeline(disk).Report({3, 60, "3"}, SLOW_LINK).Events(),
+              Lines({"2.4 #1 opened 3 slow: disk", "4.1 #1 changed 3 slow: link"}));
 }
 
 TEST(IncidentMerge, ACauseKeepsItsIncidentUntilTheServerHasRecovered)
@@ -354,6 +356,16 @@ TEST(IncidentMerge, CausesThatTakeTurnsStayOpenTogether)
                      "17 #1 opened 3 slow: link",
                      "52.1 #2 closed 3 slow: disk",
                      "52.1 #1 closed 3 slow: link"}));
+}
+
+TEST(IncidentMerge, ACauseThatComesBackAfterAHealthyTimeKeepsNoOtherOpen)
+{
+    const Lines events = Timeline()
+                             .Report({2, 6, "3"}, SLOW_DISK)
+                             .Report({12, 30, "3"}, SLOW_LINK)
+                             .Report({30, 60, "3"}, SLOW_DISK)
+                             .Events();
+    EXPECT_EQ(events.back(), "32.1 #2 closed 3 slow: link");
 }
 
 TEST(IncidentMerge, TheTimeLeftIsThatOfAStraightLineAndIsRenewedWhenItDiffersMuch)

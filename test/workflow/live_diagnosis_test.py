@@ -31,6 +31,7 @@ class LiveDiagnosis(Runs):
         log = pd.read_csv(self.place / "run/incident-log.csv")
         incidents = pd.read_csv(self.place / "run/incidents.csv").dropna(subset="incident")
         self.assertCountEqual(incidents.incident, set(log.incident))
+        self.assertTrue(log.diagnosis.str.contains(r"\d|all servers").all())
         for incident in incidents.itertuples():
             own = log[log.incident == incident.incident]
             self.assertRegex(" ".join(own.change), r"^(opened( changed)*( closed ?|$))+$")

@@ -7,6 +7,14 @@
 namespace ns3::neural
 {
 
+namespace
+{
+
+/** Of two causes that take turns, one has ended if the other has lasted so long. */
+constexpr std::chrono::seconds LONGEST_TURN{8};
+
+} // namespace
+
 SlowServerIncidents::SlowServerIncidents(uint32_t server)
     : m_server(server)
 {
@@ -128,7 +136,7 @@ SlowServerIncidents::Continue(const ClusterView& view,
 {
     Incident& incident = trouble.incident;
     const bool isKeptOpen = trouble.flickers && view.Now() - m_lastReported <= LONGEST_BREAK &&
-                            view.Now() - trouble.spell.Span().end <= LONGEST_RECOVERY;
+                            view.Now() - trouble.spell.Span().end <= LONGEST_TURN;
     incident.span.end =
         isKeptOpen ? m_lastReported : std::max(incident.span.end, trouble.spell.Span().end);
     m_lastSlow = std::max(m_lastSlow, incident.span.end);
@@ -162,20 +170,9 @@ SlowServerIncidents::Begin(const ClusterView& view,
     {
         span.start = std::max(span.start, warning->second.incident.span.end);
     }
-    for (auto& [other, open] : m_troubles)
+    if (!TakesOver(view, book, finding, span))
     {
-        if (other.first != failureClass || !book.IsOpen(open.incident))
-        {
-            continue;
-        }
-        if (!isFirst && span.Length() >= LASTING_REPORT)
-        {
-            trouble.flickers = open.flickers = true;
-        }
-        if (span.Length() < LASTING_REPORT && !Displaces(trouble, open, view.Now(), book))
-        {
-            return;
-        }
+        return;
     }
     Incident& incident = trouble.incident;
     incident.lastStart = isFirst ? span.start : std::max(span.start, incident.span.end);
@@ -189,25 +186,57 @@ SlowServerIncidents::Begin(const ClusterView& view,
 }
 
 /**
- * The first cause that observers report may be a passing one. Its incident then gets the next one.
- * @return whether the open cause has ended, and the next one has already lasted longer
+ * Beside other open causes, a finding has to last, unless these have been passing ones. The
+ * incident of a passing cause gets the new words.
+ * @return whether the finding is told now
  */
 bool
-SlowServerIncidents::Displaces(Trouble& next, Trouble& open, Nanos now, IncidentBook& book)
+SlowServerIncidents::TakesOver(const ClusterView& view,
+                               IncidentBook& book,
+                               Finding finding,
+                               TimeSpan span)
 {
-    if (open.flickers || open.spell.Holds() ||
-        open.spell.Span().Length() >= next.spell.Span().Length())
+    Trouble& next = m_troubles.at(finding);
+    std::vector<Trouble*> rivals;
+    for (auto& [other, trouble] : m_troubles)
+    {
+        if (other.first == finding.first && book.IsOpen(trouble.incident))
+        {
+            rivals.push_back(&trouble);
+        }
+    }
+    if (span.Length() >= LASTING_REPORT)
+    {
+        for (Trouble* rival : rivals)
+        {
+            if (next.incident.number != 0 &&
+                rival->incident.lastStart <= next.incident.span.end + LONGEST_BREAK)
+            {
+                next.flickers = rival->flickers = true;
+            }
+        }
+        return true;
+    }
+    const auto hasPassed = [&next](const Trouble* rival) {
+        return !rival->flickers && !rival->spell.Holds() &&
+               rival->spell.Span().Length() < next.spell.Span().Length();
+    };
+    if (!std::all_of(rivals.begin(), rivals.end(), hasPassed))
     {
         return false;
     }
-    const bool isReopened = open.incident.lastStart > open.incident.span.start;
-    if (next.incident.number == 0 && !isReopened && open.incident.span.Length() < LASTING_REPORT)
+    for (Trouble* rival : rivals)
     {
-        next.incident.number = std::exchange(open.incident, {}).number;
-    }
-    else
-    {
-        book.Close(now, open.incident);
+        Incident& passed = rival->incident;
+        if (next.incident.number == 0 && passed.lastStart == passed.span.start &&
+            passed.span.Length() < LASTING_REPORT)
+        {
+            next.incident.number = std::exchange(passed, {}).number;
+        }
+        else
+        {
+            book.Close(view.Now(), passed);
+        }
     }
     return true;
 }

@@ -36,7 +36,7 @@ class SlowServerIncidents
     const Trouble* WarningInPlaceOf(Finding finding) const;
     void Continue(const ClusterView& view, IncidentBook& book, Finding finding, Trouble& trouble);
     void Begin(const ClusterView& view, IncidentBook& book, Finding finding, Trouble& trouble);
-    static bool Displaces(Trouble& next, Trouble& open, Nanos now, IncidentBook& book);
+    bool TakesOver(const ClusterView& view, IncidentBook& book, Finding finding, TimeSpan span);
 
     uint32_t m_server;
     std::map<Finding, Trouble> m_troubles;
