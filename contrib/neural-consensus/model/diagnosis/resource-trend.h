@@ -18,7 +18,7 @@ class ResourceTrends
   public:
     /** @return whether it is time for the next reading */
     bool IsDue(Nanos time) const;
-    /** @param row the features of the profile VITALS, from an observer that hears the server */
+    /** Takes the features of the profile VITALS, from an observer that hears the server. */
     void Take(Nanos time, const std::vector<float>& row);
 
     /**

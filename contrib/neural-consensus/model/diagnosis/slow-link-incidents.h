@@ -14,7 +14,7 @@ class SlowLinkIncidents
   public:
     explicit SlowLinkIncidents(Link link);
 
-    /** @param slowEnd when one of its ends was last slow on all of its links */
+    /** `slowEnd` is when one end of the link was last slow on all of its links. */
     void Step(const ClusterView& view, IncidentBook& book, Nanos slowEnd);
 
   private:

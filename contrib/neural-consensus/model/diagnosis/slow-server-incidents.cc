@@ -197,37 +197,37 @@ SlowServerIncidents::TakesOver(const ClusterView& view,
                                TimeSpan span)
 {
     Trouble& next = m_troubles.at(finding);
-    std::vector<Trouble*> rivals;
+    std::vector<Trouble*> others;
     for (auto& [other, trouble] : m_troubles)
     {
         if (other.first == finding.first && book.IsOpen(trouble.incident))
         {
-            rivals.push_back(&trouble);
+            others.push_back(&trouble);
         }
     }
     if (span.Length() >= LASTING_REPORT)
     {
-        for (Trouble* rival : rivals)
+        for (Trouble* open : others)
         {
             if (next.incident.number != 0 &&
-                rival->incident.lastStart <= next.incident.span.end + LONGEST_BREAK)
+                open->incident.lastStart <= next.incident.span.end + LONGEST_BREAK)
             {
-                next.flickers = rival->flickers = true;
+                next.flickers = open->flickers = true;
             }
         }
         return true;
     }
-    const auto hasPassed = [&next](const Trouble* rival) {
-        return !rival->flickers && !rival->spell.Holds() &&
-               rival->spell.Span().Length() < next.spell.Span().Length();
+    const auto hasPassed = [&next](const Trouble* open) {
+        return !open->flickers && !open->spell.Holds() &&
+               open->spell.Span().Length() < next.spell.Span().Length();
     };
-    if (!std::all_of(rivals.begin(), rivals.end(), hasPassed))
+    if (!std::all_of(others.begin(), others.end(), hasPassed))
     {
         return false;
     }
-    for (Trouble* rival : rivals)
+    for (Trouble* open : others)
     {
-        Incident& passed = rival->incident;
+        Incident& passed = open->incident;
         if (next.incident.number == 0 && passed.lastStart == passed.span.start &&
             passed.span.Length() < LASTING_REPORT)
         {
