@@ -156,7 +156,7 @@ class Report(unittest.TestCase):
     def test_shows_the_diagnosis_as_it_was_known_at_the_chosen_moment(self):
         folder = self.place / "pause"
         simulate(folder, "--stack=direct", "--detector=neural", "--duration=60s",
-                 "--fault=pause@5s+5s:node=2", "--fault=degrade@12s+90s:node=4,resource=heap,outcome=crash")
+                 "--fault=pause@5s+5s:node=2", "--fault=degrade@12s+40s:node=4,resource=heap,outcome=crash")
         self.open(folder / "report.html")
         self.assertIn("2 paused", self.text("#diagnoses"))
         leak = next(row for row in rows(folder / "incident-log.csv") if row["time_left_s"])
