@@ -208,14 +208,6 @@ ClusterObservation::WarnOfUnfamiliarCluster(std::ostream& out) const
     }
 }
 
-detection::SuspicionSource&
-ClusterObservation::Source(uint32_t observer, const std::string& label) const
-{
-    return *std::find_if(m_detectors.begin(), m_detectors.end(), [&](const Detector& detector) {
-                return detector.observer == observer && detector.source->Label() == label;
-            })->source;
-}
-
 std::map<uint32_t, detection::SuspicionSource*>
 ClusterObservation::Sources(const std::string& label) const
 {

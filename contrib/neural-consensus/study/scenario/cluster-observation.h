@@ -34,9 +34,6 @@ class ClusterObservation
     /** Prints a line for each neural detector that most servers have found out of its depth. */
     void WarnOfUnfamiliarCluster(std::ostream& out) const;
 
-    /** @return the detector with this label on a server */
-    detection::SuspicionSource& Source(uint32_t observer, const std::string& label) const;
-
     /** @return the detectors with this label, by the servers that have one */
     std::map<uint32_t, detection::SuspicionSource*> Sources(const std::string& label) const;
 

@@ -84,7 +84,7 @@ ConnectElectionDrivers(const ScenarioOptions& options,
     {
         detection::SuspicionSource* source = oracle ? &oracle->At(id)
                                              : given.NamesDetector()
-                                                 ? &observation.Source(id, asked->label)
+                                                 ? observation.Sources(asked->label).at(id)
                                                  : nullptr;
         auto* neural = dynamic_cast<NeuralFailureDetector*>(source);
         const Ptr<Node> node = cluster.Servers().Get(id - 1)->GetNode();
