@@ -43,6 +43,12 @@ DoubtSection::Leave(Member& member)
     std::replace(m_members.begin(), m_members.end(), &member, static_cast<Member*>(nullptr));
 }
 
+const std::vector<DoubtSection::Member*>&
+DoubtSection::GetMembers() const
+{
+    return m_members;
+}
+
 void
 DoubtSection::SendNews()
 {

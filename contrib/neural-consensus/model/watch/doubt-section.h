@@ -38,6 +38,9 @@ class DoubtSection : public HeartbeatSection
     void Join(Member& member);
     void Leave(Member& member);
 
+    /** @return by position; null where a member has left */
+    const std::vector<Member*>& GetMembers() const;
+
     /** Tells all peers the doubts at once. */
     void SendNews();
 

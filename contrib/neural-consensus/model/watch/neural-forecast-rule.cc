@@ -8,13 +8,19 @@
 #include "ns3/node-cpu.h"
 #include "ns3/simulator.h"
 
+#include <list>
 #include <utility>
 
 namespace ns3
 {
 
-/** Gives a forecast::SuspicionCore its messages and timers, and carries out what it decides. */
-class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::Member
+/**
+ * Gives a forecast::SuspicionCore its messages and timers, and carries out what it decides.
+ *
+ * Detectors of a node that would send the same doubts share one rule. So several classifiers can
+ * watch one run, whose traffic is that of a single detector.
+ */
+class NeuralFailureDetector::ForecastRule : public Rule, public DoubtSection::Member
 {
   public:
     /** Without `doubts`, the detector decides alone. */
@@ -22,6 +28,7 @@ class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::M
                  forecast::SuspicionCore core,
                  std::shared_ptr<DoubtSection> doubts)
         : m_detector(detector),
+          m_sharers(std::make_shared<Sharers>(1, &detector)),
           m_clock(detector.m_observer->GetClock()),
           m_core(std::move(core)),
           m_doubts(std::move(doubts)),
@@ -39,6 +46,24 @@ class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::M
         {
             m_doubts->Leave(*this);
         }
+    }
+
+    /** @return whether a rule that was made now for `other` would decide as this one does */
+    bool Fits(const NeuralFailureDetector& other) const
+    {
+        // A holder of the other's record of paths, such as an adviser, needs that record filled.
+        const bool hasOwnPaths = other.m_paths.use_count() > 1;
+        return !hasOwnPaths && m_made == Simulator::Now() &&
+               other.m_forecast == m_detector.m_forecast &&
+               other.m_mistakes == m_detector.m_mistakes &&
+               other.m_hardTimeout == m_detector.m_hardTimeout;
+    }
+
+    /** @return the rule of `other`, which gets the decisions of this one */
+    std::unique_ptr<Rule> ShareWith(NeuralFailureDetector& other)
+    {
+        other.m_paths = m_detector.m_paths;
+        return std::make_unique<Share>(other, m_sharers);
     }
 
     void SetUp(bool up) override
@@ -66,10 +91,43 @@ class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::M
             DecideAfterReading(index); // a deadline at this very moment comes first, as in a replay
         }
         CarryOut(index, m_core.OnHeartbeat(arrival));
-        m_detector.m_deadlineTrace(arrival.peer, m_core.DeadlineOf(arrival.peer).reason);
+        for (const NeuralFailureDetector* detector : *m_sharers)
+        {
+            detector->m_deadlineTrace(arrival.peer, m_core.DeadlineOf(arrival.peer).reason);
+        }
     }
 
   private:
+    using Sharers = std::list<NeuralFailureDetector*>;
+
+    /** Keeps a detector among the sharers of another rule, and does no work of its own. */
+    class Share : public Rule
+    {
+      public:
+        Share(NeuralFailureDetector& detector, std::shared_ptr<Sharers> sharers)
+            : m_sharers(std::move(sharers)),
+              m_entry(m_sharers->insert(m_sharers->end(), &detector))
+        {
+        }
+
+        ~Share() override
+        {
+            m_sharers->erase(m_entry);
+        }
+
+        void SetUp(bool) override
+        {
+        }
+
+        void OnArrival(std::size_t, const detection::PeerArrival&) override
+        {
+        }
+
+      private:
+        std::shared_ptr<Sharers> m_sharers;
+        Sharers::iterator m_entry;
+    };
+
     /** Deadlines mostly move back. So a timer stays and waits on, which saves cancelling it. */
     struct Timer
     {
@@ -157,13 +215,16 @@ class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::M
         {
             m_doubts->SendNews();
         }
-        if (update.suspicion == detection::Reason::NONE)
+        for (NeuralFailureDetector* detector : *m_sharers)
         {
-            m_detector.Trust(m_detector.m_targets[index]);
-        }
-        else
-        {
-            m_detector.Suspect(m_detector.m_targets[index], update.suspicion, 1);
+            if (update.suspicion == detection::Reason::NONE)
+            {
+                detector->Trust(detector->m_targets[index]);
+            }
+            else
+            {
+                detector->Suspect(detector->m_targets[index], update.suspicion, 1);
+            }
         }
     }
 
@@ -187,6 +248,8 @@ class NeuralFailureDetector::ForecastRule : public Rule, private DoubtSection::M
     }
 
     NeuralFailureDetector& m_detector;
+    std::shared_ptr<Sharers> m_sharers; //!< all detectors that get the decisions, m_detector first
+    Time m_made{Simulator::Now()};
     Ptr<NodeClock> m_clock;
     forecast::SuspicionCore m_core;
     std::shared_ptr<DoubtSection> m_doubts;
@@ -207,6 +270,13 @@ NeuralFailureDetector::MakeForecastRule()
     const std::shared_ptr<DoubtSection> doubts = isAlone ? nullptr : m_observer->GetDoubtSection();
     if (doubts)
     {
+        for (DoubtSection::Member* member : doubts->GetMembers())
+        {
+            if (auto* rule = dynamic_cast<ForecastRule*>(member); rule && rule->Fits(*this))
+            {
+                return rule->ShareWith(*this);
+            }
+        }
         config.self = m_observer->GetObserver();
         config.cluster = m_observer->GetWatched();
     }
