@@ -47,6 +47,7 @@ struct Options
     std::vector<std::string> heartbeats;
     std::string known{"auto"};
     std::string forecast;
+    std::string averageWith;
     std::string split{"train"};
     std::string out;
     std::string card;
@@ -56,6 +57,7 @@ struct Options
     bool freezeEncoder{false};
     bool allLayers{false};
     bool fromScratch{false};
+    bool weightsOnly{false};
     double inputNoise{0};
     bool allWindows{false};
     std::optional<double> learningRate;
@@ -83,6 +85,9 @@ Describe(Options& options)
     add("forecast",
         po::value(&options.forecast)->value_name("FILE"),
         "a model file whose forecast replaces that of --model");
+    add("average-with",
+        po::value(&options.averageWith)->value_name("FILE"),
+        "the model from which --model was fine-tuned: the classifier's weights go halfway back");
     add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
@@ -125,6 +130,10 @@ Describe(Options& options)
     add("from-scratch",
         po::bool_switch(&options.fromScratch),
         "as --all-layers, but from random weights: the baseline of transfer learning");
+    add("weights-only",
+        po::bool_switch(&options.weightsOnly),
+        "with labels: train on all data without validation, and keep the model's report rules, "
+        "offsets and scaling of the inputs");
     add("windows-per-epoch",
         po::value(&options.windowsPerEpoch)
             ->value_name("N")
@@ -280,9 +289,10 @@ AdaptToRuns(const Options& options,
             std::ostream& out)
 {
     const Known known = WhatIsKnown(options);
-    if (options.fromScratch && known != Known::LABELS)
+    if ((options.fromScratch || options.weightsOnly) && known != Known::LABELS)
     {
-        throw std::invalid_argument("--from-scratch: expected runs with faults and their labels");
+        const std::string option = options.fromScratch ? "--from-scratch" : "--weights-only";
+        throw std::invalid_argument(option + ": expected runs with faults and their labels");
     }
     const WindowDataset dataset = ReadData(options, model.config, known == Known::LABELS);
     TrainingData data = WindowsToAdaptTo(dataset, options.allWindows);
@@ -292,8 +302,9 @@ AdaptToRuns(const Options& options,
     }
     const bool learns = known == Known::LABELS ||
                         (known == Known::HEALTHY && model.config.type != ModelType::STREAMING);
-    const bool isValidated = learns && HoldOut(data);
-    if (learns && !isValidated)
+    const bool wantsValidation = learns && !options.weightsOnly;
+    const bool isValidated = wantsValidation && HoldOut(data);
+    if (wantsValidation && !isValidated)
     {
         std::cerr << "adapt-detector: too little data to hold any out, so the validation scores "
                      "are those of the training"
@@ -307,6 +318,7 @@ AdaptToRuns(const Options& options,
            " run(s) with --known=" + KnownNames()[static_cast<std::size_t>(known)] +
            (options.freezeEncoder ? " --freeze-encoder" : "") +
            (options.fromScratch ? " --from-scratch" : "") +
+           (options.weightsOnly ? " --weights-only" : "") +
            (isValidated ? ", validated on " + std::to_string(data.validation.size()) + " others"
                         : "");
 }
@@ -320,7 +332,9 @@ CheckOutputs(const Options& options)
     files.Read(options.data, {".h5"});
     files.Write("out", options.out);
     // --out may update these.
-    files.Read({ModelFileIn(options.model), ModelFileIn(options.forecast)});
+    files.Read({ModelFileIn(options.model),
+                ModelFileIn(options.forecast),
+                ModelFileIn(options.averageWith)});
     files.Write("card", options.card);
 }
 
@@ -335,7 +349,8 @@ AdaptDetector(int argc, char* argv[])
         return 0;
     }
     RequireOption(!options.model.empty(), "model");
-    RequireOption(!options.data.empty() || !options.heartbeats.empty() || !options.forecast.empty(),
+    RequireOption(!options.data.empty() || !options.heartbeats.empty() ||
+                      !options.forecast.empty() || !options.averageWith.empty(),
                   "data");
     RequireOption(!options.out.empty(), "out");
     CheckOutputs(options);
@@ -346,6 +361,7 @@ AdaptDetector(int argc, char* argv[])
     training.inputNoise = options.inputNoise;
     training.freezeEncoder = options.freezeEncoder;
     training.fromScratch = options.fromScratch;
+    training.weightsOnly = options.weightsOnly;
     training.allLayers = training.cosine = options.allLayers || options.fromScratch;
     training.seed = options.seed.value;
     training.Validate();
@@ -363,6 +379,11 @@ AdaptDetector(int argc, char* argv[])
         model.forecast = ReadModelFile(ModelFileIn(options.forecast)).forecast;
         RequireForecast(model, options.forecast);
         done.push_back("took the forecast of " + options.forecast);
+    }
+    if (!options.averageWith.empty())
+    {
+        AverageWeights(model, ReadModelFile(ModelFileIn(options.averageWith)));
+        done.push_back("averaged the weights with those of " + options.averageWith);
     }
     if (!options.heartbeats.empty())
     {

@@ -2,6 +2,7 @@
 
 #include "evaluation.h"
 #include "model/neural/calibration.h"
+#include "model/neural/model-file.h"
 #include "split-mix.h"
 #include "window-dataset.h"
 
@@ -131,6 +132,22 @@ StagesOf(const TrainingConfig& config)
     return stages;
 }
 
+std::array<double, CLASS_COUNT>
+CountClasses(const TrainingData& data)
+{
+    std::array<double, CLASS_COUNT> counts{};
+    for (const uint32_t index : data.training)
+    {
+        const LabelledWindow& window = data.dataset->Windows()[index];
+        const auto truth = TruthOf(window);
+        for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+        {
+            counts[i] += static_cast<double>(truth[i] * window.weight);
+        }
+    }
+    return counts;
+}
+
 std::array<float, CLASS_COUNT>
 WeightsToGoOn(const Calibration& start, const std::array<double, CLASS_COUNT>& labelled)
 {
@@ -144,6 +161,34 @@ WeightsToGoOn(const Calibration& start, const std::array<double, CLASS_COUNT>& l
         weights[i] = labelled[i] > 0 ? static_cast<float>(expected * total / labelled[i]) : 0;
     }
     return weights;
+}
+
+void
+AverageWeights(StoredModel& model, const StoredModel& other)
+{
+    const auto isSameLayer = [](const StoredTensor& a, const StoredTensor& b) {
+        return a.name == b.name && a.shape == b.shape;
+    };
+    if (model.normaliser.Mean() != other.normaliser.Mean() ||
+        model.normaliser.Scale() != other.normaliser.Scale() ||
+        !std::equal(model.tensors.begin(),
+                    model.tensors.end(),
+                    other.tensors.begin(),
+                    other.tensors.end(),
+                    isSameLayer))
+    {
+        throw std::invalid_argument("cannot average these models: expected the same layers and "
+                                    "the same scaling of the inputs");
+    }
+    for (std::size_t i = 0; i < model.tensors.size(); ++i)
+    {
+        std::vector<float>& weights = model.tensors[i].values;
+        std::transform(weights.begin(),
+                       weights.end(),
+                       other.tensors[i].values.begin(),
+                       weights.begin(),
+                       [](float a, float b) { return (a + b) / 2; });
+    }
 }
 
 } // namespace ns3::neural

@@ -13,6 +13,7 @@ namespace ns3::neural
 {
 
 struct Calibration; // calibration.h
+struct StoredModel; // model-file.h
 
 /** What is known of the runs of another deployment that a model is adapted to. */
 enum class Known : uint8_t
@@ -65,6 +66,9 @@ struct Stage
  */
 std::vector<Stage> StagesOf(const TrainingConfig& config);
 
+/** @return how much of each class there is to learn from */
+std::array<double, CLASS_COUNT> CountClasses(const TrainingData& data);
+
 /**
  * @param start what was measured of the model that learns on
  * @param labelled how much of each class it is shown
@@ -73,6 +77,12 @@ std::vector<Stage> StagesOf(const TrainingConfig& config);
  */
 std::array<float, CLASS_COUNT> WeightsToGoOn(const Calibration& start,
                                              const std::array<double, CLASS_COUNT>& labelled);
+
+/**
+ * Moves each weight of the classifier of `model` halfway to the same weight of `other`.
+ * @throws std::invalid_argument if the two classifiers differ in their inputs or layers
+ */
+void AverageWeights(StoredModel& model, const StoredModel& other);
 
 } // namespace ns3::neural
 

@@ -8,6 +8,7 @@
 #include "neural-torch-trainer.h"
 
 #include <algorithm>
+#include <numeric>
 #include <ostream>
 #include <stdexcept>
 #include <torch/torch.h>
@@ -145,6 +146,23 @@ LearnOn(StoredModel stored,
     return ContinueAutoencoder(stored, training, data, observer);
 }
 
+/**
+ * A training weights each class to the share that its model expects, which would undo the effect
+ * of additional healthy runs.
+ * @return the model that expects the shares of the data
+ */
+StoredModel
+WithSharesOf(const TrainingData& data, StoredModel model)
+{
+    const auto counts = CountClasses(data);
+    const double total = std::accumulate(counts.begin(), counts.end(), 0.0);
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        model.calibration.classShares[i] = counts[i] / total;
+    }
+    return model;
+}
+
 class TorchBackend : public Backend
 {
   public:
@@ -211,6 +229,12 @@ class TorchBackend : public Backend
     {
         training.Validate();
         WithTorchErrors([&] {
+            if (training.weightsOnly)
+            {
+                stored.tensors =
+                    LearnOn(WithSharesOf(data, stored), known, training, data, observer).tensors;
+                return;
+            }
             stored = LearnOn(std::move(stored), known, training, data, observer);
             StoredModel bare = stored;
             bare.calibration = {};

@@ -35,8 +35,15 @@ TrainingCourse::Run(StoredModel& model, TrainingObserver& observer, TrainingRepo
         Modules().train();
         RunEpoch(row, observer);
         Modules().eval();
-        Validate(row);
-        if (schedule.Update(row.validationLoss))
+        if (m_config.weightsOnly)
+        {
+            row.validationLoss = row.validationAccuracy = row.validationMacroF1 = NAN;
+        }
+        else
+        {
+            Validate(row);
+        }
+        if (m_config.weightsOnly || schedule.Update(row.validationLoss))
         {
             model.tensors = StoreParameters(Modules());
             model.bestEpoch = epoch;

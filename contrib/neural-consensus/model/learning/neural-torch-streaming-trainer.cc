@@ -172,23 +172,6 @@ class StreamingTrainer : public TrainingCourse
     bool m_isStarted{false}; //!< from a model
 };
 
-/** @return how much of each class there is to learn from */
-std::array<double, CLASS_COUNT>
-CountClasses(const TrainingData& data)
-{
-    std::array<double, CLASS_COUNT> counts{};
-    for (const uint32_t index : data.training)
-    {
-        const LabelledWindow& window = data.dataset->Windows()[index];
-        const auto truth = TruthOf(window);
-        for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-        {
-            counts[i] += static_cast<double>(truth[i] * window.weight);
-        }
-    }
-    return counts;
-}
-
 torch::Tensor
 NewState(std::size_t lanes, std::size_t hidden)
 {
@@ -361,7 +344,7 @@ ContinueStreaming(const StoredModel& start,
                   TrainingObserver& observer)
 {
     StoredModel adapted = start;
-    if (config.fromScratch && start.config.profile == Profile::CORE)
+    if (config.fromScratch && start.config.profile == Profile::CORE && !config.weightsOnly)
     {
         adapted.normaliser = Normaliser::Fit(*data.dataset, data.training);
     }

@@ -348,7 +348,7 @@ ContinueAutoencoder(const StoredModel& start,
 {
     StoredModel adapted = start;
     // The larger profiles measure each path against its own past, so new means would only mislead.
-    if (start.config.profile == Profile::CORE)
+    if (start.config.profile == Profile::CORE && !config.weightsOnly)
     {
         adapted.normaliser =
             Centred(start.normaliser, Normaliser::Fit(*data.dataset, data.training));

@@ -122,7 +122,7 @@ class Backend
 };
 
 /** Changes whenever Backend, Model or what they pass changes; both libraries must agree. */
-constexpr uint32_t BACKEND_ABI = 12;
+constexpr uint32_t BACKEND_ABI = 13;
 
 /** What the library neural-consensus-torch exports, with C linkage. */
 using BackendAbiFunction = uint32_t (*)();

@@ -53,10 +53,13 @@ void
 TrainingProgress::OnEpoch(const neural::EpochReport& report)
 {
     std::cerr << (m_isTerminal ? "\r\x1b[K" : "") << "epoch " << report.epoch << '/' << m_epochs
-              << std::fixed << std::setprecision(4) << "  loss " << report.trainLoss
-              << "  validation loss " << report.validationLoss << "  accuracy "
-              << report.validationAccuracy << "  macro-F1 " << report.validationMacroF1
-              << "  learning rate " << std::defaultfloat << report.learningRate << "  after "
+              << std::fixed << std::setprecision(4) << "  loss " << report.trainLoss;
+    if (!std::isnan(report.validationAccuracy))
+    {
+        std::cerr << "  validation loss " << report.validationLoss << "  accuracy "
+                  << report.validationAccuracy << "  macro-F1 " << report.validationMacroF1;
+    }
+    std::cerr << "  learning rate " << std::defaultfloat << report.learningRate << "  after "
               << Span(Elapsed()) << std::endl;
 }
 
