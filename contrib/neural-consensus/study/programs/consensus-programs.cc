@@ -4,8 +4,10 @@
 #include "study/options/program.h"
 #include "study/real/private-namespaces.h"
 #include "study/replay/replay-report.h"
+#include "study/scenario/scenario-record.h"
 #include "study/scenario/scenario.h"
 
+#include <filesystem>
 #include <iostream>
 #include <stdexcept>
 
@@ -39,6 +41,11 @@ ConsensusScenarioMain(int argc,
             throw std::invalid_argument("option --servers: expected raft or tendermint, since real "
                                         "servers are built on Linux only");
 #endif
+        }
+        const std::string program = std::filesystem::path(argv[0]).filename();
+        if (program.find("consensus-scenario") == std::string::npos) // a tree adds its version
+        {
+            options.deployment.value() += ShellOption("program", argv[0]);
         }
         RunScenario(options);
         return 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "run-results.h"
 
+#include "adapt-advice.h"
 #include "bus-load.h"
 #include "cluster-observation.h"
 #include "delay-meter.h"
@@ -58,8 +59,7 @@ class RunResults::Recording
               const ConsensusTopology& topology,
               std::unique_ptr<ScenarioCluster> cluster);
 
-    /** @return the closing table */
-    std::string Finish();
+    ClosingText Finish();
 
     Time EndOfServers() const;
 
@@ -257,7 +257,7 @@ RunResults::Recording::EndOfServers() const
     return LastStop(m_injector->GetLog(), m_topology.Servers().GetN()).value_or(Simulator::Now());
 }
 
-std::string
+RunResults::ClosingText
 RunResults::Recording::Finish()
 {
     m_cluster->FinishClients();
@@ -316,7 +316,7 @@ RunResults::Recording::Finish()
     }
     std::ostringstream table;
     summary.Print(table, m_options.protocol, m_cluster->GetOperations());
-    return table.str();
+    return {table.str(), AdviceToAdapt(m_options, summary.GetIncidents(), m_observation.Models())};
 }
 
 void
@@ -438,7 +438,7 @@ RunResults::Finish()
     {
         m_options.duration = Min(m_options.duration, length);
     }
-    m_table = m_recording->Finish();
+    m_closing = m_recording->Finish();
     m_recording.reset();
 }
 
@@ -467,7 +467,7 @@ RunResults::Publish()
     {
         return;
     }
-    std::cout << m_table;
+    std::cout << m_closing.table;
     if (hasCaptures)
     {
         std::cout << "\nCaptures with their messages: wireshark -X lua_script:"
@@ -478,6 +478,7 @@ RunResults::Publish()
     {
         std::cout << "\nReport for the browser: " << m_out << "/report.html" << std::endl;
     }
+    std::cout << m_closing.advice;
 }
 
 } // namespace ns3

@@ -54,11 +54,18 @@ class RunResults
   private:
     class Recording;
 
+    /** What a run prints at its end. */
+    struct ClosingText
+    {
+        std::string table;
+        std::string advice; //!< comes last, after the paths of the files
+    };
+
     ScenarioOptions m_options;
     std::string m_out;                   //!< as it was given
     std::unique_ptr<RunFolder> m_folder; //!< null without files
     std::unique_ptr<Recording> m_recording;
-    std::string m_table;
+    ClosingText m_closing;
 };
 
 } // namespace ns3

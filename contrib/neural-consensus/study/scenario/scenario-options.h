@@ -89,6 +89,8 @@ struct ScenarioOptions
      */
     std::vector<std::pair<std::string, std::string>> record;
     std::string command{"consensus-scenario"}; //!< with those that differ from the defaults
+    /** The options of `command` that describe network and cluster; unset without a command line. */
+    std::optional<std::string> deployment;
 };
 
 /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-record.h"
 
+#include "adapt-advice.h"
 #include "study/options/config-file.h"
 
 #include <boost/program_options/parsers.hpp>
@@ -17,24 +18,6 @@ namespace
 
 /** What says nothing about a run, but about its files. */
 const std::set<std::string> LEFT_OUT{"out", "config", "preset", "quiet", "help", "netanim"};
-
-/** @return an option as one writes it in a shell */
-std::string
-Written(const std::string& name, const std::string& value)
-{
-    constexpr const char* PLAIN = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                  "%+,-./:=@_";
-    std::string quoted = value;
-    if (value.find_first_not_of(PLAIN) != std::string::npos)
-    {
-        for (std::size_t at = 0; (at = quoted.find('\'', at)) != std::string::npos; at += 4)
-        {
-            quoted.replace(at, 1, "'\\''");
-        }
-        quoted = '\'' + quoted + '\'';
-    }
-    return " --" + name + "=" + quoted;
-}
 
 /** @return the texts of an option that may be given several times, or its one text */
 std::vector<std::string>
@@ -53,6 +36,23 @@ TextsOf(const po::variable_value& value)
 }
 
 } // namespace
+
+std::string
+ShellOption(const std::string& name, const std::string& value)
+{
+    constexpr const char* PLAIN = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                                  "%+,-./:=@_";
+    std::string quoted = value;
+    if (value.find_first_not_of(PLAIN) != std::string::npos)
+    {
+        for (std::size_t at = 0; (at = quoted.find('\'', at)) != std::string::npos; at += 4)
+        {
+            quoted.replace(at, 1, "'\\''");
+        }
+        quoted = '\'' + quoted + '\'';
+    }
+    return " --" + name + "=" + quoted;
+}
 
 void
 RecordOptions(const po::options_description& description,
@@ -76,6 +76,11 @@ RecordOptions(const po::options_description& description,
     // Without --nodes, powers and regions give the number of servers.
     const bool hasOtherCount =
         values.count("powers") > 0 || options.topology.name.rfind("wan:", 0) == 0;
+    std::string& deployment = options.deployment.emplace();
+    const auto addToCommands = [&](const std::string& name, const std::string& option) {
+        options.command += option;
+        deployment += DescribesDeployment(name) ? option : "";
+    };
     for (const auto& [name, texts] : recorded)
     {
         if (LEFT_OUT.count(name) > 0)
@@ -89,7 +94,10 @@ RecordOptions(const po::options_description& description,
         for (const std::string& text : texts)
         {
             options.record.emplace_back(name, text);
-            options.command += isDefault ? "" : isSwitch ? " --" + name : Written(name, text);
+            if (!isDefault)
+            {
+                addToCommands(name, isSwitch ? " --" + name : ShellOption(name, text));
+            }
         }
     }
     for (const std::string& argument : forNs3)
@@ -99,7 +107,7 @@ RecordOptions(const po::options_description& description,
         {
             const std::string name = argument.substr(2, equals - 2);
             options.record.emplace_back(name, argument.substr(equals + 1));
-            options.command += Written(name, argument.substr(equals + 1));
+            addToCommands(name, ShellOption(name, argument.substr(equals + 1)));
         }
     }
 }

@@ -12,6 +12,9 @@
 namespace ns3
 {
 
+/** @return a space and `--name=value`, with the quotes that a shell needs */
+std::string ShellOption(const std::string& name, const std::string& value);
+
 /**
  * Notes for summary.json what a run was told, but where results go and how they are shown: each
  * option with its value, and the command that says the same.
@@ -19,7 +22,7 @@ namespace ns3
  * @param description of all options
  * @param values that they have
  * @param forNs3 what was handed on to ns3::CommandLine
- * @param options whose `record` and `command` are filled in
+ * @param options whose `record`, `command` and `deployment` are filled in
  */
 void RecordOptions(const boost::program_options::options_description& description,
                    const boost::program_options::variables_map& values,
