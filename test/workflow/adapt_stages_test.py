@@ -5,38 +5,47 @@ import os
 import subprocess
 import tempfile
 import unittest
+from collections import Counter
+from dataclasses import dataclass
 from pathlib import Path
 from unittest import mock
 
 import pandas as pd
 
-from neural_consensus.adapt import options, recorded
+from neural_consensus.adapt import options, probe, recorded, runs
 from neural_consensus.adapt.adaptation import adapt
 from neural_consensus.adapt.changes import AFTER
 from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Part
+from neural_consensus.adapt.parts import FORECAST, Classifier, Part
 from neural_consensus.adapt.recipes import ADAPTED
-from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Workshop, adapt_detector
+from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Workshop
+from neural_consensus.compare.comparison import Case
 
 MODELS = Path(__file__).resolve().parents[2] / "models"
 QUICK = ("--from-scratch", "--epochs=1")  # a training of the forecast
+GAIN, NO_GAIN = Decision("gain", gains=frozenset(["speed"])), Decision("no gain")
+HARM, LOSS = Decision("harm", is_harmful=True), Decision("no gain", setbacks=frozenset(["speed"]))
 
 
+@dataclass(frozen=True)
 class Scripted(Part):
-    """A part whose attempt and decision are given."""
+    """A part whose decisions are given. A candidate adds its name to that of the model."""
 
-    def __init__(self, workshop, name, attempt, gains):
-        super().__init__(workshop)
-        self.name, self.attempt, self.gains = name, attempt, gains
+    name = "scripted"
+    decisions: dict  # by candidate, of the choice and of any test
 
     def train(self, *ways):
-        return [self.attempt]
+        return [Path(f"{self.workshop.original.stem}+{way}") for way in ways]
+
+    def candidates(self):
+        return dict(zip(self.decisions, self.train(*self.decisions)))
 
     def scores(self, stage, models):
-        return stage.name, models[AFTER]
+        return pd.DataFrame({"detector": list(models), "model": [file.stem for file in models.values()],
+                             "is_test": int(stage is TEST)})
 
     def decide(self, scores):
-        return Decision(self.gains, "")
+        return self.decisions[scores.model[1].split("+")[-1]][scores.is_test[1]]
 
 
 class Stages(unittest.TestCase):
@@ -63,7 +72,7 @@ class Stages(unittest.TestCase):
             words = {option for job in complete.call_args.args[1] for option in job.options}
             return [{word for word in words if word.startswith(name)} for name in ("--RngRun", "--stretch")]
 
-        for part in (forecast, Classifier(workshop)):
+        for part in (forecast, Classifier(workshop, {"lan": probe.FAULTS})):
             held_out = [asked_for(part.scores, stage, {AFTER: workshop.original}) for stage in (CHOICE, TEST)]
             seeds, stretches = zip(asked_for(part.train, ADAPTED), *held_out)
             self.assertEqual(len(set.union(*seeds)), sum(map(len, seeds)))
@@ -114,27 +123,62 @@ class Stages(unittest.TestCase):
             scored = [seq for beats, warm_up, *_ in calls for seq in beats.seq.iloc[warm_up:]]
             self.assertEqual(scored, list(expected))
 
-    def test_the_model_has_the_parts_that_gain_and_is_the_one_that_is_tested(self):
+    def test_the_model_has_the_parts_that_gain_unless_the_test_contradicts(self):
         workshop, _ = self.plan()
-        forecast, classifier, both = Path("forecast.ncm"), MODELS / "core.ncm", Path("both.ncm")
-        adapt_detector("--model=neural", "--recording=beats.csv", *QUICK, f"--out={forecast}")
-        adapt_detector(f"--model={classifier}", f"--forecast={forecast}", f"--out={both}")
-        self.assertNotIn(both.read_bytes(), (forecast.read_bytes(), classifier.read_bytes()))
-        for gaining, expected in [([], workshop.original), ([FORECAST], forecast), ([CLASSIFIER], classifier),
-                                  ([FORECAST, CLASSIFIER], both)]:
-            with self.subTest(gaining):
-                parts = [Scripted(workshop, name, attempt, name in gaining)
-                         for name, attempt in ((FORECAST, forecast), (CLASSIFIER, classifier))]
+        for forecast, classifier, expected in [
+                ([NO_GAIN], {"a": [HARM], "b": [NO_GAIN]}, "vitals"),
+                ([GAIN, GAIN], {"a": [NO_GAIN]}, "vitals+f"),
+                ([GAIN, NO_GAIN], {"a": [HARM], "b": [GAIN, GAIN]}, "vitals+f+b"),
+                ([GAIN, LOSS], {"a": [GAIN, GAIN]}, "vitals+a"),
+                ([GAIN, HARM], {"a": [GAIN, HARM], "b": [GAIN, GAIN]}, "vitals")]:
+            with self.subTest(expected):
+                parts = [Scripted(workshop, {"f": forecast}), Scripted(workshop, classifier)]
                 model, outcomes = adapt(workshop, parts)
-                self.assertTrue(model.read_bytes() == expected.read_bytes())
-                self.assertEqual([outcome.scores for outcome in outcomes],
-                                 [("test", model) if part.gains else ("choice", part.attempt)
-                                  for part in parts])
+                self.assertEqual(model.stem, expected)
+                self.assertEqual(sum(outcome.is_adapted for outcome in outcomes), expected.count("+"))
+                self.assertEqual(list(outcomes[-1].scores.model), ["vitals", expected], "what is printed")
+
+    def test_the_classifier_learns_from_healthy_runs_random_faults_and_each_kind(self):
+        workshop, _ = self.plan()
+        with mock.patch.object(Workshop, "trained") as trained:
+            Classifier(workshop, {"lan": probe.FAULTS}).train(ADAPTED)
+        commands = [" ".join(job.options) for job in trained.call_args.args[2]]
+        self.assertEqual(Counter(("--random-faults" in each, "--fault=" in each) for each in commands),
+                         {(False, False): 4, (True, False): 4, (False, True): 4})
+        for fault in probe.FAULTS:
+            self.assertIn(f"--fault={fault.partition(':')[0]}@", " ".join(commands))
+
+    def test_the_probe_finds_what_a_model_cannot_see(self):
+        workshop, _ = self.plan("--runs=3", "--warm-up=20s", "--duration=2s")
+        part = Classifier(workshop, {"lan": ["slow-disk:node={server}", "host-crash:node={server}"]})
+        (trial,) = part.judge(TEST, {"without host metrics": MODELS / "core.ncm"})
+        self.assertEqual(trial.decision.reason, "it diagnoses 0 of 3 slow-disk faults instead of 3")
+
+    def test_the_probe_leaves_out_lies_that_the_protocol_cannot_tell(self):
+        given = options.parse(["--out=mine.ncm"])
+        faults = options.probe_faults(Case("chain", ("--servers=tendermint",)), given, 5)
+        self.assertEqual({fault.partition(":")[0] for fault in set(probe.FAULTS) - set(faults)},
+                         {"byzantine-stale-replay", "byzantine-term-inflation"})
+
+    def test_minutes_add_up_to_the_figures_of_compare(self):
+        workshop, _ = self.plan("--host-stalls=random", "--loss=0.1", "--runs=1", "--warm-up=1s",
+                                "--duration=130s", "--ns3::NeuralFailureDetector::Mistakes=300")
+
+        def sums_of(runs_of):
+            scores = workshop.scores("sums", TEST, {AFTER: MODELS / "core.ncm"}, runs_of)
+            sums = scores.groupby("figure")[["part", "whole"]].sum().astype(float)
+            return sums.loc[["faults_named", "healthy_baseless", "false_positives"]]
+
+        whole = sums_of(lambda sample: sample.healthy(tunes=False) + sample.faults_of(sample.detectors))
+        by_minute = sums_of(lambda sample: runs.of_forecasts(sample, 3)
+                            + runs.diagnosed(sample, "healthy", (), 130) + runs.of_classifiers(sample)[1:])
+        self.assertGreater(whole.part.min(), 0)
+        pd.testing.assert_frame_equal(by_minute, whole, rtol=0.002)
 
     def test_a_part_is_trained_again_after_a_change_to_what_its_runs_have_read(self):
         Path("pauses.csv").write_text("start_s,pause_s\n1,0.3\n5,0.3\n")
         workshop, _ = self.plan("--minutes=1", "--host-stalls=2=pauses.csv")
-        (job,) = [workshop.job_of(sample.healthy()) for sample in workshop.training_samples(60, 0)]
+        (job,) = [workshop.job_of(sample, "--heartbeat-trace") for sample in workshop.training_samples(60, 0)]
         recipe = [*QUICK, f"--recording={job.place}/heartbeats.csv"]
         for pause_s, is_trained in [(0.3, True), (0.3, False), (0.9, True)]:
             Path("pauses.csv").write_text(f"start_s,pause_s\n1,{pause_s}\n5,0.3\n")

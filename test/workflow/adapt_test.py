@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
-"""adapt keeps a part only for a sure gain, and adapt-detector does what its options say."""
+"""adapt keeps a part only for a significant gain, and adapt-detector does what its options say."""
 
+import json
 import multiprocessing
 import os
 import random
@@ -12,11 +13,12 @@ import unittest
 import warnings
 from pathlib import Path
 
+import numpy as np
 import pandas as pd
 from scipy import stats
 
 import neural_consensus.adapt.picture  # noqa: F401 (loads Matplotlib once for all commands)
-from neural_consensus.adapt import changes, decisions, report
+from neural_consensus.adapt import card, changes, lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.parts import FORECAST
 from neural_consensus.compare.scoring.forecasts import COSTS
@@ -47,45 +49,27 @@ def forecast(slowness, eagerness=1, **others):
     rates = {cost: eagerness * 30_000 / cost for cost in COSTS}
     return {**{f"lone_false_positives:{cost}": rate for cost, rate in rates.items()},
             **{f"lone_s:{cost}": slowness * (1 + rate) ** -0.5 for cost, rate in rates.items()},
-            "lone_s": 0.5, "lone_false_positives": 3, "detection_s": 0.2, "false_positives": 3, **others}
+            "lone_s": 0.5, "lone_false_positives": 3, **others}
 
 
-class Decisions(unittest.TestCase):
+class LoneObserver(unittest.TestCase):
     def check(self, decision, is_adapted, words):
         self.assertEqual(decision.is_adapted, is_adapted, decision)
         self.assertIn(words, decision.reason)
         self.assertEqual(decision.more_data > 1, words in ("chance", "prove nothing"), decision)
 
-    def test_on_a_classifier(self):
-        for afters, faults_of_a_run, is_adapted, words in [
-                ([classifier(f1) for f1 in (0.59, 0.6, 0.61)], 40, True, "from 0.5 to 0.6"),
-                ([classifier(f1) for f1 in (0.4, 0.6, 0.8)], 40, False, "chance"),
-                ([classifier(0.5, wrong_reports=count) for count in (3, 4, 5)], 40, True, "fewer wrong"),
-                ([classifier(0.5, wrong_reports=count) for count in (1, 4, 12)], 40, False, "no gain"),
-                ([classifier(0.495, wrong_reports=3)] * 3, 40, False, "no gain"),
-                ([classifier(0.6)] * 3, 5, False, "prove nothing"),
-                ([classifier(0.45)] * 3, 40, False, "no gain"),
-                ([classifier(0.7, f1_crashed=0.3)] * 3, 40, False, "crashed falls"),
-                ([classifier(0.7, wrong_reports=20)] * 3, 40, False, "wrong reports")]:
-            scores = scores_of(classifier(0.5), afters, faults_of_a_run)
-            self.check(decisions.on_classifier(scores), is_adapted, words)
-
-    def test_a_classifier_may_have_forgotten_a_class_that_no_run_has(self):
-        scores = scores_of(classifier(0.5, moments_slow=0), [classifier(0.9, moments_slow=0)] * 3, 40)
-        self.check(decisions.on_classifier(scores), False, "class slow")
-
     def test_on_a_forecast(self):
         for afters, hours_of_a_run, is_adapted, words in [
                 ([forecast(slowness) for slowness in (0.69, 0.7, 0.71)], 2, True, "equal false positives"),
                 ([forecast(slowness) for slowness in (0.5, 0.9, 1.3)], 2, False, "chance"),
-                ([forecast(slowness, lone_s=0.3) for slowness in (0.5, 0.7, 1)], 2, True, "default setting"),
-                ([forecast(1, lone_s=0.3)] * 3, 2, False, "no gain"),
+                ([forecast(slowness, lone_s=0.3) for slowness in (0.5, 0.7, 1)], 2, True, "is faster"),
+                ([forecast(1, lone_s=0.3)] * 3, 2, False, "no faster"),
                 ([forecast(0.7)] * 3, 0.1, False, "prove nothing"),
-                ([forecast(1, eagerness=4)] * 3, 2, False, "no gain"),
-                ([forecast(0.7, lone_false_positives=9)] * 3, 2, False, "observer's false positives"),
-                ([forecast(0.7, detection_s=0.3)] * 3, 2, False, "cluster's time")]:
+                ([forecast(1, eagerness=4)] * 3, 2, False, "no faster"),
+                ([forecast(0.7, lone_false_positives=9)] * 3, 2, False, "per pair-hour rise"),
+                ([forecast(0.7, lone_s=0.6)] * 3, 2, False, "time rises")]:
             scores = scores_of(forecast(1), afters, hours_of_a_run)
-            self.check(decisions.on_forecast(scores, target=3), is_adapted, words)
+            self.check(lone_observer.on_forecast(scores, target=3), is_adapted, words)
 
 
 class Intervals(unittest.TestCase):
@@ -106,9 +90,9 @@ class Intervals(unittest.TestCase):
 class Card(unittest.TestCase):
     def test_names_stay_text(self):
         outcome = Outcome(FORECAST, False, "on <b>.csv it rises")
-        card = report.card_of(Path("a`<b>"), Path("``c"), "adapt --out=a`<b>", [outcome], [])
+        page = card.card_of(Path("a`<b>"), Path("``c"), "adapt --out=a`<b>", [outcome], 3)
         for text in ("# `` a`<b> ``", "``` ``c ```", "`` adapt --out=a`<b> ``", r"on \<b>.csv"):
-            self.assertIn(text, card)
+            self.assertIn(text, page)
 
 
 class Commands(unittest.TestCase):
@@ -137,6 +121,7 @@ class Commands(unittest.TestCase):
             process.join()
             said = Path(out.name).read_text() + Path(errors.name).read_text()
         self.assertEqual(process.exitcode, status, said)
+        self.last_paragraph = said.split("\n\n")[-1]
         return " ".join(said.split())
 
     def assert_original(self, name):
@@ -203,6 +188,8 @@ class Commands(unittest.TestCase):
                 "--out=mine.ncm")
         said = self.call(line)
         self.assertEqual(said.count("prove nothing. To decide, it takes about --runs="), 1 + HAS_LIBTORCH)
+        self.assertEqual(len(self.last_paragraph.splitlines()), 9 if HAS_LIBTORCH else 7)
+        self.assertRegex(said, r"s to detect a crash (\S+) \1 ")
         self.assertTrue(said.endswith("--detector=neural:model=mine.ncm"), said)
         self.assert_original("mine.ncm")
         self.assertTrue((self.place / "mine.ncm.png").exists())
@@ -224,6 +211,26 @@ class Commands(unittest.TestCase):
         adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --out=mine.ncm"
         self.assertIn("--known=labels, validated on", self.call(f"{adapt} --model=lstm"))
         self.assertIn("the labels show faults", self.call(f"{adapt} --model=neural --known=healthy"))
+
+    @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
+    def test_weights_are_tuned_without_the_rules_and_go_halfway_back(self):
+        def read(path):
+            content = path.read_bytes()
+            end = 19 + int.from_bytes(content[15:19], "little")
+            return json.loads(content[19:end]), np.frombuffer(content[end:-4], "<f4")
+
+        self.call("consensus-scenario --nodes=3 --duration=20s --fault=host-crash@5s+5s --profile=vitals "
+                  "--observations --out=run")
+        said = self.call("adapt-detector --model=neural --data=run --epochs=1 --weights-only --out=tuned")
+        self.assertNotIn("validat", said)
+        self.call("adapt-detector --model=tuned --average-with=neural --out=half")
+        headers, (original, tuned, half) = zip(*map(read, [ROOT / "models/vitals.ncm", self.place / "tuned",
+                                                           self.place / "half"]))
+        self.assertEqual(headers, (headers[0],) * 3)
+        self.assertTrue((tuned != original).any())
+        np.testing.assert_array_equal(half, (original + tuned) / 2)
+        refusal = self.call("adapt-detector --model=tuned --average-with=lstm --out=half", status=2)
+        self.assertIn("expected the same layers", refusal)
 
 
 if __name__ == "__main__":

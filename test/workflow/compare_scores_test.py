@@ -52,7 +52,8 @@ class Faults(unittest.TestCase):
                       mistakes=("start_s,observer,target,detector", mistakes),
                       faults=("start_s,end_s,kind,target,detail", [(20, 40, "degrade", 2, "ended=crash"),
                                                                    (40, None, "host-crash", 2, "")])) as run:
-            found = faults.scores_of(run, ["neural", "timeout"], with_references=True)
+            found = [*faults.scores_of(run, "neural", with_references=True),
+                     *faults.scores_of(run, "timeout", with_references=False)]
             return {(score.detector, score.figure): (score.part, score.whole) for score in found}
 
     def test_f1_counts_moments_but_not_grace_or_the_rest_of_an_outage(self):
@@ -144,7 +145,7 @@ class Outages(unittest.TestCase):
             rows = [(1.25, observer, 5, "a", 1) for observer in range(noticed)]
             with self.subTest(noticed), run_with({"faults": [crash]}, suspicions=(SUSPICIONS, rows)) as run:
                 found = {}
-                for score in outages.scores_of(run, ["a"]):
+                for score in outages.scores_of(run, "a"):
                     found.setdefault(score.figure, []).append((score.part, score.is_capped))
                 self.assertEqual(found["detection_s"], [median])
                 self.assertEqual(found[outages.SAMPLE],

@@ -14,7 +14,9 @@ import pandas as pd
 from neural_consensus import command
 from neural_consensus.compare import cases, options
 from neural_consensus.compare.comparison import Comparison
+from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import samples_of
+from neural_consensus.sweep.runner import Runner
 from neural_consensus.texts import width_of
 
 TOOL = [sys.executable, str(Path(__file__).parents[2] / "scripts/neural-consensus"), "compare"]
@@ -132,11 +134,28 @@ class Command(unittest.TestCase):
         self.assertLess(value["timeout 150 ms", "false_positives"], value[own, "false_positives"] / 5)
         self.assertLess(value["best timeout", "false_positives"], value[own, "false_positives"])
         self.assertGreater(value["Raft alone", "crash_wait_s"], 1)
-        # The replay that tunes the baselines counts as the simulation does, within one false positive.
         replayed = pd.read_csv(self.results / "settings.csv").set_index("setting").false_positives
-        self.assertGreater(value[own, "false_positives"], 300)
-        self.assertAlmostEqual(replayed["fixed-timeout:timeout=0.15"], value[own, "false_positives"],
-                               delta=31)
+        self.assertGreater(min(value[own, "false_positives"], replayed["fixed-timeout:timeout=0.15"]), 300)
+
+    def test_the_replay_that_tunes_the_baselines_counts_as_the_simulation_does(self):
+        own = "fixed-timeout:timeout=0.15"
+        given = options.parse(options.parser(), [*SMALL, "--loss=0.02"])
+        comparison = Comparison(tuple(options.cases_of(given)), {own: own}, range(1, 2), timeout_s=0.15,
+                                warm_up_s=10, duration_s=20)
+        engine = Engine(comparison, Runner(self.results, given.simulator, given))
+        with engine.runner.lock:
+            engine.simulate("Healthy", engine.samples[0].healthy())
+        counts = engine.scores[engine.scores.detector == own].set_index("figure").part
+        self.assertGreater(counts["false_positives"], 10)
+        self.assertAlmostEqual(counts["replayed_false_positives"], counts["false_positives"], delta=1)
+
+    def test_the_figures_of_a_detector_do_not_depend_on_the_others(self):
+        thin = ["--question=speed,classes", "--topology=star", "--link-rate=128kbps", "--loss=0.02",
+                "--without=lstm,alert-rules"]
+        self.compare(*thin)
+        alone = self.figures().loc[["neural", "best timeout"]]
+        self.compare(*thin, "--detector=neural:mistakes=100,swim", "--timeout=110ms")
+        pd.testing.assert_frame_equal(self.figures().loc[["neural", "best timeout"]], alone)
 
     def test_a_request_meets_each_crash_and_caps_are_marked(self):
         printed = self.compare("--question=speed,waits", "--request-rate=0", "--warm-up=30s", "--timeout=18s",

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Lets a new and a shipped model observe the same runs. The runs judge their incidents themselves."""
+"""Lets a new and a shipped model meet the same faults, each in its own runs. These judge their incidents."""
 
 import argparse
 import shutil
@@ -13,10 +13,10 @@ import pandas as pd
 from neural_consensus.compare import cases
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.engine import Engine
-from neural_consensus.compare.runs import NO_ANOMALY_SCORES, observing
+from neural_consensus.compare.runs import NO_ANOMALY_SCORES
 from neural_consensus.compare.scoring.incidents import faults_in, rows_of
+from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.sweep.runner import Job, Runner
-from neural_consensus.texts import labels_of
 from workflow.shared.presets import Settings, case_of, seeds_of
 from workflow.shared.programs import PROGRAMS
 
@@ -77,28 +77,28 @@ def figures_in(rows: pd.DataFrame, trial: Trial) -> Iterator[tuple[str, float, f
 
 
 def scores_of_trials(title: str, runner: Runner, trials: list[Trial], sides: Sides) -> pd.DataFrame:
-    detectors = list(dict.fromkeys(sides.values()))
-    jobs = []
-    for trial in trials:
-        options = [*trial.case.options, *observing(detectors), NO_ANOMALY_SCORES,
+    def job_of(trial: Trial, detector: str) -> Job:
+        options = [*trial.case.options, f"--detector={detector}", NO_ANOMALY_SCORES,
                    f"--RngRun={trial.case.rng_run(trial.seed)}"]
         place = runner.place_of(options, "incidents")
-        jobs.append(Job(f"{trial.case.name}, seed {trial.seed}", options, place, KEEP_INCIDENTS))
-    if runner.complete(title, jobs):
+        return Job(f"{trial.case.name}, seed {trial.seed}", options, place, KEEP_INCIDENTS)
+
+    detectors = dict.fromkeys(sides.values())
+    if runner.complete(title, [job_of(trial, text) for trial in trials for text in detectors]):
         sys.exit(1)
-    labels = {text: label for label, text in labels_of(detectors).items()}
     return pd.DataFrame([(trial.group, trial.case.name, trial.seed, side, *figure)
-                         for trial, job in zip(trials, jobs) for side, text in sides.items()
-                         for figure in figures_in(rows_of(job.place, labels[text]), trial)], columns=COLUMNS)
+                         for trial in trials for side, text in sides.items()
+                         for figure in figures_in(rows_of(job_of(trial, text).place, label_of(text)), trial)],
+                        columns=COLUMNS)
 
 
 def scores_of_cases(group: str, runner: Runner, settings: Settings, seeds: range,
                     sides: Sides) -> pd.DataFrame:
     """The runs with random faults that compare makes, without its baselines."""
-    own = tuple(Case(case.name, (*case.options, NO_ANOMALY_SCORES)) for case in cases.of_file(group))
+    own = tuple(cases.of_file(group))
     engine = Engine(Comparison(own, sides, seeds, warm_up_s=settings["warm_up_s"],
                                duration_s=settings["duration_s"]), runner)
-    runs = [sample.faults_of_baselines(sample.detectors) for sample in engine.samples]
+    runs = [run for sample in engine.samples for run in sample.faults_of(sample.detectors)]
     engine.simulate(f"The {group} cases", runs)
     scores = engine.scores.rename(columns={"network": "case"})
     return pd.concat(scores[scores.detector == text].assign(group=group, side=side)

@@ -1,40 +1,50 @@
 # SPDX-License-Identifier: MIT
-"""Trains both parts on each amount of data, and scores all models on the same test runs. Unlike the tool
-adapt, it keeps every attempt, since a choice would need further data."""
+"""Trains both parts on each amount of data, and scores all models with the same test seeds. Unlike the
+tool adapt, it keeps every attempt, since a choice would need further data."""
 
-import dataclasses
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from neural_consensus.adapt import options
 from neural_consensus.adapt.changes import (AFTER, BEFORE, Measure, change_of, figure, mean_f1,
                                             time_at_equal_rates)
-from neural_consensus.adapt.parts import Classifier, Forecast, Part
+from neural_consensus.adapt.parts import Classifier, Forecast, Models, Part
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH
-from neural_consensus.adapt.workshop import TEST, Workshop
+from neural_consensus.adapt.workshop import NO_CLASSES, TEST, Workshop
+from neural_consensus.compare.runs import Run, Sample
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from workflow.adaptation import deprecated_files
 from workflow.adaptation.report import F1, TIME, WRONG, Point, draw, rows_of
 from workflow.shared.presets import Settings, write_page, write_tables
 from workflow.shared.programs import PROGRAMS
+from workflow.unseen_pauses.points import classifier_of
 
 WAYS = (ADAPTED, SCRATCH)
 RUNS = Path("results/adaptation_runs")  # which the studies share
 
 
-def workshop_of(key: str, settings: Settings, cores: int) -> Workshop:
-    network = settings["networks"][key]
-    words = [*network["options"].split(), f"--model={settings['model']}", f"--seed={settings['first_seed']}",
-             f"--jobs={cores}", f"--work={RUNS / key}", "--out=unused.ncm"]
-    if "program" in network:
-        words.append(f"--program={PROGRAMS}/{network['program']}")
-    workshop, _ = options.plan_of(options.parse(words))
-    return workshop
+def options_of(network: Settings, settings: Settings) -> list[str]:
+    words = [*network["options"].split(), f"--model={settings['model']}", f"--seed={settings['first_seed']}"]
+    return [*words, f"--program={PROGRAMS}/{network['program']}"] if "program" in network else words
 
 
-def measured(network: str, parts: list[Part],
+def class_scores(workshop: Workshop, models: Models) -> pd.DataFrame:
+    return workshop.scores(Classifier.name, TEST, models, lambda sample: sample.faults_of(sample.detectors))
+
+
+def replay_scores(workshop: Workshop, models: Models) -> pd.DataFrame:
+    """Of lone observers, on the heartbeats of the original's healthy runs."""
+    def runs_of(sample: Sample) -> list[Run]:
+        files = {name: str(file) for name, file in models.items()}
+        return [sample.observed_by(sample.detectors[0], ["--heartbeat-trace"], sample.comparison.duration_s,
+                                   "forecasts", models=files, target=workshop.target)]
+
+    return workshop.scores(Forecast.name, TEST, {BEFORE: workshop.original}, runs_of, NO_CLASSES)
+
+
+def measured(network: str, parts: Sequence[Part], score: Callable[[Workshop, Models], pd.DataFrame],
              measures: dict[str, Measure]) -> tuple[list[Point], pd.DataFrame]:
     """`parts` differ only in their minutes. In the scores, AFTER is the model adapted on the most."""
     models = {BEFORE: parts[0].workshop.original}
@@ -43,7 +53,7 @@ def measured(network: str, parts: list[Part],
         for way, model in zip(WAYS, part.train(*WAYS)):
             models[model.stem] = model
             origins[model.stem] = way, part.workshop.minutes
-    scores = parts[0].scores(TEST, models)
+    scores = score(parts[0].workshop, models)
     points = []
     for name, (way, minutes) in origins.items():
         pair = scores[scores.detector.isin([BEFORE, name])].replace({"detector": {name: AFTER}})
@@ -59,12 +69,12 @@ def main(snakemake: Any) -> None:
     for key, network in settings["networks"].items():
         if not network:
             continue
-        workshop = workshop_of(key, settings, snakemake.threads)
-        sizes = [dataclasses.replace(workshop, minutes=minutes) for minutes in network.get("minutes", [4])]
-        classes, of_classifier = measured(network["name"], [Classifier(size) for size in sizes],
+        part = classifier_of(options_of(network, settings), RUNS / key, snakemake.threads)
+        workshop, sizes = part.workshop, [part.with_minutes(each) for each in network.get("minutes", [4])]
+        classes, of_classifier = measured(network["name"], sizes, class_scores,
                                           {F1: mean_f1, WRONG: figure("wrong_reports")})
-        times, of_forecast = measured(network["name"], [Forecast(size, servers={}) for size in sizes],
-                                      {TIME: time_at_equal_rates(workshop.target)})
+        times, of_forecast = measured(network["name"], [Forecast(size.workshop) for size in sizes],
+                                      replay_scores, {TIME: time_at_equal_rates(workshop.target)})
         points += classes + times
         write_tables(Path(snakemake.output.picture).parent / key,
                      deprecated_files.tables_of(of_classifier, of_forecast, workshop.target))

@@ -9,8 +9,7 @@ import pandas as pd
 from neural_consensus.compare.baselines import FAMILIES
 from neural_consensus.compare.engine import Engine, Result
 from neural_consensus.compare.scoring.outages import of_kind
-from neural_consensus.compare.scoring.score import summary_of
-from neural_consensus.texts import labels_of
+from neural_consensus.compare.scoring.score import label_of, summary_of
 from workflow.shared import presets
 from workflow.shared.times import tabulate
 
@@ -41,9 +40,11 @@ def outages_in(place: Path) -> dict[str, Any]:
 
 def deprecated_of(case: str, engine: Engine, result: Result) -> pd.DataFrame:
     """For older scripts. These times leave out the outages that no observer has noticed."""
-    runs = [(run, place) for run, place in engine.made if run.case.name == case and run.scorer == "outages"]
-    labels = labels_of(runs[0][0].arguments["detectors"])
-    times = tabulate([outages_in(place) for _, place in runs], labels, REPLICATES)
+    outages: dict[str, list[dict[str, Any]]] = {}
+    for run, place in engine.made:
+        if run.case.name == case and run.scorer == "outages":
+            outages.setdefault(run.arguments["detector"], []).append(outages_in(place))
+    times = pd.concat(tabulate(own, {label_of(text): text}, REPLICATES) for text, own in outages.items())
     rows = []
     for name, text in {**result.comparison.detectors, **result.baselines[case]}.items():
         errors = result.figures.get(case, name, "false_positives")

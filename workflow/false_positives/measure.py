@@ -31,8 +31,10 @@ def measure(comparison: Comparison, with_blackouts: Sequence[Case], folder: Path
     servers = tunings[first.name].cluster.servers
     runs = []
     for seed in comparison.seeds:
-        runs += [Sample(whole, case, seed).healthy(tunes=False) for case in comparison.cases]
-        runs += [Sample(whole, case, seed).outages_in_turn(BLACKOUT, servers, []) for case in with_blackouts]
+        for case in comparison.cases:
+            runs += Sample(whole, case, seed).healthy(tunes=False)
+        for case in with_blackouts:
+            runs += Sample(whole, case, seed).outages_in_turn(BLACKOUT, servers, [])
     engine = presets.engine_of(whole, folder, cores)
     engine.simulate("All conditions", runs)
     return Result(comparison, tunings, {first.name: baselines}, engine.pool({}))

@@ -48,9 +48,10 @@ def measure(settings: presets.Settings, name: str, folder: Path, cores: int) -> 
                             questions=("speed",), warm_up_s=span["from_s"],
                             duration_s=span["to_s"] - span["from_s"])
     engine = presets.engine_of(comparison, folder / f"{span['from_s']}-{span['to_s']}", cores)
-    healthy = [sample.healthy(tunes=False) for sample in engine.samples]
-    crashes = [sample.outages(CRASH, crash_times(sample, servers)) for sample in engine.samples]
-    engine.simulate(name, healthy + crashes)
+    runs = []
+    for sample in engine.samples:
+        runs += sample.healthy(tunes=False) + sample.outages(CRASH, crash_times(sample, servers))
+    engine.simulate(name, runs)
     return engine.pool({})
 
 

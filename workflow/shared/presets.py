@@ -36,9 +36,9 @@ def engine_of(comparison: Comparison, folder: Path, cores: int) -> Engine:
 
 
 def tunings_of(comparison: Comparison, folder: Path, cores: int) -> dict[str, Tuning]:
-    """Makes only the healthy runs, from which baselines are chosen."""
+    """Makes only the reference's healthy runs, from which baselines are chosen."""
     engine = engine_of(comparison, folder, cores)
-    engine.simulate("Tuning the baselines", [sample.healthy() for sample in engine.samples])
+    engine.simulate("Tuning the baselines", [sample.healthy()[0] for sample in engine.samples])
     return engine.tune()
 
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-# Trains the default classifier without hosts that pause, and adapts it to the pauses of real JVMs.
+# Trains the default classifier without hosts that pause, and adapts it to the pauses of real JVMs. The
+# learning curve takes the same steps with the pretrained classifier, on simulated deployments.
 
 from workflow.models import recipes
 
@@ -54,3 +55,21 @@ for study, settings in sizes_of(config, "unseen_pauses").items():
         threads: CORES
         script:
             "preset.py"
+
+
+for study, settings in sizes_of(config, "learning_curve").items():
+
+    rule:
+        name:
+            study
+        output:
+            tables=f"results/{study}/tables.md",
+            figures=f"results/{study}/learning_curve.csv",
+            tuning=f"results/{study}/tuning.csv",
+            picture=f"results/{study}/learning_curve.png",
+        params:
+            build=BUILD,
+            settings=settings,
+        threads: CORES
+        script:
+            "learning_curve.py"

@@ -3,8 +3,8 @@
 
 unseen_pauses:
   one_in: 3 # of so many runs of corpus_varied, the model is trained on one, unless its hosts pause
-  minutes: [5, 15, 60] # of training data on each recording, simulated on its first half
-  options: --seed=301 --warm-up=310s --runs=4 # of the tool adapt; features remember five minutes
+  minutes: [60] # of training data on each recording, simulated on its first half
+  options: --seed=301 --runs=4 # of the tool adapt
   # Further options for each recording; "" leaves one out. The study `stalls` names the logs of troubled JVMs.
   recordings:
     zookeeper: --host-stalls=examples/zookeeper-pauses.csv.gz
@@ -17,3 +17,25 @@ unseen_pauses_smoke:
   minutes: [1, 2]
   options: --nodes=3 --warm-up=5s --duration=30s --runs=2
   recordings: {server1: "", apptio: ""}
+
+# The same for simulated deployments on which the pretrained classifier has many false incidents:
+# scripts/workflow.sh learning_curve
+learning_curve:
+  minutes: [3, 10, 30] # of training data
+  trainings: 3 # of each point
+  options: --seed=601 # of the tool adapt
+  networks: # further options; "" leaves one out
+    shifting: --topology=shifting
+    thin links: --topology=star --link-rate=256kbps --link-delay=10ms
+    slow heartbeats: --topology=lte-driving --ns3::HeartbeatMonitor::Interval=1s
+  tuning: # each length with each learning rate, on each network
+    options: --minutes=10 --runs=2
+    lengths: [0.7, 2] # times the epochs of adapt
+    rates: {adapted: [0.0003, 0.001], from scratch: [0.003, 0.01]}
+
+learning_curve_smoke:
+  minutes: [1]
+  trainings: 2
+  options: --nodes=3 --warm-up=5s --duration=40s --runs=2
+  networks: {thin links: "", slow heartbeats: ""}
+  tuning: {options: --minutes=1, lengths: [0.1], rates: {adapted: [0.001]}}

@@ -1,55 +1,56 @@
 # SPDX-License-Identifier: MIT
-"""Trains each part, chooses on held-out data which ones to keep, and tests the result on further data."""
+"""Trains one part after the other, chooses a candidate on held-out data, and tests it on further data."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pandas as pd
 
 from neural_consensus.adapt.changes import AFTER, BEFORE
-from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Part
-from neural_consensus.adapt.recipes import ADAPTED
-from neural_consensus.adapt.workshop import CHOICE, TEST, Workshop, adapt_detector
+from neural_consensus.adapt.decisions import Decision, contradiction
+from neural_consensus.adapt.parts import Part, Trial
+from neural_consensus.adapt.workshop import CHOICE, TEST, Workshop
 
 
 @dataclass(frozen=True)
 class Outcome:
     part: str
     is_adapted: bool
-    reason: str  # why it stays as it was, or why the test does not confirm its gain
-    scores: pd.DataFrame | None = None  # of the test if it is adapted, otherwise of any rejected attempt
+    reason: str
+    trials: Sequence[Trial] = ()  # the last one has decided
+    scores: pd.DataFrame | None = None  # of the original, and of the model that the user gets
 
 
-def outcome_of(part: Part, decision: Decision, scores: pd.DataFrame | None = None) -> Outcome:
+def rejection(part: Part, decision: Decision, trials: Sequence[Trial] = ()) -> Outcome:
     advice = f". To decide, it takes about {part.more_data(decision.more_data)}" if decision.more_data else ""
-    if not decision.is_adapted:
-        return Outcome(part.name, False, decision.reason + advice, scores)
-    test = part.decide(scores)
-    return Outcome(part.name, True, "" if test.is_adapted else test.reason, scores)
+    return Outcome(part.name, False, decision.reason + advice, trials)
 
 
-def joined(workshop: Workshop, kept: dict[str, Path]) -> Path:
-    """The model with all parts that are kept."""
-    if len(kept) < 2:
-        return next(iter(kept.values()), workshop.original)
-    model = workshop.runner.folder / "both.ncm"
-    adapt_detector(f"--model={kept[CLASSIFIER]}", f"--forecast={kept[FORECAST]}", f"--out={model}")
-    return model
+def adapt_part(part: Part) -> tuple[Path, Outcome]:
+    """Only one candidate gets a test, or the test would be a second choice."""
+    candidates = part.candidates()
+    trials = part.judge(CHOICE, candidates)
+    passed = [trial for trial in trials if trial.decision.is_adapted]
+    if not passed:
+        return part.workshop.original, rejection(part, trials[-1].decision, trials)
+    best = part.best_of(passed)
+    (test,) = part.judge(TEST, {best.candidate: candidates[best.candidate]})
+    if objection := contradiction(best.decision, test.decision):
+        return part.workshop.original, Outcome(part.name, False, objection, [*trials, test])
+    return candidates[best.candidate], Outcome(part.name, True, best.decision.reason, [*trials, test])
 
 
 def adapt(workshop: Workshop, parts: Sequence[Part]) -> tuple[Path, list[Outcome]]:
-    kept: dict[str, Path] = {}
-    choices = []
+    """Each part starts from the model so far. The forecast comes first, since it changes the incidents,
+    whereas the classifier changes no suspicion."""
+    model, outcomes = workshop.original, []
     for part in parts:
-        (attempt,) = part.train(ADAPTED)
-        scores = part.scores(CHOICE, {BEFORE: workshop.original, AFTER: attempt})
-        decision = part.decide(scores)
-        choices.append((part, decision, scores))
-        if decision.is_adapted:
-            kept[part.name] = attempt
-    model = joined(workshop, kept)
-    tested = {BEFORE: workshop.original, AFTER: model}
-    return model, [outcome_of(part, decision, part.scores(TEST, tested) if decision.is_adapted else scores)
-                   for part, decision, scores in choices]
+        start = model
+        model, outcome = adapt_part(replace(part, workshop=replace(workshop, original=start)))
+        stage, _, scores, _ = outcome.trials[-1]
+        final = scores[scores.detector == (AFTER if outcome.is_adapted else BEFORE)].assign(detector=AFTER)
+        if start != workshop.original:
+            scores = part.scores(stage, {BEFORE: workshop.original})
+        outcomes.append(replace(outcome, scores=pd.concat([scores[scores.detector == BEFORE], final])))
+    return model, outcomes

@@ -1,123 +1,139 @@
 # SPDX-License-Identifier: MIT
-"""Whether an adapted part replaces the original: only for a sure gain, and if nothing else gets worse."""
+"""The rule by which each part is kept, on paired runs of the whole cluster."""
 
-import math
 from collections.abc import Iterator
 from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt.changes import (AFTER, BEFORE, change_of, classes_in, figure, mean_f1, pooled,
-                                            time_at_equal_rates)
-from neural_consensus.compare.scoring.truth import CLASSES, PRE_FAILURE
+from neural_consensus.adapt.changes import AFTER, BEFORE
+from neural_consensus.adapt.paired import Paired, paired
+from neural_consensus.compare.figures import Kind, estimate_of
+from neural_consensus.compare.scoring.diagnoses import (DIAGNOSED, FALSE_AMONG_FAULTS, FALSE_SECONDS,
+                                                        FALSE_WHEN_HEALTHY, OF_KIND)
+from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 
+NAMES = {FALSE_WHEN_HEALTHY: "false incidents", FALSE_AMONG_FAULTS: "false incidents among faults",
+         DIAGNOSED: "correct diagnoses", FALSE_SECONDS: "the seconds of false incidents"}
+OF_CLASSIFIER = (FALSE_WHEN_HEALTHY, DIAGNOSED)
+NO_WORSE = (*OF_CLASSIFIER, FALSE_AMONG_FAULTS, FALSE_SECONDS)
+OF_FORECAST = (DETECTION, FALSE_POSITIVES)
+LEAST_SEEDS = 3
 LEAST_FAULTS = 100
 LEAST_FALSE_POSITIVES = 5  # that the target allows in the held-out hours
-LEAST_GAIN = 0.01  # of F1, or as a share of the detection time
-LARGE_GAIN = 0.1  # as a share of a time, or of the wrong reports
-MOST_CLASS_LOSS = 0.08  # of F1
-MOST_SLOWER = 1.03
-MOST_MORE_ERRORS = 1.3
+# The probe has a veto if a kind of fault loses more diagnoses than both of these.
+MOST_LOST, MOST_LOST_SHARE = 2, 0.1
 
 
 class Decision(NamedTuple):
-    is_adapted: bool
     reason: str
+    gains: frozenset[str] = frozenset()  # the figures for which the part is kept
+    setbacks: frozenset[str] = frozenset()  # the figures that got worse, if only by chance
+    is_harmful: bool = False
     more_data: float = 0  # how many times as much held-out data would decide, if that is what lacks
 
-
-def by_gain(gain: float, margin: float, change: str, harms: list[str]) -> Decision:
-    if not gain >= LEAST_GAIN:
-        return Decision(False, f"{change}, which is no gain worth the risk")
-    if harms:
-        return Decision(False, f"{change}, but {harms[0]}")
-    if not gain > margin:
-        return Decision(False, f"{change}, which may be chance",
-                        2 * (margin / gain) ** 2 if math.isfinite(margin) else 2)
-    return Decision(True, change)
+    @property
+    def is_adapted(self) -> bool:
+        return bool(self.gains)
 
 
-def surely_falls(scores: pd.DataFrame, name: str) -> bool:
-    change = change_of(scores, figure(name))
-    return change.difference + change.margin < -LARGE_GAIN * change.before
+def contradiction(choice: Decision, test: Decision) -> str:
+    """How the test contradicts the choice, or nothing. It need not prove the gain a second time."""
+    if test.is_harmful:
+        return f"in the final test, {test.reason}"
+    return "in the final test, its gain turns into a loss" if choice.gains <= test.setbacks else ""
 
 
-def told(name: str, values: pd.Series) -> str:
-    return f"{name} from {values[BEFORE]:.3g} to {values[AFTER]:.3g}"
+def gain_of(figure: str, change: Paired) -> float:
+    return change.after - change.before if figure == DIAGNOSED else change.before - change.after
+
+
+def in_words(figure: str, change: Paired) -> str:
+    return f"{NAMES[figure]} {'rise' if change.after > change.before else 'fall'}"
+
+
+def setbacks_in(changes: dict[str, Paired]) -> frozenset[str]:
+    return frozenset(figure for figure, change in changes.items() if gain_of(figure, change) < 0)
+
+
+def gains_in(changes: dict[str, Paired]) -> list[str]:
+    return [figure for figure, change in changes.items()
+            if change.is_significant and gain_of(figure, change) > 0]
 
 
 def networks_of(scores: pd.DataFrame) -> Iterator[tuple[str, pd.DataFrame]]:
-    """The pooled figures of each, after the words that name it if there are several."""
+    """The scores of each, after the words that name it if there are several."""
     for network, own in scores.groupby("network"):
-        yield f"on {network} " if scores.network.nunique() > 1 else "", pooled(own)
+        yield f"on {network} " if scores.network.nunique() > 1 else "", own
+
+
+def probe_of(scores: pd.DataFrame) -> pd.DataFrame:
+    """By kind of fault: the correct diagnoses before and after, and the number of `faults`."""
+    own = scores[scores.figure.str.startswith(OF_KIND)]
+    kinds = own.groupby([own.figure.str.slice(len(OF_KIND)), "detector"])
+    table = kinds.part.sum().unstack(fill_value=0).reindex(columns=[BEFORE, AFTER])
+    return table.assign(faults=kinds.size().groupby(level=0).max()).astype(int)
 
 
 def harms_of_classifier(scores: pd.DataFrame) -> Iterator[str]:
-    for where, figures in networks_of(scores):
-        mean = mean_f1(figures)
-        if mean[AFTER] < mean[BEFORE] - LEAST_GAIN:
-            yield told(f"{where}it falls", mean)
-        for name in classes_in(figures):
-            f1 = figures.loc[f"f1_{name}"]
-            if f1[AFTER] < f1[BEFORE] - MOST_CLASS_LOSS:
-                yield told(f"{where}that of {name} falls", f1)
-        wrong = figures.loc["wrong_reports"]
-        if wrong[AFTER] > MOST_MORE_ERRORS * max(wrong[BEFORE], 1):
-            yield told(f"{where}wrong reports per observer-hour rise", wrong)
+    for where, own in dict([*networks_of(scores), ("", scores)]).items():
+        for figure in NO_WORSE:
+            change = paired(own, figure)
+            if change.is_significant and gain_of(figure, change) < 0:
+                yield f"{where}{in_words(figure, change)} significantly"
+        for kind, before, after, faults in probe_of(own).itertuples():
+            if before - after > max(MOST_LOST, MOST_LOST_SHARE * faults):
+                yield f"{where}it diagnoses {after} of {faults} {kind} faults instead of {before}"
 
 
 def on_classifier(scores: pd.DataFrame) -> Decision:
-    faults = scores.whole[(scores.figure == "faults_named") & (scores.detector == BEFORE)].sum()
-    if faults < LEAST_FAULTS:
-        return Decision(False, f"{faults:.0f} held-out faults prove nothing", LEAST_FAULTS / max(faults, 1))
-    seen = classes_in(pooled(scores))
-    for name in CLASSES:
-        if name not in seen and name != CLASSES[PRE_FAILURE]:
-            return Decision(False, f"no held-out run has the class {name}, which it may have forgotten")
-    change = change_of(scores, mean_f1)
-    words = told("the mean F1 goes", mean_f1(pooled(scores)))
-    harms = list(harms_of_classifier(scores))
-    if change.difference >= 0 and not harms and surely_falls(scores, "wrong_reports"):
-        return Decision(True, f"{words}, with fewer wrong reports")
-    return by_gain(change.difference, change.margin, words, harms)
-
-
-def harms_of_forecast(scores: pd.DataFrame, target: float) -> Iterator[str]:
-    """A detector that was far over its target may get slower to approach it."""
-    detectors = {"a lone observer's": ("lone_s", "lone_false_positives"),
-                 "the cluster's": ("detection_s", "false_positives")}
-    for where, figures in networks_of(scores):
-        equal = time_at_equal_rates(target)(figures)
-        if equal[AFTER] > MOST_SLOWER * equal[BEFORE]:
-            yield told(f"{where}it rises", equal) + " s"
-        for whose, names in detectors.items():
-            if names[0] not in figures.index:  # a recording has no cluster
-                continue
-            time, errors = (figures.loc[name] for name in names)
-            if errors[AFTER] > MOST_MORE_ERRORS * max(errors[BEFORE], target):
-                yield told(f"{where}{whose} false positives per pair-hour rise", errors)
-            errs_less = errors[BEFORE] > MOST_MORE_ERRORS * max(errors[AFTER], target)
-            if time[AFTER] > MOST_SLOWER * time[BEFORE] and not errs_less:
-                yield told(f"{where}{whose} time with the default setting rises", time) + " s"
+    changes = {figure: paired(scores, figure) for figure in OF_CLASSIFIER}
+    setbacks = setbacks_in(changes)
+    if harm := next(harms_of_classifier(scores), ""):
+        return Decision(harm, is_harmful=True)
+    seeds, faults = scores.seed.nunique(), changes[DIAGNOSED].out_of
+    if (times := max(LEAST_SEEDS / seeds, LEAST_FAULTS / max(faults, 1))) > 1:
+        reason = f"{faults:.0f} faults of {seeds} seed{'s' * (seeds > 1)} prove nothing"
+        return Decision(reason, setbacks=setbacks, more_data=times)
+    if gains := gains_in(changes):
+        return Decision(f"{in_words(gains[0], changes[gains[0]])} significantly", frozenset(gains), setbacks)
+    return Decision("no significant gain in false incidents or correct diagnoses", setbacks=setbacks)
 
 
 def lack_of_hours(hours: float, target: float) -> Decision | None:
     needed = LEAST_FALSE_POSITIVES / target
     if hours >= needed:
         return None
-    return Decision(False, f"{hours:.2g} held-out pair-hours prove nothing", needed / max(hours, 1e-6))
+    return Decision(f"{hours:.2g} held-out pair-hours prove nothing", more_data=needed / max(hours, 1e-6))
+
+
+def misses_target(scores: pd.DataFrame, model: str, target: float) -> bool:
+    """Whether the whole interval of its false positives is above the target."""
+    errors = scores[(scores.figure == FALSE_POSITIVES) & (scores.detector == model)]
+    return estimate_of(errors, Kind.RATE).low > target
+
+
+def harms_of_forecast(scores: pd.DataFrame, target: float) -> Iterator[str]:
+    """A forecast may get slower only where the original is over its target."""
+    for where, own in networks_of(scores):
+        time, errors = (paired(own, figure) for figure in OF_FORECAST)
+        # One bad seed widens the interval, so a significant rise to well over the target counts, too.
+        has_risen = errors.is_significant and errors.after > max(errors.before, 2 * target)
+        if has_risen or misses_target(own, AFTER, target):
+            yield f"{where}{errors.after:.1f} false positives per pair-hour exceed the target of {target:g}"
+        if time.is_significant and time.after > time.before and errors.before <= target:
+            yield f"{where}the cluster detects crashes significantly later"
 
 
 def on_forecast(scores: pd.DataFrame, target: float) -> Decision:
-    hours = scores.whole[(scores.figure == "lone_false_positives") & (scores.detector == BEFORE)].sum()
-    if lack := lack_of_hours(hours, target):
+    changes = {figure: paired(scores, figure) for figure in OF_FORECAST}
+    gains, setbacks = gains_in(changes), setbacks_in(changes)
+    if lack := lack_of_hours(changes[FALSE_POSITIVES].out_of, target):
         return lack
-    measure = time_at_equal_rates(target)
-    change = change_of(scores, measure)
-    gain = -change.difference / change.before
-    words = told("the detection time at equal false positives goes", measure(pooled(scores))) + " s"
-    harms = list(harms_of_forecast(scores, target))
-    # A few silences move the time at equal rates, but hardly that of the default setting.
-    if gain >= LARGE_GAIN and not harms and surely_falls(scores, "lone_s"):
-        return Decision(True, f"{words}, and the default setting is faster")
-    return by_gain(gain, change.margin / change.before, words, harms)
+    if harm := next(harms_of_forecast(scores, target), ""):
+        return Decision(harm, is_harmful=True)
+    if DETECTION in gains:
+        return Decision("the cluster detects crashes significantly sooner", frozenset([DETECTION]), setbacks)
+    if FALSE_POSITIVES in gains and any(misses_target(own, BEFORE, target) for _, own in networks_of(scores)):
+        return Decision("false positives return to their target", frozenset([FALSE_POSITIVES]), setbacks)
+    return Decision("the cluster does not detect crashes significantly sooner", setbacks=setbacks)

@@ -16,10 +16,9 @@ def main() -> None:
     given.out.parent.mkdir(parents=True, exist_ok=True)
     model, tried = adapt(workshop, [part for part in planned if isinstance(part, Part)])
     outcomes = [*tried, *(outcome for outcome in planned if isinstance(outcome, Outcome))]
-    table = report.table_of(outcomes, workshop.target)
-    written = files.write(model, given.out, workshop, outcomes, table)
+    written = files.write(model, given.out, workshop, outcomes)
     with output() as out:
-        print("", *report.terminal_lines(outcomes, table), "", *written, sep="\n", file=out)
+        print("", *report.terminal_lines(outcomes, workshop.target), *written, sep="\n", file=out)
 
 
 if __name__ == "__main__":

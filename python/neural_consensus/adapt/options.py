@@ -12,7 +12,8 @@ from typing import Any
 
 import pandas as pd
 
-from neural_consensus.adapt.adaptation import Outcome, outcome_of
+from neural_consensus.adapt import probe
+from neural_consensus.adapt.adaptation import Outcome, rejection
 from neural_consensus.adapt.decisions import LEAST_FALSE_POSITIVES
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
 from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
@@ -30,7 +31,8 @@ from neural_consensus.sweep.runner import Runner, has_other_results
 MAGIC = b"NCMODEL"
 HELP = """\
 Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
-each of them only if held-out data show a gain. doc/adapt.md has the method. For example:
+each of them only if held-out runs show a gain: sooner detection for the forecast, and fewer false
+incidents or more correct diagnoses for the classifier. doc/adapt.md has the rules. For example:
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
@@ -38,7 +40,8 @@ each of them only if held-out data show a gain. doc/adapt.md has the method. For
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm"""
 AFTER = """\
 Recordings and files of pauses are split by time: half trains, a quarter chooses, a quarter tests.
-Runs with faults always have random ones, beside any of your own.
+Runs with faults always have random ones, beside any of your own. The healthy runs that judge the
+classifier last twice the --duration.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
 interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
 options, 130 after an interruption."""
@@ -59,7 +62,7 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
         help="heartbeats of healthy hosts for the forecast, any number; the classifier needs a network")
     add("--minutes", type=float, default=60, metavar="N",
         help="simulated on each network to train each part (default: 60)")
-    add("--runs", type=int, default=6, metavar="N", help="held-out ones to choose, and to test (default: 6)")
+    add("--runs", type=int, default=6, metavar="N", help="seeds to choose, and to test (default: 6)")
     add("--work", type=Path, default="results/adapt", metavar="DIR", help="for runs (default: results/adapt)")
     of_compare.add_run_options(options)
     options.set_defaults(question=[])
@@ -138,6 +141,8 @@ def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
 def forecast_of(workshop: Workshop, given: argparse.Namespace,
                 summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
+    if workshop.other_forecast:
+        return Outcome(FORECAST, False, "the attribute Forecast takes its place")
     if given.recording:
         beats = read_recordings(given.recording)
     elif any("trace_start_s" in summary["network"]["parameters"] for summary in summaries.values()):
@@ -145,11 +150,19 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
     elif reason := lack_of_pauses(files_of_pauses(summaries.values()), workshop.target):
         return Outcome(FORECAST, False, reason)
     else:
-        return Forecast(workshop, {case: int(each["options"]["nodes"]) for case, each in summaries.items()})
+        return Forecast(workshop)
     if beats is None:
         return Outcome(FORECAST, False, "on a measured network, it needs the heartbeats as --recording")
     part = RecordedForecast(workshop, beats)
-    return outcome_of(part, lack) if (lack := part.lack()) else part
+    return rejection(part, lack) if (lack := part.lack()) else part
+
+
+def probe_faults(case: Case, given: argparse.Namespace, servers: int) -> list[str]:
+    """Those that the servers of this case can have. Tendermint refuses some lies, for example."""
+    def are_possible(*faults: str) -> bool:
+        return not of_compare.complaint_about(case, given, *probe.options_of(faults, servers))
+
+    return list(probe.FAULTS if are_possible(*probe.FAULTS) else filter(are_possible, probe.FAULTS))
 
 
 def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: bool) -> Part | Outcome:
@@ -162,7 +175,8 @@ def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: boo
                            f"it learns from random faults, which {each.name} cannot have ({complaint})")
     if of_compare.complaint_about(case, given, "--detector=lstm"):
         return Outcome(CLASSIFIER, False, "its training needs LibTorch, which this build lacks")
-    return Classifier(workshop)
+    return Classifier(workshop, {each.name: probe_faults(each, given, workshop.servers[each.name])
+                                 for each in workshop.comparison.cases})
 
 
 def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
@@ -181,7 +195,8 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                             seeds=range(given.seed, given.seed + given.runs),
                             warm_up_s=given.warm_up, duration_s=given.duration,
                             faults=of_compare.faults_of(given))
-    workshop = Workshop(original, text.partition(":")[0], comparison, given.minutes,
+    servers = {case: int(summary["options"]["nodes"]) for case, summary in summaries.items()}
+    workshop = Workshop(original, text.partition(":")[0], comparison, servers, given.minutes,
                         Runner(given.work, given.simulator, given))
     if reason := obstacle_in(summaries.values(), workshop.detector):
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]

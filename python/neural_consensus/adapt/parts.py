@@ -1,30 +1,44 @@
 # SPDX-License-Identifier: MIT
-"""The two parts of a model, and how each is trained and scored on simulated networks."""
+"""The two parts of a model, and how each is trained and judged on simulated networks."""
 
-import dataclasses
 import math
 from abc import ABC, abstractmethod
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import ClassVar, NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt import decisions, recipes
+from neural_consensus.adapt import decisions, probe, recipes, runs
+from neural_consensus.adapt.changes import AFTER, BEFORE, pooled
 from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.workshop import TEST, Stage, Workshop
-from neural_consensus.compare.runs import NO_ANOMALY_SCORES, Run, Sample
+from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, Stage, Workshop
+from neural_consensus.compare.runs import Run, Sample
+from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
 
 FORECAST, CLASSIFIER = "forecast", "classifier"
+FINE_TUNED, HALFWAY = "fine-tuned", "halfway back"
 HEALTHY_RUN_S = 900  # longer than the youth of a path
+# These lies look like loss, so a model that learns them accuses honest servers.
+UNLEARNED = "--fault-weights=byzantine-selective:0,byzantine-vote-withholding:0"
 
 Models = Mapping[str, Path]  # by name
 
 
-class Part(ABC):
-    name: str
+class Trial(NamedTuple):
+    """A candidate beside the model from which it was trained."""
 
-    def __init__(self, workshop: Workshop) -> None:
-        self.workshop = workshop
+    stage: Stage
+    candidate: str
+    scores: pd.DataFrame
+    decision: Decision
+
+
+@dataclass(frozen=True)  # type: ignore[misc]  # older versions of mypy refuse abstract dataclasses
+class Part(ABC):
+    name: ClassVar[str]
+    workshop: Workshop
 
     @abstractmethod
     def train(self, *ways: str) -> list[Path]:
@@ -38,66 +52,107 @@ class Part(ABC):
     def decide(self, scores: pd.DataFrame) -> Decision:
         ...
 
+    def candidates(self) -> Models:
+        return {FINE_TUNED: self.train(recipes.ADAPTED)[0]}
+
+    def judge(self, stage: Stage, candidates: Models) -> list[Trial]:
+        scores = self.scores(stage, {BEFORE: self.workshop.original, **candidates})
+        return [self.trial_of(stage, name, scores[~scores.detector.isin(set(candidates) - {name})])
+                for name in candidates]
+
+    def trial_of(self, stage: Stage, candidate: str, scores: pd.DataFrame) -> Trial:
+        pair = scores.replace({"detector": {candidate: AFTER}}).reset_index(drop=True)
+        return Trial(stage, candidate, pair, self.decide(pair))
+
+    def best_of(self, trials: Sequence[Trial]) -> Trial:
+        return trials[0]
+
     def more_data(self, times: float) -> str:
         """What gives so many times as much held-out data."""
         return f"--runs={math.ceil(times * len(self.workshop.comparison.seeds))}"
 
 
+@dataclass(frozen=True)
 class Classifier(Part):
     name = CLASSIFIER
+    probes: Mapping[str, Sequence[str]]  # by case, the faults of the probe that its servers can have
 
     def train(self, *ways: str) -> list[Path]:
-        """adapt-detector holds out every fourth run, and fits the report rules on these."""
+        return self.train_with([recipes.of_classifier(way, self.workshop.minutes) for way in ways])
+
+    def with_minutes(self, minutes: float) -> "Classifier":
+        return replace(self, workshop=replace(self.workshop, minutes=minutes))
+
+    def training_faults(self, sample: Sample) -> Sequence[str]:
+        """Three kinds of runs take turns. A model forgets what its training lacks, and a few runs with random
+        faults lack several kinds."""
+        case, sizes = sample.case, sample.comparison
+        at_random = sizes.faults if case.value_of("fault-weights") else (*sizes.faults, UNLEARNED)
+        of_each_kind = probe.training_options_of(self.probes[case.name], self.workshop.servers[case.name],
+                                                 sample.seed, sizes.duration_s)
+        return [(), at_random, of_each_kind][sample.seed % 3]
+
+    def train_with(self, recipes: Sequence[Sequence[str]]) -> list[Path]:
         workshop, sizes = self.workshop, self.workshop.comparison
-        samples = workshop.training_samples(sizes.duration_s, sizes.warm_up_s, least_runs=4)
-        samples.sort(key=lambda sample: sample.case.name)
-        jobs = [workshop.job_of(sample.faults()) for sample in samples]
+        warm_up_s = min(sizes.warm_up_s, runs.FEATURE_MEMORY_S)
+        jobs = [workshop.job_of(sample, *sample.observations, *self.training_faults(sample))
+                for sample in workshop.training_samples(sizes.duration_s, warm_up_s, multiple=3)]
         data = [f"--data={job.place}" for job in jobs]
-        options = [recipes.of_classifier(way, workshop.minutes) + data for way in ways]
-        return workshop.trained(self.name, options, jobs)
+        return workshop.trained(self.name, [[*recipe, *data] for recipe in recipes], jobs)
+
+    def candidates(self) -> Models:
+        (tuned,) = self.train(recipes.ADAPTED)
+        return {FINE_TUNED: tuned, HALFWAY: self.workshop.halfway_back(tuned)}
 
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
-        def runs_of(sample: Sample) -> Iterator[Run]:
-            run = sample.faults_of_baselines(sample.detectors)
-            yield dataclasses.replace(run, options=[*run.options, NO_ANOMALY_SCORES])
-            if stage is TEST:  # only the report shows its incidents
-                yield sample.healthy(tunes=False)
+        return self.scores_in(runs.of_classifiers, self.name, stage, models)
 
-        texts = {name: self.workshop.text_of(file) for name, file in models.items()}
-        return self.workshop.scores(self.name, stage, texts, runs_of)
+    def scores_in(self, runs_of: Callable[[Sample], list[Run]], label: str, stage: Stage,
+                  models: Models) -> pd.DataFrame:
+        """All models name the same forecast, so that they share their suspicions."""
+        forecast = self.workshop.other_forecast or self.workshop.original
+        return self.workshop.scores(label, stage, models, runs_of, f",forecast={forecast}")
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_classifier(scores)
+
+    def judge(self, stage: Stage, candidates: Models) -> list[Trial]:
+        """The probe can only veto, so it is needless once the choice has rejected all candidates."""
+        def runs_of(sample: Sample) -> list[Run]:
+            case = sample.case.name
+            return runs.of_probe(sample, self.probes[case], self.workshop.servers[case])
+
+        trials = super().judge(stage, candidates)
+        if stage is CHOICE and not any(trial.decision.is_adapted for trial in trials):
+            return trials
+        probed = self.scores_in(runs_of, "probe", stage, {BEFORE: self.workshop.original, **candidates})
+        return [self.trial_of(stage, name, pd.concat([scores, probed[probed.detector.isin([BEFORE, name])]]))
+                for _, name, scores, _ in trials]
+
+    def best_of(self, trials: Sequence[Trial]) -> Trial:
+        def rank(trial: Trial) -> tuple[float, float]:
+            figures = pooled(trial.scores)[AFTER]
+            return figures[FALSE_WHEN_HEALTHY], -figures[DIAGNOSED]
+
+        return min(trials, key=rank)
 
 
 class Forecast(Part):
     name = FORECAST
 
-    def __init__(self, workshop: Workshop, servers: dict[str, int]) -> None:
-        """`servers` has their number in each case whose crashes are simulated, beside the replays."""
-        super().__init__(workshop)
-        self.servers = servers
-
     def train(self, *ways: str) -> list[Path]:
         """These runs have no warm-up, in which partitions would have no label."""
         workshop = self.workshop
-        observing = f"--detector={workshop.text_of(workshop.original)},classes=0"  # for readings of the heap
-        jobs = [workshop.job_of(sample.healthy(), observing)
+        jobs = [workshop.job_of(sample, "--heartbeat-trace")
                 for sample in workshop.training_samples(HEALTHY_RUN_S, warm_up_s=0)]
         recordings = [f"--recording={job.place}/heartbeats.csv" for job in jobs]
         return workshop.trained(self.name, [recipes.of_forecast(way) + recordings for way in ways], jobs)
 
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
-        texts = {name: f"{self.workshop.text_of(file)},classes=0" for name, file in models.items()}
-        arguments = {"models": {texts[name]: str(file) for name, file in models.items()},
-                     "target": self.workshop.target}
+        def runs_of(sample: Sample) -> list[Run]:
+            return runs.of_forecasts(sample, self.workshop.servers[sample.case.name])
 
-        def runs_of(sample: Sample) -> Iterator[Run]:
-            yield dataclasses.replace(sample.healthy(), scorer="forecasts", arguments=arguments)
-            if sample.case.name in self.servers:
-                yield sample.outages_in_turn("host-crash", self.servers[sample.case.name], [])
-
-        return self.workshop.scores(self.name, stage, texts, runs_of)
+        return self.workshop.scores(self.name, stage, models, runs_of, NO_CLASSES)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_forecast(scores, self.workshop.target)

@@ -1,23 +1,23 @@
 # SPDX-License-Identifier: MIT
 """Draws each part before and after adapting."""
 
+import textwrap
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import pandas as pd
 
 from neural_consensus.adapt.adaptation import Outcome
-from neural_consensus.adapt.changes import AFTER, BEFORE, classes_in, curve_of, mean_f1, pooled
-from neural_consensus.adapt.parts import CLASSIFIER
+from neural_consensus.adapt.changes import AFTER, BEFORE, curve_of, pooled
+from neural_consensus.adapt.report import Row, is_replayed, rows_of
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.plot_style import COLOURS, plt, save
 
 COLOUR = {BEFORE: COLOURS[7], AFTER: COLOURS[4]}
 
 
-def draw_forecast(axes: Any, figures: pd.DataFrame, target: float) -> None:
+def draw_curves(axes: Any, figures: pd.DataFrame, target: float) -> None:
     for model, colour in {**COLOUR, TIMEOUT: COLOURS[1]}.items():
         curve = curve_of(figures[model])
         axes.plot(curve.index.to_numpy(), curve.to_numpy(), color=colour, label=model, linewidth=2)
@@ -26,28 +26,32 @@ def draw_forecast(axes: Any, figures: pd.DataFrame, target: float) -> None:
     axes.xaxis.set_major_formatter("{x:g}")
     axes.set(xlabel="false positives per pair-hour", ylabel="a lone observer's detection time, s",
              xlim=(0, 30 * target), ylim=(0, None))
+    axes.legend()
 
 
-def draw_classifier(axes: Any, figures: pd.DataFrame) -> None:
-    names = classes_in(figures)
-    places = np.arange(len(names) + 1)
-    for shift, (model, colour) in zip((-0.2, 0.2), COLOUR.items()):
-        values = [*(figures[model][f"f1_{name}"] for name in names), mean_f1(figures)[model]]
-        axes.bar(places + shift, values, 0.4, color=colour, label=model)
-    axes.set_xticks(places, [*names, "mean"], rotation=30, ha="right")
-    axes.set(ylabel="F1", ylim=(0, 1))
+def draw_bars(axes: Any, row: Row, figures: pd.DataFrame) -> None:
+    values = row.measure(figures)[list(COLOUR)]
+    heights = row.scale * values.fillna(0).to_numpy()
+    bars = axes.bar(list(COLOUR), heights, 0.7, color=list(COLOUR.values()))
+    axes.bar_label(bars, [row.cell(value) for value in values], padding=2)
+    axes.set(xlabel=textwrap.fill(row.title, 24, break_on_hyphens=False), yticks=[], ylim=(0, 1.15 * heights.max() or 1))
+    axes.spines["left"].set_visible(False)
+
+
+def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
+    scores = outcome.trials[-1].scores
+    figure.suptitle(f"{outcome.part}: {'adapted' if outcome.is_adapted else 'attempt not kept'}")
+    if is_replayed(scores):
+        draw_curves(figure.subplots(), pooled(scores), target)
+        return
+    rows = [row for row in rows_of(outcome.part, scores, target) if not row.is_detail]
+    for axes, row in zip(figure.subplots(1, len(rows)), rows):
+        draw_bars(axes, row, pooled(scores))
 
 
 def draw(outcomes: Sequence[Outcome], target: float, path: Path) -> None:
-    """Each outcome has scores."""
-    figure, panels = plt.subplots(1, len(outcomes), figsize=(4.8 * len(outcomes), 3.5), squeeze=False)
-    for axes, outcome in zip(panels[0], outcomes):
-        if outcome.part == CLASSIFIER:
-            draw_classifier(axes, pooled(outcome.scores))
-        else:
-            draw_forecast(axes, pooled(outcome.scores), target)
-        result = "adapted" if outcome.is_adapted else "attempt not kept"
-        axes.set_title(f"{outcome.part}: {result}", pad=24)
-        axes.legend(loc="lower center", bbox_to_anchor=(0.5, 0.98), ncol=4, columnspacing=1)
-    figure.tight_layout()
+    """Each outcome has trials."""
+    figure = plt.figure(figsize=(4.8 * len(outcomes), 3), constrained_layout=True)
+    for own, outcome in zip(figure.subfigures(1, len(outcomes), squeeze=False, wspace=0.1)[0], outcomes):
+        draw_part(own, outcome, target)
     save(figure, path)

@@ -5,15 +5,17 @@ import math
 
 ADAPTED, SCRATCH = "adapted", "from scratch"
 STARTS = {ADAPTED: "--all-layers", SCRATCH: "--from-scratch"}
+RATES = {ADAPTED: 0.001, SCRATCH: 0.003}  # of the classifier
 
 
-def of_classifier(way: str, minutes: float) -> list[str]:
-    """Less data gets more epochs, so that the steps do not become too few."""
-    epochs = max(round(3 * math.sqrt(60 / minutes)), 3)
+def of_classifier(way: str, minutes: float, length: float = 1, rate: float | None = None) -> list[str]:
+    """Less data gets more epochs, so that the steps do not become too few. `length` multiplies them.
+
+    The report rules stay, since a fit to few runs trades false incidents for diagnoses."""
+    epochs = max(round(length * 3 * math.sqrt(60 / minutes)), 1)
     windows = round(50_000 * min(minutes / 60, 4))
-    rate = {ADAPTED: 0.001, SCRATCH: 0.003}[way]
-    return [STARTS[way], "--known=labels", "--all-windows", "--input-noise=0.1", f"--epochs={epochs}",
-            f"--windows-per-epoch={windows}", f"--learning-rate={rate}"]
+    return [STARTS[way], "--known=labels", "--weights-only", "--all-windows", "--input-noise=0.2",
+            f"--epochs={epochs}", f"--windows-per-epoch={windows}", f"--learning-rate={rate or RATES[way]}"]
 
 
 def of_forecast(way: str) -> list[str]:

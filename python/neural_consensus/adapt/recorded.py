@@ -4,15 +4,17 @@
 import math
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 
 import numpy as np
 import pandas as pd
 
-from neural_consensus.adapt import decisions, recipes
+from neural_consensus.adapt import decisions, lone_observer, recipes
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import FORECAST, Models, Part
-from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage, Workshop
+from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage
 from neural_consensus.compare.scoring.forecasts import replayed
 from neural_consensus.compare.scoring.score import Score
 from neural_consensus.importers.program import refusing
@@ -38,18 +40,28 @@ def read_recordings(files: Sequence[str]) -> pd.DataFrame:
     return pd.concat(tables, ignore_index=True)
 
 
+@dataclass(frozen=True)
 class RecordedForecast(Part):
     name = FORECAST
+    recording: pd.DataFrame
 
-    def __init__(self, workshop: Workshop, beats: pd.DataFrame) -> None:
-        super().__init__(workshop)
-        # A file without these columns has the server 0, which the programs refuse.
-        unused = beats[PAIR].to_numpy().max() + 1
-        self.beats = beats.replace({"observer": {0: unused}, "target": {0: unused + 1}})
-        pairs = beats.groupby(PAIR)
-        self.share = pairs.cumcount() / pairs.sent_s.transform("size")  # of its pair's heartbeats before it
-        periods_s = pairs.sent_s.diff().groupby([beats.observer, beats.target]).median()
-        self.hours = max((periods_s * pairs.size()).sum(), 1) / 3600
+    @cached_property
+    def beats(self) -> pd.DataFrame:
+        """A file without the columns of the pair has the server 0, which the programs refuse."""
+        unused = self.recording[PAIR].to_numpy().max() + 1
+        return self.recording.replace({"observer": {0: unused}, "target": {0: unused + 1}})
+
+    @cached_property
+    def share(self) -> pd.Series:
+        """For each heartbeat, the share of its pair's heartbeats that came before it."""
+        pairs = self.beats.groupby(PAIR)
+        return pairs.cumcount() / pairs.sent_s.transform("size")
+
+    @cached_property
+    def hours(self) -> float:
+        pairs = self.beats.groupby(PAIR)
+        periods_s = pairs.sent_s.diff().groupby([self.beats.observer, self.beats.target]).median()
+        return max((periods_s * pairs.size()).sum(), 1) / 3600
 
     def lack(self) -> Decision | None:
         """Known before any training."""
@@ -59,7 +71,7 @@ class RecordedForecast(Part):
         samples = (arrivals - 1).clip(lower=0).sum()  # each is the time from one arrival to the next
         times = max(LEAST_SAMPLES / max(samples, 1), LEAST_WARM_UP / max(arrivals.max(), 1))
         if times > 1:
-            lacks.append(Decision(False, f"{self.beats.arrived_s.count()} heartbeats are too few", times))
+            lacks.append(Decision(f"{self.beats.arrived_s.count()} heartbeats are too few", more_data=times))
         return max(lacks, key=lambda lack: lack.more_data if lack else 0)
 
     def train(self, *ways: str) -> list[Path]:
@@ -90,7 +102,7 @@ class RecordedForecast(Part):
             return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True).assign(observers=observers)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
-        return decisions.on_forecast(scores, self.workshop.target)
+        return lone_observer.on_forecast(scores, self.workshop.target)
 
     def more_data(self, times: float) -> str:
         return f"a recording of {math.ceil(times * self.hours)} pair-hours"

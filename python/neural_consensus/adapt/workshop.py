@@ -17,7 +17,6 @@ import pandas as pd
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import Run, Sample, samples_of
-from neural_consensus.compare.scoring.score import summary_of
 from neural_consensus.programs import program
 from neural_consensus.progress import say
 from neural_consensus.sweep import used_files
@@ -36,6 +35,7 @@ TRAINING = Stage("training", 700_000, (0, 0.5))
 CHOICE = Stage("choice", 800_000, (0.5, 0.75))
 TEST = Stage("test", 900_000, (0.75, 1))
 STRETCH_OPTIONS = ("stretch", "stalls-stretch")  # cut a recorded network, and files of pauses
+NO_CLASSES = ",classes=0"  # a key of the detector, which saves time and leaves its traffic as it is
 
 
 @dataclass(frozen=True)
@@ -43,12 +43,18 @@ class Workshop:
     original: Path
     detector: str  # neural or lstm
     comparison: Comparison  # the networks, and the sizes of held-out runs
+    servers: Mapping[str, int]  # their number, by case
     minutes: float  # of each network, that each part is trained on
     runner: Runner
 
     @property
     def target(self) -> float:
         return self.comparison.cases[0].target
+
+    @property
+    def other_forecast(self) -> str | None:
+        """The file whose forecast the user has put in place of the model's."""
+        return self.comparison.cases[0].value_of("ns3::NeuralFailureDetector::Forecast")
 
     def text_of(self, model: Path) -> str:
         return f"{self.detector}:model={model}"
@@ -60,15 +66,18 @@ class Workshop:
         first = stage.first_seed + self.comparison.seeds.start
         return dataclasses.replace(self.comparison, cases=tuple(cases), seeds=range(first, first + runs))
 
-    def training_samples(self, longest_s: float, warm_up_s: float, least_runs: int = 1) -> list[Sample]:
-        runs = max(math.ceil(60 * self.minutes / longest_s), least_runs)
+    def training_samples(self, longest_s: float, warm_up_s: float, multiple: int = 1) -> list[Sample]:
+        """Their number in each case is a multiple of `multiple`."""
+        runs = multiple * math.ceil(60 * self.minutes / longest_s / multiple)
         return samples_of(dataclasses.replace(self.at(TRAINING, runs), warm_up_s=warm_up_s,
                                               duration_s=round(60 * self.minutes / runs, 1)))
 
-    def job_of(self, run: Run, *more: str) -> Job:
+    def job_of(self, sample: Sample, *more: str) -> Job:
         """For a run that is trained on."""
-        options = [*run.options, *more]
-        return Job(f"{run.case.name}, seed {run.seed}", options, self.runner.place_of(options, "training"),
+        detector = f"--detector={self.text_of(self.original)}{NO_CLASSES}"
+        options = sample.options_of([detector, *more], sample.comparison.duration_s)
+        place = self.runner.place_of(options, "training")
+        return Job(f"{sample.case.name}, seed {sample.seed}", options, place,
                    [sys.executable, "-m", "neural_consensus.adapt.keep"])
 
     def trained(self, part: str, recipes: Sequence[Sequence[str]], jobs: Sequence[Job] = ()) -> list[Path]:
@@ -76,7 +85,9 @@ class Workshop:
         trainer = program("adapt-detector")
         commands = {}
         for recipe in recipes:
-            options = [f"--model={self.original}", f"--seed={self.comparison.seeds.start}", *recipe]
+            has_seed = any(option.startswith("--seed=") for option in recipe)
+            seed = [] if has_seed else [f"--seed={self.comparison.seeds.start}"]
+            options = [f"--model={self.original}", *seed, *recipe]
             # The files of runs come and go, so their places stand for them.
             key = self.runner.place_of(options[:1] if jobs else options, " ".join([trainer, *options])).name
             commands[self.runner.folder / f"{part}-{key}.ncm"] = options
@@ -105,15 +116,21 @@ class Workshop:
         used_files.keep(place, states)
         (place / "model.ncm").rename(model)
 
-    def scores(self, part: str, stage: Stage, detectors: Mapping[str, str],
-               runs_of: Callable[[Sample], Iterable[Run]]) -> pd.DataFrame:
-        """Of detectors that watch the same runs. `detectors` has their texts by name."""
+    def halfway_back(self, tuned: Path) -> Path:
+        """The model whose classifier has the mean of the fine-tuned and the original weights."""
+        model = tuned.with_stem(f"{tuned.stem}-halfway")
+        adapt_detector(f"--model={tuned}", f"--average-with={self.original}", f"--out={model}")
+        return model
+
+    def scores(self, label: str, stage: Stage, models: Mapping[str, Path],
+               runs_of: Callable[[Sample], Iterable[Run]], keys: str = "") -> pd.DataFrame:
+        """Of models on the same seeds. `models` has their files by name, and each gets these `keys`."""
+        detectors = {name: self.text_of(file) + keys for name, file in models.items()}
         comparison = dataclasses.replace(self.at(stage, len(self.comparison.seeds)), detectors=detectors)
         engine = Engine(comparison, self.runner)
-        engine.simulate(f"{part.capitalize()}, {stage.name}",
+        engine.simulate(f"{label.capitalize()}, {stage.name}",
                         [run for sample in engine.samples for run in runs_of(sample)])
-        servers = max(int(summary_of(place)["options"]["nodes"]) for _, place in engine.made)
-        scores = engine.scores.assign(observers=servers - 1)
+        scores = engine.scores.assign(observers=max(self.servers.values()) - 1)
         return scores.replace({"detector": {text: name for name, text in detectors.items()}})
 
 

@@ -57,9 +57,9 @@ def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
 def first_runs(sample: Sample) -> Iterator[Run]:
     """These need no baselines, and the healthy one tunes them."""
     if sample.comparison.asks("speed", "classes", "waits"):
-        yield sample.healthy()
+        yield from sample.healthy()
     if sample.comparison.asks("classes", "warnings"):
-        yield sample.faults()
+        yield from sample.faults()
 
 
 def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tuning) -> Iterator[Run]:
@@ -67,11 +67,11 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
     comparison = sample.comparison
     claimed = [text for name, text in lineup.items() if not name.endswith(SLOW_SIDE)]
     classical = [text for text in dict.fromkeys(claimed) if text not in sample.detectors]
-    if comparison.asks("classes", "warnings") and classical:
-        yield sample.faults_of_baselines(classical)
+    if comparison.asks("classes", "warnings"):
+        yield from sample.faults_of(classical)
     if comparison.asks("speed"):
         for kind in comparison.outages:
-            yield sample.outages_in_turn(kind, tuning.cluster.servers, list(lineup.values()))
+            yield from sample.outages_in_turn(kind, tuning.cluster.servers, list(lineup.values()))
     if comparison.asks("waits") and sample.case.has_waits:
         for text in [*sample.detectors, *classical]:
             yield sample.waits(text, [f"--act-on={text}"])

@@ -40,7 +40,10 @@ def observing(detectors: Iterable[str]) -> list[str]:
 
 @dataclass(frozen=True)
 class Sample:
-    """One seed of one case. Its methods describe the runs."""
+    """One seed of one case. Its methods describe the runs.
+
+    Each run has one detector. Detectors send doubts, probes and gossip, so in a shared run they would change
+    each other's network."""
 
     comparison: Comparison
     case: Case
@@ -60,38 +63,45 @@ class Sample:
     def detectors(self) -> list[str]:
         return list(dict.fromkeys(self.comparison.detectors.values()))
 
-    def healthy(self, tunes: bool = True) -> Run:
-        """Counts false positives. If it `tunes`, its heartbeats are replayed to all classical settings."""
-        options = [*observing(self.detectors), NO_ANOMALY_SCORES, "--heartbeat-trace"]
-        return self._run(options, self.comparison.duration_s, "healthy", detectors=self.detectors,
-                         timeout_s=self.comparison.timeout_s if tunes else None)
+    @property
+    def observations(self) -> list[str]:
+        """The options that write the features, and the oracle's output for them."""
+        profile = ["--profile=vitals"] if self.case.value_of("profile") is None else []
+        return ["--oracle", "--observations", *profile]
 
-    def outages_in_turn(self, kind: str, servers: int, baselines: Sequence[str]) -> Run:
-        starts = [1 + OUTAGE_GAP_S * turn for turn in range(min(servers, MOST_OUTAGES))]
+    def healthy(self, tunes: bool = True) -> list[Run]:
+        """Counts false positives. If it `tunes`, the heartbeats of the reference's run are replayed to all
+        classical settings."""
+        reference, *others = self.detectors
+        duration_s, timeout_s = self.comparison.duration_s, self.comparison.timeout_s if tunes else None
+        run = self.observed_by(reference, ["--heartbeat-trace"], duration_s, "healthy", is_reference=True,
+                               timeout_s=timeout_s)
+        return [run, *(self.observed_by(text, [], duration_s, "healthy") for text in others)]
+
+    def outages_in_turn(self, kind: str, servers: int, baselines: Sequence[str],
+                        after_s: float = 0) -> list[Run]:
+        starts = [after_s + 1 + OUTAGE_GAP_S * turn for turn in range(min(servers, MOST_OUTAGES))]
         return self.outages(kind, dict(enumerate(starts, 1)), baselines)
 
-    def outages(self, kind: str, starts: dict[int, float], baselines: Sequence[str] = ()) -> Run:
-        """All detectors observe the same outages. `starts` has their times by server."""
-        detectors = list(dict.fromkeys([*self.detectors, *baselines]))
+    def outages(self, kind: str, starts: dict[int, float], baselines: Sequence[str] = ()) -> list[Run]:
+        """All detectors meet the same outages. `starts` has their times by server."""
         faults = [f"--fault={kind}@{start:g}s+{DOWN_S}s:node={server}" for server, start in starts.items()]
-        options = [*observing(detectors), NO_ANOMALY_SCORES, *faults]
         duration_s = max(starts.values()) + DOWN_S + RECOVERY_S + 1  # a fault starts up to a period late
-        return self._run(options, duration_s, "outages", detectors=detectors)
+        return [self.observed_by(text, faults, duration_s, "outages")
+                for text in dict.fromkeys([*self.detectors, *baselines])]
 
-    def faults(self) -> Run:
-        """Also scores the oracle, and the operator's rule on the readings that the detectors get."""
-        options = [*observing(self.detectors), NO_ANOMALY_SCORES, *self.comparison.faults,
-                   "--incidents", "--oracle", "--observations"]
-        if self.case.value_of("profile") is None:
-            options.append("--profile=vitals")
-        return self._run(options, self.comparison.duration_s, "faults", detectors=self.detectors,
-                         with_references=True)
+    def faults(self) -> list[Run]:
+        """The reference's run also scores the oracle, and the operator's rule on the same host metrics."""
+        reference, *others = self.detectors
+        options = [*self.comparison.faults, "--incidents", *self.observations]
+        run = self.observed_by(reference, options, self.comparison.duration_s, "faults", with_references=True)
+        return [run, *self.faults_of(others)]
 
-    def faults_of_baselines(self, baselines: Sequence[str]) -> Run:
-        """The same faults in another run, so that the choice of baselines changes no classifier's score."""
-        options = [*observing(baselines), *self.comparison.faults, "--incidents"]
-        return self._run(options, self.comparison.duration_s, "faults", detectors=baselines,
-                         with_references=False)
+    def faults_of(self, detectors: Sequence[str]) -> list[Run]:
+        """The same faults, without the oracle and the operator's rule."""
+        options = [*self.comparison.faults, "--incidents"]
+        return [self.observed_by(text, options, self.comparison.duration_s, "faults", with_references=False)
+                for text in detectors]
 
     def waits(self, detector: str, acting: Sequence[str]) -> Run:
         """Clients ask often, and at the moment of each crash. They never give up, which would cap a wait."""
@@ -121,10 +131,19 @@ class Sample:
         return self._run(options, duration_s, "foresight", detector=detector, turn_s=TURN_S,
                          end_s=self.warm_up_s + duration_s)
 
-    def _run(self, options: list[str], duration_s: float, scorer: str, **arguments: Any) -> Run:
+    def observed_by(self, detector: str, options: Sequence[str], duration_s: float, scorer: str,
+                    **arguments: Any) -> Run:
+        return self._run([f"--detector={detector}", NO_ANOMALY_SCORES, *options], duration_s, scorer,
+                         detector=detector, **arguments)
+
+    def options_of(self, options: Sequence[str], duration_s: float) -> list[str]:
+        """These options after those of the case and the seed."""
         common = [f"--warm-up={self.warm_up_s:.1f}s", f"--duration={float(duration_s)}s",
                   f"--RngRun={self.case.rng_run(self.seed)}"]
-        return Run(self.case, self.seed, [*self.case.options, *common, *options], scorer, arguments)
+        return [*self.case.options, *common, *options]
+
+    def _run(self, options: list[str], duration_s: float, scorer: str, **arguments: Any) -> Run:
+        return Run(self.case, self.seed, self.options_of(options, duration_s), scorer, arguments)
 
 
 def samples_of(comparison: Comparison) -> list[Sample]:

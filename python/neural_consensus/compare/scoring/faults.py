@@ -8,9 +8,8 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.compare.scoring import classes, crash_warnings, incidents, operator_rule
-from neural_consensus.compare.scoring.score import ORACLE, Score
+from neural_consensus.compare.scoring.score import ORACLE, Score, label_of
 from neural_consensus.compare.scoring.truth import PRE_FAILURE, Truth, verdicts_of
-from neural_consensus.texts import labels_of
 
 
 def of_classifier(detector: str, truth: Truth, verdicts: pd.DataFrame) -> Iterator[Score]:
@@ -31,19 +30,17 @@ def of_suspicions(detector: str, truth: Truth, suspicions: pd.DataFrame,
     yield from crash_warnings.scores_of(detector, truth, signs)
 
 
-def scores_of(run: Path, detectors: list[str], with_references: bool) -> Iterator[Score]:
+def scores_of(run: Path, detector: str, with_references: bool) -> Iterator[Score]:
     """The references are the oracle and the operator's rule."""
     truth = Truth(run)
     verdicts = verdicts_of(run)
-    suspicions = pd.read_csv(run / "suspicions.csv")
-    mistakes = pd.read_csv(run / "mistakes.csv")
-    for label, text in labels_of(detectors).items():
-        yield from incidents.of_run_with_faults(text, truth, incidents.rows_of(run, label))
-        if label in verdicts:
-            yield from of_classifier(text, truth, verdicts[label])
-        else:
-            yield from of_suspicions(text, truth, suspicions[suspicions.detector == label],
-                                     mistakes[mistakes.detector == label])
+    label = label_of(detector)
+    yield from incidents.of_run_with_faults(detector, truth, incidents.rows_of(run, label))
+    if label in verdicts:
+        yield from of_classifier(detector, truth, verdicts[label])
+    else:
+        yield from of_suspicions(detector, truth, pd.read_csv(run / "suspicions.csv"),
+                                 pd.read_csv(run / "mistakes.csv"))
     if with_references:
         yield from incidents.of_run_with_faults(ORACLE, truth, incidents.rows_of(run, ORACLE))
         yield from of_classifier(ORACLE, truth, pd.read_csv(run / "oracle.csv"))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Scores forecasts on healthy heartbeats: live, and replayed to a lone observer from eager to cautious."""
+"""Scores forecasts on healthy heartbeats, which are replayed to a lone observer from eager to cautious."""
 
 import itertools
 import subprocess
@@ -12,9 +12,8 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.compare.scoring import replay
-from neural_consensus.compare.scoring.score import Score, summary_of
+from neural_consensus.compare.scoring.score import Score
 from neural_consensus.programs import program
-from neural_consensus.texts import labels_of
 
 COSTS = (30, 150, 750, 4000, 20_000, 100_000, 1_000_000)  # of a false positive, as the key `cost`
 TIMEOUT = "best timeout"
@@ -47,9 +46,7 @@ def replayed(beats: pd.DataFrame, warm_up: int, models: Mapping[str, str], targe
         yield from of_setting(TIMEOUT, f":{key}", own)
 
 
-def scores_of(run: Path, models: dict[str, str], target: float) -> Iterator[Score]:
-    totals = summary_of(run)["detectors"]
-    for label, text in labels_of(models).items():
-        yield Score(text, "false_positives", totals[label]["mistakes"], totals[label]["pair_hours"])
+def scores_of(run: Path, detector: str, models: dict[str, str], target: float) -> Iterator[Score]:
+    """The run's own `detector` has only made the traffic of the cluster."""
     beats, start_s = replay.healthy_heartbeats(run)
     yield from replayed(beats, replay.heartbeats_of_a_pair(beats[beats.sent_s < start_s]), models, target)

@@ -8,8 +8,8 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.scoring.score import Score, squares_of
-from neural_consensus.compare.scoring.truth import HEALTHY, PARTITIONED, SETTLING_S, Truth
+from neural_consensus.compare.scoring.score import SETTLING_S, Score, squares_of
+from neural_consensus.compare.scoring.truth import HEALTHY, PARTITIONED, Truth
 from neural_consensus.texts import servers_in
 
 LAG_S = 0.3  # of a diagnosis behind the end of its fault

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from neural_consensus.compare.scoring.score import Score, summary_of
-from neural_consensus.texts import labels_of
+from neural_consensus.compare.scoring.score import Score, label_of, summary_of
 
 CRASH = "host-crash"
 CUTS = ("partition", "flapping")
@@ -50,19 +49,19 @@ def median_scores(fault: dict[str, Any], label: str, text: str) -> Iterator[Scor
 
 
 def samples(crash: dict[str, Any], label: str, text: str, changes: list[dict[str, str]]) -> Iterator[Score]:
-    times = observers_times([change for change in changes if change["detector"] == label], crash)
+    times = observers_times(changes, crash)
     for time_s in times:
         yield Score(text, SAMPLE, time_s)
     for _ in range(crash["suspected"][label]["observers"] - len(times)):
         yield Score(text, SAMPLE, crash["end_s"] - crash["start_s"], is_capped=True)
 
 
-def scores_of(run: Path, detectors: list[str]) -> Iterator[Score]:
+def scores_of(run: Path, detector: str) -> Iterator[Score]:
     with (run / "suspicions.csv").open(newline="", encoding="utf-8") as file:
         changes = list(csv.DictReader(file))
     ended = [fault for fault in summary_of(run)["faults"] if fault["end_s"] is not None]
-    for label, text in labels_of(detectors).items():
-        for fault in ended:
-            yield from median_scores(fault, label, text)
-            if fault["kind"] == CRASH:
-                yield from samples(fault, label, text, changes)
+    label = label_of(detector)
+    for fault in ended:
+        yield from median_scores(fault, label, detector)
+        if fault["kind"] == CRASH:
+            yield from samples(fault, label, detector, changes)

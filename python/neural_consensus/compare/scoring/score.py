@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 CLUSTER = "cluster"  # in place of a detector, for facts about the run
 ORACLE = "oracle"
 PAIR = ["observer", "target"]
+SETTLING_S = 5  # after a fault, in which a report of it is not yet wrong
 EVENT_S = 2  # errors that begin within this time are taken to have one cause
 
 
@@ -22,6 +23,11 @@ class Score(NamedTuple):
     whole: float = 1
     squares: float = 0  # of a count: the sum of the squared sizes of its independent events
     is_capped: bool = False  # the run could not show how large the part really is
+
+
+def label_of(detector: str) -> str:
+    """What the files of a run call its only detector."""
+    return detector.partition(":")[0]
 
 
 def summary_of(run: Path) -> dict[str, Any]:

@@ -9,14 +9,13 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.compare.scoring.score import PAIR
+from neural_consensus.compare.scoring.score import PAIR, SETTLING_S
 
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
 HEALTHY, PRE_FAILURE, CRASHED, BYZANTINE, PARTITIONED, SLOW = range(len(CLASSES))
 UNKNOWN = -1  # the observer is down or paused
 USUAL_TICK_S = 0.1  # for a run that is too short to show its own
 COUNTED_S = 5  # of each crash or cut
-SETTLING_S = 5  # after a fault, in which a report of it is not yet wrong
 
 
 @dataclass(frozen=True)

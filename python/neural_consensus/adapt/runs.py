@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: MIT
+"""The held-out runs of one seed, which judge forecasts and classifiers."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from neural_consensus.adapt import probe
+from neural_consensus.compare.runs import NO_ANOMALY_SCORES, Run, Sample, observing
+from neural_consensus.compare.scoring.diagnoses import FAULTS, HEALTHY, PROBE
+from neural_consensus.compare.scoring.outages import CRASH
+
+FEATURE_MEMORY_S = 310  # no classifier needs a longer warm-up
+
+
+def of_forecasts(sample: Sample, servers: int) -> list[Run]:
+    """Each forecast has its own run. After its healthy time, the servers crash in turn."""
+    healthy_s = sample.comparison.duration_s
+    times = {"start_s": sample.warm_up_s, "healthy_s": healthy_s}
+    return [replace(run, scorer="suspicions", arguments=run.arguments | times)
+            for run in sample.outages_in_turn(CRASH, servers, [], after_s=healthy_s)]
+
+
+def diagnosed(sample: Sample, kind: str, faults: Sequence[str], duration_s: float) -> list[Run]:
+    """Classifiers with one forecast share a run, since they send nothing of their own. They would only
+    disturb each other if the user gives their inference a cost."""
+    warm_up_s = min(sample.comparison.warm_up_s, FEATURE_MEMORY_S)
+    sample = replace(sample, comparison=replace(sample.comparison, warm_up_s=warm_up_s))
+    has_cost = sample.case.value_of("ns3::NeuralFailureDetector::InferenceCost")
+    runs = []
+    for detectors in [[text] for text in sample.detectors] if has_cost else [sample.detectors]:
+        options = sample.options_of([*observing(detectors), NO_ANOMALY_SCORES, *faults], duration_s)
+        arguments = dict(detectors=detectors, kind=kind, start_s=sample.warm_up_s, duration_s=duration_s)
+        runs.append(Run(sample.case, sample.seed, options, "diagnoses", arguments))
+    return runs
+
+
+def of_classifiers(sample: Sample) -> list[Run]:
+    """False incidents are rarer than faults, so the healthy run is twice as long."""
+    faults, duration_s = sample.comparison.faults, sample.comparison.duration_s
+    return diagnosed(sample, HEALTHY, (), 2 * duration_s) + diagnosed(sample, FAULTS, faults, duration_s)
+
+
+def of_probe(sample: Sample, faults: Sequence[str], servers: int) -> list[Run]:
+    stretch = probe.stretch_of(sample.case)
+    options = probe.options_of(faults, servers, sample.seed, stretch)
+    return diagnosed(sample, PROBE, options, stretch * probe.start_of(len(faults)))
