@@ -21,7 +21,7 @@ unseen_pauses_smoke:
 # The same for simulated deployments on which the pretrained classifier has many false incidents:
 # scripts/workflow.sh learning_curve
 learning_curve:
-  minutes: [3, 10, 30] # of training data
+  minutes: [4, 15, 60] # of training data
   trainings: 3 # of each point
   options: --seed=601 # of the tool adapt
   networks: # further options; "" leaves one out
@@ -29,13 +29,13 @@ learning_curve:
     thin links: --topology=star --link-rate=256kbps --link-delay=10ms
     slow heartbeats: --topology=lte-driving --ns3::HeartbeatMonitor::Interval=1s
   tuning: # each length with each learning rate, on each network
-    options: --minutes=10 --runs=2
+    options: --minutes=15 --runs=4
     lengths: [0.7, 2] # times the epochs of adapt
-    rates: {adapted: [0.0003, 0.001], from scratch: [0.003, 0.01]}
+    rates: {adapted: [0.0003, 0.001, 0.003], from scratch: [0.001, 0.003, 0.01]}
 
 learning_curve_smoke:
   minutes: [1]
   trainings: 2
   options: --nodes=3 --warm-up=5s --duration=40s --runs=2
   networks: {thin links: "", slow heartbeats: ""}
-  tuning: {options: --minutes=1, lengths: [0.1], rates: {adapted: [0.001]}}
+  tuning: {options: --minutes=1, lengths: [0.1], rates: {adapted: [0.001], from scratch: [0.003, 0.01]}}
