@@ -138,15 +138,15 @@ class Stages(unittest.TestCase):
                 self.assertEqual(sum(outcome.is_adapted for outcome in outcomes), expected.count("+"))
                 self.assertEqual(list(outcomes[-1].scores.model), ["vitals", expected], "what is printed")
 
-    def test_the_classifier_learns_from_healthy_runs_random_faults_and_each_kind(self):
+    def test_the_classifier_learns_from_healthy_runs_random_faults_and_the_kinds_that_it_forgets(self):
         workshop, _ = self.plan()
         with mock.patch.object(Workshop, "trained") as trained:
             Classifier(workshop, {"lan": probe.FAULTS}).train(ADAPTED)
         commands = [" ".join(job.options) for job in trained.call_args.args[2]]
         self.assertEqual(Counter(("--random-faults" in each, "--fault=" in each) for each in commands),
                          {(False, False): 4, (True, False): 4, (False, True): 4})
-        for fault in probe.FAULTS:
-            self.assertIn(f"--fault={fault.partition(':')[0]}@", " ".join(commands))
+        for kind in ("slow-disk", "slow-link", "omission"):
+            self.assertGreater(" ".join(commands).count(f"--fault={kind}@"), len(commands) / 3, kind)
 
     def test_the_probe_finds_what_a_model_cannot_see(self):
         workshop, _ = self.plan("--runs=3", "--warm-up=20s", "--duration=2s")

@@ -11,7 +11,7 @@ import pandas as pd
 from neural_consensus.adapt.parts import Classifier
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH, of_classifier
 from neural_consensus.adapt.workshop import CHOICE
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED
+from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_SECONDS
 from workflow.shared.presets import Settings, write_page, write_tables
 from workflow.unseen_pauses.points import SHIPPED, Origin, Point, classifier_of, points_of
 from workflow.unseen_pauses.report import draw
@@ -24,6 +24,7 @@ def search(part: Classifier, tuning: Settings) -> pd.DataFrame:
                for length, rate in itertools.product(tuning["lengths"], tuning["rates"][way])]
     files = part.train_with([of_classifier(way, part.workshop.minutes, *rest) for way, *rest in recipes])
     scores = part.scores(CHOICE, {file.stem: file for file in files})
+    scores = scores[scores.figure != FALSE_SECONDS]
     errors = scores.part.mask(scores.figure == DIAGNOSED, scores.whole - scores.part)
     table = pd.DataFrame(recipes, columns=["way", "length", "rate"])
     return table.assign(errors=[errors[scores.detector == file.stem].sum() for file in files])

@@ -85,12 +85,12 @@ class Classifier(Part):
 
     def training_faults(self, sample: Sample) -> Sequence[str]:
         """Three kinds of runs take turns. A model forgets what its training lacks, and a few runs with random
-        faults lack several kinds."""
+        faults have too few clear examples of slowness."""
         case, sizes = sample.case, sample.comparison
         at_random = sizes.faults if case.value_of("fault-weights") else (*sizes.faults, UNLEARNED)
-        of_each_kind = probe.training_options_of(self.probes[case.name], self.workshop.servers[case.name],
-                                                 sample.seed, sizes.duration_s)
-        return [(), at_random, of_each_kind][sample.seed % 3]
+        in_turn = probe.training_options_of(self.probes[case.name], self.workshop.servers[case.name],
+                                            sample.seed, sizes.duration_s)
+        return [(), at_random, in_turn][sample.seed % 3]
 
     def train_with(self, recipes: Sequence[Sequence[str]]) -> list[Path]:
         workshop, sizes = self.workshop, self.workshop.comparison

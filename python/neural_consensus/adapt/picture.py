@@ -34,7 +34,8 @@ def draw_bars(axes: Any, row: Row, figures: pd.DataFrame) -> None:
     heights = row.scale * values.fillna(0).to_numpy()
     bars = axes.bar(list(COLOUR), heights, 0.7, color=list(COLOUR.values()))
     axes.bar_label(bars, [row.cell(value) for value in values], padding=2)
-    axes.set(xlabel=textwrap.fill(row.title, 24, break_on_hyphens=False), yticks=[], ylim=(0, 1.15 * heights.max() or 1))
+    axes.set_xlabel(textwrap.fill(row.title, 24, break_on_hyphens=False))
+    axes.set(yticks=[], ylim=(0, 1.15 * heights.max() or 1))
     axes.spines["left"].set_visible(False)
 
 
