@@ -2,6 +2,7 @@
 """adapt keeps a part for what the whole cluster gains by it."""
 
 import unittest
+from unittest import mock
 
 import numpy as np
 import pandas as pd
@@ -9,7 +10,7 @@ import pandas as pd
 from neural_consensus.adapt import decisions
 from neural_consensus.adapt.paired import SIGNIFICANCE, p_value_of
 from neural_consensus.adapt.parts import Classifier, Trial
-from neural_consensus.adapt.workshop import CHOICE
+from neural_consensus.adapt.workshop import CHOICE, TEST
 
 
 def scores_of(figures, seeds=3, network="lan"):
@@ -35,6 +36,20 @@ def forecast(times, errors, errors_before=3, hours=1):
 
 
 QUIET = (0, 0, 0, 0)
+
+
+def final_veto(links, in_choice, in_test):
+    """Of a quiet classifier. Both stages have the slow links that are found before and after."""
+    def trial_of(stage, found):
+        sides = [[1] * count + [0] * (links - count) for count in found]
+        scores = pd.concat([classifier(false=QUIET).query("figure != 'diagnosed:slow-link'"),
+                            scores_of({"diagnosed:slow-link": (1, *sides)}, seeds=1)], ignore_index=True)
+        return Trial(stage, "quiet", scores, decisions.on_classifier(scores))
+
+    choice = trial_of(CHOICE, in_choice)
+    with mock.patch.object(Classifier, "judge", return_value=[trial_of(TEST, in_test)]):
+        test = Classifier(None, {}).final_test(choice, "quiet.ncm")
+    return decisions.contradiction(choice.decision, test.decision)
 
 
 class Rules(unittest.TestCase):
@@ -93,6 +108,16 @@ class Rules(unittest.TestCase):
                               (classifier(false=(2, 1, 1, 1)), "turns into a loss"),
                               (classifier(false=QUIET, links=(0, 0)), "0 of 6 slow-link")]:
             self.assertRegex(decisions.contradiction(choice, decisions.on_classifier(scores)), words)
+
+    def test_the_final_veto_counts_both_probes(self):
+        """Each probe has six slow links, which the original finds."""
+        for found_in_choice, found_in_test, veto in [(6, 4, ""), (4, 6, ""), (6, 3, "9 of 12 slow-link"),
+                                                     (4, 5, "9 of 12 slow-link")]:
+            self.assertRegex(final_veto(6, (6, found_in_choice), (6, found_in_test)), veto or "^$")
+
+    def test_chance_in_one_probe_is_no_veto_for_a_kind_that_the_original_often_misses(self):
+        self.assertEqual(final_veto(24, (9, 9), (9, 6)), "")
+        self.assertIn("12 of 48 slow-link faults instead of 18", final_veto(24, (9, 9), (9, 3)))
 
     def test_equal_models_rarely_differ_even_if_errors_come_in_bursts(self):
         draws = np.random.default_rng(1)

@@ -10,7 +10,7 @@ import pandas as pd
 from neural_consensus.adapt.changes import AFTER, BEFORE
 from neural_consensus.adapt.decisions import Decision, contradiction
 from neural_consensus.adapt.parts import Part, Trial
-from neural_consensus.adapt.workshop import CHOICE, TEST, Workshop
+from neural_consensus.adapt.workshop import CHOICE, Workshop
 
 
 @dataclass(frozen=True)
@@ -35,7 +35,7 @@ def adapt_part(part: Part) -> tuple[Path, Outcome]:
     if not passed:
         return part.workshop.original, rejection(part, trials[-1].decision, trials)
     best = part.best_of(passed)
-    (test,) = part.judge(TEST, {best.candidate: candidates[best.candidate]})
+    test = part.final_test(best, candidates[best.candidate])
     if objection := contradiction(best.decision, test.decision):
         return part.workshop.original, Outcome(part.name, False, objection, [*trials, test])
     return candidates[best.candidate], Outcome(part.name, True, best.decision.reason, [*trials, test])

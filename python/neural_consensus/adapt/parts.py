@@ -13,9 +13,9 @@ import pandas as pd
 from neural_consensus.adapt import decisions, probe, recipes, runs
 from neural_consensus.adapt.changes import AFTER, BEFORE, pooled
 from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, Stage, Workshop
+from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, TEST, Stage, Workshop
 from neural_consensus.compare.runs import Run, Sample
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
+from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY, OF_KIND
 
 FORECAST, CLASSIFIER = "forecast", "classifier"
 FINE_TUNED, HALFWAY = "fine-tuned", "halfway back"
@@ -66,6 +66,10 @@ class Part(ABC):
 
     def best_of(self, trials: Sequence[Trial]) -> Trial:
         return trials[0]
+
+    def final_test(self, chosen: Trial, model: Path) -> Trial:
+        (trial,) = self.judge(TEST, {chosen.candidate: model})
+        return trial
 
     def more_data(self, times: float) -> str:
         """What gives so many times as much held-out data."""
@@ -135,6 +139,12 @@ class Classifier(Part):
             return figures[FALSE_WHEN_HEALTHY], -figures[DIAGNOSED]
 
         return min(trials, key=rank)
+
+    def final_test(self, chosen: Trial, model: Path) -> Trial:
+        """Its veto counts both probes. One alone has too few faults of a kind that models often miss."""
+        first_probe = chosen.scores[chosen.scores.figure.str.startswith(OF_KIND)]
+        scores = pd.concat([super().final_test(chosen, model).scores, first_probe])
+        return self.trial_of(TEST, chosen.candidate, scores)
 
 
 class Forecast(Part):
