@@ -41,7 +41,7 @@ target_link_libraries(nc-codec
           ZLIB::ZLIB)    # for files that gzip compressed
 target_link_libraries(nc-store PUBLIC nc-codec)
 target_link_libraries(nc-detection PUBLIC nc-codec)
-target_link_libraries(nc-stalls PUBLIC nc-detection)
+target_link_libraries(nc-stalls PUBLIC nc-codec)
 target_link_libraries(nc-forecast PUBLIC nc-detection)
 target_link_libraries(nc-raft PUBLIC nc-store)
 target_link_libraries(nc-tendermint PUBLIC nc-codec)

@@ -39,7 +39,10 @@ leadership::OwnReadings
 ElectionAdviser::ReadOwnHost()
 {
     leadership::OwnReadings readings{m_monitor->GetStatus(), ToNanos(WriteTime())};
-    readings.heap = m_stalls ? m_stalls->ReadHeap() : std::nullopt;
+    if (const auto heap = m_stalls ? m_stalls->ReadHeap() : std::nullopt)
+    {
+        readings.heap = detection::HeapReading{heap->young, heap->old};
+    }
     if (const auto server = FindRaft(); server && server->GetClients())
     {
         const ClientTable& clients = *server->GetClients();

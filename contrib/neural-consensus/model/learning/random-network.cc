@@ -328,7 +328,12 @@ Send(uint32_t peer,
                              sequence,
                              ToNanos(sender.catchesUp ? planned : sent),
                              ToNanos(*arrived),
-                             sender.tellsHeap ? sender.life.HeapAt(ToNanos(sent)) : std::nullopt});
+                             std::nullopt});
+            if (const auto heap =
+                    sender.tellsHeap ? sender.life.HeapAt(ToNanos(sent)) : std::nullopt)
+            {
+                heard.back().heap = detection::HeapReading{heap->young, heap->old};
+            }
         }
     }
     return heard;

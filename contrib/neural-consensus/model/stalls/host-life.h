@@ -2,8 +2,7 @@
 #ifndef HOST_LIFE_H
 #define HOST_LIFE_H
 
-#include "ns3/peer-arrival.h"
-
+#include <chrono>
 #include <cstddef>
 #include <optional>
 #include <vector>
@@ -15,8 +14,14 @@
 namespace ns3::stalls
 {
 
-using detection::HeapReading;
-using detection::Nanos;
+using Nanos = std::chrono::nanoseconds;
+
+/** How full the heap of a garbage collector is, in shares from 0 to 1. */
+struct HeapReading
+{
+    float young{0}; //!< of the part that takes new objects
+    float old{0};   //!< of the part for objects that have survived
+};
 
 /** A time in which no software of a host runs. */
 struct Pause
