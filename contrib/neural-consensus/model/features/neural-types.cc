@@ -1,5 +1,8 @@
 #include "neural-types.h"
 
+#include "neural-features.h"
+#include "panel-columns.h"
+
 #include <algorithm>
 #include <map>
 #include <stdexcept>
@@ -10,7 +13,8 @@ namespace ns3::neural
 namespace
 {
 
-const std::vector<std::string> CORE_NAMES{
+// In the order of the public enum Feature, to which nothing is added.
+constexpr std::array CORE_NAMES{
     "latency_mean",
     "latency_deviation",
     "latency_trend",
@@ -28,110 +32,14 @@ const std::vector<std::string> CORE_NAMES{
     "time_since_last_message",
     "health_score",
 };
-
-// In the order of WitnessColumn in panel-columns.h.
-const std::vector<std::string> WITNESS_NAMES{
-    "latency_vs_minute",
-    "latency_vs_5_minutes",
-    "response_vs_minute",
-    "response_vs_5_minutes",
-    "deviation_vs_5_minutes",
-    "latency_shift",
-    "response_shift",
-    "late_mean",
-    "late_worst",
-    "answer_late_mean",
-    "answer_late_worst",
-    "silence_worst_5s",
-    "silence_worst_60s",
-    "drop_worst_5s",
-    "drop_worst_60s",
-    "drop_32",
-    "drop_vs_5_minutes",
-    "unanswered_5s",
-    "own_lateness",
-    "common_latency",
-    "common_drop",
-    "common_silence",
-    "common_unanswered",
-    "own_silence",
-    "own_drop",
-    "witnesses",
-    "witness_share",
-    "witness_silence_low",
-    "witness_silence_high",
-    "witness_drop_low",
-    "witness_drop_high",
-    "heard_later",
-    "hears_me",
-    "claim_term_gap",
-    "claim_log_gap",
-    "claim_log_share",
-    "claim_commit_gap",
-    "claim_worst_5s",
-    "claims_back",
-    "repeats",
-    "undurable_entries",
-    "undurable_time",
-    "guilty",
-    "silence_vs_longest",
-    "silence_vs_pair_longest",
-    "silence_vs_told_longest",
-    "witness_silence_vs_longest",
-    "answer_excess",
-    "answer_cusum",
-    "answers_late_in_a_row",
-    "heartbeat_excess",
-    "silent_together",
-};
-
-// In the order of VitalColumn in panel-columns.h.
-const std::vector<std::string> VITAL_NAMES{
-    "write_time",
-    "write_time_10s",
-    "timer_lateness",
-    "timer_lateness_10s",
-    "frame_errors",
-    "frame_errors_30s",
-    "queue_length",
-    "queue_length_10s",
-    "memory_left",
-    "memory_left_change",
-    "quota_left",
-    "quota_left_change",
-    "link_left",
-    "link_left_change",
-    "disk_left",
-    "disk_left_change",
-};
-
-// In the order of SymptomColumn in panel-columns.h.
-const std::vector<std::string> SYMPTOM_NAMES{
-    "delay_excess",        "delay_beyond_others",
-    "delay_size",          "delay_inbound",
-    "delay_slope",         "delay_age",
-    "loss_excess",         "unanswered_excess",
-    "write_time_excess",   "timer_lateness_excess",
-    "queue_length_excess", "timer_lateness_slope",
-    "memory_used",         "memory_slope",
-    "memory_urgency",      "quota_used",
-    "quota_slope",         "quota_urgency",
-    "link_used",           "link_slope",
-    "link_urgency",        "disk_used",
-    "disk_slope",          "disk_urgency",
-    "witness_delay",       "witness_drop_least",
-    "own_delay",           "drops_mine",
-    "answer_silence",      "recent_contradiction",
-    "recent_retraction",   "recent_repeat",
-    "recent_term_ahead",   "recent_log_ahead",
-    "recent_loss",         "recent_silence",
-    "recent_restart",
-};
+static_assert(CORE_NAMES.size() == CORE_FEATURES && HEALTH_SCORE + 1 == CORE_FEATURES);
 
 std::vector<std::string>
-Join(std::vector<std::string> names, const std::vector<std::string>& more)
+FirstNames(std::size_t count)
 {
-    names.insert(names.end(), more.begin(), more.end());
+    std::vector<std::string> names(CORE_NAMES.begin(), CORE_NAMES.end());
+    names.insert(names.end(), PANEL_NAMES.begin(), PANEL_NAMES.end());
+    names.resize(count);
     return names;
 }
 
@@ -159,9 +67,10 @@ ParseProfile(const std::string& name)
 const std::vector<std::string>&
 FeatureNames(Profile profile)
 {
-    static const std::vector<std::string> witness = Join(CORE_NAMES, WITNESS_NAMES);
-    static const std::vector<std::string> vitals = Join(Join(witness, VITAL_NAMES), SYMPTOM_NAMES);
-    return profile == Profile::CORE ? CORE_NAMES : profile == Profile::WITNESS ? witness : vitals;
+    static const std::array names{FirstNames(CORE_FEATURES),
+                                  FirstNames(WITNESS_FEATURES),
+                                  FirstNames(VITALS_FEATURES)};
+    return names[static_cast<std::size_t>(profile)];
 }
 
 std::optional<Profile>

@@ -4,8 +4,14 @@
 
 #include "neural-types.h"
 
+#include <array>
 #include <cstddef>
 
+/**
+ * @file
+ * The features beyond the profile CORE. One line declares the column of a feature and its name in
+ * files. Older files rely on the order, so a new feature goes to the end of the last list.
+ */
 namespace ns3::neural
 {
 
@@ -60,90 +66,85 @@ namespace ns3::neural
  * - silent_together: share of the other watched peers whose last message came within 1.5 I of this
  *   one's, if that is 2 I ago or more (0..1)
  */
-enum WitnessColumn : std::size_t
-{
-    LATENCY_VS_MINUTE = CORE_FEATURES,
-    LATENCY_VS_5_MINUTES,
-    RESPONSE_VS_MINUTE,
-    RESPONSE_VS_5_MINUTES,
-    DEVIATION_VS_5_MINUTES,
-    LATENCY_SHIFT,
-    RESPONSE_SHIFT,
-    LATE_MEAN,
-    LATE_WORST,
-    ANSWER_LATE_MEAN,
-    ANSWER_LATE_WORST,
-    SILENCE_WORST_5S,
-    SILENCE_WORST_60S,
-    DROP_WORST_5S,
-    DROP_WORST_60S,
-    DROP_32,
-    DROP_VS_5_MINUTES,
-    UNANSWERED_5S,
-    OWN_LATENESS,
-    COMMON_LATENCY,
-    COMMON_DROP,
-    COMMON_SILENCE,
-    COMMON_UNANSWERED,
-    OWN_SILENCE,
-    OWN_DROP,
-    WITNESSES,
-    WITNESS_SHARE,
-    WITNESS_SILENCE_LOW,
-    WITNESS_SILENCE_HIGH,
-    WITNESS_DROP_LOW,
-    WITNESS_DROP_HIGH,
-    HEARD_LATER,
-    HEARS_ME,
-    CLAIM_TERM_GAP,
-    CLAIM_LOG_GAP,
-    CLAIM_LOG_SHARE,
-    CLAIM_COMMIT_GAP,
-    CLAIM_WORST_5S,
-    CLAIMS_BACK,
-    REPEATS,
-    UNDURABLE_ENTRIES,
-    UNDURABLE_TIME,
-    GUILTY,
-    SILENCE_VS_LONGEST,
-    SILENCE_VS_PAIR_LONGEST,
-    SILENCE_VS_TOLD_LONGEST,
-    WITNESS_SILENCE_VS_LONGEST,
-    ANSWER_EXCESS,
-    ANSWER_CUSUM,
-    ANSWERS_LATE_IN_A_ROW,
-    HEARTBEAT_EXCESS,
-    SILENT_TOGETHER,
-    WITNESS_FEATURES
-};
+#define NC_WITNESS_COLUMNS(COLUMN)                                                                 \
+    COLUMN(LATENCY_VS_MINUTE, "latency_vs_minute")                                                 \
+    COLUMN(LATENCY_VS_5_MINUTES, "latency_vs_5_minutes")                                           \
+    COLUMN(RESPONSE_VS_MINUTE, "response_vs_minute")                                               \
+    COLUMN(RESPONSE_VS_5_MINUTES, "response_vs_5_minutes")                                         \
+    COLUMN(DEVIATION_VS_5_MINUTES, "deviation_vs_5_minutes")                                       \
+    COLUMN(LATENCY_SHIFT, "latency_shift")                                                         \
+    COLUMN(RESPONSE_SHIFT, "response_shift")                                                       \
+    COLUMN(LATE_MEAN, "late_mean")                                                                 \
+    COLUMN(LATE_WORST, "late_worst")                                                               \
+    COLUMN(ANSWER_LATE_MEAN, "answer_late_mean")                                                   \
+    COLUMN(ANSWER_LATE_WORST, "answer_late_worst")                                                 \
+    COLUMN(SILENCE_WORST_5S, "silence_worst_5s")                                                   \
+    COLUMN(SILENCE_WORST_60S, "silence_worst_60s")                                                 \
+    COLUMN(DROP_WORST_5S, "drop_worst_5s")                                                         \
+    COLUMN(DROP_WORST_60S, "drop_worst_60s")                                                       \
+    COLUMN(DROP_32, "drop_32")                                                                     \
+    COLUMN(DROP_VS_5_MINUTES, "drop_vs_5_minutes")                                                 \
+    COLUMN(UNANSWERED_5S, "unanswered_5s")                                                         \
+    COLUMN(OWN_LATENESS, "own_lateness")                                                           \
+    COLUMN(COMMON_LATENCY, "common_latency")                                                       \
+    COLUMN(COMMON_DROP, "common_drop")                                                             \
+    COLUMN(COMMON_SILENCE, "common_silence")                                                       \
+    COLUMN(COMMON_UNANSWERED, "common_unanswered")                                                 \
+    COLUMN(OWN_SILENCE, "own_silence")                                                             \
+    COLUMN(OWN_DROP, "own_drop")                                                                   \
+    COLUMN(WITNESSES, "witnesses")                                                                 \
+    COLUMN(WITNESS_SHARE, "witness_share")                                                         \
+    COLUMN(WITNESS_SILENCE_LOW, "witness_silence_low")                                             \
+    COLUMN(WITNESS_SILENCE_HIGH, "witness_silence_high")                                           \
+    COLUMN(WITNESS_DROP_LOW, "witness_drop_low")                                                   \
+    COLUMN(WITNESS_DROP_HIGH, "witness_drop_high")                                                 \
+    COLUMN(HEARD_LATER, "heard_later")                                                             \
+    COLUMN(HEARS_ME, "hears_me")                                                                   \
+    COLUMN(CLAIM_TERM_GAP, "claim_term_gap")                                                       \
+    COLUMN(CLAIM_LOG_GAP, "claim_log_gap")                                                         \
+    COLUMN(CLAIM_LOG_SHARE, "claim_log_share")                                                     \
+    COLUMN(CLAIM_COMMIT_GAP, "claim_commit_gap")                                                   \
+    COLUMN(CLAIM_WORST_5S, "claim_worst_5s")                                                       \
+    COLUMN(CLAIMS_BACK, "claims_back")                                                             \
+    COLUMN(REPEATS, "repeats")                                                                     \
+    COLUMN(UNDURABLE_ENTRIES, "undurable_entries")                                                 \
+    COLUMN(UNDURABLE_TIME, "undurable_time")                                                       \
+    COLUMN(GUILTY, "guilty")                                                                       \
+    COLUMN(SILENCE_VS_LONGEST, "silence_vs_longest")                                               \
+    COLUMN(SILENCE_VS_PAIR_LONGEST, "silence_vs_pair_longest")                                     \
+    COLUMN(SILENCE_VS_TOLD_LONGEST, "silence_vs_told_longest")                                     \
+    COLUMN(WITNESS_SILENCE_VS_LONGEST, "witness_silence_vs_longest")                               \
+    COLUMN(ANSWER_EXCESS, "answer_excess")                                                         \
+    COLUMN(ANSWER_CUSUM, "answer_cusum")                                                           \
+    COLUMN(ANSWERS_LATE_IN_A_ROW, "answers_late_in_a_row")                                         \
+    COLUMN(HEARTBEAT_EXCESS, "heartbeat_excess")                                                   \
+    COLUMN(SILENT_TOGETHER, "silent_together")
 
 /**
- * Columns behind those of WitnessColumn, in the profile VITALS. The first eight are log2(x / median
+ * Columns behind NC_WITNESS_COLUMNS, in the profile VITALS. The first eight are log2(x / median
  * of 5 minutes), within -8..8, of a reading and of its mean of 10 or 30 s. The others are x / that
  * median, 0..2 and 1 without data, and the same less its mean of 10 s, -2..2.
  */
-enum VitalColumn : std::size_t
-{
-    WRITE_TIME = WITNESS_FEATURES,
-    WRITE_TIME_10S,
-    TIMER_LATENESS,
-    TIMER_LATENESS_10S,
-    FRAME_ERRORS,
-    FRAME_ERRORS_30S,
-    QUEUE_LENGTH,
-    QUEUE_LENGTH_10S,
-    MEMORY_LEFT,
-    MEMORY_LEFT_CHANGE,
-    QUOTA_LEFT,
-    QUOTA_LEFT_CHANGE,
-    LINK_LEFT,
-    LINK_LEFT_CHANGE,
-    DISK_LEFT,
-    DISK_LEFT_CHANGE
-};
+#define NC_VITAL_COLUMNS(COLUMN)                                                                   \
+    COLUMN(WRITE_TIME, "write_time")                                                               \
+    COLUMN(WRITE_TIME_10S, "write_time_10s")                                                       \
+    COLUMN(TIMER_LATENESS, "timer_lateness")                                                       \
+    COLUMN(TIMER_LATENESS_10S, "timer_lateness_10s")                                               \
+    COLUMN(FRAME_ERRORS, "frame_errors")                                                           \
+    COLUMN(FRAME_ERRORS_30S, "frame_errors_30s")                                                   \
+    COLUMN(QUEUE_LENGTH, "queue_length")                                                           \
+    COLUMN(QUEUE_LENGTH_10S, "queue_length_10s")                                                   \
+    COLUMN(MEMORY_LEFT, "memory_left")                                                             \
+    COLUMN(MEMORY_LEFT_CHANGE, "memory_left_change")                                               \
+    COLUMN(QUOTA_LEFT, "quota_left")                                                               \
+    COLUMN(QUOTA_LEFT_CHANGE, "quota_left_change")                                                 \
+    COLUMN(LINK_LEFT, "link_left")                                                                 \
+    COLUMN(LINK_LEFT_CHANGE, "link_left_change")                                                   \
+    COLUMN(DISK_LEFT, "disk_left")                                                                 \
+    COLUMN(DISK_LEFT_CHANGE, "disk_left_change")
 
 /**
- * Columns behind those of VitalColumn, also in the profile VITALS. An *excess* is the distance
+ * Columns behind NC_VITAL_COLUMNS, also in the profile VITALS. An *excess* is the distance
  * from a Baseline. *Beyond others* takes off the low excess of the other peers. A delay is the
  * median of five messages, and z(x) is asinh(x / usual deviation of round trips). A slope is the
  * rise in a second, over some 4 s. Without data a column is 0.
@@ -166,47 +167,68 @@ enum VitalColumn : std::size_t
  *   that contradicts those to the observer, a claim that went back, a repeated heartbeat, a term or
  *   a log ahead of all others, a lost heartbeat, a silence of 10 I, and a restart.
  */
-enum SymptomColumn : std::size_t
+#define NC_SYMPTOM_COLUMNS(COLUMN)                                                                 \
+    COLUMN(DELAY_EXCESS, "delay_excess")                                                           \
+    COLUMN(DELAY_BEYOND_OTHERS, "delay_beyond_others")                                             \
+    COLUMN(DELAY_SIZE, "delay_size")                                                               \
+    COLUMN(DELAY_INBOUND, "delay_inbound")                                                         \
+    COLUMN(DELAY_SLOPE, "delay_slope")                                                             \
+    COLUMN(DELAY_AGE, "delay_age")                                                                 \
+    COLUMN(LOSS_EXCESS, "loss_excess")                                                             \
+    COLUMN(UNANSWERED_EXCESS, "unanswered_excess")                                                 \
+    COLUMN(WRITE_TIME_EXCESS, "write_time_excess")                                                 \
+    COLUMN(TIMER_LATENESS_EXCESS, "timer_lateness_excess")                                         \
+    COLUMN(QUEUE_LENGTH_EXCESS, "queue_length_excess")                                             \
+    COLUMN(TIMER_LATENESS_SLOPE, "timer_lateness_slope")                                           \
+    COLUMN(MEMORY_USED, "memory_used")                                                             \
+    COLUMN(MEMORY_SLOPE, "memory_slope")                                                           \
+    COLUMN(MEMORY_URGENCY, "memory_urgency")                                                       \
+    COLUMN(QUOTA_USED, "quota_used")                                                               \
+    COLUMN(QUOTA_SLOPE, "quota_slope")                                                             \
+    COLUMN(QUOTA_URGENCY, "quota_urgency")                                                         \
+    COLUMN(LINK_USED, "link_used")                                                                 \
+    COLUMN(LINK_SLOPE, "link_slope")                                                               \
+    COLUMN(LINK_URGENCY, "link_urgency")                                                           \
+    COLUMN(DISK_USED, "disk_used")                                                                 \
+    COLUMN(DISK_SLOPE, "disk_slope")                                                               \
+    COLUMN(DISK_URGENCY, "disk_urgency")                                                           \
+    COLUMN(WITNESS_DELAY, "witness_delay")                                                         \
+    COLUMN(WITNESS_DROP_LEAST, "witness_drop_least")                                               \
+    COLUMN(OWN_DELAY, "own_delay")                                                                 \
+    COLUMN(DROPS_MINE, "drops_mine")                                                               \
+    COLUMN(ANSWER_SILENCE, "answer_silence")                                                       \
+    COLUMN(RECENT_CONTRADICTION, "recent_contradiction")                                           \
+    COLUMN(RECENT_RETRACTION, "recent_retraction")                                                 \
+    COLUMN(RECENT_REPEAT, "recent_repeat")                                                         \
+    COLUMN(RECENT_TERM_AHEAD, "recent_term_ahead")                                                 \
+    COLUMN(RECENT_LOG_AHEAD, "recent_log_ahead")                                                   \
+    COLUMN(RECENT_LOSS, "recent_loss")                                                             \
+    COLUMN(RECENT_SILENCE, "recent_silence")                                                       \
+    COLUMN(RECENT_RESTART, "recent_restart")
+
+#define NC_PANEL_COLUMNS(COLUMN)                                                                   \
+    NC_WITNESS_COLUMNS(COLUMN) NC_VITAL_COLUMNS(COLUMN) NC_SYMPTOM_COLUMNS(COLUMN)
+#define NC_ENUMERATOR(column, name) column,
+#define NC_NAME(column, name) name,
+
+/** The index of each feature in a row. */
+enum PanelColumn : std::size_t
 {
-    DELAY_EXCESS = DISK_LEFT_CHANGE + 1,
-    DELAY_BEYOND_OTHERS,
-    DELAY_SIZE,
-    DELAY_INBOUND,
-    DELAY_SLOPE,
-    DELAY_AGE,
-    LOSS_EXCESS,
-    UNANSWERED_EXCESS,
-    WRITE_TIME_EXCESS,
-    TIMER_LATENESS_EXCESS,
-    QUEUE_LENGTH_EXCESS,
-    TIMER_LATENESS_SLOPE,
-    MEMORY_USED,
-    MEMORY_SLOPE,
-    MEMORY_URGENCY,
-    QUOTA_USED,
-    QUOTA_SLOPE,
-    QUOTA_URGENCY,
-    LINK_USED,
-    LINK_SLOPE,
-    LINK_URGENCY,
-    DISK_USED,
-    DISK_SLOPE,
-    DISK_URGENCY,
-    WITNESS_DELAY,
-    WITNESS_DROP_LEAST,
-    OWN_DELAY,
-    DROPS_MINE,
-    ANSWER_SILENCE,
-    RECENT_CONTRADICTION,
-    RECENT_RETRACTION,
-    RECENT_REPEAT,
-    RECENT_TERM_AHEAD,
-    RECENT_LOG_AHEAD,
-    RECENT_LOSS,
-    RECENT_SILENCE,
-    RECENT_RESTART,
-    VITALS_FEATURES
+    LAST_CORE_COLUMN = CORE_FEATURES - 1,
+    NC_PANEL_COLUMNS(NC_ENUMERATOR)
 };
+
+/** The names of the features, in the order of PanelColumn. */
+inline constexpr std::array PANEL_NAMES{NC_PANEL_COLUMNS(NC_NAME)};
+
+/** The length of a row of the profile WITNESS. */
+constexpr std::size_t WITNESS_FEATURES =
+    CORE_FEATURES + std::array{NC_WITNESS_COLUMNS(NC_NAME)}.size();
+/** The length of a row of the profile VITALS. */
+constexpr std::size_t VITALS_FEATURES = CORE_FEATURES + PANEL_NAMES.size();
+
+#undef NC_ENUMERATOR
+#undef NC_NAME
 
 } // namespace ns3::neural
 

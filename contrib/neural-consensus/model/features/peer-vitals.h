@@ -22,7 +22,7 @@ class PeerVitals
     /** A tick: once a second what it told last becomes part of what is usual. */
     void TakeTick(Nanos now);
 
-    /** Fills the columns of VitalColumn. */
+    /** Fills NC_VITAL_COLUMNS. */
     void Fill(float* row) const;
 
   private:

@@ -20,7 +20,7 @@ class RecentEvents
     using Nanos = std::chrono::nanoseconds;
 
     /** Notes that the event of a column has happened. */
-    void Note(SymptomColumn column, Nanos now)
+    void Note(PanelColumn column, Nanos now)
     {
         m_last.at(column - RECENT_CONTRADICTION) = now;
     }
