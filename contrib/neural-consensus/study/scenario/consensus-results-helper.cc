@@ -2,6 +2,7 @@
 #include "consensus-results-helper.h"
 
 #include "cluster-observation.h"
+#include "file-options.h"
 #include "model/codec/text-values.h"
 #include "model/host/warm-up-end.h"
 #include "run-results.h"

@@ -2,11 +2,13 @@
 
 #include "election-timeout-option.h"
 #include "error-models.h"
+#include "file-options.h"
 #include "model/codec/input-file.h"
 #include "model/codec/missing-file.h"
 #include "model/codec/text-values.h"
 #include "model/detection/operator-monitors.h"
 #include "model/neural/shipped-file.h"
+#include "protocol-options.h"
 #include "scenario-help.h"
 #include "scenario-option-table.h"
 #include "scenario-record.h"
@@ -30,7 +32,6 @@
 #include <iostream>
 #include <map>
 #include <memory>
-#include <sstream>
 #include <stdexcept>
 
 namespace ns3
@@ -210,160 +211,6 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
 }
 
-void
-ReadLabelStrategies(const RawScenarioOptions& raw, ScenarioOptions& options)
-{
-    std::istringstream names(raw.labelStrategy);
-    std::string name;
-    bool plan = false;
-    while (std::getline(names, name, ','))
-    {
-        plan = plan || name == "plan";
-        if (name == "state" || name == "symptom")
-        {
-            options.files.insert("labels-" + name + ".csv");
-        }
-        else if (name != "plan")
-        {
-            RefuseValue("label-strategy", name, "plan, state or symptom, several joined by commas");
-        }
-    }
-    if (!plan)
-    {
-        RefuseValue("label-strategy",
-                    raw.labelStrategy,
-                    "plan among them: labels.csv is always written");
-    }
-    if (options.Writes("labels-symptom.csv") && !options.Writes("observations.csv"))
-    {
-        throw std::invalid_argument("option --label-strategy: symptom needs --observations");
-    }
-}
-
-/** Options that mean nothing to servers that are programs of others. */
-void
-ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
-{
-    const std::pair<const char*, bool> foreign[] = {
-        {"protocol", !raw.protocol.empty()},
-        {"transport", raw.transport != "udp"},
-        {"election-timeout", !raw.electionTimeout.empty()},
-        {"voters", !raw.voters.empty()},
-        {"operation", !raw.operations.empty()},
-        {"block-size", !raw.blockSize.empty()},
-        {"commit-delay", !raw.commitDelay.empty()},
-        {"powers", !raw.powers.empty()},
-        {"check-invariants", options.checkInvariants},
-        {"raft-trace", options.Writes("raft-trace.ndjson")},
-        {"replication-trace", options.Writes("replication.csv")},
-        {"node-spread", options.nodeSpread != 0},
-        {"warm-up", !options.warmUp.IsZero()},
-        {"load-start", !options.loadStart.IsZero()},
-        {"load-shift", !options.loadShift.IsZero()},
-        {"request-at-faults", options.requestAtFaults},
-    };
-    for (const auto& [name, given] : foreign)
-    {
-        if (given)
-        {
-            throw std::invalid_argument(
-                std::string("option --") + name +
-                ": expected simulated servers, not --servers=" + raw.servers);
-        }
-    }
-    options.areReal = true;
-    options.servers = raw.servers;
-    options.protocol = // without settings; a file keeps its extension, as in no other name
-        std::filesystem::path(raw.servers.substr(0, raw.servers.find(':'))).filename();
-    options.evidence = false;
-}
-
-/** @return the power of each validator: the first of those given, or 1 each */
-std::vector<uint64_t>
-ReadPowers(const std::string& text, uint32_t validators)
-{
-    std::vector<uint64_t> powers;
-    for (const std::string_view power : codec::Split(text, ','))
-    {
-        if (!text.empty())
-        {
-            powers.push_back(ReadCountValue("powers", std::string(power), 1, 1000000000));
-        }
-    }
-    if (!powers.empty() && powers.size() < validators)
-    {
-        RefuseValue("powers",
-                    text,
-                    "a number for each of " + std::to_string(validators) + " validators (--nodes)");
-    }
-    powers.resize(validators, 1);
-    return powers;
-}
-
-void
-ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
-{
-    if (!raw.protocol.empty())
-    {
-        options.protocol = raw.protocol;
-    }
-    if (!raw.servers.empty() && raw.servers != "raft" && raw.servers != "tendermint")
-    {
-        ReadRealServers(raw, options);
-        return;
-    }
-    if (!raw.servers.empty())
-    {
-        if (!raw.protocol.empty() && raw.protocol != raw.servers)
-        {
-            RefuseValue("servers", raw.servers, "the same as --protocol");
-        }
-        options.protocol = raw.servers;
-    }
-    const bool isRaft = options.protocol == "raft";
-    if (!isRaft && options.protocol != "tendermint")
-    {
-        RefuseValue("protocol", options.protocol, "raft or tendermint");
-    }
-    const std::pair<const char*, bool> foreign[] = {
-        {"voters", !isRaft && !raw.voters.empty()},
-        {"election-timeout", !isRaft && !raw.electionTimeout.empty()},
-        {"act-on", !isRaft && !raw.actOn.empty()},
-        {"operation", !isRaft && !raw.operations.empty()},
-        {"block-size", isRaft && !raw.blockSize.empty()},
-        {"powers", isRaft && !raw.powers.empty()},
-        {"commit-delay", isRaft && !raw.commitDelay.empty()},
-    };
-    for (const auto& [name, given] : foreign)
-    {
-        if (given)
-        {
-            throw std::invalid_argument(std::string("option --") + name + ": expected --protocol=" +
-                                        (isRaft ? "tendermint" : "raft"));
-        }
-    }
-    if (!raw.voters.empty())
-    {
-        options.voters = ReadCountValue("voters", raw.voters, 1, options.topology.servers);
-    }
-    for (const auto& text : raw.operations)
-    {
-        options.operations.push_back(ParseRaftOperation(text, options.topology.servers));
-    }
-    if (!isRaft)
-    {
-        options.powers = ReadPowers(raw.powers, options.topology.servers);
-    }
-    if (!raw.blockSize.empty())
-    {
-        options.blockSize = ReadCountValue("block-size", raw.blockSize, 0, 4 << 20);
-    }
-    if (!raw.commitDelay.empty())
-    {
-        options.commitDelay = ReadTimeValue("commit-delay", raw.commitDelay);
-    }
-}
-
 /** @return the option that needs ns-3's own stack, empty if none does */
 std::string
 WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
@@ -403,59 +250,6 @@ OwnAttributes()
 }
 
 } // namespace
-
-void
-ChooseFiles(ScenarioOptions& options)
-{
-    if (options.out.empty())
-    {
-        if (!options.files.empty())
-        {
-            throw std::invalid_argument("option --out: expected a folder for the files asked for");
-        }
-        return;
-    }
-    const bool isTendermint = options.protocol == "tendermint";
-    const bool hasClasses =
-        std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
-    options.diagnosesAll = options.Writes("incidents.csv");
-    options.recordsHeartbeats =
-        FirstThatNeeds(RunFile::Needs::HEARTBEATS, options.files) != nullptr;
-    // A report shows replication, and heartbeats if the run has any.
-    const bool hasReport = options.Writes("report.html");
-    const std::pair<const char*, bool> others[] = {
-        {"summary.json", true},
-        {"faults.csv", true},
-        {"pauses.csv", !options.stalls.empty()},
-        {"labels.csv", true},
-        {"suspicions.csv", true},
-        {"roles.csv", true},
-        {"history.ndjson", options.topology.clients > 0},
-        {"proofs.csv", options.evidence},
-        {"votes.csv", isTendermint},
-        {"qos.csv", !options.detectors.empty()},
-        {"mistakes.csv", !options.detectors.empty()},
-        {"verdicts.csv", hasClasses},
-        {"incidents.csv", hasClasses},
-        {"incident-log.csv", hasClasses || options.diagnosesAll},
-        {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
-        {"servers/", options.areReal},
-        {"heartbeats.csv", hasReport},
-        {"replication.csv", hasReport && !options.areReal},
-        {"tendermint-trace.ndjson", isTendermint && options.Writes("raft-trace.ndjson")},
-    };
-    for (const auto& [name, isWritten] : others)
-    {
-        if (isWritten)
-        {
-            options.files.insert(name);
-        }
-    }
-    if (isTendermint)
-    {
-        options.files.erase("raft-trace.ndjson");
-    }
-}
 
 ScenarioOptions
 ParseScenarioOptions(int argc, char* argv[])

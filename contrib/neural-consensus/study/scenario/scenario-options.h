@@ -103,9 +103,6 @@ struct ScenarioOptions
  */
 ScenarioOptions ParseScenarioOptions(int argc, char* argv[]);
 
-/** Adds the files that a run writes without being asked, or for the sake of others. */
-void ChooseFiles(ScenarioOptions& options);
-
 } // namespace ns3
 
 #endif /* SCENARIO_OPTIONS_H */

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: MIT
+#ifndef FILE_OPTIONS_H
+#define FILE_OPTIONS_H
+
+#include "scenario-option-table.h"
+
+namespace ns3
+{
+
+/** Adds the files of labels that `--label-strategy` asks for. */
+void ReadLabelStrategies(const RawScenarioOptions& raw, ScenarioOptions& options);
+
+/** Adds the files that a run writes without being asked, or for the sake of others. */
+void ChooseFiles(ScenarioOptions& options);
+
+} // namespace ns3
+
+#endif /* FILE_OPTIONS_H */
