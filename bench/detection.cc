@@ -1,5 +1,5 @@
 // What failure detection costs: time per heartbeat, per level and per row of features.
-#include "model/features/peer-panel.h"
+#include "model/detector/features/peer-panel.h"
 
 #include "ns3/failure-detector.h"
 #include "ns3/neural-features.h"

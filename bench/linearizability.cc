@@ -1,7 +1,7 @@
 // What it costs to check a history for linearizability, by its length, the number of operations
 // under way at once, and the share of puts of unknown outcome.
 
-#include "model/store/linearizability.h"
+#include "model/consensus/store/linearizability.h"
 
 #include <benchmark/benchmark.h>
 #include <chrono>

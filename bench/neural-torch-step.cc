@@ -1,10 +1,10 @@
 // What a tick costs a streaming model, beside the bare LibTorch operations that it cannot do
 // without.
 
-#include "model/learning/split-mix.h"
-#include "model/neural/neural-torch-network.h"
-#include "model/neural/neural-torch-streaming.h"
-#include "model/neural/streaming-scorer.h"
+#include "model/detector/learning/split-mix.h"
+#include "model/detector/neural/neural-torch-network.h"
+#include "model/detector/neural/neural-torch-streaming.h"
+#include "model/detector/neural/streaming-scorer.h"
 
 #include <benchmark/benchmark.h>
 #include <numeric>

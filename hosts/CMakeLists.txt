@@ -5,7 +5,7 @@ enable_language(ASM)
 # The files of this folder wait for input and output. The detectors come as fully optimised objects.
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
-set(folder ../contrib/neural-consensus/model/neural)
+set(folder ../contrib/neural-consensus/model/detector/neural)
 add_library(heartbeat-detector SHARED
   heartbeat-detector.cc built-in-model.S
   ${folder}/forecast-factory.cc ${folder}/model-config.cc ${folder}/model-file.cc

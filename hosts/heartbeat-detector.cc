@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "heartbeat-detector.h"
 
-#include "model/neural/forecast-factory.h"
+#include "model/detector/neural/forecast-factory.h"
 
 #include "ns3/failure-detector.h"
 

@@ -3,9 +3,9 @@
 //
 //   check-history results/first/history.ndjson
 
-#include "model/store/linearizability.h"
-#include "study/files/history-reader.h"
-#include "study/options/program.h"
+#include "model/consensus/store/linearizability.h"
+#include "programs/files/history-reader.h"
+#include "programs/options/program.h"
 
 #include <algorithm>
 #include <boost/program_options.hpp>

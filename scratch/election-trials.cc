@@ -4,11 +4,11 @@
  * one. `election-trials --help` shows every option, doc/verification.md what it is for.
  */
 
-#include "study/elections/election-trials.h"
+#include "programs/elections/election-trials.h"
 
-#include "study/elections/election-trials-report.h"
-#include "study/options/attribute-watch.h"
-#include "study/options/program.h"
+#include "programs/elections/election-trials-report.h"
+#include "programs/options/attribute-watch.h"
+#include "programs/options/program.h"
 
 #include <iostream>
 

@@ -4,10 +4,10 @@
 //
 //   run-report results/first
 
-#include "study/files/run-folder.h"
-#include "study/options/program.h"
-#include "study/options/taken-files.h"
-#include "study/report/report-page.h"
+#include "programs/files/run-folder.h"
+#include "programs/options/program.h"
+#include "programs/options/taken-files.h"
+#include "programs/report/report-page.h"
 
 #include <boost/program_options.hpp>
 #include <filesystem>

@@ -2,19 +2,19 @@
 //
 //   train-detector --data=results/runs --out=results/model.ncm --history=results/history.csv
 
-#include "model/learning/run-reader.h"
-#include "model/learning/training.h"
-#include "model/learning/window-dataset.h"
-#include "model/neural/decider.h"
-#include "model/neural/model-config.h"
-#include "model/neural/model-file.h"
-#include "model/neural/neural-backend.h"
-#include "model/neural/shipped-file.h"
-#include "study/files/atomic-file.h"
-#include "study/options/option-kinds.h"
-#include "study/options/program.h"
-#include "study/options/taken-files.h"
-#include "study/options/training-progress.h"
+#include "model/detector/learning/run-reader.h"
+#include "model/detector/learning/training.h"
+#include "model/detector/learning/window-dataset.h"
+#include "model/detector/neural/decider.h"
+#include "model/detector/neural/model-config.h"
+#include "model/detector/neural/model-file.h"
+#include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/shipped-file.h"
+#include "programs/files/atomic-file.h"
+#include "programs/options/option-kinds.h"
+#include "programs/options/program.h"
+#include "programs/options/taken-files.h"
+#include "programs/options/training-progress.h"
 
 #include "ns3/neural-corpus.h"
 

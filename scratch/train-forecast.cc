@@ -3,16 +3,16 @@
 //
 //   train-forecast --model=models/core.ncm --recording=mine.csv --out=results/core.ncm
 
-#include "model/learning/forecast-samples.h"
-#include "model/learning/forecast-trainer.h"
-#include "model/learning/random-network.h"
-#include "model/learning/young-samples.h"
-#include "model/neural/model-file.h"
-#include "study/files/atomic-file.h"
-#include "study/options/pass-progress.h"
-#include "study/options/program.h"
-#include "study/options/taken-files.h"
-#include "study/replay/recorded-samples.h"
+#include "model/detector/learning/forecast-samples.h"
+#include "model/detector/learning/forecast-trainer.h"
+#include "model/detector/learning/random-network.h"
+#include "model/detector/learning/young-samples.h"
+#include "model/detector/neural/model-file.h"
+#include "programs/files/atomic-file.h"
+#include "programs/options/pass-progress.h"
+#include "programs/options/program.h"
+#include "programs/options/taken-files.h"
+#include "programs/replay/recorded-samples.h"
 
 #include <algorithm>
 #include <atomic>

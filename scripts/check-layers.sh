@@ -5,62 +5,61 @@
 set -euo pipefail
 cd "$(dirname "$0")/../contrib/neural-consensus"
 
-# folder: what it may include besides itself ("ns3" stands for ns-3's own headers)
+# By the last part of its path, what a folder may include besides itself. "ns3" stands for ns-3's own headers.
 declare -A may=(
-  [model/codec]=""
-  [model/store]="model/codec"
-  [model/raft]="model/codec model/store"
-  [model/tendermint]="model/codec"
-  [model/evidence]="model/codec model/raft model/tendermint"
-  [model/detection]="model/codec"
-  [model/stalls]="model/codec"
-  [model/forecast]="model/codec model/detection"
-  [model/features]="model/codec model/detection"
-  [model/neural]="model/codec model/detection model/features model/forecast"
-  [model/diagnosis]="model/codec model/detection model/features model/neural"
-  [model/learning]="model/codec model/detection model/forecast model/neural model/stalls
-                    model/features model/diagnosis"
-  [model/host]="ns3 model/stalls"
-  [model/net]="ns3 model/codec model/host"
-  [model/server]="ns3 model/codec model/store model/raft model/tendermint model/evidence model/host
-                  model/net"
-  [model/watch]="ns3 model/codec model/detection model/forecast model/neural model/host model/net
-                 model/features model/diagnosis"
-  [model/leadership]="ns3 model/codec model/detection model/features model/forecast model/neural model/host model/server model/watch"
-  [model/legacy]="ns3 model/neural model/host model/watch model/features"
-  [model/faults]="ns3 model/codec model/detection model/host model/net"
-  [model/faults/kinds]="ns3 model/faults"
-  [model/byzantine]="ns3 model/raft model/tendermint model/evidence model/detection model/host model/server model/watch
-                     model/faults"
-  [topology]="ns3 model/codec model/host model/net"
-  [helper]="ns3 model/codec model/raft model/detection model/evidence model/host model/net model/neural model/server
-            model/watch model/leadership model/faults model/byzantine model/diagnosis"
-  [study/options]="ns3 model/diagnosis model/codec model/detection model/neural model/learning model/faults model/net topology
-                   model/features"
-  [study/truth]="model/detection model/faults"
-  [study/judge]="model/diagnosis model/faults study/truth"
-  [study/files]="ns3 study/judge model/codec model/store model/raft model/evidence model/detection model/neural model/host
-                 model/net model/server model/watch model/faults topology study/truth
-                 model/features model/diagnosis"
-  [study/replay]="model/codec model/detection model/forecast model/neural model/learning study/files
-                  study/options"
-  [study/elections]="ns3 model/host model/net model/server topology helper study/files study/options"
-  [study/real]="ns3 model/codec model/neural model/host model/net topology"
-  [study/report]="model/codec model/neural study/files study/options model/features"
-  [study/scenario]="ns3 study/judge model/codec model/detection model/forecast model/neural model/raft model/tendermint model/host model/net
-                    model/stalls model/server model/watch model/leadership model/faults topology helper study/files study/options study/real study/report study/truth
-                    model/features model/diagnosis"
-  [study/programs]="ns3 study/options study/real study/replay study/report study/scenario"
+  # model/codec and model/environment
+  [codec]=""
+  [stalls]="codec"
+  [host]="ns3 stalls"
+  [net]="ns3 codec host"
+  # model/consensus
+  [store]="codec"
+  [raft]="codec store"
+  [tendermint]="codec"
+  [evidence]="codec raft tendermint"
+  [server]="ns3 codec store raft tendermint evidence host net"
+  # model/detector
+  [classical]="codec"
+  [forecast]="codec classical"
+  [features]="codec classical"
+  [neural]="codec classical features forecast"
+  [diagnosis]="codec classical features neural"
+  [learning]="codec classical forecast neural stalls features diagnosis"
+  [observer]="ns3 codec classical forecast neural host net features diagnosis"
+  [legacy]="ns3 neural host observer features"
+  # model/faults and model/leadership
+  [leadership]="ns3 codec classical features forecast neural host server observer"
+  [faults]="ns3 codec classical host net"
+  [kinds]="ns3 faults"
+  [byzantine]="ns3 raft tendermint evidence classical host server observer faults"
+  # the rest of the module
+  [topology]="ns3 codec host net"
+  [helper]="ns3 codec raft classical evidence host net neural server observer leadership faults byzantine
+            diagnosis"
+  # programs
+  [options]="ns3 diagnosis codec classical neural learning faults net topology features"
+  [truth]="classical faults"
+  [judge]="diagnosis faults truth"
+  [files]="ns3 judge codec store raft evidence classical neural host net server observer faults topology truth
+           features diagnosis"
+  [replay]="codec classical forecast neural learning files options"
+  [elections]="ns3 host net server topology helper files options"
+  [real]="ns3 codec neural host net topology"
+  [slow-disk]=""
+  [report]="codec neural files options features"
+  [scenario]="ns3 judge codec classical forecast neural raft tendermint host net stalls server observer
+              leadership faults topology helper files options real report truth features diagnosis"
+  [main]="ns3 options real replay report scenario"
 )
 
 declare -A owner exported
-for folder in model/* model/faults/kinds topology helper study/*; do
-  if [ -z "${may[$folder]+known}" ]; then
+for folder in $(find model topology helper programs -regex '.*\.\(h\|cc\)' -printf '%h\n' | sort -u); do
+  if [ -z "${may[${folder##*/}]+known}" ]; then
     echo "$folder is a folder that scripts/check-layers.sh has no rule for"
     exit 1
   fi
   for header in "$folder"/*.h; do
-    [ -e "$header" ] && owner[${header##*/}]=$folder
+    [ -e "$header" ] && owner[${header##*/}]=${folder##*/}
   done
 done
 while read -r header; do
@@ -74,17 +73,18 @@ done < <(grep -oE '^  [a-z0-9-]+\.h' old-headers.cmake)
 failed=0
 while IFS=: read -r file include; do
   folder=${file%/*}
+  folder=${folder##*/}
   header=${include##*/}
   to=${owner[$header]:-ns3}
   if [ "$to" != "$folder" ] && ! grep -qw -- "$to" <<<"${may[$folder]}"; then
     echo "$file includes $header of $to, which $folder may not use"
     failed=1
   fi
-  if [ "$folder" = study/truth ] && [ "$to" = model/faults ] && [ "$header" != fault-log.h ]; then
+  if [ "$folder" = truth ] && [ "$to" = faults ] && [ "$header" != fault-log.h ]; then
     echo "$file includes $header: the truth about a run is what fault-log.h says"
     failed=1
   fi
-  if [ "$folder" = study/judge ] && [ "$to" = model/diagnosis ] && [ "$header" != incident.h ]; then
+  if [ "$folder" = judge ] && [ "$to" = diagnosis ] && [ "$header" != incident.h ]; then
     echo "$file includes $header: the judge knows what an incident is, but not how it was found"
     failed=1
   fi
@@ -96,14 +96,14 @@ while IFS=: read -r file include; do
     echo "$file is exported (headers.cmake) and includes $header, which is private"
     failed=1
   fi
-done < <(grep -roE '^#include "[^"]+"' model topology helper study --include='*.h' --include='*.cc' |
+done < <(grep -roE '^#include "[^"]+"' model topology helper programs --include='*.h' --include='*.cc' |
          sed -E 's/#include "([^"]+)"/\1/')
 while read -r file; do
   case "$file" in
-    model/neural/neural-torch-*.cc | model/learning/neural-torch-*.cc) ;; # compiled into a library of their own
+    */neural/neural-torch-*.cc | */learning/neural-torch-*.cc) ;; # compiled into a library of their own
     *) echo "$file includes LibTorch"; failed=1 ;;
   esac
-done < <(grep -rlE '^ *# *include *[<"](torch|ATen|c10)/' model topology helper study)
+done < <(grep -rlE '^ *# *include *[<"](torch|ATen|c10)/' model topology helper programs)
 
 # Studies use the tools. No tool or script uses a study, and the package no script.
 cd ../..

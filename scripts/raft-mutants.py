@@ -71,4 +71,4 @@ MUTANTS = {
 
 
 if __name__ == "__main__":
-    sys.exit(mutants.main(__doc__, "raft", ("codec", "store", "raft"), MUTANTS))
+    sys.exit(mutants.main(__doc__, "raft", ("codec", "consensus/store", "consensus/raft"), MUTANTS))

@@ -90,4 +90,4 @@ MUTANTS = {
 }
 
 if __name__ == "__main__":
-    sys.exit(mutants.main(__doc__, "tendermint", ("codec", "tendermint"), MUTANTS))
+    sys.exit(mutants.main(__doc__, "tendermint", ("codec", "consensus/tendermint"), MUTANTS))

@@ -56,8 +56,8 @@ syntax() ( # a subshell, for the trap
     echo "#include \"$PWD/$module/$header\"" >"$headers/ns3/${header##*/}"
   done < <(grep -oE '[a-z0-9/-]+\.h$' "$module/headers.cmake")
 
-  mapfile -t sources < <(find "$module"/model/{codec,store,raft,tendermint,evidence,detection,features,neural,diagnosis} \
-    "$module"/study/truth \
+  mapfile -t sources < <(find "$module"/model/{codec,consensus/{store,raft,tendermint,evidence}} \
+    "$module"/model/detector/{classical,features,neural,diagnosis} "$module"/programs/truth \
     -name '*.cc' ! -name 'neural-torch-*' ! -name 'neural-hdf5-*')
   for source in "$module"/model/faults/*.cc; do # partly pure
     # -MG names the headers of ns-3 where it is not installed, too.

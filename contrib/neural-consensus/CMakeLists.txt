@@ -1,4 +1,4 @@
-# The ns-3 module, and study/, what the programs are made of. What each folder is for and which may
+# The ns-3 module, and programs/, what the programs are made of. What each folder is for and which may
 # use which is drawn in doc/architecture.md and checked by scripts/check-layers.sh. Sources are found
 # by folder; a header that users include stands in headers.cmake. A file whose name begins with
 # neural-torch- includes LibTorch and goes into a library of its own, which is loaded only where a
@@ -10,15 +10,15 @@ macro(nc_glob variable)
 endmacro()
 
 include(headers.cmake)
-nc_glob(nc_sources model/*/*.cc model/faults/kinds/*.cc helper/*.cc topology/*.cc)
+nc_glob(nc_sources model/*/*.cc model/*/*/*.cc helper/*.cc topology/*.cc)
 list(FILTER nc_sources EXCLUDE REGEX "/neural-(torch|hdf5)-")
-nc_glob(nc_torch_sources model/*/neural-torch-*.cc)
-nc_glob(nc_hdf5_sources model/learning/neural-hdf5-*.cc)
-nc_glob(nc_study_sources study/*/*.cc)
+nc_glob(nc_torch_sources model/detector/*/neural-torch-*.cc)
+nc_glob(nc_hdf5_sources model/detector/learning/neural-hdf5-*.cc)
+nc_glob(nc_study_sources programs/*/*.cc)
 string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux nc_is_linux)
 option(NC_REAL_SERVERS "Build what runs real servers, in namespaces of Linux" ${nc_is_linux})
 if(NOT NC_REAL_SERVERS)
-  list(FILTER nc_study_sources EXCLUDE REGEX "^study/(real/|scenario/real-cluster)")
+  list(FILTER nc_study_sources EXCLUDE REGEX "^programs/(real/|scenario/real-cluster)")
 endif()
 
 # Through the link, to the checkout that the folder stands in.

@@ -13,7 +13,7 @@ find_package(Boost REQUIRED COMPONENTS program_options)
 find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 
-# In a tree, study/ is a part of the module's library, since pkg-config and ns-3's Python bindings
+# In a tree, programs/ is a part of the module's library, since pkg-config and ns-3's Python bindings
 # know one library for a module. Its own libraries are paths, which ns-3 copies into the .pc file.
 get_target_property(nc_program_options Boost::program_options LOCATION)
 set(nc_study_libraries ${nc_program_options} ${OPENSSL_CRYPTO_LIBRARY})

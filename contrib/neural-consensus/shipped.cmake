@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: MIT
 # Links models and configurations beside the libraries of a build, where programs look for them
-# (model/neural/shipped-file.h). An installation has copies at the same place.
+# (model/detector/neural/shipped-file.h). An installation has copies at the same place.
 function(nc_link_shipped_folders)
   set(data "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/../share/neural-consensus")
   file(MAKE_DIRECTORY "${data}")
   foreach(folder IN ITEMS models configs examples systems wireshark)
     file(CREATE_LINK "${nc_repository}/${folder}" "${data}/${folder}" SYMBOLIC)
   endforeach()
-  file(CREATE_LINK "${nc_folder}/study/report/page" "${data}/report" SYMBOLIC)
+  file(CREATE_LINK "${nc_folder}/programs/report/page" "${data}/report" SYMBOLIC)
   foreach(script IN ITEMS model_host.py model_inputs.py)
     file(CREATE_LINK "${nc_repository}/python/neural_consensus/${script}" "${data}/${script}" SYMBOLIC)
   endforeach()
@@ -53,7 +53,7 @@ function(nc_install_shipped_files)
   install(FILES "${python}/model_host.py" "${python}/model_inputs.py"
                 "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/../share/neural-consensus/commit"
           DESTINATION ${data})
-  install(DIRECTORY "${folder}/study/report/page/" DESTINATION ${data}/report)
+  install(DIRECTORY "${folder}/programs/report/page/" DESTINATION ${data}/report)
   # Programs find the data of the examples as they find models.
   install(DIRECTORY "${repository}/examples" DESTINATION ${data}
           FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN "a-model-in-python.py"

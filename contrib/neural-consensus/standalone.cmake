@@ -25,16 +25,19 @@ add_compile_options(-fno-semantic-interposition)
 # A library for each pure folder, so that its tests and benchmarks link nothing else. The module takes
 # its objects, which are compiled without ns-3 within reach.
 set(nc_pure_objects)
-foreach(folder IN ITEMS codec store raft tendermint detection stalls forecast evidence)
+foreach(folder IN ITEMS codec consensus/store consensus/raft consensus/tendermint detector/classical
+                        environment/stalls detector/forecast consensus/evidence)
+  get_filename_component(name ${folder} NAME)
+  string(REPLACE classical detection name ${name}) # as its namespace
   set(folder_sources ${nc_sources})
   list(FILTER folder_sources INCLUDE REGEX "^model/${folder}/")
   list(REMOVE_ITEM nc_sources ${folder_sources})
-  add_library(nc-${folder} STATIC ${folder_sources})
-  target_include_directories(nc-${folder}
+  add_library(nc-${name} STATIC ${folder_sources})
+  target_include_directories(nc-${name}
     PUBLIC "${nc_include_dir}" "${CMAKE_CURRENT_SOURCE_DIR}")
-  target_link_libraries(nc-${folder} PRIVATE nc-options)
-  nc_unite(nc-${folder} ${folder_sources})
-  list(APPEND nc_pure_objects $<TARGET_OBJECTS:nc-${folder}>)
+  target_link_libraries(nc-${name} PRIVATE nc-options)
+  nc_unite(nc-${name} ${folder_sources})
+  list(APPEND nc_pure_objects $<TARGET_OBJECTS:nc-${name}>)
 endforeach()
 target_link_libraries(nc-codec
   PRIVATE Boost::headers # the CRC of records on stable storage

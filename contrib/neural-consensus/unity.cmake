@@ -6,24 +6,24 @@ option(NC_UNITY "Compile the sources of a folder together" ON)
 
 set(nc_apart
   helper/neural-failure-detector-helper.cc
-  model/byzantine/tendermint-second-story.cc
-  model/byzantine/tendermint-twin-behaviour.cc
-  model/evidence/evidence-seal.cc
-  model/evidence/evidence-statement.cc
+  model/faults/byzantine/tendermint-second-story.cc
+  model/faults/byzantine/tendermint-twin-behaviour.cc
+  model/consensus/evidence/evidence-seal.cc
+  model/consensus/evidence/evidence-statement.cc
   model/faults/degradation-resource.cc
   model/faults/fault-draw.cc
-  model/net/netem-queue-disc.cc
-  model/features/delay-alarm.cc
-  model/server/raft-client-application.cc
-  model/server/tendermint-storage.cc
-  model/tendermint/tendermint-core.cc
-  model/watch/cluster-diagnosis.cc
-  model/watch/failure-detector-bank.cc
-  model/watch/heartbeat-monitor.cc
-  model/watch/neural-failure-detector.cc
-  model/watch/swim-application.cc
-  study/replay/recording-replay.cc
-  study/replay/replay-report.cc
+  model/environment/net/netem-queue-disc.cc
+  model/detector/features/delay-alarm.cc
+  model/consensus/server/raft-client-application.cc
+  model/consensus/server/tendermint-storage.cc
+  model/consensus/tendermint/tendermint-core.cc
+  model/detector/observer/cluster-diagnosis.cc
+  model/detector/observer/failure-detector-bank.cc
+  model/detector/observer/heartbeat-monitor.cc
+  model/detector/observer/neural-failure-detector.cc
+  model/detector/observer/swim-application.cc
+  programs/replay/recording-replay.cc
+  programs/replay/replay-report.cc
   topology/from-file.cc)
 
 # nc_read_headers_once(<target>): precompiles what most files of a library include.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // NeuralFailureDetectorHelper::Install() takes the texts of the option --detector.
 #include "adopted-fixture.h"
-#include "model/neural/neural-backend.h"
-#include "model/neural/shipped-file.h"
+#include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/shipped-file.h"
 #include "support/temporary-folder.h"
 
 #include <filesystem>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // flowmon.xml and the text traces count the packets that did not arrive, whatever has dropped them.
 #include "adopted-fixture.h"
-#include "study/files/network-captures.h"
-#include "study/scenario/error-models.h"
+#include "programs/files/network-captures.h"
+#include "programs/scenario/error-models.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/udp-socket-factory.h"

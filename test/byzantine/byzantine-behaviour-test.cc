@@ -1,4 +1,4 @@
-#include "model/byzantine/byzantine-registry.h"
+#include "model/faults/byzantine/byzantine-registry.h"
 
 #include "ns3/fault-plan.h"
 #include "ns3/heartbeat-header.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A lie that a program registers is a kind of fault like the module's own.
-#include "study/options/option-values.h"
+#include "programs/options/option-values.h"
 
 #include "ns3/byzantine-behaviour.h"
 #include "ns3/consensus-topology.h"

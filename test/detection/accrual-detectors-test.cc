@@ -1,6 +1,6 @@
 // The accrual detectors beside published figures: what implementations compute, not what they mean.
-#include "model/detection/gaussian-tail.h"
-#include "model/detection/logistic-tail.h"
+#include "model/detector/classical/gaussian-tail.h"
+#include "model/detector/classical/logistic-tail.h"
 #include "support/detection-test-support.h"
 
 #include "ns3/failure-detector.h"

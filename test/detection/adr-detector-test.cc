@@ -1,4 +1,4 @@
-#include "model/detection/adr-detector.h"
+#include "model/detector/classical/adr-detector.h"
 #include "support/detection-test-support.h"
 
 #include <gtest/gtest.h>

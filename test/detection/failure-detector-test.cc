@@ -1,4 +1,4 @@
-#include "model/detection/detector-parameter-reader.h"
+#include "model/detector/classical/detector-parameter-reader.h"
 #include "support/detection-test-support.h"
 
 #include "ns3/failure-detector.h"

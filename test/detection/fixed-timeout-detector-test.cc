@@ -1,4 +1,4 @@
-#include "model/detection/fixed-timeout-detector.h"
+#include "model/detector/classical/fixed-timeout-detector.h"
 #include "support/detection-test-support.h"
 
 #include <gtest/gtest.h>

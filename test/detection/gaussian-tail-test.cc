@@ -1,4 +1,4 @@
-#include "model/detection/gaussian-tail.h"
+#include "model/detector/classical/gaussian-tail.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "model/detection/interval-window.h"
+#include "model/detector/classical/interval-window.h"
 
 #include <cmath>
 #include <deque>

@@ -1,4 +1,4 @@
-#include "model/detection/longest-silence-detector.h"
+#include "model/detector/classical/longest-silence-detector.h"
 #include "support/detection-test-support.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The rules by which operators of chains watch validators and sequencers.
-#include "model/detection/operator-monitors.h"
+#include "model/detector/classical/operator-monitors.h"
 
 #include "ns3/failure-detector.h"
 

@@ -1,5 +1,5 @@
-#include "model/detection/gaussian-tail.h"
-#include "model/detection/phi-accrual-detector.h"
+#include "model/detector/classical/gaussian-tail.h"
+#include "model/detector/classical/phi-accrual-detector.h"
 #include "support/detection-test-support.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "model/detection/qos-metrics.h"
+#include "model/detector/classical/qos-metrics.h"
 #include "support/detection-test-support.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "model/detection/qos-metrics.h"
-#include "model/detection/qos-statistics.h"
+#include "model/detector/classical/qos-metrics.h"
+#include "model/detector/classical/qos-statistics.h"
 #include "support/detection-test-support.h"
 
 #include <gtest/gtest.h>

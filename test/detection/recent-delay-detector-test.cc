@@ -1,4 +1,4 @@
-#include "model/detection/recent-delay-detector.h"
+#include "model/detector/classical/recent-delay-detector.h"
 #include "support/detection-test-support.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "model/detection/span-statistics.h"
+#include "model/detector/classical/span-statistics.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "model/detection/witness-report.h"
+#include "model/detector/classical/witness-report.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "model/diagnosis/alert-rules.h"
-#include "model/features/panel-columns.h"
+#include "model/detector/diagnosis/alert-rules.h"
+#include "model/detector/features/panel-columns.h"
 
 #include "ns3/neural-features.h"
 

@@ -1,6 +1,6 @@
-#include "model/diagnosis/class-reporter.h"
-#include "model/features/panel-columns.h"
-#include "model/learning/split-mix.h"
+#include "model/detector/diagnosis/class-reporter.h"
+#include "model/detector/features/panel-columns.h"
+#include "model/detector/learning/split-mix.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

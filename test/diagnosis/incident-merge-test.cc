@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Timelines of five servers, and the events of their diagnosis.
-#include "model/diagnosis/incident-merge.h"
-#include "model/features/panel-columns.h"
+#include "model/detector/diagnosis/incident-merge.h"
+#include "model/detector/features/panel-columns.h"
 
 #include "ns3/neural-features.h"
 

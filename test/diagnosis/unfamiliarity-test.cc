@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/diagnosis/unfamiliarity.h"
+#include "model/detector/diagnosis/unfamiliarity.h"
 
 #include <gtest/gtest.h>
 #include <string>

@@ -1,5 +1,5 @@
 // What servers tell each other of signed statements, as bytes.
-#include "model/evidence/evidence-codec.h"
+#include "model/consensus/evidence/evidence-codec.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

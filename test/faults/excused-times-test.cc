@@ -1,4 +1,4 @@
-#include "study/truth/excused-times.h"
+#include "programs/truth/excused-times.h"
 
 #include <gtest/gtest.h>
 #include <string>

@@ -1,6 +1,6 @@
 // Faults that grow, and faults of what is received rather than sent.
 #include "fault-cluster.h"
-#include "study/truth/fault-labeller.h"
+#include "programs/truth/fault-labeller.h"
 
 using namespace nctest;
 using namespace ns3;

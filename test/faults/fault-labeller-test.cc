@@ -1,4 +1,4 @@
-#include "study/truth/fault-labeller.h"
+#include "programs/truth/fault-labeller.h"
 
 #include <gtest/gtest.h>
 #include <sstream>

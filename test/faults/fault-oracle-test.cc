@@ -1,4 +1,4 @@
-#include "study/truth/fault-oracle.h"
+#include "programs/truth/fault-oracle.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

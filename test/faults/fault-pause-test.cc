@@ -1,6 +1,6 @@
 // A process that stands still: it keeps what it knows, and deals with what waited when it goes on.
 #include "fault-cluster.h"
-#include "study/truth/fault-oracle.h"
+#include "programs/truth/fault-oracle.h"
 
 using namespace nctest;
 using namespace ns3;

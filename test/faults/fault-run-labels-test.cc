@@ -1,6 +1,6 @@
 #include "fault-cluster.h"
 #include "model/faults/random-plan.h"
-#include "study/truth/fault-labeller.h"
+#include "programs/truth/fault-labeller.h"
 
 #include <map>
 #include <random>

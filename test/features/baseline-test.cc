@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/features/baseline.h"
+#include "model/detector/features/baseline.h"
 
 #include <gtest/gtest.h>
 #include <string>

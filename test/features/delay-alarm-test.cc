@@ -1,4 +1,4 @@
-#include "model/features/delay-alarm.h"
+#include "model/detector/features/delay-alarm.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "model/features/feature-columns.h"
-#include "model/learning/window-dataset.h"
+#include "model/detector/features/feature-columns.h"
+#include "model/detector/learning/window-dataset.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

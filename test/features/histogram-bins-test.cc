@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/features/histogram-bins.h"
+#include "model/detector/features/histogram-bins.h"
 
 #include <gtest/gtest.h>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "model/features/peer-panel.h"
+#include "model/detector/features/peer-panel.h"
 
 #include "ns3/neural-features.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/features/ranking.h"
+#include "model/detector/features/ranking.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/codec/draws.h"
-#include "model/forecast/control-forecasts.h"
+#include "model/detector/forecast/control-forecasts.h"
 #include "support/forecast-support.h"
 
 #include <cmath>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/codec/draws.h"
-#include "model/forecast/evidence-threshold.h"
+#include "model/detector/forecast/evidence-threshold.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 #include "model/codec/draws.h"
-#include "model/forecast/false-positive-cost.h"
+#include "model/detector/forecast/false-positive-cost.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "model/forecast/lateness-distribution.h"
-#include "model/learning/derivative.h"
+#include "model/detector/forecast/lateness-distribution.h"
+#include "model/detector/learning/derivative.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/forecast/lateness-network.h"
+#include "model/detector/forecast/lateness-network.h"
 
 #include <gtest/gtest.h>
 #include <numeric>

@@ -1,4 +1,4 @@
-#include "model/forecast/path-record.h"
+#include "model/detector/forecast/path-record.h"
 #include "support/forecast-support.h"
 
 #include <algorithm>

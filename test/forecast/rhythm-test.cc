@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/codec/draws.h"
-#include "model/forecast/rhythm.h"
+#include "model/detector/forecast/rhythm.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "model/forecast/heap-record.h"
-#include "model/forecast/stall-record.h"
+#include "model/detector/forecast/heap-record.h"
+#include "model/detector/forecast/stall-record.h"
 #include "support/forecast-support.h"
 
 #include <cmath>

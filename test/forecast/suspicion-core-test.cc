@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/forecast/suspicion-core.h"
+#include "model/detector/forecast/suspicion-core.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

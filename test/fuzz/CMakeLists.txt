@@ -14,15 +14,15 @@ target_compile_options(nc-fuzz-options INTERFACE
 target_link_libraries(nc-fuzz-options INTERFACE nc-options)
 
 file(GLOB raft_sources CONFIGURE_DEPENDS "${module}/model/codec/*.cc"
-     "${module}/model/store/*.cc" "${module}/model/raft/*.cc"
-     "${module}/model/tendermint/*.cc" "${module}/model/evidence/*.cc")
+     "${module}/model/consensus/store/*.cc" "${module}/model/consensus/raft/*.cc"
+     "${module}/model/consensus/tendermint/*.cc" "${module}/model/consensus/evidence/*.cc")
 add_library(nc-fuzz-raft STATIC ${raft_sources})
 include("${module}/unity.cmake")
 list(TRANSFORM nc_apart PREPEND "${module}/")
 nc_unite(nc-fuzz-raft ${raft_sources})
 target_link_libraries(nc-fuzz-raft PUBLIC nc-fuzz-options PRIVATE ZLIB::ZLIB)
 
-file(GLOB swim_sources CONFIGURE_DEPENDS "${module}/model/detection/swim-*.cc")
+file(GLOB swim_sources CONFIGURE_DEPENDS "${module}/model/detector/classical/swim-*.cc")
 add_custom_target(nc-fuzzers)
 foreach(name IN ITEMS raft-core raft-codecs wire-formats swim-core
                       tendermint-core tendermint-codecs host-messages)
@@ -32,8 +32,9 @@ foreach(name IN ITEMS raft-core raft-codecs wire-formats swim-core
   add_dependencies(nc-fuzzers nc-fuzz-${name})
 endforeach()
 
-foreach(name IN ITEMS server/raft-header server/raft-client-header server/locator-header
-                      watch/heartbeat-header watch/swim-header)
+foreach(name IN ITEMS consensus/server/raft-header consensus/server/raft-client-header
+                      consensus/server/locator-header detector/observer/heartbeat-header
+                      detector/observer/swim-header)
   target_sources(nc-fuzz-wire-formats PRIVATE "${module}/model/${name}.cc")
 endforeach()
 target_sources(nc-fuzz-swim-core PRIVATE ${swim_sources})

@@ -3,8 +3,8 @@
 
 #include "fuzz-input.h"
 #include "model/codec/framed-record.h"
-#include "model/tendermint/tendermint-codec.h"
-#include "model/tendermint/tendermint-wal.h"
+#include "model/consensus/tendermint/tendermint-codec.h"
+#include "model/consensus/tendermint/tendermint-wal.h"
 
 #include "ns3/tendermint-core.h"
 

@@ -3,8 +3,8 @@
 // that it has said.
 
 #include "fuzz-input.h"
-#include "model/tendermint/tendermint-invariants.h"
-#include "model/tendermint/tendermint-wal.h"
+#include "model/consensus/tendermint/tendermint-invariants.h"
+#include "model/consensus/tendermint/tendermint-wal.h"
 
 #include "ns3/tendermint-core.h"
 

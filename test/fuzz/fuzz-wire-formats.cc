@@ -2,7 +2,7 @@
 // same bytes again.
 
 #include "fuzz-input.h"
-#include "model/server/locator-header.h"
+#include "model/consensus/server/locator-header.h"
 
 #include "ns3/heartbeat-header.h"
 #include "ns3/packet.h"

@@ -2,8 +2,8 @@
 #ifndef FAULTY_RUN_H
 #define FAULTY_RUN_H
 
-#include "study/judge/incident-claims.h"
-#include "study/judge/incident-judge.h"
+#include "programs/judge/incident-claims.h"
+#include "programs/judge/incident-judge.h"
 
 #include "ns3/consensus-topology.h"
 #include "ns3/fault-injector-helper.h"

@@ -2,9 +2,9 @@
 // Merge and judge together, where each running observer reports its true label.
 
 #include "faulty-run.h"
-#include "model/diagnosis/incident-merge.h"
-#include "model/watch/signs-of-life.h"
-#include "study/scenario/incident-table.h"
+#include "model/detector/diagnosis/incident-merge.h"
+#include "model/detector/observer/signs-of-life.h"
+#include "programs/scenario/incident-table.h"
 
 #include <algorithm>
 #include <cstdlib>

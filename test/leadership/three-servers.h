@@ -2,8 +2,8 @@
 #ifndef THREE_SERVERS_H
 #define THREE_SERVERS_H
 
+#include "model/detector/neural/forecast-factory.h"
 #include "model/leadership/cluster-estimate.h"
-#include "model/neural/forecast-factory.h"
 #include "support/stalling-host.h"
 
 #include <array>

@@ -1,6 +1,6 @@
-#include "model/forecast/forecast-detector.h"
-#include "model/learning/forecast-trainer.h"
-#include "model/learning/random-network.h"
+#include "model/detector/forecast/forecast-detector.h"
+#include "model/detector/learning/forecast-trainer.h"
+#include "model/detector/learning/random-network.h"
 #include "support/forecast-support.h"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The forecast is trained without LibTorch. Here LibTorch differentiates the same loss.
 #include "model/codec/draws.h"
-#include "model/learning/forecast-gradient.h"
+#include "model/detector/learning/forecast-gradient.h"
 
 #include <ATen/ATen.h>
 #include <cmath>

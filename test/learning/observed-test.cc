@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/learning/observed.h"
+#include "model/detector/learning/observed.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "model/learning/forecast-trainer.h"
-#include "model/learning/random-network.h"
+#include "model/detector/learning/forecast-trainer.h"
+#include "model/detector/learning/random-network.h"
 #include "support/forecast-support.h"
 
 #include <gtest/gtest.h>

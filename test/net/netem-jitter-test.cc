@@ -1,4 +1,4 @@
-#include "model/net/netem-jitter.h"
+#include "model/environment/net/netem-jitter.h"
 
 #include "ns3/rng-seed-manager.h"
 #include "ns3/simulator.h"

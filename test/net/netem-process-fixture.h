@@ -1,7 +1,7 @@
 #ifndef NETEM_PROCESS_FIXTURE_H
 #define NETEM_PROCESS_FIXTURE_H
 
-#include "model/net/netem-stalls.h"
+#include "model/environment/net/netem-stalls.h"
 
 #include "ns3/rng-seed-manager.h"
 #include "ns3/simulator.h"

@@ -1,8 +1,8 @@
-#include "model/net/netem-outages.h"
-#include "model/net/netem-series.h"
-#include "model/net/netem-shifts.h"
-#include "model/net/netem-slots.h"
-#include "model/net/netem-wander.h"
+#include "model/environment/net/netem-outages.h"
+#include "model/environment/net/netem-series.h"
+#include "model/environment/net/netem-shifts.h"
+#include "model/environment/net/netem-slots.h"
+#include "model/environment/net/netem-wander.h"
 #include "netem-process-fixture.h"
 #include "support/net-fixture.h"
 

@@ -1,6 +1,6 @@
 #include "fake-window-model.h"
-#include "model/learning/calibrate.h"
-#include "model/neural/window-scorer.h"
+#include "model/detector/learning/calibrate.h"
+#include "model/detector/neural/window-scorer.h"
 #include "synthetic-runs.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "model/neural/class-offsets.h"
+#include "model/detector/neural/class-offsets.h"
 
 #include <cmath>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "model/learning/evaluation-report.h"
-#include "model/learning/evaluation.h"
+#include "model/detector/learning/evaluation-report.h"
+#include "model/detector/learning/evaluation.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>

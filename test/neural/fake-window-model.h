@@ -1,9 +1,9 @@
 #ifndef FAKE_WINDOW_MODEL_H
 #define FAKE_WINDOW_MODEL_H
 
-#include "model/neural/calibration.h"
-#include "model/neural/model-config.h"
-#include "model/neural/neural-backend.h"
+#include "model/detector/neural/calibration.h"
+#include "model/detector/neural/model-config.h"
+#include "model/detector/neural/neural-backend.h"
 
 namespace ns3::neural::test
 {

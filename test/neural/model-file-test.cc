@@ -1,5 +1,5 @@
-#include "model/learning/split-mix.h"
-#include "model/neural/model-file.h"
+#include "model/detector/learning/split-mix.h"
+#include "model/detector/neural/model-file.h"
 #include "synthetic-runs.h"
 
 #include <cmath>

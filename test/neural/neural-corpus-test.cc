@@ -1,6 +1,6 @@
-#include "model/learning/neural-hdf5-file.h"
-#include "model/learning/score-file.h"
-#include "model/learning/window-dataset.h"
+#include "model/detector/learning/neural-hdf5-file.h"
+#include "model/detector/learning/score-file.h"
+#include "model/detector/learning/window-dataset.h"
 
 #include "ns3/neural-corpus.h"
 

@@ -1,6 +1,6 @@
-#include "model/features/symptom-label.h"
-#include "model/learning/evaluation-report.h"
-#include "model/learning/evaluation.h"
+#include "model/detector/features/symptom-label.h"
+#include "model/detector/learning/evaluation-report.h"
+#include "model/detector/learning/evaluation.h"
 #include "synthetic-runs.h"
 
 #include "ns3/neural-features.h"

@@ -1,8 +1,8 @@
 // The network against the textbook: the same model file, computed in plain loops and in double.
 
-#include "model/neural/model-file.h"
-#include "model/neural/neural-backend.h"
-#include "model/neural/scorer-factory.h"
+#include "model/detector/neural/model-file.h"
+#include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/scorer-factory.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
-#include "model/learning/evaluation.h"
-#include "model/neural/class-offsets.h"
-#include "model/neural/model-file.h"
-#include "model/neural/neural-backend.h"
-#include "model/neural/scorer-factory.h"
+#include "model/detector/learning/evaluation.h"
+#include "model/detector/neural/class-offsets.h"
+#include "model/detector/neural/model-file.h"
+#include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/scorer-factory.h"
 #include "synthetic-runs.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "model/diagnosis/class-reporter.h"
-#include "model/learning/report-fit.h"
+#include "model/detector/diagnosis/class-reporter.h"
+#include "model/detector/learning/report-fit.h"
 
 #include <chrono>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "model/learning/row-lanes.h"
+#include "model/detector/learning/row-lanes.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Models that come with the module are found from any folder, after the user's own.
-#include "model/neural/model-file.h"
-#include "model/neural/shipped-file.h"
+#include "model/detector/neural/model-file.h"
+#include "model/detector/neural/shipped-file.h"
 #include "support/temporary-folder.h"
 
 #include <filesystem>

@@ -1,6 +1,6 @@
-#include "model/features/silence-watch.h"
-#include "model/learning/split-mix.h"
-#include "model/legacy/silence-limit.h"
+#include "model/detector/features/silence-watch.h"
+#include "model/detector/learning/split-mix.h"
+#include "model/detector/legacy/silence-limit.h"
 
 #include <array>
 #include <gtest/gtest.h>

@@ -1,8 +1,8 @@
 #include "synthetic-runs.h"
 
-#include "model/learning/run-reader.h"
-#include "model/learning/split-mix.h"
-#include "model/neural/neural-backend.h"
+#include "model/detector/learning/run-reader.h"
+#include "model/detector/learning/split-mix.h"
+#include "model/detector/neural/neural-backend.h"
 
 #include <algorithm>
 #include <cstdio>

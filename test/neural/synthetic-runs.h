@@ -1,9 +1,9 @@
 #ifndef SYNTHETIC_RUNS_H
 #define SYNTHETIC_RUNS_H
 
-#include "model/learning/training.h"
-#include "model/learning/window-dataset.h"
-#include "model/neural/model-config.h"
+#include "model/detector/learning/training.h"
+#include "model/detector/learning/window-dataset.h"
+#include "model/detector/neural/model-config.h"
 
 #include "ns3/neural-types.h"
 

@@ -1,6 +1,6 @@
-#include "model/learning/training.h"
-#include "model/neural/neural-backend.h"
-#include "model/neural/normaliser.h"
+#include "model/detector/learning/training.h"
+#include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/normaliser.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-#include "model/learning/run-reader.h"
-#include "model/learning/window-dataset.h"
+#include "model/detector/learning/run-reader.h"
+#include "model/detector/learning/window-dataset.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>

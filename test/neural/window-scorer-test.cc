@@ -1,5 +1,5 @@
 #include "fake-window-model.h"
-#include "model/neural/window-scorer.h"
+#include "model/detector/neural/window-scorer.h"
 
 #include <gtest/gtest.h>
 

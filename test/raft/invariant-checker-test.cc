@@ -1,6 +1,6 @@
 // The checker of the invariants, fed with histories that break each of them.
 
-#include "model/raft/invariant-checker.h"
+#include "model/consensus/raft/invariant-checker.h"
 #include "raft-test-support.h"
 
 #include <gtest/gtest.h>

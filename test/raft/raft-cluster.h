@@ -1,7 +1,7 @@
 #ifndef RAFT_CLUSTER_H
 #define RAFT_CLUSTER_H
 
-#include "model/raft/invariant-checker.h"
+#include "model/consensus/raft/invariant-checker.h"
 #include "support/virtual-clock.h"
 
 #include "ns3/key-value-store.h"

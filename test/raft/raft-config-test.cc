@@ -1,4 +1,4 @@
-#include "model/raft/message-check.h"
+#include "model/consensus/raft/message-check.h"
 #include "raft-test-support.h"
 
 #include <functional>

@@ -1,6 +1,6 @@
 // A peer may send anything. It must not end the run, nor change what is committed.
 
-#include "model/raft/message-check.h"
+#include "model/consensus/raft/message-check.h"
 #include "raft-test-support.h"
 
 #include <algorithm>

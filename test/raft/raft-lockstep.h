@@ -1,7 +1,7 @@
 #ifndef RAFT_LOCKSTEP_H
 #define RAFT_LOCKSTEP_H
 
-#include "model/raft/invariant-checker.h"
+#include "model/consensus/raft/invariant-checker.h"
 #include "raft-test-support.h"
 
 #include <deque>

@@ -1,7 +1,7 @@
 #ifndef RAFT_TORMENT_CLIENTS_H
 #define RAFT_TORMENT_CLIENTS_H
 
-#include "model/store/linearizability.h"
+#include "model/consensus/store/linearizability.h"
 #include "raft-cluster.h"
 #include "raft-torment-history.h"
 

@@ -1,7 +1,7 @@
 #ifndef RAFT_WAL_SUPPORT_H
 #define RAFT_WAL_SUPPORT_H
 
-#include "model/raft/wal.h"
+#include "model/consensus/raft/wal.h"
 
 #include <cstdint>
 #include <random>

@@ -1,5 +1,5 @@
 // train-forecast, adapt-detector --heartbeats and replay-detectors, as a user calls them.
-#include "model/neural/model-file.h"
+#include "model/detector/neural/model-file.h"
 #include "trained-model.h"
 
 #include <cmath>

@@ -1,8 +1,8 @@
 // What detectors thought while a scenario ran, beside what they think of its recording.
 #include "csv-rows.h"
 #include "program-runner.h"
-#include "study/files/row-writer.h"
-#include "study/replay/recording-replay.h"
+#include "programs/files/row-writer.h"
+#include "programs/replay/recording-replay.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

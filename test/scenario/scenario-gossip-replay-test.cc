@@ -1,6 +1,6 @@
 #include "csv-rows.h"
 #include "program-runner.h"
-#include "study/replay/gossip-replay.h"
+#include "programs/replay/gossip-replay.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "program-runner.h"
-#include "study/files/run-files.h"
+#include "programs/files/run-files.h"
 
 #include <algorithm>
 #include <fstream>

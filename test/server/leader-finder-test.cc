@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Which server a client asks, as transcripts: each line is an event, and the server after it.
 
-#include "model/server/leader-finder.h"
+#include "model/consensus/server/leader-finder.h"
 
 #include <gtest/gtest.h>
 #include <sstream>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What clients gain when a new leader tells them, and what a lie or a lost packet costs them.
 
-#include "model/server/client-table.h"
-#include "model/server/server-probes.h"
+#include "model/consensus/server/client-table.h"
+#include "model/consensus/server/server-probes.h"
 #include "raft-app-cluster.h"
 #include "raft-raw-client.h"
 

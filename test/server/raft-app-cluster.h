@@ -1,8 +1,8 @@
 #ifndef RAFT_APP_CLUSTER_H
 #define RAFT_APP_CLUSTER_H
 
-#include "model/raft/invariant-checker.h"
-#include "model/store/linearizability.h"
+#include "model/consensus/raft/invariant-checker.h"
+#include "model/consensus/store/linearizability.h"
 
 #include "ns3/application-container.h"
 #include "ns3/consensus-topology.h"

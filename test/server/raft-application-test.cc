@@ -1,4 +1,4 @@
-#include "model/raft/invariant-checker.h"
+#include "model/consensus/raft/invariant-checker.h"
 
 #include "ns3/boolean.h"
 #include "ns3/consensus-topology.h"

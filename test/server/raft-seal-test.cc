@@ -1,5 +1,5 @@
 // The signatures behind Raft messages as bytes.
-#include "model/evidence/evidence-codec.h"
+#include "model/consensus/evidence/evidence-codec.h"
 
 #include "ns3/packet.h"
 #include "ns3/raft-header.h"

@@ -1,6 +1,6 @@
 // Stable storage over a disk that takes time, and what a crash leaves of it.
 
-#include "model/raft/wal.h"
+#include "model/consensus/raft/wal.h"
 
 #include "ns3/data-rate.h"
 #include "ns3/double.h"

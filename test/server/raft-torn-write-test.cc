@@ -1,6 +1,6 @@
 // Servers that die in the middle of a write and come back, in whole clusters.
 
-#include "model/raft/invariant-checker.h"
+#include "model/consensus/raft/invariant-checker.h"
 
 #include "ns3/consensus-topology.h"
 #include "ns3/double.h"

@@ -1,7 +1,7 @@
 // Messages between validators as bytes, and blocks cut into parts and put together again.
 
-#include "model/server/tendermint-assembly.h"
-#include "model/server/tendermint-message.h"
+#include "model/consensus/server/tendermint-assembly.h"
+#include "model/consensus/server/tendermint-message.h"
 
 #include <gtest/gtest.h>
 #include <string>

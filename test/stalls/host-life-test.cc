@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "model/stalls/host-life.h"
-#include "model/stalls/random-life.h"
+#include "model/environment/stalls/host-life.h"
+#include "model/environment/stalls/random-life.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/stalls/life-file.h"
+#include "model/environment/stalls/life-file.h"
 #include "support/temporary-folder.h"
 
 #include <fstream>

@@ -1,7 +1,7 @@
 // The check against one that tries every order, over many small random histories, and its cost and
 // verdicts on large ones.
 
-#include "model/store/linearizability.h"
+#include "model/consensus/store/linearizability.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 // Small histories with a known verdict, and what is said about the bad ones. Times are seconds.
 
-#include "model/store/linearizability.h"
+#include "model/consensus/store/linearizability.h"
 
 #include <gtest/gtest.h>
 #include <stdexcept>

@@ -1,4 +1,4 @@
-#include "study/files/atomic-file.h"
+#include "programs/files/atomic-file.h"
 #include "support/temporary-folder.h"
 
 #include <csignal>

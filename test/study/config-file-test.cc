@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Configuration files as people, editors and ns-3's ConfigStore write them.
-#include "study/options/program.h"
+#include "programs/options/program.h"
 #include "support/temporary-folder.h"
 
 #include <boost/program_options.hpp>

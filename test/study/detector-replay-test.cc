@@ -1,4 +1,4 @@
-#include "study/replay/detector-replay.h"
+#include "programs/replay/detector-replay.h"
 #include "support/recorded-heartbeats.h"
 
 #include <gtest/gtest.h>

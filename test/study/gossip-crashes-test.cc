@@ -1,4 +1,4 @@
-#include "study/replay/gossip-crashes.h"
+#include "programs/replay/gossip-crashes.h"
 
 #include <chrono>
 #include <gtest/gtest.h>

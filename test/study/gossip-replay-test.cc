@@ -1,4 +1,4 @@
-#include "study/replay/gossip-replay.h"
+#include "programs/replay/gossip-replay.h"
 #include "support/recorded-heartbeats.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
-#include "study/replay/heartbeat-reader.h"
-#include "study/replay/heartbeat-survey.h"
+#include "programs/replay/heartbeat-reader.h"
+#include "programs/replay/heartbeat-survey.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/failure-detector.h"

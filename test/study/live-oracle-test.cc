@@ -1,4 +1,4 @@
-#include "study/scenario/live-oracle.h"
+#include "programs/scenario/live-oracle.h"
 #include "support/star-fixture.h"
 
 #include "ns3/fault-injector-helper.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // What keeps the cost of a long run in proportion, each beside the plain way to do the same.
-#include "study/files/latency-record.h"
-#include "study/scenario/soon-first-scheduler.h"
-#include "study/truth/recent-faults.h"
-#include "study/truth/span-index.h"
+#include "programs/files/latency-record.h"
+#include "programs/scenario/soon-first-scheduler.h"
+#include "programs/truth/recent-faults.h"
+#include "programs/truth/span-index.h"
 
 #include "ns3/map-scheduler.h"
 

@@ -1,7 +1,7 @@
 // Which values of ns-3's attributes are handed on, and which are refused before ns-3 ends the
 // process.
-#include "study/options/attribute-values.h"
-#include "study/options/ns3-options.h"
+#include "programs/options/attribute-values.h"
+#include "programs/options/ns3-options.h"
 
 #include "ns3/boolean.h"
 #include "ns3/double.h"

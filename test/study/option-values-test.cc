@@ -1,4 +1,4 @@
-#include "study/options/option-values.h"
+#include "programs/options/option-values.h"
 
 #include <functional>
 #include <gtest/gtest.h>

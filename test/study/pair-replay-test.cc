@@ -1,5 +1,5 @@
-#include "model/detection/qos-metrics.h"
-#include "study/replay/pair-replay.h"
+#include "model/detector/classical/qos-metrics.h"
+#include "programs/replay/pair-replay.h"
 #include "support/recorded-heartbeats.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "study/replay/pass-median.h"
+#include "programs/replay/pass-median.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "study/options/program.h"
+#include "programs/options/program.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/simulator.h"

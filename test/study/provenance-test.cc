@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "study/files/provenance.h"
+#include "programs/files/provenance.h"
 #include "support/temporary-folder.h"
 
 #include <fstream>

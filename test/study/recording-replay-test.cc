@@ -1,5 +1,5 @@
 // What pairs of one recording have to do with each other.
-#include "study/replay/recording-replay.h"
+#include "programs/replay/recording-replay.h"
 #include "support/temporary-folder.h"
 
 #include <cstdio>

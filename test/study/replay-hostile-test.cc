@@ -1,5 +1,5 @@
 // Recordings that nobody would make: whatever is in them is replayed or refused by its line.
-#include "study/replay/recording-replay.h"
+#include "programs/replay/recording-replay.h"
 #include "support/temporary-folder.h"
 
 #include <algorithm>

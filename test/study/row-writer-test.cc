@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/codec/csv-table.h"
-#include "study/files/row-writer.h"
+#include "programs/files/row-writer.h"
 #include "support/temporary-folder.h"
 
 #include <fstream>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "study/files/atomic-file.h"
-#include "study/files/run-files.h"
-#include "study/files/run-folder.h"
+#include "programs/files/atomic-file.h"
+#include "programs/files/run-files.h"
+#include "programs/files/run-folder.h"
 #include "support/temporary-folder.h"
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "study/files/network-captures.h"
+#include "programs/files/network-captures.h"
 #include "support/net-fixture.h"
 #include "support/topology-test-name.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Whose votes count for a height, by what validators tell of it.
-#include "study/files/voting-power.h"
+#include "programs/files/voting-power.h"
 
 #include <gtest/gtest.h>
 #include <utility>

@@ -1,9 +1,9 @@
 #ifndef FAKE_MODEL_H
 #define FAKE_MODEL_H
 
-#include "model/neural/calibration.h"
-#include "model/neural/model-config.h"
-#include "model/neural/peer-scorer.h"
+#include "model/detector/neural/calibration.h"
+#include "model/detector/neural/model-config.h"
+#include "model/detector/neural/peer-scorer.h"
 
 #include "ns3/neural-features.h"
 #include "ns3/nstime.h"

@@ -1,7 +1,7 @@
 #ifndef FORECAST_SUPPORT_H
 #define FORECAST_SUPPORT_H
 
-#include "model/forecast/periods.h"
+#include "model/detector/forecast/periods.h"
 
 #include "ns3/peer-arrival.h"
 

@@ -2,7 +2,7 @@
 #define RECORDED_HEARTBEATS_H
 
 #include "detection-test-support.h"
-#include "study/replay/pair-replay.h"
+#include "programs/replay/pair-replay.h"
 
 #include <algorithm>
 #include <optional>

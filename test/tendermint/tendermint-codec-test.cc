@@ -1,6 +1,6 @@
 // Messages as bytes.
 
-#include "model/tendermint/tendermint-codec.h"
+#include "model/consensus/tendermint/tendermint-codec.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // Whose behaviour the invariants are about: that they notice broken rules is what mutants show.
 
-#include "model/tendermint/tendermint-invariants.h"
+#include "model/consensus/tendermint/tendermint-invariants.h"
 
 #include <gtest/gtest.h>
 

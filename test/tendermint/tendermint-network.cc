@@ -1,6 +1,6 @@
 #include "tendermint-network.h"
 
-#include "model/tendermint/tendermint-wal.h"
+#include "model/consensus/tendermint/tendermint-wal.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #ifndef TENDERMINT_NETWORK_H
 #define TENDERMINT_NETWORK_H
 
-#include "model/tendermint/tendermint-invariants.h"
+#include "model/consensus/tendermint/tendermint-invariants.h"
 #include "support/dice.h"
 #include "support/virtual-clock.h"
 

@@ -1,7 +1,7 @@
 // What is written comes back, as far as it reached the disk.
 
-#include "model/tendermint/tendermint-codec.h"
-#include "model/tendermint/tendermint-wal.h"
+#include "model/consensus/tendermint/tendermint-codec.h"
+#include "model/consensus/tendermint/tendermint-wal.h"
 
 #include <gtest/gtest.h>
 

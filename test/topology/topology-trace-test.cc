@@ -1,4 +1,4 @@
-#include "model/net/netem-series.h"
+#include "model/environment/net/netem-series.h"
 #include "topology/topology-file.h"
 
 #include <gtest/gtest.h>

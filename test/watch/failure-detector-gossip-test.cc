@@ -1,5 +1,5 @@
 #include "heartbeat-fixture.h"
-#include "model/watch/suspicion-section.h"
+#include "model/detector/observer/suspicion-section.h"
 
 #include "ns3/failure-detector-bank-helper.h"
 #include "ns3/host-network.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Heartbeats that have much to tell still leave as one packet each.
-#include "model/detection/witness-report.h"
+#include "model/detector/classical/witness-report.h"
 #include "support/simulation-test.h"
 
 #include "ns3/consensus-topology.h"

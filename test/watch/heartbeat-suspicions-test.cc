@@ -1,5 +1,5 @@
 #include "heartbeat-fixture.h"
-#include "model/watch/suspicion-section.h"
+#include "model/detector/observer/suspicion-section.h"
 
 #include "ns3/suspicion-gossip.h"
 

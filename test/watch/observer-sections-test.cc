@@ -1,4 +1,4 @@
-#include "model/features/peer-panel.h"
+#include "model/detector/features/peer-panel.h"
 #include "support/star-fixture.h"
 
 #include "ns3/heartbeat-monitor-helper.h"

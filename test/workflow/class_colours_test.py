@@ -7,7 +7,7 @@ from pathlib import Path
 
 from neural_consensus.plot_style import CLASS_COLOURS
 
-SCRIPT = Path(__file__).parents[2] / "contrib/neural-consensus/study/report/page/timeline.js"
+SCRIPT = Path(__file__).parents[2] / "contrib/neural-consensus/programs/report/page/timeline.js"
 
 
 class Colours(unittest.TestCase):

@@ -20,7 +20,7 @@ class Mutants(unittest.TestCase):
                 mutants = runpy.run_path(str(SCRIPTS / f"{protocol}-mutants.py"))["MUTANTS"]
             for name, (file, text, _) in mutants.items():
                 with self.subTest(protocol=protocol, mutant=name):
-                    (source,) = ROOT.glob(f"contrib/neural-consensus/model/*/{file}")
+                    (source,) = ROOT.glob(f"contrib/neural-consensus/model/consensus/*/{file}")
                     self.assertEqual(source.read_text().count(text), 1)
 
     @unittest.skipUnless(shutil.which("g++"), "the scripts compile with g++")

@@ -13,11 +13,11 @@ NOTES = re.compile(r"\b(NoteUsedFile|OwnOrShippedFile|ShippedFile)\(")
 # Readers without a note of their own, by the beginning of their path.
 EXEMPT = {
     "model/codec/input-file.cc": "its parts read for InputFile, which notes the file",
-    "model/learning/neural-hdf5-file.cc": "only training reads a corpus",
-    "study/files/run-folder.cc": "it reads the folder of results",
-    "study/report/run-data.cc": "it reads results",
-    "study/report/study-data.cc": "it reads results",
-    "study/real/": "it opens devices and namespaces",
+    "model/detector/learning/neural-hdf5-file.cc": "only training reads a corpus",
+    "programs/files/run-folder.cc": "it reads the folder of results",
+    "programs/report/run-data.cc": "it reads results",
+    "programs/report/study-data.cc": "it reads results",
+    "programs/real/": "it opens devices and namespaces",
 }
 
 
@@ -29,7 +29,7 @@ def unnoted_readers(source):
 
 class Readers(unittest.TestCase):
     def test_each_reader_notes_its_file_or_is_exempt_for_a_reason(self):
-        sources = [file for folder in ("model", "helper", "topology", "study")
+        sources = [file for folder in ("model", "helper", "topology", "programs")
                    for file in (MODULE / folder).rglob("*") if file.suffix in (".h", ".cc")]
         found = [str(file.relative_to(MODULE)) for file in sources if unnoted_readers(file.read_text())]
         self.assertEqual([file for file in found if not file.startswith(tuple(EXEMPT))], [],

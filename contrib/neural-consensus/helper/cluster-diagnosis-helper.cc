@@ -2,7 +2,7 @@
 #include "cluster-diagnosis-helper.h"
 
 #include "heartbeat-monitor-helper.h"
-#include "model/net/host-id.h"
+#include "model/environment/net/host-id.h"
 #include "neural-failure-detector-helper.h"
 
 #include "ns3/failure-detector-bank.h"

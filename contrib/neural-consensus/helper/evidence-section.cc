@@ -1,6 +1,6 @@
 #include "evidence-section.h"
 
-#include "model/evidence/evidence-codec.h"
+#include "model/consensus/evidence/evidence-codec.h"
 
 #include <optional>
 

@@ -1,9 +1,9 @@
 #include "failure-detector-bank-helper.h"
 
 #include "heartbeat-monitor-helper.h"
-#include "model/host/nanos.h"
-#include "model/net/host-id.h"
-#include "model/watch/suspicion-section.h"
+#include "model/detector/observer/suspicion-section.h"
+#include "model/environment/host/nanos.h"
+#include "model/environment/net/host-id.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"

@@ -1,8 +1,8 @@
 #include "fault-injector-helper.h"
 
-#include "model/byzantine/byzantine-registry.h"
+#include "model/environment/net/network-paths.h"
+#include "model/faults/byzantine/byzantine-registry.h"
 #include "model/faults/fault-kind.h"
-#include "model/net/network-paths.h"
 
 #include "ns3/fault-plan.h"
 #include "ns3/node-list.h"

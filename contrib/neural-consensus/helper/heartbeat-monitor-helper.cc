@@ -2,9 +2,9 @@
 
 #include "evidence-section.h"
 #include "model/codec/text-values.h"
-#include "model/net/host-adoption.h"
-#include "model/net/host-id.h"
-#include "model/net/node-addresses.h"
+#include "model/environment/net/host-adoption.h"
+#include "model/environment/net/host-id.h"
+#include "model/environment/net/node-addresses.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/random-variable-stream.h"

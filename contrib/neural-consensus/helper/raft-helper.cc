@@ -1,10 +1,10 @@
 #include "raft-helper.h"
 
 #include "heartbeat-monitor-helper.h"
+#include "model/environment/net/host-adoption.h"
+#include "model/environment/net/host-id.h"
 #include "model/leadership/election-adviser.h"
 #include "model/leadership/raft-connection.h"
-#include "model/net/host-adoption.h"
-#include "model/net/host-id.h"
 #include "neural-failure-detector-helper.h"
 
 #include "ns3/failure-detector-bank.h"

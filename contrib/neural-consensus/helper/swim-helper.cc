@@ -1,7 +1,7 @@
 #include "swim-helper.h"
 
-#include "model/net/host-adoption.h"
-#include "model/net/host-id.h"
+#include "model/environment/net/host-adoption.h"
+#include "model/environment/net/host-id.h"
 
 #include "ns3/consensus-server.h"
 

@@ -2,9 +2,9 @@
 // What a ConsensusTopology does for a network that the user's program has built.
 
 #include "consensus-topology.h"
-#include "model/net/host-adoption.h"
-#include "model/net/host-id.h"
-#include "model/net/node-addresses.h"
+#include "model/environment/net/host-adoption.h"
+#include "model/environment/net/host-id.h"
+#include "model/environment/net/node-addresses.h"
 
 #include <algorithm>
 #include <stdexcept>

@@ -1,8 +1,8 @@
 #include "core-network.h"
-#include "model/net/netem-outages.h"
-#include "model/net/netem-shifts.h"
-#include "model/net/netem-stalls.h"
-#include "model/net/netem-wander.h"
+#include "model/environment/net/netem-outages.h"
+#include "model/environment/net/netem-shifts.h"
+#include "model/environment/net/netem-stalls.h"
+#include "model/environment/net/netem-wander.h"
 #include "processes.h"
 
 #include <algorithm>

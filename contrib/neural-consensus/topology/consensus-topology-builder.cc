@@ -1,6 +1,6 @@
 #include "consensus-topology-builder.h"
 
-#include "model/net/direct-stack.h"
+#include "model/environment/net/direct-stack.h"
 
 #include "ns3/abort.h"
 #include "ns3/arp-cache.h"

@@ -1,5 +1,5 @@
 #include "consensus-topology-builder.h"
-#include "model/net/netem-stalls.h"
+#include "model/environment/net/netem-stalls.h"
 #include "processes.h"
 #include "wan-latencies.h"
 

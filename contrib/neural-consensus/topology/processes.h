@@ -3,7 +3,7 @@
 #define TOPOLOGY_PROCESSES_H
 
 #include "consensus-topology-builder.h"
-#include "model/net/netem-process.h"
+#include "model/environment/net/netem-process.h"
 
 #include <string>
 

@@ -2,10 +2,10 @@
 // Networks whose hosts have a radio or a dish.
 
 #include "core-network.h"
-#include "model/net/netem-outages.h"
-#include "model/net/netem-slots.h"
-#include "model/net/netem-stalls.h"
-#include "model/net/netem-wander.h"
+#include "model/environment/net/netem-outages.h"
+#include "model/environment/net/netem-slots.h"
+#include "model/environment/net/netem-stalls.h"
+#include "model/environment/net/netem-wander.h"
 #include "processes.h"
 
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "registered-topologies.h"
 
-#include "model/net/host-id.h"
+#include "model/environment/net/host-id.h"
 
 #include <algorithm>
 #include <cctype>

@@ -1,7 +1,7 @@
 #ifndef TOPOLOGY_FILE_H
 #define TOPOLOGY_FILE_H
 
-#include "model/net/netem-series.h"
+#include "model/environment/net/netem-series.h"
 
 #include "ns3/data-rate.h"
 #include "ns3/nstime.h"

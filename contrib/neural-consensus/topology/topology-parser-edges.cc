@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The first form of topology files: links between places.
 #include "model/codec/text-values.h"
-#include "model/net/data-rate-text.h"
+#include "model/environment/net/data-rate-text.h"
 #include "topology-parser.h"
 
 #include <algorithm>

@@ -47,7 +47,7 @@ def options_of_summary(text: str) -> Iterator[Option]:
 
 @lru_cache(maxsize=None)
 def options_in(path: str) -> tuple[Option, ...]:
-    """Of an INI file or a summary.json, as study/options/config-file.cc reads them. A file that cannot be
+    """Of an INI file or a summary.json, as programs/options/config-file.cc reads them. A file that cannot be
     read has none: the program says what is wrong with it."""
     try:
         text = text_in(path)

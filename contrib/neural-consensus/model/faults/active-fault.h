@@ -3,7 +3,7 @@
 
 #include "fault-site.h"
 #include "fault-spec.h"
-#include "model/host/nanos.h"
+#include "model/environment/host/nanos.h"
 
 #include "ns3/nstime.h"
 #include "ns3/ptr.h"

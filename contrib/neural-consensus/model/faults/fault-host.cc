@@ -1,6 +1,6 @@
 #include "fault-host.h"
 
-#include "model/net/host-id.h"
+#include "model/environment/net/host-id.h"
 
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"

@@ -2,8 +2,8 @@
 
 #include "active-fault.h"
 #include "fault-kind.h"
-#include "model/host/nanos.h"
-#include "model/host/warm-up-end.h"
+#include "model/environment/host/nanos.h"
+#include "model/environment/host/warm-up-end.h"
 
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"

@@ -19,8 +19,8 @@ struct FaultScene;
 
 /**
  * All that is particular to one kind of fault. A kind is a value of FaultKind and a file that
- * describes it: in kinds/, or for lies in model/byzantine. Plans and the injector know no kind by
- * its name.
+ * describes it: in kinds/, or for lies in model/faults/byzantine. Plans and the injector know no
+ * kind by its name.
  */
 struct KindDescription
 {

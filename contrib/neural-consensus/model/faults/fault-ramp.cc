@@ -1,7 +1,7 @@
 #include "fault-ramp.h"
 
 #include "fault-site.h"
-#include "model/host/nanos.h"
+#include "model/environment/host/nanos.h"
 
 #include <cmath>
 #include <utility>

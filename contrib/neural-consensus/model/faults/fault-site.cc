@@ -1,8 +1,8 @@
 #include "fault-site.h"
 
-#include "model/host/nanos.h"
-#include "model/net/host-adoption.h"
-#include "model/net/host-id.h"
+#include "model/environment/host/nanos.h"
+#include "model/environment/net/host-adoption.h"
+#include "model/environment/net/host-id.h"
 
 #include "ns3/consensus-server.h"
 #include "ns3/node-disk.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "partition-watch.h"
 
-#include "model/host/nanos.h"
-#include "model/net/host-id.h"
-#include "model/net/network-paths.h"
+#include "model/environment/host/nanos.h"
+#include "model/environment/net/host-id.h"
+#include "model/environment/net/network-paths.h"
 
 #include "ns3/consensus-server.h"
 #include "ns3/simulator.h"

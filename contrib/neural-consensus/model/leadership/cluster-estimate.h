@@ -2,7 +2,7 @@
 #ifndef CLUSTER_ESTIMATE_H
 #define CLUSTER_ESTIMATE_H
 
-#include "model/forecast/forecaster.h"
+#include "model/detector/forecast/forecaster.h"
 #include "own-diagnosis.h"
 #include "server-record.h"
 

@@ -2,9 +2,9 @@
 // What the adviser reads from its host and its server.
 
 #include "election-adviser.h"
-#include "model/host/host-stalls.h"
-#include "model/host/nanos.h"
-#include "model/server/client-table.h"
+#include "model/consensus/server/client-table.h"
+#include "model/environment/host/host-stalls.h"
+#include "model/environment/host/nanos.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"

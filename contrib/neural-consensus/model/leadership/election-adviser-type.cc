@@ -2,7 +2,7 @@
 // The settings of the choice of a leader, as attributes.
 
 #include "election-adviser.h"
-#include "model/host/nanos.h"
+#include "model/environment/host/nanos.h"
 
 #include "ns3/consensus-server.h"
 #include "ns3/double.h"

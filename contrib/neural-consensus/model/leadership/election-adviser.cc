@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "election-adviser.h"
 
-#include "model/host/host-stalls.h"
-#include "model/host/nanos.h"
-#include "model/neural/forecast-factory.h"
-#include "model/watch/heap-section.h"
+#include "model/detector/neural/forecast-factory.h"
+#include "model/detector/observer/heap-section.h"
+#include "model/environment/host/host-stalls.h"
+#include "model/environment/host/nanos.h"
 
 #include "ns3/abort.h"
 #include "ns3/heartbeat-monitor.h"

@@ -4,7 +4,7 @@
 
 #include "costs.h"
 #include "fitness.h"
-#include "model/forecast/observer-record.h"
+#include "model/detector/forecast/observer-record.h"
 #include "track-record.h"
 
 #include "ns3/heartbeat-order.h"

@@ -2,7 +2,7 @@
 #ifndef SILENCE_FORECAST_H
 #define SILENCE_FORECAST_H
 
-#include "model/forecast/forecaster.h"
+#include "model/detector/forecast/forecaster.h"
 #include "server-record.h"
 
 namespace ns3::leadership

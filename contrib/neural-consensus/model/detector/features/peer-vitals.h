@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+#ifndef PEER_VITALS_H
+#define PEER_VITALS_H
+
+#include "model/detector/classical/witness-report.h"
+#include "running-statistics.h"
+
+#include <array>
+#include <chrono>
+
+namespace ns3::neural
+{
+
+/** What a peer tells of its resources. Hosts differ, so each is compared with its own past. */
+class PeerVitals
+{
+  public:
+    using Nanos = std::chrono::nanoseconds;
+
+    void Take(const detection::VitalSigns& signs);
+
+    /** A tick: once a second what it told last becomes part of what is usual. */
+    void TakeTick(Nanos now);
+
+    /** Fills NC_VITAL_COLUMNS. */
+    void Fill(float* row) const;
+
+  private:
+    /** One of VitalSigns, on the scale of a RunningMedian. */
+    struct Sign
+    {
+        double last{0};
+        double mean{0};           //!< of 10 or 30 s
+        RunningMedian usual{150}; //!< of five minutes
+    };
+
+    std::array<Sign, 8> m_signs; //!< in the order of the columns, of which each has two
+    bool m_isTold{false};        //!< whether anything was
+    bool m_isNew{false};         //!< since the last tick
+    Nanos m_learnt{-std::chrono::seconds(1)}; //!< when means and medians last took the signs in
+};
+
+} // namespace ns3::neural
+
+#endif /* PEER_VITALS_H */

@@ -1,0 +1,466 @@
+#include "model-file.h"
+
+#include "model/codec/missing-file.h"
+#include "shipped-file.h"
+
+#include <algorithm>
+#include <boost/crc.hpp>
+#include <cmath>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <stdexcept>
+#include <string_view>
+
+namespace ns3::neural
+{
+
+namespace
+{
+
+using nlohmann::json;
+
+// 0x0a, 0x0d 0x0a and 0x1a tell transfers that changed line ends, as in PNG.
+constexpr std::string_view MAGIC{"NCMODEL\r\n\x1a\n", 11};
+constexpr std::size_t WORD = sizeof(uint32_t);
+constexpr std::size_t PREFIX = MAGIC.size() + 2 * WORD;
+constexpr std::uintmax_t MAX_FILE_BYTES = 256ULL << 20;
+constexpr const char* PROJECT = "neural-consensus";
+
+void
+PutWord(std::string& bytes, uint32_t word)
+{
+    for (unsigned shift = 0; shift < 32; shift += 8)
+    {
+        bytes.push_back(static_cast<char>((word >> shift) & 0xffU));
+    }
+}
+
+uint32_t
+GetWord(const std::string& bytes, std::size_t at)
+{
+    uint32_t word = 0;
+    for (unsigned i = 0; i < WORD; ++i)
+    {
+        word |= static_cast<uint32_t>(static_cast<unsigned char>(bytes[at + i])) << (8 * i);
+    }
+    return word;
+}
+
+uint32_t
+Checksum(const std::string& bytes, std::size_t count)
+{
+    boost::crc_32_type crc;
+    crc.process_bytes(bytes.data(), count);
+    return crc.checksum();
+}
+
+json
+RatesOf(const AlarmRates& rates)
+{
+    json listed = json::array();
+    for (const AlarmRate& rate : rates)
+    {
+        listed.push_back({{"intercept", rate.intercept}, {"slope", rate.slope}});
+    }
+    return listed;
+}
+
+/** @throws as ModelOf() */
+Calibration
+CalibrationOf(const json& header)
+{
+    Calibration calibration;
+    const json& shares = header.at("class_shares");
+    const json& offsets = header.at("class_offsets");
+    const json& naming = header.at("naming_offsets");
+    const json& rates = header.at("alarm_rates");
+    for (const json* each : {&shares, &offsets, &naming, &rates})
+    {
+        if (each->size() != CLASS_COUNT)
+        {
+            throw std::invalid_argument(
+                "class_shares, class_offsets, naming_offsets, alarm_rates: expected one for each "
+                "class");
+        }
+    }
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        calibration.classShares[i] = shares[i].get<double>();
+        if (!(calibration.classShares[i] > 0 && calibration.classShares[i] <= 1))
+        {
+            throw std::invalid_argument("class_shares: expected numbers above 0 and up to 1");
+        }
+        calibration.classOffsets[i] = offsets[i].get<float>();
+        calibration.namingOffsets[i] = naming[i].get<float>();
+        AlarmRate& rate = calibration.alarmRates[i];
+        rate = {rates[i].at("intercept").get<double>(), rates[i].at("slope").get<double>()};
+        if (!(std::isfinite(rate.intercept) && std::isfinite(rate.slope) && rate.slope > 0))
+        {
+            throw std::invalid_argument("alarm_rates: expected finite numbers, slopes above 0");
+        }
+    }
+    calibration.anomalyThreshold = header.at("anomaly_threshold").get<double>();
+    if (!(std::isfinite(calibration.anomalyThreshold) && calibration.anomalyThreshold >= 0))
+    {
+        throw std::invalid_argument("anomaly_threshold: expected a finite number from 0");
+    }
+    if (header.contains("report_rules"))
+    {
+        calibration.reportRules = ParseReportRules(header.at("report_rules").dump());
+    }
+    return calibration;
+}
+
+json
+CausesOf(const ModelConfig& config)
+{
+    json names = json::array();
+    for (std::size_t i = 1; config.hasCauses && i <= CAUSE_COUNT; ++i)
+    {
+        names.push_back(FailureCauseName(static_cast<FailureCause>(i)));
+    }
+    return names;
+}
+
+json
+HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
+{
+    json tensors = json::array();
+    for (const StoredTensor& tensor : stored)
+    {
+        tensors.push_back({{"name", tensor.name}, {"shape", tensor.shape}});
+    }
+    const ModelConfig& config = model.config;
+    json sizes{{"window", config.window},
+               {"hidden", config.hidden},
+               {"classifier", config.classifier},
+               {"dropout", config.dropout}};
+    if (config.type == ModelType::LSTM_AUTOENCODER)
+    {
+        sizes["layers"] = config.layers;
+        sizes["latent"] = config.latent;
+    }
+    json header{
+        {"project", PROJECT},
+        {"type", ModelTypeNames()[static_cast<std::size_t>(config.type)]},
+        {"config", sizes},
+        {"features", config.Inputs()},
+        {"classes", FailureClassNames()},
+        {"causes", CausesOf(config)},
+        {"forecast_decides", model.forecastDecides},
+        {"normaliser", {{"mean", model.normaliser.Mean()}, {"scale", model.normaliser.Scale()}}},
+        {"class_shares", model.calibration.classShares},
+        {"class_offsets", model.calibration.classOffsets},
+        {"naming_offsets", model.calibration.namingOffsets},
+        {"alarm_rates", RatesOf(model.calibration.alarmRates)},
+        {"anomaly_threshold", model.calibration.anomalyThreshold},
+        {"seed", model.seed},
+        {"best_epoch", model.bestEpoch},
+        {"tensors", tensors}};
+    for (std::size_t i = 1; model.calibration.reportRules && i < CLASS_COUNT; ++i)
+    {
+        const ReportRule& rule = (*model.calibration.reportRules)[i];
+        header["report_rules"][FailureClassNames()[i]] = {{"begin", rule.begin},
+                                                          {"threshold", rule.threshold},
+                                                          {"end", rule.end},
+                                                          {"memory", rule.memory}};
+    }
+    return header;
+}
+
+/** @throws json::exception or std::exception saying what is wrong; the caller names the file */
+StoredModel
+ModelOf(const json& header)
+{
+    StoredModel model;
+    model.config.features = header.at("features").get<std::vector<std::string>>();
+    const auto profile = ProfileOf(model.config.features);
+    if (!profile || header.at("classes") != json(FailureClassNames()))
+    {
+        throw std::invalid_argument("expected the features and classes of this version");
+    }
+    const json causes = header.value("causes", json::array());
+    model.config.hasCauses = !causes.empty();
+    if (causes != CausesOf(model.config))
+    {
+        throw std::invalid_argument("expected the causes of this version, or none");
+    }
+    model.forecastDecides = header.value("forecast_decides", false);
+    model.config.profile = *profile;
+    if (model.config.features == FeatureNames(*profile))
+    {
+        model.config.features.clear();
+    }
+    model.config.type = ParseModelType(header.at("type").get<std::string>());
+    const json& config = header.at("config");
+    // Through doubles, so that a negative or huge number meets the range check, not a wrap-around.
+    const auto size = [](const json& value) {
+        const double number = value.get<double>();
+        return number >= 0 && number <= 1e9 ? static_cast<std::size_t>(number) : SIZE_MAX;
+    };
+    model.config.window = size(config.at("window"));
+    model.config.hidden = size(config.at("hidden"));
+    model.config.classifier.clear();
+    for (const json& units : config.at("classifier"))
+    {
+        model.config.classifier.push_back(size(units));
+    }
+    if (model.config.type == ModelType::LSTM_AUTOENCODER)
+    {
+        model.config.layers = size(config.at("layers"));
+        model.config.latent = size(config.at("latent"));
+    }
+    model.config.dropout = config.at("dropout").get<double>();
+    model.config.Validate();
+
+    const json& normaliser = header.at("normaliser");
+    model.normaliser = Normaliser(normaliser.at("mean").get<std::vector<float>>(),
+                                  normaliser.at("scale").get<std::vector<float>>());
+    if (model.normaliser.Mean().size() != model.config.Inputs().size())
+    {
+        throw std::invalid_argument("normaliser: expected a mean and a scale of each feature");
+    }
+    model.calibration = CalibrationOf(header);
+    model.seed = header.at("seed").get<uint64_t>();
+    model.bestEpoch = header.at("best_epoch").get<std::size_t>();
+    std::set<std::string> names;
+    for (const json& each : header.at("tensors"))
+    {
+        StoredTensor tensor;
+        tensor.name = each.at("name").get<std::string>();
+        tensor.shape = each.at("shape").get<std::vector<int64_t>>();
+        if (!names.insert(tensor.name).second)
+        {
+            throw std::invalid_argument("tensor " + tensor.name + ": expected once");
+        }
+        model.tensors.push_back(std::move(tensor));
+    }
+    return model;
+}
+
+/** Reads the tensors' values, which fill the bytes from `at` to `end` exactly. */
+void
+ReadValues(const std::string& bytes, std::size_t at, std::size_t end, StoredModel& model)
+{
+    for (StoredTensor& tensor : model.tensors)
+    {
+        const std::size_t count = StoredTensor::Size(tensor.shape);
+        if (count > (end - at) / WORD)
+        {
+            throw std::invalid_argument("tensor " + tensor.name + ": expected more values");
+        }
+        tensor.values.resize(count);
+        for (float& value : tensor.values)
+        {
+            const uint32_t word = GetWord(bytes, at);
+            std::memcpy(&value, &word, WORD);
+            at += WORD;
+            if (!std::isfinite(value))
+            {
+                throw std::invalid_argument("tensor " + tensor.name + ": expected finite values");
+            }
+        }
+    }
+    if (at != end)
+    {
+        throw std::invalid_argument("expected " + std::to_string(end - at) +
+                                    " bytes less of values");
+    }
+}
+
+constexpr const char* FORECAST = "forecast";
+
+/** Tensors of the file, with the weights of the forecast as the last one. */
+std::vector<StoredTensor>
+TensorsOf(const StoredModel& model)
+{
+    std::vector<StoredTensor> tensors = model.tensors;
+    if (model.forecast)
+    {
+        const std::vector<float> values = forecast::LatenessNetwork::Flat(*model.forecast);
+        tensors.push_back({FORECAST, {static_cast<int64_t>(values.size())}, values});
+    }
+    return tensors;
+}
+
+/** Takes the weights of the forecast out of the tensors. */
+void
+TakeForecast(StoredModel& model, uint32_t version)
+{
+    const auto found =
+        std::find_if(model.tensors.begin(), model.tensors.end(), [](const StoredTensor& tensor) {
+            return tensor.name == FORECAST;
+        });
+    if (found != model.tensors.end())
+    {
+        using forecast::LatenessNetwork;
+        model.forecast = version == 5   ? LatenessNetwork::Widened(found->values, 31, 32)
+                         : version == 6 ? LatenessNetwork::Widened(found->values, 56, 32)
+                                        : LatenessNetwork::Shaped(found->values);
+        model.tensors.erase(found);
+    }
+}
+
+/**
+ * Models of version 3 knew by themselves how long healthy peers are silent. What all models go by
+ * now has learnt it from more networks (model/detector/legacy).
+ */
+void
+DropSilences(StoredModel& model)
+{
+    const auto isOne = [](const StoredTensor& tensor) {
+        return tensor.name.rfind("silence_", 0) == 0;
+    };
+    model.tensors.erase(std::remove_if(model.tensors.begin(), model.tensors.end(), isOne),
+                        model.tensors.end());
+}
+
+} // namespace
+
+ReportRules
+ParseReportRules(const std::string& text)
+{
+    const json all = json::parse(text, nullptr, false);
+    ReportRules rules{};
+    for (std::size_t i = 1; i < CLASS_COUNT; ++i)
+    {
+        const std::string& name = FailureClassNames()[i];
+        const auto number = [&](const std::string& key, double above) {
+            const json::json_pointer place("/" + name + "/" + key);
+            if (!all.contains(place) || !all.at(place).is_number() || all.at(place) <= above)
+            {
+                throw std::invalid_argument("report rules: expected JSON with a number " + key +
+                                            (above == 0 ? " above 0" : "") + " for " + name);
+            }
+            return all.at(place).get<double>();
+        };
+        rules[i] = {number("begin", -HUGE_VAL),
+                    number("threshold", 0),
+                    number("end", -HUGE_VAL),
+                    number("memory", 0)};
+    }
+    return rules;
+}
+
+std::size_t
+StoredTensor::Size(const std::vector<int64_t>& shape)
+{
+    std::size_t size = 1;
+    for (const int64_t extent : shape)
+    {
+        if (extent < 0 || (extent > 0 && size > MAX_FILE_BYTES / static_cast<std::size_t>(extent)))
+        {
+            return SIZE_MAX;
+        }
+        size *= static_cast<std::size_t>(extent);
+    }
+    return size;
+}
+
+std::string
+EncodeModelFile(const StoredModel& model)
+{
+    const std::vector<StoredTensor> tensors = TensorsOf(model);
+    const std::string header = HeaderOf(model, tensors).dump();
+    std::string bytes(MAGIC);
+    PutWord(bytes, MODEL_FILE_VERSION);
+    PutWord(bytes, static_cast<uint32_t>(header.size()));
+    bytes += header;
+    for (const StoredTensor& tensor : tensors)
+    {
+        for (const float value : tensor.values)
+        {
+            uint32_t word = 0;
+            std::memcpy(&word, &value, WORD);
+            PutWord(bytes, word);
+        }
+    }
+    PutWord(bytes, Checksum(bytes, bytes.size()));
+    return bytes;
+}
+
+StoredModel
+DecodeModelFile(const std::string& bytes, const std::string& name)
+{
+    const auto fail = [&name](const std::string& reason) {
+        throw std::runtime_error("model file " + name + ": " + reason);
+    };
+    const std::size_t common = std::min(bytes.size(), MAGIC.size());
+    if (bytes.empty() || bytes.compare(0, common, MAGIC, 0, common) != 0)
+    {
+        fail("not a model of this project, expected a file written by train-detector");
+    }
+    if (bytes.size() < PREFIX + WORD)
+    {
+        fail("truncated, expected at least " + std::to_string(PREFIX + WORD) + " bytes");
+    }
+    const uint32_t version = GetWord(bytes, MAGIC.size());
+    if (version < EARLIEST_MODEL_FILE_VERSION || version > MODEL_FILE_VERSION)
+    {
+        fail("format version " + std::to_string(version) + ", expected " +
+             std::to_string(EARLIEST_MODEL_FILE_VERSION) + " to " +
+             std::to_string(MODEL_FILE_VERSION));
+    }
+    const std::size_t end = bytes.size() - WORD;
+    const std::size_t headerSize = GetWord(bytes, MAGIC.size() + WORD);
+    if (headerSize > end - PREFIX)
+    {
+        fail("truncated, expected a header of " + std::to_string(headerSize) + " bytes");
+    }
+    if (GetWord(bytes, end) != Checksum(bytes, end))
+    {
+        fail("truncated or corrupt, expected a matching checksum");
+    }
+    try
+    {
+        const json header =
+            json::parse(bytes.begin() + PREFIX,
+                        bytes.begin() + static_cast<std::ptrdiff_t>(PREFIX + headerSize));
+        StoredModel model = ModelOf(header);
+        ReadValues(bytes, PREFIX + headerSize, end, model);
+        if (version == 3)
+        {
+            DropSilences(model);
+        }
+        TakeForecast(model, version);
+        return model;
+    }
+    catch (const json::exception& e)
+    {
+        fail(std::string("malformed header, expected the fields of this version: ") + e.what());
+    }
+    catch (const std::exception& e)
+    {
+        fail(std::string("malformed, ") + e.what());
+    }
+    return {};
+}
+
+StoredModel
+ReadModelFile(const std::string& path)
+{
+    const std::string found = OwnOrShippedFile(path);
+    std::error_code error;
+    const std::uintmax_t size = std::filesystem::file_size(found, error);
+    std::ifstream file(found, std::ios::binary);
+    if (error || !file)
+    {
+        throw std::runtime_error("cannot read model file " + path +
+                                 ": expected a file written by train-detector" +
+                                 codec::IfMissing(found));
+    }
+    if (size > MAX_FILE_BYTES)
+    {
+        throw std::runtime_error("model file " + path + ": expected at most " +
+                                 std::to_string(MAX_FILE_BYTES >> 20) + " MiB");
+    }
+    std::string bytes(static_cast<std::size_t>(size), '\0');
+    file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+    bytes.resize(static_cast<std::size_t>(file.gcount()));
+    return DecodeModelFile(bytes, path);
+}
+
+} // namespace ns3::neural

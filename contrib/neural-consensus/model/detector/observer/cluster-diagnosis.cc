@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: MIT
+#include "cluster-diagnosis.h"
+
+#include "model/detector/diagnosis/incident-merge.h"
+#include "model/environment/host/nanos.h"
+#include "model/environment/host/warm-up-end.h"
+#include "model/environment/net/host-id.h"
+#include "neural-failure-detector.h"
+#include "neural-observer.h"
+#include "signs-of-life.h"
+
+#include "ns3/boolean.h"
+#include "ns3/log.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace ns3
+{
+
+NS_LOG_COMPONENT_DEFINE("ClusterDiagnosis");
+
+NS_OBJECT_ENSURE_REGISTERED(ClusterDiagnosis);
+
+TypeId
+ClusterDiagnosis::GetTypeId()
+{
+    static TypeId tid =
+        TypeId("ns3::ClusterDiagnosis")
+            .SetParent<Object>()
+            .SetGroupName("NeuralConsensus")
+            .AddConstructor<ClusterDiagnosis>()
+            .AddAttribute("StartTime",
+                          "No incident begins before this time, nor in the warm-up or before the "
+                          "first server runs",
+                          TimeValue(Seconds(0)),
+                          MakeTimeAccessor(&ClusterDiagnosis::m_startTime),
+                          MakeTimeChecker(Seconds(0)))
+            .AddTraceSource("Incident",
+                            "An incident was opened, changed or closed",
+                            MakeTraceSourceAccessor(&ClusterDiagnosis::m_incidentTrace),
+                            "ns3::ClusterDiagnosis::IncidentCallback");
+    return tid;
+}
+
+ClusterDiagnosis::ClusterDiagnosis() = default;
+
+ClusterDiagnosis::~ClusterDiagnosis() = default;
+
+void
+ClusterDiagnosis::Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors)
+{
+    NS_ABORT_MSG_IF(m_contacts || monitors.empty(), "expected one Setup(), with monitors");
+    m_monitors = monitors;
+    m_contacts = std::make_unique<neural::Contacts>(ContactsOf(monitors));
+    for (const Ptr<HeartbeatMonitor>& monitor : monitors)
+    {
+        ListenToSignsOfLife(*monitor, [this](const auto& sign) { OnSignOfLife(sign); });
+    }
+}
+
+void
+ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& detector)
+{
+    const auto monitor =
+        std::find_if(m_monitors.begin(), m_monitors.end(), [observer](const auto& each) {
+            return HostIdOf(each->GetNode()) == observer;
+        });
+    NS_ABORT_MSG_IF(monitor == m_monitors.end(), "expected a server of Setup()");
+    neural::Reports& reports = ReportsOf(detector.Label());
+    BooleanValue hasClasses(false);
+    if (auto* classifier = dynamic_cast<NeuralFailureDetector*>(&detector))
+    {
+        classifier->GetAttribute("Classes", hasClasses);
+        ListenToVerdicts(*classifier, reports);
+    }
+    const auto take = [&reports,
+                       observer,
+                       isMissingIfSuspected = !hasClasses.Get(),
+                       suspected =
+                           std::set<uint32_t>()](uint32_t peer,
+                                                 const detection::Opinion& opinion) mutable {
+        const neural::Nanos now = ToNanos(Simulator::Now());
+        if (!opinion.suspected)
+        {
+            suspected.erase(peer);
+        }
+        else if (suspected.insert(peer).second)
+        {
+            reports.TakeSuspicion(now, peer);
+        }
+        if (isMissingIfSuspected && reports.About(peer).count(observer) > 0)
+        {
+            reports.Take(now,
+                         {peer, observer},
+                         opinion.suspected ? neural::MISSING : neural::NO_FINDING);
+        }
+    };
+    detector.Listen(take);
+    for (const uint32_t peer : (*monitor)->GetWatched())
+    {
+        const bool isMissing =
+            !hasClasses.Get() && (*monitor)->IsUp() && detector.OpinionOf(peer).suspected;
+        reports.Take(ToNanos(Simulator::Now()),
+                     {peer, observer},
+                     isMissing ? neural::MISSING : neural::NO_FINDING);
+    }
+}
+
+neural::Reports&
+ClusterDiagnosis::ReportsOf(const std::string& detector)
+{
+    for (const auto& [label, merge] : m_merges)
+    {
+        if (label == detector)
+        {
+            return merge->GetReports();
+        }
+    }
+    m_merges.emplace_back(detector, std::make_unique<neural::IncidentMerge>(*m_contacts));
+    return m_merges.back().second->GetReports();
+}
+
+void
+ClusterDiagnosis::ListenToVerdicts(NeuralFailureDetector& detector, neural::Reports& reports)
+{
+    const auto take = [&detector, &reports](const NeuralVerdict& verdict) {
+        using neural::FailureClass;
+        const neural::Nanos time = ToNanos(verdict.time);
+        reports.Take(time,
+                     {verdict.target, verdict.observer},
+                     {verdict.failureClass, verdict.cause});
+        const bool isHeard = verdict.failureClass != FailureClass::CRASHED &&
+                             verdict.failureClass != FailureClass::PARTITIONED;
+        if (neural::ResourceTrends& trends = reports.TrendsOf(verdict.target);
+            isHeard && trends.IsDue(time) &&
+            detector.GetObserver()->GetProfile() == neural::Profile::VITALS)
+        {
+            trends.Take(time, detector.GetObserver()->GetRow(verdict.target));
+        }
+        if (verdict.isProvenLiar)
+        {
+            reports.TakeProof(time, verdict.target);
+        }
+    };
+    detector.TraceConnectWithoutContext("Verdict", Callback<void, const NeuralVerdict&>(take));
+}
+
+std::vector<neural::Incident>
+ClusterDiagnosis::GetOpenIncidents(const std::string& detector) const
+{
+    std::string labels;
+    for (const auto& [label, merge] : m_merges)
+    {
+        if (detector.empty() || label == detector)
+        {
+            return merge->OpenIncidents();
+        }
+        labels += (labels.empty() ? ": expected " : " or ") + label;
+    }
+    throw std::invalid_argument("the diagnosis has no detector '" + detector + "'" + labels);
+}
+
+void
+ClusterDiagnosis::OnSignOfLife(const neural::SignOfLife& sign)
+{
+    m_contacts->Take(sign);
+    if (sign.kind == neural::SignOfLife::Kind::STARTED)
+    {
+        for (const auto& [label, merge] : m_merges)
+        {
+            merge->GetReports().TakeStart(sign.time, sign.server);
+        }
+    }
+    m_lastSign = Simulator::Now();
+    m_firstSign = m_firstSign.value_or(m_lastSign);
+    if (!m_nextStep && !m_monitors.empty())
+    {
+        ScheduleStep();
+    }
+}
+
+void
+ClusterDiagnosis::ScheduleStep()
+{
+    const neural::Nanos wait =
+        neural::DIAGNOSIS_STEP - ToNanos(Simulator::Now()) % neural::DIAGNOSIS_STEP;
+    m_nextStep = Simulator::Schedule(ToTime(wait), &ClusterDiagnosis::Step, this);
+}
+
+void
+ClusterDiagnosis::Step()
+{
+    m_nextStep.reset();
+    // Steps that could find nothing new would keep a simulation without Stop() running.
+    const Time now = Simulator::Now();
+    const auto isStopped = [](const auto& monitor) { return monitor->IsStopped(); };
+    if (std::all_of(m_monitors.begin(), m_monitors.end(), isStopped))
+    {
+        return;
+    }
+    const Time begin = std::max({m_startTime, WarmUpEnd(), m_firstSign.value_or(now)});
+    if (ToNanos(now - Max(m_lastSign, begin)) <
+        m_contacts->SettlingTime() + 2 * neural::LONGEST_BREAK)
+    {
+        ScheduleStep();
+    }
+    if (now <= begin)
+    {
+        return;
+    }
+    std::vector<IncidentEvent> events;
+    for (const auto& [label, merge] : m_merges)
+    {
+        for (const auto& [change, incident] : merge->Step({ToNanos(begin), ToNanos(now)}))
+        {
+            events.push_back({now, label, change, incident});
+        }
+    }
+    for (const IncidentEvent& event : events)
+    {
+        NS_LOG_INFO("At time " << now.As(Time::S) << " incident " << event.incident.number << " of "
+                               << event.detector << " is "
+                               << neural::IncidentChangeName(event.change) << ": "
+                               << neural::Describe(event.incident));
+        m_incidentTrace(event);
+    }
+}
+
+void
+ClusterDiagnosis::DoDispose()
+{
+    if (m_nextStep)
+    {
+        m_nextStep->Cancel();
+    }
+    m_monitors.clear();
+    Object::DoDispose();
+}
+
+} // namespace ns3

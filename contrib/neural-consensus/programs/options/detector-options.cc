@@ -1,0 +1,212 @@
+#include "detector-options.h"
+
+#include "model/detector/classical/detector-list.h"
+#include "model/detector/diagnosis/alert-rules.h"
+#include "model/detector/neural/detector-keys.h"
+#include "option-values.h"
+
+#include "ns3/attribute.h"
+#include "ns3/failure-detector.h"
+#include "ns3/type-id.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <stdexcept>
+#include <utility>
+
+namespace ns3
+{
+
+namespace
+{
+
+DetectorKind
+KindOf(const std::string& name, const DetectorOption& option)
+{
+    if (name == "swim" || name == "neural")
+    {
+        return name == "swim" ? DetectorKind::SWIM : DetectorKind::NEURAL;
+    }
+    const auto& classical = detection::FailureDetectorNames();
+    if (std::find(classical.begin(), classical.end(), name) != classical.end())
+    {
+        return DetectorKind::CLASSICAL;
+    }
+    if (name == "lstm" || name == neural::ALERT_RULES) // unless a program has registered the name
+    {
+        return DetectorKind::NEURAL;
+    }
+    std::string names;
+    for (const auto& known : classical)
+    {
+        names += known == "neural" ? "" : known + ", ";
+    }
+    throw std::invalid_argument("option --" + option.name + ": unknown detector '" + name +
+                                "', expected one of " + names + "swim, neural, lstm, alert-rules" +
+                                option.others);
+}
+
+/** @return the default of an attribute of the neural detector, which the user may have set */
+std::string
+NeuralDefault(const std::string& name)
+{
+    TypeId::AttributeInformation attribute;
+    TypeId::LookupByName("ns3::NeuralFailureDetector").LookupAttributeByName(name, &attribute);
+    return attribute.initialValue->SerializeToString(attribute.checker);
+}
+
+/** Refuses bad keys of `neural` and `lstm`, and gives them the key `model`. */
+void
+ChooseModel(detection::DetectorSpec& spec, const DefaultModels& models, const std::string& option)
+{
+    neural::DetectorChoice choice;
+    choice.profile = models.profile;
+    if (spec.name != neural::LSTM_DETECTOR && !models.file.empty())
+    {
+        choice.model = models.file;
+    }
+    if (const std::string attribute = NeuralDefault("SuspicionThreshold"); attribute != "0")
+    {
+        choice.threshold = std::strtod(attribute.c_str(), nullptr);
+    }
+    const neural::KeySource source{
+        "option --" + option,
+        option == "act-on" ? ", delay, replace, avoid, change-cost, change-interval" : ""};
+    const std::string model = neural::ModelFileOf(neural::ReadDetectorKeys(spec, choice, source));
+    spec.parameters["model"] = model;
+}
+
+void
+CheckAlertRules(const DetectorRequest& request, neural::Profile profile, const std::string& option)
+{
+    if (profile != neural::Profile::VITALS)
+    {
+        throw std::invalid_argument(
+            "option --" + option +
+            ": alert-rules needs the readings of hosts: expected --profile=vitals");
+    }
+    neural::MakeAlertRules(request.spec.parameters, std::chrono::milliseconds(100));
+}
+
+/** Refuses bad keys and values, and gives a neural detector its model. */
+void
+CheckParameters(DetectorRequest& request, const DefaultModels& models, const std::string& option)
+{
+    detection::DetectorParameters& parameters = request.spec.parameters;
+    switch (request.kind)
+    {
+    case DetectorKind::CLASSICAL:
+        detection::MakeFailureDetector(request.spec.name, parameters);
+        break;
+    case DetectorKind::SWIM:
+        if (!parameters.empty())
+        {
+            throw std::invalid_argument("option --" + option +
+                                        ": swim takes no keys, set attributes of "
+                                        "ns3::SwimApplication instead");
+        }
+        break;
+    case DetectorKind::NEURAL:
+        if (request.spec.name == neural::ALERT_RULES)
+        {
+            CheckAlertRules(request, models.profile, option);
+            break;
+        }
+        ChooseModel(request.spec, models, option);
+        break;
+    }
+}
+
+/** @return the detector that files or options call by this name, the end if there is none */
+std::vector<DetectorRequest>::const_iterator
+Find(const std::vector<DetectorRequest>& detectors, const std::string& name)
+{
+    return std::find_if(detectors.begin(), detectors.end(), [&](const DetectorRequest& detector) {
+        return detector.label == name || detector.text == name;
+    });
+}
+
+/** @param others that have their labels */
+DetectorRequest
+Read(const std::string& text,
+     const DefaultModels& models,
+     const DetectorOption& option,
+     const std::vector<DetectorRequest>& others)
+{
+    DetectorRequest request;
+    request.text = text;
+    request.spec = detection::ParseDetectorSpec(text);
+    request.kind = KindOf(request.spec.name, option);
+    CheckParameters(request, models, option.name);
+    request.label = Find(others, request.spec.name) == others.end() ? request.spec.name : text;
+    return request;
+}
+
+} // namespace
+
+bool
+ReportsClasses(const DetectorRequest& detector)
+{
+    if (detector.kind != DetectorKind::NEURAL)
+    {
+        return false;
+    }
+    if (const auto given = detector.spec.parameters.find("classes");
+        given != detector.spec.parameters.end())
+    {
+        return given->second == "1";
+    }
+    return NeuralDefault("Classes") == "true";
+}
+
+bool
+WantsDetector(const std::vector<DetectorRequest>& detectors, DetectorKind kind)
+{
+    return std::any_of(detectors.begin(), detectors.end(), [kind](const DetectorRequest& detector) {
+        return detector.kind == kind;
+    });
+}
+
+std::vector<std::string>
+SplitDetectors(const std::vector<std::string>& texts)
+{
+    std::vector<std::string> detectors;
+    for (const auto& text : texts)
+    {
+        if (!detection::AppendDetectors(text, detectors))
+        {
+            RefuseValue("detector", text, "NAME[:key=value,...][,NAME...]");
+        }
+    }
+    return detectors;
+}
+
+std::vector<DetectorRequest>
+ReadDetectors(const std::vector<std::string>& texts, const DefaultModels& models)
+{
+    std::vector<DetectorRequest> detectors;
+    for (const std::string& text : SplitDetectors(texts))
+    {
+        if (Find(detectors, text) != detectors.end())
+        {
+            throw std::invalid_argument("option --detector: '" + text +
+                                        "' is given more than once, or after another of that name: "
+                                        "expected the one without keys first");
+        }
+        detectors.push_back(Read(text, models, {}, detectors));
+    }
+    return detectors;
+}
+
+const DetectorRequest&
+FindOrAddDetector(std::vector<DetectorRequest>& detectors,
+                  const std::string& text,
+                  const DefaultModels& models,
+                  const DetectorOption& option)
+{
+    const auto found = Find(detectors, text);
+    return found != detectors.end() ? *found
+                                    : detectors.emplace_back(Read(text, models, option, detectors));
+}
+
+} // namespace ns3

@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: MIT
+
+// What a run left, ready to be asked what was the case at a moment. All times are microseconds; the
+// form of the data is that of programs/report/run-data.h.
+
+const SECOND = 1e6;
+
+/** The times of a list that has the first one and then the steps between them. */
+function timesOf(steps) {
+  let time = 0;
+  return steps.map((step) => (time += step));
+}
+
+/** Position of the last of these times that is not after `time`, -1 for none. */
+const lastAt = (times, time) => d3.bisectRight(times, time) - 1;
+
+/** A time for people: 5.09 s, 12.4 ms. */
+function inWords(micros) {
+  const size = Math.abs(micros);
+  if (size < SECOND / 10) {
+    return `${+(micros / 1000).toPrecision(3)} ms`;
+  }
+  return `${(micros / SECOND).toFixed(size < 100 * SECOND ? 2 : 1)} s`;
+}
+
+const CUTTING_FAULTS = ["partition", "blackout"];
+const IMPAIRING_FAULTS = ["slow-link", "omission", "flapping"];
+
+class Run {
+  constructor(data) {
+    this.name = data.name;
+    this.summary = data.summary;
+    [this.begin, this.end] = [data.begin, data.end]; // the warm-up is left out
+    this.count = data.servers;
+    this.servers = d3.range(1, this.count + 1);
+    this.hosts = data.summary.network.hosts || this.servers.map((id) => `server-${id}`);
+    this.protocol = data.summary.tendermint ? "tendermint" : "raft";
+    this.faults = data.faults.map((fault) => {
+      const place = Run.#placeOf(fault.target);
+      const groups = this.#groupsWithout(place.links);
+      const isLong = fault.target.length > 40;
+      const where = groups.length > 1
+        ? groups.map((group) => group.join(" ")).join(" | ")
+        : isLong ? `of ${place.links.length} paths between servers` : fault.target;
+      return { ...fault, ...place, title: `${fault.kind} ${where}` };
+    });
+    this.verdicts = data.verdicts || {};
+    for (const verdicts of Object.values(this.verdicts).flatMap(Object.values)) {
+      verdicts.time = timesOf(verdicts.time);
+      verdicts.anomalyTime = timesOf(verdicts.anomaly_time);
+      verdicts.anomaly = verdicts.anomaly.map((eighths) => 2 ** (eighths / 8));
+    }
+    this.votes = data.votes && { time: timesOf(data.votes.time), margin: data.votes.margin };
+    this.links = new Map(Object.entries(data.links || {}));
+    this.hasHeartbeats = this.links.size > 0;
+    for (const link of this.links.values()) {
+      link.usual = d3.median(link.delay.filter((delay) => delay >= 0));
+    }
+    this.#readRoles(data.roles);
+    this.#readSuspicions(data.suspicions);
+    const reasons = new Map((data.reasons || []).map((row) => [row.slice(0, 4).join(), row[4]]));
+    for (const span of this.suspicions) {
+      span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
+    }
+    this.incidents = data.incidents; // older runs have none
+    this.incidentLog = data.incidentLog; // likewise
+    this.mistakes = data.mistakes || [];
+    this.#readHeartbeats(data.heartbeats || {});
+    this.#readOperations(data.operations, data.replication);
+  }
+
+  /** The last event of each incident that was open at a time. */
+  openIncidentsAt(time) {
+    const latest = new Map();
+    for (const event of this.incidentLog.filter((each) => each.time <= time)) {
+      latest.set(`${event.incident} ${event.detector}`, event);
+    }
+    return [...latest.values()].filter(({ change }) => change !== "closed");
+  }
+
+  /** The servers that were known to have lied at a time. */
+  provenLiarsAt(time) {
+    const known = this.incidentLog?.filter((event) => event.time <= time) ?? this.incidents?.filter(({ start }) => start <= time);
+    return new Set((known ?? []).filter(({ proven }) => proven).map(({ target }) => target));
+  }
+
+  /** Which servers, or which paths between servers, a fault is at: 5, or 1>2/3-4. */
+  static #placeOf(target) {
+    const links = [];
+    for (const [, from, way, to] of target.matchAll(/(\d+)([>-])(\d+)/g)) {
+      links.push([+from, +to]);
+      if (way === "-") {
+        links.push([+to, +from]);
+      }
+    }
+    return { server: links.length > 0 ? 0 : +target, links };
+  }
+
+  /** Which servers still reach each other, over others too, where these ways are cut. */
+  #groupsWithout(links) {
+    const cut = new Set(links.map((way) => way.join()));
+    const groups = [];
+    for (const id of this.servers) {
+      const near = groups.filter((group) => group.some((other) => !cut.has([id, other].join())));
+      const joined = [...near.flat(), id].sort(d3.ascending);
+      groups.splice(0, Infinity, ...groups.filter((group) => !near.includes(group)), joined);
+    }
+    return groups;
+  }
+
+  #readRoles(roles) {
+    this.roles = new Map(this.servers.map((id) => [id, { time: [], role: [], term: [] }]));
+    timesOf(roles.time).forEach((time, i) => {
+      const own = this.roles.get(roles.server[i]);
+      own.time.push(time);
+      own.role.push(roles.roles[roles.role[i]]);
+      own.term.push(roles.term[i]);
+    });
+  }
+
+  /** Rows of suspicions.csv become spans, each from the first suspicion to the next trust. */
+  #readSuspicions(rows) {
+    this.detectors = Object.keys(this.summary.detectors);
+    this.suspicions = [];
+    const open = new Map();
+    timesOf(rows.time).forEach((time, i) => {
+      const [observer, target] = [rows.observer[i], rows.target[i]];
+      const detector = rows.detectors[rows.detector[i]];
+      const key = `${detector} ${observer} ${target}`;
+      const span = open.get(key);
+      if (rows.suspected[i] && !span) {
+        const fresh = { detector, observer, target, start: time, end: Infinity, level: rows.level[i] };
+        open.set(key, fresh);
+        this.suspicions.push(fresh);
+      } else if (!rows.suspected[i] && span) {
+        span.end = time;
+        open.delete(key);
+      }
+    });
+    for (const span of this.suspicions) {
+      span.end = Math.min(span.end, this.#deathAfter(span.observer, span.start), this.end);
+    }
+  }
+
+  /** When a server's process next dies, and forgets whom it suspects. */
+  #deathAfter(server, time) {
+    const { time: times, role } = this.roles.get(server);
+    for (let i = lastAt(times, time) + 1; i < times.length; ++i) {
+      if (role[i] === "down") {
+        return times[i];
+      }
+    }
+    return Infinity;
+  }
+
+  #readHeartbeats(pairs) {
+    this.heartbeats = new Map();
+    for (const [pair, { sent, sequence, delay }] of Object.entries(pairs)) {
+      const times = timesOf(sent);
+      this.heartbeats.set(pair, { sent: times, sequence, delay });
+    }
+  }
+
+  #readOperations(operations, replication) {
+    this.operations = [];
+    if (!operations) {
+      return;
+    }
+    timesOf(operations.time).forEach((call, i) => {
+      const took = operations.took[i];
+      const isPut = operations.put[i] === 1;
+      const key = operations.keys[operations.key[i]];
+      this.operations.push({ call, took, isPut, key, client: operations.client[i], copies: [] });
+    });
+    if (replication) {
+      timesOf(replication.operation).forEach((operation, i) => {
+        this.operations[operation].copies.push({
+          server: replication.server[i],
+          index: replication.index[i],
+          logged: replication.logged[i],
+          stored: replication.stored[i],
+          committed: replication.committed[i],
+        });
+      });
+    }
+  }
+
+  /** When the first server knew each write to be committed, or the client did, in order. */
+  get commits() {
+    this.committed = this.committed ?? this.operations.filter(({ isPut }) => isPut).map(({ call, took, copies }) => {
+      const known = [took, ...copies.map(({ committed }) => committed)].filter((after) => after >= 0);
+      return call + d3.min(known);
+    }).filter((time) => time >= 0).sort(d3.ascending);
+    return this.committed;
+  }
+
+  /** A server's role and term; "starting" before it has any. */
+  roleAt(server, time) {
+    const { time: times, role, term } = this.roles.get(server);
+    const i = lastAt(times, time);
+    return i < 0 ? { role: "starting", term: 0 } : { role: role[i], term: term[i] };
+  }
+
+  /** The server that leads, 0 for none; of two that believe so, the one with the later term. */
+  leaderAt(time) {
+    let leader = { term: -1, id: 0 };
+    for (const id of this.servers) {
+      const { role, term } = this.roleAt(id, time);
+      if (Run.leads(role) && term > leader.term) {
+        leader = { term, id };
+      }
+    }
+    return leader.id;
+  }
+
+  static leads(role) {
+    return role === "leader" || role === "proposer";
+  }
+
+  /** Moments at which a server becomes leader, in order: {time, server}. */
+  get elections() {
+    const elections = [];
+    for (const [server, { time, role }] of this.roles) {
+      role.forEach((each, i) => {
+        if (Run.leads(each) && !Run.leads(role[i - 1]) && time[i] > this.begin) {
+          elections.push({ time: time[i], server });
+        }
+      });
+    }
+    return elections.sort((a, b) => a.time - b.time);
+  }
+
+  /** Whether somebody still waited for an answer when the run ended. */
+  isOpen({ call, took }) {
+    return took < 0 && call > this.end - 5 * SECOND; // for which clients wait
+  }
+
+  faultsAt(time) {
+    return this.faults.filter(({ start, end }) => start <= time && (end < 0 || time < end));
+  }
+
+  suspicionsAt(time) {
+    return this.suspicions.filter(({ start, end }) => start <= time && time < end);
+  }
+
+  /** The first part of a suspicion in which it was wrong, undefined of none. */
+  mistakeIn({ detector, observer, target, start, end }) {
+    return this.mistakes.find((mistake) => {
+      const isSame = mistake.detector === detector && mistake.observer === observer;
+      return isSame && mistake.target === target && mistake.start < end && mistake.end > start;
+    });
+  }
+
+  /** The state of the path between two servers at a moment, and its description. */
+  linkAt(a, b, time) {
+    return this.hasHeartbeats ? this.#linkByHeartbeats(a, b, time) : this.#linkByFaults(a, b, time);
+  }
+
+  /** What the injected faults do to a path. */
+  #linkByFaults(a, b, time) {
+    if ([a, b].some((id) => this.roleAt(id, time).role === "down")) {
+      return { state: "silent", text: "a server is down" };
+    }
+    const isOnPath = ({ kind, server, links }) => links.length > 0
+      ? links.some((way) => way.includes(a) && way.includes(b))
+      : [a, b].includes(server) && [...CUTTING_FAULTS, ...IMPAIRING_FAULTS].includes(kind);
+    const kinds = this.faultsAt(time).filter(isOnPath).map(({ kind }) => kind);
+    if (kinds.length === 0) {
+      return { state: "usual", text: "no fault" };
+    }
+    return { state: kinds.some((kind) => CUTTING_FAULTS.includes(kind)) ? "silent" : "slow", text: kinds.join(", ") };
+  }
+
+  /** How heartbeats between two servers fared in the second of this moment, in the worse way. */
+  #linkByHeartbeats(a, b, time) {
+    const silent = { state: "silent", text: "heartbeats are lost" };
+    const second = Math.floor((time - this.begin) / SECOND);
+    const ways = [`${a}>${b}`, `${b}>${a}`].map((way) => this.links.get(way)).filter(Boolean);
+    if (ways.length > 0 && [a, b].some((id) => this.roleAt(id, time).role === "down")) {
+      return silent;
+    }
+    const sent = ways.filter(({ delay, lost }) => delay[second] >= 0 || lost[second] > 0);
+    if (sent.length === 0) {
+      return { state: "unused" };
+    }
+    if (sent.some(({ delay }) => delay[second] < 0)) {
+      return silent;
+    }
+    const delay = d3.max(sent, (way) => way.delay[second]);
+    const usual = d3.max(sent, (way) => way.usual);
+    const isSlow = delay > 2 * usual && delay > usual + 1000;
+    return { state: isSlow ? "slow" : "usual", text: `heartbeats take ${inWords(delay)}` };
+  }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: MIT
+#include "study-data.h"
+
+#include "model/codec/text-table.h"
+#include "programs/files/line-reader.h"
+#include "run-data.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <openssl/evp.h>
+#include <vector>
+
+namespace ns3
+{
+
+namespace
+{
+
+using Json = nlohmann::ordered_json;
+namespace fs = std::filesystem;
+
+std::string
+Base64Of(const fs::path& path)
+{
+    std::ifstream file(path, std::ios::binary);
+    const std::string bytes{std::istreambuf_iterator<char>(file), {}};
+    std::vector<unsigned char> text(4 * ((bytes.size() + 2) / 3) + 1);
+    const int length = EVP_EncodeBlock(text.data(),
+                                       reinterpret_cast<const unsigned char*>(bytes.data()),
+                                       static_cast<int>(bytes.size()));
+    return {text.begin(), text.begin() + length};
+}
+
+Json
+ReadTable(const fs::path& path)
+{
+    constexpr std::size_t MOST = 500;
+    LineReader lines(path.string(), "a table");
+    codec::TextTable table(lines.Lines());
+    codec::TextTable::Row row;
+    if (!table.ReadHeader([](const auto& /* cells */) { return true; }, row))
+    {
+        return nullptr;
+    }
+    Json header = row;
+    Json rows = Json::array();
+    std::size_t count = 0;
+    for (; table.Next(row); ++count)
+    {
+        if (count < MOST)
+        {
+            rows.push_back(row);
+        }
+    }
+    return {{"name", path.filename().string()},
+            {"header", std::move(header)},
+            {"rows", std::move(rows)},
+            {"count", count}};
+}
+
+/** @return the table, with what is wrong where it is no good; null of an empty file */
+Json
+TryToReadTable(const fs::path& path)
+{
+    try
+    {
+        return ReadTable(path);
+    }
+    catch (const std::runtime_error& error)
+    {
+        return {{"name", path.filename().string()}, {"problem", error.what()}};
+    }
+}
+
+Json
+ReadRun(const fs::path& summary, const fs::path& study, const fs::path& page)
+{
+    const Json run = ReadSummary(summary.string());
+    const fs::path folder = summary.parent_path();
+    const fs::path report = folder / "report.html";
+    return {{"folder", folder.lexically_relative(study).generic_string()},
+            {"report", fs::exists(report) ? fs::proximate(report, page).generic_string() : ""},
+            {"command", run.value("command", "")},
+            {"seed", run.at("seed").at("RngRun")},
+            {"options", run.at("options")},
+            {"clients", run.at("clients")}};
+}
+
+} // namespace
+
+Json
+ReadStudyData(const std::string& folder, const std::string& page)
+{
+    std::vector<fs::path> files;
+    if (fs::is_directory(folder))
+    {
+        files.assign(fs::recursive_directory_iterator(folder), fs::recursive_directory_iterator());
+    }
+    std::sort(files.begin(), files.end());
+    Json study{{"name", fs::exists(folder) ? fs::canonical(folder).filename().string() : folder},
+               {"pictures", Json::array()},
+               {"tables", Json::array()},
+               {"runs", Json::array()}};
+    for (const fs::path& file : files)
+    {
+        const bool isAtTop = fs::equivalent(file.parent_path(), folder);
+        if (isAtTop && file.extension() == ".png")
+        {
+            study["pictures"].push_back(
+                {{"name", file.filename().string()}, {"base64", Base64Of(file)}});
+        }
+        else if (isAtTop && file.extension() == ".csv")
+        {
+            const Json table = TryToReadTable(file);
+            if (!table.is_null())
+            {
+                study["tables"].push_back(table);
+            }
+        }
+        else if (file.filename() == "summary.json")
+        {
+            study["runs"].push_back(ReadRun(file, folder, page));
+        }
+    }
+    if (study["pictures"].empty() && study["tables"].empty() && study["runs"].empty())
+    {
+        throw std::runtime_error(folder +
+                                 " has no summary.json, tables or pictures: expected a folder that "
+                                 "consensus-scenario or a study wrote to the end");
+    }
+    return study;
+}
+
+} // namespace ns3

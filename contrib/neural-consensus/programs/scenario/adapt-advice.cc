@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: MIT
+#include "adapt-advice.h"
+
+#include "model/detector/neural/shipped-file.h"
+#include "programs/files/run-files.h"
+#include "scenario-record.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <functional>
+#include <set>
+
+namespace ns3
+{
+
+namespace
+{
+
+// A run has many false incidents if it reaches both limits.
+constexpr int MANY_IN_A_RUN = 3;
+constexpr double MANY_IN_AN_HOUR = 10;
+
+bool
+CanBeAdapted(const neural::ResolvedDetector& detector)
+{
+    const std::filesystem::path type = std::filesystem::path(detector.model).extension();
+    return detector.decider == neural::Decider::FORECAST && type == ".ncm";
+}
+
+/** @return the options of `adapt` that stand for a detector's name and keys */
+std::string
+OptionsOf(const detection::DetectorSpec& spec, const std::string& model)
+{
+    const std::string file = neural::NameOfShippedFile(model);
+    const bool isDefault = file == neural::NameOfShippedFile(neural::ModelFileIn(spec.name));
+    const std::string name = isDefault ? spec.name : file;
+    std::string options = name == "neural" ? "" : ShellOption("model", name);
+    for (const auto& [key, attribute] : {std::pair{"false-alarms", "FalseAlarms"},
+                                         {"forecast", "Forecast"},
+                                         {"mistakes", "Mistakes"},
+                                         {"timeout", "HardTimeout"}})
+    {
+        if (const auto given = spec.parameters.find(key); given != spec.parameters.end())
+        {
+            options +=
+                ShellOption(std::string("ns3::NeuralFailureDetector::") + attribute, given->second);
+        }
+    }
+    return options;
+}
+
+/** @return the command as it works from the root of a clone, or else after an installation */
+std::string
+ToolCommand()
+{
+    const char* inClone = "scripts/neural-consensus";
+    std::error_code ignored;
+    return std::filesystem::exists(inClone, ignored) ? inClone : "neural-consensus";
+}
+
+/** @return a file for `--out` that does not replace the model of an earlier adaptation */
+std::string
+UnusedModelFile()
+{
+    std::string file = "results/adapted.ncm";
+    std::error_code ignored;
+    for (int number = 2; std::filesystem::exists(file, ignored); ++number)
+    {
+        file = "results/adapted-" + std::to_string(number) + ".ncm";
+    }
+    return file;
+}
+
+} // namespace
+
+bool
+DescribesDeployment(const std::string& option)
+{
+    static const std::set<std::string> ofOneRun{"act-on",
+                                                "check-invariants",
+                                                "detector",
+                                                "duration",
+                                                "label-strategy",
+                                                "load-start",
+                                                "model",
+                                                "operation",
+                                                "random-faults",
+                                                "request-at-faults",
+                                                "stalls-stretch",
+                                                "stretch",
+                                                "voters",
+                                                "warm-up"};
+    const auto isItsFile = [&option](const RunFile& file) { return option == file.option; };
+    return ofOneRun.count(option) == 0 && option.rfind("fault", 0) != 0 &&
+           std::none_of(RunFiles().begin(), RunFiles().end(), isItsFile);
+}
+
+std::string
+AdviceToAdapt(const ScenarioOptions& options,
+              const std::vector<IncidentTable>& incidents,
+              const std::map<std::string, ModelInUse>& models)
+{
+    constexpr uint32_t SERVERS_OF_RANDOM_FAULTS = 3;
+    if (!options.deployment || options.areReal ||
+        options.topology.servers < SERVERS_OF_RANDOM_FAULTS)
+    {
+        return "";
+    }
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        const auto model = models.find(detector.label);
+        const auto table = std::find_if(incidents.begin(), incidents.end(), [&](const auto& each) {
+            return each.detector == detector.label;
+        });
+        if (!ReportsClasses(detector) || table == incidents.end() || model == models.end() ||
+            !CanBeAdapted(model->second.detector))
+        {
+            continue;
+        }
+        const auto count = std::count_if(table->rows.begin(),
+                                         table->rows.end(),
+                                         std::mem_fn(&judge::JudgedIncident::isBaseless));
+        if (count < MANY_IN_A_RUN ||
+            static_cast<double>(count) < MANY_IN_AN_HOUR * options.duration.GetHours())
+        {
+            continue;
+        }
+        const std::string& file = model->second.detector.model;
+        return "\n" + detector.label + " had " + std::to_string(count) +
+               " incidents that no fault explains. If this deployment is healthy, adapt the "
+               "model:\n    " +
+               ToolCommand() + " adapt" + *options.deployment + OptionsOf(detector.spec, file) +
+               ShellOption("out", UnusedModelFile()) + "\n";
+    }
+    return "";
+}
+
+} // namespace ns3

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: MIT
+#ifndef CLIENT_FIGURES_H
+#define CLIENT_FIGURES_H
+
+#include "programs/files/latency-record.h"
+#include "programs/files/run-record.h"
+#include "run-qos.h"
+#include "run-setting.h"
+
+#include <cstdint>
+#include <optional>
+
+namespace ns3
+{
+
+/** How clients fared (doc/evaluation.md). Only the two counts include the start-up. */
+struct ClientFigures
+{
+    uint64_t operations{0};
+    uint64_t answered{0};
+    std::optional<double> availability; //!< share of the requests that ended which were answered
+    std::optional<double> lostShare;    //!< of the time, by requests that wait over the limit
+    LatencyRecord latencies;            //!< of one without an answer, for how long it waited
+};
+
+/** A request that the end of the run cuts off before the latency limit is left out. */
+ClientFigures MeasureClients(const RunRecord& record,
+                             const faults::FaultLog& log,
+                             const RunSpan& span,
+                             const RunSetting& setting);
+
+} // namespace ns3
+
+#endif /* CLIENT_FIGURES_H */

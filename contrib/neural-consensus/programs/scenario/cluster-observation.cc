@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: MIT
+#include "cluster-observation.h"
+
+#include "model/detector/diagnosis/alert-rules.h"
+#include "model/detector/neural/resolved-detector.h"
+
+#include "ns3/boolean.h"
+#include "ns3/double.h"
+#include "ns3/failure-detector-bank.h"
+#include "ns3/heartbeat-monitor-helper.h"
+#include "ns3/neural-failure-detector-helper.h"
+#include "ns3/string.h"
+#include "ns3/swim-application.h"
+#include "ns3/uinteger.h"
+
+#include <algorithm>
+#include <cmath>
+#include <stdexcept>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** @return the settings of an installed detector, which a program may have changed since */
+neural::DetectorChoice
+ChoiceOf(const NeuralFailureDetector& detector)
+{
+    StringValue forecast;
+    DoubleValue threshold;
+    DoubleValue mistakes;
+    detector.GetAttribute("Forecast", forecast);
+    detector.GetAttribute("SuspicionThreshold", threshold);
+    detector.GetAttribute("Mistakes", mistakes);
+    // The attributes already hold all that sets `lstm` apart from `neural`.
+    return {detector.Label().rfind(neural::ALERT_RULES, 0) == 0 ? neural::ALERT_RULES : "neural",
+            detector.GetModelFile(),
+            detector.GetObserver()->GetProfile(),
+            forecast.Get(),
+            threshold.Get(),
+            mistakes.Get()};
+}
+
+/** @return an attribute of the first monitor, or its default where there is none */
+Time
+TimeOfMonitors(const std::vector<Ptr<HeartbeatMonitor>>& monitors, const std::string& attribute)
+{
+    TimeValue time;
+    (monitors.empty() ? CreateObject<HeartbeatMonitor>() : monitors[0])
+        ->GetAttribute(attribute, time);
+    return time.Get();
+}
+
+} // namespace
+
+ClusterObservation::ClusterObservation(const NodeContainer& servers)
+    : m_servers(servers.GetN())
+{
+    FindPairs(servers);
+    FindDetectors(servers);
+}
+
+void
+ClusterObservation::FindPairs(const NodeContainer& servers)
+{
+    for (uint32_t id = 1; id <= m_servers; ++id)
+    {
+        const auto monitor = HeartbeatMonitorHelper::MonitorOf(servers.Get(id - 1));
+        for (uint32_t target = 1; target <= m_servers; ++target)
+        {
+            if (monitor ? std::count(monitor->GetWatched().begin(),
+                                     monitor->GetWatched().end(),
+                                     target) > 0
+                        : target != id)
+            {
+                m_pairs.emplace_back(id, target);
+            }
+        }
+        if (monitor)
+        {
+            m_monitors.push_back(monitor);
+        }
+    }
+}
+
+void
+ClusterObservation::FindDetectors(const NodeContainer& servers)
+{
+    for (uint32_t id = 1; id <= m_servers; ++id)
+    {
+        const Ptr<Node> node = servers.Get(id - 1);
+        const auto bank = node->GetObject<FailureDetectorBank>();
+        for (std::size_t i = 0; bank && i < bank->GetSources().size(); ++i)
+        {
+            Add({id, bank->GetSources()[i], HeartbeatMonitorHelper::MonitorOf(node)},
+                DetectorKind::CLASSICAL,
+                bank->GetSpec(i));
+        }
+        if (const auto swim = FindApplication<SwimApplication>(node))
+        {
+            Add({id, PeekPointer(swim), swim}, DetectorKind::SWIM, {"swim", {}});
+        }
+        if (const auto observer = node->GetObject<NeuralObserver>())
+        {
+            m_observers.push_back(observer);
+        }
+        for (const auto& detector : NeuralFailureDetectorHelper::DetectorsOf(node))
+        {
+            AddNeural(id, detector, node);
+        }
+    }
+}
+
+void
+ClusterObservation::AddNeural(uint32_t observer,
+                              Ptr<NeuralFailureDetector> detector,
+                              Ptr<Node> node)
+{
+    const bool hasOwnName = detector->Label() == "lstm" || detector->Label() == neural::ALERT_RULES;
+    detection::DetectorSpec spec{hasOwnName ? detector->Label() : "neural", {}};
+    if (!detector->GetModelFile().empty())
+    {
+        spec.parameters["model"] = detector->GetModelFile();
+    }
+    BooleanValue classes;
+    detector->GetAttribute("Classes", classes);
+    spec.parameters["classes"] = classes.Get() ? "1" : "0";
+    m_neural.push_back(detector);
+    if (Add({observer, PeekPointer(detector), HeartbeatMonitorHelper::MonitorOf(node)},
+            DetectorKind::NEURAL,
+            spec))
+    {
+        const neural::ResolvedDetector resolved = neural::ResolveDetector(ChoiceOf(*detector));
+        m_models[detector->Label()] = {resolved,
+                                       neural::NameDecider(resolved),
+                                       detector->GetAnomalyThreshold()};
+    }
+}
+
+bool
+ClusterObservation::Add(const Detector& detector,
+                        DetectorKind kind,
+                        const detection::DetectorSpec& spec)
+{
+    const std::string& label = detector.source->Label();
+    for (auto other = m_detectors.rbegin();
+         other != m_detectors.rend() && other->observer == detector.observer;
+         ++other)
+    {
+        if (other->source->Label() == label)
+        {
+            throw std::invalid_argument("server " + std::to_string(detector.observer) +
+                                        " has two detectors called " + label +
+                                        ": expected SetLabel() for one of them");
+        }
+    }
+    m_detectors.push_back(detector);
+    const bool isFirst = std::none_of(m_kinds.begin(), m_kinds.end(), [&](const auto& known) {
+        return known.label == label;
+    });
+    if (isFirst)
+    {
+        m_kinds.push_back({label, spec, kind, label});
+    }
+    return isFirst;
+}
+
+void
+ClusterObservation::Watch(RunRecorder& recorder)
+{
+    for (const auto& monitor : m_monitors)
+    {
+        recorder.WatchMonitor(monitor);
+    }
+    for (const Detector& detector : m_detectors)
+    {
+        recorder.WatchDetector(detector.observer, *detector.source, detector.carrier);
+    }
+    for (const auto& observer : m_observers)
+    {
+        recorder.WatchObserver(observer);
+    }
+    for (const auto& detector : m_neural)
+    {
+        recorder.WatchVerdicts(detector);
+        detector->TraceConnectWithoutContext(
+            "Unfamiliar",
+            Callback<void, uint32_t>([this, label = detector->Label()](uint32_t observer) {
+                m_unfamiliar[label].insert(observer);
+            }));
+    }
+}
+
+void
+ClusterObservation::WarnOfUnfamiliarCluster(std::ostream& out) const
+{
+    for (const auto& [label, observers] : m_unfamiliar)
+    {
+        if (2 * observers.size() > m_servers) // to one slow observer, all others seem slow
+        {
+            out << "consensus-scenario: " << label
+                << " reports most servers as slow or about to fail, so this cluster is unlike "
+                   "those "
+                   "of its training. Such reports lead to no action; adapt-detector adapts a model."
+                << std::endl;
+        }
+    }
+}
+
+std::map<uint32_t, detection::SuspicionSource*>
+ClusterObservation::Sources(const std::string& label) const
+{
+    std::map<uint32_t, detection::SuspicionSource*> sources;
+    for (const Detector& detector : m_detectors)
+    {
+        if (detector.source->Label() == label)
+        {
+            sources[detector.observer] = detector.source;
+        }
+    }
+    return sources;
+}
+
+const std::vector<ObserverPair>&
+ClusterObservation::Pairs() const
+{
+    return m_pairs;
+}
+
+const std::vector<DetectorRequest>&
+ClusterObservation::Detectors() const
+{
+    return m_kinds;
+}
+
+std::vector<std::string>
+ClusterObservation::Labels() const
+{
+    std::vector<std::string> labels;
+    labels.reserve(m_kinds.size());
+    for (const DetectorRequest& detector : m_kinds)
+    {
+        labels.push_back(detector.label);
+    }
+    return labels;
+}
+
+const std::map<std::string, ModelInUse>&
+ClusterObservation::Models() const
+{
+    return m_models;
+}
+
+const std::vector<Ptr<HeartbeatMonitor>>&
+ClusterObservation::Monitors() const
+{
+    return m_monitors;
+}
+
+const std::vector<Ptr<NeuralFailureDetector>>&
+ClusterObservation::NeuralDetectors() const
+{
+    return m_neural;
+}
+
+Time
+ClusterObservation::Period() const
+{
+    return TimeOfMonitors(m_monitors, "Interval");
+}
+
+Time
+ClusterObservation::PairNoise(Time jitter) const
+{
+    // A gap lies between two heartbeats, each sent and delayed by itself: uniform and log-normal.
+    const Time sending = TimeOfMonitors(m_monitors, "IntervalJitter");
+    return Seconds(std::hypot(sending.GetSeconds() * std::sqrt(2.0 / 3),
+                              jitter.GetSeconds() * std::sqrt(2.0)));
+}
+
+std::vector<std::pair<std::string, uint16_t>>
+ClusterObservation::Ports() const
+{
+    std::vector<std::pair<std::string, uint16_t>> ports;
+    const auto add = [&ports](Ptr<DatagramProcess> process) {
+        UintegerValue port;
+        process->GetAttribute("Port", port);
+        ports.emplace_back(process->GetInstanceTypeId().GetName() + "::Port", port.Get());
+    };
+    if (!m_monitors.empty())
+    {
+        add(m_monitors[0]);
+        if (const auto swim = FindApplication<SwimApplication>(m_monitors[0]->GetNode()))
+        {
+            add(swim);
+        }
+    }
+    return ports;
+}
+
+} // namespace ns3

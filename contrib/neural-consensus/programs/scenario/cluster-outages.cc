@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: MIT
+#include "cluster-outages.h"
+
+#include "model/environment/host/nanos.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <numeric>
+#include <utility>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** @return when which server led; one that dies leads no more */
+std::vector<faults::Leadership>
+LeadershipsOf(const std::vector<StandingRecord>& standings)
+{
+    std::vector<faults::Leadership> leaderships;
+    std::map<uint32_t, std::size_t> present; // of each server that leads
+    for (const StandingRecord& record : standings)
+    {
+        const bool leads = record.up && record.standing.coordinator;
+        const auto known = present.find(record.server);
+        if (leads && known == present.end())
+        {
+            present[record.server] = leaderships.size();
+            leaderships.push_back({{ToNanos(record.time), std::nullopt}, record.server});
+        }
+        else if (!leads && known != present.end())
+        {
+            leaderships[known->second].span.end = ToNanos(record.time);
+            present.erase(known);
+        }
+    }
+    return leaderships;
+}
+
+/** @return who votes, from the first servers on */
+std::vector<faults::Membership>
+MembershipsOf(uint32_t first, const std::vector<RaftOperationOutcome>& operations)
+{
+    std::vector<uint32_t> voters(first);
+    std::iota(voters.begin(), voters.end(), 1);
+    std::vector<faults::Membership> memberships{{faults::Nanos::min(), voters}};
+    for (const auto& [operation, done, failure] : operations)
+    {
+        if (!done || operation.kind == RaftOperation::Kind::TRANSFER)
+        {
+            continue;
+        }
+        const auto removed = std::remove(voters.begin(), voters.end(), operation.server);
+        voters.erase(removed, voters.end());
+        if (operation.kind == RaftOperation::Kind::ADD)
+        {
+            voters.push_back(operation.server);
+        }
+        memberships.push_back({ToNanos(*done), voters});
+    }
+    return memberships;
+}
+
+std::vector<faults::Tenure>
+TenuresOf(const std::vector<faults::Leadership>& leaderships,
+          const std::vector<LeaderCommits>& commits)
+{
+    std::vector<faults::Tenure> tenures;
+    std::map<uint32_t, const faults::Leadership*> latest; // of each server
+    auto leadership = leaderships.begin();
+    for (const LeaderCommits& commit : commits)
+    {
+        const faults::Nanos time = ToNanos(commit.first);
+        for (; leadership != leaderships.end() && leadership->span.start <= time; ++leadership)
+        {
+            latest[leadership->server] = &*leadership;
+        }
+        tenures.push_back({*latest.at(commit.server), time, ToNanos(commit.last)});
+    }
+    return tenures;
+}
+
+std::vector<faults::Campaign>
+CampaignsOf(const std::vector<StandingRecord>& standings)
+{
+    std::vector<faults::Campaign> campaigns;
+    std::map<uint32_t, bool> isCampaigning;
+    for (const StandingRecord& record : standings)
+    {
+        const bool asks = record.standing.role.find("candidate") != std::string::npos;
+        if (!std::exchange(isCampaigning[record.server], asks) && asks)
+        {
+            campaigns.push_back({ToNanos(record.time), record.server});
+        }
+    }
+    return campaigns;
+}
+
+/** @return when the operator was at work on what was done */
+std::vector<faults::Span>
+SpansOf(const std::vector<RaftOperationOutcome>& operations)
+{
+    std::vector<faults::Span> spans;
+    for (const RaftOperationOutcome& outcome : operations)
+    {
+        if (outcome.done)
+        {
+            spans.push_back({ToNanos(outcome.operation.start), ToNanos(*outcome.done)});
+        }
+    }
+    return spans;
+}
+
+/** @return each tenure from its first commit on, and until its failover if it has one */
+std::vector<faults::Leadership>
+CommittingOf(const std::vector<faults::Tenure>& tenures,
+             const std::vector<std::optional<faults::Failover>>& failovers)
+{
+    std::vector<faults::Leadership> committing;
+    committing.reserve(tenures.size());
+    for (const faults::Tenure& tenure : tenures)
+    {
+        committing.push_back(
+            {{tenure.firstCommit, tenure.leadership.span.end}, tenure.leadership.server});
+    }
+    for (const std::optional<faults::Failover>& failover : failovers)
+    {
+        if (failover)
+        {
+            committing[failover->tenure].span.end = failover->start;
+        }
+    }
+    return committing;
+}
+
+/** @return what keeps servers from running or from each other, with the stalls of healthy hosts */
+faults::FaultLog
+WithStalls(const faults::FaultLog& log, const std::vector<faults::PauseSpan>& stalls)
+{
+    faults::FaultLog all;
+    all.downs = log.downs;
+    all.cuts = log.cuts;
+    all.degradations = log.degradations;
+    std::merge(log.pauses.begin(),
+               log.pauses.end(),
+               stalls.begin(),
+               stalls.end(),
+               std::back_inserter(all.pauses),
+               [](const auto& a, const auto& b) { return a.span.start < b.span.start; });
+    return all;
+}
+
+faults::StalledDisks
+StalledDisksOf(const faults::FaultLog& log, const RunSetting& setting)
+{
+    faults::StalledDisks disks{{}, setting.leaderWaitsForDisk};
+    for (const faults::FaultRecord& fault : log.faults)
+    {
+        if (fault.kind == faults::FaultKind::DISK_STALL)
+        {
+            disks.spans.push_back({fault.span, fault.node});
+        }
+    }
+    return disks;
+}
+
+} // namespace
+
+Time
+EndOfStartUp(std::optional<Time> ready,
+             const faults::FaultLog& log,
+             const RunSpan& span,
+             const RunSetting& setting)
+{
+    const Time end = ready.value_or(span.end);
+    const auto isEarlier = [end](const auto& each) { return ToTime(each.span.start) < end; };
+    const bool isDisturbed = !ready ||
+                             std::any_of(log.faults.begin(), log.faults.end(), isEarlier) ||
+                             std::any_of(setting.stalls.begin(), setting.stalls.end(), isEarlier);
+    return std::clamp(isDisturbed ? std::min(end, span.begin + setting.longestStartUp) : end,
+                      std::min(span.begin, span.end),
+                      span.end);
+}
+
+ClusterOutages
+MeasureOutages(const RunRecord& record,
+               const faults::FaultLog& log,
+               const RunSpan& span,
+               const RunSetting& setting,
+               uint32_t voters,
+               const std::vector<RaftOperationOutcome>& operations)
+{
+    faults::LabelOptions cluster;
+    cluster.servers = std::max(voters, 1U);
+    const std::vector<faults::Leadership> leaderships = LeadershipsOf(record.standings);
+    const faults::Succession succession{TenuresOf(leaderships, record.leaders),
+                                        CampaignsOf(record.standings),
+                                        MembershipsOf(voters, operations),
+                                        setting.stalls,
+                                        SpansOf(operations)};
+    const faults::FaultLog withStalls = WithStalls(log, setting.stalls);
+    const faults::FaultHistory history(withStalls, cluster);
+    const auto timeNotLed = [&](const std::vector<faults::Leadership>& spans,
+                                Time from,
+                                const faults::StalledDisks& disks) {
+        return span.end - from -
+               ToTime(faults::TimeLed(history,
+                                      spans,
+                                      succession.memberships,
+                                      ToNanos(from),
+                                      ToNanos(span.end),
+                                      disks));
+    };
+
+    ClusterOutages outages;
+    outages.failovers =
+        faults::FindFailovers(faults::FaultHistory(log, cluster), succession, ToNanos(span.end));
+    outages.leaderless = timeNotLed(leaderships, span.begin, {});
+    const Time from = outages.endOfStartUp = EndOfStartUp(record.firstCommit, log, span, setting);
+    outages.downtime = timeNotLed(CommittingOf(succession.tenures, outages.failovers),
+                                  from,
+                                  StalledDisksOf(log, setting));
+    if (from < span.end)
+    {
+        outages.uptime = 1 - outages.downtime.GetSeconds() / (span.end - from).GetSeconds();
+    }
+    return outages;
+}
+
+} // namespace ns3

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#ifndef CLUSTER_OUTAGES_H
+#define CLUSTER_OUTAGES_H
+
+#include "programs/files/run-record.h"
+#include "programs/truth/failover.h"
+#include "raft-operator.h"
+#include "run-qos.h"
+#include "run-setting.h"
+
+#include <optional>
+#include <vector>
+
+namespace ns3
+{
+
+/** How long a cluster with a leader was down (doc/evaluation.md). */
+struct ClusterOutages
+{
+    Time leaderless;              //!< without a running leader, the start-up included
+    Time endOfStartUp;            //!< see EndOfStartUp()
+    Time downtime;                //!< after the start-up, in which no entry could be committed
+    std::optional<double> uptime; //!< share of the time after the start-up in which one could
+    std::vector<std::optional<faults::Failover>> failovers; //!< by the place in the log of faults
+};
+
+/**
+ * `ready` is when the cluster first did what a figure is about, if it ever did.
+ * @return from when the figure counts. A start-up that meets a fault or a stall lasts no longer
+ * than a healthy one can, so that no outage hides in it.
+ */
+Time EndOfStartUp(std::optional<Time> ready,
+                  const faults::FaultLog& log,
+                  const RunSpan& span,
+                  const RunSetting& setting);
+
+/**
+ * Servers 1 to `voters` are the cluster at first, and `operations` may change that. With no voters,
+ * a leader needs no other server.
+ */
+ClusterOutages MeasureOutages(const RunRecord& record,
+                              const faults::FaultLog& log,
+                              const RunSpan& span,
+                              const RunSetting& setting,
+                              uint32_t voters,
+                              const std::vector<RaftOperationOutcome>& operations);
+
+} // namespace ns3
+
+#endif /* CLUSTER_OUTAGES_H */

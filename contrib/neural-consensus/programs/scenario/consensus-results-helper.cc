@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: MIT
+#include "consensus-results-helper.h"
+
+#include "cluster-observation.h"
+#include "file-options.h"
+#include "model/codec/text-values.h"
+#include "model/environment/host/warm-up-end.h"
+#include "programs/files/run-files.h"
+#include "programs/options/program.h"
+#include "run-results.h"
+
+#include "ns3/boolean.h"
+#include "ns3/double.h"
+#include "ns3/heartbeat-monitor-helper.h"
+#include "ns3/neural-failure-detector-helper.h"
+#include "ns3/raft-application.h"
+#include "ns3/simulator.h"
+#include "ns3/tendermint-application.h"
+
+#include <cstdlib>
+#include <iostream>
+#include <stdexcept>
+#include <utility>
+
+namespace ns3
+{
+
+namespace
+{
+
+ApplicationContainer
+FindServers(const ConsensusTopology& topology)
+{
+    ApplicationContainer servers;
+    for (auto node = topology.Servers().Begin(); node != topology.Servers().End(); ++node)
+    {
+        const auto server = FindApplication<ReplicaApplication>(*node);
+        if (!server)
+        {
+            throw std::invalid_argument("node " + std::to_string((*node)->GetId()) +
+                                        " has no server: expected RaftHelper or TendermintHelper "
+                                        "before ConsensusResultsHelper");
+        }
+        servers.Add(server);
+    }
+    return servers;
+}
+
+/** @return the clients on the topology's hosts, but for those of other clusters */
+ApplicationContainer
+FindClients(const ConsensusTopology& topology)
+{
+    ApplicationContainer clients;
+    for (uint32_t id = 1; id <= topology.HostCount(); ++id)
+    {
+        const Ptr<Node> node = topology.Host(id);
+        for (uint32_t i = 0; i < node->GetNApplications(); ++i)
+        {
+            const auto client = DynamicCast<RaftClientApplication>(node->GetApplication(i));
+            if (client && client->IsClientOf(topology.Host(1)))
+            {
+                clients.Add(client);
+            }
+        }
+    }
+    return clients;
+}
+
+void
+DescribeServers(Ptr<Application> first, ScenarioOptions& options)
+{
+    if (const auto raft = DynamicCast<RaftApplication>(first))
+    {
+        options.voters = raft->GetServers().size();
+        options.evidence = raft->HasIdentity();
+        return;
+    }
+    options.protocol = "tendermint";
+    BooleanValue evidence;
+    first->GetAttribute("Evidence", evidence);
+    options.evidence = evidence.Get();
+    for (const auto& validator : DynamicCast<TendermintApplication>(first)->GetValidators())
+    {
+        options.powers.push_back(validator.power);
+    }
+}
+
+/** Installs what the files need and the program has not installed. */
+void
+ProvideObservation(const ScenarioOptions& options, const NodeContainer& servers)
+{
+    if (options.Writes("observations.csv") || options.Writes("silences.csv"))
+    {
+        NeuralFailureDetectorHelper().InstallObservers(servers);
+    }
+    if (FirstThatNeeds(RunFile::Needs::HEARTBEATS, options.files))
+    {
+        HeartbeatMonitorHelper::InstallIfMissing(servers);
+    }
+}
+
+/** Writes down those options of `consensus-scenario` that tools read in summary.json. */
+void
+RecordCluster(const ConsensusTopology& topology,
+              const ApplicationContainer& clients,
+              ScenarioOptions& options)
+{
+    double requestRate = 0;
+    for (auto client = clients.Begin(); client != clients.End(); ++client)
+    {
+        DoubleValue rate;
+        (*client)->GetAttribute("Rate", rate);
+        requestRate += rate.Get();
+    }
+    options.command = "your-program";
+    options.record = {{"clients", std::to_string(clients.GetN())},
+                      {"nodes", std::to_string(topology.Servers().GetN())},
+                      {"profile",
+                       options.hasNamedProfile
+                           ? neural::ProfileNames()[static_cast<std::size_t>(options.profile)]
+                           : "auto"},
+                      {"protocol", options.protocol},
+                      {"request-rate", FormatFileNumber(requestRate)},
+                      {"topology", topology.Name()}};
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        options.record.emplace_back("detector", detector.text);
+    }
+}
+
+/** Ends the run that Simulator::Destroy() is about to forget. */
+void
+WriteResults(std::shared_ptr<RunResults>& results, Time ready)
+{
+    try
+    {
+        const Time end = results->EndOfServers();
+        if (end > Max(ready, WarmUpEnd())) // otherwise nothing has run
+        {
+            ScenarioOptions& options = results->Options();
+            options.warmUp = WarmUpEnd();
+            options.duration = end - options.warmUp;
+            if (!options.warmUp.IsZero())
+            {
+                options.record.emplace_back("warm-up", FormatFileTime(options.warmUp) + "s");
+            }
+            options.record.emplace_back("duration", FormatFileTime(options.duration) + "s");
+            results->Finish();
+            results->Publish();
+        }
+        results.reset();
+    }
+    catch (const std::exception& error)
+    {
+        std::cerr << "ConsensusResultsHelper: " << CauseOf(error) << std::endl;
+        results.reset();
+        std::exit(EXIT_USER_ERROR);
+    }
+}
+
+} // namespace
+
+ConsensusResultsHelper::ConsensusResultsHelper(std::string folder)
+    : m_folder(std::move(folder))
+{
+}
+
+ConsensusResultsHelper&
+ConsensusResultsHelper::Enable(const std::string& option)
+{
+    std::vector<std::string> known{"quiet"};
+    for (const RunFile& file : RunFiles())
+    {
+        if (*file.option != '\0' && known.emplace_back(file.option) == option)
+        {
+            m_files.insert(file.name);
+            return *this;
+        }
+    }
+    if (option != "quiet")
+    {
+        throw std::invalid_argument("result \"" + option + "\": expected one of " +
+                                    codec::Join(known));
+    }
+    m_quiet = true;
+    return *this;
+}
+
+void
+ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
+{
+    if (!WarmUpEnd().IsZero())
+    {
+        throw std::invalid_argument(
+            "ConsensusResultsHelper has missed who leads: expected it before SimulateWarmUp()");
+    }
+    const ApplicationContainer servers = FindServers(topology);
+    const ApplicationContainer clients = FindClients(topology);
+    ScenarioOptions options;
+    options.out = m_folder;
+    options.files = m_files;
+    options.quiet = m_quiet;
+    options.topology.servers = servers.GetN();
+    options.topology.clients = clients.GetN();
+    DescribeServers(servers.Get(0), options);
+    ProvideObservation(options, topology.Servers());
+    if (const auto observer = topology.Host(1)->GetObject<NeuralObserver>())
+    {
+        options.profile = observer->GetTracedProfile();
+        options.hasNamedProfile =
+            observer->HasFixedProfile() || options.profile != neural::Profile::CORE;
+    }
+    options.detectors = ClusterObservation(topology.Servers()).Detectors();
+    RecordCluster(topology, clients, options);
+    ChooseFiles(options);
+    auto results = std::make_shared<RunResults>(options);
+    results->Watch(topology, ScenarioCluster::Take(results->Options(), servers, clients));
+    Simulator::ScheduleDestroy(
+        [results, ready = topology.WarmUp()]() mutable { WriteResults(results, ready); });
+}
+
+} // namespace ns3

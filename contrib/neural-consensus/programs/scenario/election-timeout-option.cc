@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+#include "election-timeout-option.h"
+
+#include "programs/options/option-values.h"
+
+#include "ns3/config.h"
+#include "ns3/nstime.h"
+#include "ns3/type-id.h"
+
+#include <iostream>
+
+namespace ns3
+{
+
+void
+ReadElectionTimeout(const std::string& text, const std::vector<std::string>& forNs3)
+{
+    const std::size_t dots = text.find("..");
+    const Time least = ReadTimeValue("election-timeout", text.substr(0, dots));
+    const Time most = dots == std::string::npos
+                          ? 2 * least
+                          : ReadTimeValue("election-timeout", text.substr(dots + 2));
+    if (!least.IsStrictlyPositive() || most < least)
+    {
+        RefuseValue("election-timeout", text, "a time above 0, or a range such as 300ms..600ms");
+    }
+    TypeId::AttributeInformation attributeOfHeartbeat;
+    TypeId::LookupByName("ns3::RaftApplication")
+        .LookupAttributeByName("HeartbeatInterval", &attributeOfHeartbeat);
+    const Time heartbeat = DynamicCast<const TimeValue>(attributeOfHeartbeat.initialValue)->Get();
+    if (least <= heartbeat)
+    {
+        RefuseValue("election-timeout",
+                    text,
+                    "more than the " + std::to_string(heartbeat.GetMilliSeconds()) +
+                        "ms of --ns3::RaftApplication::HeartbeatInterval");
+    }
+    const std::string attribute = "ns3::RaftApplication::ElectionTimeout";
+    for (const std::string& argument : forNs3)
+    {
+        if (argument.rfind("--" + attribute, 0) == 0)
+        {
+            std::cerr << "consensus-scenario: --election-timeout replaces " << argument
+                      << std::endl;
+        }
+    }
+    Config::SetDefault(attribute + "Min", TimeValue(least));
+    Config::SetDefault(attribute + "Max", TimeValue(most));
+}
+
+} // namespace ns3

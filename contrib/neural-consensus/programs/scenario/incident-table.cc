@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: MIT
+#include "incident-table.h"
+
+#include "model/environment/host/nanos.h"
+#include "print-table.h"
+#include "programs/files/row-writer.h"
+#include "programs/judge/incident-claims.h"
+
+#include <algorithm>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** @return the server, "all", or the links as 1-2/1-3 */
+std::string
+TargetOf(const neural::Incident& incident)
+{
+    if (incident.paths.empty())
+    {
+        return incident.server != 0 ? std::to_string(incident.server) : "all";
+    }
+    std::string target;
+    for (const auto& [low, high] : neural::LinksOf(incident.paths))
+    {
+        target += (target.empty() ? "" : "/") + std::to_string(low) + "-" + std::to_string(high);
+    }
+    return target;
+}
+
+/** @return the rows of faults.csv, counted from 1, as 3/4 */
+std::string
+FaultRowsOf(const judge::JudgedIncident& judged)
+{
+    std::string rows;
+    for (const std::size_t place : judged.faults)
+    {
+        rows += (rows.empty() ? "" : "/") + std::to_string(place + 1);
+    }
+    return rows;
+}
+
+/**
+ * @return each incident in its final words. Slowness may be reopened after a long break, so each
+ * of its spells stands apart, and is known from its own opening.
+ */
+std::vector<neural::Incident>
+SpellsOf(const std::vector<IncidentEvent>& events, faults::Nanos end)
+{
+    std::map<uint32_t, std::vector<neural::Incident>> byNumber;
+    for (const auto& [time, detector, change, incident] : events)
+    {
+        std::vector<neural::Incident>& own = byNumber[incident.number];
+        const bool isSlowness = neural::HasCause(incident.failureClass) &&
+                                incident.detail != neural::Incident::Detail::PAUSED;
+        if (own.empty() || (isSlowness && change == neural::IncidentChange::OPENED))
+        {
+            own.push_back(incident);
+            own.back().known = ToNanos(time);
+        }
+        const faults::Nanos opened = own.back().known;
+        own.back() = incident;
+        own.back().known = std::max(incident.known, opened);
+        own.back().span = {own.size() > 1 ? incident.lastStart : incident.span.start,
+                           change == neural::IncidentChange::CLOSED ? incident.span.end : end};
+    }
+    std::vector<neural::Incident> spells;
+    for (const auto& [number, own] : byNumber)
+    {
+        spells.insert(spells.end(), own.begin(), own.end());
+    }
+    return spells;
+}
+
+/** Prints when a resource was first seen to run out, for the first incidents of that kind. */
+void
+PrintTimesLeft(std::ostream& out, const IncidentTable& table)
+{
+    constexpr std::size_t MOST_LINES = 3;
+    std::set<uint32_t> told;
+    for (const IncidentEvent& event : table.events)
+    {
+        const neural::Incident& incident = event.incident;
+        if (incident.timeLeft && told.size() < MOST_LINES && told.insert(incident.number).second)
+        {
+            out << "Server " << incident.server << " at " << judge::InTenths(ToNanos(event.time))
+                << " s: " << neural::DescribeTimeLeft(incident) << '\n';
+        }
+    }
+}
+
+/** Writes the columns class, target, cause and proven. */
+void
+WriteFact(std::ostream& out, const neural::Incident& incident)
+{
+    out << detection::FailureClassName(incident.failureClass) << ',' << TargetOf(incident) << ','
+        << neural::FailureCauseName(incident.cause) << ','
+        << (incident.detail == neural::Incident::Detail::PROVEN);
+}
+
+} // namespace
+
+IncidentTable
+TableOf(const std::string& detector,
+        std::vector<IncidentEvent> events,
+        const judge::ClusterTruth& truth,
+        faults::Nanos end)
+{
+    while (!events.empty() && ToNanos(events.back().time) > end)
+    {
+        events.pop_back();
+    }
+    std::vector<neural::Incident> spells = SpellsOf(events, end);
+    std::stable_sort(spells.begin(), spells.end(), [](const auto& a, const auto& b) {
+        return a.span.start < b.span.start;
+    });
+    return {detector, std::move(events), judge::JudgeIncidents(spells, truth)};
+}
+
+void
+PrintIncidents(std::ostream& out, const IncidentTable& table)
+{
+    constexpr std::size_t MOST_ROWS = 15;
+    // The truth knows no overload and no new route, so such an incident need not be wrong.
+    const std::string notInjected = "no injected fault";
+    out << "\nDiagnosis by " << table.detector
+        << (table.rows.empty() ? ": no incident\n" : ":\n\n");
+    if (table.rows.empty())
+    {
+        return;
+    }
+    std::vector<std::vector<std::string>> cells{{"time, s", "diagnosis", "truth"}};
+    std::map<std::string, std::size_t> outcomes;
+    for (const judge::JudgedIncident& judged : table.rows)
+    {
+        const bool hasNoFault = judged.truth == "wrong: no fault";
+        ++outcomes[hasNoFault ? notInjected : judged.outcome];
+        if (const auto [start, end] = judged.incident.span; cells.size() <= MOST_ROWS)
+        {
+            cells.push_back({judge::InTenths(start) + "-" + judge::InTenths(end),
+                             judged.IsMissed() ? "-" : neural::Describe(judged.incident),
+                             hasNoFault ? notInjected : judged.truth});
+        }
+    }
+    PrintTable(out, cells);
+    if (table.rows.size() > MOST_ROWS)
+    {
+        out << "and " << table.rows.size() - MOST_ROWS
+            << " more in incidents.csv. In all: " << outcomes["right"] << " right, "
+            << outcomes["repeated"] << " repeated, " << outcomes["partly right"]
+            << " partly right, " << outcomes["wrong"] << " wrong, " << outcomes[notInjected]
+            << " with " << notInjected << ", " << outcomes["missed"] << " missed\n";
+    }
+    PrintTimesLeft(out, table);
+}
+
+void
+WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    out << "start_s,end_s,detector,class,target,cause,proven,diagnosis,outcome,truth,baseless,"
+           "faults,known_s,incident\n";
+    for (const IncidentTable& table : tables)
+    {
+        for (const judge::JudgedIncident& judged : table.rows)
+        {
+            const neural::Incident& incident = judged.incident;
+            const bool isTold = !judged.IsMissed();
+            out << faults::FormatSeconds(incident.span.start) << ','
+                << faults::FormatSeconds(incident.span.end) << ',' << FormatFileText(table.detector)
+                << ',';
+            WriteFact(out, incident);
+            out << ',' << (isTold ? FormatFileText(neural::Describe(incident)) : "") << ','
+                << judged.outcome << ',' << FormatFileText(judged.truth) << ',' << judged.isBaseless
+                << ',' << FaultRowsOf(judged) << ','
+                << (isTold ? faults::FormatSeconds(incident.known) : "") << ','
+                << (isTold ? std::to_string(incident.number) : "") << '\n';
+        }
+    }
+}
+
+void
+WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    std::multimap<Time, const IncidentEvent*> events;
+    for (const IncidentTable& table : tables)
+    {
+        for (const IncidentEvent& event : table.events)
+        {
+            events.emplace(event.time, &event);
+        }
+    }
+    out << "time_s,detector,incident,change,diagnosis,time_left_s,class,target,cause,proven\n";
+    for (const auto& [time, event] : events)
+    {
+        const neural::Incident& incident = event->incident;
+        out << faults::FormatSeconds(ToNanos(time)) << ',' << FormatFileText(event->detector) << ','
+            << incident.number << ',' << neural::IncidentChangeName(event->change) << ','
+            << FormatFileText(neural::Describe(incident)) << ','
+            << (incident.timeLeft ? faults::FormatSeconds(*incident.timeLeft) : "") << ',';
+        WriteFact(out, incident);
+        out << '\n';
+    }
+}
+
+} // namespace ns3

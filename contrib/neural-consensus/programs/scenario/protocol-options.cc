@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: MIT
+#include "protocol-options.h"
+
+#include "model/codec/text-values.h"
+#include "programs/options/option-values.h"
+
+#include <filesystem>
+#include <stdexcept>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** Options that mean nothing to servers that are programs of others. */
+void
+ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
+{
+    const std::pair<const char*, bool> foreign[] = {
+        {"protocol", !raw.protocol.empty()},
+        {"transport", raw.transport != "udp"},
+        {"election-timeout", !raw.electionTimeout.empty()},
+        {"voters", !raw.voters.empty()},
+        {"operation", !raw.operations.empty()},
+        {"block-size", !raw.blockSize.empty()},
+        {"commit-delay", !raw.commitDelay.empty()},
+        {"powers", !raw.powers.empty()},
+        {"check-invariants", options.checkInvariants},
+        {"raft-trace", options.Writes("raft-trace.ndjson")},
+        {"replication-trace", options.Writes("replication.csv")},
+        {"node-spread", options.nodeSpread != 0},
+        {"warm-up", !options.warmUp.IsZero()},
+        {"load-start", !options.loadStart.IsZero()},
+        {"load-shift", !options.loadShift.IsZero()},
+        {"request-at-faults", options.requestAtFaults},
+    };
+    for (const auto& [name, given] : foreign)
+    {
+        if (given)
+        {
+            throw std::invalid_argument(
+                std::string("option --") + name +
+                ": expected simulated servers, not --servers=" + raw.servers);
+        }
+    }
+    options.areReal = true;
+    options.servers = raw.servers;
+    options.protocol = // without settings; a file keeps its extension, as in no other name
+        std::filesystem::path(raw.servers.substr(0, raw.servers.find(':'))).filename();
+    options.evidence = false;
+}
+
+/** @return the power of each validator: the first of those given, or 1 each */
+std::vector<uint64_t>
+ReadPowers(const std::string& text, uint32_t validators)
+{
+    std::vector<uint64_t> powers;
+    for (const std::string_view power : codec::Split(text, ','))
+    {
+        if (!text.empty())
+        {
+            powers.push_back(ReadCountValue("powers", std::string(power), 1, 1000000000));
+        }
+    }
+    if (!powers.empty() && powers.size() < validators)
+    {
+        RefuseValue("powers",
+                    text,
+                    "a number for each of " + std::to_string(validators) + " validators (--nodes)");
+    }
+    powers.resize(validators, 1);
+    return powers;
+}
+
+} // namespace
+
+void
+ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
+{
+    if (!raw.protocol.empty())
+    {
+        options.protocol = raw.protocol;
+    }
+    if (!raw.servers.empty() && raw.servers != "raft" && raw.servers != "tendermint")
+    {
+        ReadRealServers(raw, options);
+        return;
+    }
+    if (!raw.servers.empty())
+    {
+        if (!raw.protocol.empty() && raw.protocol != raw.servers)
+        {
+            RefuseValue("servers", raw.servers, "the same as --protocol");
+        }
+        options.protocol = raw.servers;
+    }
+    const bool isRaft = options.protocol == "raft";
+    if (!isRaft && options.protocol != "tendermint")
+    {
+        RefuseValue("protocol", options.protocol, "raft or tendermint");
+    }
+    const std::pair<const char*, bool> foreign[] = {
+        {"voters", !isRaft && !raw.voters.empty()},
+        {"election-timeout", !isRaft && !raw.electionTimeout.empty()},
+        {"act-on", !isRaft && !raw.actOn.empty()},
+        {"operation", !isRaft && !raw.operations.empty()},
+        {"block-size", isRaft && !raw.blockSize.empty()},
+        {"powers", isRaft && !raw.powers.empty()},
+        {"commit-delay", isRaft && !raw.commitDelay.empty()},
+    };
+    for (const auto& [name, given] : foreign)
+    {
+        if (given)
+        {
+            throw std::invalid_argument(std::string("option --") + name + ": expected --protocol=" +
+                                        (isRaft ? "tendermint" : "raft"));
+        }
+    }
+    if (!raw.voters.empty())
+    {
+        options.voters = ReadCountValue("voters", raw.voters, 1, options.topology.servers);
+    }
+    for (const auto& text : raw.operations)
+    {
+        options.operations.push_back(ParseRaftOperation(text, options.topology.servers));
+    }
+    if (!isRaft)
+    {
+        options.powers = ReadPowers(raw.powers, options.topology.servers);
+    }
+    if (!raw.blockSize.empty())
+    {
+        options.blockSize = ReadCountValue("block-size", raw.blockSize, 0, 4 << 20);
+    }
+    if (!raw.commitDelay.empty())
+    {
+        options.commitDelay = ReadTimeValue("commit-delay", raw.commitDelay);
+    }
+}
+
+} // namespace ns3

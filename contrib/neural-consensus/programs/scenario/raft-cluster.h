@@ -1,0 +1,34 @@
+#ifndef RAFT_CLUSTER_H
+#define RAFT_CLUSTER_H
+
+#include "programs/files/raft-trace.h"
+#include "raft-invariant-watch.h"
+#include "scenario-cluster.h"
+
+#include <memory>
+
+namespace ns3
+{
+
+/** Raft servers, the operator who changes their cluster, and raft-trace.ndjson. */
+class RaftCluster : public ScenarioCluster
+{
+  public:
+    RaftCluster(const ScenarioOptions& options, const ConsensusTopology& topology);
+    /** Installs nothing, for Take(). */
+    explicit RaftCluster(const ScenarioOptions& options);
+
+    void Watch() override;
+    void Commit() override;
+    Operations GetOperations() const override;
+
+  private:
+    const ScenarioOptions& m_options;
+    std::unique_ptr<RaftOperator> m_operator;
+    std::unique_ptr<RaftInvariantWatch> m_invariants;
+    std::unique_ptr<RaftTrace> m_trace;
+};
+
+} // namespace ns3
+
+#endif /* RAFT_CLUSTER_H */

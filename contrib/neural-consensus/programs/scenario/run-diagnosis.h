@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: MIT
+#ifndef RUN_DIAGNOSIS_H
+#define RUN_DIAGNOSIS_H
+
+#include "cluster-observation.h"
+#include "incident-table.h"
+#include "model/detector/diagnosis/contacts.h"
+
+#include "ns3/cluster-diagnosis.h"
+
+#include <deque>
+
+namespace ns3
+{
+
+struct ScenarioOptions;
+
+/** Keeps the events of a run's diagnosis, and has each detector's incidents judged. */
+class RunDiagnosis
+{
+  public:
+    /** Begins to listen. It has to stay in place until the run has ended. */
+    RunDiagnosis(const ScenarioOptions& options, const ClusterObservation& observation, Time start);
+    RunDiagnosis(const RunDiagnosis&) = delete;
+    RunDiagnosis& operator=(const RunDiagnosis&) = delete;
+    ~RunDiagnosis();
+
+    /** @return a table for each detector that reports classes, and with --incidents for all */
+    std::vector<IncidentTable> Judge(const faults::FaultLabeller& labels,
+                                     const judge::NaturalSilences& silences,
+                                     neural::TimeSpan run) const;
+
+  private:
+    std::vector<IncidentEvent> EventsOfOracle(const faults::FaultLabeller& labels,
+                                              neural::TimeSpan run) const;
+
+    const ClusterObservation& m_observation;
+    neural::Profile m_profile;
+    bool m_hasOracle;
+    std::vector<std::string> m_detectors;
+    Ptr<ClusterDiagnosis> m_diagnosis; //!< its own, so that a program's diagnosis stays as it is
+    std::map<std::string, std::vector<IncidentEvent>> m_events; //!< by detector
+    std::deque<neural::SignOfLife> m_signs; //!< for the oracle, which reports after the run
+};
+
+} // namespace ns3
+
+#endif /* RUN_DIAGNOSIS_H */

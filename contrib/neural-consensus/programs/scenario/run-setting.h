@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#ifndef RUN_SETTING_H
+#define RUN_SETTING_H
+
+#include "programs/truth/running-leader.h"
+
+#include "ns3/nstime.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+
+class ConsensusTopology;
+class ScenarioCluster;
+struct ScenarioOptions;
+
+/** What the figures of a run depend on, beside its record and its faults. */
+struct RunSetting
+{
+    Time latencyLimit{MilliSeconds(50)};    //!< a request that waits longer is lost
+    Time roundTrip;                         //!< between two hosts, at most
+    Time longestStartUp{Seconds(10)};       //!< of a healthy cluster
+    std::optional<Time> electionTimeoutMin; //!< of simulated Raft
+    std::optional<Time> electionTimeoutMax; //!< likewise
+    std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
+    std::optional<Time> retryTimeout;       //!< of simulated clients that retry
+    std::optional<Time> clientTimeout;      //!< after which simulated clients give a request up
+    Time healthyWait;                       //!< that a request may need without any fault
+    std::optional<Time> thinkTime;          //!< if all clients run a closed loop
+    std::string errorModel;                 //!< of the user, in words; or empty
+    std::string fullBus;                    //!< a note on a CSMA bus that was full; or empty
+    bool hasDistance{false};                //!< whether the user has moved the stations of wifi
+    std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
+    bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
+    std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
+    std::vector<std::string> notes;         //!< on what the record and the faults do not show
+    std::string actsOn;                     //!< label of the detector that acts, or empty
+};
+
+/** @return the setting of a run that has ended, from its options and its applications */
+RunSetting SettingOf(const ScenarioOptions& options,
+                     const ConsensusTopology& topology,
+                     const ScenarioCluster& cluster);
+
+} // namespace ns3
+
+#endif /* RUN_SETTING_H */

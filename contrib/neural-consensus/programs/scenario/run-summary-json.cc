@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: MIT
+// A run's summary for programs: summary.json.
+
+#include "cluster-figures.h"
+#include "model/detector/forecast/control-forecasts.h"
+#include "model/detector/neural/shipped-file.h"
+#include "model/environment/host/nanos.h"
+#include "programs/files/provenance.h"
+#include "real-time-summary.h"
+#include "run-summary.h"
+#include "write-pauses.h"
+
+#include "ns3/rng-seed-manager.h"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <set>
+
+namespace ns3
+{
+
+namespace
+{
+
+using Json = nlohmann::ordered_json;
+
+Json
+DescribeResolved(const neural::ResolvedDetector& detector)
+{
+    constexpr std::array DECIDERS{"forecast", "classifier", "silences", "timeout"};
+    constexpr std::array ORIGINS{"shipped", "earlier", "own", "control"};
+    const auto& origin = detector.origin;
+    return {
+        {"model",
+         detector.model.empty() ? Json() : Json(neural::NameOfShippedFile(detector.model))},
+        {"profile", neural::ProfileNames().at(static_cast<std::size_t>(detector.profile))},
+        {"decider", DECIDERS.at(static_cast<std::size_t>(detector.decider))},
+        {"forecast", origin ? Json(neural::NameOfShippedFile(detector.forecast)) : Json()},
+        {"forecast_origin", origin ? Json(ORIGINS.at(static_cast<std::size_t>(*origin))) : Json()}};
+}
+
+Json
+SecondsOf(std::optional<faults::Nanos> time)
+{
+    return time ? Json(static_cast<double>(time->count()) / 1e9) : Json(nullptr);
+}
+
+Json
+DescribeNetwork(const ConsensusTopology& network)
+{
+    Json parameters = Json::object();
+    for (const auto& [name, value] : network.Parameters())
+    {
+        parameters[name] = value;
+    }
+    Json hosts = Json::array();
+    for (uint32_t id = 1; id <= network.HostCount(); ++id)
+    {
+        hosts.push_back(network.HostLabel(id));
+    }
+    return {{"parameters", parameters},
+            {"hosts", hosts},
+            {"gaps", network.Gaps()},
+            {"path_latency_s", SecondsOf(std::optional(network.PathLatency()))},
+            {"usual_latency_s", SecondsOf(std::optional(network.UsualLatency()))},
+            {"jitter_s", SecondsOf(std::optional(network.Jitter()))}};
+}
+
+Json
+Describe(const FaultNotice& notice)
+{
+    return {{"observers", notice.observers},
+            {"noticed", notice.noticed},
+            {"first_s", SecondsOf(notice.first)},
+            {"median_s", SecondsOf(notice.median)}};
+}
+
+Json
+DescribeClients(const ClientFigures& clients, const RunSpan& span, Time limit)
+{
+    const LatencyRecord& latencies = clients.latencies;
+    return {
+        {"operations", clients.operations},
+        {"answered", clients.answered},
+        {"throughput_per_s",
+         static_cast<double>(clients.answered) / (span.end - span.begin).GetSeconds()},
+        {"availability", clients.availability ? Json(*clients.availability) : Json(nullptr)},
+        {"lost_s_per_hour", clients.lostShare ? Json(3600 * *clients.lostShare) : Json(nullptr)},
+        {"latency_limit_s", SecondsOf(std::optional(limit))},
+        {"latency_s",
+         {{"p50", SecondsOf(latencies.Percentile(0.5))},
+          {"p90", SecondsOf(latencies.Percentile(0.9))},
+          {"p99", SecondsOf(latencies.Percentile(0.99))},
+          {"max", SecondsOf(latencies.Percentile(1))}}}};
+}
+
+/** Adds the keys of a failover to those of its fault; they are null where no leader was removed. */
+void
+AddFailover(const std::optional<faults::Failover>& failover, Json& fault)
+{
+    const Json none(nullptr);
+    fault["failover_s"] = failover ? SecondsOf(std::optional(failover->Length())) : none;
+    fault["detection_s"] = failover ? SecondsOf(std::optional(failover->detection)) : none;
+    fault["election_s"] = failover ? SecondsOf(std::optional(failover->election)) : none;
+    fault["failover_done"] = failover ? Json(failover->isDone) : none;
+}
+
+/** @return null without commits, and for real servers, whose messages are not counted */
+Json
+PerCommit(uint64_t amount, const ClusterFigures& cluster)
+{
+    return amount == 0 || cluster.commits == 0
+               ? Json(nullptr)
+               : Json(static_cast<double>(amount) / static_cast<double>(cluster.commits));
+}
+
+Json
+DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& outages)
+{
+    const ClusterFigures cluster = MeasureCluster(run, span);
+    return {{"elections_won", cluster.elections},
+            {"candidacies", cluster.candidacies},
+            {"highest_term", cluster.highestAttempt},
+            {"commits", cluster.commits},
+            {"messages_per_commit", PerCommit(run.messages, cluster)},
+            {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
+            {"leaderless_s", SecondsOf(std::optional(outages.leaderless))},
+            {"startup_s", SecondsOf(cluster.startUp)},
+            {"downtime_s", SecondsOf(std::optional(outages.downtime))},
+            {"uptime", outages.uptime ? Json(*outages.uptime) : Json(nullptr)}};
+}
+
+Json
+DescribeTendermint(const RunRecord& run, const RunSpan& span)
+{
+    const ClusterFigures cluster = MeasureCluster(run, span);
+    return {{"blocks", cluster.commits},
+            {"messages_per_commit", PerCommit(run.messages, cluster)},
+            {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
+            {"most_rounds", cluster.highestAttempt},
+            {"longest_pause_s", SecondsOf(std::optional(cluster.longestPause))},
+            {"startup_s", SecondsOf(cluster.startUp)},
+            {"least_margin", run.leastMargin ? Json(*run.leastMargin) : Json(nullptr)}};
+}
+
+/** By name, the reasons that have occurred. */
+Json
+DescribeReasons(const ReasonCounts::Counts& counts)
+{
+    Json reasons = Json::object();
+    for (std::size_t i = 0; i < counts.size(); ++i)
+    {
+        if (counts[i] > 0)
+        {
+            reasons[detection::ReasonName(static_cast<detection::Reason>(i))] = counts[i];
+        }
+    }
+    return reasons;
+}
+
+/** By accused server: when it was first proven guilty of what, and by how many. */
+Json
+DescribeProofs(const std::vector<ProofRecord>& proofs)
+{
+    std::map<uint32_t, std::map<evidence::Rule, std::set<uint64_t>>> terms;
+    std::map<uint32_t, std::set<uint32_t>> observers;
+    std::map<uint32_t, Time> first;
+    for (const auto& proof : proofs)
+    {
+        terms[proof.accused][proof.rule].insert(proof.term);
+        observers[proof.accused].insert(proof.observer);
+        first.emplace(proof.accused, proof.time);
+    }
+    Json byAccused = Json::object();
+    for (const auto& [accused, rules] : terms)
+    {
+        Json counts = Json::object();
+        for (const auto& [rule, found] : rules)
+        {
+            counts[evidence::RuleName(rule)] = found.size();
+        }
+        byAccused[std::to_string(accused)] = {{"first_s", SecondsOf(std::optional(first[accused]))},
+                                              {"observers", observers[accused].size()},
+                                              {"terms", std::move(counts)}};
+    }
+    return byAccused;
+}
+
+} // namespace
+
+void
+RunSummary::WriteJson(std::ostream& out,
+                      const ScenarioOptions& options,
+                      const ConsensusTopology& network,
+                      const std::vector<RaftOperationOutcome>& operations,
+                      const std::vector<std::string>& files) const
+{
+    Json summary;
+    const std::string commit = BuiltCommit();
+    summary["project"] = {{"name", "neural-consensus"},
+                          {"version", NC_VERSION},
+                          {"commit", commit.empty() ? Json(nullptr) : Json(commit)}};
+    summary["ns3_version"] = NC_NS3_VERSION;
+    summary["seed"] = {{"RngSeed", RngSeedManager::GetSeed()},
+                       {"RngRun", RngSeedManager::GetRun()}};
+    const uint32_t seed = RngSeedManager::GetSeed();
+    summary["command"] = options.command + (seed == 1 ? "" : " --RngSeed=" + std::to_string(seed)) +
+                         " --RngRun=" + std::to_string(RngSeedManager::GetRun());
+    Json& given = summary["options"] = Json::object();
+    for (const auto& [name, value] : options.record)
+    {
+        if (!given.contains(name))
+        {
+            given[name] = value;
+        }
+        else if (given[name].is_array())
+        {
+            given[name].push_back(value);
+        }
+        else
+        {
+            given[name] = Json::array({given[name], value});
+        }
+    }
+    Json& models = summary["models"] = Json::object();
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        for (const auto& [key, file] : detector.spec.parameters)
+        {
+            const bool isFile =
+                key == "model" || (key == "forecast" && !forecast::MakeControlForecast(file));
+            if (detector.kind == DetectorKind::NEURAL && isFile)
+            {
+                models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
+            }
+        }
+    }
+    for (const auto& [label, model] : m_models) // the attribute Forecast may name a further file
+    {
+        const std::string& file = model.detector.forecast;
+        if (!file.empty() && !forecast::MakeControlForecast(file))
+        {
+            models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
+        }
+    }
+    summary["network"] = DescribeNetwork(network);
+    if (network.IsAdopted())
+    {
+        summary["network"]["partitions"] = m_log.faults.size() - m_faults.size();
+    }
+    for (const StallSource& source : options.stalls)
+    {
+        if (source.isStretch)
+        {
+            summary["stalls_stretch_s"][source.file] =
+                SecondsOf(std::optional(source.life->Length()));
+        }
+    }
+    if (options.areReal)
+    {
+        summary["system"] = options.protocol;
+    }
+    const RunSpan& span = m_qos.GetSpan();
+    const bool hasLeader = options.protocol != "tendermint";
+    const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
+    summary[options.areReal ? "cluster" : options.protocol] =
+        hasLeader ? DescribeRaft(m_record, span, outages) : DescribeTendermint(m_record, span);
+    if (!m_setting.actsOn.empty())
+    {
+        summary["acts_on"] = m_setting.actsOn;
+    }
+    const ClientFigures clients = GetClients();
+    summary["clients"] = DescribeClients(clients, span, m_setting.latencyLimit);
+    summary["notes"] = Notes(clients, hasLeader ? &outages : nullptr);
+    if (!m_record.lateness.empty())
+    {
+        summary["real_time"] = DescribeRealTime(m_record);
+    }
+    summary["malformed_packets"] = m_record.malformed;
+    summary["proofs"] = options.evidence ? DescribeProofs(m_record.proofs) : Json(nullptr);
+
+    Json& operationList = summary["operations"] = Json::array();
+    for (const auto& [operation, done, failure] : operations)
+    {
+        operationList.push_back({{"operation", ToString(operation)},
+                                 {"done_s", SecondsOf(done)},
+                                 {"failure", failure.empty() ? Json(nullptr) : Json(failure)}});
+    }
+    Json& faultList = summary["faults"] = Json::array();
+    const std::vector<Time> writes = WritesOf(m_record.operations);
+    for (std::size_t i = 0; i < m_faults.size(); ++i)
+    {
+        const FaultOutcome& outcome = m_faults[i];
+        const Time start = ToTime(outcome.fault.span.start);
+        const Time next = i + 1 < m_faults.size()
+                              ? NanoSeconds(m_faults[i + 1].fault.span.start.count())
+                              : m_qos.GetSpan().end;
+        Json fault = {{"kind", faults::FaultKindName(outcome.fault.kind)},
+                      {"target", outcome.fault.target},
+                      {"start_s", SecondsOf(std::optional(outcome.fault.span.start))},
+                      {"end_s", SecondsOf(outcome.fault.span.end)},
+                      {"no_writes_s",
+                       writes.empty() || next <= start
+                           ? Json(nullptr)
+                           : SecondsOf(std::optional(LongestPause(writes, start, next)))}};
+        AddFailover(hasLeader ? outages.failovers[outcome.place] : std::nullopt, fault);
+        Json& suspected = fault["suspected"] = Json::object();
+        for (const auto& detector : m_qos.GetDetectors())
+        {
+            suspected[detector] = Describe(outcome.suspected.at(detector));
+        }
+        Json& trusted = fault["trusted_again"] = nullptr;
+        for (const auto& [detector, notice] : outcome.trusted)
+        {
+            trusted[detector] = Describe(notice);
+        }
+        for (const auto& [detector, notice] : outcome.named)
+        {
+            Json named = Describe(notice);
+            named["class"] = outcome.expectedClass;
+            named["reported"] = outcome.reported.at(detector);
+            if (detector == m_classifiers.front())
+            {
+                fault["named"] = named;
+            }
+            if (m_classifiers.size() > 1)
+            {
+                fault["named_by"][detector] = named;
+            }
+        }
+        faultList.push_back(std::move(fault));
+    }
+    Json& detectorList = summary["detectors"] = Json::object();
+    for (const auto& name : m_qos.GetDetectors())
+    {
+        const DetectorOutcome& outcome = m_detectors.at(name);
+        const bool exposed = outcome.pairHours > 0;
+        detectorList[name] = {
+            {"pair_hours", outcome.pairHours},
+            {"mistakes", outcome.mistakes},
+            {"mistakes_per_pair_hour",
+             exposed ? Json(static_cast<double>(outcome.mistakes) / outcome.pairHours)
+                     : Json(nullptr)},
+            {"p_a", exposed ? Json(1 - outcome.wrongHours / outcome.pairHours) : Json(nullptr)},
+            {"bytes_per_s",
+             m_record.bytesPerServer.at(name) /
+                 (m_qos.GetSpan().end - m_qos.GetSpan().begin).GetSeconds()}};
+        Json& figures = detectorList[name];
+        figures["outages"] = outcome.outages;
+        figures["detected"] = outcome.detected;
+        figures["median_detection_s"] = SecondsOf(outcome.medianDetection);
+        if (outcome.classifiable > 0)
+        {
+            figures["classifiable"] = outcome.classifiable;
+            figures["classes_right"] = outcome.classesRight;
+        }
+        if (const auto model = m_models.find(name); model != m_models.end())
+        {
+            figures.update(DescribeResolved(model->second.detector));
+            figures["decided_by"] = model->second.decider;
+            figures["deadlines_by"] = DescribeReasons(m_record.reasons.at(name).deadlines);
+            figures["suspicions_by"] = DescribeReasons(m_record.reasons.at(name).suspicions);
+            if (model->second.anomalyThreshold > 0)
+            {
+                figures["anomaly_threshold"] = model->second.anomalyThreshold;
+            }
+        }
+    }
+    summary["files"] = files;
+    out << summary.dump(2) << '\n';
+}
+
+} // namespace ns3

@@ -1,0 +1,322 @@
+// SPDX-License-Identifier: MIT
+// A run's summary for people: the lines and tables that it ends with.
+
+#include "cluster-figures.h"
+#include "model/environment/host/nanos.h"
+#include "print-table.h"
+#include "real-time-summary.h"
+#include "run-summary.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+#include <numeric>
+#include <utility>
+
+namespace ns3
+{
+
+namespace
+{
+
+std::string
+Rounded(double seconds)
+{
+    char text[32];
+    std::snprintf(text, sizeof(text), "%.3f", seconds);
+    return text;
+}
+
+std::string
+Cell(const std::optional<Time>& time)
+{
+    return time ? Rounded(time->GetSeconds()) + " s" : "-";
+}
+
+std::string
+Counted(uint64_t count, const std::string& one, const std::string& several)
+{
+    return std::to_string(count) + " " + (count == 1 ? one : several);
+}
+
+std::string
+OutOf(std::size_t part, std::size_t all)
+{
+    return all == 0 ? "-" : std::to_string(part) + " of " + std::to_string(all);
+}
+
+/** "80 % by the shipped forecast, 20 % by the longest wait"; the model has its say even at 0. */
+std::string
+TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool inPercent)
+{
+    using detection::Reason;
+    const auto all =
+        static_cast<double>(std::accumulate(counts.begin(), counts.end(), uint64_t{0}));
+    const auto amount = [&](uint64_t count) {
+        const double percent = 100 * static_cast<double>(count) / std::max(all, 1.0);
+        return !inPercent                   ? std::to_string(count)
+               : count > 0 && percent < 0.5 ? "under 1 %"
+                                            : std::to_string(std::lround(percent)) + " %";
+    };
+    const auto count = [&](Reason reason) { return counts.at(static_cast<std::size_t>(reason)); };
+    std::string text = amount(count(Reason::FORECAST) + count(Reason::CLASSIFIER)) + " by " + model;
+    for (const Reason reason : {Reason::LONGEST_WAIT, Reason::TIMEOUT, Reason::OTHER_OBSERVERS})
+    {
+        if (count(reason) > 0)
+        {
+            text += ", " + amount(count(reason)) + " by the " + detection::ReasonName(reason);
+        }
+    }
+    return text;
+}
+
+/** The first columns of a fault's row. */
+std::vector<std::string>
+CellsOfFault(const faults::FaultRecord& fault)
+{
+    return {Rounded(ToTime(fault.span.start).GetSeconds()),
+            faults::FaultKindName(fault.kind),
+            fault.target};
+}
+
+} // namespace
+
+void
+RunSummary::Print(std::ostream& out,
+                  const std::string& protocol,
+                  const std::vector<RaftOperationOutcome>& operations) const
+{
+    const RunSpan& span = m_qos.GetSpan();
+    const bool hasLeader = protocol != "tendermint";
+    const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
+    const ClusterFigures cluster = MeasureCluster(m_record, span);
+    PrintFaults(out, hasLeader ? &outages : nullptr);
+    for (const IncidentTable& table : m_incidents)
+    {
+        PrintIncidents(out, table);
+    }
+    out << '\n';
+    if (hasLeader)
+    {
+        out << (protocol == "raft" ? "Raft" : protocol) << ": "
+            << Counted(cluster.elections, "election", "elections") << " won, highest term "
+            << cluster.highestAttempt << ", " << Counted(cluster.commits, "entry", "entries")
+            << " committed, " << Rounded(outages.leaderless.GetSeconds())
+            << " s without a leader\n";
+    }
+    else
+    {
+        out << "Tendermint: " << Counted(cluster.commits, "block", "blocks") << ", up to "
+            << Counted(cluster.highestAttempt, "round", "rounds") << " for one, longest pause "
+            << Rounded(cluster.longestPause.GetSeconds()) << " s";
+        if (m_record.leastMargin && *m_record.leastMargin <= 0)
+        {
+            out << "; halted without a quorum, with the votes of "
+                << std::lround(1000 * (*m_record.leastMargin + 2.0 / 3)) / 10.0
+                << " % of the voting power where it needs over two thirds";
+        }
+        else if (m_record.leastMargin)
+        {
+            out << "; at least " << std::lround(1000 * *m_record.leastMargin) / 10.0
+                << " % of the voting power more than needed for these blocks";
+        }
+        out << '\n';
+    }
+    if (cluster.startUp)
+    {
+        out << (cluster.startUp->IsZero()
+                    ? "Warm-up: until " + Rounded(span.begin.GetSeconds())
+                    : "Start-up: first commit after " + Rounded(cluster.startUp->GetSeconds()))
+            << " s";
+        if (outages.uptime)
+        {
+            const bool isCut = outages.endOfStartUp < span.begin + *cluster.startUp;
+            out << "; since "
+                << (isCut ? Rounded(outages.endOfStartUp.GetSeconds()) + " s" : "then")
+                << " down for " << Rounded(outages.downtime.GetSeconds()) << " s, uptime "
+                << Rounded(100 * *outages.uptime) << " %";
+        }
+        out << '\n';
+    }
+    const ClientFigures clients = GetClients();
+    PrintClients(out, clients);
+    if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
+    {
+        out << "Network: " << Counted(partitions, "partition", "partitions")
+            << " that no fault injected, in which servers had no path to each other\n";
+    }
+    if (!m_record.lateness.empty())
+    {
+        out << TellRealTime(m_record) << '\n';
+    }
+    for (const auto& [operation, done, failure] : operations)
+    {
+        if (!done)
+        {
+            out << "Not done: " << ToString(operation) << " ("
+                << (failure.empty() ? "not before the end of the run" : failure) << ")\n";
+        }
+    }
+    for (const std::string& note : Notes(clients, hasLeader ? &outages : nullptr))
+    {
+        out << "Note: " << note << '\n';
+    }
+    if (!m_qos.GetDetectors().empty())
+    {
+        PrintSuspicions(out);
+        PrintMistakes(out);
+        if (m_faults.size() > 1)
+        {
+            PrintTotals(out);
+        }
+    }
+}
+
+void
+RunSummary::PrintClients(std::ostream& out, const ClientFigures& figures) const
+{
+    if (figures.operations == 0)
+    {
+        return;
+    }
+    const Time length = m_qos.GetSpan().end - m_qos.GetSpan().begin;
+    out << "Clients: " << figures.answered << " of "
+        << Counted(figures.operations, "operation", "operations") << " answered, "
+        << Rounded(static_cast<double>(figures.answered) / length.GetSeconds()) << "/s";
+    if (figures.answered > 0 && figures.latencies.Percentile(1))
+    {
+        const auto milliseconds = [&](double share) {
+            return Rounded(1000 *
+                           figures.latencies.Percentile(share).value_or(Time()).GetSeconds());
+        };
+        out << ", median " << milliseconds(0.5) << " ms, 99th percentile " << milliseconds(0.99)
+            << " ms, longest " << milliseconds(1) << " ms";
+    }
+    out << '\n';
+    if (figures.lostShare)
+    {
+        const bool givesUpEarlier =
+            m_setting.clientTimeout.value_or(Time::Max()) < m_setting.latencyLimit;
+        out << "Clients lose " << std::lround(3600 * *figures.lostShare)
+            << " s an hour in requests that wait over "
+            << 1000 * m_setting.latencyLimit.GetSeconds() << " ms (--latency-limit)"
+            << (givesUpEarlier ? ", or that time out sooner\n" : "\n");
+    }
+}
+
+void
+RunSummary::PrintFaults(std::ostream& out, const ClusterOutages* outages) const
+{
+    if (m_faults.empty())
+    {
+        out << "No fault was injected.\n";
+        return;
+    }
+    std::vector<std::vector<std::string>> table{{"time, s", "fault", "server"}};
+    if (outages != nullptr)
+    {
+        table.front().insert(table.front().end(),
+                             {"election began after", "new leader committed after"});
+    }
+    for (const auto& outcome : m_faults)
+    {
+        std::vector<std::string>& row = table.emplace_back(CellsOfFault(outcome.fault));
+        const auto failover = outages != nullptr ? outages->failovers[outcome.place] : std::nullopt;
+        if (failover)
+        {
+            const bool hasBegun = failover->isDone || failover->election.count() > 0;
+            row.push_back((hasBegun ? "" : "over ") + Cell(ToTime(failover->detection)));
+            row.push_back((failover->isDone ? "" : "over ") + Cell(ToTime(failover->Length())));
+        }
+        row.resize(table.front().size(), "-");
+    }
+    PrintTable(out, table);
+}
+
+void
+RunSummary::PrintSuspicions(std::ostream& out) const
+{
+    std::vector<std::vector<std::string>> table{{"time, s",
+                                                 "fault",
+                                                 "server",
+                                                 "detector",
+                                                 "observers",
+                                                 "first after",
+                                                 "median after",
+                                                 "trusted again after"}};
+    for (const auto& outcome : m_faults)
+    {
+        const auto isNoticed = [](const auto& each) { return each.second.noticed > 0; };
+        if (std::none_of(outcome.suspected.begin(), outcome.suspected.end(), isNoticed))
+        {
+            continue;
+        }
+        std::vector<std::string> row = CellsOfFault(outcome.fault);
+        for (const auto& detector : m_qos.GetDetectors())
+        {
+            const FaultNotice& notice = outcome.suspected.at(detector);
+            row.insert(row.end(),
+                       {detector,
+                        OutOf(notice.noticed, notice.observers),
+                        Cell(notice.first),
+                        Cell(notice.median),
+                        outcome.trusted.empty() ? "-" : Cell(outcome.trusted.at(detector).median)});
+            table.push_back(std::exchange(row, std::vector<std::string>(3)));
+        }
+    }
+    if (table.size() > 1)
+    {
+        out << "\nFaults that raised a suspicion:\n\n";
+        PrintTable(out, table);
+    }
+    else if (!m_faults.empty())
+    {
+        out << "\nNo fault raised a suspicion.\n";
+    }
+}
+
+void
+RunSummary::PrintMistakes(std::ostream& out) const
+{
+    for (const auto& name : m_qos.GetDetectors())
+    {
+        const DetectorOutcome& outcome = m_detectors.at(name);
+        out << (name == m_qos.GetDetectors().front() ? "\nFalse positives: " : ", ") << name << " "
+            << outcome.mistakes << " in " << Rounded(outcome.pairHours) << " pair-hours";
+    }
+    out << '\n';
+    for (const auto& [name, model] : m_models)
+    {
+        const ReasonCounts& reasons = m_record.reasons.at(name);
+        if (model.detector.decider == neural::Decider::FORECAST)
+        {
+            out << "Deadlines of " << name << ": "
+                << TellReasons(reasons.deadlines, model.decider, true) << '\n';
+        }
+        out << "Suspicions of " << name << ": "
+            << TellReasons(reasons.suspicions, model.decider, false) << '\n';
+    }
+}
+
+void
+RunSummary::PrintTotals(std::ostream& out) const
+{
+    std::vector<std::vector<std::string>> table{{"detector",
+                                                 "outages detected",
+                                                 "median time",
+                                                 "false positives",
+                                                 "named by most observers"}};
+    for (const auto& name : m_qos.GetDetectors())
+    {
+        const DetectorOutcome& outcome = m_detectors.at(name);
+        table.push_back({name,
+                         OutOf(outcome.detected, outcome.outages),
+                         Cell(outcome.medianDetection),
+                         std::to_string(outcome.mistakes),
+                         OutOf(outcome.classesRight, outcome.classifiable)});
+    }
+    out << "\nAll faults:\n\n";
+    PrintTable(out, table);
+}
+
+} // namespace ns3

@@ -1,0 +1,335 @@
+#include "run-summary.h"
+
+#include "model/detector/forecast/false-positive-cost.h"
+#include "model/environment/host/nanos.h"
+#include "model/faults/fault-kind.h"
+#include "programs/truth/fault-history.h"
+#include "run-notes.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace ns3
+{
+
+using detection::SuspicionChange;
+
+namespace
+{
+
+FaultNotice
+Summarise(std::vector<Time> times, std::size_t observers)
+{
+    FaultNotice notice;
+    notice.observers = observers;
+    notice.noticed = times.size();
+    if (!times.empty())
+    {
+        std::sort(times.begin(), times.end());
+        notice.first = times.front();
+        notice.median = times[(times.size() - 1) / 2];
+    }
+    return notice;
+}
+
+/** @return the changes of mind in [start, end), after the last one before them */
+std::vector<SuspicionChange>
+ChangesDuring(const std::vector<SuspicionChange>& mind,
+              detection::Nanos start,
+              detection::Nanos end)
+{
+    const auto firstFrom = [&mind](detection::Nanos time) {
+        return std::partition_point(
+            mind.begin(),
+            mind.end(),
+            [time](const SuspicionChange& change) { return change.time < time; });
+    };
+    const auto first = firstFrom(start);
+    return {first == mind.begin() ? first : std::prev(first), firstFrom(end)};
+}
+
+/** @return what a detector should report; empty where nothing */
+std::string
+ClassOf(const faults::FaultRecord& fault)
+{
+    const bool isOnlySlow = fault.kind == faults::FaultKind::DEGRADE &&
+                            fault.detail.find("ended=crash") == std::string::npos;
+    return isOnlySlow ? "slow" : faults::Describe(fault.kind).failureClass;
+}
+
+} // namespace
+
+RunSummary::RunSummary(const RunRecord& record,
+                       const faults::FaultLog& log,
+                       const RunQos& qos,
+                       std::vector<std::string> classifiers,
+                       uint32_t voters)
+    : m_record(record),
+      m_log(log),
+      m_qos(qos),
+      m_classifiers(std::move(classifiers)),
+      m_reports(record.classes),
+      m_voters(voters)
+{
+    for (std::size_t place = 0; place < m_log.faults.size(); ++place)
+    {
+        if (!m_log.faults[place].ofNetwork)
+        {
+            JudgeFault(place);
+        }
+    }
+    for (const auto& detector : m_qos.GetDetectors())
+    {
+        m_detectors[detector] = JudgeDetector(detector);
+    }
+}
+
+void
+RunSummary::SetModels(std::map<std::string, ModelInUse> models)
+{
+    m_models = std::move(models);
+}
+
+const std::vector<FaultOutcome>&
+RunSummary::GetFaults() const
+{
+    return m_faults;
+}
+
+const std::map<std::string, DetectorOutcome>&
+RunSummary::GetDetectors() const
+{
+    return m_detectors;
+}
+
+void
+RunSummary::SetIncidents(std::vector<IncidentTable> tables)
+{
+    m_incidents = std::move(tables);
+}
+
+const std::vector<IncidentTable>&
+RunSummary::GetIncidents() const
+{
+    return m_incidents;
+}
+
+void
+RunSummary::SetSetting(RunSetting setting)
+{
+    m_setting = std::move(setting);
+}
+
+ClusterOutages
+RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) const
+{
+    return MeasureOutages(m_record, m_log, m_qos.GetSpan(), m_setting, m_voters, operations);
+}
+
+ClientFigures
+RunSummary::GetClients() const
+{
+    return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting);
+}
+
+std::vector<std::string>
+RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) const
+{
+    std::vector<std::string> notes =
+        NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
+    notes.insert(notes.begin(), m_setting.notes.begin(), m_setting.notes.end());
+    const bool isEarly =
+        !m_faults.empty() && m_faults.front().fault.span.start < forecast::FalsePositiveCost::YOUTH;
+    const auto learns = [](const auto& each) {
+        return each.second.detector.decider == neural::Decider::FORECAST;
+    };
+    if (isEarly && !m_setting.warmUpHint.empty() &&
+        std::any_of(m_models.begin(), m_models.end(), learns))
+    {
+        notes.push_back("The neural detector was still learning the network at the first fault. "
+                        "For a cluster that has run for a while, use " +
+                        m_setting.warmUpHint);
+    }
+    return notes;
+}
+
+void
+RunSummary::JudgeFault(std::size_t place)
+{
+    const faults::FaultRecord& fault = m_log.faults[place];
+    FaultOutcome outcome;
+    outcome.fault = fault;
+    outcome.place = place;
+    outcome.expectedClass = ClassOf(fault);
+    for (const ObserverPair& pair : m_qos.GetPairs())
+    {
+        // A link concerns both of its ends, whichever way it is hurt; other faults those who watch
+        // the node.
+        const bool isEnd =
+            std::any_of(fault.links.begin(), fault.links.end(), [&](const faults::Cut& link) {
+                return pair == ObserverPair{link.from, link.to} ||
+                       pair == ObserverPair{link.to, link.from};
+            });
+        if (fault.links.empty() ? pair.second == fault.node : isEnd)
+        {
+            outcome.pairs.push_back(pair);
+        }
+    }
+    for (const auto& detector : m_qos.GetDetectors())
+    {
+        outcome.suspected[detector] = Notice(outcome, detector);
+        if (fault.span.end && *fault.span.end < ToNanos(m_qos.GetSpan().end))
+        {
+            outcome.trusted[detector] = NoticeOfEnd(outcome, detector);
+        }
+    }
+    for (const auto& detector : m_classifiers)
+    {
+        if (!outcome.expectedClass.empty())
+        {
+            JudgeClass(outcome, detector);
+        }
+    }
+    m_faults.push_back(std::move(outcome));
+}
+
+std::optional<detection::Nanos>
+RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
+                            const std::vector<SuspicionChange>& mind) const
+{
+    const auto start = fault.span.start;
+    const auto runEnd = ToNanos(m_qos.GetSpan().end);
+    const auto end = std::min(fault.span.end.value_or(runEnd) - fault.endLag, runEnd);
+    if (end < start)
+    {
+        return std::nullopt;
+    }
+    const std::vector<SuspicionChange> changes = ChangesDuring(mind, start, end);
+    if (faults::Describe(fault.kind).isUnreachable)
+    {
+        const auto qos = detection::MeasureQos(changes, {{start, end}}, detection::Nanos(0), end);
+        return qos.detectionTimes.empty() ? std::nullopt : qos.detectionTimes.front();
+    }
+    const auto first =
+        std::find_if(changes.begin(), changes.end(), [&](const SuspicionChange& change) {
+            return change.suspected && change.time >= start;
+        });
+    return first == changes.end() ? std::nullopt : std::make_optional(first->time - start);
+}
+
+FaultNotice
+RunSummary::Notice(const FaultOutcome& outcome, const std::string& detector) const
+{
+    std::vector<Time> times;
+    for (const auto& pair : outcome.pairs)
+    {
+        if (const auto time = TimeToSuspicion(outcome.fault, m_record.MindOf(detector, pair)))
+        {
+            times.push_back(ToTime(*time));
+        }
+    }
+    return Summarise(std::move(times), outcome.pairs.size());
+}
+
+/** @return when the pair is next kept from seeing each other, `from` where it is so then */
+detection::Nanos
+RunSummary::UndisturbedUntil(ObserverPair pair, detection::Nanos from) const
+{
+    const auto& excused = m_qos.ExcusedOf(pair);
+    const auto next =
+        std::partition_point(excused.begin(), excused.end(), [from](const auto& time) {
+            return time.end && *time.end <= from;
+        });
+    const detection::Nanos end = ToNanos(m_qos.GetSpan().end);
+    return next == excused.end() ? end : std::clamp(next->start, from, end);
+}
+
+FaultNotice
+RunSummary::NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector) const
+{
+    const auto end = *outcome.fault.span.end;
+    std::vector<Time> times;
+    std::size_t observers = 0;
+    for (const auto& pair : outcome.pairs)
+    {
+        const auto& mind = m_record.MindOf(detector, pair);
+        const auto until = UndisturbedUntil(pair, end);
+        if (until <= end || !TimeToSuspicion(outcome.fault, mind))
+        {
+            continue; // something else is wrong still, or nothing was ever noticed
+        }
+        ++observers;
+        if (const auto time = detection::TimeToTrust(mind, end, until))
+        {
+            times.push_back(ToTime(*time));
+        }
+    }
+    return Summarise(std::move(times), observers);
+}
+
+void
+RunSummary::JudgeClass(FaultOutcome& outcome, const std::string& detector) const
+{
+    const auto& span = outcome.fault.span;
+    const Time start = ToTime(span.start);
+    const Time end =
+        span.end ? std::min(ToTime(*span.end), m_qos.GetSpan().end) : m_qos.GetSpan().end;
+    const auto isNewAndRight = [&](const ClassReports::Report& report) {
+        return report.start >= start &&
+               detection::FailureClassName(report.failureClass) == outcome.expectedClass;
+    };
+    std::vector<Time> times;
+    for (const ObserverPair& pair : outcome.pairs)
+    {
+        const auto reports = m_reports.During(detector, pair, start, end);
+        const auto first = std::find_if(reports.begin(), reports.end(), isNewAndRight);
+        if (first != reports.end())
+        {
+            times.push_back(first->start - start);
+        }
+    }
+    outcome.named[detector] = Summarise(std::move(times), outcome.pairs.size());
+    // Until shortly before its crash, a server that runs out of a resource is only slow.
+    const Time from = outcome.expectedClass == "pre-failure"
+                          ? Max(start, end - ToTime(faults::LabelOptions().horizon))
+                          : start;
+    outcome.reported[detector] =
+        detection::FailureClassName(m_reports.Longest(detector, outcome.pairs, from, end));
+}
+
+DetectorOutcome
+RunSummary::JudgeDetector(const std::string& detector) const
+{
+    constexpr double NANOS_PER_HOUR = 3600e9;
+    DetectorOutcome outcome;
+    for (const ObserverPair& pair : m_qos.GetPairs())
+    {
+        const detection::QosReport& qos = m_qos.Of(detector, pair);
+        outcome.pairHours += static_cast<double>(qos.healthyTime.count()) / NANOS_PER_HOUR;
+        outcome.wrongHours += static_cast<double>(qos.wrongTime.count()) / NANOS_PER_HOUR;
+        outcome.mistakes += qos.mistakes.size();
+    }
+    std::vector<Time> times;
+    for (const FaultOutcome& each : m_faults)
+    {
+        if (faults::Describe(each.fault.kind).isUnreachable && !each.pairs.empty())
+        {
+            ++outcome.outages;
+            if (const auto median = each.suspected.at(detector).median)
+            {
+                times.push_back(*median);
+            }
+        }
+        if (const auto reported = each.reported.find(detector); reported != each.reported.end())
+        {
+            ++outcome.classifiable;
+            outcome.classesRight += reported->second == each.expectedClass ? 1 : 0;
+        }
+    }
+    outcome.detected = times.size();
+    outcome.medianDetection = Summarise(std::move(times), outcome.outages).median;
+    return outcome;
+}
+
+} // namespace ns3

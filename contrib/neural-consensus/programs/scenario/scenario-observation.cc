@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: MIT
+#include "scenario-observation.h"
+
+#include "programs/files/run-files.h"
+#include "scenario-streams.h"
+
+#include "ns3/failure-detector-bank-helper.h"
+#include "ns3/heartbeat-monitor-helper.h"
+#include "ns3/host-vitals.h"
+#include "ns3/neural-failure-detector-helper.h"
+#include "ns3/string.h"
+#include "ns3/swim-helper.h"
+
+#include <algorithm>
+#include <string>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** @return whether a server may lie, which heartbeats prove */
+bool
+MayHaveLiars(const ScenarioOptions& options)
+{
+    return options.randomFaults ||
+           std::any_of(options.faults.begin(), options.faults.end(), [](const auto& fault) {
+               return std::string(faults::FaultKindName(fault.kind)).rfind("byzantine", 0) == 0;
+           });
+}
+
+/** @return whether detectors, evidence or a file that was asked for need heartbeats */
+bool
+NeedsHeartbeats(const ScenarioOptions& options)
+{
+    return options.areReal || !options.detectors.empty() ||
+           (options.actOn &&
+            (options.actOn->detector == "heap" || options.actOn->policy->NamesSuccessors())) ||
+           options.profile != neural::Profile::CORE ||
+           (options.evidence && MayHaveLiars(options)) || options.recordsHeartbeats;
+}
+
+void
+InstallMonitors(const ScenarioOptions& options, const ConsensusTopology& topology)
+{
+    HeartbeatMonitorHelper helper;
+    helper.SetWatch(options.watch == 0 ? "all" : std::to_string(options.watch));
+    helper.SetRingStream(RING_STREAM);
+    ApplicationContainer monitors = helper.Install(topology.Servers());
+    HeartbeatMonitorHelper::AssignStreams(topology.Servers(), OBSERVATION_STREAMS);
+    // Heartbeats take most of the time of a run: none are sent where nobody would notice.
+    monitors.Start(NeedsHeartbeats(options) ? topology.WarmUp() : options.End() + Seconds(1));
+}
+
+void
+InstallClassicalDetectors(const ScenarioOptions& options, const ConsensusTopology& topology)
+{
+    FailureDetectorBankHelper bank;
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        if (detector.kind == DetectorKind::CLASSICAL)
+        {
+            bank.Add(detector.text);
+        }
+    }
+    if (WantsDetector(options.detectors, DetectorKind::CLASSICAL))
+    {
+        bank.Install(topology.Servers());
+    }
+    if (WantsDetector(options.detectors, DetectorKind::SWIM))
+    {
+        ApplicationContainer swim = SwimHelper().Install(topology.Servers());
+        SwimHelper::AssignStreams(swim, SWIM_STREAMS);
+        swim.Start(topology.WarmUp());
+    }
+}
+
+void
+InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& servers)
+{
+    NeuralFailureDetectorHelper neural;
+    if (options.hasNamedProfile)
+    {
+        neural.SetProfile(options.profile);
+    }
+    if (WantsDetector(options.detectors, DetectorKind::NEURAL))
+    {
+        neural.InstallObservers(servers, false); // which record options.profile, whatever they see
+    }
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        if (detector.kind != DetectorKind::NEURAL)
+        {
+            continue;
+        }
+        NeuralFailureDetectorHelper own = neural;
+        if (detector.spec.name == "lstm" && !options.Writes("verdicts.csv") && !options.setUp)
+        {
+            own.SetDetectorAttribute("AnomalyScores",
+                                     StringValue("false")); // nobody would see them
+        }
+        for (const auto& installed : own.InstallDetector(servers, detector.spec, options.device))
+        {
+            installed->SetLabel(detector.label);
+        }
+    }
+    // What peers tell each other is the same whether anybody records it. Only the noise in their
+    // readings depends on ticks, and only captures show it.
+    const bool isRecorded = options.Writes("observations.csv") || options.Writes("silences.csv");
+    const auto observer = servers.Get(0)->GetObject<NeuralObserver>();
+    if (isRecorded ||
+        (observer ? observer->GetProfile() : options.profile) != neural::Profile::CORE)
+    {
+        const bool showsPackets =
+            FirstThatNeeds(RunFile::Needs::IP_STACK, options.files) != nullptr;
+        neural.InstallObservers(servers, isRecorded || showsPackets);
+        for (uint32_t i = 0; i < servers.GetN(); ++i)
+        {
+            HostVitals::Of(servers.Get(i))->AssignStreams(VITALS_STREAMS + 2 * i);
+        }
+    }
+}
+
+} // namespace
+
+void
+InstallObservation(const ScenarioOptions& options, const ConsensusTopology& topology)
+{
+    InstallMonitors(options, topology);
+    InstallClassicalDetectors(options, topology);
+    InstallNeuralDetectors(options, topology.Servers());
+}
+
+} // namespace ns3

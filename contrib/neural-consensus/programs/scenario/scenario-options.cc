@@ -1,0 +1,341 @@
+#include "scenario-options.h"
+
+#include "election-timeout-option.h"
+#include "error-models.h"
+#include "file-options.h"
+#include "model/codec/input-file.h"
+#include "model/codec/missing-file.h"
+#include "model/codec/text-values.h"
+#include "model/detector/classical/operator-monitors.h"
+#include "model/detector/neural/shipped-file.h"
+#include "programs/files/run-files.h"
+#include "programs/options/attribute-variable.h"
+#include "programs/options/detector-options.h"
+#include "programs/options/nearest-option.h"
+#include "programs/options/ns3-options.h"
+#include "programs/options/option-values.h"
+#include "programs/options/program.h"
+#include "programs/options/stack-value.h"
+#include "programs/options/topology-value.h"
+#include "protocol-options.h"
+#include "scenario-help.h"
+#include "scenario-option-table.h"
+#include "scenario-record.h"
+#include "topology/registered-topologies.h"
+#include "topology/topology-file.h"
+
+#include "ns3/fault-plan.h"
+
+#include <algorithm>
+#include <boost/program_options.hpp>
+#include <filesystem>
+#include <iostream>
+#include <map>
+#include <memory>
+#include <stdexcept>
+
+namespace ns3
+{
+
+namespace po = boost::program_options;
+
+namespace
+{
+
+void
+ReadTopology(const RawScenarioOptions& raw,
+             const po::variables_map& values,
+             ScenarioOptions& options)
+{
+    TopologyOptions& topology = options.topology;
+    uint32_t servers = values["nodes"].defaulted() ? 0 : ReadCountValue("nodes", raw.nodes, 1, 200);
+    if (servers == 0 && !raw.powers.empty())
+    {
+        servers = static_cast<uint32_t>(codec::Split(raw.powers, ',').size());
+    }
+    ReadTopologyValue(raw.topology, servers, topology);
+    ReadStretchValue(raw.stretch, topology);
+    topology.clients = ReadCountValue("clients", raw.clients, 0, 50);
+    if (!raw.linkRate.empty())
+    {
+        topology.linkRate = ReadRateValue("link-rate", raw.linkRate);
+    }
+    if (!raw.linkDelay.empty())
+    {
+        topology.linkDelay = ReadTimeValue("link-delay", raw.linkDelay);
+        if (*topology.linkDelay > Seconds(60))
+        {
+            RefuseValue("link-delay", raw.linkDelay, "at most 60s");
+        }
+    }
+    if (!raw.radios.empty())
+    {
+        topology.radios = ReadCountValue("radios", raw.radios, 0, topology.servers);
+    }
+    if (!raw.backgroundLoad.empty())
+    {
+        topology.backgroundLoad = ReadShareValue("background-load", raw.backgroundLoad);
+    }
+    if (!raw.distance.empty())
+    {
+        topology.distanceMetres = ReadNumberValue("distance",
+                                                  raw.distance,
+                                                  0.1,
+                                                  1e5,
+                                                  "a number of metres, 0.1 to 100000");
+    }
+    topology.fixed = {values.count("jitter") > 0,
+                      values.count("loss") > 0,
+                      values.count("burst-loss") > 0};
+    if (topology.fixed.jitter)
+    {
+        topology.impairment.jitter = ReadTimeValue("jitter", raw.jitter);
+    }
+    if (topology.fixed.loss)
+    {
+        topology.impairment.loss = ReadShareValue("loss", raw.loss);
+    }
+    if (topology.fixed.burstLoss)
+    {
+        topology.impairment.burstLoss = ReadBurstLossValue("burst-loss", raw.burstLoss);
+    }
+    topology.impairment.duplicate = ReadShareValue("duplicate", raw.duplicate);
+    topology.impairment.reorder = ReadShareValue("reorder", raw.reorder);
+    topology.impairment.Validate();
+}
+
+void
+ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
+{
+    for (const auto& text : raw.faults)
+    {
+        options.faults.push_back(faults::ParseFault(text, options.topology.servers));
+    }
+    if (!raw.faultFile.empty())
+    {
+        codec::InputFile file(neural::OwnOrShippedFile(raw.faultFile));
+        if (!file)
+        {
+            RefuseValue("fault-file",
+                        raw.faultFile,
+                        "a readable file with one fault a line" + codec::IfMissing(raw.faultFile));
+        }
+        const auto plan = faults::ParseFaultFile(file, raw.faultFile, options.topology.servers);
+        if (plan.empty())
+        {
+            std::cerr << "consensus-scenario: " << raw.faultFile << " has no fault" << std::endl;
+        }
+        options.faults.insert(options.faults.end(), plan.begin(), plan.end());
+    }
+    if (raw.faultLanes != "minority")
+    {
+        options.faultLanes =
+            ReadCountValue("fault-lanes", raw.faultLanes, 1, options.topology.servers);
+    }
+    options.faultGap = ReadTimeValue("fault-gap", raw.faultGap);
+    if (!options.faultGap.IsStrictlyPositive())
+    {
+        RefuseValue("fault-gap", raw.faultGap, "above 0");
+    }
+    options.faultSplits = ReadShareValue("fault-splits", raw.faultSplits);
+    options.faultWeights = ReadFaultWeightsValue("fault-weights", raw.faultWeights);
+    options.timeCompression = ReadNumberValue("time-compression",
+                                              raw.timeCompression,
+                                              1e-3,
+                                              1e6,
+                                              "a factor of 0.001 to 1000000");
+    if (options.randomFaults && options.topology.servers < 3)
+    {
+        throw std::invalid_argument("option --random-faults: expected --nodes of at least 3");
+    }
+}
+
+void
+ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
+{
+    if (options.device != "cpu" && options.device != "cuda")
+    {
+        RefuseValue("device", options.device, "cpu or cuda");
+    }
+    const auto& profiles = neural::ProfileNames();
+    DefaultModels models{options.model};
+    options.hasNamedProfile = raw.profile != "auto";
+    if (options.hasNamedProfile)
+    {
+        if (std::find(profiles.begin(), profiles.end(), raw.profile) == profiles.end())
+        {
+            RefuseValue("profile", raw.profile, "core, witness, vitals or auto");
+        }
+        models.profile = options.profile = neural::ParseProfile(raw.profile);
+    }
+    options.detectors = ReadDetectors(raw.detectors, models);
+    if (!raw.actOn.empty())
+    {
+        options.actOn = ReadElectionOptions(raw.actOn);
+        std::string& driving = options.actOn->detector;
+        if (options.actOn->NamesDetector())
+        {
+            driving = FindOrAddDetector(options.detectors,
+                                        driving,
+                                        models,
+                                        {"act-on", ", heap, none, oracle"})
+                          .text;
+        }
+    }
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        if (options.protocol != "tendermint" && detection::CountsVotes(detector.spec.name))
+        {
+            throw std::invalid_argument("option --detector: " + detector.spec.name +
+                                        " counts votes in blocks: expected --protocol=tendermint");
+        }
+    }
+    const auto usesModel = [&](const DetectorRequest& detector) {
+        return detector.kind == DetectorKind::NEURAL &&
+               detector.spec.parameters.count("model") > 0 &&
+               detector.spec.parameters.at("model") == options.model;
+    };
+    if (!options.model.empty() &&
+        std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))
+    {
+        std::cerr << "consensus-scenario: no detector uses --model=" << options.model
+                  << ": add --detector=neural, or name it as lstm:model=FILE" << std::endl;
+    }
+    if (raw.watch != "all")
+    {
+        options.watch = ReadCountValue("watch", raw.watch, 1, 199);
+        if (options.watch >= options.topology.servers)
+        {
+            RefuseValue("watch", raw.watch, "all or fewer than --nodes");
+        }
+    }
+}
+
+/** @return the option that needs ns-3's own stack, empty if none does */
+std::string
+WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
+{
+    if (const RunFile* file = FirstThatNeeds(RunFile::Needs::IP_STACK, options.files))
+    {
+        return std::string("--") + file->option;
+    }
+    if (!options.errorModel.empty())
+    {
+        return "--error-model";
+    }
+    return options.areReal              ? "--servers=" + raw.servers
+           : options.transport != "udp" ? "--transport=" + options.transport
+                                        : "";
+}
+
+/** What the program sets by itself, and what to use instead. */
+const std::map<std::string, std::string>&
+OwnAttributes()
+{
+    static const std::map<std::string, std::string> own = {
+        {"--ns3::RaftApplication::ServerId", "servers are 1 to --nodes"},
+        {"--ns3::RaftApplication::SocketFactory", "use --transport"},
+        {"--ns3::RaftApplication::TagMessages", "use --raft-trace"},
+        {"--ns3::TendermintApplication::ServerId", "validators are 1 to --nodes"},
+        {"--ns3::TendermintApplication::SocketFactory", "use --transport"},
+        {"--ns3::TendermintApplication::BlockSize", "use --block-size"},
+        {"--ns3::TendermintApplication::CommitDelay", "use --commit-delay"},
+        {"--ns3::TendermintApplication::Evidence", "use --evidence"},
+        {"--ns3::RaftClientApplication::SocketFactory", "use --transport"},
+        {"--ns3::RaftClientApplication::Rate", "use --request-rate"},
+        {"--ns3::RaftClientApplication::ShiftInterval", "use --load-shift"},
+        {"--ns3::FaultInjector::TimeCompression", "use --time-compression"},
+        {"--ns3::FaultInjector::StartJitter", "it is ns3::HeartbeatMonitor::Interval"}};
+    return own;
+}
+
+} // namespace
+
+ScenarioOptions
+ParseScenarioOptions(int argc, char* argv[])
+{
+    detection::RegisterOperatorMonitors();
+    RawScenarioOptions raw;
+    ScenarioOptions options;
+    const po::options_description description = DescribeScenarioOptions(raw, options);
+    std::vector<std::string> unknown;
+    const po::variables_map values = ParseOptions(argc, argv, description, &unknown);
+
+    options.helpText = ScenarioHelp(description);
+    if (raw.writeConfig)
+    {
+        options.helpText = WriteConfig("consensus-scenario", description);
+        options.help = true;
+    }
+    if (options.help)
+    {
+        return options;
+    }
+    RefuseOwnAttributes(unknown, OwnAttributes(), "in a scenario");
+    const std::vector<std::string> ofVariable =
+        ArgumentsOfAttributeVariable([&raw](const std::string& argument) {
+            return OwnAttributes().count(argument.substr(0, argument.find('='))) > 0 ||
+                   (raw.stack == "direct" && TunesIpStack(argument));
+        });
+    std::vector<std::string> forNs3 = unknown;
+    forNs3.insert(forNs3.end(), ofVariable.begin(), ofVariable.end());
+    PassToNs3(forNs3, argv[0], NamesOf(description));
+    ReadTopology(raw, values, options);
+    CheckErrorModel(options.errorModel);
+    options.duration = ReadTimeValue("duration", raw.duration);
+    if (!options.duration.IsStrictlyPositive())
+    {
+        RefuseValue("duration", raw.duration, "above 0");
+    }
+    options.warmUp = ReadTimeValue("warm-up", raw.warmUp);
+    options.requestRate = ReadNumberValue("request-rate",
+                                          raw.requestRate,
+                                          0,
+                                          1e6,
+                                          "a number of operations per second, 0 to 1000000");
+    options.loadStart = ReadTimeValue("load-start", raw.loadStart);
+    if (options.loadStart >= options.duration)
+    {
+        RefuseValue("load-start", raw.loadStart, "a time before the end of the run");
+    }
+    options.loadShift = ReadTimeValue("load-shift", raw.loadShift);
+    options.nodeSpread =
+        ReadNumberValue("node-spread", raw.nodeSpread, 0, 2, "a standard deviation of 0 to 2");
+    options.transport = raw.transport;
+    if (options.transport != "udp" && options.transport != "tcp")
+    {
+        RefuseValue("transport", options.transport, "udp or tcp");
+    }
+    ReadProtocol(raw, options);
+    if (!raw.electionTimeout.empty())
+    {
+        ReadElectionTimeout(raw.electionTimeout, unknown);
+    }
+    if (!raw.latencyLimit.empty())
+    {
+        options.latencyLimit = ReadTimeValue("latency-limit", raw.latencyLimit);
+    }
+    ReadFaults(raw, options);
+    ReadDetection(raw, options);
+    ReadLabelStrategies(raw, options);
+    options.inputs = {raw.faultFile, options.model};
+    options.stalls = ReadStallSources(raw.hostStalls, options.topology.servers, raw.stallsStretch);
+    for (const StallSource& source : options.stalls)
+    {
+        options.inputs.push_back(source.file);
+    }
+    if (IsTopologyFile(raw.topology))
+    {
+        options.inputs.push_back(raw.topology);
+    }
+    ChooseFiles(options);
+    ReadStackValue(raw.stack, WhatNeedsIp(raw, options), forNs3, options.topology);
+    if (IsRegisteredTopology(raw.topology)) // which consensus-scenario does not have
+    {
+        options.command = std::filesystem::path(argv[0]).filename();
+    }
+    RecordOptions(description, values, forNs3, options);
+    return options;
+}
+
+} // namespace ns3

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: MIT
+#include "scenario-record.h"
+
+#include "adapt-advice.h"
+#include "programs/options/config-file.h"
+
+#include <boost/program_options/parsers.hpp>
+#include <map>
+#include <set>
+
+namespace ns3
+{
+
+namespace po = boost::program_options;
+
+namespace
+{
+
+/** What says nothing about a run, but about its files. */
+const std::set<std::string> LEFT_OUT{"out", "config", "preset", "quiet", "help", "netanim"};
+
+/** @return the texts of an option that may be given several times, or its one text */
+std::vector<std::string>
+TextsOf(const po::variable_value& value)
+{
+    if (const auto* text = boost::any_cast<std::string>(&value.value()))
+    {
+        return {*text};
+    }
+    if (const auto* flag = boost::any_cast<bool>(&value.value()))
+    {
+        return {*flag ? "true" : "false"};
+    }
+    const auto* list = boost::any_cast<std::vector<std::string>>(&value.value());
+    return list ? *list : std::vector<std::string>();
+}
+
+} // namespace
+
+std::string
+ShellOption(const std::string& name, const std::string& value)
+{
+    constexpr const char* PLAIN = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                                  "%+,-./:=@_";
+    std::string quoted = value;
+    if (value.find_first_not_of(PLAIN) != std::string::npos)
+    {
+        for (std::size_t at = 0; (at = quoted.find('\'', at)) != std::string::npos; at += 4)
+        {
+            quoted.replace(at, 1, "'\\''");
+        }
+        quoted = '\'' + quoted + '\'';
+    }
+    return " --" + name + "=" + quoted;
+}
+
+void
+RecordOptions(const po::options_description& description,
+              const po::variables_map& values,
+              const std::vector<std::string>& forNs3,
+              ScenarioOptions& options)
+{
+    po::variables_map defaults; // a value given may be the default one, as from summary.json
+    po::store(po::command_line_parser(std::vector<std::string>()).options(description).run(),
+              defaults);
+    std::map<std::string, std::vector<std::string>> recorded;
+    for (const auto& [name, zero] : IMPAIRMENTS_OF_TOPOLOGY)
+    {
+        recorded[name] = {zero};
+    }
+    for (const auto& [name, value] : values)
+    {
+        recorded[name] = TextsOf(value);
+    }
+    recorded["nodes"] = {std::to_string(options.topology.servers)};
+    // Without --nodes, powers and regions give the number of servers.
+    const bool hasOtherCount =
+        values.count("powers") > 0 || options.topology.name.rfind("wan:", 0) == 0;
+    std::string& deployment = options.deployment.emplace();
+    const auto addToCommands = [&](const std::string& name, const std::string& option) {
+        options.command += option;
+        deployment += DescribesDeployment(name) ? option : "";
+    };
+    for (const auto& [name, texts] : recorded)
+    {
+        if (LEFT_OUT.count(name) > 0)
+        {
+            continue;
+        }
+        const bool isDefault = values.count(name) == 0 ||
+                               (defaults.count(name) > 0 && TextsOf(defaults[name]) == texts &&
+                                !(name == "nodes" && hasOtherCount));
+        const bool isSwitch = description.find(name, false).semantic()->max_tokens() == 0;
+        for (const std::string& text : texts)
+        {
+            options.record.emplace_back(name, text);
+            if (!isDefault)
+            {
+                addToCommands(name, isSwitch ? " --" + name : ShellOption(name, text));
+            }
+        }
+    }
+    for (const std::string& argument : forNs3)
+    {
+        const auto equals = argument.find('=');
+        if (argument.rfind("--ns3::", 0) == 0 && equals != std::string::npos)
+        {
+            const std::string name = argument.substr(2, equals - 2);
+            options.record.emplace_back(name, argument.substr(equals + 1));
+            addToCommands(name, ShellOption(name, argument.substr(equals + 1)));
+        }
+    }
+}
+
+} // namespace ns3
