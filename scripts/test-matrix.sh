@@ -242,7 +242,7 @@ with_packages() {
   step host "build" scripts/build.sh programs
   for test in compare compare_figures compare_scores import_network import_guesses advice_inputs; do
     step "$name" "${test}_test" env PYTHONPATH="$PWD:$PWD/python" NC_PROGRAMS="$PWD/build/bin" \
-      "$prefix/bin/python" test/workflow/run_tests.py "${test}_test"
+      "$prefix/bin/python" test/python/run_tests.py "${test}_test"
   done
 }
 

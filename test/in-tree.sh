@@ -87,7 +87,7 @@ attributes() {
   ln -sf "$(PYTHONPATH=$clone/python /usr/bin/python3 -c \
     'from neural_consensus.programs import program; print(program("consensus-scenario"))')" \
     results/bin/consensus-scenario
-  NC_PROGRAMS=$PWD/results/bin /usr/bin/python3 $clone/test/workflow/run_tests.py attributes_test
+  NC_PROGRAMS=$PWD/results/bin /usr/bin/python3 $clone/test/python/run_tests.py attributes_test
 }
 
 test_py() {

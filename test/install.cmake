@@ -17,7 +17,7 @@ endif()
 
 if(python_tests)
   add_test(NAME install.tools
-           COMMAND ${NC_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/workflow/run_tests.py" installed_tools)
+           COMMAND ${NC_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/python/run_tests.py" installed_tools)
   set_tests_properties(install.tools PROPERTIES
     FIXTURES_REQUIRED installed ENVIRONMENT "NC_INSTALLED=${installed}" COST 100)
 endif()

@@ -4,7 +4,7 @@
 set(nc_second_unit
   codec/input-file-test.cc
   compatibility/examples-test.cc
-  detection/swim-statement-test.cc
+  detector/classical/swim-statement-test.cc
   faults/byzantine-twin-packets-test.cc
   faults/fault-byzantine-packets-test.cc
   faults/fault-cascade-packets-test.cc
@@ -14,43 +14,43 @@ set(nc_second_unit
   faults/fault-packets-test.cc
   faults/fault-partition-packets-test.cc
   faults/fault-pause-test.cc
-  neural/adaptation-test.cc
-  neural/neural-oracle-test.cc
-  raft/raft-health-test.cc
-  raft/raft-hostile-test.cc
-  raft/raft-memory-test.cc
-  raft/raft-partition-test.cc
-  raft/raft-pipeline-test.cc
-  raft/raft-vote-rules-test.cc
-  scenario/scenario-bad-input-test.cc
-  scenario/scenario-gossip-test.cc
-  scenario/scenario-qos-test.cc
-  scenario/scenario-swim-test.cc
-  server/raft-header-test.cc
-  server/raft-storage-test.cc
-  store/linearizability-test.cc
-  study/gossip-crashes-test.cc
-  study/program-test.cc
-  study/replay-hostile-test.cc
-  tendermint/tendermint-codec-test.cc
-  tendermint/tendermint-evidence-test.cc
+  detector/neural/adaptation-test.cc
+  detector/neural/neural-oracle-test.cc
+  consensus/raft/raft-health-test.cc
+  consensus/raft/raft-hostile-test.cc
+  consensus/raft/raft-memory-test.cc
+  consensus/raft/raft-partition-test.cc
+  consensus/raft/raft-pipeline-test.cc
+  consensus/raft/raft-vote-rules-test.cc
+  programs/scenario/scenario-bad-input-test.cc
+  programs/scenario/scenario-gossip-test.cc
+  programs/scenario/scenario-qos-test.cc
+  programs/scenario/scenario-swim-test.cc
+  consensus/server/raft-header-test.cc
+  consensus/server/raft-storage-test.cc
+  consensus/store/linearizability-test.cc
+  programs/gossip-crashes-test.cc
+  programs/program-test.cc
+  programs/replay-hostile-test.cc
+  consensus/tendermint/tendermint-codec-test.cc
+  consensus/tendermint/tendermint-evidence-test.cc
   topology/topology-file-test.cc
-  watch/heartbeat-header-test.cc)
+  detector/observer/heartbeat-header-test.cc)
 set(nc_third_unit
   faults/degradation-process-test.cc
   faults/fault-degradation-labels-test.cc
   faults/fault-oracle-test.cc
-  neural/row-lanes-test.cc
-  raft/raft-membership-test.cc
-  raft/raft-persistence-test.cc
-  raft/raft-read-test.cc
-  raft/raft-suspicion-test.cc
-  study/run-folder-test.cc
-  watch/heartbeat-suspicions-test.cc)
+  detector/neural/row-lanes-test.cc
+  consensus/raft/raft-membership-test.cc
+  consensus/raft/raft-persistence-test.cc
+  consensus/raft/raft-read-test.cc
+  consensus/raft/raft-suspicion-test.cc
+  programs/run-folder-test.cc
+  detector/observer/heartbeat-suspicions-test.cc)
 set(nc_apart
-  raft/raft-stall-test.cc
-  scenario/named-originals.cc
-  server/tendermint-app-cluster.cc)
+  consensus/raft/raft-stall-test.cc
+  programs/scenario/named-originals.cc
+  consensus/server/tendermint-app-cluster.cc)
 list(TRANSFORM nc_apart PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
 
 # nc_unite_tests(<target> <sources...>)

@@ -1,5 +1,5 @@
 // Files that an earlier version wrote, read by the programs of today (README.md here).
-#include "scenario/program-runner.h"
+#include "programs/scenario/program-runner.h"
 
 #include <fstream>
 #include <gtest/gtest.h>

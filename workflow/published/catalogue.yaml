@@ -156,7 +156,7 @@ measurements:
 of_the_training:
   lstm.png: {lstm-vitals.classifier: 0356ba5302235dc1}
 
-# Tests draw these with the shipped models, or from the tables above: see test/workflow/pictures_test.py.
+# Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
 drawn_by_tests: [report.png, summary.png, three-faults.png, timeline.png]
 
 without_models: [

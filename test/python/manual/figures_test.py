@@ -1,0 +1,208 @@
+# SPDX-License-Identifier: MIT
+"""Tables of the manual that no study writes have the figures that their commands give today."""
+
+import csv
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.compare.engine import ALL_CASES, OPERATOR
+from neural_consensus.compare.figures import Figures as ComparedFigures
+from neural_consensus.compare.report.files import marked_table, page_of
+from neural_consensus.compare.report.tables import of_all_cases
+from workflow.shared.page import rows_of, tables_in
+
+ROOT = Path(__file__).parents[3]
+PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+
+
+def block_of(page, words):
+    """The one paragraph, table or example of a page that has these words."""
+    (block,) = [block for block in (ROOT / "doc" / page).read_text().split("\n\n") if words in block]
+    return block
+
+
+def table_of(page, words):
+    """Its rows without the head. An empty first cell is that of the row above."""
+    rows = rows_of(block_of(page, words))[1:]
+    for above, row in zip(rows, rows[1:]):
+        row[0] = row[0] or above[0]
+    return rows
+
+
+def agrees(cell, value):
+    """Whether the cell is the value, rounded to its decimals."""
+    return abs(float(cell) - float(value)) <= 0.5001 * 10 ** -len(cell.partition(".")[2])
+
+
+@unittest.skipUnless((PROGRAMS / "consensus-scenario").exists(), "the programs are not built")
+class Figures(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        (self.folder / "build").mkdir()
+        (self.folder / "build/bin").symlink_to(PROGRAMS)
+        for name in ("configs", "wireshark"):
+            (self.folder / name).symlink_to(ROOT / name)
+
+    def shell(self, commands):
+        done = subprocess.run(["bash", "-ec", commands], cwd=self.folder, capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, f"{commands}\n{done.stderr}")
+        return done.stdout
+
+    def assert_figures(self, stated, measured):
+        self.assertTrue(all(map(agrees, stated, measured)), f"the page has {stated}, the command {measured}")
+
+    def summary_of(self, command):
+        self.shell(f"{command} --out=run")
+        return json.loads((self.folder / "run/summary.json").read_text())
+
+    def test_of_the_comparison_are_those_of_its_file(self):
+        for question, page, file in [("speed", "doc/results.md", "compare"),
+                                     ("incidents", "doc/results-classes.md", "diagnosis"),
+                                     ("foresight", "doc/results-end-to-end.md", "standard-waits"),
+                                     ("waits", "doc/results-end-to-end.md", "standard-waits")]:
+            figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
+            own = ["neural", "lstm", "alert-rules"]
+            tables = tables_in(page_of(figures, own, notes=[]))
+            self.assertIn(tables[f"compare-{question}"], (ROOT / page).read_text())
+
+    def test_of_the_warnings_are_those_of_their_file(self):
+        figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/warnings.csv"))
+        section = of_all_cases(figures, "neural")
+        self.assertIn(marked_table("compare-all-warnings", section.rows),
+                      (ROOT / "doc/results-classes.md").read_text())
+        ours, theirs = (figures.get(ALL_CASES, name, "warned") for name in ("neural", OPERATOR))
+        difference = figures.get(ALL_CASES, OPERATOR, "neural_minus_this")
+        verdict = re.match(r"neural (\w+)", section.answer)[1]
+        for words in (f"`neural` {verdict}", f"{100 * ours.value:.0f} % of {ours.out_of:.0f} crashes",
+                      *(f"{100 * share:+.1f}" for share in difference[:3])):
+            self.assertIn(words, block_of("results-classes.md", "minus that of the rule"))
+        for words in (f"| of {100 * ours.value:.0f} % of", f"{100 * theirs.value:.0f} % | {verdict}"):
+            self.assertIn(words, block_of("../README.md", "[warning before a resource runs out]"))
+
+    def test_of_the_time_left(self):
+        self.summary_of(block_of("results-classes.md", "--fault-weights=degrade:1000").rstrip())
+        faults = pd.read_csv(self.folder / "run/faults.csv", dtype={"target": str})
+        log = pd.read_csv(self.folder / "run/incident-log.csv", dtype={"target": str})
+        crashes = faults[faults.detail.str.contains("ended=crash", na=False)]
+        told = crashes.merge(log.dropna(subset="time_left_s"), on="target")
+        first = told.query("start_s <= time_s <= end_s").groupby(["target", "start_s"]).first()
+        shares = 100 * (first.end_s - first.time_s) / first.time_left_s
+        stated = re.findall(r"\d+", block_of("results-classes.md", "get a time left"))
+        self.assert_figures(stated, [len(crashes), len(first), *shares.quantile([0.5, 0.1, 0.9])])
+
+    def test_of_gossip(self):
+        printed = self.shell(block_of("detectors.md", "--out=results/gossip"))
+        lines = {tuple(cells[:2]): cells for cells in map(str.split, printed.splitlines())}
+        for detector, agree, *stated in table_of("detectors.md", "observers that must agree"):
+            name, setting = detector.split(", ")
+            keys = setting.replace(" ", "=") if "threshold" in setting else f"timeout={setting.split()[0]}ms"
+            line = lines[name, keys if agree == "no gossip" else f"gossip={agree},{keys}"]
+            with self.subTest(detector, agree=agree):
+                self.assert_figures(stated, [line[4], line[8], line[10]])
+
+    def test_of_the_settings_of_raft(self):
+        function = "\n".join(block_of("raft.md", "try() {").splitlines()[:2])
+        for options, setting, stated in table_of("raft.md", "| options for `try`"):
+            summary = self.summary_of(f"{function}\ntry {options} {setting}")
+            raft, clients = summary["raft"], summary["clients"]
+            won, operations = raft["elections_won"], clients["operations"]
+            answered = "all" if clients["answered"] == operations else f"{clients['answered']:,} of"
+            results = [
+                f"{won} election{'s' * (won != 1)}, highest term {raft['highest_term']}",
+                f"{answered} {operations:,} requests answered",
+                f"reads take {1000 * clients['latency_s']['p50']:.0f} ms",
+            ]
+            with self.subTest(options, setting=setting):
+                self.assertIn(stated.removesuffix(" (median)"), results)
+
+    def test_of_the_named_scenarios(self):
+        for name, *_, stated in table_of("scenarios.md", "| file | what fails"):
+            if stated:
+                self.shell(f"build/bin/consensus-scenario --config=configs/scenarios/{name}.ini --out=run")
+                history = map(json.loads, (self.folder / "run/history.ndjson").read_text().splitlines())
+                writes = sorted(line["ret"] for line in history if line["op"] == "put" and line["ret"] >= 0)
+                with self.subTest(name):
+                    self.assert_figures([stated], [max(b - a for a, b in zip(writes, writes[1:]))])
+
+    @unittest.skipUnless(shutil.which("tshark"), "tshark is not installed")
+    def test_of_a_capture(self):
+        printed = self.shell(block_of("captures.md", "--pcap --out"))
+        if "asks" not in printed and os.getuid() == 0:
+            self.skipTest("this Wireshark runs no plugins for root")
+        self.assertEqual(printed.split(), block_of("captures.md", "asks 1 for").split())
+
+    def test_of_lost_packets(self):
+        lines, lost = self.shell(block_of("captures.md", "lostPackets=")).split()
+        self.assertEqual(lines, lost)
+        self.assertGreater(int(lost), 100)
+
+
+class Excerpts(unittest.TestCase):
+    """Of the CSV files that studies have written."""
+
+    def assert_excerpt(self, page, words, name, columns):
+        with open(ROOT / "doc/tables" / name) as file:
+            rows = [[cell for cell in row if re.fullmatch(r"[\d.]+", cell)] for row in csv.reader(file)]
+        for row in table_of(page, words):
+            stated = re.findall(r"[\d.]+", " ".join(row[columns]))
+            found = any(all(any(agrees(cell, value) for value in own) for cell in stated) for own in rows)
+            self.assertTrue(found, f"{page}: no row of {name} has the figures of {row}")
+
+    def test_of_delays(self):
+        self.assert_excerpt("topologies.md", "| simulated p50", "topologies.csv", slice(1, 2))
+
+    def test_of_random_scenarios(self):
+        with open(ROOT / "doc/tables/safety-scenarios.csv") as file:
+            rows = list(csv.DictReader(file))
+        columns = ("operations", "unknown", "elections_won", "changes_done")
+        sums = [sum(int(row[column]) for row in rows) for column in columns]
+        sums.append(sum(bool(row["acts_on"]) for row in rows))
+        stated = [number for _, number in table_of("verification.md", f"| in the {len(rows)} scenarios")]
+        self.assertEqual(stated, [f"{number:,}" for number in sums])
+
+    def test_of_elections_on_a_lan(self):
+        with open(ROOT / "doc/tables/thesis-lan.csv") as file:
+            rows = {(row["reading"], row["range_ms"]): row for row in csv.DictReader(file)}
+        columns = {"median": "median_ms", "mean": "mean_ms", "longest of 1000": "max_ms"}
+        for timeout, figure, _, *cells in table_of("verification.md", "| simulated: network 15 ms"):
+            for reading, cell in zip(("network", "disk", "fast-disk"), cells):
+                row = rows[reading, timeout.split()[0].replace("–", "-")]
+                if figure:
+                    self.assertTrue(agrees(cell.split()[0], row[columns[figure]]), f"{cell}: {row}")
+                else:
+                    self.assertEqual(row["without_leader"], row["trials"])
+
+    def test_of_elections_on_a_wan(self):
+        with open(ROOT / "doc/tables/thesis-wan.csv") as file:
+            rows = {(row["failed"], row["logs"]): row for row in csv.DictReader(file)}
+        for failed, logs, figure, _, cell in table_of("verification.md", "| failed servers | logs"):
+            row = rows[failed, logs]
+            measured = row["mean_ms"] if figure == "mean" else float(row["p99_9_ms"]) / 1000
+            self.assertTrue(agrees(cell.split()[0], measured), f"{cell}: {row}")
+
+    def test_of_tendermint(self):
+        with open(ROOT / "doc/tables/tendermint.csv") as file:
+            rows = [row for row in csv.DictReader(file) if not re.search("undisturbed|silent", row["what"])]
+        cells = " ".join(cell for _, cell in table_of("tendermint.md", "| | calculated |"))
+        stated = re.findall(r"[\d.]+", cells)
+        self.assertEqual(len(stated), len(rows))
+        for cell, row in zip(stated, rows):
+            self.assertTrue(agrees(cell, row["expected"]), f"{cell}: {row}")
+            self.assertLessEqual(abs(float(row["difference_percent"])), 0.01)
+
+    def test_of_costs(self):
+        self.assert_excerpt("reproduce.md", "| times bare UDP |", "simulation-cost.csv", slice(3, None))
+
+
+if __name__ == "__main__":
+    unittest.main()

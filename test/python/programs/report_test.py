@@ -1,0 +1,340 @@
+# SPDX-License-Identifier: MIT
+"""The report of a run, in a browser: what it shows is what the run's files say."""
+
+import csv
+import io
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).parents[3]
+PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+CRASH = ["--topology=wan", "--duration=40s", "--fault=host-crash@12s+8s:node=leader",
+         "--fault=partition@26s+6s:groups=1.2.3|4.5", "--detector=phi-gaussian,fixed-timeout:timeout=130ms"]
+
+
+def why_not():
+    """Why there is no browser to test with, None where there is one."""
+    try:
+        import selenium  # noqa: F401
+    except ImportError:
+        return "python3-selenium is missing"
+    for program in ("chromium", "chromedriver"):
+        if not shutil.which(program):
+            return f"{program} is missing"
+    if not (PROGRAMS / "run-report").exists():
+        return "the programs are not built"
+    return None
+
+
+def rows(file):
+    with open(file, newline="") as table:
+        return list(csv.DictReader(table))
+
+
+def run(*command, **more):
+    return subprocess.run([str(part) for part in command], capture_output=True, text=True, **more)
+
+
+def simulate(folder, *options):
+    done = run(PROGRAMS / "consensus-scenario", f"--out={folder}", "--quiet", "--report", *options, cwd=ROOT)
+    assert done.returncode == 0, done.stderr
+    return folder
+
+
+@unittest.skipIf(why_not(), why_not())
+class Report(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        from selenium import webdriver
+        from selenium.webdriver.chrome.service import Service
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.place = Path(folder.name)
+        cls.crash = simulate(cls.place / "crash", *CRASH)
+        options = webdriver.ChromeOptions()
+        options.binary_location = shutil.which("chromium")
+        for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync",
+                     "disable-background-networking", "disable-component-update", "window-size=1280,1400",
+                     "hide-scrollbars", f"user-data-dir={cls.place}/browser"):
+            options.add_argument(f"--{each}")
+        if os.geteuid() == 0:
+            options.add_argument("--no-sandbox")  # without which it refuses to start
+        cls.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
+        cls.addClassCleanup(cls.browser.quit)
+
+    def open(self, file):
+        self.browser.get(file.as_uri())
+        errors = [line["message"] for line in self.browser.get_log("browser") if line["level"] == "SEVERE"]
+        self.assertEqual(errors, [])
+
+    def text(self, selector):
+        from selenium.webdriver.common.by import By
+        return self.browser.find_element(By.CSS_SELECTOR, selector).text
+
+    def table(self, selector):
+        """Its rows as lines."""
+        return self.browser.execute_script("""
+            const rows = [...document.querySelectorAll(`${arguments[0]} tr`)];
+            return rows.map((row) => [...row.cells].map((cell) => cell.textContent).join(" "));""", selector)
+
+    def move_slider(self, time):
+        self.browser.execute_script("""
+            const slider = document.getElementById("moment");
+            slider.value = arguments[0] * 1e6;
+            slider.dispatchEvent(new Event("input"));""", time)
+
+    def press(self, keys):
+        from selenium.webdriver.common.action_chains import ActionChains
+        ActionChains(self.browser).send_keys(keys).perform()
+
+    def click(self, row, time, server, observer):
+        """Clicks on a server's lane in a row of the drawing, at a time and on an observer's line."""
+        from selenium.webdriver.common.action_chains import ActionChains
+        canvas = self.browser.find_element("css selector", "canvas")
+        x, y = self.browser.execute_script("""
+            const [title, time, server, observer] = arguments;
+            const [timeline] = course.timelines;
+            const row = timeline.rows.find((each) => String(each.title).startsWith(title));
+            const line = observer - (observer > server ? 2 : 1);
+            const thickness = (timeline.lane - 2) / (timeline.run.count - 1);
+            const top = row.top + (server - 1) * timeline.lane;
+            return [timeline.x(time * 1e6), top + (line + 0.5) * thickness];
+            """, row, time, server, observer)
+        size = canvas.size
+        ActionChains(self.browser).move_to_element_with_offset(
+            canvas, round(x - size["width"] / 2), round(y - size["height"] / 2)).click().perform()
+
+    def test_tells_each_fault_as_the_files_do(self):
+        self.open(self.crash / "report.html")
+        told = self.table("#faults")
+        for fault in rows(self.crash / "faults.csv"):
+            line = next(each for each in told if each.startswith(fault["kind"]))
+            self.assertIn(f"{float(fault['start_s']):.2f} s", line)
+        self.assertTrue(any(line.startswith("partition 1 2 3 | 4 5") for line in told), told)
+        mistakes = [row["detector"] for row in rows(self.crash / "mistakes.csv")].count("fixed-timeout")
+        self.assertIn(f"False positives of fixed-timeout\n{mistakes}", self.text("#numbers"))
+
+    def test_the_picture_in_the_manual_has_the_figures_of_its_command(self):
+        """Browsers draw differently, so the picture carries the text that it shows."""
+        from PIL import Image, PngImagePlugin
+        command = (ROOT / "doc/report.md").read_text().split("\n\n")[2].replace("\\\n", " ").split()
+        folder = simulate(self.place / "plain", *(each for each in command[1:-1] if each != "--report"))
+        self.open(folder / "report.html")
+        first = next(row for row in rows(folder / "suspicions.csv") if row["detector"] == "neural")
+        self.click("Suspected by neural", float(first["time_s"]) + 3, int(first["target"]),
+                   int(first["observer"]))
+        parts = ("#diagnoses", "#faults", "#numbers", "#details")
+        shown = " ".join(" ".join(map(self.text, parts)).split())
+        picture = ROOT / "doc/images/report.png"
+        if os.environ.get("NC_UPDATE_PICTURES"):
+            texts = PngImagePlugin.PngInfo()
+            texts.add_text("Description", shown)
+            bottom = self.browser.execute_script("return legend.getBoundingClientRect().bottom")
+            whole = Image.open(io.BytesIO(self.browser.get_screenshot_as_png()))
+            whole.crop((0, 0, whole.width, bottom + 10)).save(picture, pnginfo=texts, optimize=True)
+        with Image.open(picture) as published:
+            self.assertEqual(published.info.get("Description"), shown)
+
+    def test_shows_who_leads_at_the_chosen_moment(self):
+        self.open(self.crash / "report.html")
+        leader, led = None, []
+        for row in rows(self.crash / "roles.csv"):
+            if row["role"] == "leader" and row["server"] != leader:
+                leader = row["server"]
+                led.append((float(row["time_s"]), leader))
+        self.assertGreater(len(led), 1)
+        for time, leader in led:
+            self.move_slider(time + 0.2)
+            self.assertIn(f"Server {leader} leads.", self.text("#networks"))
+
+    def test_shows_the_diagnosis_as_it_was_known_at_the_chosen_moment(self):
+        folder = self.place / "pause"
+        simulate(folder, "--stack=direct", "--detector=neural", "--duration=60s",
+                 "--fault=pause@5s+5s:node=2", "--fault=degrade@12s+40s:node=4,resource=heap,outcome=crash")
+        self.open(folder / "report.html")
+        self.assertIn("2 paused", self.text("#diagnoses"))
+        leak = next(row for row in rows(folder / "incident-log.csv") if row["time_left_s"])
+        empty = f"4 slow: memory, empty in {float(leak['time_left_s']):.0f} s at this rate"
+        for time, words in [(5.2, "No incident is open."), (9, "Diagnosis by neural: 2 crashed."),
+                            (11, "No incident is open."), (float(leak["time_s"]) + 0.001, empty)]:
+            self.move_slider(time)
+            self.assertIn(words, self.text("#networks"))
+
+    def test_goes_from_event_to_event_by_keyboard(self):
+        self.open(self.crash / "report.html")
+        end = next(row["end_s"] for row in rows(self.crash / "faults.csv") if row["kind"] == "host-crash")
+        for _ in range(30):
+            if self.text("#clock") == f"{float(end):.3f} s":
+                break
+            self.press("n")
+        self.assertEqual(self.text("#clock"), f"{float(end):.3f} s")
+        before = self.browser.execute_script("return course.window")
+        self.press("+")
+        after = self.browser.execute_script("return course.window")
+        self.assertAlmostEqual((before[1] - before[0]) / 2, after[1] - after[0])
+
+    def test_a_click_on_a_suspicion_shows_it_with_the_heartbeats_before(self):
+        self.open(self.crash / "report.html")
+        crash = rows(self.crash / "faults.csv")[0]
+        row = next(row for row in rows(self.crash / "suspicions.csv")
+                   if row["target"] == crash["target"] and row["detector"] == "phi-gaussian"
+                   and row["suspected"] == "1" and float(row["time_s"]) > float(crash["start_s"]))
+        target, observer = int(row["target"]), int(row["observer"])
+        self.click("Suspected by phi-gaussian", float(row["time_s"]) + 3, target, observer)
+        told = self.text("#details")
+        self.assertIn(f"Server {row['observer']} suspects server {row['target']}", told)
+        self.assertIn(f"{float(row['time_s']):.6f} s", told)
+        last = max(float(beat["arrived_s"]) for beat in rows(self.crash / "heartbeats.csv")
+                   if (beat["observer"], beat["target"]) == (row["observer"], row["target"])
+                   and beat["arrived_s"] and float(beat["arrived_s"]) < float(row["time_s"]))
+        silence = float(row["time_s"]) - last
+        self.assertIn(f"had arrived {silence:.2f} s before" if silence >= 0.1 else "ms before", told)
+
+    def test_shows_an_operation_on_its_way_through_the_servers(self):
+        self.open(self.crash / "report.html")
+        copies = [row for row in rows(self.crash / "replication.csv") if float(row["call_s"]) > 22][:5]
+        self.assertEqual({row["call_s"] for row in copies}, {copies[0]["call_s"]})
+        self.browser.execute_script("""
+            const [run] = course.runs;
+            const time = Math.round(arguments[0] * 1e6);
+            const operation = run.operations.find(({ call }) => call === time);
+            course.choose(run, operation, operation.call);""", float(copies[0]["call_s"]))
+        told = self.table("#details")[1:]
+        expected = [[row["server"], row["index"]] for row in copies]
+        self.assertEqual([line.split()[:2] for line in told], expected)
+
+    def test_the_command_in_it_repeats_the_run(self):
+        self.open(self.crash / "report.html")
+        command = shlex.split(self.text("#commands pre"))
+        again = self.place / "again"
+        done = run(PROGRAMS / command[0], *command[1:], f"--out={again}", "--quiet", cwd=ROOT)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        for name in ("faults.csv", "suspicions.csv", "history.ndjson", "replication.csv", "report.html"):
+            with self.subTest(file=name):
+                same = (again / name).read_bytes().replace(b'"name":"again"', b'"name":"crash"')
+                self.assertEqual(same, (self.crash / name).read_bytes())
+
+    def test_puts_two_runs_side_by_side(self):
+        acting = simulate(self.place / "acting", *CRASH, "--act-on=phi-gaussian")
+        done = run(PROGRAMS / "run-report", self.crash, acting)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.open(Path(done.stdout.strip()))
+        a, b = (json.loads((folder / "summary.json").read_text())["raft"]["leaderless_s"]
+                for folder in (self.crash, acting))
+        line = next(line for line in self.table("#numbers") if line.startswith("Time without a leader"))
+        sign = "−" if b < a else "+"
+        self.assertEqual(line, f"Time without a leader {a:.2f} s {b:.2f} s {sign}{abs(b - a):.2f} s")
+        self.assertFalse(self.browser.execute_script("""
+            const table = document.querySelector("#numbers .wide");
+            return table.scrollHeight > table.clientHeight;"""), "the table does not fit")
+
+    def test_calls_runs_equal_whose_difference_is_too_small_to_read(self):
+        other = self.place / "nearly"
+        shutil.copytree(self.crash, other)
+        summary = json.loads((other / "summary.json").read_text())
+        summary["clients"]["latency_s"]["p50"] += 1e-8
+        (other / "summary.json").write_text(json.dumps(summary))
+        done = run(PROGRAMS / "run-report", self.crash, other)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.open(Path(done.stdout.strip()))
+        line = next(line for line in self.table("#numbers") if line.startswith("Median latency"))
+        self.assertRegex(line, " 0 (ms|s)$")
+
+    def test_counts_to_the_last_mistake(self):
+        folders = []
+        for mistakes in (47920, 47921):
+            folders.append(self.place / str(mistakes))
+            shutil.copytree(self.crash, folders[-1])
+            summary = json.loads((self.crash / "summary.json").read_text())
+            summary["detectors"]["phi-gaussian"]["mistakes"] = mistakes
+            (folders[-1] / "summary.json").write_text(json.dumps(summary))
+        done = run(PROGRAMS / "run-report", *folders)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.open(Path(done.stdout.strip()))
+        self.assertIn("False positives of phi-gaussian 47920 47921 +1", self.table("#numbers"))
+
+    def test_shows_a_sweep_and_leads_to_its_runs(self):
+        sweep = self.place / "tried.yaml"
+        sweep.write_text("options: {loss: [0, 0.1], duration: 5s, report: true}\n"
+                         "seeds: 1\nplot: {x: loss, y: latency_p99_s}\n")
+        out = ROOT / "results" / "tried"
+        self.addCleanup(shutil.rmtree, out, ignore_errors=True)
+        done = run(ROOT / "scripts/sweep.sh", sweep, cwd=ROOT)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(run(PROGRAMS / "run-report", out).returncode, 0)
+        self.open(out / "report.html")
+        self.assertEqual(self.browser.execute_script("return document.images[0].naturalWidth > 100"), True)
+        self.assertIn("loss", self.table("#runs")[0])
+        self.browser.find_element("css selector", "#runs a").click()
+        self.assertIn("5 Raft servers", self.text("#setting"))
+        self.assertRegex(self.text("h1"), "^[0-9a-f]{16}$")  # the run's name, as in runs/
+
+    def test_names_from_files_stay_text(self):
+        hostile = "<img src=x onerror=document.title='taken'>"
+        edges = self.place / "edges.csv"
+        edges.write_text(f"from,to,delay\n{hostile},b,5ms\n{hostile},c,5ms\nb,c,5ms\n")
+        folder = simulate(self.place / "<b>names", f"--topology={edges}", "--nodes=3", "--duration=10s")
+        self.open(folder / "report.html")
+        self.assertEqual(self.text("h1"), "<b>names")
+        self.assertIn(hostile, self.browser.execute_script("return course.runs[0].hosts.join()"))
+        self.assertEqual(self.browser.execute_script("return document.images.length"), 0)
+
+    def test_shows_a_server_that_is_alone(self):
+        folder = simulate(self.place / "alone", "--nodes=1", "--duration=5s")
+        done = run(PROGRAMS / "run-report", f"{folder}/")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.open(folder / "report.html")
+        self.assertEqual(self.text("h1"), "alone")
+        self.assertIn("1 Raft server ", self.text("#setting"))
+
+    def test_without_heartbeats_the_network_shows_the_faults(self):
+        folder = simulate(self.place / "plain", "--nodes=3", "--duration=15s",
+                          "--fault=partition@4s+2s:node=1", "--fault=slow-link@8s+2s:node=2",
+                          "--fault=host-crash@12s:node=3")
+        self.open(folder / "report.html")
+        for time, states in [(2, ["no fault"] * 3), (5, ["partition", "partition", "no fault"]),
+                             (9, ["slow-link", "no fault", "slow-link"]),
+                             (13, ["no fault", "a server is down", "a server is down"])]:
+            shown = self.browser.execute_script("""
+                const slider = document.getElementById("moment");
+                slider.value = arguments[0] * 1e6;
+                slider.dispatchEvent(new Event("input"));
+                const titles = [...document.querySelectorAll("#networks line title")];
+                return titles.map((each) => each.textContent);""", time)
+            self.assertEqual([text.split(": ")[1] for text in shown], states, time)
+        self.assertIn("--heartbeat-trace", self.text("#networks"))
+
+    def test_shows_tendermint(self):
+        folder = simulate(self.place / "blocks", "--protocol=tendermint", "--powers=3,1,1,1,1,1,1",
+                          "--duration=20s", "--fault=host-crash@8s+4s:node=2")
+        self.open(folder / "report.html")
+        self.assertIn("7 Tendermint servers", self.text("#setting"))
+        margins = [round(1000 * float(row["margin"])) for row in rows(folder / "votes.csv")]
+        self.assertEqual(self.browser.execute_script("return course.runs[0].votes.margin"), margins)
+        self.assertIn("Longest pause between blocks", self.text("#numbers"))
+
+
+@unittest.skipIf(not (PROGRAMS / "run-report").exists(), "the programs are not built")
+class Refusals(unittest.TestCase):
+    def test_name_the_cause_in_a_line(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for arguments, cause in {
+                (): "expected the folder of a run, or of two",
+                (folder,): "has no summary.json, tables or pictures: expected a folder",
+                (folder, folder, folder): "expected the folder of a run, or of two",
+            }.items():
+                with self.subTest(arguments=arguments):
+                    done = run(PROGRAMS / "run-report", *arguments)
+                    self.assertEqual(done.returncode, 2)
+                    self.assertIn(cause, done.stderr)
+                    self.assertEqual(done.stderr.count("\n"), 1)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: MIT
+"""The shipped models are those of their recipes, and pass a small part of the acceptance table."""
+
+import argparse
+import json
+import os
+import tempfile
+import unittest
+from pathlib import Path
+
+import pandas as pd
+import yaml
+
+from neural_consensus.sweep.runner import Runner
+from workflow.acceptance.goals import verdicts_of
+from workflow.acceptance.runs import COLUMNS, Trial, scores_of_trials, trials_of_faults
+from workflow.models.card import header_of
+from workflow.models.recipes import training_of
+from workflow.shared.presets import case_of
+from workflow.shared.shard import sha256_of
+
+ROOT = Path(__file__).parents[3]
+PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+MODELS = yaml.safe_load((ROOT / "workflow/models/settings.yaml").read_text())["models"]
+
+
+class Recipes(unittest.TestCase):
+    def test_each_model_and_its_card_have_the_hash_the_recipe_and_the_credits(self):
+        self.assertEqual({path.stem for path in ROOT.glob("models/*.ncm")}, set(MODELS["shipped"]))
+        for name, pinned in MODELS["shipped"].items():
+            self.assertEqual(sha256_of(ROOT / f"models/{name}.ncm"), pinned["sha256"], name)
+            card = (ROOT / f"models/{name}.md").read_text()
+            for part in (pinned["sha256"], training_of(MODELS, name), *MODELS["forecast"]["credits"]):
+                self.assertIn(part, card, name)
+
+    def test_the_files_of_rules_are_those_of_the_models(self):
+        for name in MODELS["report_prices"]:
+            self.assertEqual(json.loads((ROOT / f"models/{name}-rules.json").read_text()),
+                             header_of((ROOT / f"models/{name}.ncm").read_bytes())["report_rules"])
+
+
+class Verdicts(unittest.TestCase):
+    def test_a_goal_is_absolute_and_worse_is_beyond_chance(self):
+        for shipped, new, misses_goal, is_worse in [([9, 8, 9, 7], [1, 0, 2, 1], False, False),
+                                                    ([9, 8, 9, 7], [5, 4, 5, 4], True, False),
+                                                    ([0, 1, 0, 1], [2, 3, 2, 4], False, True),
+                                                    ([0, 1, 0, 1], [0, 0, 0, 9], False, False)]:
+            rows = [("healthy rough", "lossy", seed, side, "baseless", count, 1)
+                    for side, counts in (("shipped", shipped), ("new", new))
+                    for seed, count in enumerate(counts)]
+            verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
+            self.assertEqual((verdict.new, verdict.misses_goal, verdict.is_worse),
+                             (sum(new) / 4, misses_goal, is_worse), new)
+
+
+class ShippedModels(unittest.TestCase):
+    def sums_of(self, trials):
+        """By figure and detector."""
+        has_torch = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
+        detectors = {name: name for name in ["neural", *["lstm"] * has_torch]}
+        with tempfile.TemporaryDirectory() as folder:
+            how = argparse.Namespace(jobs=1, slurm=False, per_job=1)
+            runner = Runner(Path(folder), str(PROGRAMS / "consensus-scenario"), how)
+            with runner.lock:
+                scores = scores_of_trials("Trials", runner, list(trials), detectors)
+        return scores.groupby(["figure", "side"]).part.sum()
+
+    def test_they_tell_loss_in_either_direction_from_a_lie(self):
+        listed = ["omission:node=2,loss=0.5", "omission:node=2,direction=in", "byzantine-lying:node=2"]
+        settings = {"listed": listed, "fault_s": 15, "lasting": [], "lasting_s": 0, "topologies": ["lan"]}
+        sums = self.sums_of(trials_of_faults(settings, range(1, 2)))
+        self.assertEqual([set(sums[name]) for name in ("named", "accused", "liar_found")], [{3}, {0}, {1}])
+
+    def test_they_are_calm_on_hosts_that_pause_and_lose_packets(self):
+        case = case_of("rough", "--host-stalls=examples/zookeeper-pauses.csv.gz --loss=0.03 --duration=150s")
+        self.assertEqual(set(self.sums_of([Trial("recordings", case, 1)])["baseless"]), {0})
+
+
+if __name__ == "__main__":
+    unittest.main()

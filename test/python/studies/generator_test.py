@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: MIT
+"""The training runs have all that a scenario can express, and nothing that judges the models."""
+
+import os
+import random
+import re
+import subprocess
+import unittest
+from collections import defaultdict
+from pathlib import Path
+
+import yaml
+
+from workflow.corpus.plan import runs_of
+from workflow.generator.faults import KEYS_LEFT_OUT, KINDS, draw_keys
+from workflow.models.recipes import corpora_of
+from workflow.shared.retired import without_retired
+from workflow.shared.settings import overlaid
+
+ROOT = Path(__file__).parents[3]
+SIMULATOR = ROOT / os.environ.get("NC_PROGRAMS", "build/bin") / "consensus-scenario"
+CONFIG = {}
+for study in ("corpus", "generator", "models"):
+    CONFIG |= yaml.safe_load((ROOT / f"workflow/{study}/settings.yaml").read_text())
+VARIED = overlaid(CONFIG["corpus"], CONFIG["corpus_varied"]) | {"generator": CONFIG["generator"]}
+TRAINING = [run["options"] for run in runs_of(VARIED) if run["split"] == "train"]
+
+
+def listed_for(fault):
+    """The simulator lists what it expects when it refuses a fault."""
+    refusal = subprocess.run([SIMULATOR, f"--fault={fault}"], capture_output=True, text=True).stderr
+    return set(re.search(r"\((?:one of )?([^)]*)\)", refusal)[1].split(", "))
+
+
+class Generator(unittest.TestCase):
+    def test_each_kind_and_key_is_trained_on_or_listed_as_left_out(self):
+        trained = defaultdict(set)
+        for kind, keys in re.findall(r"--fault=([\w-]+)@(\S*)", " ".join(TRAINING)):
+            trained[kind] |= set(re.findall(r"(\w+)=", keys))
+        kinds = listed_for("?@1s")
+        self.assertEqual(kinds, set(KINDS))
+        self.assertEqual(kinds - set(trained), set(CONFIG["generator"]["unlearned"]))
+        for kind, keys in trained.items():
+            self.assertEqual(keys, listed_for(f"{kind}@1s:unknown=1") - set(KEYS_LEFT_OUT), kind)
+
+    def test_the_simulator_takes_the_drawn_keys(self):
+        draws = random.Random(1)
+        for servers in (3, 7):
+            faults = [f"--fault={kind}@5s+1s{draw_keys(kind, 2, servers, draws)}" for kind in [*KINDS] * 30]
+            run = subprocess.run([SIMULATOR, f"--nodes={servers}", "--duration=5.01s", *faults],
+                                 capture_output=True, text=True)
+            self.assertEqual(run.returncode, 0, run.stderr)
+
+    def test_troubles_occur_together(self):
+        for parts in (["--loss=", "--host-stalls="], ["tendermint", "--burst-loss="], ["--watch=", "--loss="],
+                      ["--duration=600s", "slow-disk@", "--fault-splits="],
+                      ["--error-model=", "--warm-up=310s"], ["Interval=", "--node-spread=", "--warm-up=0s"]):
+            self.assertTrue(any(all(part in run for part in parts) for run in TRAINING), parts)
+
+    def test_no_model_is_trained_on_a_recording_a_log_or_moving_radios(self):
+        models = CONFIG["models"]
+        corpora = {corpus for name in models["shipped"] for corpus in corpora_of(models, name)}
+        self.assertEqual(corpora, {"corpus", "corpus_varied"})
+        options = " ".join(run["options"] for each in (CONFIG["corpus"], VARIED) for run in runs_of(each))
+        self.assertEqual(set(re.findall(r"--host-stalls=(?:\d+=)?(\S+)", options)), {"random"})
+        # A file has a dot or a slash. Moving radios need the programs a-swarm and a-cell.
+        self.assertEqual(re.findall(r"--topology=(?:\S*[./:]|swarm|cell)\S*", options), [])
+
+    def test_an_earlier_family_stands_for_that_of_its_network(self):
+        given = {"corpus_varied": {"families": ["paced-lan", "multi-az", "links-lan"]}}
+        self.assertEqual(without_retired(given)["corpus_varied"]["families"], ["lan", "multi-az"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: MIT
+"""The jobs of a sweep on one machine."""
+
+import argparse
+import io
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from neural_consensus.sweep import runner
+from sweeping import LONG_JOB, InFolder
+
+ROOT = Path(__file__).parents[3]
+PROGRAM = """\
+#!/bin/sh
+for option; do
+  case "$option" in --out=*) folder=${option#--out=} ;; esac
+done
+echo '{"clients": {"throughput_per_s": 5}}' >"$folder/summary.json"
+"""
+PRIVATE = ["unshare", "--user", "--map-root-user", "--mount"]
+
+
+@unittest.skipIf(subprocess.run([*PRIVATE, "true"], capture_output=True).returncode, "unshare is not allowed")
+class Checkout(unittest.TestCase):
+    def test_without_room_for_results_a_sweep_ends_with_one_line(self):
+        cases = {
+            "true": (0, ""),
+            "mount --bind . . && mount -o remount,ro,bind . && cd .": (2, "results/a: Read-only file system"),
+            "mount -t tmpfs -o size=4k x results && date >results/b": (2, "results: No space left on device"),
+        }
+        for preparation, (status, said) in cases.items():
+            with self.subTest(preparation), tempfile.TemporaryDirectory() as folder:
+                checkout = Path(folder) / "it's a checkout"
+                for name in ("scripts", "python"):
+                    shutil.copytree(ROOT / name, checkout / name)
+                shutil.copy(ROOT / "pyproject.toml", checkout)
+                for name in ("build/bin", "results"):
+                    (checkout / name).mkdir(parents=True)
+                (checkout / "a.yaml").write_text("options: {nodes: 3}")
+                (checkout / "build/bin/consensus-scenario").write_text(PROGRAM)
+                (checkout / "build/bin/consensus-scenario").chmod(0o755)
+                command = [*PRIVATE, "sh", "-c", f'{preparation} && exec "$PWD/scripts/sweep.sh" a.yaml']
+                environment = os.environ | {"NC_PROGRAMS": str(checkout / "build/bin")}
+                run = subprocess.run(command, cwd=checkout, env=environment, capture_output=True, text=True)
+                self.assertEqual(run.returncode, status)
+                self.assertEqual(run.stderr, f"sweep.sh: {said}\n" if said else "")
+
+
+class Jobs(InFolder):
+    def test_a_job_may_be_longer_than_an_argument(self) -> None:
+        runner.write_jobs(Path("study"), [LONG_JOB])
+        command = runner.command_for(Path("study"), argparse.Namespace(slurm=False, jobs=1))
+        run = subprocess.run(command, capture_output=True, text=True)
+        self.assertEqual((run.stdout, run.stderr), ("done\n", ""))
+        self.assertTrue(Path("last").exists())
+
+    def test_a_hangup_ends_a_sweep_unless_it_is_ignored(self) -> None:
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            self.addCleanup(signal.signal, number, signal.getsignal(number))
+        command = ["sh", "-c", f"sleep 0.1; kill -HUP {os.getpid()}; sleep 0.2"]
+        for before, goes_on in ((signal.SIG_IGN, True), (signal.SIG_DFL, False)):
+            with self.subTest(before):
+                signal.signal(signal.SIGHUP, before)
+                self.assertEqual(runner.simulate("a", command, io.StringIO(), 1), goes_on)
+
+
+if __name__ == "__main__":
+    unittest.main()
