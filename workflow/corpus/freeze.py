@@ -10,13 +10,39 @@ compared with what the present settings and build would make.
 import hashlib
 import json
 import sys
+import tempfile
 from pathlib import Path
 
 from joblib import Parallel, delayed
 
-from workflow.corpus.make import PACKED, network_of, probe
+from workflow.corpus.make import cache, put, simulate
 from workflow.corpus.plan import digest_of, runs_of
-from workflow.shared.shard import Shard
+from workflow.shared.shard import Shard, sha256_of
+
+# On top of a run's network: all that writes a file, and faults of many kinds in a minute.
+PROBE_OPTIONS = (
+    "--duration=60s --random-faults --fault-gap=3s --profile=vitals --observations --oracle --heartbeat-trace"
+    " --detector=fixed-timeout,phi-gaussian --node-spread=0.5 --load-shift=20s --RngRun=11"
+)
+PACKED = [f"{name}.csv" for name in ("faults", "heartbeats", "labels", "observations", "oracle", "roles", "suspicions")]
+
+
+def network_of(options):
+    return [option for option in options if option.startswith(("--topology", "--random-network"))]
+
+
+def probe(build, network):
+    """What a minute in such a network writes: the names of the features, and digests of the files that a
+    shard is packed from. Remembered for a build."""
+    known = cache() / "probes" / f"{hashlib.sha256(f'{build} {network}'.encode()).hexdigest()}.json"
+    if not known.exists():
+        with tempfile.TemporaryDirectory() as folder:
+            simulate([*PROBE_OPTIONS.split(), *network], folder)
+            with (Path(folder) / "observations.csv").open() as rows:
+                features = rows.readline().strip().split(",")[3:]
+            found = {"features": features, "files": {name: sha256_of(Path(folder) / name) for name in PACKED}}
+        put(known, lambda path: Path(path).write_text(json.dumps(found)))
+    return json.loads(known.read_text())
 
 
 def signature(settings, build, cores):

@@ -9,8 +9,7 @@ import pandas as pd
 
 from workflow.corpus import plan
 from workflow.corpus.datasheet import count_windows, folds_of
-from workflow.corpus.freeze import difference
-from workflow.corpus.make import PACKED
+from workflow.corpus.freeze import PACKED, difference
 from workflow.corpus.pack import CONTEXT_TICKS, WINDOW, pack
 from workflow.shared.shard import CLASSES, NEVER, Shard
 from workflow.shared.settings import overlaid
