@@ -31,9 +31,9 @@ def table_of(verdicts: pd.DataFrame) -> list[list[str]]:
 
 
 def draw(by_case: pd.DataFrame, path: Path) -> None:
-    healthy = by_case[by_case.group.isin(["healthy rough", "recordings"]) & (by_case.figure == "baseless")]
+    healthy = by_case[by_case.group.str.fullmatch("healthy .*|recordings") & (by_case.figure == "baseless")]
     detectors = healthy.detector.unique()
-    figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 5), sharex=True, sharey=True,
+    figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 7), sharex=True, sharey=True,
                                      squeeze=False)
     for axes, detector in zip(panels, detectors):
         own = healthy[healthy.detector == detector]

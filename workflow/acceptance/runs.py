@@ -41,9 +41,8 @@ def healthy_trials(settings: Settings, seeds: range) -> Iterator[Trial]:
     recordings = [Case(name, tuple(option.format(data=settings["data"]) for option in text.split()))
                   for name, text in settings["recordings"].items()
                   if text and (settings["data"] or "{data}" not in text)]
-    groups = {"healthy rough": cases.of_file("rough") if "rough" in settings["cases"] else [],
-              "recordings": recordings,
-              "validators": [case_of("validators", settings["validators"])]}
+    groups = {f"healthy {group}": cases.of_file(group) for group in settings["cases"]}
+    groups |= {"recordings": recordings, "validators": [case_of("validators", settings["validators"])]}
     times = (f"--warm-up={settings['warm_up_s']}s", f"--duration={settings['duration_s']}s")
     for group, own in groups.items():
         for case in own:

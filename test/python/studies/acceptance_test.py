@@ -13,7 +13,7 @@ import yaml
 
 from neural_consensus.sweep.runner import Runner
 from workflow.acceptance.goals import verdicts_of
-from workflow.acceptance.runs import COLUMNS, Trial, scores_of_trials, trials_of_faults
+from workflow.acceptance.runs import COLUMNS, Trial, healthy_trials, scores_of_trials, trials_of_faults
 from workflow.models.card import header_of
 from workflow.models.recipes import training_of
 from workflow.shared.presets import case_of
@@ -51,6 +51,13 @@ class Verdicts(unittest.TestCase):
             verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
             self.assertEqual((verdict.new, verdict.misses_goal, verdict.is_worse),
                              (sum(new) / 4, misses_goal, is_worse), new)
+
+    def test_the_worst_healthy_case_may_be_a_standard_one(self):
+        settings = yaml.safe_load((ROOT / "workflow/acceptance/settings.yaml").read_text())["acceptance"]
+        rows = [(trial.group, trial.case.name, 1, side, "baseless", 60 * (trial.case.name == "shifting"), 1)
+                for trial in healthy_trials(settings, range(1, 2)) for side in ("shipped", "new")]
+        missed = [each for each in verdicts_of(pd.DataFrame(rows, columns=COLUMNS)) if each.misses_goal]
+        self.assertEqual([(each.worst_case, each.new) for each in missed], [("shifting", 60)])
 
 
 class ShippedModels(unittest.TestCase):
