@@ -81,6 +81,7 @@ rule train_model:
         build=BUILD,
         training=lambda wildcards: recipes.training_with_forecast(MODELS[wildcards.models], wildcards.shipped),
         data=shards_as_data,
+    threads: CORES  # It uses one, but holds all rows in memory, so no second training may run beside it.
     message:
         "Training {output.model}"
     shell:
