@@ -9,6 +9,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
       COMMAND ${CMAKE_COMMAND} -D "program=$<TARGET_FILE:${target}>" -D "prefix=${prefix}"
               -D "list=${list}" -D "properties=${ARGN}" -P "${CMAKE_CURRENT_FUNCTION_LIST_FILE}"
       BYPRODUCTS "${list}" VERBATIM)
+    set_property(TARGET ${target} APPEND PROPERTY LINK_DEPENDS "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/extensive.cmake")
     file(WRITE "${CMAKE_CURRENT_BINARY_DIR}/${target}-include.cmake"
          "if(EXISTS \"${list}\")\n  include(\"${list}\")\nelse()\n"
          "  add_test(${prefix}.${target}-is-not-built ${target}-is-not-built)\nendif()\n")
@@ -17,6 +18,15 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   endfunction()
   return()
 endif()
+
+cmake_minimum_required(VERSION 3.21)
+include("${CMAKE_CURRENT_LIST_DIR}/extensive.cmake")
+
+# nc_list_test(<name> <filter> <further properties>)
+macro(nc_list_test name filter more)
+  string(APPEND text "add_test([==[${name}]==] [==[${program}]==] [==[--gtest_filter=${filter}]==])\n"
+                     "set_tests_properties([==[${name}]==] PROPERTIES ${properties} ${more})\n")
+endmacro()
 
 execute_process(COMMAND "${program}" --gtest_list_tests OUTPUT_VARIABLE tests RESULT_VARIABLE failed)
 if(failed)
@@ -27,8 +37,17 @@ string(REPLACE ";" " " tests "${tests}")
 string(REGEX MATCHALL "(^|\n)[^ \n]+\\.(\n|  #)" suites "${tests}")
 foreach(suite IN LISTS suites)
   string(REGEX REPLACE "^\n?([^ \n]+)\\..*" "\\1" suite "${suite}")
-  set(name "[==[${prefix}.${suite}]==]")
-  string(APPEND text "add_test(${name} [==[${program}]==] [==[--gtest_filter=${suite}.*]==])\n"
-                     "set_tests_properties(${name} PROPERTIES ${properties})\n")
+  set(test "${prefix}.${suite}")
+  nc_extensive_cases(cases ${test})
+  if(test IN_LIST nc_extensive)
+    nc_list_test(${test} "${suite}.*" "LABELS all")
+  elseif(cases)
+    list(TRANSFORM cases PREPEND "${suite}.")
+    list(JOIN cases ":" cases)
+    nc_list_test(${test} "${suite}.*-${cases}" "")
+    nc_list_test(${test}.extensive "${cases}" "LABELS all")
+  else()
+    nc_list_test(${test} "${suite}.*" "")
+  endif()
 endforeach()
 file(WRITE "${list}" "${text}")

@@ -33,7 +33,7 @@ foreach(source IN LISTS sources)
       continue()
     endif()
   endif()
-  add_executable(${target} "compatibility/${source}")
+  add_executable(${target} EXCLUDE_FROM_ALL "compatibility/${source}")
   set_target_properties(${target} PROPERTIES
     OUTPUT_NAME "${name}" RUNTIME_OUTPUT_DIRECTORY "${older}/${folder}")
   target_link_libraries(${target} PRIVATE ${module_library} ${radios})
@@ -62,4 +62,11 @@ endif()
 if(TARGET neural-consensus-hdf5)
   target_compile_definitions(nc-test-compatibility PRIVATE NC_HAVE_HDF5)
 endif()
-add_dependencies(nc-test-compatibility ${older_examples})
+
+# A test builds the examples, so that the quick tests do without them.
+add_test(NAME compatibility.build-examples
+         COMMAND ${CMAKE_COMMAND} --build "${CMAKE_BINARY_DIR}" --parallel 1 --target ${older_examples})
+set_tests_properties(compatibility.build-examples PROPERTIES FIXTURES_SETUP older-examples COST 100)
+file(CONFIGURE OUTPUT "${older}/fixture.cmake" CONTENT
+     "set_tests_properties(compatibility.OlderExamples PROPERTIES FIXTURES_REQUIRED older-examples)\n")
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES "${older}/fixture.cmake")
