@@ -10,7 +10,6 @@ from neural_consensus.adapt.decisions import probe_of
 from neural_consensus.adapt.paired import SIGNIFICANCE, paired
 from neural_consensus.adapt.parts import Trial
 from neural_consensus.adapt.report import Row, is_replayed, rows_of, sentence_of, table_of
-from neural_consensus.adapt.workshop import TEST
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.texts import code, markdown, without_markup
 
@@ -36,8 +35,7 @@ def section_of(part: str, trial: Trial, target: float) -> Iterator[str]:
                          *([*row.cells(trial.scores), *own.values()] for row, own in zip(rows, evidence))])
     if not (probe := probe_of(trial.scores)).empty:
         yield ""
-        probes = "both probes" if trial.stage is TEST else "the probe"
-        yield from markdown([[f"correct diagnoses in {probes}", *probe.columns],
+        yield from markdown([["correct diagnoses in the probe", *probe.columns],
                              *(list(map(str, kind)) for kind in probe.itertuples())])
 
 

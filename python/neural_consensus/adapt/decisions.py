@@ -75,21 +75,33 @@ def probe_of(scores: pd.DataFrame) -> pd.DataFrame:
     return table.assign(faults=kinds.size().groupby(level=0).max()).astype(int)
 
 
-def harms_of_classifier(scores: pd.DataFrame) -> Iterator[str]:
+def vetoes_of(probe: pd.DataFrame, of_choice: pd.DataFrame) -> Iterator[str]:
+    """Kinds that models often miss vary by chance, so the final test also counts the faults and losses of the
+    choice's probe. The gains there do not count, since they may be why the candidate was chosen."""
+    earlier = of_choice.reindex(probe.index, fill_value=0)
+    lost = probe[BEFORE] - probe[AFTER]
+    lost_in_both = lost + (earlier[BEFORE] - earlier[AFTER]).clip(lower=0)
+    has_veto = ((lost > MOST_LOST) & (lost > MOST_LOST_SHARE * probe.faults)
+                & (lost_in_both > MOST_LOST_SHARE * (probe.faults + earlier.faults)))
+    for kind, before, after, faults in probe[has_veto].itertuples():
+        yield f"it diagnoses {after} of {faults} {kind} faults instead of {before}"
+
+
+def harms_of_classifier(scores: pd.DataFrame, of_choice: pd.DataFrame) -> Iterator[str]:
     for where, own in dict([*networks_of(scores), ("", scores)]).items():
         for figure in NO_WORSE:
             change = paired(own, figure)
             if change.is_significant and gain_of(figure, change) < 0:
                 yield f"{where}{in_words(figure, change)} significantly"
-        for kind, before, after, faults in probe_of(own).itertuples():
-            if before - after > max(MOST_LOST, MOST_LOST_SHARE * faults):
-                yield f"{where}it diagnoses {after} of {faults} {kind} faults instead of {before}"
+        earlier = of_choice[of_choice.network.isin(own.network)]
+        yield from (where + veto for veto in vetoes_of(probe_of(own), probe_of(earlier)))
 
 
-def on_classifier(scores: pd.DataFrame) -> Decision:
+def on_classifier(scores: pd.DataFrame, of_choice: pd.DataFrame | None = None) -> Decision:
+    """The final test also has the scores of the choice."""
     changes = {figure: paired(scores, figure) for figure in OF_CLASSIFIER}
     setbacks = setbacks_in(changes)
-    if harm := next(harms_of_classifier(scores), ""):
+    if harm := next(harms_of_classifier(scores, scores[:0] if of_choice is None else of_choice), ""):
         return Decision(harm, is_harmful=True)
     seeds, faults = scores.seed.nunique(), changes[DIAGNOSED].out_of
     if (times := max(LEAST_SEEDS / seeds, LEAST_FAULTS / max(faults, 1))) > 1:

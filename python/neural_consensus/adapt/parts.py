@@ -15,7 +15,7 @@ from neural_consensus.adapt.changes import AFTER, BEFORE, pooled
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, TEST, Stage, Workshop
 from neural_consensus.compare.runs import Run, Sample
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY, OF_KIND
+from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
 
 FORECAST, CLASSIFIER = "forecast", "classifier"
 FINE_TUNED, HALFWAY = "fine-tuned", "halfway back"
@@ -141,10 +141,8 @@ class Classifier(Part):
         return min(trials, key=rank)
 
     def final_test(self, chosen: Trial, model: Path) -> Trial:
-        """Its veto counts both probes. One alone has too few faults of a kind that models often miss."""
-        first_probe = chosen.scores[chosen.scores.figure.str.startswith(OF_KIND)]
-        scores = pd.concat([super().final_test(chosen, model).scores, first_probe])
-        return self.trial_of(TEST, chosen.candidate, scores)
+        trial = super().final_test(chosen, model)
+        return trial._replace(decision=decisions.on_classifier(trial.scores, chosen.scores))
 
 
 class Forecast(Part):

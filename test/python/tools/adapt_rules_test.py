@@ -109,15 +109,15 @@ class Rules(unittest.TestCase):
                               (classifier(false=QUIET, links=(0, 0)), "0 of 6 slow-link")]:
             self.assertRegex(decisions.contradiction(choice, decisions.on_classifier(scores)), words)
 
-    def test_the_final_veto_counts_both_probes(self):
-        """Each probe has six slow links, which the original finds."""
-        for found_in_choice, found_in_test, veto in [(6, 4, ""), (4, 6, ""), (6, 3, "9 of 12 slow-link"),
-                                                     (4, 5, "9 of 12 slow-link")]:
-            self.assertRegex(final_veto(6, (6, found_in_choice), (6, found_in_test)), veto or "^$")
-
-    def test_chance_in_one_probe_is_no_veto_for_a_kind_that_the_original_often_misses(self):
-        self.assertEqual(final_veto(24, (9, 9), (9, 6)), "")
-        self.assertIn("12 of 48 slow-link faults instead of 18", final_veto(24, (9, 9), (9, 3)))
+    def test_the_final_veto_lapses_if_both_probes_together_lose_at_most_a_tenth(self):
+        for links, in_choice, in_test, veto in [(24, (9, 8), (9, 6), "^$"),
+                                                (24, (9, 7), (9, 6), "6 of 24 slow-link faults instead of 9"),
+                                                (24, (9, 20), (9, 4), "4 of 24"),
+                                                (6, (6, 4), (6, 5), "^$"),
+                                                (6, (6, 6), (6, 3), "3 of 6"),
+                                                (6, (2, 6), (6, 0), "0 of 6")]:
+            with self.subTest(in_choice=in_choice, in_test=in_test):
+                self.assertRegex(final_veto(links, in_choice, in_test), veto)
 
     def test_equal_models_rarely_differ_even_if_errors_come_in_bursts(self):
         draws = np.random.default_rng(1)
