@@ -52,12 +52,17 @@ declare -A may=(
   [main]="ns3 options real replay report scenario"
 )
 
-declare -A owner exported
+declare -A owner exported path_of
 for folder in $(find model topology helper programs -regex '.*\.\(h\|cc\)' -printf '%h\n' | sort -u); do
   if [ -z "${may[${folder##*/}]+known}" ]; then
     echo "$folder is a folder that scripts/check-layers.sh has no rule for"
     exit 1
   fi
+  if [ -n "${path_of[${folder##*/}]:-}" ]; then
+    echo "$folder and ${path_of[${folder##*/}]} have one name, but each needs a rule of its own"
+    exit 1
+  fi
+  path_of[${folder##*/}]=$folder
   for header in "$folder"/*.h; do
     [ -e "$header" ] && owner[${header##*/}]=${folder##*/}
   done
