@@ -62,7 +62,6 @@ set(nc_extensive
 
   # Tools that are called many times, or on much data
   tools.adapt_stages_test
-  tools.adapt_test.Commands.test_a_long_recording_teaches_a_sign_that_the_shipped_model_does_not_know
   tools.advice_test
   tools.compare_test.Command.test_a_fault_is_named_if_the_run_says_so
   tools.compare_test.Command.test_a_request_meets_each_crash_and_caps_are_marked

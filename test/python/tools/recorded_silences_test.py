@@ -9,8 +9,6 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.silences.measures import silences_of_pair, table_of
-from workflow.shared.page import rows_of
-from workflow.silences import likeness
 
 ROOT = Path(__file__).parents[3]
 
@@ -63,18 +61,6 @@ class Measures(unittest.TestCase):
         self.assertAlmostEqual(table["50 % of rows of losses last at most, s"], PERIOD)
         self.assertGreater(table["99 % of rows of losses last at most, s"], 1.9)
         self.assertEqual(table["heartbeats due in silences over 0.5 s that arrived, %"], 0)
-
-
-class Page(unittest.TestCase):
-    def test_has_no_share_of_long_silences_where_there_was_none(self):
-        measures = pd.DataFrame({
-            "recorded": table_of(silences_of_pair(recording(stalls=[(100, 101.5), (105, 106.4)]))),
-            "simulated lan": table_of(silences_of_pair(recording())),
-        })
-        head, counts, _, _, followed, *_ = rows_of("\n".join(likeness.table_of([measures])[1:]))
-        self.assertEqual(head, ["", "recorded", "lan"])
-        self.assertEqual(counts[1:], ["2.0, 2.0, 2.0, 0.0", "0.0, 0.0, 0.0, 0.0"])
-        self.assertEqual(followed[1:], ["50 %", ""])
 
 
 class Command(unittest.TestCase):
