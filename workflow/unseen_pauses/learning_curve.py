@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Trains the classifier on each amount of data, from the pretrained weights and from scratch. Both ways get
-the same search for their epochs and learning rate."""
+the same search for their epochs and learning rate. From scratch, that search tends to end at its longest
+training, so a further model gets several times as many epochs."""
 
 import itertools
 from pathlib import Path
@@ -13,7 +14,7 @@ from neural_consensus.adapt.recipes import ADAPTED, SCRATCH, of_classifier
 from neural_consensus.adapt.workshop import CHOICE
 from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_SECONDS
 from workflow.shared.presets import Settings, write_page, write_tables
-from workflow.unseen_pauses.points import SHIPPED, Origin, Point, classifier_of, points_of
+from workflow.unseen_pauses.points import LONGER, SHIPPED, Origin, Point, classifier_of, points_of
 from workflow.unseen_pauses.report import draw
 from workflow.unseen_pauses.savings import rows_of
 
@@ -38,6 +39,11 @@ def trained(part: Classifier, recipes: pd.DataFrame, trainings: int) -> dict[Ori
     return {Origin(way, minutes): list(itertools.islice(files, trainings)) for way in recipes.way}
 
 
+def trained_longer(part: Classifier, recipes: pd.DataFrame, times: float) -> list[Path]:
+    tuned = recipes.set_index("way").loc[SCRATCH]
+    return part.train_with([of_classifier(SCRATCH, part.workshop.minutes, times * tuned.length, tuned.rate)])
+
+
 def main(snakemake: Any) -> None:
     settings, picture = snakemake.params.settings, Path(snakemake.output.picture)
     points: list[Point] = []
@@ -55,6 +61,9 @@ def main(snakemake: Any) -> None:
         for minutes in settings["minutes"]:
             models |= trained(part.with_minutes(minutes), best, settings["trainings"])
         points += points_of(name, part, models)
+        longer = {Origin(LONGER, each): trained_longer(part.with_minutes(each), best, settings["longer"])
+                  for each in settings["minutes"]}
+        points += points_of(name, part, longer)
     table = pd.DataFrame(points)
     write_tables(picture.parent, {
         "learning_curve.csv": table.drop(columns="kept").rename(columns={"recording": "deployment"}),

@@ -12,6 +12,7 @@ from neural_consensus.compare.figures import FIGURES, estimate_of
 from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
 
 ORIGINAL, SHIPPED = "trained without pauses", "shipped"
+LONGER = "from scratch, trained longer"
 
 
 class Origin(NamedTuple):

@@ -11,7 +11,7 @@ from neural_consensus.compare.figures import Estimate
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
 from neural_consensus.plot_style import COLOURS, plain, plt, save
-from workflow.unseen_pauses.points import ORIGINAL, SHIPPED
+from workflow.unseen_pauses.points import LONGER, ORIGINAL, SHIPPED
 
 TITLES = {FALSE_WHEN_HEALTHY: "false incidents in a healthy hour",
           DIAGNOSED: "share of faults diagnosed correctly"}
@@ -41,6 +41,9 @@ def draw_panel(axes: Any, points: pd.DataFrame) -> None:
         axes.plot(shift * minutes, means.to_numpy(), "o-", color=colour, label=LABELS[model])
         low, high = (own.value, own.value) if is_repeated(points) else (own.low, own.high)
         axes.vlines(shift * minutes, low.min(), high.max(), color=colour, linewidth=1)
+    if not (longer := points[points.model == LONGER]).empty:
+        axes.plot(longer.minutes.to_numpy(), longer.value.to_numpy(), "o--", color=COLOURS[1],
+                  markerfacecolor="white", label=LONGER)
     axes.set(xscale="log", xlim=(minutes.min() / 1.4, minutes.max() * 1.4))
     axes.set_xticks(minutes, [f"{each:g}" for each in minutes])
     axes.minorticks_off()

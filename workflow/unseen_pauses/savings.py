@@ -7,6 +7,7 @@ import pandas as pd
 from neural_consensus.adapt.decisions import NAMES
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH
 from neural_consensus.compare.scoring.diagnoses import DIAGNOSED
+from workflow.unseen_pauses.points import LONGER
 
 
 def factor_of(minutes: float, errors: float, scratch: pd.Series) -> str:
@@ -22,11 +23,13 @@ def factor_of(minutes: float, errors: float, scratch: pd.Series) -> str:
 
 
 def rows_of(points: pd.DataFrame) -> list[list[str]]:
+    """At each size, the better training from scratch counts."""
     sizes = sorted(set(points.minutes[points.model == ADAPTED]))
     rows = [["deployment", "to match the", *(f"of {minutes:g} minutes" for minutes in sizes)]]
     for (deployment, figure), own in points.groupby(["recording", "figure"], sort=False):
         means = own.groupby(["model", "minutes"]).value.mean()
         errors = 1 - means if figure == DIAGNOSED else means
+        scratch = errors.unstack().reindex([SCRATCH, LONGER]).min().loc[sizes]
         rows.append([deployment, NAMES[figure],
-                     *(factor_of(minutes, errors[ADAPTED][minutes], errors[SCRATCH]) for minutes in sizes)])
+                     *(factor_of(minutes, errors[ADAPTED][minutes], scratch) for minutes in sizes)])
     return rows

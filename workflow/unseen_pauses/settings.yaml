@@ -23,6 +23,7 @@ unseen_pauses_smoke:
 learning_curve:
   minutes: [4, 15, 60] # of training data
   trainings: 3 # of each point
+  longer: 4 # one more model from scratch gets so many times the tuned epochs
   options: --seed=601 # of the tool adapt
   networks: # further options; "" leaves one out
     shifting: --topology=shifting

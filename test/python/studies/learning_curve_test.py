@@ -20,6 +20,14 @@ class Savings(unittest.TestCase):
                                   columns=["recording", "figure", "model", "minutes", "value"])
             self.assertEqual(rows_of(points)[1][2:], expected)
 
+    def test_the_better_training_from_scratch_counts(self):
+        curves = {"adapted": (0.6, 0.7, 0.8), "from scratch": (0.3, 0.4, 0.8),
+                  "from scratch, trained longer": (0.2, 0.6, 0.7)}
+        points = pd.DataFrame([("lan", "faults_named", model, *point) for model, values in curves.items()
+                               for point in zip((1, 4, 16), values)],
+                              columns=["recording", "figure", "model", "minutes", "value"])
+        self.assertEqual(rows_of(points)[1][2:], ["4", "2", "no saving"])
+
 
 if __name__ == "__main__":
     unittest.main()
