@@ -65,14 +65,21 @@ measurements:
     page: results-classes.md
     tables: {lockbox/defaults/tables.md: [lockbox]}
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
+  learning_curve:
+    command: scripts/workflow.sh learning_curve
+    minutes: 95
+    parts: [vitals.forecast, vitals.classifier]
+    reference: classes
+    page: results-transfer.md
+    tables: {learning_curve/tables.md: [data-saved]}
+    files: {learning_curve/learning_curve.png: images/learning_curve.png}
   unseen_pauses:
     command: scripts/workflow.sh unseen_pauses
-    minutes: 50
+    minutes: 31
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results-transfer.md
     tables: {unseen_pauses/tables.md: [unseen_pauses]}
-    files: {unseen_pauses/unseen_pauses.png: images/unseen_pauses.png}
   radios:
     command: scripts/workflow.sh radios
     minutes: 45
