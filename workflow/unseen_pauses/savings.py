@@ -25,7 +25,7 @@ def factor_of(minutes: float, errors: float, scratch: pd.Series) -> str:
 def rows_of(points: pd.DataFrame) -> list[list[str]]:
     """At each size, the better training from scratch counts."""
     sizes = sorted(set(points.minutes[points.model == ADAPTED]))
-    rows = [["deployment", "to match the", *(f"of {minutes:g} minutes" for minutes in sizes)]]
+    rows = [["deployment", "figure", *(f"fine-tuned on {minutes:g} min" for minutes in sizes)]]
     for (deployment, figure), own in points.groupby(["recording", "figure"], sort=False):
         means = own.groupby(["model", "minutes"]).value.mean()
         errors = 1 - means if figure == DIAGNOSED else means

@@ -15,7 +15,8 @@ from neural_consensus.texts import code, markdown, without_markup
 
 NOTE = ("Elsewhere the model may be worse than the original. Each table below sets a candidate beside the "
         f"model from which it was trained. A change is significant if p is below {SIGNIFICANCE}, or if it "
-        "exceeds its 95 % margin.")
+        "exceeds its 95 % margin. A loss in the test's probe is no veto if that kind of fault loses at most "
+        "a tenth in both probes together.")
 
 
 def evidence_of(row: Row, trial: Trial) -> dict[str, str]:

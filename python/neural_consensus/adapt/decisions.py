@@ -132,7 +132,8 @@ def harms_of_forecast(scores: pd.DataFrame, target: float) -> Iterator[str]:
         # One bad seed widens the interval, so a significant rise to well over the target counts, too.
         has_risen = errors.is_significant and errors.after > max(errors.before, 2 * target)
         if has_risen or misses_target(own, AFTER, target):
-            yield f"{where}{errors.after:.1f} false positives per pair-hour exceed the target of {target:g}"
+            yield (f"{where}the candidate's {errors.after:.1f} false positives per pair-hour exceed the "
+                   f"target of {target:g}")
         if time.is_significant and time.after > time.before and errors.before <= target:
             yield f"{where}the cluster detects crashes significantly later"
 
