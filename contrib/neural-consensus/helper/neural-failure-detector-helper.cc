@@ -336,9 +336,14 @@ NeuralFailureDetectorHelper::InstallDetector(const NodeContainer& nodes,
             withKeys.SetDetectorAttribute(attribute, StringValue(given->second));
         }
     }
+    if (named.suspectBy == neural::Decider::FORECAST)
+    {
+        withKeys.SetDetectorAttribute("SuspicionThreshold", DoubleValue(0));
+    }
     const std::string file = neural::ModelFileOf(named);
     choice = withKeys.Choose(nodes);
     choice.name = spec.name;
+    choice.suspectBy = named.suspectBy;
     // A threshold of 0 chooses the file as any other does, but Choose() takes it for none.
     choice.model = named.threshold == choice.threshold ? named.model : file;
     const auto load = isLstm ? neural::LoadLstm : neural::LoadScorer;

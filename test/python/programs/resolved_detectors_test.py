@@ -105,6 +105,19 @@ RECORDS = {
     f"--detector=lstm:model={LSTM_VITALS},mistakes=3 {SET}SuspicionThreshold=0.5":
         Record(LSTM_VITALS, "vitals", "silences"),
 
+    "--detector=neural:suspect-by=classifier": Record(VITALS, "vitals", "classifier"),
+    f"--detector=neural:suspect-by=classifier {SET}Mistakes=3": Record(VITALS, "vitals", "classifier"),
+    f"--detector=neural:suspect-by=forecast {SET}SuspicionThreshold=0.5": by_forecast(VITALS, "vitals"),
+    "--detector=neural:suspect-by=forecast,model=own.ncm": by_forecast("own.ncm", "core", "own"),
+    "--detector=neural:suspect-by=forecast,model=mine.py": by_forecast("mine.py", "core", "shipped", CORE),
+    "--detector=lstm:suspect-by=classifier": Record(LSTM_VITALS, "vitals", "classifier"),
+    "--detector=lstm:suspect-by=classifier,threshold=0.7": Record(LSTM_VITALS, "vitals", "classifier"),
+    f"--detector=lstm:suspect-by=forecast {SET}SuspicionThreshold=0.5": by_forecast(LSTM_VITALS, "vitals"),
+    f"--detector=lstm:model={LSTM},suspect-by=forecast": by_forecast(LSTM, "core"),
+    f"--detector=lstm:model={LSTM},suspect-by=forecast,mistakes=30": by_forecast(LSTM, "core"),
+    f"--detector=neural:model={LSTM},suspect-by=classifier": Record(LSTM, "core", "classifier"),
+    "--act-on=lstm:suspect-by=forecast --profile=core": by_forecast(LSTM, "core"),
+
     "--detector=alert-rules": Record(None, "vitals", "timeout"),
     f"--detector=alert-rules {SET}Forecast=own.ncm {SET}Mistakes=3": Record(None, "vitals", "timeout"),
 
@@ -123,6 +136,9 @@ REFUSALS = {
     "--detector=lstm:model=mine.py": "expected the type lstm-autoencoder",
     "--detector=lstm:mistakes=3 --profile=core": "no key mistakes, since its classifier decides",
     "--detector=lstm:forecast=own.ncm,threshold=0.5": "no key forecast, since its classifier decides",
+    "--detector=lstm:suspect-by=timeout": "is not suspect-by=forecast or suspect-by=classifier",
+    "--detector=neural:suspect-by=forecast,threshold=0.5": "no key threshold, which belongs to the classifier",
+    "--detector=neural:suspect-by=classifier,mistakes=3": "no key mistakes, which belongs to the forecast",
     "--detector=alert-rules --profile=core": "expected --profile=vitals",
 }
 

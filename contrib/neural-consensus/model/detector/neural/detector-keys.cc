@@ -5,6 +5,7 @@
 #include "model/codec/text-values.h"
 
 #include <stdexcept>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -51,7 +52,30 @@ CheckModelKey(const DetectorChoice& choice, const KeySource& source)
     }
 }
 
-/** Checks a key other than `model` and `threshold`. */
+/** @return the value of `suspect-by`; refuses keys that only the other network would use */
+Decider
+ReadSuspectBy(const detection::DetectorParameters& keys, const KeySource& source)
+{
+    const std::string& value = keys.at("suspect-by");
+    if (value != "forecast" && value != "classifier")
+    {
+        RefuseKey(source, "suspect-by=" + value, "suspect-by=forecast or suspect-by=classifier");
+    }
+    const bool isForecast = value == "forecast";
+    for (const auto& [key, isOfForecast] :
+         {std::pair{"forecast", true}, {"mistakes", true}, {"threshold", false}})
+    {
+        if (keys.count(key) > 0 && isOfForecast != isForecast)
+        {
+            throw std::invalid_argument(source.name + ": suspect-by=" + value + " takes no key " +
+                                        key + ", which belongs to the " +
+                                        (isOfForecast ? "forecast" : "classifier"));
+        }
+    }
+    return isForecast ? Decider::FORECAST : Decider::CLASSIFIER;
+}
+
+/** Checks a key other than `model`, `threshold` and `suspect-by`. */
 void
 CheckKeyValue(const std::string& detector,
               const std::string& key,
@@ -89,7 +113,8 @@ CheckKeyValue(const std::string& detector,
     {
         throw std::invalid_argument(
             source.name + ": " + detector + " has no key '" + key +
-            "', expected model, forecast, threshold, mistakes, timeout, classes, false-alarms" +
+            "', expected model, suspect-by, forecast, threshold, mistakes, timeout, classes, "
+            "false-alarms" +
             source.furtherKeys + " or an attribute of ns3::NeuralFailureDetector as an option");
     }
 }
@@ -113,6 +138,10 @@ ReadDetectorKeys(const detection::DetectorSpec& spec,
         choice.threshold =
             ReadKeyNumber(source, keys.at("threshold"), 0, 1, "a threshold from 0 to 1");
     }
+    if (keys.count("suspect-by") > 0)
+    {
+        choice.suspectBy = ReadSuspectBy(keys, source);
+    }
     CheckModelKey(choice, source);
     for (const auto& [key, value] : keys)
     {
@@ -129,7 +158,7 @@ ReadDetectorKeys(const detection::DetectorSpec& spec,
                 source.name + ": " + spec.name +
                 " takes either a forecast, or a threshold at which the classifier decides");
         }
-        if (key != "model" && key != "threshold")
+        if (key != "model" && key != "threshold" && key != "suspect-by")
         {
             CheckKeyValue(spec.name, key, value, source);
         }

@@ -27,7 +27,8 @@ struct KeySource
  * @param spec of `neural` or `lstm`
  * @param choice what applies to a detector without keys
  * @param source for messages
- * @return the choice with the detector's name, and with its keys `model` and `threshold`
+ * @return the choice with the detector's name, and with its keys `model`, `threshold` and
+ *         `suspect-by`
  * @throws std::invalid_argument in one line, for an unknown key or a bad value
  * @throws std::runtime_error if a file that the keys depend on cannot be read
  */

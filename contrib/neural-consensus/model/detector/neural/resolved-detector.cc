@@ -31,6 +31,17 @@ OffersForecast(const std::string& model, const std::string& name)
     return name == LSTM_DETECTOR ? stored.forecastDecides : stored.forecast.has_value();
 }
 
+/** @return the forecast of a detector that has to have one: a named one, its model's, or ours */
+std::string
+AnyForecast(const DetectorChoice& choice, const std::string& model)
+{
+    if (choice.forecast)
+    {
+        return *choice.forecast;
+    }
+    return OffersForecast(model, "neural") ? model : ShippedFile("models/core.ncm");
+}
+
 } // namespace
 
 ResolvedDetector
@@ -39,6 +50,18 @@ ResolveDetector(const DetectorChoice& choice)
     ResolvedDetector detector;
     detector.model = ModelFileOf(choice);
     detector.profile = choice.profile;
+    if (choice.suspectBy == Decider::FORECAST)
+    {
+        detector.decider = Decider::FORECAST;
+        detector.forecast = AnyForecast(choice, detector.model);
+        detector.origin = OriginOfForecast(detector.forecast);
+        return detector;
+    }
+    if (choice.suspectBy == Decider::CLASSIFIER)
+    {
+        detector.scorerDecidesAlone = true;
+        return detector;
+    }
     const bool isLstm = choice.name == LSTM_DETECTOR;
     if (IsAlertRules(choice.name) || (isLstm && !OffersForecast(detector.model, choice.name)))
     {
@@ -73,8 +96,9 @@ ModelFileOf(const DetectorChoice& choice)
     }
     if (choice.name == LSTM_DETECTOR)
     {
-        // A threshold asks for the LSTM that was trained to decide by itself.
-        const bool seesVitals = choice.profile == Profile::VITALS && !choice.threshold;
+        // A threshold alone asks for the LSTM that was trained to decide by itself.
+        const bool seesVitals =
+            choice.profile == Profile::VITALS && (!choice.threshold || choice.suspectBy);
         return ShippedFile(seesVitals ? "models/lstm-vitals.ncm" : "models/lstm.ncm");
     }
     return ShippedFile("models/" + ProfileNames()[static_cast<std::size_t>(choice.profile)] +

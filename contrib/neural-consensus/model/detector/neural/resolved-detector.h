@@ -30,6 +30,7 @@ struct DetectorChoice
     std::optional<std::string> forecast; //!< unset: that of the model; empty: none
     std::optional<double> threshold;     //!< SuspicionThreshold, if the user has given it
     double mistakes{0};                  //!< Mistakes
+    std::optional<Decider> suspectBy{};  //!< FORECAST or CLASSIFIER, which overrules the above
 };
 
 /** What a DetectorChoice comes to. */
