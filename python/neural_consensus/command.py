@@ -11,39 +11,53 @@ from pathlib import Path
 from neural_consensus import __version__, programs
 from neural_consensus.importers.program import stop
 
-# By name the module of a tool, or nothing for a C++ program, and what it does.
-TOOLS = {
-    "consensus-scenario": ("", "simulate Raft or Tendermint with faults and failure detectors"),
-    "compare": ("compare.main", "compare the neural detectors with timeouts on your network"),
-    "adapt": ("adapt.main", "adapt the neural detector to your network, if that makes it better"),
-    "sweep": ("sweep.main", "simulate all combinations of options in a file, and draw them"),
-    "election-trials": ("", "measure how long Raft is without a leader"),
-    "timeline": ("timeline", "draw a run, server by server"),
-    "run-report": ("", "show runs or a sweep in a browser"),
-    "check-history": ("", "check whether a history of client operations is linearizable"),
-    "watch-hosts": ("", "exchange heartbeats with hosts, record them, and say which are silent"),
-    "measure-network": ("measure_network", "ping hosts, and print a network or a recording"),
-    "recommend-timeouts": ("timeouts.main", "say which timeouts suit a cluster, from measurements"),
-    "replay-detectors": ("", "run failure detectors on a recording of heartbeats"),
-    "compare-silences": ("compare_silences", "compare recorded and simulated gaps between heartbeats"),
-    "import-network": ("import_network", "convert a topology, latencies or pings into a network"),
-    "import-recording": ("import_recording", "convert probes or pings into a recording"),
-    "import-pauses": ("import_pauses", "convert the log of a JVM into a table of pauses"),
-    "import-history": ("import_history", "convert a history of Jepsen"),
-    "train-detector": ("", "train the classifier of a neural failure detector"),
-    "train-forecast": ("", "train the forecast of a neural failure detector"),
-    "adapt-detector": ("", "fine-tune a model on recorded runs, without a test"),
-    "evaluate-detector": ("", "score the classifier of a neural failure detector"),
+# By group and name, the module of a tool, or nothing for a C++ program, and what it does.
+GROUPS = {
+    "Main tools": {
+        "consensus-scenario": ("", "simulate Raft or Tendermint with faults and failure detectors"),
+        "compare": ("compare.main", "compare the neural detectors with timeouts on your network"),
+        "adapt": ("adapt.main", "adapt the neural detector to your network, if that makes it better"),
+        "sweep": ("sweep.main", "simulate all combinations of options in a file, and draw them"),
+    },
+    "Look at a run": {
+        "timeline": ("timeline", "draw a run, server by server"),
+        "run-report": ("", "show runs or a sweep in a browser"),
+        "check-history": ("", "check whether a history of client operations is linearizable"),
+    },
+    "Train and score models": {
+        "train-detector": ("", "train the classifier of a neural failure detector"),
+        "train-forecast": ("", "train the forecast of a neural failure detector"),
+        "adapt-detector": ("", "fine-tune a model on recorded runs, without a test"),
+        "evaluate-detector": ("", "score the classifier of a neural failure detector"),
+    },
+    "Further experiments": {
+        "replay-detectors": ("", "run failure detectors on a recording of heartbeats"),
+        "compare-silences": ("compare_silences", "compare recorded and simulated gaps between heartbeats"),
+        "election-trials": ("", "measure how long Raft is without a leader"),
+    },
+    "Import your files": {
+        "import-network": ("import_network", "convert a topology, latencies or pings into a network"),
+        "import-recording": ("import_recording", "convert probes or pings into a recording"),
+        "import-pauses": ("import_pauses", "convert the log of a JVM into a table of pauses"),
+        "import-history": ("import_history", "convert a history of Jepsen"),
+    },
+    "Real hosts": {
+        "watch-hosts": ("", "exchange heartbeats with hosts, record them, and say which are silent"),
+        "measure-network": ("measure_network", "ping hosts, and print a network or a recording"),
+        "recommend-timeouts": ("timeouts.main", "say which timeouts suit a cluster, from measurements"),
+    },
 }
+TOOLS = {name: tool for tools in GROUPS.values() for name, tool in tools.items()}
 # A checkout has scripts/TOOL.py or scripts/TOOL.sh, which say by this variable or a link what they are
 # called.
 CALLED = "NEURAL_CONSENSUS_CALLED"
 
 
 def listing() -> str:
-    lines = [f"  {name:20}{about}" for name, (_, about) in TOOLS.items()]
-    return "\n".join(["Usage: neural-consensus TOOL [OPTION...]", "", "Tools:", *lines, "",
-                      "Each tool has --help and --version, and so has this command."])
+    lines = ["Usage: neural-consensus TOOL [OPTION...]"]
+    for group, tools in GROUPS.items():
+        lines += ["", f"{group}:", *(f"  {name:20}{about}" for name, (_, about) in tools.items())]
+    return "\n".join([*lines, "", "Each tool has --help and --version, and so has this command."])
 
 
 def run_module(module: str) -> None:

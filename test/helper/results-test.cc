@@ -184,6 +184,23 @@ TEST_F(Results, AChainThatStopsBeforeTheSimulatorHasNotHalted)
     EXPECT_GT(Summary("run")["tendermint"]["least_margin"], 0.3);
 }
 
+TEST_F(Results, AProgramPrintsAllTablesIntoAPipeUnlessItAsksForTheBriefForm)
+{
+    for (const auto& [option, words] :
+         {std::pair{"oracle", "Start-up: first commit after"},
+          {"brief", "Raft: 1 election and 0 s of downtime in 5.0 s."}})
+    {
+        const ConsensusTopology topology = BuildTopology({});
+        RaftHelper().InstallServers(topology.Servers());
+        ConsensusResultsHelper(m_folder / option).Enable(option).Install(topology);
+        Simulator::Stop(Seconds(5));
+        Simulator::Run();
+        testing::internal::CaptureStdout();
+        Simulator::Destroy();
+        EXPECT_NE(testing::internal::GetCapturedStdout().find(words), std::string::npos) << option;
+    }
+}
+
 TEST_F(Results, OnlyFilesOfHeartbeatsChangeTheRun)
 {
     const std::set<std::string> leaveTheRun{"report",
@@ -376,7 +393,7 @@ TEST_F(Results, MisuseIsRefusedWithWhatWasExpected)
               "ConsensusResultsHelper");
     EXPECT_EQ(RefusalOf([] {
                   ConsensusResultsHelper("").Enable("pictures");
-              }).rfind("result \"pictures\": expected one of quiet, report, ", 0),
+              }).rfind("result \"pictures\": expected one of brief, verbose, quiet, report, ", 0),
               0U);
 }
 

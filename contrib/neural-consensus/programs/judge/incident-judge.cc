@@ -229,16 +229,18 @@ Judge::Accept(const Incident& incident, const Facts& facts)
     {
         return {incident, "right", "right: " + WordsOf(*best)};
     }
+    JudgedIncident right{incident, "right", "right"};
+    if (const Nanos delay = incident.known - best->incident.span.start; delay >= Nanos{})
+    {
+        right.delay = delay;
+        right.truth = "right, after " + InTenths(delay) + " s";
+    }
     if (incident.failureClass == FailureClass::PRE_FAILURE)
     {
-        return {incident,
-                "right",
-                "right, " + InTenths(*best->crash - incident.known) + " s before the crash"};
+        right.lead = *best->crash - incident.known;
+        right.truth = "right, " + InTenths(*right.lead) + " s before the crash";
     }
-    const Nanos delay = incident.known - best->incident.span.start;
-    return {incident,
-            "right",
-            delay < Nanos{} ? "right" : "right, after " + InTenths(delay) + " s"};
+    return right;
 }
 
 /** Sets an incident that is not right beside the fact that explains it best. */
@@ -330,6 +332,7 @@ Judge::Notice(const Ruling& spell, JudgedIncident& row)
     {
         std::optional<Nanos>& until = m_accounts[fact].noticedUntil;
         until = std::max(until.value_or(Nanos{}), spell.judged.incident.span.end);
+        row.concerns.insert(fact->faults.begin(), fact->faults.end());
         if (!fact->due.IsEmpty())
         {
             row.faults.insert(fact->faults.begin(), fact->faults.end());
@@ -349,6 +352,7 @@ Judge::Missed()
         {
             missed.push_back({fact.incident, "missed", "missed: " + WordsOf(fact), fact.faults});
             missed.back().incident.span = rest.Hull();
+            missed.back().concerns = fact.faults;
         }
     }
     return missed;

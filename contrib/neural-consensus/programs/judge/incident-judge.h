@@ -17,6 +17,10 @@ struct JudgedIncident
     std::string truth;              //!< the outcome with its details, as "right, after 0.6 s"
     std::set<std::size_t> faults{}; //!< that it accounts for, by their places in the log
     bool isBaseless{false};         //!< no fault or natural silence explains it, or one spell
+    std::set<std::size_t>
+        concerns{};               //!< as `faults`, and also those that were too weak to be missed
+    std::optional<Nanos> delay{}; //!< of a right incident, from its fault until it was known
+    std::optional<Nanos> lead{};  //!< of a right warning, from then until the crash
 
     bool IsMissed() const
     {

@@ -55,6 +55,7 @@ MeasureClients(const RunRecord& record,
         ++figures.operations;
         figures.answered += request.isAnswered ? 1 : 0;
         const bool isOpen = !request.isAnswered && request.call + request.waited >= end;
+        figures.underWay += isOpen ? 1 : 0;
         const faults::Nanos waited = isOpen ? end - request.call : request.waited;
         if (request.call < from || (isOpen && waited <= longest))
         {

@@ -13,11 +13,12 @@
 namespace ns3
 {
 
-/** How clients fared (doc/evaluation.md). Only the two counts include the start-up. */
+/** How clients fared (doc/evaluation.md). Only the counts include the start-up. */
 struct ClientFigures
 {
     uint64_t operations{0};
     uint64_t answered{0};
+    uint64_t underWay{0};               //!< when the run ended
     std::optional<double> availability; //!< share of the requests that ended which were answered
     std::optional<double> lostShare;    //!< of the time, by requests that wait over the limit
     LatencyRecord latencies;            //!< of one without an answer, for how long it waited

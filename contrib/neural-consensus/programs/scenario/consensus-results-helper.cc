@@ -17,6 +17,7 @@
 #include "ns3/simulator.h"
 #include "ns3/tendermint-application.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <iostream>
 #include <stdexcept>
@@ -168,7 +169,12 @@ ConsensusResultsHelper::ConsensusResultsHelper(std::string folder)
 ConsensusResultsHelper&
 ConsensusResultsHelper::Enable(const std::string& option)
 {
-    std::vector<std::string> known{"quiet"};
+    std::vector<std::string> known{"brief", "verbose", "quiet"};
+    if (std::count(known.begin(), known.end(), option) > 0)
+    {
+        m_printing.insert(option);
+        return *this;
+    }
     for (const RunFile& file : RunFiles())
     {
         if (*file.option != '\0' && known.emplace_back(file.option) == option)
@@ -177,13 +183,7 @@ ConsensusResultsHelper::Enable(const std::string& option)
             return *this;
         }
     }
-    if (option != "quiet")
-    {
-        throw std::invalid_argument("result \"" + option + "\": expected one of " +
-                                    codec::Join(known));
-    }
-    m_quiet = true;
-    return *this;
+    throw std::invalid_argument("result \"" + option + "\": expected one of " + codec::Join(known));
 }
 
 void
@@ -199,7 +199,9 @@ ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
     ScenarioOptions options;
     options.out = m_folder;
     options.files = m_files;
-    options.quiet = m_quiet;
+    options.brief = m_printing.count("brief") > 0;
+    options.verbose = m_printing.count("verbose") > 0;
+    options.quiet = m_printing.count("quiet") > 0;
     options.topology.servers = servers.GetN();
     options.topology.clients = clients.GetN();
     DescribeServers(servers.Get(0), options);

@@ -28,7 +28,7 @@ class ConsensusResultsHelper
      * Asks for a further result. This leaves the run as it is, with one exception: observations,
      * incidents, heartbeat-trace, round-trip-trace and silence-trace install missing heartbeats.
      * @param option of `consensus-scenario`, without dashes: report, pcap, observations and the
-     *        others that name a file; or quiet, to print nothing
+     *        others that name a file; or brief, verbose or quiet, which choose what is printed
      * @throws std::invalid_argument listing the options, if it is none of them
      */
     ConsensusResultsHelper& Enable(const std::string& option);
@@ -44,7 +44,7 @@ class ConsensusResultsHelper
   private:
     std::string m_folder;
     std::set<std::string> m_files;
-    bool m_quiet{false};
+    std::set<std::string> m_printing; //!< brief, verbose or quiet
 };
 
 } // namespace ns3

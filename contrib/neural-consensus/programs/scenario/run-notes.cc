@@ -2,7 +2,6 @@
 #include "run-notes.h"
 
 #include "model/environment/host/nanos.h"
-#include "run-notes.h"
 
 #include <algorithm>
 #include <cmath>
@@ -175,11 +174,21 @@ NotesOn(const RunRecord& record,
                            "does not see loss, delay and lies: see the clients' figures");
     }
     NoteErrorModel(setting, clients, log.faults.empty() ? 1 : outages->uptime.value_or(1), notes);
+    return notes;
+}
+
+std::vector<std::string>
+NotesOnFloors(const RunRecord& record,
+              const RunSpan& span,
+              const RunSetting& setting,
+              const ClusterOutages& outages)
+{
+    std::vector<std::string> notes;
     const std::optional<Time> gap = LongestGapOfWrites(record, span);
     const Time retry = setting.retryTimeout.value_or(Time(0));
     bool isRetryFloor = false;
     bool isGapFloor = false;
-    for (const std::optional<faults::Failover>& failover : outages->failovers)
+    for (const std::optional<faults::Failover>& failover : outages.failovers)
     {
         if (!failover || !failover->isDone)
         {

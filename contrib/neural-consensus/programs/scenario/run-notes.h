@@ -13,9 +13,9 @@ namespace ns3
 
 /**
  * `outages` is null for a protocol without a leader.
- * @return a line for each thing that would mislead a reader of a run's figures: a floor that the
- *         clients set, or the likely reason why no leader was elected. Lines are the same for all
- *         seeds, so that a sweep can say each once.
+ * @return a line for each thing that would mislead a reader of a run's figures, such as the likely
+ *         reason why no leader was elected. Lines are the same for all seeds, so that a sweep can
+ *         say each once.
  */
 std::vector<std::string> NotesOn(const RunRecord& record,
                                  const faults::FaultLog& log,
@@ -23,6 +23,12 @@ std::vector<std::string> NotesOn(const RunRecord& record,
                                  const RunSetting& setting,
                                  const ClientFigures& clients,
                                  const ClusterOutages* outages);
+
+/** @return likewise, a line for each floor that the clients set for the figures of a failover */
+std::vector<std::string> NotesOnFloors(const RunRecord& record,
+                                       const RunSpan& span,
+                                       const RunSetting& setting,
+                                       const ClusterOutages& outages);
 
 /** @return a line for each fault of a relay, and one for planned faults that came too late */
 std::vector<std::string> NotesOnFaults(const faults::FaultPlan& plan,

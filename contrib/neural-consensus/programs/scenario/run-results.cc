@@ -33,6 +33,7 @@
 #include <functional>
 #include <iostream>
 #include <sstream>
+#include <unistd.h>
 #include <utility>
 
 namespace ns3
@@ -48,6 +49,18 @@ LabelSettings(const ConsensusTopology& topology, const ClusterObservation& obser
     settings.delayNoise = ToNanos(observation.PairNoise(topology.Jitter()));
     return settings;
 }
+
+namespace
+{
+
+/** @return whether the closing text is for a person, and not for a script */
+bool
+PrintsBrief(const ScenarioOptions& options)
+{
+    return !options.verbose && (options.brief || isatty(STDOUT_FILENO) == 1);
+}
+
+} // namespace
 
 /** All that listens to the simulation. */
 class RunResults::Recording
@@ -315,7 +328,14 @@ RunResults::Recording::Finish()
         WriteFiles(labels, silences, qos, summary);
     }
     std::ostringstream table;
-    summary.Print(table, m_options.protocol, m_cluster->GetOperations());
+    if (PrintsBrief(m_options))
+    {
+        summary.PrintBrief(table, m_options.protocol, m_cluster->GetOperations());
+    }
+    else
+    {
+        summary.Print(table, m_options.protocol, m_cluster->GetOperations());
+    }
     return {table.str(), AdviceToAdapt(m_options, summary.GetIncidents(), m_observation.Models())};
 }
 
@@ -385,6 +405,41 @@ TryForReport(const std::function<void()>& step)
             << "neural-consensus: report.html is left out, and run-report can write it later: "
             << CauseOf(error) << std::endl;
         return false;
+    }
+}
+
+/** Ends the brief form. */
+void
+PrintPaths(const std::string& folder, bool hasReport, bool hasCaptures)
+{
+    if (!folder.empty())
+    {
+        std::cout << "\nFiles:    " << folder << '\n';
+    }
+    if (hasReport)
+    {
+        std::cout << "Report:   " << folder << "/report.html\n";
+    }
+    if (hasCaptures)
+    {
+        std::cout << "Captures: " << folder
+                  << "/pcap, for Wireshark with the plugin of doc/captures.md\n";
+    }
+}
+
+/** Ends the verbose form. */
+void
+PrintHowToOpen(const std::string& folder, bool hasReport, bool hasCaptures)
+{
+    if (hasCaptures)
+    {
+        std::cout << "\nCaptures with their messages: wireshark -X lua_script:"
+                  << neural::ShippedFile("wireshark/neural-consensus.lua") << ' ' << folder
+                  << "/pcap/server-1-0.pcap\n";
+    }
+    if (hasReport)
+    {
+        std::cout << "\nReport for the browser: " << folder << "/report.html\n";
     }
 }
 
@@ -468,17 +523,15 @@ RunResults::Publish()
         return;
     }
     std::cout << m_closing.table;
-    if (hasCaptures)
+    if (PrintsBrief(m_options))
     {
-        std::cout << "\nCaptures with their messages: wireshark -X lua_script:"
-                  << neural::ShippedFile("wireshark/neural-consensus.lua") << ' ' << m_out
-                  << "/pcap/server-1-0.pcap" << std::endl;
+        PrintPaths(m_out, hasReport, hasCaptures);
     }
-    if (hasReport)
+    else
     {
-        std::cout << "\nReport for the browser: " << m_out << "/report.html" << std::endl;
+        PrintHowToOpen(m_out, hasReport, hasCaptures);
     }
-    std::cout << m_closing.advice;
+    std::cout << m_closing.advice << std::flush;
 }
 
 } // namespace ns3

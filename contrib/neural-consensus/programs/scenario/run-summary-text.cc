@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
-// A run's summary for people: the lines and tables that it ends with.
+// The verbose form of a run's summary. Scripts read these lines and tables, so they stay as they
+// are.
 
 #include "cluster-figures.h"
 #include "model/environment/host/nanos.h"
+#include "plain-words.h"
 #include "print-table.h"
-#include "real-time-summary.h"
 #include "run-summary.h"
 
 #include <algorithm>
@@ -31,18 +32,6 @@ std::string
 Cell(const std::optional<Time>& time)
 {
     return time ? Rounded(time->GetSeconds()) + " s" : "-";
-}
-
-std::string
-Counted(uint64_t count, const std::string& one, const std::string& several)
-{
-    return std::to_string(count) + " " + (count == 1 ? one : several);
-}
-
-std::string
-OutOf(std::size_t part, std::size_t all)
-{
-    return all == 0 ? "-" : std::to_string(part) + " of " + std::to_string(all);
 }
 
 /** "80 % by the shipped forecast, 20 % by the longest wait"; the model has its say even at 0. */
@@ -140,26 +129,10 @@ RunSummary::Print(std::ostream& out,
     }
     const ClientFigures clients = GetClients();
     PrintClients(out, clients);
-    if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
+    for (const std::string& remark :
+         Remarks(operations, Notes(clients, hasLeader ? &outages : nullptr)))
     {
-        out << "Network: " << Counted(partitions, "partition", "partitions")
-            << " that no fault injected, in which servers had no path to each other\n";
-    }
-    if (!m_record.lateness.empty())
-    {
-        out << TellRealTime(m_record) << '\n';
-    }
-    for (const auto& [operation, done, failure] : operations)
-    {
-        if (!done)
-        {
-            out << "Not done: " << ToString(operation) << " ("
-                << (failure.empty() ? "not before the end of the run" : failure) << ")\n";
-        }
-    }
-    for (const std::string& note : Notes(clients, hasLeader ? &outages : nullptr))
-    {
-        out << "Note: " << note << '\n';
+        out << remark << '\n';
     }
     if (!m_qos.GetDetectors().empty())
     {

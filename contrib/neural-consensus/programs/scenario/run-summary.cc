@@ -3,11 +3,14 @@
 #include "model/detector/forecast/false-positive-cost.h"
 #include "model/environment/host/nanos.h"
 #include "model/faults/fault-kind.h"
+#include "plain-words.h"
 #include "programs/truth/fault-history.h"
+#include "real-time-summary.h"
 #include "run-notes.h"
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -134,11 +137,16 @@ RunSummary::GetClients() const
 }
 
 std::vector<std::string>
-RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) const
+RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages, Floors floors) const
 {
     std::vector<std::string> notes =
         NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
     notes.insert(notes.begin(), m_setting.notes.begin(), m_setting.notes.end());
+    if (floors == Floors::NOTED && outages != nullptr)
+    {
+        const auto ofFloors = NotesOnFloors(m_record, m_qos.GetSpan(), m_setting, *outages);
+        notes.insert(notes.end(), ofFloors.begin(), ofFloors.end());
+    }
     const bool isEarly =
         !m_faults.empty() && m_faults.front().fault.span.start < forecast::FalsePositiveCost::YOUTH;
     const auto learns = [](const auto& each) {
@@ -152,6 +160,35 @@ RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages) c
                         m_setting.warmUpHint);
     }
     return notes;
+}
+
+std::vector<std::string>
+RunSummary::Remarks(const std::vector<RaftOperationOutcome>& operations,
+                    const std::vector<std::string>& notes) const
+{
+    std::vector<std::string> remarks;
+    if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
+    {
+        remarks.push_back("Network: " + Counted(partitions, "partition", "partitions") +
+                          " that no fault injected, in which servers had no path to each other");
+    }
+    if (!m_record.lateness.empty())
+    {
+        remarks.push_back(TellRealTime(m_record));
+    }
+    for (const auto& [operation, done, failure] : operations)
+    {
+        if (!done)
+        {
+            remarks.push_back("Not done: " + ToString(operation) + " (" +
+                              (failure.empty() ? "not before the end of the run" : failure) + ")");
+        }
+    }
+    for (const std::string& note : notes)
+    {
+        remarks.push_back("Note: " + note);
+    }
+    return remarks;
 }
 
 void
@@ -298,6 +335,38 @@ RunSummary::JudgeClass(FaultOutcome& outcome, const std::string& detector) const
         detection::FailureClassName(m_reports.Longest(detector, outcome.pairs, from, end));
 }
 
+/** @return the mistakes that began while a fault made the target or its path slow or byzantine */
+std::size_t
+RunSummary::CountMistakesOfImpaired(const std::string& detector) const
+{
+    std::set<const detection::Mistake*> found; // faults may overlap
+    for (const FaultOutcome& outcome : m_faults)
+    {
+        const std::string& state = outcome.expectedClass;
+        if (state != "slow" && state != "pre-failure" && state != "byzantine")
+        {
+            continue;
+        }
+        faults::Span span = outcome.fault.span;
+        if (span.end)
+        {
+            *span.end += ToNanos(m_qos.GetSpan().grace);
+        }
+        const auto isEarlier = [&span](const auto& mistake) { return mistake.start < span.start; };
+        for (const ObserverPair& pair : outcome.pairs)
+        {
+            const auto& mistakes = m_qos.Of(detector, pair).mistakes;
+            for (auto at = std::partition_point(mistakes.begin(), mistakes.end(), isEarlier);
+                 at != mistakes.end() && span.Contains(at->start);
+                 ++at)
+            {
+                found.insert(&*at);
+            }
+        }
+    }
+    return found.size();
+}
+
 DetectorOutcome
 RunSummary::JudgeDetector(const std::string& detector) const
 {
@@ -310,6 +379,7 @@ RunSummary::JudgeDetector(const std::string& detector) const
         outcome.wrongHours += static_cast<double>(qos.wrongTime.count()) / NANOS_PER_HOUR;
         outcome.mistakes += qos.mistakes.size();
     }
+    outcome.mistakesOfImpaired = CountMistakesOfImpaired(detector);
     std::vector<Time> times;
     for (const FaultOutcome& each : m_faults)
     {

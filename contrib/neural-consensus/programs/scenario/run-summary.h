@@ -46,9 +46,10 @@ struct FaultOutcome
 /** A detector over the whole run. */
 struct DetectorOutcome
 {
-    double pairHours{0};     //!< exposure: hours in which suspicion is wrong
-    std::size_t mistakes{0}; //!< suspicions of a live peer that the observer can reach
-    double wrongHours{0};    //!< hours of exposure spent under suspicion
+    double pairHours{0};               //!< exposure: hours in which suspicion is wrong
+    std::size_t mistakes{0};           //!< suspicions of a live peer that the observer can reach
+    std::size_t mistakesOfImpaired{0}; //!< of them, those of a slow or byzantine peer or path
+    double wrongHours{0};              //!< hours of exposure spent under suspicion
     std::size_t outages{0};  //!< faults that make a server unreachable: crashes and partitions
     std::size_t detected{0}; //!< of them, those that an observer suspected until their end
     std::optional<Time> medianDetection; //!< of their median observers
@@ -116,7 +117,25 @@ class RunSummary
                const std::string& protocol,
                const std::vector<RaftOperationOutcome>& operations) const;
 
+    /** Prints the same run for a person: a row for each fault, and a few sentences. */
+    void PrintBrief(std::ostream& out,
+                    const std::string& protocol,
+                    const std::vector<RaftOperationOutcome>& operations) const;
+
   private:
+    /** Whether notes explain the floors of figures that only the verbose form and files have. */
+    enum class Floors : uint8_t
+    {
+        NOTED,
+        LEFT_OUT
+    };
+
+    std::string MainDetector() const;
+    const IncidentTable* DiagnosisOf(const std::string& detector) const;
+    void PrintModels(std::ostream& out) const;
+    void PrintErrorsOf(std::ostream& out, const std::string& detector) const;
+    void PrintDetectorTable(std::ostream& out) const;
+
     void PrintClients(std::ostream& out, const ClientFigures& figures) const;
     void PrintFaults(std::ostream& out, const ClusterOutages* outages) const;
     void PrintSuspicions(std::ostream& out) const;
@@ -124,8 +143,13 @@ class RunSummary
     void PrintTotals(std::ostream& out) const;
 
     std::vector<std::string> Notes(const ClientFigures& clients,
-                                   const ClusterOutages* outages) const;
+                                   const ClusterOutages* outages,
+                                   Floors floors = Floors::NOTED) const;
+    /** @return the lines on what else a reader has to know, which end with the notes */
+    std::vector<std::string> Remarks(const std::vector<RaftOperationOutcome>& operations,
+                                     const std::vector<std::string>& notes) const;
     void JudgeFault(std::size_t place);
+    std::size_t CountMistakesOfImpaired(const std::string& detector) const;
     DetectorOutcome JudgeDetector(const std::string& detector) const;
     std::optional<detection::Nanos> TimeToSuspicion(
         const faults::FaultRecord& fault,

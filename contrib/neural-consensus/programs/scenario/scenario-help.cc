@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-help.h"
 
+#include "model/codec/text-values.h"
+#include "model/detector/classical/operator-monitors.h"
+
+#include "ns3/failure-detector.h"
+
 #include <sstream>
+#include <vector>
 
 namespace ns3
 {
@@ -27,7 +33,7 @@ Most runs need only these options:
     --duration=60s            simulated time; a bare number is seconds
     --warm-up=10min           healthy time before that, in which detectors learn
     --fault=host-crash@20s+5s kind, start and length of a fault (doc/faults.md)
-    --detector=neural,lstm    detectors that only watch
+    --detector=lstm,neural    detectors that only watch; classical ones are listed below
     --act-on=neural           the detector that starts Raft's elections
     --seed=1                  the same seed gives the same results
     --out=DIR                 folder for the files of results
@@ -44,6 +50,33 @@ Everything else goes to ns-3: --ns3::Class::Attribute=VALUE,
 --PrintHelp lists the options in the form of ns-3. Switches also take =true and =false.
 )";
     return help.str();
+}
+
+std::string
+HelpOnDetectors()
+{
+    std::vector<std::string> classical;
+    std::vector<std::string> ofChains;
+    for (const std::string& name : detection::FailureDetectorNames())
+    {
+        if (name != "neural")
+        {
+            (detection::IsOperatorMonitor(name) ? ofChains : classical).push_back(name);
+        }
+    }
+    // In a paragraph, a tab sets the indent of the further lines.
+    return "NAME[:key=value,...][,NAME...], with keys as in doc/options.md\n"
+           "Neural: \tlstm classifies with an LSTM autoencoder in LibTorch, and neural with a GRU "
+           "that "
+           "simulates faster. The key model=FILE takes your own model, classes=0 only suspects, "
+           "and "
+           "suspect-by=forecast|classifier chooses what raises suspicions.\n"
+           "Classical: \t" +
+           codec::Join(classical) +
+           ", swim. With gossip=K, all but swim wait for K observers.\n"
+           "Baseline of the diagnosis: alert-rules.\n"
+           "Monitors of blockchains: " +
+           codec::Join(ofChains) + ".";
 }
 
 } // namespace ns3

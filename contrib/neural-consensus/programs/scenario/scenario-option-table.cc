@@ -5,9 +5,9 @@
 #include "programs/options/option-kinds.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
+#include "scenario-help.h"
 
 #include "ns3/election-policy.h"
-#include "ns3/failure-detector.h"
 
 #include <boost/program_options.hpp>
 #include <set>
@@ -87,18 +87,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
         "; the first by default), replace=CLASS+... and avoid=CLASS+... say which leaders and "
         "candidates are unfit, change-cost=5ms is the extra cost of a change of the leader, "
         "and change-interval=0s is the least time between two (6min with real servers)";
-    std::string detectors;
-    for (const std::string& name : detection::FailureDetectorNames())
-    {
-        detectors += name == "neural" ? "" : name + ", ";
-    }
-    detectors =
-        "NAME[:key=value,...][,NAME...]: " + detectors +
-        "swim, neural, lstm, alert-rules (doc/options.md). "
-        "With gossip=K a classical one suspects a peer when "
-        "K of those who watch it do. neural:classes=0 only suspects, and simulates faster. lstm is "
-        "the LSTM autoencoder, in LibTorch; neural:model=FILE.py is a model of your own "
-        "(doc/own-model.md)";
+    const std::string detectors = HelpOnDetectors();
 
     std::string servers =
         "what runs on the servers: raft (default) or tendermint, both simulated; or real "
@@ -132,6 +121,14 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"out",
           Text(options.out, "DIR"),
           "folder for results, made if missing (default: none are written)"},
+         {"brief",
+          Switch(options.brief),
+          "print a row for each fault and a few sentences (default on a terminal)"},
+         {"verbose",
+          Switch(options.verbose),
+          "print all tables, in the form that scripts read (default in a pipe or file); it "
+          "overrides "
+          "--brief"},
          {"quiet", Switch(options.quiet), "print neither progress nor results"}});
     AddGroup(
         all,
@@ -282,7 +279,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"model",
           Text(options.model, "FILE"),
           "model of --detector=neural: a file of train-detector, or a Python file; by default the "
-          "shipped one for --profile"},
+          "pretrained one for --profile"},
          {"device", Text(options.device, "NAME", "cpu"), "where lstm runs: cpu or cuda"},
          {"watch",
           Text(raw.watch, "all|K", "all"),

@@ -68,6 +68,8 @@ struct ScenarioOptions
     bool checkInvariants{false};     //!< check the protocol's safety after every step
     bool requestAtFaults{false};     //!< clients send a request at the start of each fault
     bool quiet{false};               //!< no progress and no table
+    bool brief{false};               //!< the closing text is for a person, also in a pipe
+    bool verbose{false};             //!< it has all tables, also on a terminal or with `brief`
     bool help{false};                //!< only print `helpText`
     std::string helpText;            //!< all options, as help or as an INI file
     /** Adds what is the user's to the servers, once they are installed; may be empty. */

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
+#include <map>
 #include <string_view>
 #include <utility>
 
@@ -41,12 +41,12 @@ constexpr std::array VOTE_RULES{
     VoteRule{"solana", 128, 128},         // DELINQUENT_VALIDATOR_SLOT_DISTANCE
 };
 
-/** Names of the monitors that count votes or turns, and are not a program's own detectors. */
-std::set<std::string>&
-VoteCounters()
+/** The monitors that are not a program's own detectors, and whether each counts votes or turns. */
+std::map<std::string, bool>&
+Monitors()
 {
-    static std::set<std::string> names;
-    return names;
+    static std::map<std::string, bool> countsVotes;
+    return countsVotes;
 }
 
 /** Registers a monitor, unless a program has a detector of its own by that name. */
@@ -57,10 +57,7 @@ Register(const std::string& name, FailureDetectorFactory make, bool countsVotes 
     if (std::find(known.begin(), known.end(), name) == known.end())
     {
         RegisterFailureDetector(name, std::move(make));
-        if (countsVotes)
-        {
-            VoteCounters().insert(name);
-        }
+        Monitors()[name] = countsVotes;
     }
 }
 
@@ -119,9 +116,15 @@ RegisterOperatorMonitors()
 }
 
 bool
+IsOperatorMonitor(const std::string& name)
+{
+    return Monitors().count(name) > 0;
+}
+
+bool
 CountsVotes(const std::string& name)
 {
-    return VoteCounters().count(name) > 0;
+    return IsOperatorMonitor(name) && Monitors().at(name);
 }
 
 } // namespace ns3::detection

@@ -14,6 +14,9 @@ namespace ns3::detection
  */
 void RegisterOperatorMonitors();
 
+/** @return whether RegisterOperatorMonitors() has added a detector of this name */
+bool IsOperatorMonitor(const std::string& name);
+
 /** @return whether a detector counts votes or turns, which only validators of a chain have */
 bool CountsVotes(const std::string& name);
 

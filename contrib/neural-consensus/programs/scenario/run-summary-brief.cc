@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: MIT
+// The brief form of a run's summary: a row for each fault, and a few sentences.
+
+#include "cluster-figures.h"
+#include "fault-table.h"
+#include "model/environment/host/nanos.h"
+#include "plain-words.h"
+#include "run-summary.h"
+
+#include <algorithm>
+#include <numeric>
+#include <set>
+
+namespace ns3
+{
+
+namespace
+{
+
+/** How a diagnosis has fared. Faults that could not show are left out, as in a comparison. */
+struct DiagnosisCounts
+{
+    std::size_t faults{0};
+    std::size_t correct{0};
+    std::size_t falseIncidents{0};
+};
+
+DiagnosisCounts
+Count(const IncidentTable& diagnosis)
+{
+    DiagnosisCounts counts;
+    std::set<std::size_t> all;
+    std::set<std::size_t> correct;
+    for (const judge::JudgedIncident& judged : diagnosis.rows)
+    {
+        all.insert(judged.faults.begin(), judged.faults.end());
+        if (judged.outcome == "right")
+        {
+            correct.insert(judged.faults.begin(), judged.faults.end());
+        }
+        counts.falseIncidents += judged.isBaseless ? 1 : 0;
+    }
+    counts.faults = all.size();
+    counts.correct = correct.size();
+    return counts;
+}
+
+/** @return a further sentence if a fixed limit of the wait, not a model, has raised suspicions */
+std::string
+TellLimits(const ReasonCounts::Counts& suspicions)
+{
+    const auto count = [&](detection::Reason reason) {
+        return suspicions.at(static_cast<std::size_t>(reason));
+    };
+    const uint64_t limited =
+        count(detection::Reason::LONGEST_WAIT) + count(detection::Reason::TIMEOUT);
+    const uint64_t all = std::accumulate(suspicions.begin(), suspicions.end(), uint64_t{0});
+    return limited == 0 ? ""
+                        : " A time limit raised " + std::to_string(limited) + " of the " +
+                              std::to_string(all) + ".";
+}
+
+std::string
+TellCluster(const std::string& protocol,
+            const RunRecord& record,
+            const RunSpan& span,
+            const ClusterOutages* outages)
+{
+    const ClusterFigures cluster = MeasureCluster(record, span);
+    const std::string length = RoundedSeconds(span.end - span.begin);
+    if (outages == nullptr)
+    {
+        const bool hasHalted = record.leastMargin && *record.leastMargin <= 0;
+        return "Tendermint: " + Counted(cluster.commits, "block", "blocks") + " in " + length +
+               ", with a longest pause of " + RoundedSeconds(cluster.longestPause) + "." +
+               (hasHalted ? " It HALTED without a quorum." : "");
+    }
+    return (protocol == "raft" ? "Raft" : protocol) + ": " +
+           Counted(cluster.elections, "election", "elections") + " and " +
+           (record.firstCommit ? RoundedSeconds(outages->downtime) + " of downtime" : "NO COMMIT") +
+           " in " + length + ".";
+}
+
+std::string
+TellClients(const ClientFigures& clients)
+{
+    std::string text = "Clients: " + Counted(clients.answered, "request", "requests") + " answered";
+    if (const uint64_t failed = clients.operations - clients.answered - clients.underWay;
+        failed > 0)
+    {
+        text += ", " + std::to_string(failed) + " GIVEN UP";
+    }
+    if (clients.underWay > 0)
+    {
+        text += ", " + std::to_string(clients.underWay) + " under way";
+    }
+    const auto median = clients.latencies.Percentile(0.5);
+    const auto longest = clients.latencies.Percentile(1);
+    if (clients.answered > 0 && median && longest)
+    {
+        text += ". The median wait was " + RoundedSeconds(*median) + ", and the longest " +
+                RoundedSeconds(*longest);
+    }
+    return text + ".";
+}
+
+/** Says which leaders had a successor before a resource ran out. */
+void
+PrintEarlyLeaves(std::ostream& out,
+                 const std::vector<FaultOutcome>& faults,
+                 const ClusterOutages& outages)
+{
+    for (const FaultOutcome& outcome : faults)
+    {
+        const std::optional<faults::Failover>& failover = outages.failovers[outcome.place];
+        const std::optional<faults::Nanos>& crash = outcome.fault.span.end;
+        if (outcome.expectedClass != "pre-failure" || !crash || !failover || !failover->isDone)
+        {
+            continue;
+        }
+        const Time lead = ToTime(*crash - failover->start - failover->Length());
+        if (lead.IsStrictlyPositive())
+        {
+            out << "Server " << outcome.fault.node << " was replaced as the leader "
+                << RoundedSeconds(lead) << " before it crashed.\n";
+        }
+    }
+}
+
+} // namespace
+
+void
+RunSummary::PrintBrief(std::ostream& out,
+                       const std::string& protocol,
+                       const std::vector<RaftOperationOutcome>& operations) const
+{
+    const bool hasLeader = protocol != "tendermint";
+    const ClusterOutages measured = hasLeader ? GetOutages(operations) : ClusterOutages();
+    const ClusterOutages* outages = hasLeader ? &measured : nullptr;
+    const std::string detector = MainDetector();
+    PrintModels(out);
+    const TextTable faults = TableOfFaults(m_faults, {detector, DiagnosisOf(detector), outages});
+    if (faults.size() == 1)
+    {
+        out << "No fault was injected.\n";
+    }
+    else
+    {
+        if (m_detectors.size() > 1)
+        {
+            PrintWrapped(out, "The faults, as " + detector + " saw them:");
+        }
+        PrintWrappedTable(out, faults);
+    }
+    out << '\n';
+    if (m_detectors.size() > 1)
+    {
+        PrintDetectorTable(out);
+        out << '\n';
+    }
+    else if (!detector.empty())
+    {
+        PrintErrorsOf(out, detector);
+    }
+
+    PrintWrapped(out, TellCluster(protocol, m_record, m_qos.GetSpan(), outages));
+    if (outages != nullptr)
+    {
+        PrintEarlyLeaves(out, m_faults, *outages);
+    }
+    const ClientFigures clients = GetClients();
+    if (clients.operations > 0)
+    {
+        PrintWrapped(out, TellClients(clients));
+    }
+    for (const std::string& remark : Remarks(operations, Notes(clients, outages, Floors::LEFT_OUT)))
+    {
+        PrintWrapped(out, remark);
+    }
+}
+
+/** Of several detectors, one that classifies goes first, and then the one that acts. */
+std::string
+RunSummary::MainDetector() const
+{
+    const std::vector<std::string>& labels =
+        m_classifiers.empty() ? m_qos.GetDetectors() : m_classifiers;
+    const auto acting = std::find(labels.begin(), labels.end(), m_setting.actsOn);
+    return acting != labels.end() ? *acting : labels.empty() ? "" : labels.front();
+}
+
+const IncidentTable*
+RunSummary::DiagnosisOf(const std::string& detector) const
+{
+    const auto table = std::find_if(m_incidents.begin(), m_incidents.end(), [&](const auto& each) {
+        return each.detector == detector;
+    });
+    return table == m_incidents.end() ? nullptr : &*table;
+}
+
+void
+RunSummary::PrintModels(std::ostream& out) const
+{
+    for (const auto& [label, model] : m_models)
+    {
+        const bool classifies = std::count(m_classifiers.begin(), m_classifiers.end(), label) > 0;
+        const bool hasLimit = model.detector.decider != neural::Decider::TIMEOUT;
+        PrintWrapped(out,
+                     label + ": " + WordsOfModel(model.detector, classifies) + "." +
+                         (hasLimit ? TellLimits(m_record.reasons.at(label).suspicions) : ""));
+    }
+    out << (m_models.empty() ? "" : "\n");
+}
+
+void
+RunSummary::PrintErrorsOf(std::ostream& out, const std::string& detector) const
+{
+    if (const IncidentTable* diagnosis = DiagnosisOf(detector))
+    {
+        const auto [faults, correct, falseIncidents] = Count(*diagnosis);
+        out << "Diagnosis: "
+            << (faults > 0 ? "right for " + OutOf(correct, faults) + " faults, with " : "")
+            << Counted(falseIncidents, "false incident", "false incidents") << ".\n";
+    }
+    const DetectorOutcome& outcome = m_detectors.at(detector);
+    out << "False positives: "
+        << Counted(outcome.mistakes - outcome.mistakesOfImpaired,
+                   "suspicion of a healthy server",
+                   "suspicions of healthy servers");
+    if (outcome.mistakesOfImpaired > 0)
+    {
+        out << ", and " << outcome.mistakesOfImpaired << " of a slow or byzantine one";
+    }
+    out << ".\n";
+}
+
+void
+RunSummary::PrintDetectorTable(std::ostream& out) const
+{
+    TextTable table{{"detector",
+                     "outages detected",
+                     "median time",
+                     "suspicions of healthy servers",
+                     "of slow or byzantine ones"}};
+    if (!m_incidents.empty())
+    {
+        table.front().insert(table.front().end(), {"faults diagnosed", "false incidents"});
+    }
+    for (const std::string& label : m_qos.GetDetectors())
+    {
+        const DetectorOutcome& outcome = m_detectors.at(label);
+        std::vector<std::string>& row = table.emplace_back();
+        row = {label,
+               OutOf(outcome.detected, outcome.outages),
+               outcome.medianDetection ? RoundedSeconds(*outcome.medianDetection) : "-",
+               std::to_string(outcome.mistakes - outcome.mistakesOfImpaired),
+               std::to_string(outcome.mistakesOfImpaired)};
+        if (const IncidentTable* diagnosis = DiagnosisOf(label))
+        {
+            const auto [faults, correct, falseIncidents] = Count(*diagnosis);
+            row.insert(row.end(), {OutOf(correct, faults), std::to_string(falseIncidents)});
+        }
+        row.resize(table.front().size(), "-");
+    }
+    PrintWrappedTable(out, table);
+}
+
+} // namespace ns3
