@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 """The tool compare: do the neural detectors beat timeouts on a network?"""
 
+import sys
+
 from neural_consensus.compare import options
 from neural_consensus.importers.output import output
 from neural_consensus.importers.program import stop
@@ -14,15 +16,17 @@ def main() -> None:
         stop(f"{given.out} has other results: name another folder with --out")
     # These load SciPy and matplotlib, for which help and refusals need not wait.
     from neural_consensus.compare.engine import Engine
-    from neural_consensus.compare.report import files, terminal
+    from neural_consensus.compare.report import brief, files, terminal
     from neural_consensus.compare.report.notes import notes_of
 
     engine = Engine(comparison, Runner(given.out, given.simulator, given))
     result = engine.compare()
     notes = notes_of(result, engine.made)
     files.write(result, notes, given.out)
+    is_brief = not given.verbose and (given.brief or sys.stdout.isatty())
+    details = brief.lines_of(result, engine.made) if is_brief else terminal.lines_of(result, notes)
     with output() as out:
-        print(*terminal.lines_of(result, notes), "",
+        print(*details, "", *brief.conclusion_of(result), "",
               f"Tables:   {given.out}/compare.md, compare.csv",
               f"Pictures: {given.out}/summary.png, compare.png", sep="\n", file=out)
 

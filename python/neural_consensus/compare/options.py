@@ -22,7 +22,7 @@ HELP = """\
 Compares the neural detectors with timeouts, phi accrual and alert rules. It asks four questions:
 
   speed     How soon is a crash detected, and with how many false positives?
-  classes   Is the kind of a failure named rightly, and how many incidents are baseless?
+  classes   Is a fault diagnosed correctly, and how many incidents are false?
   warnings  Is a crash announced when a resource runs out?
   waits     How long do clients wait when their leader crashes, or runs out of a resource?
 
@@ -76,6 +76,8 @@ def parser() -> Options:
     add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
     add("--without", action="append", default=[], metavar="NAMES",
         help=f"saves time by leaving out {' or '.join(BESIDE_NEURAL)}")
+    add("--brief", action="store_true", help="print one table and the answers (default on a terminal)")
+    add("--verbose", action="store_true", help="print all tables and notes (default in a pipe or file)")
     add("--out", type=Path, default="results/compare", metavar="DIR", help="default: results/compare")
     return options
 

@@ -127,6 +127,12 @@ class Command(unittest.TestCase):
         self.assertIn("undecided on lan", printed[0])
         self.assertEqual([text.count(" 0 to do") for text in printed], [0, 2])
         self.assertEqual(files[0], files[1])
+        brief = self.compare("--loss=0.02", "--timeout=150ms", f"--detector={own}", "--brief")
+        conclusion = brief[brief.index("Speed: "):]
+        self.assertTrue(printed[0].endswith(conclusion))
+        self.assertRegex(conclusion, r"^Speed: [^:]*\. Classes: .*\. Warnings: .*\. Waits: [^:]*\. Tables: ")
+        self.assertEqual(brief.count("crash false faults"), 1, "the head of the only table")
+        self.assertNotIn("How soon", brief)
 
         value = self.figures().value
         self.assertTrue(0.04 < value[own, "detection_s"] <= value[own, "detection_p99_s"] < 0.16)
@@ -134,6 +140,7 @@ class Command(unittest.TestCase):
         self.assertLess(value["timeout 150 ms", "false_positives"], value[own, "false_positives"] / 5)
         self.assertLess(value["best timeout", "false_positives"], value[own, "false_positives"])
         self.assertGreater(value["Raft alone", "crash_wait_s"], 1)
+        self.assertIn(f"{value['Raft alone', 'crash_wait_s']:.2f} s with Raft alone", conclusion)
         replayed = pd.read_csv(self.results / "settings.csv").set_index("setting").false_positives
         self.assertGreater(min(value[own, "false_positives"], replayed["fixed-timeout:timeout=0.15"]), 300)
 

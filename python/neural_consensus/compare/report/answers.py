@@ -39,15 +39,20 @@ def verdict_of(ratio: Estimate) -> str:
     return "undecided" if ratio.bound or math.isnan(ratio.high) else "not clearly different"
 
 
+def verdicts_of(figures: Figures) -> str:
+    """Of the reference against the best timeout, such as "faster on lan; slower on wan"."""
+    names = short_names(figures.cases)
+    cases: dict[str, list[str]] = {}
+    for case, ratio in figures.by_case(BEST_TIMEOUT, "neural_over_this").items():
+        cases.setdefault(verdict_of(ratio), []).append(names[case])
+    return "; ".join(f"{verdict} on {listed(cases[verdict])}" for verdict in sorted(cases))
+
+
 def speed(figures: Figures, reference: str) -> str:
     ratios = figures.by_case(BEST_TIMEOUT, "neural_over_this")
     if not ratios:
         return ""
-    names = short_names(figures.cases)
-    cases: dict[str, list[str]] = {}
-    for case, ratio in ratios.items():
-        cases.setdefault(verdict_of(ratio), []).append(names[case])
-    verdicts = "; ".join(f"{verdict} on {listed(cases[verdict])}" for verdict in sorted(cases))
+    verdicts = verdicts_of(figures)
     answer = f"{reference} needs {span(list(ratios.values()))} times as long as the best timeout: {verdicts}."
     if single := span_of(figures, BEST_SINGLE, "neural_over_this"):
         answer += f" It needs {single} times as long as the best single setting for all cases."

@@ -22,10 +22,10 @@ def wrapped(text: str, width: int = WIDTH, indent: str = "") -> list[str]:
         width -= 1
 
 
-def table_lines(rows: Rows) -> list[str]:
+def table_lines(rows: Rows, head_width: int = HEAD_WIDTH) -> list[str]:
     """Long names are wrapped. A table that is still too wide is split in two."""
     head, *body = rows
-    heads = [wrapped(text, HEAD_WIDTH) for text in head]
+    heads = [wrapped(text, head_width) for text in head]
     cells = [list(line) for line in itertools.zip_longest(*heads, fillvalue="")]
     for name, *values in body:
         name_lines = wrapped(name, NAME_WIDTH, indent=" ")
@@ -37,7 +37,7 @@ def table_lines(rows: Rows) -> list[str]:
     middle = len(head) // 2 + 1
     left = [row[:middle] for row in rows]
     right = [row[:1] + row[middle:] for row in rows]
-    return [*table_lines(left), "", *table_lines(right)]
+    return [*table_lines(left, head_width), "", *table_lines(right, head_width)]
 
 
 def lines_of(result: Result, notes: list[str]) -> list[str]:

@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: MIT
+"""The brief form of a comparison: one table, and one sentence for each question."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
+from neural_consensus.compare.engine import OPERATOR, RAFT, Result, untuned_name
+from neural_consensus.compare.figures import Estimate
+from neural_consensus.compare.report import notes
+from neural_consensus.compare.report.answers import percent_of, pooled_of, span_of, verdicts_of
+from neural_consensus.compare.report.tables import Rows
+from neural_consensus.compare.report.terminal import table_lines, wrapped
+from neural_consensus.compare.report.words import listed, number, short_cell, short_names
+from neural_consensus.compare.runs import Run
+
+MOST_COLUMNS = 5
+HEAD_WIDTH = 13
+# The first figures that were measured make the table.
+HEADS = {
+    "detection_s": "crash detected after, s",
+    "false_positives": "false positives per pair-hour",
+    "faults_named": "faults diagnosed correctly, %",
+    "healthy_baseless": "false incidents an hour",
+    "crash_wait_s": "clients' wait after a crash, s",
+    "warned": "crashes warned of, %",
+    "precision": "true warnings, %",
+}
+OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
+
+
+def cell_of(estimate: Estimate | None, figure: str) -> str:
+    if estimate and HEADS[figure].endswith("%"):
+        return f"{100 * estimate.value:.0f}"
+    return "0" if estimate and estimate.value == 0 else short_cell(estimate)
+
+
+def table_of(result: Result) -> Rows:
+    """With several cases, each has a row with its name above its detectors."""
+    figures = result.figures
+    columns = [figure for figure in HEADS if figures.detectors_with(figure)][:MOST_COLUMNS]
+    detectors = [*result.comparison.detectors, untuned_name(result.comparison), BEST_SINGLE, BEST_TIMEOUT,
+                 OPERATOR, RAFT]
+    rows = [["", *(HEADS[figure] for figure in columns)]]
+    for case, name in short_names(figures.cases).items():
+        if len(figures.cases) > 1:
+            rows.append([f"On {name}:", *("" for _ in columns)])
+        for detector in detectors:
+            estimates = [figures.get(case, detector, figure) for figure in columns]
+            if any(estimates):
+                rows.append([detector, *map(cell_of, estimates, columns)])
+    return rows
+
+
+def seconds_of(result: Result, detector: str, figure: str) -> str:
+    """From the fastest case to the slowest. Empty if the figure was not measured."""
+    span = span_of(result.figures, detector, figure)
+    return span and f"{span}\N{NO-BREAK SPACE}s"
+
+
+def speed(result: Result) -> str:
+    reference, untuned = result.comparison.reference, untuned_name(result.comparison)
+    if not (own := seconds_of(result, reference, "detection_s")):
+        return "no crash was timed"
+    return (f"{reference} detects a crash after {own}, a {untuned.replace(' ', ' of ', 1)} after "
+            f"{seconds_of(result, untuned, 'detection_s')}, and the {BEST_TIMEOUT} after "
+            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')} "
+            f"({reference} is {verdicts_of(result.figures)})")
+
+
+def classes(result: Result) -> str:
+    figures = result.figures
+    own = [name for name in result.comparison.detectors if figures.by_case(name, "faults_named")]
+    if not own:
+        return "no fault was scored"
+    first, *others = own
+    shares = [f"{first} diagnoses {percent_of(figures, first, 'faults_named')} of the faults correctly",
+              *(f"{name} {percent_of(figures, name, 'faults_named')}" for name in others)]
+    rates = [pooled_of(figures, name, "healthy_baseless") for name in own]
+    false = listed([number(rate) if rate else "0" for rate in rates]) if any(rates) else "no"
+    return f"{listed(shares)}, with {false} false incidents in a healthy hour"
+
+
+def warnings(result: Result) -> str:
+    figures, reference = result.figures, result.comparison.reference
+    crashes = sum(estimate.out_of for estimate in figures.by_case(reference, "warned").values())
+    if not crashes:
+        return "no resource ran out, so there was no crash to warn of"
+    sentence = (f"of the crashes after a resource ran out ({crashes:.0f} in all), {reference} warns of "
+                f"{percent_of(figures, reference, 'warned')}")
+    if figures.by_case(OPERATOR, "warned"):
+        sentence += f", and a tuned rule on trends of {percent_of(figures, OPERATOR, 'warned')}"
+    return sentence
+
+
+def waits(result: Result) -> str:
+    reference = result.comparison.reference
+    names = {reference: reference, BEST_TIMEOUT: f"the {BEST_TIMEOUT}", RAFT: RAFT}
+    parts = [f"{wait} with {name}" for detector, name in names.items()
+             if (wait := seconds_of(result, detector, "crash_wait_s"))]
+    return f"after the leader's crash, clients wait {listed(parts)}" if parts else "no wait was measured"
+
+
+SENTENCES: dict[str, Callable[[Result], str]] = {"speed": speed, "classes": classes, "warnings": warnings,
+                                                 "waits": waits}
+
+
+def conclusion_of(result: Result) -> list[str]:
+    """Both forms end with these lines."""
+    lines = []
+    for question in result.comparison.questions:
+        title = f"{question.capitalize()}:"
+        lines += wrapped(f"{title:10}{SENTENCES[question](result)}.", indent=" " * 10)
+    return lines
+
+
+def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
+    """Leaves out the warning that the comparison's own random faults provoke."""
+    is_quick = len(result.comparison.seeds) < notes.ENOUGH_RUNS
+    remarks = [f"This is a quick look: a claim needs --runs={notes.ENOUGH_RUNS}."] if is_quick else []
+    if result.tunings:
+        remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
+                       + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))
+    is_own = "--random-faults" in result.comparison.faults
+    of_runs = [note for note in notes.of_runs(made) if not (is_own and OF_BYZANTINE_FAULT in note)]
+    lines = ["", *table_lines(table_of(result), HEAD_WIDTH), "", *wrapped(" ".join(remarks))]
+    return lines + [line for note in of_runs for line in wrapped(f"- {note}", indent="  ")]
