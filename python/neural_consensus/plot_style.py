@@ -24,6 +24,8 @@ CLASS_COLOURS = {
     "slow": "#56b4e9",
 }
 CLASSES = list(CLASS_COLOURS)
+# What else the timeline of a run shows. Reports use the same colours.
+RUN_COLOURS = {"leader": "#009e73", "candidate": "#f0e442", "suspicion": "#d55e00"}
 
 plt.rcParams.update(
     {

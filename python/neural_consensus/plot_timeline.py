@@ -12,8 +12,7 @@ import pandas as pd
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
-from neural_consensus.deciders import note_of_runs
-from neural_consensus.plot_style import CLASS_COLOURS, CLASSES, plain, plt, save
+from neural_consensus.plot_style import CLASS_COLOURS, CLASSES, RUN_COLOURS, plain, plt, save
 from neural_consensus.texts import seconds, servers_in
 
 FAULT_CLASS = {
@@ -22,8 +21,10 @@ FAULT_CLASS = {
     "partition": "partitioned",
     "flapping": "partitioned",
     "blackout": "partitioned",
-    "degrade": "pre-failure",
+    "clock-skew": "healthy",
 }
+CANDIDATE = {"marker": "D", "markersize": 4, "markerfacecolor": RUN_COLOURS["candidate"], "color": "#555555",
+             "linestyle": ""}
 
 OPERATIONS = [("put", "#555555", "writes answered"), ("get", "#bbbbbb", "reads answered")]
 
@@ -56,8 +57,10 @@ begin = seconds(summary["options"].get("warm-up", "0s"))
 end = begin + seconds(summary["options"]["duration"]) if verdicts is None else float(verdicts.time_s.max())
 
 
-def fault_class(kind):
-    return FAULT_CLASS.get(kind, "byzantine" if kind.startswith("byzantine") else "slow")
+def fault_class(fault):
+    if "ended=crash" in str(fault.detail):
+        return "pre-failure"
+    return FAULT_CLASS.get(fault.kind, "byzantine" if fault.kind.startswith("byzantine") else "slow")
 
 
 def leader_spans(server):
@@ -126,20 +129,21 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     for row in faults.itertuples():
         if server in servers_in(row.target):
             until = end if pd.isna(row.end_s) else row.end_s
-            colour = CLASS_COLOURS[fault_class(row.kind)]
+            colour = CLASS_COLOURS[fault_class(row)]
             axes.barh(level["fault"], until - row.start_s, left=row.start_s, color=colour, height=0.8)
             axes.axvspan(row.start_s, until, color=colour, alpha=0.10, linewidth=0)
             if row.start_s - labelled.get(row.kind, -end) > 0.05 * (end - begin):  # else over the last one
                 axes.text(row.start_s, level["fault"] + 0.5, row.kind, fontsize=6, va="bottom")
                 labelled[row.kind] = row.start_s
     for start, until in leader_spans(server):
-        axes.barh(level["leader"], until - start, left=start, color="#009e73", height=0.5)
+        axes.barh(level["leader"], until - start, left=start, color=RUN_COLOURS["leader"], height=0.5)
     stood = roles.time_s[(roles.server == server) & (roles.role == "candidate")]
-    axes.plot(stood, [level["leader"]] * len(stood), "|", color="black", markersize=6)
+    axes.plot(stood, [level["leader"]] * len(stood), **CANDIDATE)
     for detector in detectors:
         share = suspecting(server, detector, times)
         axes.fill_between(
-            times, level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share, color="#d55e00", step="post", linewidth=0
+            times, level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share, color=RUN_COLOURS["suspicion"],
+            step="post", linewidth=0
         )
     for track, own in classifiers.items():
         seen = own[own.target == server]
@@ -156,14 +160,14 @@ panels[-1, 0].set_xlabel("simulated time (s)")
 shown = CLASSES
 title = "faults, leaders and suspicions"
 if verdicts is None:
-    shown = [name for name in CLASSES if name in {fault_class(kind) for kind in faults.kind}]
+    shown = [name for name in CLASSES if name in set(map(fault_class, faults.itertuples()))]
 else:
     title += ", and the class that most observers reported"
 handles = [Patch(color=CLASS_COLOURS[name], label=name) for name in shown]
 handles += [
-    Patch(color="#009e73", label="leads"),
-    Line2D([], [], color="black", marker="|", linestyle="", label="candidate"),
-    Patch(color="#d55e00", label="suspected by (share of observers)"),
+    Patch(color=RUN_COLOURS["leader"], label="leads"),
+    Line2D([], [], label="candidate", **CANDIDATE),
+    Patch(color=RUN_COLOURS["suspicion"], label="suspected by (share of observers)"),
 ]
 if history:
     plot_answers(panels[-1, 0])
@@ -174,4 +178,4 @@ figure.legend(
 name = Path(files["summary"]).resolve().parent.name
 topology = summary["options"]["topology"]
 panels[0, 0].set_title(plain(f"{name} ({topology}, {servers} servers): {title}"), pad=10)
-save(figure, picture, note_of_runs([summary]))
+save(figure, picture)

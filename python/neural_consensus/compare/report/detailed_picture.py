@@ -17,7 +17,7 @@ INCIDENTS = {"crash_wait_s": "leader crashes", "memory_wait_s": "leader out of m
 
 
 def looks_of(result: Result) -> dict[str, drawing.Look]:
-    untuned = {untuned_name(result.comparison): drawing.Look("#444444", "v")}
+    untuned = {untuned_name(result.comparison): drawing.UNTUNED}
     return drawing.looks_of(result.comparison.detectors) | untuned
 
 

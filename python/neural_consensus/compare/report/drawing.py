@@ -16,7 +16,9 @@ from neural_consensus.compare.figures import Estimate
 from neural_consensus.compare.scoring.score import ORACLE
 from neural_consensus.plot_style import drawable, plain
 
-OWN_COLOURS = ["#d55e00", "#e69f00", "#cc79a7", "#8c510a", "#b2182b", "#f4a582"]  # warm ones
+# None of these colours is one of a run's timeline, where it would mean a class or a suspicion.
+OWN_COLOURS = {"neural": "#b2182b", "lstm": "#7b3294", "alert-rules": "#a6761d"}
+FURTHER_COLOURS = ["#e7298a", "#332288", "#f4a582", "#543005"]
 BOUNDS = " Hollow marks and > are lower bounds."
 
 
@@ -26,20 +28,21 @@ class Look(NamedTuple):
 
 
 BASELINES = {
-    BEST_TIMEOUT: Look("#0072b2", "s"),
-    BEST_PHI: Look("#56b4e9", "s"),
-    BEST_SINGLE: Look("#7b3294", "D"),
-    OPERATOR: Look("#808000", "^"),
-    ORACLE: Look("#009e73", "P"),
-    WITHOUT_CLASSES: Look("#a6761d", "<"),
+    BEST_TIMEOUT: Look("#2f5d62", "s"),
+    BEST_PHI: Look("#8fb8b5", "s"),
+    BEST_SINGLE: Look("#8da000", "D"),
+    OPERATOR: Look("#5c5c00", "^"),
+    ORACLE: Look("#9fa8da", "P"),
+    WITHOUT_CLASSES: Look("#d6898f", "<"),
     RAFT: Look("#999999", "X"),
 }
+UNTUNED = Look("#444444", "v")  # of the timeout whose name has its length
 
 
 def looks_of(own: Iterable[str]) -> dict[str, Look]:
     """Of the detectors under test, and of the baselines."""
-    colours = zip(own, itertools.cycle(OWN_COLOURS))
-    return {name: Look(colour, "o") for name, colour in colours} | BASELINES
+    further = itertools.cycle(FURTHER_COLOURS)
+    return {name: Look(OWN_COLOURS.get(name) or next(further), "o") for name in own} | BASELINES
 
 
 def label_of(name: str, width: int = 22) -> str:

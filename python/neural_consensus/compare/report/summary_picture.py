@@ -31,14 +31,14 @@ TUNED = (BEST_TIMEOUT, BEST_SINGLE)
 # The first ones that were measured are drawn.
 PANELS = [
     Panel("detection_s", "Time to detect a crash", "seconds; left is better", "log", TUNED),
-    Panel("mean_f1", "Naming the failure", "mean F1; right is better", "linear", (BEST_TIMEOUT, ORACLE)),
+    Panel("mean_f1", "Classifying the failure", "macro-F1; right is better", "linear", (BEST_TIMEOUT, ORACLE)),
     Panel("crash_wait_s", "Clients' wait after a crash", "seconds; left is better", "log", (*TUNED, RAFT)),
     Panel("false_positives", "False positives", "per pair-hour; left is better", "symlog", TUNED),
     Panel("warned", "Crashes warned of", "share; right is better", "linear", (OPERATOR, ORACLE)),
     Panel("precision", "True warnings", "share; right is better", "linear", (OPERATOR, ORACLE)),
     Panel("false_warnings", "False warnings", "per server-hour; left is better", "symlog", (OPERATOR,)),
-    Panel("faults_named", "Faults named rightly", "share; right is better", "linear", (ORACLE,)),
-    Panel("healthy_baseless", "Baseless incidents", "per healthy hour; left is better", "symlog", ()),
+    Panel("faults_named", "Faults diagnosed correctly", "share; right is better", "linear", (ORACLE,)),
+    Panel("healthy_baseless", "False incidents", "per healthy hour; left is better", "symlog", ()),
     Panel("wrong_reports", "Wrong reports", "per observer-hour; left is better", "symlog", ()),
     Panel("healthy_wrong_reports", "Wrong reports without faults", "per observer-hour", "symlog", ()),
     Panel("memory_wait_s", "Wait when out of memory", "seconds; left is better", "log", (*TUNED, RAFT)),
@@ -74,20 +74,21 @@ def draw_panel(axes: Any, panel: Panel, figures: Figures, looks: dict[str, drawi
 
 def draw(figures: Figures, own: list[str], path: Path, note: str) -> None:
     """`own` names the detectors under test."""
-    looks = drawing.looks_of(own)
+    untuned = {row.detector: drawing.UNTUNED for row in figures.rows if row.detector.startswith("timeout ")}
+    looks = drawing.looks_of(own) | untuned
     panels = [panel for panel in PANELS if figures.detectors_with(panel.figure)][:MOST_PANELS]
     labels = [drawing.label_of(name) for name in short_names(figures.cases).values()]
     picture, (row,) = plt.subplots(1, max(len(panels), 1), figsize=(8.6, 1.2 + 0.46 * len(figures.cases)),
                                    squeeze=False, sharey=True)
     drawn = []
     for axes, panel in zip(row, panels):
-        wanted = (*own, *panel.baselines)
+        wanted = (*own, *panel.baselines, *(untuned if BEST_SINGLE in panel.baselines else ()))
         shown = [name for name in figures.detectors_with(panel.figure) if name in wanted]
         draw_panel(axes, panel, figures, {name: looks[name] for name in shown})
         drawn += shown
     row[0].set_yticks(range(len(labels)), labels)
     row[0].set_ylim(max(len(labels), 1) - 0.5, -0.5)
     picture.tight_layout()
-    drawing.add_legend(picture, looks, drawn, columns=6 if len(own) <= 2 else 4)
+    drawing.add_legend(picture, looks, drawn, columns=6 if len(set(drawn)) <= 6 else 4)
     has_bounds = any(each.estimate.bound for each in figures.rows)
     save(picture, path, note + (drawing.BOUNDS if has_bounds else ""))

@@ -91,7 +91,7 @@ class Details {
       const line = svg.append("line").attr("x1", x(sent - start)).attr("y1", 14);
       const isLost = arrival === null;
       line.attr("x2", x((isLost ? sent : arrival) - start)).attr("y2", isLost ? 28 : 50);
-      line.attr("stroke", isLost ? COLOUR.fault : COLOUR.leader).attr("stroke-width", 1.5);
+      line.attr("stroke", isLost ? COLOUR.ink : COLOUR.data).attr("stroke-width", 1.5);
       line.attr("stroke-dasharray", isLost ? "2 2" : null);
       line.append("title").text(`${sequence}: ${isLost ? "lost" : `took ${inWords(arrival - sent)}`}`);
     }
@@ -124,8 +124,8 @@ class Details {
     }
     const marks = [
       ["logged", "in its log", "#fff"],
-      ["stored", "on its disk", COLOUR.candidate],
-      ["committed", "knows it committed", COLOUR.leader],
+      ["stored", "on its disk", COLOUR.line],
+      ["committed", "knows it committed", COLOUR.data],
     ];
     for (const copy of copies) {
       for (const [station, text, colour] of marks.filter(([each]) => copy[each] >= 0 && copy[each] <= last)) {

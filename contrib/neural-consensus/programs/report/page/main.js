@@ -185,15 +185,15 @@ function explainColours(runs) {
       [COLOUR.candidate, "candidate"],
       [null, "— down"],
     ],
-    Suspected: [[COLOUR.right, "correctly"], [COLOUR.wrong, "▼ false positive"]],
+    Suspected: [[COLOUR.suspicion, "correctly"], [COLOUR.falsePositive, "▼ false positive"]],
   };
-  for (const name of new Set(runs.flatMap((run) => Object.keys(run.verdicts)))) {
-    rows[`Class by ${name}`] = CLASSES.map((each) => [each.colour, each.name]);
+  if (runs.some((run) => run.faults.length + Object.keys(run.verdicts).length > 0)) {
+    rows["Faults and classes"] = CLASSES.map((each) => [each.colour, each.name]);
   }
   rows.Latency = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
   rows.Network = runs.every((run) => run.hasHeartbeats)
-    ? [[COLOUR.candidate, "slow heartbeats"], [COLOUR.fault, "- - no heartbeats"]]
-    : [[COLOUR.candidate, "slow or lossy"], [COLOUR.fault, "- - cut or down"]];
+    ? [[colourOf("slow"), "slow heartbeats"], [null, "- - no heartbeats"]]
+    : [[colourOf("slow"), "slow or lossy"], [null, "- - cut or down"]];
   for (const [title, entries] of Object.entries(rows)) {
     const line = d3.select("#legend").append("p");
     line.append("b").text(`${title}: `);

@@ -12,8 +12,8 @@ const ROLE = {
 };
 const LINK = {
   usual: { colour: "#b5b5b5", width: 1, dashes: null },
-  slow: { colour: COLOUR.candidate, width: 3, dashes: null },
-  silent: { colour: COLOUR.fault, width: 1.5, dashes: "5 4" },
+  slow: { colour: colourOf("slow"), width: 3, dashes: null },
+  silent: { colour: COLOUR.ink, width: 1.5, dashes: "5 4" },
 };
 
 class Network {
@@ -64,11 +64,11 @@ class Network {
     const size = this.run.count > 10 ? 11 : 19;
     const { role } = this.run.roleAt(id, time);
     const look = ROLE[role] || { colour: COLOUR.follower, text: "" };
-    const isFaulty = faults.some(({ server }) => server === id);
+    const fault = faults.find(({ server }) => server === id);
     const group = this.svg.append("g").attr("transform", `translate(${x},${y})`);
     group.style("cursor", "pointer").on("click", () => this.course.look(this.run, id));
     const circle = group.append("circle").attr("r", size).attr("fill", look.colour);
-    circle.attr("stroke", isFaulty ? COLOUR.fault : COLOUR.quiet).attr("stroke-width", isFaulty ? 4 : 1);
+    circle.attr("stroke", fault ? colourOf(fault.failureClass) : COLOUR.quiet).attr("stroke-width", fault ? 4 : 1);
     const isDark = look.colour === COLOUR.leader;
     const name = group.append("text").attr("text-anchor", "middle").attr("dy", "0.35em").text(id);
     name.attr("fill", isDark ? "#fff" : COLOUR.ink).attr("font-weight", 600);
@@ -107,7 +107,8 @@ class Network {
     const wordsOf = (event) => {
       const left = Math.round(Math.max(event.time + event.timeLeft - time, 0) / SECOND);
       const end = event.cause === "memory" ? "empty" : "exhausted";
-      return event.timeLeft === null ? event.diagnosis : `${event.diagnosis}, ${end} in ${left} s at this rate`;
+      const words = withServer(event.diagnosis);
+      return event.timeLeft === null ? words : `${words}, ${end} in ${left} s at this rate`;
     };
     const open = d3.group(this.run.openIncidentsAt(time), ({ detector }) => detector);
     return open.size === 0 ? ["No incident is open."]

@@ -26,6 +26,23 @@ function inWords(micros) {
 const CUTTING_FAULTS = ["partition", "blackout"];
 const IMPAIRING_FAULTS = ["slow-link", "omission", "flapping"];
 
+/** "3 crashed" becomes "server 3 crashed", and "1, 2 cut off" becomes "servers 1, 2 cut off". */
+const withServer = (diagnosis) => diagnosis.replace(/^\d+(,?)/, (id, more) => `${more ? "servers" : "server"} ${id}`);
+
+/** The class that a detector should report for a fault. */
+function classOf({ kind, detail }) {
+  if (kind.endsWith("-crash")) {
+    return "crashed";
+  }
+  if (kind.startsWith("byzantine")) {
+    return "byzantine";
+  }
+  if ([...CUTTING_FAULTS, "flapping"].includes(kind)) {
+    return "partitioned";
+  }
+  return kind === "clock-skew" ? "healthy" : detail?.includes("ended=crash") ? "pre-failure" : "slow";
+}
+
 class Run {
   constructor(data) {
     this.name = data.name;
@@ -42,7 +59,8 @@ class Run {
       const where = groups.length > 1
         ? groups.map((group) => group.join(" ")).join(" | ")
         : isLong ? `of ${place.links.length} paths between servers` : fault.target;
-      return { ...fault, ...place, title: `${fault.kind} ${where}` };
+      const title = `${fault.kind} ${place.server > 0 ? `of server ${place.server}` : where}`;
+      return { ...fault, ...place, title, failureClass: classOf(fault) };
     });
     this.verdicts = data.verdicts || {};
     for (const verdicts of Object.values(this.verdicts).flatMap(Object.values)) {

@@ -74,12 +74,12 @@ function tellIncidents(place, run, course) {
       .map((row) => row.truth === "wrong: no fault" ? { ...row, outcome: "", truth: "no injected fault" } : row);
     const rows = own.slice(0, MOST).map(({ start, end, diagnosis, truth }) => {
       const text = `${(start / SECOND).toFixed(1)} to ${(end / SECOND).toFixed(1)} s`;
-      return [{ text, choose: () => course.choose(run, undefined, start, true) }, diagnosis || "–", truth];
+      return [{ text, choose: () => course.choose(run, undefined, start, true) }, diagnosis ? withServer(diagnosis) : "–", truth];
     });
     if (own.length > MOST) {
       rows.push(["", `${own.length - MOST} more are in incidents.csv`, ""]);
     }
-    const table = tableOf(place, [course.runs.length > 1 ? run.name : "Time", `Diagnosis by ${name}`, "Truth"], rows);
+    const table = tableOf(place, [course.runs.length > 1 ? run.name : "Time", `Diagnosis by ${name}`, "Right or wrong"], rows);
     table.selectAll("tbody tr").attr("data-outcome", (_, i) => own[i].outcome);
   }
 }
@@ -130,7 +130,7 @@ function tellFaults(place, run, course) {
 }
 
 /** Figures of a run: name, value, and how to write it. */
-function figuresOf({ summary, detectors, protocol }) {
+function figuresOf({ summary, detectors, protocol, begin }) {
   const seconds = (value) => inWords(value * SECOND);
   const plain = (value) => String(+value.toPrecision(4));
   const percent = (value) => `${+(100 * value).toFixed(2)} %`;
@@ -140,14 +140,14 @@ function figuresOf({ summary, detectors, protocol }) {
   const figures = [
     ["Uptime", cluster.uptime, percent],
     ["Longest failover", d3.max(failovers), seconds],
-    ["Operations answered", clients.availability, percent],
+    ["Finished requests answered", clients.availability, percent],
     ["Answers per second", clients.throughput_per_s, plain],
     ["Median latency", clients.latency_s.p50, seconds],
     ["99th percentile of latency", clients.latency_s.p99, seconds],
     ["Longest latency", clients.latency_s.max, seconds],
-    ["Clients' lost time per hour", clients.lost_s_per_hour, seconds],
+    ["Time that clients lose", clients.lost_s_per_hour, (value) => percent(value / 3600)],
     ["Latency that counts as lost time", clients.latency_limit_s, seconds],
-    ["Start-up", cluster.startup_s, seconds],
+    ["Start-up", begin > 0 && cluster.startup_s === 0 ? null : cluster.startup_s, seconds],
     ["Time without a leader", cluster.leaderless_s, seconds],
     ["Leaders elected", cluster.elections_won, String],
     ["Longest pause between blocks", cluster.longest_pause_s, seconds],

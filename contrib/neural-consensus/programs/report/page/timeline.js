@@ -3,18 +3,18 @@
 // A run over time, drawn row by row on a canvas: what broke, who led, who was suspected, and what
 // clients noticed.
 
+// A colour has one meaning, here and in the pictures: see python/neural_consensus/plot_style.py.
 const COLOUR = {
   ink: "#1b1b1b",
   quiet: "#767676",
   line: "#dcdcdc",
-  leader: "#0072b2",
-  candidate: "#e69f00",
-  follower: "#cfe3ef",
-  fault: "#d55e00",
-  right: "#0072b2",
-  wrong: "#d55e00",
+  data: "#555555",
+  leader: "#009e73",
+  candidate: "#f0e442",
+  follower: "#cfe9df",
+  suspicion: "#d55e00",
+  falsePositive: "#7a2e00",
 };
-// The same as CLASS_COLOURS of the pictures, in python/neural_consensus/plot_style.py.
 const CLASSES = [
   { name: "healthy", colour: "#e8eef2" },
   { name: "pre-failure", colour: "#e69f00" },
@@ -23,6 +23,8 @@ const CLASSES = [
   { name: "partitioned", colour: "#0072b2" },
   { name: "slow", colour: "#56b4e9" },
 ];
+
+const colourOf = (failureClass) => CLASSES.find(({ name }) => name === failureClass).colour;
 
 /** The thing with the least distance, undefined of none. */
 function nearest(things, distance) {
@@ -68,11 +70,8 @@ class Timeline {
       rows.push({ title, height: 40, name: this.#nameMargins, draw: this.#drawMargins });
     }
     for (const detector of run.detectors) {
-      const { mistakes: wrong, decided_by: decider, deadlines_by: deadlines = {} } = run.summary.detectors[detector];
-      const count = `${wrong} ${wrong === 1 ? "false positive" : "false positives"}`;
-      const all = d3.sum(Object.values(deadlines));
-      const role = all > 0 ? `sets ${Math.round((100 * (deadlines.forecast ?? 0)) / all)} % of the deadlines` : "decides";
-      const title = `Suspected by ${detector} (${count})${decider ? `, where ${decider} ${role}` : ""}`;
+      const wrong = run.summary.detectors[detector].mistakes;
+      const title = `Suspected by ${detector} (${wrong} ${wrong === 1 ? "false positive" : "false positives"})`;
       const spans = run.suspicions.filter((span) => span.detector === detector);
       const mistakes = run.mistakes.filter((mistake) => mistake.detector === detector);
       const draw = this.#drawSuspicions;
@@ -221,13 +220,13 @@ class Timeline {
       }
       const [left, width] = this.#span(fault.start, end);
       const y = row.top + 16 * this.faultLanes[i];
-      pen.fillStyle = COLOUR.fault;
+      pen.fillStyle = colourOf(fault.failureClass);
       pen.fillRect(left, y, width, 14);
       const text = fault.title;
       const length = pen.measureText(text).width + 8;
       const next = this.nextInLane[i];
       if (length < width) {
-        pen.fillStyle = "#fff";
+        pen.fillStyle = ["crashed", "partitioned"].includes(fault.failureClass) ? "#fff" : COLOUR.ink;
         pen.fillText(text, left + 4, y + 7.5);
       } else if (!next || this.x(next.start) > left + width + length) {
         pen.fillStyle = COLOUR.ink;
@@ -276,10 +275,10 @@ class Timeline {
   /** Each target has a lane, in which each observer has a line. */
   #drawSuspicions(row) {
     for (const span of row.spans) {
-      this.#drawLine(row, span, COLOUR.right);
+      this.#drawLine(row, span, COLOUR.suspicion);
     }
     for (const mistake of row.mistakes) {
-      this.#drawLine(row, mistake, COLOUR.wrong);
+      this.#drawLine(row, mistake, COLOUR.falsePositive);
     }
   }
 
@@ -293,7 +292,7 @@ class Timeline {
     const [left, width] = this.#span(span.start, span.end);
     pen.fillStyle = colour;
     pen.fillRect(left, top + Timeline.#lineOf(span) * thickness, width, Math.max(thickness, 1));
-    if (colour === COLOUR.wrong && this.lane >= 12) {
+    if (colour === COLOUR.falsePositive && this.lane >= 12) {
       pen.beginPath(); // a mark that needs no colour
       pen.moveTo(left - 4, top);
       pen.lineTo(left + 4, top);
@@ -317,7 +316,7 @@ class Timeline {
     const { pen, run } = this;
     const { time, margin } = run.votes;
     const usual = d3.median(d3.pairs(time), ([a, b]) => b - a) ?? SECOND;
-    pen.fillStyle = COLOUR.leader;
+    pen.fillStyle = COLOUR.data;
     margin.forEach((each, i) => {
       const start = time[i - 1] ?? run.begin;
       if (this.#isInView(start, time[i])) {
@@ -386,7 +385,7 @@ class Timeline {
       const end = times[i + 1] ?? run.end;
       if (this.#isInView(start, end)) {
         const [left, width] = this.#span(start, end);
-        pen.fillStyle = scores[i] > row.threshold ? COLOUR.fault : COLOUR.follower;
+        pen.fillStyle = scores[i] > row.threshold ? COLOUR.data : COLOUR.line;
         pen.fillRect(left, row.top + limit, width + 0.5, row.y(scores[i]) - limit);
       }
     });
@@ -428,7 +427,7 @@ class Timeline {
       }
       const [x, y] = [this.x(call), yOf(took)];
       if (took < 0) {
-        pen.strokeStyle = run.isOpen(operation) ? COLOUR.quiet : COLOUR.fault;
+        pen.strokeStyle = run.isOpen(operation) ? COLOUR.quiet : COLOUR.ink;
         pen.lineWidth = 1.5;
         pen.beginPath();
         pen.moveTo(x - 3, y - 3);
@@ -437,7 +436,7 @@ class Timeline {
         pen.lineTo(x + 3, y - 3);
         pen.stroke();
       } else {
-        pen.fillStyle = COLOUR.leader;
+        pen.fillStyle = COLOUR.data;
         pen.fillRect(x - 1, y - 1, 2.5, 2.5);
       }
     }
@@ -450,7 +449,7 @@ class Timeline {
     const size = Math.max((to - from) / 120, SECOND / 10);
     const bins = d3.histogram().domain([from, to]).thresholds(d3.range(from, to, size))(run.commits);
     const most = d3.max(bins, (bin) => bin.length);
-    pen.fillStyle = COLOUR.leader;
+    pen.fillStyle = COLOUR.data;
     for (const bin of bins.filter((each) => each.length > 0)) {
       const height = (bin.length / most) * (row.height - 2);
       pen.fillRect(this.x(bin.x0), row.top + row.height - height, this.x(bin.x1) - this.x(bin.x0) - 0.5, height);
