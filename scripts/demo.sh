@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# The first pictures: installs what is missing, and builds the simulator, with LibTorch where it can be had.
+# The first look: installs what is missing, and builds the simulator, with LibTorch where it can be had.
 # The detectors then watch five servers in five regions, while one fault follows the other. Last comes a quick
-# look at whether the neural detectors beat timeouts, on lan and internet.
+# comparison of the neural detector with timeouts, on the same kind of network.
 #
-#   scripts/demo.sh           results/demo/timeline.png, and results/demo/compare/summary.png
-#   scripts/demo.sh --train   also runs the research plan, as scripts/workflow.sh plan does
+#   scripts/demo.sh           writes a report, captures and pictures to results/demo/
+#   scripts/demo.sh --train   also runs the five experiments, as scripts/workflow.sh plan does
 #   scripts/demo.sh --smoke   all of it in small, to check that everything runs: results/smoke/
 # Interrupted, it goes on where it was when called again.
 set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 cd "$(dirname "$0")/.."
 
-size=demo scenario=five-regions training= compared=(--topology=lan,internet)
+size=demo scenario=five-regions training= compared=(--topology=wan --runs=2 --duration=100s --without=lstm)
 case "${1:-}" in
   "") ;;
   --train) training=demo_training ;;
@@ -29,19 +29,18 @@ done
 scripts/progress.py Building scripts/build.sh demo
 lstm=()
 [ ! -e build/lib/libneural-consensus-torch.so ] || lstm=(--detector=lstm)
-build/bin/consensus-scenario --quiet --stack=auto --config=configs/live-$scenario.ini "${lstm[@]}" \
+printf '\n== One run: faults hit five servers on a WAN, one after the other\n\n'
+build/bin/consensus-scenario --brief --config=configs/live-$scenario.ini "${lstm[@]}" --report --pcap \
   --out=results/$size/live
 $python -m neural_consensus.detection_table results/$size
 cp "$($python scripts/neural-consensus timeline results/$size/live)" results/$size/
-echo
-cat "results/$size/detection.txt"
-echo
-echo "Table:   results/$size/detection.csv"
-echo "Picture: results/$size/timeline.png, after $((SECONDS / 60)) min $((SECONDS % 60)) s"
-echo
 
-$python scripts/neural-consensus compare "${compared[@]}" --out=results/$size/compare
+printf '\n== Several runs: the neural detector beside timeouts and alert rules\n\n'
+$python scripts/neural-consensus compare --brief "${compared[@]}" --out=results/$size/compare
+echo "Timeline: results/$size/timeline.png"
+[ ! -e results/$size/live/report.html ] || echo "Report:   results/$size/live/report.html"
+echo "Captures: results/$size/live/pcap"
 if [ -n "$training" ]; then
   scripts/progress.py Training scripts/workflow.sh $training
-  echo "Trained: results/$size/detector.ncm, with training_history.png, confusion_matrix.png and evaluation/"
+  echo "Trained:  results/$size/detector.ncm, with training_history.png, confusion_matrix.png and evaluation/"
 fi
