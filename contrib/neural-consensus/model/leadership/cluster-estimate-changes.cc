@@ -70,7 +70,10 @@ ClusterEstimate::MayChange(Nanos now) const
     return !m_changed || now - *m_changed >= m_settings.changeInterval;
 }
 
-/** What three servers and a majority have at once will probably reach the others, too. */
+/**
+ * What three servers and a majority have at once will probably reach the others, too. If one of
+ * these servers is never diagnosed, it can keep leadership for a minute.
+ */
 bool
 ClusterEstimate::IsTroubleCommon(Nanos now) const
 {

@@ -18,6 +18,19 @@ constexpr int BITS_OF_A_CLASS = 4;
 
 } // namespace
 
+/**
+ * Section 7 of a heartbeat has these bytes. fitness.h explains the fields.
+ *
+ * | bytes | field |
+ * |---:|---|
+ * | 4, 4 | write and commit, in us |
+ * | 1 | low four bits: report; high ones: cause (0 none, 1 processor, 2 memory, 3 disk, 4 link) |
+ * | 4, 4 | commitAsSuccessor and clients, in us |
+ * | 2, 2 | freshClients and heardClients |
+ * | 1 | isChosen |
+ * | 1 | condition: 0 healthy, 1 failing, 2 impaired |
+ * | 1 | motive: 1 lost clients, 2 latency, otherwise 0 |
+ */
 void
 Fitness::Write(std::string& out) const
 {

@@ -48,7 +48,7 @@ struct Fitness
     Motive motive{Motive::DOWNTIME};         //!< of a transfer that the sender has just begun
     neural::FailureCause cause{neural::FailureCause::NONE}; //!< of `report`
 
-    /** Appends the bytes of doc/wire-formats.md. */
+    /** Appends the bytes that fitness.cc lists. */
     void Write(std::string& out) const;
 
     /** @return nothing for bytes that make no sense */

@@ -39,6 +39,7 @@ TransferBackOff::Restrain(const Advice& advice, const ClusterEstimate& estimate,
     return {{}, "this reason has moved leadership before, and has to last longer now"};
 }
 
+/** A byzantine leader can claim a motive, and so lengthen the wait once in each of its terms. */
 void
 TransferBackOff::WatchLeaders(const ClusterEstimate& estimate, Nanos now)
 {

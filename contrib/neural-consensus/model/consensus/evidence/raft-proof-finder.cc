@@ -1,3 +1,6 @@
+// A server reports an offender once for each rule and term, and possibly again after a restart.
+// Entries that replace those of a crashed leader prove nothing, since they are of a later term.
+
 #include "raft-proof-finder.h"
 
 #include <algorithm>

@@ -1,5 +1,11 @@
 // What a majority has answered, and what a leader may conclude from it: that it still leads
 // (dissertation 6.2) and that reads are current (6.4).
+//
+// A lease begins when the leader sends a round of heartbeats that a majority answers. It lasts for
+// the voters' promise, less a margin for drift: electionTimeoutMin, or leastPromise with a policy.
+// Servers may differ in these settings, as when only some of them act on a detector. A follower
+// whose promise is not impliedPromise states it in each answer, and the lease ends as soon as no
+// majority is bound. A leader without a lease reads as with ReadMode::INDEX.
 
 #include "raft-core.h"
 

@@ -1,6 +1,12 @@
 // Changes of who belongs and who leads: dissertation chapter 4 (one server at a time), with the
 // amendment that a leader first commits an entry of its own term (Ongaro, raft-dev, July 2015),
 // and 3.10.
+//
+// A new server is a learner first. The leader promotes it only if it has answered within
+// electionTimeoutMin, and its last round of catching up took at most that time or ended with the
+// whole log. A removed follower is not told so, and may stand for election until it knows that its
+// removal is committed. Unknown servers get votes and are followed, since a list of members may be
+// out of date. A transfer that takes longer than electionTimeoutMin fails, and the leader stays.
 
 #include "raft-core.h"
 

@@ -88,6 +88,7 @@ LeaderFinder::OnRefusal(uint32_t server, uint32_t named)
 {
     if (server == m_leader && m_term > 0 && !m_hasAnswered)
     {
+        // Its announcements are ignored until it answers, so a byzantine server costs one retry.
         m_doubted.insert(server);
     }
     TurnTo(AfterRefusal(server, named));

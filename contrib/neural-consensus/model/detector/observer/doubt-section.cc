@@ -67,6 +67,16 @@ DoubtSection::GetId() const
     return DOUBTS;
 }
 
+/**
+ * The first byte is DOUBTS_FORMAT, and each doubt follows in 12 bytes:
+ *
+ * | bytes | field |
+ * |---:|---|
+ * | 1 | position of the neural detector on the sender, from 0 |
+ * | 2 | the peer |
+ * | 1 | surprise in nats, of which 16 count at most; 0 withdraws the doubt |
+ * | 8 | the peer's clock in the last heartbeat that the sender received, in ns |
+ */
 void
 DoubtSection::Write(uint32_t to, std::string& out)
 {

@@ -16,7 +16,7 @@ class HeartbeatMonitor;
 
 /**
  * Carries the doubts and probes of a node's neural detectors. A detector hears those detectors of
- * other nodes that joined at the same position. doc/wire-formats.md has the bytes.
+ * other nodes that joined at the same position. doubt-section.cc has the bytes.
  */
 class DoubtSection : public HeartbeatSection
 {

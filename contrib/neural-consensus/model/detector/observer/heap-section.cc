@@ -27,6 +27,7 @@ HeapSection::GetId() const
     return HEAP;
 }
 
+/** The used shares of the young and the old heap take 2 bytes each, in parts of 10,000. */
 void
 HeapSection::Write(uint32_t /* to */, std::string& out)
 {

@@ -19,6 +19,21 @@ WitnessSection::GetId() const
     return WITNESS;
 }
 
+/**
+ * A witness report lists its peers in ascending order of their ids. witness-report.h defines the
+ * LogCode and the grade of a delay.
+ *
+ * | bytes | field |
+ * |---:|---|
+ * | 2 | number of the sender's log entries that are not yet on its disk |
+ * | 1 | longest silence of a peer in the last ten minutes, without those above 2 s, LogCode of ms |
+ * | 2 | for each peer: its id |
+ * | 1 | time since its last message, LogCode of ms |
+ * | 1 | how many of its last 32 heartbeats are missing |
+ * | 1 | time since it heard the receiver, by its own report, LogCode of ms |
+ * | 1 | flags: 1 it claims to lead, 2 it is proven byzantine; the upper six bits grade its delay |
+ * | 1, 2, 2 | its attempt, progress and settled minus the sender's, signed, limited to the range |
+ */
 void
 WitnessSection::Write(uint32_t to, std::string& out)
 {
@@ -57,6 +72,17 @@ VitalsSection::GetId() const
     return VITALS;
 }
 
+/**
+ * The vitals are the host metrics of the sender:
+ *
+ * | bytes | field |
+ * |---:|---|
+ * | 1 | time of a disk write, LogCode of 10 us |
+ * | 1 | lateness of timers, LogCode of 0.1 ms |
+ * | 1 | share of network frames with errors, LogCode of 1 in 10,000 |
+ * | 1 | length of the processor's queue, LogCode of 0.01 |
+ * | 4 | remaining shares of heap, processor time, link margin and disk, in hundredths |
+ */
 void
 VitalsSection::Write(uint32_t, std::string& out)
 {

@@ -12,6 +12,11 @@ using detection::SuspectSet;
 using detection::SuspicionGossip;
 using detection::Suspicions;
 
+/**
+ * The first byte is the number of the sender's gossiping detectors, 1 to 64. Each of them follows
+ * in the order of --detector, as a byte with a length of 0 to 32 and the set of servers that it
+ * suspects. Server i is bit (i - 1) mod 8 of byte (i - 1) div 8, and the last byte is not 0.
+ */
 void
 WriteSuspicions(std::string& out, const Suspicions& suspicions)
 {
