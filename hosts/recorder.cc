@@ -173,7 +173,11 @@ Recorder::Tick(Nanos now, Nanos late)
     }
 }
 
-/** @return whether a row of this time is recorded */
+/**
+ * Begins a new file if the clock was set back by more than LONGEST_GAP. The times in that file then
+ * overlap those of the one before.
+ * @return whether a row of this time is recorded
+ */
 bool
 Recorder::Admit(uint32_t target, int64_t time)
 {
