@@ -11,6 +11,25 @@
 #include "ns3/simulator.h"
 #include "ns3/udp-header.h"
 
+/**
+ * @file
+ * The events of one step come in this order: Receive, Persist, Become..., Snapshot or
+ * InstallSnapshot, Truncate, Append, ConfigChange, Commit, Apply, Send. Only a removed leader has
+ * Commit and Apply before BecomeFollower. A message that waits for a disk write is sent after its
+ * Persist.
+ *
+ * - Init, Restart and Crash have the durable state, and `commit` is the snapshot's index or 0. A
+ *   restarted server applies the entries after its snapshot again.
+ * - Become... means that the role, term or vote changes.
+ * - Persist advances `durable`, and Commit advances `commit`.
+ * - InstallSnapshot sets `commit` from a leader's snapshot. The server keeps all later entries or
+ *   none, as `last` shows.
+ * - ConfigChange also comes when the server starts. Its `index` is the members' entry or snapshot,
+ *   at first 0.
+ * - Send, Receive and Drop do not change the state. Drop leaves out fragmented datagrams and TCP.
+ *
+ * test/programs/scenario/raft-trace-checker.cc rebuilds all states from the trace.
+ */
 namespace ns3
 {
 

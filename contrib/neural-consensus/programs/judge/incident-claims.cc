@@ -98,6 +98,10 @@ IncidentClaims::AddPath(Path path, bool isCut)
     m_claims.back().hidden = m_truth.WhenStopped(path, m_span);
 }
 
+/**
+ * An incident without a cause fits any cause. The cause `link` is true if half of the server's
+ * links are slow, and at least two if it has two.
+ */
 void
 IncidentClaims::AddSlowServer(uint32_t server, FailureCause cause)
 {

@@ -3,6 +3,32 @@
 #include <algorithm>
 #include <iterator>
 
+/**
+ * @file
+ * When a row of labels.csv is identifiable. A third server is one that runs and has working links
+ * to observer and peer. With the profile `witness`:
+ *
+ * - Healthy peers, crashed processes and stale replays always are.
+ * - A crashed host needs a third server.
+ * - A cut needs a running peer, and has to last three heartbeat periods. If it silences the peer,
+ *   it also needs a third server, or has to take another server from the observer at once.
+ * - Lying and equivocating need a lie in the last 5 s that changes a vote, or a number by over 10.
+ * - Twins have to differ, or a false term has to arrive. Both need a third server.
+ * - Selective servers, withheld votes and pauses never are.
+ * - A slow disk needs entries that have waited for it for two heartbeat periods.
+ * - Other resources need symptoms that, in 2 s, are expected to delay one message by the noise, or
+ *   to lose three.
+ * - Other slowness needs a delay that reaches the noise, or three expected losses in 5 s.
+ *
+ * `core` identifies each crashed host, but only lies to the observer itself, and no twin, false
+ * term, slow disk or cut that silences the peer. It identifies nothing while the observer's own
+ * host is slow or loses packets, and for 2 s more. `vitals` adds the slow disks and the resources
+ * that the peer's host metrics show.
+ *
+ * The column identifiable_v2, which the oracle uses, has the looser rules of FaultVisibility. They
+ * accept a short cut, one expected loss in 2 s, and writes that are late by the noise. They also
+ * accept three withheld votes in 5 s, or three withheld messages if a third server gets all.
+ */
 namespace ns3::faults
 {
 

@@ -19,6 +19,12 @@
 #include <stdexcept>
 #include <utility>
 
+/**
+ * @file
+ * Makes the classical detectors. All ignore duplicate and overtaken heartbeats. When a peer
+ * restarts, only chen-nfd-e, two-window, dynatune and adr discard the delays that they have
+ * measured.
+ */
 namespace ns3::detection
 {
 

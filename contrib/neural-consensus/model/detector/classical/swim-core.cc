@@ -6,6 +6,17 @@
 #include <limits>
 #include <utility>
 
+/**
+ * @file
+ * The rules are those of SWIM (sections 3 and 4) and Lifeguard (section IV). Three of them differ
+ * from the papers or from memberlist:
+ *
+ * - Local health follows Lifeguard, not memberlist. Its counter falls by 1 for an answer. It rises
+ *   by 1 for a failed probe, by 1 more if a helper stayed silent, and by 1 for a refutation.
+ * - Every message, not only a ping, tells a suspect or dead member its state, so that restarted
+ *   members return.
+ * - One dead member is pinged each period, so that the group reunites after a partition.
+ */
 namespace ns3::detection
 {
 

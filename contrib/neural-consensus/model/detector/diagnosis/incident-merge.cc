@@ -3,6 +3,30 @@
 
 #include <algorithm>
 
+/**
+ * @file
+ * The rules that the parts of the diagnosis follow together. cluster-view.h has most constants.
+ *
+ * When an incident opens:
+ * - A report needs half of the running observers, and at least two if two are running. It has to
+ *   stand for 0.4 s.
+ * - One observer suffices for a cut. After 2 s, it also does for a lie or a slow link, and for any
+ *   class if no other observer calls the server healthy.
+ * - A restart needs no report. A silence of all servers needs none either, since no observer is
+ *   left.
+ * - Paths whose silences begin together are one cut. If some of them heal, the rest is a new one.
+ * - An incident begins with its first report, and an unreported restart with the first suspicion.
+ *
+ * When it closes, and opens again under its number:
+ * - A crash, pause or cut that comes back within 2 s counts as one more time of its incident. But a
+ *   silence that follows a pause so soon is told only after 2 s, and gets an incident of its own.
+ * - A cut is also closed while its servers are down, since nothing shows it then.
+ * - Slowness and lies are closed 2 s after their last report. The same words about a slow server or
+ *   link within 15 s reopen their incident.
+ * - A new cause that lasts 2 s opens another incident. A cause that the server has had before does
+ *   not, until the server has been well for 15 s or has restarted.
+ * - No incident is taken back. One that ends at once is judged like any other.
+ */
 namespace ns3::neural
 {
 
