@@ -49,7 +49,7 @@ main(int argc, char* argv[])
     NeuralFailureDetectorHelper().Install(servers);
     FaultInjectorHelper().InstallFault(servers, "host-crash@20s+10s:node=leader");
     ConsensusResultsHelper results(out);
-    results.Enable("report").Enable("pcap");
+    results.Enable("brief").Enable("report").Enable("pcap");
     results.Install(ConsensusTopology::Adopt(servers, client));
 
     Simulator::Stop(Seconds(40));
