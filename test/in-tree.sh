@@ -35,7 +35,7 @@ $(grep -v '^#include' <<<"$lines")
 }
 END
   rm -f build/lib/libneural-consensus-torch.so # of an earlier call
-  says 0 'crashed +right' ./ns3 run readme-lines
+  says 0 'right for 1 of 1 faults' ./ns3 run readme-lines
   [ -s results/mine/report.html ]
   # LibTorch's library has no copy of a type of the module.
   [ "$(nm -C --defined-only build/lib/libneural-consensus-torch.so | grep -c ::GetTypeId)" = 0 ]
@@ -52,7 +52,7 @@ installed() {
   # shellcheck disable=SC2046 # a list of words
   c++ "$standard" scratch/readme-lines.cc -o "$prefix/readme-lines" \
     $(PKG_CONFIG_PATH=$prefix/lib/pkgconfig pkg-config --cflags --libs ns3-neural-consensus)
-  says 0 'crashed +right' env -C "$prefix" LD_LIBRARY_PATH="$prefix/lib" ./readme-lines
+  says 0 'right for 1 of 1 faults' env -C "$prefix" LD_LIBRARY_PATH="$prefix/lib" ./readme-lines
   [ -s "$prefix/results/mine/report.html" ]
   says 0 'Diagnosis by lstm' env -C "$prefix" "$prefix"/bin/ns*-consensus-scenario* --detector=lstm --duration=3s
 }

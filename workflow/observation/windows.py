@@ -10,7 +10,7 @@ KEY = ("time_ns", "observer", "target")
 FLAGS = ("identifiable", "identifiable_core", "identifiable_vitals", "identifiable_v2", "predictable")
 HEALTHY_SHARE = 0.4
 BYZANTINE_NS = 5 * NS  # for so long after a lie the liar is byzantine
-# Groups of doc/neural-detector.md, by their first feature.
+# Groups of features, by their first feature.
 GROUPS = {
     "own past": "latency_vs_minute",
     "the observer itself": "own_lateness",

@@ -164,11 +164,11 @@ of_the_training:
   lstm.png: {lstm-vitals.classifier: 0356ba5302235dc1}
 
 # Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
-drawn_by_tests: [report.png, summary.png, three-faults.png, timeline.png]
+drawn_by_tests: [report.png, summary.png, timeline.png]
 
 without_models: [
-  detection_frontier.png, duration-cost.csv, failover.png, fault-cost.csv, frontier-targets.csv, likeness.csv,
-  proofs.csv, random-hosts.png, real-elections.csv, real-systems.csv, real_servers.png,
+  detection_frontier.png, detector.svg, duration-cost.csv, failover.png, fault-cost.csv, frontier-targets.csv,
+  likeness.csv, proofs.csv, random-hosts.png, real-elections.csv, real-systems.csv, real_servers.png,
   recorded-silences.png, scenario-cloudflare.png, scenario-stalled-disk.png,
   scenarios.csv, simulation-cost.csv, tendermint.csv, tendermint.png, thesis-lan.csv, thesis-lan.png,
   thesis-splits.csv, thesis-splits.png, thesis-sweep.csv, thesis-sweep.png, thesis-wan.csv, thesis-wan.png,

@@ -9,26 +9,27 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
-PAGES = ["README.md", "doc/getting-started.md", "doc/neural-detector.md", "doc/diagnosis.md",
-         "doc/host-stalls.md"]
+PAGES = ["doc/getting-started.md", "doc/guide-faults.md", "doc/guide-captures.md", "doc/guide-program.md",
+         "doc/guide-adapt.md", "doc/diagnosis.md", "doc/host-stalls.md"]
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
-OWN = {"my-detector": "a-detector-of-your-own"}  # a copy that a reader of getting-started has built by then
+# These need what an earlier command of the guide has built or trained, which takes minutes.
+LEFT_OUT = ("build/bin/my-program", "model=results/")
 
 
 def commands_in(page):
     """Those that call a program or draw its run. Other scripts install, build and test: CI calls them."""
     text = (ROOT / page).read_text().replace("\\\n", " ")
-    found = re.findall(r"^    ((?:build/bin/|grep |scripts/neural-consensus timeline )\S.*)$", text, re.M)
-    commands = [re.sub(r" +", " ", command) for command in found]
-    for copy, example in OWN.items():
-        commands = [command.replace(f"build/bin/{copy} ", f"build/bin/{example} ") for command in commands]
-    return commands
+    starts = r"(?:NS_LOG=\S+ )?build/bin/|grep |scripts/neural-consensus timeline "
+    commands = [re.sub(r" +", " ", command) for command in re.findall(rf"^    ((?:{starts})\S.*)$", text, re.M)]
+    return [command for command in commands if not any(words in command for words in LEFT_OUT)]
 
 
 def output_in(page):
-    """The indented lines that are no commands, which the page shows as what they print."""
-    text = (ROOT / page).read_text().replace("\\\n", " ")
-    return re.findall(r"^    (?!build/|scripts/|cp |cmp |grep )(\S.*)$", text, re.MULTILINE)
+    """The indented lines that are no commands, which the page shows as what they print. figures_test.py
+    checks those of tshark."""
+    text = re.sub(r"^```.*?^```", "", (ROOT / page).read_text(), flags=re.DOTALL | re.MULTILINE)
+    others = r"build/|scripts/|NS_LOG|git |grep |sed |tshark |KIND@|[\d.]+\t"
+    return re.findall(rf"^    (?!{others})(.*\S)$", text.replace("\\\n", " "), re.MULTILINE)
 
 
 @unittest.skipUnless((PROGRAMS / "consensus-scenario").exists(), "the programs are not built")
@@ -36,8 +37,6 @@ class Commands(unittest.TestCase):
     def test_of_the_first_pages_run_as_pasted(self):
         for page in PAGES:
             with self.subTest(page=page), tempfile.TemporaryDirectory() as folder:
-                if page == "README.md" and not HAS_LIBTORCH:
-                    self.skipTest("needs LibTorch")
                 (Path(folder) / "build").mkdir()
                 (Path(folder) / "build/bin").symlink_to(PROGRAMS)
                 for name in ("configs", "examples", "models", "scripts", "workflow"):
@@ -48,10 +47,22 @@ class Commands(unittest.TestCase):
                 for command in commands:
                     run = subprocess.run(command, shell=True, cwd=folder, capture_output=True, text=True)
                     self.assertEqual(run.returncode, 0, f"{command}\n{run.stderr}")
-                    self.assertTrue(run.stdout, command)
-                    printed += run.stdout
+                    self.assertTrue(run.stdout + run.stderr, command)
+                    printed += run.stdout + run.stderr
                 for line in output_in(page):
                     self.assertIn(" ".join(line.split()), " ".join(printed.split()))
+
+    def test_the_readme_shows_the_whole_output_in_16_lines_of_100_columns(self):
+        if not HAS_LIBTORCH:
+            self.skipTest("needs LibTorch")
+        (command,) = commands_in("README.md")
+        with tempfile.TemporaryDirectory() as folder:
+            printed = subprocess.check_output(command.replace("build/bin", str(PROGRAMS)), shell=True,
+                                              cwd=folder, text=True)
+        lines = [line for line in printed.splitlines() if line]
+        self.assertEqual(lines, output_in("README.md"))
+        self.assertLessEqual(len(lines), 16)
+        self.assertLessEqual(max(map(len, lines)), 100)
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@ import pandas as pd
 
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR
 from neural_consensus.compare.figures import Figures as ComparedFigures
+from neural_consensus.compare.report.answers import pooled_of
 from neural_consensus.compare.report.files import marked_table, page_of
 from neural_consensus.compare.report.tables import of_all_cases
 from workflow.shared.page import rows_of, tables_in
@@ -80,14 +81,36 @@ class Figures(unittest.TestCase):
         section = of_all_cases(figures, "neural")
         self.assertIn(marked_table("compare-all-warnings", section.rows),
                       (ROOT / "doc/results-classes.md").read_text())
-        ours, theirs = (figures.get(ALL_CASES, name, "warned") for name in ("neural", OPERATOR))
+        ours = figures.get(ALL_CASES, "neural", "warned")
         difference = figures.get(ALL_CASES, OPERATOR, "neural_minus_this")
         verdict = re.match(r"neural (\w+)", section.answer)[1]
         for words in (f"`neural` {verdict}", f"{100 * ours.value:.0f} % of {ours.out_of:.0f} crashes",
                       *(f"{100 * share:+.1f}" for share in difference[:3])):
             self.assertIn(words, block_of("results-classes.md", "minus that of the rule"))
-        for words in (f"| of {100 * ours.value:.0f} % of", f"{100 * theirs.value:.0f} % | {verdict}"):
-            self.assertIn(words, block_of("../README.md", "[warning before a resource runs out]"))
+
+    def test_of_the_readme_are_those_of_their_files(self):
+        speed, classes, waits = (ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{name}.csv"))
+                                 for name in ("compare", "diagnosis", "standard-waits"))
+
+        def span(figures, detector, figure, digits):
+            values = [estimate.value for estimate in figures.by_case(detector, figure).values()]
+            return f"{min(values):.{digits if min(values) else 0}f} to {max(values):.{digits}f}"
+
+        def diagnosed(detector):
+            return f"{100 * pooled_of(classes, detector, 'faults_named'):.0f} %"
+
+        false = [f"{pooled_of(classes, name, 'healthy_baseless'):.1f}"
+                 for name in ("lstm", "neural", "alert-rules")]
+        for words in (f"both {span(speed, 'neural', 'detection_s', 2)} s",
+                      f"needs {span(speed, 'timeout 500 ms', 'detection_s', 2)} s",
+                      f"both {span(speed, 'neural', 'false_positives', 1)} |",
+                      f"have {span(speed, 'best timeout', 'false_positives', 1)},",
+                      f"`lstm` {diagnosed('lstm')}, `neural` {diagnosed('neural')}",
+                      f"gets {diagnosed('timeout 500 ms')}", f"rules ({diagnosed('alert-rules')})",
+                      "{} and {} an hour against {}".format(*false),
+                      f"{span(waits, 'neural', 'crash_wait_s', 2)} s",
+                      f"takes {span(waits, 'Raft alone', 'crash_wait_s', 1)} s"):
+            self.assertIn(words, block_of("../README.md", "| experiment |"))
 
     def test_of_the_time_left(self):
         self.summary_of(block_of("results-classes.md", "--fault-weights=degrade:1000").rstrip())
@@ -136,10 +159,11 @@ class Figures(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("tshark"), "tshark is not installed")
     def test_of_a_capture(self):
-        printed = self.shell(block_of("captures.md", "--pcap --out"))
+        self.shell(block_of("guide-captures.md", "--pcap --out"))
+        printed = self.shell(block_of("guide-captures.md", "tshark -X"))
         if "asks" not in printed and os.getuid() == 0:
             self.skipTest("this Wireshark runs no plugins for root")
-        self.assertEqual(printed.split(), block_of("captures.md", "asks 1 for").split())
+        self.assertEqual(printed.split(), block_of("guide-captures.md", "asks 1 for").split())
 
     def test_of_lost_packets(self):
         lines, lost = self.shell(block_of("captures.md", "lostPackets=")).split()

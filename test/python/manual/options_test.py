@@ -153,5 +153,28 @@ class Options(unittest.TestCase):
                 self.assertEqual(seconds(keys_by_detector()["neural"][key]), seconds(default), key)
 
 
+@needs("consensus-scenario")
+class ModulePage(unittest.TestCase):
+    page = (ROOT / "contrib/neural-consensus/doc/neural-consensus.rst").read_text()
+
+    def test_attributes_have_their_defaults(self):
+        classes = re.findall(r"^\* ``(ns3::\w+)``\n\n((?:  .*\n)+)", self.page, re.MULTILINE)
+        self.assertGreater(len(classes), 5)
+        for name, attributes in classes:
+            printed = said_by("consensus-scenario", f"--PrintAttributes={name}")
+            for attribute, stated in re.findall(r"``(\w+)`` \((\S+)\)", attributes):
+                default = re.search(rf"{name}::{attribute}=\[(.*?)\]", printed)[1]
+                if default.endswith("ns"):
+                    self.assertAlmostEqual(seconds(stated), float(default[:-2]) / 1e9, msg=attribute)
+                else:
+                    self.assertEqual(stated, default, attribute)
+
+    def test_all_log_components_are_listed(self):
+        defined = {name for source in ROOT.glob("contrib/neural-consensus/**/*.cc")
+                   for name in re.findall(r'NS_LOG_COMPONENT_DEFINE\("(\w+)"', source.read_text())}
+        listed = re.findall(r"``(\w+)``", self.page.split("Logging\n")[1].split("Examples and Tests")[0])
+        self.assertEqual(set(listed), defined)
+
+
 if __name__ == "__main__":
     unittest.main()

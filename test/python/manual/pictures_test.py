@@ -2,7 +2,9 @@
 """Pictures of the manual that take seconds show what their commands draw today. With NC_UPDATE_PICTURES=1,
 the tests replace them instead; report_test.py does the same for report.png."""
 
+import html
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -14,7 +16,7 @@ import matplotlib
 import pandas as pd
 from matplotlib.image import imread
 
-from commands_test import HAS_LIBTORCH, commands_in
+from commands_test import HAS_LIBTORCH
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import summary_picture
 
@@ -60,17 +62,11 @@ class Pictures(unittest.TestCase):
         speed, classes, waits = (pd.read_csv(ROOT / f"doc/tables/{name}.csv")
                                  for name in ("compare", "diagnosis", "standard-waits"))
         table = pd.concat([speed, classes[classes.network.isin(speed.network)], waits])
-        note = ("20 runs for detection, 4 for naming, 6 for waits, each with its own tuning of "
+        note = ("20 runs for detection, 4 for classes, 6 for waits, each with its own tuning of "
                 "the baselines. Intervals are of 95 %.")
-        summary_picture.draw(Figures.from_table(table), ["neural", "alert-rules"],
+        summary_picture.draw(Figures.from_table(table), ["neural", "lstm", "alert-rules"],
                              self.folder / "summary.png", note)
         self.assert_published("summary.png", "summary.png")
-
-    @unittest.skipUnless(HAS_LIBTORCH, "needs LibTorch")
-    def test_of_the_readme(self):
-        for command in commands_in("README.md"):
-            self.call("sh", "-c", command)
-        self.assert_published("three-faults.png", "results/faults/timeline.png", differing=BY_ROUNDING)
 
     @unittest.skipUnless(HAS_LIBTORCH, "needs LibTorch")
     def test_of_the_demo(self):
@@ -78,6 +74,18 @@ class Pictures(unittest.TestCase):
                   "--detector=lstm", "--out=live")
         self.call(sys.executable, "scripts/neural-consensus", "timeline", "live")
         self.assert_published("timeline.png", "live/timeline.png", differing=BY_ROUNDING)
+
+
+class Drawing(unittest.TestCase):
+    def test_has_the_words_of_its_source(self):
+        """scripts/draw.sh makes it again. Its bytes depend on the version of Graphviz."""
+        def words(texts):
+            return sorted(word for text in texts for word in re.findall(r"\w+", html.unescape(text)))
+
+        labels = re.findall(r"label=<(.*?)>[],]", (ROOT / "doc/detector.dot").read_text())
+        drawn = re.findall(r">([^<]*)</text>", (ROOT / "doc/images/detector.svg").read_text())
+        self.assertIn("LibTorch", words(drawn))
+        self.assertEqual(words(drawn), words(re.sub(r"<.*?>", " ", label) for label in labels))
 
 
 if __name__ == "__main__":

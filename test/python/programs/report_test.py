@@ -123,12 +123,14 @@ class Report(unittest.TestCase):
     def test_the_picture_in_the_manual_has_the_figures_of_its_command(self):
         """Browsers draw differently, so the picture carries the text that it shows."""
         from PIL import Image, PngImagePlugin
-        command = (ROOT / "doc/report.md").read_text().split("\n\n")[2].replace("\\\n", " ").split()
-        folder = simulate(self.place / "plain", *(each for each in command[1:-1] if each != "--report"))
+        if not (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists():
+            self.skipTest("needs LibTorch")
+        blocks = (ROOT / "README.md").read_text().replace("\\\n", " ").split("\n\n")
+        _, *options, _ = shlex.split(next(block for block in blocks if "--out=results/faults" in block))
+        folder = simulate(self.place / "faults", *(each for each in options if each != "--report"))
         self.open(folder / "report.html")
-        first = next(row for row in rows(folder / "suspicions.csv") if row["detector"] == "neural")
-        self.click("Suspected by neural", float(first["time_s"]) + 3, int(first["target"]),
-                   int(first["observer"]))
+        first = rows(folder / "suspicions.csv")[0]
+        self.click("Suspected by lstm", float(first["time_s"]) + 3, int(first["target"]), int(first["observer"]))
         parts = ("#diagnoses", "#faults", "#numbers", "#details")
         shown = " ".join(" ".join(map(self.text, parts)).split())
         picture = ROOT / "doc/images/report.png"

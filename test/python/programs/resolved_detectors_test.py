@@ -215,11 +215,10 @@ class ResolvedDetectors(unittest.TestCase):
 
     def test_the_table_of_the_manual_is_true(self):
         section = (ROOT / "doc/training.md").read_text().split("# Which network decides")[1].split("\n#")[0]
-        header, _, *rows = ([cell.strip(" `") or None for cell in line.split("|")]
-                            for line in re.findall(r"^\|(.*)\|$", section, re.MULTILINE))
-        self.assertGreater(len(rows), 8)
-        for options, *cells in rows:
-            self.assertEqual(cells, [getattr(RECORDS[options], field) for field in header[1:]], options)
+        rows = re.findall(r"^\| `(--.*)` \| `(\w+)` \|$", section, re.MULTILINE)
+        self.assertEqual(len({decider for _, decider in rows}), 3)
+        for options, decider in rows:
+            self.assertEqual(decider, RECORDS[options].decider, options)
 
     def test_adapt_leaves_a_model_without_a_forecast_whatever_its_name(self):
         summaries = [self.simulate(f"--detector=neural:model={name}.ncm") for name in ("no-forecast", "own")]
