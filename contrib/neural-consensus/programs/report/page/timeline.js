@@ -222,8 +222,9 @@ class Timeline {
       const y = row.top + 16 * this.faultLanes[i];
       pen.fillStyle = colourOf(fault.failureClass);
       pen.fillRect(left, y, width, 14);
-      const text = fault.title;
-      const length = pen.measureText(text).width + 8;
+      const lengthOf = (words) => pen.measureText(words).width + 8;
+      const text = [fault.title, fault.kind].find((words) => lengthOf(words) < width) ?? fault.kind;
+      const length = lengthOf(text);
       const next = this.nextInLane[i];
       if (length < width) {
         pen.fillStyle = ["crashed", "partitioned"].includes(fault.failureClass) ? "#fff" : COLOUR.ink;
