@@ -9,13 +9,14 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+from collections import Counter
 from pathlib import Path
 
 import pandas as pd
 
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR
 from neural_consensus.compare.figures import Figures as ComparedFigures
-from neural_consensus.compare.report.answers import pooled_of
+from neural_consensus.compare.report.answers import pooled_of, verdict_of
 from neural_consensus.compare.report.files import marked_table, page_of
 from neural_consensus.compare.report.tables import of_all_cases
 from workflow.shared.page import rows_of, tables_in
@@ -99,6 +100,8 @@ class Figures(unittest.TestCase):
         def diagnosed(detector):
             return f"{100 * pooled_of(classes, detector, 'faults_named'):.0f} %"
 
+        ratios = speed.by_case("best timeout", "neural_over_this").values()
+        verdicts = Counter(map(verdict_of, ratios))
         false = [f"{pooled_of(classes, name, 'healthy_baseless'):.1f}"
                  for name in ("lstm", "neural", "alert-rules")]
         for words in (f"both {span(speed, 'neural', 'detection_s', 2)} s",
@@ -109,7 +112,10 @@ class Figures(unittest.TestCase):
                       f"gets {diagnosed('timeout 500 ms')}", f"rules ({diagnosed('alert-rules')})",
                       "{} and {} an hour against {}".format(*false),
                       f"{span(waits, 'neural', 'crash_wait_s', 2)} s",
-                      f"takes {span(waits, 'Raft alone', 'crash_wait_s', 1)} s"):
+                      f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
+                      f"alone {span(waits, 'Raft alone', 'crash_wait_s', 1)} s",
+                      f"**win** on {verdicts['faster']}, **tie** on {verdicts['not clearly different']}, "
+                      f"**loss** by up to {100 * (max(ratios).value - 1):.0f} % on {verdicts['slower']}."):
             self.assertIn(words, block_of("../README.md", "| experiment |"))
 
     def test_of_the_time_left(self):

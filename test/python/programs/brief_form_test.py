@@ -42,7 +42,11 @@ class BriefForm(Runs):
         self.assertEqual(self.call(*CRASH, "--brief", "--quiet").stdout, "")
 
     def test_the_files_do_not_depend_on_the_form(self):
-        self.assertEqual(self.simulate(*CRASH, "--brief", out="a"), self.simulate(*CRASH, out="b"))
+        files = []
+        for form in ("brief", "verbose"):
+            self.simulate(*CRASH, "--detector=neural", f"--{form}", out=form)
+            files.append({path.name: path.read_bytes() for path in (self.place / form).iterdir()})
+        self.assertEqual(*files)
 
     def test_each_fault_has_one_row_with_the_figures_of_the_files(self):
         crash, slow, split = self.simulate(*THREE_FAULTS, "--detector=neural")["faults"]
@@ -83,11 +87,22 @@ class BriefForm(Runs):
                 self.brief("--duration=30s", *options.split())
                 self.assertRegex(self.printed, row)
 
+    def test_a_cell_says_what_only_partly_happened(self):
+        for options, words in {
+            "--detector=fixed-timeout --fault=host-crash@8s+0.44s:node=2": "server 2 0.40 s (1 of 4)",
+            "--detector=fixed-timeout --fault=pause@8s+0.1s:node=2": "pause of server 2 - -",
+            "--nodes=2 --fault=host-crash@8s:node=leader": "none in 3.9 s",
+            "--profile=core --detector=neural:timeout=50ms": "A time limit raised",
+        }.items():
+            with self.subTest(options):
+                self.brief("--duration=12s", *options.split())
+                self.assertIn(words, self.printed)
+
     def test_several_detectors_get_a_table(self):
-        lines = self.brief(*CRASH, "--detector=fixed-timeout,neural")
+        lines = self.brief(*CRASH, "--detector=fixed-timeout:timeout=2s,neural,neural:suspect-by=classifier")
         self.assertIn("The faults, as neural saw them:", self.printed)
         by_name = {cells[0]: cells[1:] for cells in lines}
-        self.assertEqual(by_name["fixed-timeout"], ["1 of 1", by_name["fixed-timeout"][1], "0", "0", "-", "-"])
+        self.assertEqual(by_name["fixed-timeout:timeout=2s"], ["1 of 1", "1.9 s", "0", "0", "-", "-"])
         self.assertEqual(by_name["neural"][-2:], ["1 of 1", "0"])
 
     def test_one_line_says_what_classifies_and_what_raises_suspicions(self):

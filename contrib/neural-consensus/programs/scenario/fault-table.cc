@@ -33,19 +33,25 @@ struct Row
 /** Rows by their time. Those of one fault stay together, since they have the same key. */
 using Rows = std::multimap<faults::Nanos, Row>;
 
-/** A server that is only slow or byzantine still answers, so its suspicions are not timed. */
+/** To suspect a slow, paused or byzantine server is a false positive, which is not timed. */
 std::string
 SuspectedAfter(const FaultOutcome& outcome, const std::string& detector)
 {
-    const bool fallsSilent = outcome.expectedClass == "crashed" ||
-                             outcome.expectedClass == "partitioned" ||
-                             outcome.fault.kind == faults::FaultKind::PAUSE;
-    if (detector.empty() || !fallsSilent || outcome.pairs.empty())
+    const bool isCrash = outcome.expectedClass == "crashed";
+    if (detector.empty() || outcome.pairs.empty() ||
+        (!isCrash && outcome.expectedClass != "partitioned"))
     {
         return NOTHING;
     }
-    const std::optional<Time> median = outcome.suspected.at(detector).median;
-    return median ? RoundedSeconds(*median) : "MISSED";
+    const FaultNotice& notice = outcome.suspected.at(detector);
+    if (!notice.median)
+    {
+        return "MISSED";
+    }
+    // Of a cut in one direction, half of the observers have nothing to notice.
+    const bool isPartial = isCrash && notice.noticed < notice.observers;
+    return RoundedSeconds(*notice.median) +
+           (isPartial ? " (" + OutOf(notice.noticed, notice.observers) + ")" : "");
 }
 
 /** Counts from the fault's start, also where the leader went on for a while. */
@@ -58,7 +64,7 @@ NewLeaderAfter(const FaultOutcome& outcome, const ClusterOutages* outages)
         return NOTHING;
     }
     const faults::Nanos delay = failover->start + failover->Length() - outcome.fault.span.start;
-    return (failover->isDone ? "" : "over ") + RoundedSeconds(ToTime(delay));
+    return (failover->isDone ? "" : "none in ") + RoundedSeconds(ToTime(delay));
 }
 
 std::string

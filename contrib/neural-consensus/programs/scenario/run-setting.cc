@@ -104,6 +104,10 @@ SettingOf(const ScenarioOptions& options,
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
                                  IsOn(cluster.Servers(), "SilentWhileWriting");
     setting.stalls = PausesOf(topology.Servers(), options.End());
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        setting.detectorTexts[detector.label] = detector.text;
+    }
     return setting;
 }
 

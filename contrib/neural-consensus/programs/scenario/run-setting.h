@@ -6,6 +6,7 @@
 
 #include "ns3/nstime.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,6 +39,7 @@ struct RunSetting
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
     std::vector<std::string> notes;         //!< on what the record and the faults do not show
     std::string actsOn;                     //!< label of the detector that acts, or empty
+    std::map<std::string, std::string> detectorTexts; //!< by label, the name with its keys
 };
 
 /** @return the setting of a run that has ended, from its options and its applications */

@@ -56,8 +56,8 @@ TellLimits(const ReasonCounts::Counts& suspicions)
         count(detection::Reason::LONGEST_WAIT) + count(detection::Reason::TIMEOUT);
     const uint64_t all = std::accumulate(suspicions.begin(), suspicions.end(), uint64_t{0});
     return limited == 0 ? ""
-                        : " A time limit raised " + std::to_string(limited) + " of the " +
-                              std::to_string(all) + ".";
+                        : " A time limit raised " + std::to_string(limited) + " of its " +
+                              Counted(all, "suspicion", "suspicions") + ".";
 }
 
 std::string
@@ -250,7 +250,8 @@ RunSummary::PrintDetectorTable(std::ostream& out) const
     {
         const DetectorOutcome& outcome = m_detectors.at(label);
         std::vector<std::string>& row = table.emplace_back();
-        row = {label,
+        const auto text = m_setting.detectorTexts.find(label);
+        row = {text == m_setting.detectorTexts.end() ? label : text->second,
                OutOf(outcome.detected, outcome.outages),
                outcome.medianDetection ? RoundedSeconds(*outcome.medianDetection) : "-",
                std::to_string(outcome.mistakes - outcome.mistakesOfImpaired),

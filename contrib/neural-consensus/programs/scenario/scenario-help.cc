@@ -42,8 +42,8 @@ Most runs need only these options:
 
 All options follow.
 )" << all << R"(
-Servers exchange heartbeats only for detectors, evidence of byzantine or random faults, real servers,
---profile=witness or vitals, and the last group of results. This traffic changes a run.
+Servers exchange heartbeats only for detectors, evidence of byzantine or random faults, real
+servers, --profile=witness or vitals, and the last group of results. This traffic changes a run.
 The seed is --seed=N, which ns-3 calls --RngRun=N (default: 1).
 Everything else goes to ns-3: --ns3::Class::Attribute=VALUE,
 --PrintAttributes=ns3::Class, --PrintTypeIds, --PrintGlobals.

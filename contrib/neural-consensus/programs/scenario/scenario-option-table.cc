@@ -79,10 +79,12 @@ po::options_description
 DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
 {
     const std::string policies =
-        "NAME[:key=value,...] of the one detector that drives Raft's elections; a new leader then "
-        "tells the clients. Or heap: a leader "
-        "transfers leadership when its young heap is over full=0.7. Or oracle, a perfect detector. "
-        "Or none, to use only the key delay. Keys: delay=NAME orders candidates (" +
+        "NAME[:key=value,...] of the one detector that starts Raft's elections; a new leader then "
+        "tells the clients.\n"
+        "In place of a detector: oracle knows the true state; with heap, a leader transfers "
+        "leadership when the heap of --host-stalls is over full=0.7; none only orders the "
+        "candidates.\n"
+        "Keys: delay=NAME orders the candidates (" +
         codec::Join(raft::ElectionPolicyNames(), ", ") +
         "; the first by default), replace=CLASS+... and avoid=CLASS+... say which leaders and "
         "candidates are unfit, change-cost=5ms is the extra cost of a change of the leader, "

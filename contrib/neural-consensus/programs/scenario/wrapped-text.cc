@@ -95,6 +95,22 @@ FitsPage(const Widths& widths)
            PAGE_WIDTH;
 }
 
+/** @return the widths of the columns if all cells are wrapped wherever they can be */
+Widths
+LeastWidths(const TextTable& table)
+{
+    Widths least(table.front().size());
+    for (const Lines& row : table)
+    {
+        for (std::size_t column = 0; column < row.size(); ++column)
+        {
+            const char* indent = &row == &table.front() ? "" : INDENT;
+            least[column] = std::max(least[column], WidthOf(Wrap(row[column], 0, indent)));
+        }
+    }
+    return least;
+}
+
 Widths
 FittingWidths(const TextTable& table)
 {
@@ -116,9 +132,14 @@ FittingWidths(const TextTable& table)
         const auto most = std::max_element(savings.begin(), savings.end());
         widths[most - savings.begin()] -= std::exchange(*most, 0);
     }
-    while (!FitsPage(widths))
+    // Then the widest columns shrink, but not below their longest word.
+    const Widths least = LeastWidths(table);
+    for (std::size_t limit = PAGE_WIDTH; limit > 0 && !FitsPage(widths); --limit)
     {
-        --*std::max_element(widths.begin(), widths.end());
+        for (std::size_t column = 0; column < widths.size(); ++column)
+        {
+            widths[column] = std::min(widths[column], std::max(limit, least[column]));
+        }
     }
     return widths;
 }

@@ -121,7 +121,10 @@ def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     if result.tunings:
         remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
                        + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))
-    is_own = "--random-faults" in result.comparison.faults
-    of_runs = [note for note in notes.of_runs(made) if not (is_own and OF_BYZANTINE_FAULT in note)]
+    if any(row.estimate.bound for row in result.figures.rows):
+        remarks.append("A time after > is a lower bound.")
+    unprovoked = notes.of_runs([(run, place) for run, place in made if "--random-faults" not in run.options])
+    is_real = any(OF_BYZANTINE_FAULT in note for note in unprovoked)
+    of_runs = [note for note in notes.of_runs(made) if is_real or OF_BYZANTINE_FAULT not in note]
     lines = ["", *table_lines(table_of(result), HEAD_WIDTH), "", *wrapped(" ".join(remarks))]
     return lines + [line for note in of_runs for line in wrapped(f"- {note}", indent="  ")]
