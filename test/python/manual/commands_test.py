@@ -20,7 +20,8 @@ def commands_in(page):
     """Those that call a program or draw its run. Other scripts install, build and test: CI calls them."""
     text = (ROOT / page).read_text().replace("\\\n", " ")
     starts = r"(?:NS_LOG=\S+ )?build/bin/|grep |scripts/neural-consensus timeline "
-    commands = [re.sub(r" +", " ", command) for command in re.findall(rf"^    ((?:{starts})\S.*)$", text, re.M)]
+    found = re.findall(rf"^    ((?:{starts})\S.*)$", text, re.MULTILINE)
+    commands = [re.sub(r" +", " ", command) for command in found]
     return [command for command in commands if not any(words in command for words in LEFT_OUT)]
 
 

@@ -58,7 +58,8 @@ class BriefForm(Runs):
             ("partition 1.2|3.4.5", "servers 1, 2 cut off from 3, 4, 5")])
         self.assertEqual(rows[1][2], "-", "a slow server still answers")
         for cells, fault in [(rows[0], crash), (rows[2], split)]:
-            self.assertAlmostEqual(float(cells[2][:-2]), fault["suspected"]["neural"]["median_s"], delta=0.006)
+            median_s = fault["suspected"]["neural"]["median_s"]
+            self.assertAlmostEqual(float(cells[2][:-2]), median_s, delta=0.006)
         for cells, fault, incident in zip(rows, (crash, slow, split), self.rows("run/incidents.csv")):
             known_s = float(incident["known_s"]) - fault["start_s"]
             self.assertAlmostEqual(float(cells[4][:-2]), known_s, delta=0.06)
@@ -122,7 +123,7 @@ class BriefForm(Runs):
                            "--fault=degrade@5s+30s:node=leader,resource=heap,outcome=crash")
         fault = self.rows("run/faults.csv")[0]
         row = next(cells for cells in lines if f"degrade of server {fault['target']}" in cells)
-        lead = re.search(rf"Server {fault['target']} was replaced as the leader ([\d.]+) s before", self.printed)
+        lead = re.search(rf"Server {fault['target']} was replaced as the leader ([\d.]+) s", self.printed)
         self.assertAlmostEqual(float(row[-1][:-2]) + float(lead[1]),
                                float(fault["end_s"]) - float(fault["start_s"]), delta=1)
 

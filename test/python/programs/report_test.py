@@ -130,7 +130,8 @@ class Report(unittest.TestCase):
         folder = simulate(self.place / "faults", *(each for each in options if each != "--report"))
         self.open(folder / "report.html")
         first = rows(folder / "suspicions.csv")[0]
-        self.click("Suspected by lstm", float(first["time_s"]) + 3, int(first["target"]), int(first["observer"]))
+        self.click("Suspected by lstm", float(first["time_s"]) + 3, int(first["target"]),
+                   int(first["observer"]))
         parts = ("#diagnoses", "#faults", "#numbers", "#details")
         shown = " ".join(" ".join(map(self.text, parts)).split())
         picture = ROOT / "doc/images/report.png"

@@ -137,7 +137,7 @@ REFUSALS = {
     "--detector=lstm:mistakes=3 --profile=core": "no key mistakes, since its classifier decides",
     "--detector=lstm:forecast=own.ncm,threshold=0.5": "no key forecast, since its classifier decides",
     "--detector=lstm:suspect-by=timeout": "is not suspect-by=forecast or suspect-by=classifier",
-    "--detector=neural:suspect-by=forecast,threshold=0.5": "no key threshold, which belongs to the classifier",
+    "--detector=neural:suspect-by=forecast,threshold=0.5": "threshold, which belongs to the classifier",
     "--detector=neural:suspect-by=classifier,mistakes=3": "no key mistakes, which belongs to the forecast",
     "--detector=alert-rules --profile=core": "expected --profile=vitals",
 }

@@ -31,7 +31,8 @@ TUNED = (BEST_TIMEOUT, BEST_SINGLE)
 # The first ones that were measured are drawn.
 PANELS = [
     Panel("detection_s", "Time to detect a crash", "seconds; left is better", "log", TUNED),
-    Panel("mean_f1", "Classifying the failure", "macro-F1; right is better", "linear", (BEST_TIMEOUT, ORACLE)),
+    Panel("mean_f1", "Classifying the failure", "macro-F1; right is better", "linear",
+          (BEST_TIMEOUT, ORACLE)),
     Panel("crash_wait_s", "Clients' wait after a crash", "seconds; left is better", "log", (*TUNED, RAFT)),
     Panel("false_positives", "False positives", "per pair-hour; left is better", "symlog", TUNED),
     Panel("warned", "Crashes warned of", "share; right is better", "linear", (OPERATOR, ORACLE)),
