@@ -73,8 +73,10 @@ HelpInFormOfNs3(const std::string& program, const po::options_description& optio
         {
             continue;
         }
-        // SEM takes the last --NAME of a line for the name of its option.
-        const std::string text = boost::replace_all_copy(option->description(), "--", "");
+        // SEM reads one option from each line, and takes its last --NAME for the name.
+        std::string text = boost::replace_all_copy(option->description(), "--", "");
+        boost::replace_all(text, "\n", " ");
+        boost::replace_all(text, "\t", "");
         help << "    " << std::left << std::setw(NAME_WIDTH) << "--" + option->long_name() + ": "
              << text << " [" << DefaultTextOf(*option).value_or(NO_VALUE) << "]\n";
     }

@@ -65,7 +65,7 @@ HelpOnDetectors()
         }
     }
     // In a paragraph, a tab sets the indent of the further lines.
-    return "NAME[:key=value,...][,NAME...], with keys as in doc/options.md\n"
+    return "NAME[:key=value,...][,NAME...], with keys as in doc/options.md.\n"
            "Neural: \tlstm classifies with an LSTM autoencoder in LibTorch, and neural with a GRU "
            "that "
            "simulates faster. The key model=FILE takes your own model, classes=0 only suspects, "

@@ -95,20 +95,17 @@ FitsPage(const Widths& widths)
            PAGE_WIDTH;
 }
 
-/** @return the widths of the columns if all cells are wrapped wherever they can be */
-Widths
-LeastWidths(const TextTable& table)
+/** @return the width that a column takes if its cells are wrapped at a limit */
+std::size_t
+WrappedWidth(const TextTable& table, std::size_t column, std::size_t limit)
 {
-    Widths least(table.front().size());
+    std::size_t width = 0;
     for (const Lines& row : table)
     {
-        for (std::size_t column = 0; column < row.size(); ++column)
-        {
-            const char* indent = &row == &table.front() ? "" : INDENT;
-            least[column] = std::max(least[column], WidthOf(Wrap(row[column], 0, indent)));
-        }
+        const char* indent = &row == &table.front() ? "" : INDENT;
+        width = std::max(width, WidthOf(Wrap(row[column], limit, indent)));
     }
-    return least;
+    return width;
 }
 
 Widths
@@ -132,13 +129,15 @@ FittingWidths(const TextTable& table)
         const auto most = std::max_element(savings.begin(), savings.end());
         widths[most - savings.begin()] -= std::exchange(*most, 0);
     }
-    // Then the widest columns shrink, but not below their longest word.
-    const Widths least = LeastWidths(table);
+    // Then the widest columns are wrapped, as far as their words allow.
     for (std::size_t limit = PAGE_WIDTH; limit > 0 && !FitsPage(widths); --limit)
     {
-        for (std::size_t column = 0; column < widths.size(); ++column)
+        for (std::size_t column = 0; column < widths.size() && !FitsPage(widths); ++column)
         {
-            widths[column] = std::min(widths[column], std::max(limit, least[column]));
+            if (widths[column] > limit)
+            {
+                widths[column] = WrappedWidth(table, column, limit);
+            }
         }
     }
     return widths;
