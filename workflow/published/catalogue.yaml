@@ -27,7 +27,7 @@ measurements:
     files: {first_minutes/first_minutes.png: images/first_minutes.png}
   false_positives:
     command: scripts/workflow.sh false_positives
-    minutes: 7
+    minutes: 14
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
