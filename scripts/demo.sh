@@ -11,7 +11,9 @@ set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 cd "$(dirname "$0")/.."
 
-size=demo scenario=five-regions training= compared=(--topology=wan --runs=2 --duration=100s --without=lstm)
+size=demo scenario=five-regions training=
+# Two short runs have too few crashes of the kind that the question of warnings needs.
+compared=(--topology=wan --runs=2 --duration=100s --without=lstm --question=speed,classes,waits)
 case "${1:-}" in
   "") ;;
   --train) training=demo_training ;;

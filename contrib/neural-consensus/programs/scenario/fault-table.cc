@@ -48,10 +48,10 @@ SuspectedAfter(const FaultOutcome& outcome, const std::string& detector)
     {
         return "MISSED";
     }
-    // Of a cut in one direction, half of the observers have nothing to notice.
-    const bool isPartial = isCrash && notice.noticed < notice.observers;
+    // The median of a few early observers would flatter. Of a cut, many have nothing to notice.
+    const bool isMostlyMissed = isCrash && 2 * notice.noticed < notice.observers;
     return RoundedSeconds(*notice.median) +
-           (isPartial ? " (" + OutOf(notice.noticed, notice.observers) + ")" : "");
+           (isMostlyMissed ? " (" + OutOf(notice.noticed, notice.observers) + ")" : "");
 }
 
 /** Counts from the fault's start, also where the leader went on for a while. */

@@ -65,7 +65,7 @@ def speed(result: Result) -> str:
     return (f"{reference} detects a crash after {own}, a {untuned.replace(' ', ' of ', 1)} after "
             f"{seconds_of(result, untuned, 'detection_s')}, and the {BEST_TIMEOUT} after "
             f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')} "
-            f"({reference} is {verdicts_of(result.figures)})")
+            f"({reference} against it: {verdicts_of(result.figures)})")
 
 
 def classes(result: Result) -> str:
