@@ -130,7 +130,8 @@ class Command(unittest.TestCase):
         brief = self.compare("--loss=0.02", "--timeout=150ms", f"--detector={own}", "--brief")
         conclusion = brief[brief.index("Speed: "):]
         self.assertTrue(printed[0].endswith(conclusion))
-        self.assertRegex(conclusion, r"^Speed: [^:]*\. Classes: .*\. Warnings: .*\. Waits: [^:]*\. Tables: ")
+        self.assertRegex(conclusion, r"^Speed: .*\. Classes: .*\. Warnings: .*\. Waits: [^:]*\. Tables: ")
+        self.assertNotIn("nan", conclusion)
         self.assertEqual(brief.count("crash false faults"), 1, "the head of the only table")
         self.assertNotIn("How soon", brief)
 

@@ -70,7 +70,8 @@ def speed(result: Result) -> str:
 
 def classes(result: Result) -> str:
     figures = result.figures
-    own = [name for name in result.comparison.detectors if figures.by_case(name, "faults_named")]
+    own = [name for name in result.comparison.detectors  # classical ones have no healthy incidents
+           if figures.by_case(name, "faults_named") and figures.by_case(name, "healthy_baseless")]
     if not own:
         return "no fault was scored"
     first, *others = own
