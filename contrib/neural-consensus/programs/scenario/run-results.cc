@@ -3,10 +3,10 @@
 
 #include "adapt-advice.h"
 #include "bus-load.h"
+#include "closing-lines.h"
 #include "cluster-observation.h"
 #include "delay-meter.h"
 #include "heartbeat-gaps.h"
-#include "model/detector/neural/shipped-file.h"
 #include "model/environment/host/nanos.h"
 #include "model/environment/host/warm-up-end.h"
 #include "model/faults/partition-watch.h"
@@ -33,7 +33,6 @@
 #include <functional>
 #include <iostream>
 #include <sstream>
-#include <unistd.h>
 #include <utility>
 
 namespace ns3
@@ -49,18 +48,6 @@ LabelSettings(const ConsensusTopology& topology, const ClusterObservation& obser
     settings.delayNoise = ToNanos(observation.PairNoise(topology.Jitter()));
     return settings;
 }
-
-namespace
-{
-
-/** @return whether the closing text is for a person, and not for a script */
-bool
-PrintsBrief(const ScenarioOptions& options)
-{
-    return !options.verbose && (options.brief || isatty(STDOUT_FILENO) == 1);
-}
-
-} // namespace
 
 /** All that listens to the simulation. */
 class RunResults::Recording
@@ -408,41 +395,6 @@ TryForReport(const std::function<void()>& step)
     }
 }
 
-/** Ends the brief form. */
-void
-PrintPaths(const std::string& folder, bool hasReport, bool hasCaptures)
-{
-    if (!folder.empty())
-    {
-        std::cout << "\nFiles:    " << folder << '\n';
-    }
-    if (hasReport)
-    {
-        std::cout << "Report:   " << folder << "/report.html\n";
-    }
-    if (hasCaptures)
-    {
-        std::cout << "Captures: " << folder
-                  << "/pcap, for Wireshark with the plugin of doc/captures.md\n";
-    }
-}
-
-/** Ends the verbose form. */
-void
-PrintHowToOpen(const std::string& folder, bool hasReport, bool hasCaptures)
-{
-    if (hasCaptures)
-    {
-        std::cout << "\nCaptures with their messages: wireshark -X lua_script:"
-                  << neural::ShippedFile("wireshark/neural-consensus.lua") << ' ' << folder
-                  << "/pcap/server-1-0.pcap\n";
-    }
-    if (hasReport)
-    {
-        std::cout << "\nReport for the browser: " << folder << "/report.html\n";
-    }
-}
-
 } // namespace
 
 RunResults::RunResults(ScenarioOptions options)
@@ -523,14 +475,8 @@ RunResults::Publish()
         return;
     }
     std::cout << m_closing.table;
-    if (PrintsBrief(m_options))
-    {
-        PrintPaths(m_out, hasReport, hasCaptures);
-    }
-    else
-    {
-        PrintHowToOpen(m_out, hasReport, hasCaptures);
-    }
+    const auto printPaths = PrintsBrief(m_options) ? PrintPaths : PrintHowToOpen;
+    printPaths(m_out, hasReport, hasCaptures);
     std::cout << m_closing.advice << std::flush;
 }
 
