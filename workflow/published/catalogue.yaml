@@ -113,7 +113,7 @@ measurements:
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
   plan:
     command: scripts/workflow.sh plan
-    minutes: 30
+    minutes: 24
     parts: &core [core.forecast, core.classifier]
     reference: classes
     page: plan.md
