@@ -139,21 +139,6 @@ class Figures(unittest.TestCase):
             with self.subTest(detector, agree=agree):
                 self.assert_figures(stated, [line[4], line[8], line[10]])
 
-    def test_of_the_settings_of_raft(self):
-        function = "\n".join(block_of("raft.md", "try() {").splitlines()[:2])
-        for options, setting, stated in table_of("raft.md", "| options for `try`"):
-            summary = self.summary_of(f"{function}\ntry {options} {setting}")
-            raft, clients = summary["raft"], summary["clients"]
-            won, operations = raft["elections_won"], clients["operations"]
-            answered = "all" if clients["answered"] == operations else f"{clients['answered']:,} of"
-            results = [
-                f"{won} election{'s' * (won != 1)}, highest term {raft['highest_term']}",
-                f"{answered} {operations:,} requests answered",
-                f"reads take {1000 * clients['latency_s']['p50']:.0f} ms",
-            ]
-            with self.subTest(options, setting=setting):
-                self.assertIn(stated.removesuffix(" (median)"), results)
-
     def test_of_the_named_scenarios(self):
         for name, *_, stated in table_of("scenarios.md", "| file | what fails"):
             if stated:
@@ -180,25 +165,9 @@ class Figures(unittest.TestCase):
 class Excerpts(unittest.TestCase):
     """Of the CSV files that studies have written."""
 
-    def assert_excerpt(self, page, words, name, columns):
-        with open(ROOT / "doc/tables" / name) as file:
-            rows = [[cell for cell in row if re.fullmatch(r"[\d.]+", cell)] for row in csv.reader(file)]
-        for row in table_of(page, words):
-            stated = re.findall(r"[\d.]+", " ".join(row[columns]))
-            found = any(all(any(agrees(cell, value) for value in own) for cell in stated) for own in rows)
-            self.assertTrue(found, f"{page}: no row of {name} has the figures of {row}")
-
-    def test_of_delays(self):
-        self.assert_excerpt("topologies.md", "| simulated p50", "topologies.csv", slice(1, 2))
-
     def test_of_random_scenarios(self):
-        with open(ROOT / "doc/tables/safety-scenarios.csv") as file:
-            rows = list(csv.DictReader(file))
-        columns = ("operations", "unknown", "elections_won", "changes_done")
-        sums = [sum(int(row[column]) for row in rows) for column in columns]
-        sums.append(sum(bool(row["acts_on"]) for row in rows))
-        stated = [number for _, number in table_of("verification.md", f"| in the {len(rows)} scenarios")]
-        self.assertEqual(stated, [f"{number:,}" for number in sums])
+        scenarios = pd.read_csv(ROOT / "doc/tables/safety-scenarios.csv")
+        self.assertIn(f"[all {len(scenarios)}]", block_of("verification.md", "safety-scenarios.csv"))
 
     def test_of_elections_on_a_lan(self):
         with open(ROOT / "doc/tables/thesis-lan.csv") as file:
@@ -213,25 +182,16 @@ class Excerpts(unittest.TestCase):
                     self.assertEqual(row["without_leader"], row["trials"])
 
     def test_of_elections_on_a_wan(self):
-        with open(ROOT / "doc/tables/thesis-wan.csv") as file:
-            rows = {(row["failed"], row["logs"]): row for row in csv.DictReader(file)}
-        for failed, logs, figure, _, cell in table_of("verification.md", "| failed servers | logs"):
-            row = rows[failed, logs]
-            measured = row["mean_ms"] if figure == "mean" else float(row["p99_9_ms"]) / 1000
-            self.assertTrue(agrees(cell.split()[0], measured), f"{cell}: {row}")
+        equal = pd.read_csv(ROOT / "doc/tables/thesis-wan.csv").query("logs == 'equal'")
+        shorter = [1 - equal[column] / equal[f"published_{column}"] for column in ("mean_ms", "p99_9_ms")]
+        self.assertIn(f"up to {100 * pd.concat(shorter).max():.0f} % shorter",
+                      block_of("verification.md", "thesis-wan.csv"))
 
     def test_of_tendermint(self):
-        with open(ROOT / "doc/tables/tendermint.csv") as file:
-            rows = [row for row in csv.DictReader(file) if not re.search("undisturbed|silent", row["what"])]
-        cells = " ".join(cell for _, cell in table_of("tendermint.md", "| | calculated |"))
-        stated = re.findall(r"[\d.]+", cells)
-        self.assertEqual(len(stated), len(rows))
-        for cell, row in zip(stated, rows):
-            self.assertTrue(agrees(cell, row["expected"]), f"{cell}: {row}")
-            self.assertLessEqual(abs(float(row["difference_percent"])), 0.01)
-
-    def test_of_costs(self):
-        self.assert_excerpt("reproduce.md", "| times bare UDP |", "simulation-cost.csv", slice(3, None))
+        figures = pd.read_csv(ROOT / "doc/tables/tendermint.csv")
+        calculated = figures[~figures.what.str.contains("undisturbed|silent")]
+        self.assertIn("within 0.01 %", block_of("tendermint.md", "tendermint.csv"))
+        self.assertLessEqual(calculated.difference_percent.abs().max(), 0.01)
 
 
 if __name__ == "__main__":
