@@ -89,9 +89,9 @@ measurements:
     files: {radios/forecasts.csv: tables/radios.csv}
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
-      --runs=6 --seed=410 --without=lstm --out=results/waits
-    minutes: 45
-    parts: &neural [vitals.forecast, vitals.classifier]
+      --runs=6 --seed=410 --out=results/waits
+    minutes: 69
+    parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: acting
     page: results-end-to-end.md
     tables: {waits/compare.md: [compare-waits, compare-foresight]}
@@ -107,7 +107,7 @@ measurements:
   acting_healthy:
     command: scripts/neural-consensus sweep configs/sweeps/acting-healthy.yaml
     minutes: 9
-    parts: *neural
+    parts: &neural [vitals.forecast, vitals.classifier]
     reference: acting
     page: leader-choice.md
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}

@@ -111,7 +111,7 @@ class Figures(unittest.TestCase):
                       f"`lstm` {diagnosed('lstm')}, `neural` {diagnosed('neural')}",
                       f"gets {diagnosed('timeout 500 ms')}", f"rules ({diagnosed('alert-rules')})",
                       "{} and {} an hour against {}".format(*false),
-                      f"{span(waits, 'neural', 'crash_wait_s', 2)} s",
+                      *(f"both {span(waits, name, 'crash_wait_s', 2)} s" for name in ("lstm", "neural")),
                       f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
                       f"alone {span(waits, 'Raft alone', 'crash_wait_s', 1)} s",
                       f"**win** on {verdicts['faster']}, **tie** on {verdicts['not clearly different']}, "
