@@ -122,7 +122,7 @@ figure, panels = plt.subplots(
     squeeze=False,
     height_ratios=[len(tracks)] * servers + ([2.5] if history else []),
 )
-times = np.arange(begin, end, 0.05)
+times = np.union1d(np.arange(begin, end, 0.05), suspicions.time_s.to_numpy(float).clip(min=begin))
 for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     level = {track: len(tracks) - 1 - i for i, track in enumerate(tracks)}
     labelled = {}
@@ -145,6 +145,9 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
             times, level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share, color=RUN_COLOURS["suspicion"],
             step="post", linewidth=0
         )
+        rises = np.diff(share, prepend=0) > 0  # a line keeps a suspicion visible that is shorter than a pixel
+        axes.vlines(times[rises], level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share[rises],
+                    color=RUN_COLOURS["suspicion"], linewidth=0.8)
     for track, own in classifiers.items():
         seen = own[own.target == server]
         common = seen.groupby("time_s")["class"].agg(lambda votes: votes.value_counts().index[0])
