@@ -117,6 +117,9 @@ class Report(unittest.TestCase):
             line = next(each for each in told if each.startswith(fault["kind"]))
             self.assertIn(f"{float(fault['start_s']):.2f} s", line)
         self.assertTrue(any(line.startswith("partition 1 2 3 | 4 5") for line in told), told)
+        crash = json.loads((self.crash / "summary.json").read_text())["faults"][0]
+        notice = crash["suspected"]["fixed-timeout"]
+        self.assertIn(f"{notice['median_s']:.2f} s; {1000 * notice['first_s']:.1f} ms", told[1])
         mistakes = [row["detector"] for row in rows(self.crash / "mistakes.csv")].count("fixed-timeout")
         self.assertIn(f"False positives of fixed-timeout\n{mistakes}", self.text("#numbers"))
 

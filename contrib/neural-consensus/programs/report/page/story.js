@@ -12,9 +12,10 @@ function noticed(notice) {
   return notice.first_s === null ? "not at all" : `${inWords(notice.first_s * SECOND)} (${count})`;
 }
 
-/** The same of one detector, which may have been wrong all the same: slow is not down. */
+/** The same with the median observer first, as a run prints it: 0.30 s; 0.21 s (4 of 4). Slow is not down. */
 function suspectedBy(run, name, fault, notice) {
-  const text = noticed(notice);
+  const median = notice?.median_s == null ? "–" : inWords(notice.median_s * SECOND);
+  const text = notice?.noticed > 0 ? `${median}; ${noticed(notice)}` : noticed(notice);
   const isMistake = run.mistakes.some(({ detector, target, start }) => {
     return detector === name && target === fault.server && start >= fault.start && (fault.end < 0 || start < fault.end);
   });
@@ -104,7 +105,7 @@ function tellFaults(place, run, course) {
     "Fault",
     "At",
     "For",
-    ...run.detectors.map((name) => `First suspicion by ${name} after`),
+    ...run.detectors.map((name) => `Suspected by ${name} after: median; first`),
     ...classifiers.map((name) => `Class reported by ${name}`),
     ...(run.protocol === "raft" ? ["Leader"] : []),
     ...(hasFailovers ? ["Failover: until Raft asks for votes + election"] : []),
