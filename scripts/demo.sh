@@ -37,7 +37,8 @@ build/bin/consensus-scenario --brief --config=configs/live-$scenario.ini "${lstm
 $python -m neural_consensus.detection_table results/$size
 cp "$($python scripts/neural-consensus timeline results/$size/live)" results/$size/
 
-printf '\n== Several runs: the neural detector beside timeouts and alert rules\n\n'
+printf '\n== Several runs with other faults: neural beside timeouts and alert rules\n'
+printf 'lstm is left out to save time. It suspects a server at the same moment as neural.\n\n'
 $python scripts/neural-consensus compare --brief "${compared[@]}" --out=results/$size/compare
 echo "Timeline: results/$size/timeline.png"
 [ ! -e results/$size/live/report.html ] || echo "Report:   results/$size/live/report.html"

@@ -131,6 +131,7 @@ class Command(unittest.TestCase):
         conclusion = brief[brief.index("Speed: "):]
         self.assertTrue(printed[0].endswith(conclusion))
         self.assertRegex(conclusion, r"^Speed: .*\. Classes: .*\. Warnings: .*\. Waits: [^:]*\. Tables: ")
+        self.assertIn("against the best timeout, neural is undecided on lan: it detects", conclusion)
         self.assertNotIn("nan", conclusion)
         self.assertEqual(brief.count("crash false faults"), 1, "the head of the only table")
         self.assertNotIn("How soon", brief)

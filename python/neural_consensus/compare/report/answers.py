@@ -39,20 +39,20 @@ def verdict_of(ratio: Estimate) -> str:
     return "undecided" if ratio.bound or math.isnan(ratio.high) else "not clearly different"
 
 
-def verdicts_of(figures: Figures) -> str:
-    """Of the reference against the best timeout, such as "faster on lan; slower on wan"."""
+def cases_by_verdict(figures: Figures) -> dict[str, str]:
+    """Of the reference against the best timeout, such as {"faster": "lan and lte", "slower": "wan"}."""
     names = short_names(figures.cases)
     cases: dict[str, list[str]] = {}
     for case, ratio in figures.by_case(BEST_TIMEOUT, "neural_over_this").items():
         cases.setdefault(verdict_of(ratio), []).append(names[case])
-    return "; ".join(f"{verdict} on {listed(cases[verdict])}" for verdict in sorted(cases))
+    return {verdict: listed(cases[verdict]) for verdict in sorted(cases)}
 
 
 def speed(figures: Figures, reference: str) -> str:
     ratios = figures.by_case(BEST_TIMEOUT, "neural_over_this")
     if not ratios:
         return ""
-    verdicts = verdicts_of(figures)
+    verdicts = "; ".join(f"{verdict} on {cases}" for verdict, cases in cases_by_verdict(figures).items())
     answer = f"{reference} needs {span(list(ratios.values()))} times as long as the best timeout: {verdicts}."
     if single := span_of(figures, BEST_SINGLE, "neural_over_this"):
         answer += f" It needs {single} times as long as the best single setting for all cases."
@@ -116,5 +116,7 @@ def waits(figures: Figures, reference: str) -> str:
 def foresight(figures: Figures, reference: str) -> str:
     if not figures.by_case(reference, "left_in_time"):
         return ""
-    return (f"With {reference}, {percent_of(figures, reference, 'left_in_time')} of the leaders leave before "
-            f"their crash, and without its classes {percent_of(figures, WITHOUT_CLASSES, 'left_in_time')}.")
+    own, without_classes, timeout = (percent_of(figures, detector, "left_in_time")
+                                     for detector in (reference, WITHOUT_CLASSES, BEST_TIMEOUT))
+    return (f"With {reference}, {own} of the leaders leave before their crash, and without its classes "
+            f"{without_classes}. With the {BEST_TIMEOUT}, {timeout} do.")

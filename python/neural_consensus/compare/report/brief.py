@@ -8,10 +8,10 @@ from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, RAFT, Result, untuned_name
 from neural_consensus.compare.figures import Estimate
 from neural_consensus.compare.report import notes
-from neural_consensus.compare.report.answers import percent_of, pooled_of, span_of, verdicts_of
+from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of
 from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
-from neural_consensus.compare.report.words import listed, number, short_cell, short_names
+from neural_consensus.compare.report.words import listed, short_cell, short_names
 from neural_consensus.compare.runs import Run
 
 MOST_COLUMNS = 5
@@ -26,6 +26,7 @@ HEADS = {
     "warned": "crashes warned of, %",
     "precision": "true warnings, %",
 }
+OUTCOMES = {"faster": "wins", "not clearly different": "ties", "slower": "loses", "undecided": "is undecided"}
 OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
 
 
@@ -62,10 +63,12 @@ def speed(result: Result) -> str:
     reference, untuned = result.comparison.reference, untuned_name(result.comparison)
     if not (own := seconds_of(result, reference, "detection_s")):
         return "no crash was timed"
-    return (f"{reference} detects a crash after {own}, a {untuned.replace(' ', ' of ', 1)} after "
-            f"{seconds_of(result, untuned, 'detection_s')}, and the {BEST_TIMEOUT} after "
-            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')} "
-            f"({reference} against it: {verdicts_of(result.figures)})")
+    outcomes = ", and ".join(f"{OUTCOMES[verdict]} on {cases}"
+                             for verdict, cases in cases_by_verdict(result.figures).items())
+    subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
+    return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
+            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}, and a {untuned.replace(' ', ' of ', 1)} "
+            f"after {seconds_of(result, untuned, 'detection_s')}")
 
 
 def classes(result: Result) -> str:
@@ -77,9 +80,11 @@ def classes(result: Result) -> str:
     first, *others = own
     shares = [f"{first} diagnoses {percent_of(figures, first, 'faults_named')} of the faults correctly",
               *(f"{name} {percent_of(figures, name, 'faults_named')}" for name in others)]
-    rates = [pooled_of(figures, name, "healthy_baseless") for name in own]
-    false = listed([number(rate) if rate else "0" for rate in rates]) if any(rates) else "no"
-    return f"{listed(shares)}, with {false} false incidents in a healthy hour"
+    rates = {name: figures.by_case(name, "healthy_baseless").values() for name in own}
+    counts = [round(sum(rate.value * rate.out_of for rate in rates[name])) for name in own]
+    minutes = 60 * sum(rate.out_of for rate in rates[first])
+    false = listed(list(map(str, counts))) if any(counts) else "no"
+    return f"{listed(shares)}, with {false} false incidents in {round(minutes, 1):g} healthy minutes"
 
 
 def warnings(result: Result) -> str:
@@ -99,7 +104,7 @@ def waits(result: Result) -> str:
     names = {reference: reference, BEST_TIMEOUT: f"the {BEST_TIMEOUT}", RAFT: RAFT}
     parts = [f"{wait} with {name}" for detector, name in names.items()
              if (wait := seconds_of(result, detector, "crash_wait_s"))]
-    return f"after the leader's crash, clients wait {listed(parts)}" if parts else "no wait was measured"
+    return f"a request at the leader's crash waits {listed(parts)}" if parts else "no wait was measured"
 
 
 SENTENCES: dict[str, Callable[[Result], str]] = {"speed": speed, "classes": classes, "warnings": warnings,

@@ -14,6 +14,8 @@ from neural_consensus.compare.report.words import short_cell, short_names
 from neural_consensus.plot_style import CLASSES, plt, save
 
 INCIDENTS = {"crash_wait_s": "leader crashes", "memory_wait_s": "leader out of memory"}
+LABELS = HEADS | {"faults_named": "faults diagnosed correctly",
+                  "healthy_baseless": "false incidents in a healthy hour"}
 
 
 def looks_of(result: Result) -> dict[str, drawing.Look]:
@@ -34,7 +36,7 @@ def draw_points(axes: Any, result: Result, case: str, rate: str, gain: str) -> N
             highest_rate = max(highest_rate, across.value)
     axes.set_xscale("symlog", linthresh=1, linscale=0.5)
     axes.xaxis.set_major_formatter("{x:g}")
-    axes.set(xlim=(-0.2, 2 * highest_rate), xlabel=HEADS[rate], ylabel=HEADS[gain])
+    axes.set(xlim=(-0.2, 2 * highest_rate), xlabel=LABELS[rate], ylabel=LABELS[gain])
 
 
 def draw_bars(axes: Any, result: Result, case: str, groups: dict[str, str], with_values: bool) -> None:
@@ -119,7 +121,7 @@ def draw(result: Result, path: Path, note: str) -> None:
     drawn = [row.detector for row in result.figures.rows]
     drawing.add_legend(picture, looks_of(result), drawn, columns + 1)
     if result.comparison.asks("speed"):
-        note += (" Curves are from a replay of all settings, and points from simulated crashes. Sizes only "
-                 "keep points apart.")
+        note += (" Curves are from a replay of all settings, and points from simulated crashes. Points "
+                 "differ in size so that none hides another.")
     has_bounds = any(row.estimate.bound for row in result.figures.rows)
     save(picture, path, note + (drawing.BOUNDS if has_bounds else ""))
