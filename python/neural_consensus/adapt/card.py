@@ -15,8 +15,9 @@ from neural_consensus.texts import code, markdown, without_markup
 
 NOTE = ("Elsewhere the model may be worse than the original. Each table below sets a candidate beside the "
         f"model from which it was trained. A change is significant if p is below {SIGNIFICANCE}, or if it "
-        "exceeds its 95 % margin. A loss in the test's probe is no veto if that kind of fault loses at most "
-        "a tenth in both probes together.")
+        "exceeds its 95 % margin. The candidate *halfway back* is the mean of the original and the "
+        "fine-tuned weights. A *probe* injects each kind of fault in turn, and rejects a candidate that "
+        "loses over a tenth of the diagnoses of one kind. The test counts both probes together.")
 
 
 def evidence_of(row: Row, trial: Trial) -> dict[str, str]:
