@@ -7,7 +7,7 @@ import re
 import subprocess
 import unittest
 
-from simulating import PROGRAMS, Runs
+from simulating import PROGRAMS, ROOT, Runs
 
 CRASH = ["--duration=12s", "--fault=host-crash@5s+5s:node=leader"]
 THREE_FAULTS = ["--topology=wan", "--warm-up=2min", "--duration=50s", "--fault=host-crash@5s+8s:node=3",
@@ -93,11 +93,20 @@ class BriefForm(Runs):
             "--detector=fixed-timeout --fault=host-crash@8s+0.44s:node=2": "server 2 0.40 s (1 of 4)",
             "--detector=fixed-timeout --fault=pause@8s+0.1s:node=2": "pause of server 2 - -",
             "--nodes=2 --fault=host-crash@8s:node=leader": "none in 3.9 s",
-            "--profile=core --detector=neural:timeout=50ms": "A time limit raised",
+            "--profile=core --detector=neural:timeout=50ms": "A fixed limit on the wait raised",
         }.items():
             with self.subTest(options):
                 self.brief("--duration=12s", *options.split())
                 self.assertIn(words, self.printed)
+
+    def test_a_limit_on_the_wait_is_not_named_if_it_raised_few_suspicions(self):
+        self.brief(f"--config={ROOT}/configs/live-five-regions.ini")
+        self.assertIn("longest wait", [row["reason"] for row in self.rows("run/reasons.csv")])
+        self.assertNotIn("limit", self.printed)
+
+    def test_a_fault_after_the_end_is_explained_by_the_warm_up(self):
+        done = self.call("--warm-up=5s", "--duration=2s", "--fault=host-crash@6s")
+        self.assertIn("Times of faults count from the end of the warm-up", done.stderr)
 
     def test_several_detectors_get_a_table(self):
         lines = self.brief(*CRASH, "--detector=fixed-timeout:timeout=2s,neural,neural:suspect-by=classifier")

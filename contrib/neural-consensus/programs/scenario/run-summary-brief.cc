@@ -45,7 +45,7 @@ Count(const IncidentTable& diagnosis)
     return counts;
 }
 
-/** @return a further sentence if a fixed limit of the wait, not a model, has raised suspicions */
+/** @return a sentence if a fixed limit, not a model, has raised over a tenth of the suspicions */
 std::string
 TellLimits(const ReasonCounts::Counts& suspicions)
 {
@@ -55,9 +55,12 @@ TellLimits(const ReasonCounts::Counts& suspicions)
     const uint64_t limited =
         count(detection::Reason::LONGEST_WAIT) + count(detection::Reason::TIMEOUT);
     const uint64_t all = std::accumulate(suspicions.begin(), suspicions.end(), uint64_t{0});
-    return limited == 0 ? ""
-                        : " A time limit raised " + std::to_string(limited) + " of its " +
-                              Counted(all, "suspicion", "suspicions") + ".";
+    if (10 * limited <= all)
+    {
+        return "";
+    }
+    return " A fixed limit on the wait raised " + std::to_string(limited) + " of its " +
+           Counted(all, "suspicion", "suspicions") + ".";
 }
 
 std::string

@@ -218,7 +218,11 @@ Scenario::Run()
         {
             std::cerr << "consensus-scenario: " << faults::FaultKindName(fault.kind) << " at "
                       << static_cast<double>(fault.start.count()) / 1e9
-                      << " s comes after the end of the run, see --duration" << std::endl;
+                      << " s comes after the end of the run, see --duration"
+                      << (m_options.warmUp.IsZero()
+                              ? ""
+                              : ". Times of faults count from the end of the warm-up")
+                      << std::endl;
         }
     }
     if (m_topology.Repetition().IsStrictlyPositive() && m_options.End() > m_topology.Repetition())
