@@ -42,7 +42,7 @@ measurements:
   classes:
     command: scripts/neural-consensus compare --cases=standard --cases=rough --question=classes
       --runs=4 --seed=401 --out=results/classes
-    minutes: 70
+    minutes: 118
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
     page: results-classes.md
@@ -73,6 +73,12 @@ measurements:
     page: results-transfer.md
     tables: {learning_curve/tables.md: [data-saved]}
     files: {learning_curve/learning_curve.png: images/learning_curve.png}
+  adapted_lstm:
+    command: scripts/neural-consensus adapt --topology=shifting --model=lstm --out=results/lstm-shifting.ncm
+    minutes: 25
+    parts: [vitals.forecast, lstm-vitals.classifier]
+    reference: classes
+    page: results-transfer.md
   unseen_pauses:
     command: scripts/workflow.sh unseen_pauses
     minutes: 31
