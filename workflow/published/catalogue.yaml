@@ -19,7 +19,7 @@ measurements:
     files: {speed/compare.csv: tables/compare.csv}
   first_minutes:
     command: scripts/workflow.sh first_minutes
-    minutes: 36
+    minutes: 41
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
