@@ -10,10 +10,11 @@ import pandas as pd
 from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import Trial, Tuning
 from neural_consensus.compare.comparison import Case, Comparison
-from neural_consensus.compare.engine import Engine
+from neural_consensus.compare.engine import Engine, Result
 from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, difference_of, estimate_of,
                                               percentile_99, ratio_of)
 from neural_consensus.compare.report.answers import against_rule, percent_of, verdict_of
+from neural_consensus.compare.report.brief import conclusion_of
 from neural_consensus.compare.report.tables import sections_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
@@ -183,6 +184,23 @@ class Tables(unittest.TestCase):
                                for name, value in (("neural", 0.1), ("lstm", time))])
             (section,) = sections_of(figures, ["neural", "lstm"])
             self.assertEqual([row[0] for row in section.rows[1:]], shown)
+
+
+class Conclusion(unittest.TestCase):
+    def test_counts_the_false_incidents_of_all_healthy_minutes(self):
+        for hourly, ending in [({"neural": (0, 0), "lstm": (0, 0)}, "no false incidents"),
+                               ({"neural": (12, 0)}, "1 false incident"),
+                               ({"neural": (12, 24)}, "3 false incidents"),
+                               ({"neural": (0, 12), "lstm": (0, 0)}, "1 and 0 false incidents")]:
+            rows = []
+            for name, rates in hourly.items():
+                for case, rate in zip(("lan", "wan"), rates, strict=True):
+                    rows += [Figure(case, name, name, "faults_named", Estimate(0.5, 0, 1, 10)),
+                             Figure(case, name, name, "healthy_baseless", Estimate(rate, 0, 99, 5 / 60))]
+            comparison = Comparison((), {name: name for name in hourly}, range(1), questions=("classes",))
+            sentence = " ".join(" ".join(conclusion_of(Result(comparison, {}, {}, Figures(rows)))).split())
+            with self.subTest(hourly):
+                self.assertEqual(sentence.partition(", with ")[2], f"{ending} in 10 healthy minutes.")
 
 
 if __name__ == "__main__":

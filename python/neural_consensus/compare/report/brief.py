@@ -84,7 +84,8 @@ def classes(result: Result) -> str:
     counts = [round(sum(rate.value * rate.out_of for rate in rates[name])) for name in own]
     minutes = 60 * sum(rate.out_of for rate in rates[first])
     false = listed(list(map(str, counts))) if any(counts) else "no"
-    return f"{listed(shares)}, with {false} false incidents in {round(minutes, 1):g} healthy minutes"
+    incidents = "incident" if counts == [1] else "incidents"
+    return f"{listed(shares)}, with {false} false {incidents} in {round(minutes, 1):g} healthy minutes"
 
 
 def warnings(result: Result) -> str:
