@@ -16,13 +16,13 @@ import matplotlib
 import pandas as pd
 from matplotlib.image import imread
 
-from commands_test import HAS_LIBTORCH
+from commands_test import commands_in
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import summary_picture
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
-BY_ROUNDING = 0.0002  # of the pixels: LibTorch on another processor may move a class by a tick
+BY_ROUNDING = 0.0002  # of the pixels: another processor may move a class by a tick
 OF_STUDIES = {"scenario-cloudflare.png": "results/scenarios/cloudflare-2020-11-02.png",
               "scenario-stalled-disk.png": "results/scenarios/hanging-disk.png",
               "tendermint.png": "results/tendermint/tendermint.png",
@@ -68,12 +68,11 @@ class Pictures(unittest.TestCase):
                              self.folder / "summary.png", note)
         self.assert_published("summary.png", "summary.png")
 
-    @unittest.skipUnless(HAS_LIBTORCH, "needs LibTorch")
-    def test_of_the_demo(self):
-        self.call("build/bin/consensus-scenario", "--stack=auto", "--config=configs/live-five-regions.ini",
-                  "--detector=lstm", "--out=live")
-        self.call(sys.executable, "scripts/neural-consensus", "timeline", "live")
-        self.assert_published("timeline.png", "live/timeline.png", differing=BY_ROUNDING)
+    def test_of_the_guide(self):
+        (run,) = (each for each in commands_in("doc/guide-faults.md") if "--out=results/kinds" in each)
+        self.call("sh", "-c", run)
+        self.call(sys.executable, "scripts/neural-consensus", "timeline", "results/kinds")
+        self.assert_published("timeline.png", "results/kinds/timeline.png", differing=BY_ROUNDING)
 
 
 class Drawing(unittest.TestCase):
