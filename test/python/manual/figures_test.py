@@ -110,7 +110,7 @@ class Figures(unittest.TestCase):
                       f"have {span(speed, 'best timeout', 'false_positives', 1)},",
                       f"`lstm` {diagnosed('lstm')}, `neural` {diagnosed('neural')}",
                       f"gets {diagnosed('timeout 500 ms')}", f"rules ({diagnosed('alert-rules')})",
-                      "{} and {} an hour against {}".format(*false),
+                      "`lstm` has {} an hour, `neural` {}, and the rules {}".format(*false),
                       *(f"both {span(waits, name, 'crash_wait_s', 2)} s" for name in ("lstm", "neural")),
                       f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
                       f"alone {span(waits, 'Raft alone', 'crash_wait_s', 1)} s",
