@@ -11,7 +11,7 @@ measurements:
   speed:
     command: scripts/neural-consensus compare --cases=standard --question=speed --runs=20 --seed=21
       --without=lstm,alert-rules --out=results/speed
-    minutes: 125
+    minutes: 143
     parts: [vitals.forecast]
     reference: suspicions
     page: results.md
