@@ -88,7 +88,7 @@ measurements:
     tables: {unseen_pauses/tables.md: [unseen_pauses]}
   radios:
     command: scripts/workflow.sh radios
-    minutes: 45
+    minutes: 55
     parts: [vitals.forecast]
     reference: suspicions
     page: results-transfer.md
