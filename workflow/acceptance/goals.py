@@ -34,6 +34,7 @@ MEASURES = [
     Measure("baseless incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
     Measure("baseless incidents an hour: worst case", "healthy .*|recordings", "baseless", FEWER, 10,
             of_worst_case=True),
+    Measure("seconds of baseless incidents an hour", "healthy .*|recordings", "baseless_s", FEWER),
     Measure("listed faults named", "listed", "named", MORE, 0.9),
     Measure("listed faults named: worst fault", "listed", "named", MORE, 0.7, of_worst_case=True),
     Measure("mean F1: standard cases", "standard", "f1_.*", MORE, 0.71),

@@ -14,14 +14,14 @@ from neural_consensus.compare import cases
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES
-from neural_consensus.compare.scoring.incidents import faults_in, rows_of
+from neural_consensus.compare.scoring.incidents import false_seconds, faults_in, rows_of, spells_of
 from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.sweep.runner import Job, Runner
 from workflow.shared.presets import Settings, case_of, seeds_of
 from workflow.shared.programs import PROGRAMS
 
 COLUMNS = ["group", "case", "seed", "side", "figure", "part", "whole"]
-KEEP_INCIDENTS = ["sh", "-c", 'cp "$0/incidents.csv" "$1"']
+KEEP_INCIDENTS = ["sh", "-c", 'cp "$0/incidents.csv" "$0/incident-spells.csv" "$1"']
 SHORT_WARM_UP_S = 15
 BEFORE_FAULT_S, AFTER_FAULT_S = 3, 5
 
@@ -63,13 +63,15 @@ def trials_of_faults(settings: Settings, seeds: range) -> Iterator[Trial]:
                     yield Trial(group, Case(fault, options, seed_key=f"{fault} {topology}"), seed)
 
 
-def figures_in(rows: pd.DataFrame, trial: Trial) -> Iterator[tuple[str, float, float]]:
+def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float, float]]:
     """Each with its part and its whole. Of a listed fault the first row counts, not a crash that follows."""
+    rows, spells = rows_of(run, label), spells_of(run, label)
     named, incidents = faults_in(rows[rows.outcome == "right"]), rows[rows.outcome != "missed"]
     is_liar = trial.case.name.startswith("byzantine")
     accuses = (incidents["class"] == "byzantine").any()
     yield "liar_found" if is_liar else "accused", int(accuses), 1
-    yield "baseless", rows.baseless.sum(), trial.hours or 1
+    yield "baseless", spells.baseless.sum(), trial.hours or 1
+    yield "baseless_s", false_seconds(spells), trial.hours or 1
     yield "faults_named", len(named), len(faults_in(rows))
     yield "named", int(1 in named), 1
     yield "named_to_the_end", int(1 in named and len(incidents) == len(rows)), 1
@@ -87,7 +89,7 @@ def scores_of_trials(title: str, runner: Runner, trials: list[Trial], sides: Sid
         sys.exit(1)
     return pd.DataFrame([(trial.group, trial.case.name, trial.seed, side, *figure)
                          for trial in trials for side, text in sides.items()
-                         for figure in figures_in(rows_of(job_of(trial, text).place, label_of(text)), trial)],
+                         for figure in figures_in(job_of(trial, text).place, label_of(text), trial)],
                         columns=COLUMNS)
 
 

@@ -9,7 +9,7 @@ import pandas as pd
 from neural_consensus.compare.scoring.incidents import faults_in
 
 run, place = map(Path, sys.argv[1:])
-rows = pd.read_csv(run / "incidents.csv", dtype={"target": str, "faults": str})
+rows = pd.read_csv(run / "incident-spells.csv", dtype={"target": str, "faults": str})
 rows.loc[(rows["class"] == "slow") & rows.target.str.contains("-"), "cause"] = "link"
 counts = [(detector, cause, len(faults_in(own[own.outcome == "right"])), own.baseless.sum())
           for (detector, cause), own in rows.groupby(["detector", "cause"])]

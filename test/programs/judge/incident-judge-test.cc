@@ -39,7 +39,7 @@ Judged(std::vector<Incident> incidents, const ClusterTruth& truth)
     {
         incident.known = std::max(incident.known, incident.span.start);
     }
-    return JudgeIncidents(incidents, truth);
+    return JudgeIncidents(incidents, truth).rows;
 }
 
 Incident

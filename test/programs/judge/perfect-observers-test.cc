@@ -262,7 +262,7 @@ TEST(PerfectObservers, AreRightAndCompleteInOverlappingFaultsAndTheJudgeNoticesF
         {
             for (const Incident& forged : Falsified(incident, plan))
             {
-                for (const JudgedIncident& row : JudgeIncidents({forged}, observers.run.truth))
+                for (const JudgedIncident& row : JudgeIncidents({forged}, observers.run.truth).rows)
                 {
                     EXPECT_NE(row.outcome, "right") << Describe(forged);
                 }

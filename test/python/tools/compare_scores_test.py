@@ -18,6 +18,7 @@ from neural_consensus.compare.scoring.truth import Truth
 OUT_OF_MEMORY = [(0, 20, "healthy", 0), (20, 35, "slow", 0), (35, 40, "pre-failure", 0),
                  (40, 41, "crashed", 1), (41, 60, "crashed", 0)]
 INCIDENTS = "start_s,end_s,detector,target,outcome,baseless,faults"
+SPELLS = f"{INCIDENTS},opened_s,closed_s"
 SUSPICIONS = "time_s,observer,target,detector,suspected"
 
 
@@ -27,7 +28,8 @@ def run_with(summary=None, **files):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "summary.json").write_text(json.dumps(summary))
         for name, (header, rows) in files.items():
-            pd.DataFrame(rows, columns=header.split(",")).to_csv(f"{folder}/{name}.csv", index=False)
+            path = Path(folder, name.replace("_", "-") + ".csv")
+            pd.DataFrame(rows, columns=header.split(",")).to_csv(path, index=False)
         yield Path(folder)
 
 
@@ -49,6 +51,7 @@ class Faults(unittest.TestCase):
                       verdicts=("time_s,observer,target,class,detector", verdicts),
                       observations=(",".join(["time_s,target", *operator_rule.READINGS]), readings),
                       suspicions=(SUSPICIONS, suspicions), incidents=(INCIDENTS, rows),
+                      incident_spells=(INCIDENTS, [row for row in rows if row[4] != "missed"]),
                       mistakes=("start_s,observer,target,detector", mistakes),
                       faults=("start_s,end_s,kind,target,detail", [(20, 40, "degrade", 2, "ended=crash"),
                                                                    (40, None, "host-crash", 2, "")])) as run:
@@ -110,14 +113,15 @@ class Faults(unittest.TestCase):
         self.assertEqual(found["neural", "incidents_right"], (2, 4))
         self.assertEqual(found["neural", "healthy_called_faulty"], (30, 200))
 
-    def test_a_healthy_run_has_its_incidents_and_the_baseless_ones_among_them(self):
-        rows = [(5, 8, "a", "2", "wrong", 1, ""), (20, 22, "a", "1-2", "right", 0, ""),
-                (30, 32, "b", "2", "wrong", 1, "")]
+    def test_a_healthy_run_counts_each_opening_and_the_seconds_of_the_false_ones(self):
+        spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10), (12, 13, "a", "2", "wrong", 1, "", 13, 15),
+                  (20, 22, "a", "1-2", "right", 0, "", 21, 22), (30, 32, "b", "2", "wrong", 1, "", 31, 34)]
         with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
-                      faults=("start_s,end_s,kind,target,detail", []), incidents=(INCIDENTS, rows)) as run:
-            found = incidents.of_healthy_run("a", Truth(run), incidents.rows_of(run, "a"))
+                      faults=("start_s,end_s,kind,target,detail", []),
+                      incident_spells=(SPELLS, spells)) as run:
+            found = incidents.of_healthy_run("a", Truth(run), run, "a")
             self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
-                             {"healthy_incidents": 200, "healthy_baseless": 100})
+                             {"healthy_incidents": 300, "healthy_baseless": 200, "healthy_baseless_s": 600})
 
 
 class Foresight(unittest.TestCase):

@@ -24,6 +24,7 @@ RunFiles()
         {"votes.csv", "", ""},
         {"verdicts.csv", "", ""},
         {"incident-log.csv", "", ""},
+        {"incident-spells.csv", "", ""},
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},

@@ -84,6 +84,20 @@ FaultOfWarning(const Incident& incident, const TrueFact& fact)
 /** The judgement of one spell, and the facts that it accounts for. */
 struct Ruling
 {
+    Ruling(JudgedIncident spell, Facts about)
+        : judged(std::move(spell)),
+          facts(std::move(about))
+    {
+        for (const TrueFact* fact : facts)
+        {
+            judged.concerns.insert(fact->faults.begin(), fact->faults.end());
+            if (!fact->due.IsEmpty())
+            {
+                judged.faults.insert(fact->faults.begin(), fact->faults.end());
+            }
+        }
+    }
+
     JudgedIncident judged;
     Facts facts;
 };
@@ -212,13 +226,21 @@ Judge::Accept(const Incident& incident, const Facts& facts)
         const Nanos start = fact->incident.span.start;
         return std::tuple(!fact->faults.empty(), start <= incident.span.start, start);
     };
+    JudgedIncident right{incident, "right", "right"};
     const TrueFact* best = nullptr;
     for (const TrueFact* fact : facts)
     {
-        if (m_accounts[fact].named.insert(Describe(plain)).second &&
-            (!best || rank(fact) > rank(best)))
+        if (!m_accounts[fact].named.insert(Describe(plain)).second)
         {
-            best = fact;
+            continue;
+        }
+        best = !best || rank(fact) > rank(best) ? fact : best;
+        for (const std::size_t place : fact->faults)
+        {
+            if (fact->incident.span.start <= incident.known)
+            {
+                right.delays.emplace(place, incident.known - fact->incident.span.start);
+            }
         }
     }
     if (!best)
@@ -229,10 +251,8 @@ Judge::Accept(const Incident& incident, const Facts& facts)
     {
         return {incident, "right", "right: " + WordsOf(*best)};
     }
-    JudgedIncident right{incident, "right", "right"};
     if (const Nanos delay = incident.known - best->incident.span.start; delay >= Nanos{})
     {
-        right.delay = delay;
         right.truth = "right, after " + InTenths(delay) + " s";
     }
     if (incident.failureClass == FailureClass::PRE_FAILURE)
@@ -307,10 +327,14 @@ Judge::Conclude(const std::vector<Ruling>& spells)
     };
     const JudgedIncident& best = std::min_element(spells.begin(), spells.end(), isBetter)->judged;
     JudgedIncident row = best;
-    row.incident = spells.front().judged.incident;
-    row.incident.span.end = spells.back().judged.incident.span.end;
+    row.incident = spells.back().judged.incident;
+    row.incident.span.start = spells.front().judged.incident.span.start;
     for (const Ruling& spell : spells)
     {
+        if (HaveSameWords(spell.judged.incident, row.incident))
+        {
+            row.incident.known = std::min(row.incident.known, spell.judged.incident.known);
+        }
         if (FalsityOf(spell.judged) == FalsityOf(best))
         {
             Notice(spell, row);
@@ -332,12 +356,9 @@ Judge::Notice(const Ruling& spell, JudgedIncident& row)
     {
         std::optional<Nanos>& until = m_accounts[fact].noticedUntil;
         until = std::max(until.value_or(Nanos{}), spell.judged.incident.span.end);
-        row.concerns.insert(fact->faults.begin(), fact->faults.end());
-        if (!fact->due.IsEmpty())
-        {
-            row.faults.insert(fact->faults.begin(), fact->faults.end());
-        }
     }
+    row.concerns.insert(spell.judged.concerns.begin(), spell.judged.concerns.end());
+    row.faults.insert(spell.judged.faults.begin(), spell.judged.faults.end());
 }
 
 std::vector<JudgedIncident>
@@ -360,33 +381,34 @@ Judge::Missed()
 
 } // namespace
 
-std::vector<JudgedIncident>
-JudgeIncidents(const std::vector<Incident>& incidents, const ClusterTruth& truth)
+Judgement
+JudgeIncidents(const std::vector<Incident>& spells, const ClusterTruth& truth)
 {
-    Judge judge(incidents, truth);
+    Judge judge(spells, truth);
+    Judgement judgement;
     std::vector<std::vector<Ruling>> rulings; // of each incident
     std::map<uint32_t, std::size_t> places;   // by its number
-    for (const Incident& spell : incidents)
+    for (const Incident& spell : spells)
     {
         if (spell.number == 0 || places.count(spell.number) == 0)
         {
             places[spell.number] = rulings.size();
             rulings.emplace_back();
         }
-        rulings[places[spell.number]].push_back(judge.Take(spell));
+        const Ruling& ruling = rulings[places[spell.number]].emplace_back(judge.Take(spell));
+        judgement.spells.push_back(ruling.judged);
     }
-    std::vector<JudgedIncident> judged;
-    judged.reserve(rulings.size());
-    for (const std::vector<Ruling>& spells : rulings)
+    std::vector<JudgedIncident>& rows = judgement.rows;
+    for (const std::vector<Ruling>& own : rulings)
     {
-        judged.push_back(judge.Conclude(spells));
+        rows.push_back(judge.Conclude(own));
     }
     const std::vector<JudgedIncident> missed = judge.Missed();
-    judged.insert(judged.end(), missed.begin(), missed.end());
-    std::stable_sort(judged.begin(), judged.end(), [](const auto& a, const auto& b) {
+    rows.insert(rows.end(), missed.begin(), missed.end());
+    std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) {
         return a.incident.span.start < b.incident.span.start;
     });
-    return judged;
+    return judgement;
 }
 
 } // namespace ns3::judge

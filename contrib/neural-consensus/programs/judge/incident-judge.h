@@ -9,7 +9,7 @@
 namespace ns3::judge
 {
 
-/** An incident beside the truth, or a fault that no incident concerns. */
+/** An incident or one of its spells beside the truth, or a fault that no incident concerns. */
 struct JudgedIncident
 {
     neural::Incident incident;      //!< the diagnosis; of a missed fault, what it should have been
@@ -17,10 +17,11 @@ struct JudgedIncident
     std::string truth;              //!< the outcome with its details, as "right, after 0.6 s"
     std::set<std::size_t> faults{}; //!< that it accounts for, by their places in the log
     bool isBaseless{false};         //!< no fault or natural silence explains it, or one spell
-    std::set<std::size_t>
-        concerns{};               //!< as `faults`, and also those that were too weak to be missed
-    std::optional<Nanos> delay{}; //!< of a right incident, from its fault until it was known
-    std::optional<Nanos> lead{};  //!< of a right warning, from then until the crash
+    //! As `faults`, and also those that cannot be missed
+    std::set<std::size_t> concerns{};
+    //! Of a right spell, from each fault that it is the first to name until it was known
+    std::map<std::size_t, Nanos> delays{};
+    std::optional<Nanos> lead{}; //!< of a right warning, from then until the crash
 
     bool IsMissed() const
     {
@@ -28,15 +29,19 @@ struct JudgedIncident
     }
 };
 
+/** The diagnosis of one detector beside the truth. */
+struct Judgement
+{
+    std::vector<JudgedIncident> spells; //!< in the order in which they were given
+    std::vector<JudgedIncident> rows;   //!< the incidents and the missed faults, by their start
+};
+
 /**
- * Judges each incident by what was true at its time (doc/diagnosis.md).
- * @param incidents of one detector, by their start. Those with one number are the spells of a
- *        reopened incident, which are judged one by one and share a row.
+ * Judges each spell by what was true at its time (doc/diagnosis.md).
+ * @param spells of one detector, by their start. Those with one number share a row.
  * @param truth of the run
- * @return the incidents and the missed faults, by their start
  */
-std::vector<JudgedIncident> JudgeIncidents(const std::vector<neural::Incident>& incidents,
-                                           const ClusterTruth& truth);
+Judgement JudgeIncidents(const std::vector<neural::Incident>& spells, const ClusterTruth& truth);
 
 } // namespace ns3::judge
 

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <functional>
 #include <set>
 
 namespace ns3
@@ -17,7 +16,7 @@ namespace
 {
 
 // A run has many false incidents if it reaches both limits.
-constexpr int MANY_IN_A_RUN = 3;
+constexpr std::size_t MANY_IN_A_RUN = 3;
 constexpr double MANY_IN_AN_HOUR = 10;
 
 bool
@@ -117,9 +116,7 @@ AdviceToAdapt(const ScenarioOptions& options,
         {
             continue;
         }
-        const auto count = std::count_if(table->rows.begin(),
-                                         table->rows.end(),
-                                         std::mem_fn(&judge::JudgedIncident::isBaseless));
+        const std::size_t count = CountsOf(*table).falseIncidents;
         if (count < MANY_IN_A_RUN ||
             static_cast<double>(count) < MANY_IN_AN_HOUR * options.duration.GetHours())
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "fault-table.h"
 
+#include "incident-cells.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
@@ -14,8 +15,6 @@ namespace ns3
 
 namespace
 {
-
-using judge::JudgedIncident;
 
 constexpr const char* NOTHING = "-";
 constexpr std::size_t MOST_ROWS_WITHOUT_FAULT = 10;
@@ -67,29 +66,11 @@ NewLeaderAfter(const FaultOutcome& outcome, const ClusterOutages* outages)
     return (failover->isDone ? "" : "none in ") + RoundedSeconds(ToTime(delay));
 }
 
-std::string
-DiagnosisOf(const JudgedIncident& judged)
-{
-    if (judged.IsMissed())
-    {
-        return "MISSED";
-    }
-    const std::string words = WordsOfIncident(judged.incident);
-    if (judged.outcome == "wrong")
-    {
-        return (judged.isBaseless ? "FALSE: " : "WRONG: ") + words;
-    }
-    const std::string lead =
-        judged.lead ? " (" + RoundedSeconds(ToTime(*judged.lead)) + " before it did)" : "";
-    return (judged.outcome == "partly right" ? "PARTLY RIGHT: " : "") + words + lead +
-           (judged.isBaseless ? ", once FALSE" : "");
-}
-
 void
 AddFault(Rows& rows,
          const FaultOutcome& outcome,
          const FaultColumns& columns,
-         const std::vector<const JudgedIncident*>& incidents)
+         const std::vector<IncidentCells>& incidents)
 {
     const faults::Nanos start = outcome.fault.span.start;
     Row row{judge::InTenths(start),
@@ -102,36 +83,24 @@ AddFault(Rows& rows,
     {
         rows.emplace(start, row);
     }
-    for (const JudgedIncident* judged : incidents)
+    for (const IncidentCells& cells : incidents)
     {
-        const bool isFirst = judged == incidents.front();
-        if (judged->outcome == "repeated" && !isFirst && !judged->isBaseless)
-        {
-            continue;
-        }
-        row.diagnosis = DiagnosisOf(*judged);
-        if (judged->IsMissed() && !isFirst)
-        {
-            row.diagnosis += " from " + judge::InTenths(judged->incident.span.start) + " s on";
-        }
-        const bool isTimed = judged->delay && *judged->concerns.begin() == outcome.place;
-        row.known = isTimed ? RoundedSeconds(ToTime(*judged->delay)) : NOTHING;
+        row.diagnosis = cells.diagnosis;
+        row.known = cells.delay ? RoundedSeconds(ToTime(*cells.delay)) : NOTHING;
         rows.emplace(start, std::exchange(row, {}));
     }
 }
 
 void
-AddIncidentsWithoutFault(Rows& rows, const std::vector<const JudgedIncident*>& incidents)
+AddIncidentsWithoutFault(Rows& rows, const std::vector<IncidentCells>& incidents)
 {
     for (std::size_t i = 0; i < std::min(incidents.size(), MOST_ROWS_WITHOUT_FAULT); ++i)
     {
-        const JudgedIncident& judged = *incidents[i];
-        const faults::Nanos start = judged.incident.span.start;
+        const auto& [start, diagnosis, delay, isFalse] = incidents[i];
         // A healthy host may pause, and a network may fail by itself.
-        const char* fault = judged.truth == "wrong: no fault" ? "none" : "not injected";
-        rows.emplace(
-            start,
-            Row{judge::InTenths(start), fault, NOTHING, DiagnosisOf(judged), NOTHING, NOTHING});
+        const char* fault = isFalse ? "none" : "not injected";
+        rows.emplace(start,
+                     Row{judge::InTenths(start), fault, NOTHING, diagnosis, NOTHING, NOTHING});
     }
     if (incidents.size() > MOST_ROWS_WITHOUT_FAULT)
     {
@@ -165,36 +134,20 @@ CellsOf(const Row& row, const FaultColumns& columns)
 TextTable
 TableOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& columns)
 {
-    std::map<std::size_t, std::vector<const JudgedIncident*>> ofFault; // by its place in the log
+    std::set<std::size_t> injected;
     for (const FaultOutcome& outcome : faults)
     {
-        ofFault.try_emplace(outcome.place);
+        injected.insert(outcome.place);
     }
-    std::vector<const JudgedIncident*> withoutFault;
-    const std::vector<JudgedIncident> none;
-    for (const JudgedIncident& judged : columns.diagnosis ? columns.diagnosis->rows : none)
-    {
-        bool hasFault = false;
-        for (const std::size_t place : judged.concerns)
-        {
-            if (const auto own = ofFault.find(place); own != ofFault.end())
-            {
-                own->second.push_back(&judged);
-                hasFault = true;
-            }
-        }
-        if (!hasFault)
-        {
-            withoutFault.push_back(&judged);
-        }
-    }
-
+    DiagnosisCells cells =
+        columns.diagnosis ? CellsOfDiagnosis(*columns.diagnosis, injected) : DiagnosisCells();
     Rows rows;
     for (const FaultOutcome& outcome : faults)
     {
-        AddFault(rows, outcome, columns, ofFault.at(outcome.place));
+        AddFault(rows, outcome, columns, cells.ofFault[outcome.place]);
     }
-    AddIncidentsWithoutFault(rows, withoutFault);
+    AddIncidentsWithoutFault(rows, cells.withoutFault);
+
     TextTable table{CellsOf(
         {"time, s", "fault", "suspected after", "diagnosis", "known after", "new leader after"},
         columns)};

@@ -76,6 +76,7 @@ ChooseFiles(ScenarioOptions& options)
         {"verdicts.csv", hasClasses},
         {"incidents.csv", hasClasses},
         {"incident-log.csv", hasClasses || options.diagnosesAll},
+        {"incident-spells.csv", hasClasses || options.diagnosesAll},
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},

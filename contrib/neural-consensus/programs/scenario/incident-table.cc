@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "incident-table.h"
 
+#include "incident-spells.h"
 #include "model/environment/host/nanos.h"
 #include "print-table.h"
 #include "programs/files/row-writer.h"
@@ -42,38 +43,6 @@ FaultRowsOf(const judge::JudgedIncident& judged)
     return rows;
 }
 
-/**
- * @return each incident in its final words. Slowness may be reopened after a long break, so each
- * of its spells stands apart, and is known from its own opening.
- */
-std::vector<neural::Incident>
-SpellsOf(const std::vector<IncidentEvent>& events, faults::Nanos end)
-{
-    std::map<uint32_t, std::vector<neural::Incident>> byNumber;
-    for (const auto& [time, detector, change, incident] : events)
-    {
-        std::vector<neural::Incident>& own = byNumber[incident.number];
-        const bool isSlowness = neural::HasCause(incident.failureClass) &&
-                                incident.detail != neural::Incident::Detail::PAUSED;
-        if (own.empty() || (isSlowness && change == neural::IncidentChange::OPENED))
-        {
-            own.push_back(incident);
-            own.back().known = ToNanos(time);
-        }
-        const faults::Nanos opened = own.back().known;
-        own.back() = incident;
-        own.back().known = std::max(incident.known, opened);
-        own.back().span = {own.size() > 1 ? incident.lastStart : incident.span.start,
-                           change == neural::IncidentChange::CLOSED ? incident.span.end : end};
-    }
-    std::vector<neural::Incident> spells;
-    for (const auto& [number, own] : byNumber)
-    {
-        spells.insert(spells.end(), own.begin(), own.end());
-    }
-    return spells;
-}
-
 /** Prints when a resource was first seen to run out, for the first incidents of that kind. */
 void
 PrintTimesLeft(std::ostream& out, const IncidentTable& table)
@@ -100,7 +69,50 @@ WriteFact(std::ostream& out, const neural::Incident& incident)
         << (incident.detail == neural::Incident::Detail::PROVEN);
 }
 
+constexpr const char* COLUMNS_OF_INCIDENTS =
+    "start_s,end_s,detector,class,target,cause,proven,diagnosis,outcome,truth,baseless,faults,"
+    "known_s,incident";
+
+void
+WriteJudged(std::ostream& out, const std::string& detector, const judge::JudgedIncident& judged)
+{
+    const neural::Incident& incident = judged.incident;
+    const bool isTold = !judged.IsMissed();
+    out << faults::FormatSeconds(incident.span.start) << ','
+        << faults::FormatSeconds(incident.span.end) << ',' << FormatFileText(detector) << ',';
+    WriteFact(out, incident);
+    out << ',' << (isTold ? FormatFileText(neural::Describe(incident)) : "") << ','
+        << judged.outcome << ',' << FormatFileText(judged.truth) << ',' << judged.isBaseless << ','
+        << FaultRowsOf(judged) << ',' << (isTold ? faults::FormatSeconds(incident.known) : "")
+        << ',' << (isTold ? std::to_string(incident.number) : "");
+}
+
 } // namespace
+
+DiagnosisCounts
+CountsOf(const IncidentTable& table)
+{
+    std::set<std::size_t> all;
+    std::set<std::size_t> correct;
+    for (const judge::JudgedIncident& judged : table.rows)
+    {
+        all.insert(judged.faults.begin(), judged.faults.end());
+        if (judged.outcome == "right")
+        {
+            correct.insert(judged.faults.begin(), judged.faults.end());
+        }
+    }
+    DiagnosisCounts counts{all.size(), correct.size()};
+    for (const JudgedSpell& spell : table.spells)
+    {
+        if (spell.isBaseless)
+        {
+            ++counts.falseIncidents;
+            counts.falseTime += spell.open.Length();
+        }
+    }
+    return counts;
+}
 
 IncidentTable
 TableOf(const std::string& detector,
@@ -112,11 +124,21 @@ TableOf(const std::string& detector,
     {
         events.pop_back();
     }
-    std::vector<neural::Incident> spells = SpellsOf(events, end);
-    std::stable_sort(spells.begin(), spells.end(), [](const auto& a, const auto& b) {
-        return a.span.start < b.span.start;
-    });
-    return {detector, std::move(events), judge::JudgeIncidents(spells, truth)};
+    const std::vector<IncidentSpell> spells = SpellsOf(events, end);
+    std::vector<neural::Incident> claimed;
+    claimed.reserve(spells.size());
+    for (const IncidentSpell& spell : spells)
+    {
+        claimed.push_back(spell.incident);
+    }
+    judge::Judgement judgement = judge::JudgeIncidents(claimed, truth);
+    IncidentTable table{detector, std::move(events), std::move(judgement.rows), {}};
+    for (std::size_t i = 0; i < spells.size(); ++i)
+    {
+        table.spells.push_back(
+            {std::move(judgement.spells[i]), spells[i].open, spells[i].addedTimes});
+    }
+    return table;
 }
 
 void
@@ -153,29 +175,39 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
             << " partly right, " << outcomes["wrong"] << " wrong, " << outcomes[notInjected]
             << " with " << notInjected << ", " << outcomes["missed"] << " missed\n";
     }
+    if (const DiagnosisCounts counts = CountsOf(table); counts.falseIncidents > 0)
+    {
+        out << "Openings that nothing explains: " << counts.falseIncidents << ", for "
+            << judge::InTenths(counts.falseTime) << " s in all\n";
+    }
     PrintTimesLeft(out, table);
 }
 
 void
 WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
 {
-    out << "start_s,end_s,detector,class,target,cause,proven,diagnosis,outcome,truth,baseless,"
-           "faults,known_s,incident\n";
+    out << COLUMNS_OF_INCIDENTS << '\n';
     for (const IncidentTable& table : tables)
     {
         for (const judge::JudgedIncident& judged : table.rows)
         {
-            const neural::Incident& incident = judged.incident;
-            const bool isTold = !judged.IsMissed();
-            out << faults::FormatSeconds(incident.span.start) << ','
-                << faults::FormatSeconds(incident.span.end) << ',' << FormatFileText(table.detector)
-                << ',';
-            WriteFact(out, incident);
-            out << ',' << (isTold ? FormatFileText(neural::Describe(incident)) : "") << ','
-                << judged.outcome << ',' << FormatFileText(judged.truth) << ',' << judged.isBaseless
-                << ',' << FaultRowsOf(judged) << ','
-                << (isTold ? faults::FormatSeconds(incident.known) : "") << ','
-                << (isTold ? std::to_string(incident.number) : "") << '\n';
+            WriteJudged(out, table.detector, judged);
+            out << '\n';
+        }
+    }
+}
+
+void
+WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    out << COLUMNS_OF_INCIDENTS << ",opened_s,closed_s\n";
+    for (const IncidentTable& table : tables)
+    {
+        for (const JudgedSpell& spell : table.spells)
+        {
+            WriteJudged(out, table.detector, spell);
+            out << ',' << faults::FormatSeconds(spell.open.start) << ','
+                << faults::FormatSeconds(spell.open.end) << '\n';
         }
     }
 }

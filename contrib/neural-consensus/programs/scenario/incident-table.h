@@ -11,13 +11,32 @@
 namespace ns3
 {
 
+/** One spell of an incident, beside the truth. */
+struct JudgedSpell : judge::JudgedIncident
+{
+    neural::TimeSpan open;  //!< as in IncidentSpell
+    uint32_t addedTimes{0}; //!< likewise
+};
+
 /** The diagnosis of one detector, beside the truth. */
 struct IncidentTable
 {
     std::string detector;
     std::vector<IncidentEvent> events;
     std::vector<judge::JudgedIncident> rows; //!< in their final words
+    std::vector<JudgedSpell> spells;         //!< by their start
 };
+
+/** How a diagnosis has fared. Faults that cannot be missed are left out. */
+struct DiagnosisCounts
+{
+    std::size_t faults{0};
+    std::size_t correct{0};
+    std::size_t falseIncidents{0}; //!< openings that nothing explains
+    faults::Nanos falseTime{};     //!< for which these were open, summed up
+};
+
+DiagnosisCounts CountsOf(const IncidentTable& table);
 
 /**
  * @param detector its label
@@ -35,6 +54,9 @@ void PrintIncidents(std::ostream& out, const IncidentTable& table);
 
 /** Writes incidents.csv. */
 void WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables);
+
+/** Writes incident-spells.csv. */
+void WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables);
 
 /** Writes incident-log.csv. */
 void WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables);

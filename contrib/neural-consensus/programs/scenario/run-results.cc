@@ -347,12 +347,14 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
     }
     if (m_options.Writes("incidents.csv"))
     {
-        AtomicFile incidents(m_options.out + "/incidents.csv");
-        WriteIncidents(incidents.Stream(), summary.GetIncidents());
-        incidents.Commit();
-        AtomicFile log(m_options.out + "/incident-log.csv");
-        WriteIncidentLog(log.Stream(), summary.GetIncidents());
-        log.Commit();
+        for (const auto& [name, write] : {std::pair("/incidents.csv", &WriteIncidents),
+                                          {"/incident-spells.csv", &WriteIncidentSpells},
+                                          {"/incident-log.csv", &WriteIncidentLog}})
+        {
+            AtomicFile file(m_options.out + name);
+            write(file.Stream(), summary.GetIncidents());
+            file.Commit();
+        }
     }
     if (m_options.Writes("pauses.csv"))
     {

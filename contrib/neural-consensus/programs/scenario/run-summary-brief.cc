@@ -9,41 +9,12 @@
 
 #include <algorithm>
 #include <numeric>
-#include <set>
 
 namespace ns3
 {
 
 namespace
 {
-
-/** How a diagnosis has fared. Faults that could not show are left out, as in a comparison. */
-struct DiagnosisCounts
-{
-    std::size_t faults{0};
-    std::size_t correct{0};
-    std::size_t falseIncidents{0};
-};
-
-DiagnosisCounts
-Count(const IncidentTable& diagnosis)
-{
-    DiagnosisCounts counts;
-    std::set<std::size_t> all;
-    std::set<std::size_t> correct;
-    for (const judge::JudgedIncident& judged : diagnosis.rows)
-    {
-        all.insert(judged.faults.begin(), judged.faults.end());
-        if (judged.outcome == "right")
-        {
-            correct.insert(judged.faults.begin(), judged.faults.end());
-        }
-        counts.falseIncidents += judged.isBaseless ? 1 : 0;
-    }
-    counts.faults = all.size();
-    counts.correct = correct.size();
-    return counts;
-}
 
 /** @return a sentence if a fixed limit, not a model, has raised over a tenth of the suspicions */
 std::string
@@ -220,10 +191,12 @@ RunSummary::PrintErrorsOf(std::ostream& out, const std::string& detector) const
 {
     if (const IncidentTable* diagnosis = DiagnosisOf(detector))
     {
-        const auto [faults, correct, falseIncidents] = Count(*diagnosis);
+        const auto [faults, correct, falseIncidents, falseTime] = CountsOf(*diagnosis);
         out << "Diagnosis: "
             << (faults > 0 ? "right for " + OutOf(correct, faults) + " faults, with " : "")
-            << Counted(falseIncidents, "false incident", "false incidents") << ".\n";
+            << Counted(falseIncidents, "false incident", "false incidents")
+            << (falseIncidents > 0 ? ", open for " + RoundedSeconds(ToTime(falseTime)) : "")
+            << ".\n";
     }
     const DetectorOutcome& outcome = m_detectors.at(detector);
     out << "False positives: "
@@ -261,8 +234,10 @@ RunSummary::PrintDetectorTable(std::ostream& out) const
                std::to_string(outcome.mistakesOfImpaired)};
         if (const IncidentTable* diagnosis = DiagnosisOf(label))
         {
-            const auto [faults, correct, falseIncidents] = Count(*diagnosis);
-            row.insert(row.end(), {OutOf(correct, faults), std::to_string(falseIncidents)});
+            const auto [faults, correct, falseIncidents, falseTime] = CountsOf(*diagnosis);
+            const std::string time = " (" + RoundedSeconds(ToTime(falseTime)) + ")";
+            row.push_back(OutOf(correct, faults));
+            row.push_back(std::to_string(falseIncidents) + (falseIncidents > 0 ? time : ""));
         }
         row.resize(table.front().size(), "-");
     }

@@ -355,6 +355,14 @@ RunSummary::WriteJson(std::ostream& out,
             figures["classifiable"] = outcome.classifiable;
             figures["classes_right"] = outcome.classesRight;
         }
+        if (const IncidentTable* diagnosis = DiagnosisOf(name))
+        {
+            const DiagnosisCounts counts = CountsOf(*diagnosis);
+            figures["diagnosis"] = {{"faults", counts.faults},
+                                    {"correct", counts.correct},
+                                    {"false_incidents", counts.falseIncidents},
+                                    {"false_s", SecondsOf(std::optional(counts.falseTime))}};
+        }
         if (const auto model = m_models.find(name); model != m_models.end())
         {
             figures.update(DescribeResolved(model->second.detector));

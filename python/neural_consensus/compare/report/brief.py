@@ -6,7 +6,7 @@ from pathlib import Path
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, RAFT, Result, untuned_name
-from neural_consensus.compare.figures import Estimate
+from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
 from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of
 from neural_consensus.compare.report.tables import Rows
@@ -71,6 +71,11 @@ def speed(result: Result) -> str:
             f"after {seconds_of(result, untuned, 'detection_s')}")
 
 
+def total_of(figures: Figures, detector: str, figure: str) -> int:
+    """Of a figure that is given for an hour, over the hours of all cases."""
+    return round(sum(rate.value * rate.out_of for rate in figures.by_case(detector, figure).values()))
+
+
 def classes(result: Result) -> str:
     figures = result.figures
     own = [name for name in result.comparison.detectors  # classical ones have no healthy incidents
@@ -80,12 +85,15 @@ def classes(result: Result) -> str:
     first, *others = own
     shares = [f"{first} diagnoses {percent_of(figures, first, 'faults_named')} of the faults correctly",
               *(f"{name} {percent_of(figures, name, 'faults_named')}" for name in others)]
-    rates = {name: figures.by_case(name, "healthy_baseless").values() for name in own}
-    counts = [round(sum(rate.value * rate.out_of for rate in rates[name])) for name in own]
-    minutes = 60 * sum(rate.out_of for rate in rates[first])
+    counts = [total_of(figures, name, "healthy_baseless") for name in own]
+    minutes = 60 * sum(rate.out_of for rate in figures.by_case(first, "healthy_baseless").values())
     false = listed(list(map(str, counts))) if any(counts) else "no"
     incidents = "incident" if counts == [1] else "incidents"
-    return f"{listed(shares)}, with {false} false {incidents} in {round(minutes, 1):g} healthy minutes"
+    sentence = f"{listed(shares)}, with {false} false {incidents} in {round(minutes, 1):g} healthy minutes"
+    if any(counts) and all(figures.by_case(name, "healthy_baseless_s") for name in own):
+        seconds = [str(total_of(figures, name, "healthy_baseless_s")) for name in own]
+        sentence += f", open for {listed(seconds)}\N{NO-BREAK SPACE}s"
+    return sentence
 
 
 def warnings(result: Result) -> str:

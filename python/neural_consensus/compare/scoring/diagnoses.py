@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from neural_consensus.compare.scoring.minutes import HOUR_S, Row, by_minute, rates, read_rows
-from neural_consensus.compare.scoring.score import SETTLING_S, Score
+from neural_consensus.compare.scoring.score import Score
 from neural_consensus.texts import labels_of
 
 HEALTHY, FAULTS, PROBE = "healthy", "faults", "probe"  # kinds of runs
@@ -17,12 +17,11 @@ DIAGNOSED = "faults_named"
 OF_KIND = "diagnosed:"  # begins the figure of each kind of fault in a probe
 
 
-def judged_faults(run: Path, incidents: list[Row], end_s: float) -> Iterator[Row]:
+def judged_faults(run: Path, incidents: list[Row]) -> Iterator[Row]:
     """Each fault that counts. Its `outcome` is `right` if it has a right incident."""
     for number, fault in enumerate(read_rows(run / "faults.csv"), 1):
         outcomes = {row["outcome"] for row in incidents if str(number) in row["faults"].split("/")}
-        is_cut_short = not fault["end_s"] and float(fault["start_s"]) > end_s - SETTLING_S
-        if outcomes and not is_cut_short:
+        if outcomes:
             yield fault | {"outcome": "right" if "right" in outcomes else "missed"}
 
 
@@ -31,7 +30,7 @@ def diagnosed(detector: str, figure: str, faults: list[Row]) -> Score:
 
 
 def open_seconds(detector: str, minutes: list[list[Row]], start_s: float, minute_s: float) -> Iterator[Score]:
-    spans = [(float(row["start_s"]), float(row["end_s"])) for rows in minutes for row in rows]
+    spans = [(float(row["opened_s"]), float(row["closed_s"])) for rows in minutes for row in rows]
     for minute in range(len(minutes)):
         begin = start_s + minute * minute_s
         overlaps = [max(min(end, begin + minute_s) - max(start, begin), 0) for start, end in spans]
@@ -41,10 +40,10 @@ def open_seconds(detector: str, minutes: list[list[Row]], start_s: float, minute
 def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
               duration_s: float) -> Iterator[Score]:
     rows = read_rows(run / "incidents.csv")
+    false_spells = [row for row in read_rows(run / "incident-spells.csv") if row["baseless"] == "1"]
     for label, text in labels_of(detectors).items():
-        incidents = [row for row in rows if row["detector"] == label]
-        faults = judged_faults(run, incidents, start_s + duration_s)
-        false = by_minute((row for row in incidents if row["baseless"] == "1"), start_s, duration_s)
+        faults = judged_faults(run, [row for row in rows if row["detector"] == label])
+        false = by_minute((row for row in false_spells if row["detector"] == label), start_s, duration_s)
         if kind == HEALTHY:
             yield from rates(text, FALSE_WHEN_HEALTHY, false, duration_s / HOUR_S)
             yield from open_seconds(text, false, start_s, duration_s / len(false))

@@ -35,14 +35,14 @@ def scores_of(run: Path, detector: str, with_references: bool) -> Iterator[Score
     truth = Truth(run)
     verdicts = verdicts_of(run)
     label = label_of(detector)
-    yield from incidents.of_run_with_faults(detector, truth, incidents.rows_of(run, label))
+    yield from incidents.of_run_with_faults(detector, truth, run, label)
     if label in verdicts:
         yield from of_classifier(detector, truth, verdicts[label])
     else:
         yield from of_suspicions(detector, truth, pd.read_csv(run / "suspicions.csv"),
                                  pd.read_csv(run / "mistakes.csv"))
     if with_references:
-        yield from incidents.of_run_with_faults(ORACLE, truth, incidents.rows_of(run, ORACLE))
+        yield from incidents.of_run_with_faults(ORACLE, truth, run, ORACLE)
         yield from of_classifier(ORACLE, truth, pd.read_csv(run / "oracle.csv"))
         for setting, fires in operator_rule.alerts_of(run, truth):
             yield from crash_warnings.scores_of(setting, truth, crash_warnings.signs_in(truth, fires))

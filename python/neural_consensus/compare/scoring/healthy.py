@@ -27,7 +27,7 @@ def scores_of(run: Path, detector: str, is_reference: bool = False,
     if verdicts := verdicts_of(run):
         truth = Truth(run)
         yield wrong_reports(detector, "healthy_wrong_reports", truth, truth.at_ticks(verdicts[label]))
-        yield from incidents.of_healthy_run(detector, truth, incidents.rows_of(run, label))
+        yield from incidents.of_healthy_run(detector, truth, run, label)
     if not is_reference:
         return
 

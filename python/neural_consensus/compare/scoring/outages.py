@@ -20,13 +20,13 @@ def of_kind(figure: str, kind: str) -> str:
 
 
 def observers_times(changes: list[dict[str, str]], crash: dict[str, Any]) -> list[float]:
-    """When the suspicions began that last until the end of the crash."""
+    """When the suspicions began that the crash has raised, and that last until its end."""
     latest = {}
     for change in changes:
         if change["target"] == crash["target"] and float(change["time_s"]) < crash["end_s"]:
             latest[change["observer"]] = change
     begins = [float(change["time_s"]) for change in latest.values() if change["suspected"] == "1"]
-    return [max(begin - crash["start_s"], 0) for begin in begins]
+    return [begin - crash["start_s"] for begin in begins if begin >= crash["start_s"]]
 
 
 def median_scores(fault: dict[str, Any], label: str, text: str) -> Iterator[Score]:
@@ -36,7 +36,9 @@ def median_scores(fault: dict[str, Any], label: str, text: str) -> Iterator[Scor
     # For a cut, the summary also counts the cut-off server as an observer of each peer.
     observers = notice["observers"] // 2 if fault["kind"] in CUTS else notice["observers"]
     figure = of_kind("detection_s", fault["kind"])
-    if 2 * notice["noticed"] >= max(observers, 1):
+    if notice["observers"] == 0:  # all were down or suspected it already, so the score only keeps the pairs
+        yield Score(text, figure, 0, 0)
+    elif 2 * notice["noticed"] >= max(observers, 1):
         yield Score(text, figure, notice["median_s"])
     elif fault["kind"] != "flapping":
         yield Score(text, figure, fault["end_s"] - fault["start_s"], is_capped=True)

@@ -2,7 +2,6 @@
 #include "incident-book.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace ns3::neural
@@ -10,20 +9,6 @@ namespace ns3::neural
 
 namespace
 {
-
-bool
-HaveSameWords(const Incident& a, const Incident& b)
-{
-    const auto words = [](const Incident& each) {
-        return std::tie(each.failureClass,
-                        each.server,
-                        each.paths,
-                        each.cause,
-                        each.detail,
-                        each.times);
-    };
-    return words(a) == words(b);
-}
 
 /**
  * @param told the time left in an event
@@ -56,7 +41,8 @@ IncidentBook::Tell(Nanos now, Incident& incident)
         incident.number = m_entries.size();
     }
     Entry& entry = m_entries.at(incident.number - 1);
-    const bool hasNewWords = isNew || !HaveSameWords(incident, entry.incident);
+    const bool hasNewWords =
+        isNew || !HaveSameWords(incident, entry.incident) || incident.times != entry.incident.times;
     incident.known = hasNewWords ? now : entry.incident.known;
     entry.incident = incident;
     if (m_open.insert(incident.number).second)

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <tuple>
 
 namespace ns3::neural
 {
@@ -163,6 +164,15 @@ LinksOf(const std::set<Path>& paths)
         links.insert(std::minmax(path.from, path.to));
     }
     return links;
+}
+
+bool
+HaveSameWords(const Incident& a, const Incident& b)
+{
+    const auto words = [](const Incident& each) {
+        return std::tie(each.failureClass, each.server, each.paths, each.cause, each.detail);
+    };
+    return words(a) == words(b);
 }
 
 std::string

@@ -108,6 +108,9 @@ const char* IncidentChangeName(IncidentChange change);
 /** @return the links that the paths run on */
 std::set<Link> LinksOf(const std::set<Path>& paths);
 
+/** @return whether both say the same, apart from how many times it has happened */
+bool HaveSameWords(const Incident& a, const Incident& b);
+
 /** @return such as "1, 2 cut off from 3, 4, 5" or "1 about to crash: memory" */
 std::string Describe(const Incident& incident);
 

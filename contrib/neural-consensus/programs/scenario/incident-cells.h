@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: MIT
+#ifndef INCIDENT_CELLS_H
+#define INCIDENT_CELLS_H
+
+#include "incident-table.h"
+
+namespace ns3
+{
+
+/** What one row of the brief form says of the diagnosis. Errors are in capitals. */
+struct IncidentCells
+{
+    faults::Nanos start{};              //!< of the first spell
+    std::string diagnosis;              //!< with a count, if the row stands for several spells
+    std::optional<faults::Nanos> delay; //!< from the fault until the first spell was known
+    bool isFalse{false};
+};
+
+/** The spells and misses of a diagnosis, in rows that say nothing twice. */
+struct DiagnosisCells
+{
+    std::map<std::size_t, std::vector<IncidentCells>> ofFault; //!< by its place in the log
+    std::vector<IncidentCells> withoutFault;
+};
+
+/**
+ * @param table of one detector
+ * @param injected the places of the faults that the brief form shows
+ */
+DiagnosisCells CellsOfDiagnosis(const IncidentTable& table, const std::set<std::size_t>& injected);
+
+} // namespace ns3
+
+#endif /* INCIDENT_CELLS_H */
