@@ -49,6 +49,13 @@ KnownAt(Nanos time, Incident incident)
     return incident;
 }
 
+Incident
+With(Incident::Detail detail, Incident incident)
+{
+    incident.detail = detail;
+    return incident;
+}
+
 void
 ExpectTruths(const std::vector<JudgeCase>& cases, const NaturalSilences& silences = {})
 {
@@ -196,6 +203,23 @@ TEST(IncidentJudge, ALateRestartNamesNoLongCrashAndAWarningMayOutlastTheRun)
         {"degrade@55s+60s:node=2",
          {{{58s, 60s}, Class::PRE_FAILURE, 2}},
          "partly right: the run ends first"},
+    });
+}
+
+TEST(IncidentJudge, WordsAboutAnOutageHaveToBeTrueWhenTheyAreSaid)
+{
+    const std::string crash = "host-crash@10s+25s:node=2";
+    const Incident told{{11s, 35s}, Class::CRASHED, 2};
+    const Incident restart = With(Incident::Detail::RESTARTED, told);
+    ExpectTruths({
+        {crash, {KnownAt(34s, told)}, "right, after 24.0 s"},
+        {crash, {KnownAt(35100ms, told)}, "wrong: 2 ran again from 35.0 s"},
+        {crash, {KnownAt(35100ms, restart)}, "wrong: 2 was down for 25.0 s"},
+        {"host-crash@33s+2s:node=2",
+         {KnownAt(35100ms, With(Incident::Detail::RESTARTED, {{34s, 35s}, Class::CRASHED, 2}))},
+         "right, after 2.1 s"},
+        {"pause@10s+25s:node=2", {told}, "partly right: 2 paused (not identifiable)"},
+        {"pause@10s+25s:node=2", {KnownAt(35100ms, told)}, "wrong: 2 ran again from 35.0 s"},
     });
 }
 

@@ -37,6 +37,50 @@ CentreOf(const Incident& incident)
     return 0;
 }
 
+/** @return the last time up to `time` in which the server was down or paused, if there is one */
+std::optional<TimeSpan>
+LastStop(const ClusterTruth& truth, uint32_t server, Nanos time)
+{
+    std::optional<TimeSpan> last;
+    for (const Condition::Trouble trouble : {Condition::DOWN, Condition::PAUSED})
+    {
+        const std::vector<TimeSpan>& spans = truth.When({trouble, server}).Spans();
+        const auto next = std::partition_point(spans.begin(), spans.end(), [time](TimeSpan span) {
+            return span.start < time;
+        });
+        if (next != spans.begin() && (!last || std::prev(next)->end > last->end))
+        {
+            last = *std::prev(next);
+        }
+    }
+    return last;
+}
+
+/** "Crashed" says that a server is down now, and "restarted" that it was down only briefly. */
+std::string
+ContradictionOf(const Incident& incident, const ClusterTruth& truth)
+{
+    constexpr std::chrono::seconds LONGEST_RESTART{2};
+    const bool isOfAll = incident.detail == Incident::Detail::ALL_DOWN;
+    const bool saysDown = isOfAll || incident.detail == Incident::Detail::NONE;
+    for (uint32_t server = 1; server <= truth.Servers(); ++server)
+    {
+        const std::optional<TimeSpan> stop = isOfAll || server == incident.server
+                                                 ? LastStop(truth, server, incident.known)
+                                                 : std::nullopt;
+        if (stop && saysDown && stop->end < incident.known)
+        {
+            return std::to_string(server) + " ran again from " + InTenths(stop->end) + " s";
+        }
+        if (stop && incident.detail == Incident::Detail::RESTARTED &&
+            stop->Length() > LONGEST_RESTART)
+        {
+            return std::to_string(server) + " was down for " + InTenths(stop->Length()) + " s";
+        }
+    }
+    return "";
+}
+
 } // namespace
 
 IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& truth)
@@ -44,6 +88,10 @@ IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& tru
       m_centre(CentreOf(incident)),
       m_span{incident.span.start, incident.span.end + Nanos(1)}
 {
+    if (incident.failureClass == FailureClass::CRASHED)
+    {
+        m_wrongWords = ContradictionOf(incident, truth);
+    }
     if (incident.detail == Incident::Detail::ALL_DOWN)
     {
         for (uint32_t server = 1; server <= truth.Servers(); ++server)
@@ -153,6 +201,18 @@ IncidentClaims::WrongTime() const
         }
     }
     return m_span.start < first ? "only from " + InTenths(first) + " s" : "";
+}
+
+const std::string&
+IncidentClaims::WrongWords() const
+{
+    return m_wrongWords;
+}
+
+bool
+IncidentClaims::AreTrue() const
+{
+    return HaveHeld() && WrongTime().empty() && m_wrongWords.empty();
 }
 
 std::set<Condition>

@@ -22,6 +22,15 @@ class IncidentClaims
     bool HaveHeld() const;
     /** @return such as "only from 10.0 s" if one did not hold throughout; otherwise nothing */
     std::string WrongTime() const;
+    /**
+     * @return such as "3 ran again from 20.0 s" if the words about an outage were false when they
+     * were said, although there was one; otherwise nothing
+     */
+    const std::string& WrongWords() const;
+
+    /** @return whether the claims have held, at the right times and in the right words */
+    bool AreTrue() const;
+
     /** @return the parts of a fact that the incident covers */
     std::set<Condition> PartsOf(const TrueFact& fact) const;
     /** @return whether it covers a part of the fact, and is not about another server */
@@ -43,6 +52,7 @@ class IncidentClaims
     TimeSpan m_span;
     std::vector<Claim> m_claims;
     std::set<Condition> m_told;
+    std::string m_wrongWords;
 };
 
 /** @return seconds with one decimal */

@@ -151,8 +151,7 @@ Judge::Judge(const std::vector<Incident>& incidents, const ClusterTruth& truth)
 {
     for (const Incident& incident : incidents)
     {
-        if (const IncidentClaims claims(incident, truth);
-            claims.HaveHeld() && claims.WrongTime().empty())
+        if (const IncidentClaims claims(incident, truth); claims.AreTrue())
         {
             for (const TrueFact* fact : FactsAround(incident))
             {
@@ -201,7 +200,7 @@ Judge::Take(const Incident& incident)
 {
     const IncidentClaims claims(incident, m_truth);
     Facts named;
-    if (claims.HaveHeld() && claims.WrongTime().empty())
+    if (claims.AreTrue())
     {
         for (const TrueFact* fact : FactsAround(incident))
         {
@@ -298,6 +297,10 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     if (!HasClassOf(incident, best->incident))
     {
         return {{incident, "wrong", "wrong: " + WordsOf(*best)}, {best}};
+    }
+    if (!claims.WrongWords().empty())
+    {
+        return {{incident, "wrong", "wrong: " + claims.WrongWords()}, {best}};
     }
     if (incident.failureClass == FailureClass::PRE_FAILURE && best->mayStillCrash)
     {
