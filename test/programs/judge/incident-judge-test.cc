@@ -223,6 +223,17 @@ TEST(IncidentJudge, WordsAboutAnOutageHaveToBeTrueWhenTheyAreSaid)
     });
 }
 
+TEST(IncidentJudge, AFaultThatTheEndOfTheRunCutsShortIsNotMissed)
+{
+    ExpectTruths({
+        {"host-crash@55s:node=2", {}, "missed: 2 crashed"},
+        {"host-crash@56s:node=2", {}, ""},
+        {"host-crash@56s+9s:node=2", {}, ""},
+        {"host-crash@56s+3s:node=2", {}, "missed: 2 crashed"},
+        {"flapping@29s:cut=1-2,period=30s,duty=0.1", {}, "missed: 1 cut off from 2"},
+    });
+}
+
 TEST(IncidentJudge, ASilenceExplainsOnlyItsOwnPlaceAndTimeAndNoLie)
 {
     NaturalSilences silences;

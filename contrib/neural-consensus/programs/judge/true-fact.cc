@@ -279,6 +279,10 @@ FaultEpisodes::Of(std::size_t place)
     {
         TrueFact episode{whole, {}, {place}, shown.Within(span)};
         episode.incident.span = span;
+        if (IsCutShort(fault, span.start, m_run.end))
+        {
+            episode.due = {};
+        }
         for (const auto& [condition, times] : parts)
         {
             if (times.Overlaps(span))
@@ -357,6 +361,13 @@ TroubleOf(FailureCause cause)
     default:
         return Condition::SLOW_PATH;
     }
+}
+
+bool
+IsCutShort(const faults::FaultRecord& fault, Nanos start, Nanos cutOff)
+{
+    constexpr std::chrono::seconds TIME_TO_NOTICE{5};
+    return fault.span.end.value_or(Nanos::max()) > cutOff && cutOff - start < TIME_TO_NOTICE;
 }
 
 std::vector<TrueFact>

@@ -37,6 +37,14 @@ struct Condition
 /** @return the trouble of a slow server; its path if the cause is none of the host's own */
 Condition::Trouble TroubleOf(neural::FailureCause cause);
 
+/**
+ * @param fault as the log has it
+ * @param start of the fault, or of one of its episodes
+ * @param cutOff when the run has ended, or an observer has gone down
+ * @return whether the fault lasts beyond that time, and has had less than 5 s to be noticed
+ */
+bool IsCutShort(const faults::FaultRecord& fault, Nanos start, Nanos cutOff);
+
 /** One unbroken episode of a fault, or a natural silence. */
 struct TrueFact
 {

@@ -37,7 +37,7 @@ std::string
 SuspectedAfter(const FaultOutcome& outcome, const std::string& detector)
 {
     const bool isCrash = outcome.expectedClass == "crashed";
-    if (detector.empty() || outcome.pairs.empty() ||
+    if (detector.empty() || outcome.suspected.at(detector).observers == 0 ||
         (!isCrash && outcome.expectedClass != "partitioned"))
     {
         return NOTHING;
@@ -73,10 +73,12 @@ AddFault(Rows& rows,
          const std::vector<IncidentCells>& incidents)
 {
     const faults::Nanos start = outcome.fault.span.start;
+    const bool isCutShort =
+        !outcome.expectedClass.empty() && judge::IsCutShort(outcome.fault, start, columns.end);
     Row row{judge::InTenths(start),
             WordsOfFault(outcome.fault),
             SuspectedAfter(outcome, columns.detector),
-            "none expected",
+            isCutShort ? "the run ended first" : "none expected",
             NOTHING,
             NewLeaderAfter(outcome, columns.outages)};
     if (incidents.empty())

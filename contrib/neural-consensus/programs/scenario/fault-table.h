@@ -14,6 +14,7 @@ struct FaultColumns
     std::string detector;                    //!< label of the one whose suspicions are timed
     const IncidentTable* diagnosis{nullptr}; //!< of that detector
     const ClusterOutages* outages{nullptr};  //!< of a protocol with a leader
+    faults::Nanos end{};                     //!< of the run
 };
 
 /**

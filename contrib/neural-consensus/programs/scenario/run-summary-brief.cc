@@ -78,6 +78,21 @@ TellClients(const ClientFigures& clients)
     return text + ".";
 }
 
+/** Says why the table has more faults than the count of the diagnosis. */
+void
+PrintLateFaults(std::ostream& out, const std::vector<FaultOutcome>& faults, faults::Nanos end)
+{
+    const auto isLate = [end](const FaultOutcome& outcome) {
+        return !outcome.expectedClass.empty() &&
+               judge::IsCutShort(outcome.fault, outcome.fault.span.start, end);
+    };
+    if (const auto late = std::count_if(faults.begin(), faults.end(), isLate); late > 0)
+    {
+        out << "The diagnosis is not scored on " << Counted(late, "fault", "faults")
+            << " that the end of the run cut short.\n";
+    }
+}
+
 /** Says which leaders had a successor before a resource ran out. */
 void
 PrintEarlyLeaves(std::ostream& out,
@@ -113,7 +128,9 @@ RunSummary::PrintBrief(std::ostream& out,
     const ClusterOutages* outages = hasLeader ? &measured : nullptr;
     const std::string detector = MainDetector();
     PrintModels(out);
-    const TextTable faults = TableOfFaults(m_faults, {detector, DiagnosisOf(detector), outages});
+    const TextTable faults =
+        TableOfFaults(m_faults,
+                      {detector, DiagnosisOf(detector), outages, ToNanos(m_qos.GetSpan().end)});
     if (faults.size() == 1)
     {
         out << "No fault was injected.\n";
@@ -137,6 +154,10 @@ RunSummary::PrintBrief(std::ostream& out,
         PrintErrorsOf(out, detector);
     }
 
+    if (!m_incidents.empty())
+    {
+        PrintLateFaults(out, m_faults, ToNanos(m_qos.GetSpan().end));
+    }
     PrintWrapped(out, TellCluster(protocol, m_record, m_qos.GetSpan(), outages));
     if (outages != nullptr)
     {

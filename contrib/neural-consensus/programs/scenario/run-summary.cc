@@ -9,6 +9,7 @@
 #include "run-notes.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <set>
 #include <utility>
@@ -52,6 +53,17 @@ ChangesDuring(const std::vector<SuspicionChange>& mind,
     return {first == mind.begin() ? first : std::prev(first), firstFrom(end)};
 }
 
+/** @return whether a suspicion from before `start` stands until `end` */
+bool
+SuspectsThroughout(const std::vector<SuspicionChange>& mind,
+                   detection::Nanos start,
+                   detection::Nanos end)
+{
+    const std::vector<SuspicionChange> changes = ChangesDuring(mind, start, end);
+    return !changes.empty() && changes.front().time < start &&
+           std::all_of(changes.begin(), changes.end(), std::mem_fn(&SuspicionChange::suspected));
+}
+
 /** @return what a detector should report; empty where nothing */
 std::string
 ClassOf(const faults::FaultRecord& fault)
@@ -75,6 +87,10 @@ RunSummary::RunSummary(const RunRecord& record,
       m_reports(record.classes),
       m_voters(voters)
 {
+    for (const faults::DownSpan& down : m_log.downs)
+    {
+        m_downs[down.node].Add(judge::Until(ToNanos(m_qos.GetSpan().end), down.span));
+    }
     for (std::size_t place = 0; place < m_log.faults.size(); ++place)
     {
         if (!m_log.faults[place].ofNetwork)
@@ -231,13 +247,14 @@ RunSummary::JudgeFault(std::size_t place)
     m_faults.push_back(std::move(outcome));
 }
 
+/** @param cutOff after which the observer's mind does not count */
 std::optional<detection::Nanos>
 RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
-                            const std::vector<SuspicionChange>& mind) const
+                            const std::vector<SuspicionChange>& mind,
+                            detection::Nanos cutOff) const
 {
     const auto start = fault.span.start;
-    const auto runEnd = ToNanos(m_qos.GetSpan().end);
-    const auto end = std::min(fault.span.end.value_or(runEnd) - fault.endLag, runEnd);
+    const auto end = std::min(fault.span.end.value_or(cutOff) - fault.endLag, cutOff);
     if (end < start)
     {
         return std::nullopt;
@@ -255,18 +272,48 @@ RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
     return first == changes.end() ? std::nullopt : std::make_optional(first->time - start);
 }
 
+/** @return when the observer is next down, which may be at once, or else the end of the run */
+detection::Nanos
+RunSummary::RunsUntil(uint32_t observer, detection::Nanos from) const
+{
+    const detection::Nanos end = ToNanos(m_qos.GetSpan().end);
+    const auto downs = m_downs.find(observer);
+    if (downs == m_downs.end())
+    {
+        return end;
+    }
+    const std::vector<judge::TimeSpan>& spans = downs->second.Spans();
+    const auto next = std::partition_point(spans.begin(), spans.end(), [from](const auto& span) {
+        return span.end <= from;
+    });
+    return next == spans.end() ? end : std::max(next->start, from);
+}
+
+/** Leaves out the observers that had nothing to notice, or no time for it. */
 FaultNotice
 RunSummary::Notice(const FaultOutcome& outcome, const std::string& detector) const
 {
+    const faults::FaultRecord& fault = outcome.fault;
+    const detection::Nanos start = fault.span.start;
     std::vector<Time> times;
+    std::size_t observers = 0;
     for (const auto& pair : outcome.pairs)
     {
-        if (const auto time = TimeToSuspicion(outcome.fault, m_record.MindOf(detector, pair)))
+        const auto& mind = m_record.MindOf(detector, pair);
+        const detection::Nanos cutOff = RunsUntil(pair.first, start);
+        const detection::Nanos end = std::min(fault.span.end.value_or(cutOff), cutOff);
+        if (cutOff <= start || SuspectsThroughout(mind, start, std::max(end - fault.endLag, start)))
+        {
+            continue;
+        }
+        const auto time = TimeToSuspicion(fault, mind, cutOff);
+        if (time)
         {
             times.push_back(ToTime(*time));
         }
+        observers += time || !judge::IsCutShort(fault, start, cutOff) ? 1 : 0;
     }
-    return Summarise(std::move(times), outcome.pairs.size());
+    return Summarise(std::move(times), observers);
 }
 
 /** @return when the pair is next kept from seeing each other, `from` where it is so then */
@@ -292,7 +339,7 @@ RunSummary::NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector
     {
         const auto& mind = m_record.MindOf(detector, pair);
         const auto until = UndisturbedUntil(pair, end);
-        if (until <= end || !TimeToSuspicion(outcome.fault, mind))
+        if (until <= end || !TimeToSuspicion(outcome.fault, mind, ToNanos(m_qos.GetSpan().end)))
         {
             continue; // something else is wrong still, or nothing was ever noticed
         }
@@ -383,7 +430,8 @@ RunSummary::JudgeDetector(const std::string& detector) const
     std::vector<Time> times;
     for (const FaultOutcome& each : m_faults)
     {
-        if (faults::Describe(each.fault.kind).isUnreachable && !each.pairs.empty())
+        if (faults::Describe(each.fault.kind).isUnreachable &&
+            each.suspected.at(detector).observers > 0)
         {
             ++outcome.outages;
             if (const auto median = each.suspected.at(detector).median)

@@ -23,7 +23,7 @@ namespace ns3
 /** When the observers of one fault noticed its start, or its end. */
 struct FaultNotice
 {
-    std::size_t observers{0};   //!< pairs that it concerns
+    std::size_t observers{0};   //!< pairs that could notice it
     std::size_t noticed{0};     //!< pairs that noticed
     std::optional<Time> first;  //!< from the fault's start, or end, to the first that noticed
     std::optional<Time> median; //!< to the median of those that noticed
@@ -153,7 +153,9 @@ class RunSummary
     DetectorOutcome JudgeDetector(const std::string& detector) const;
     std::optional<detection::Nanos> TimeToSuspicion(
         const faults::FaultRecord& fault,
-        const std::vector<detection::SuspicionChange>& mind) const;
+        const std::vector<detection::SuspicionChange>& mind,
+        detection::Nanos cutOff) const;
+    detection::Nanos RunsUntil(uint32_t observer, detection::Nanos from) const;
     detection::Nanos UndisturbedUntil(ObserverPair pair, detection::Nanos from) const;
     FaultNotice Notice(const FaultOutcome& outcome, const std::string& detector) const;
     FaultNotice NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector) const;
@@ -162,6 +164,7 @@ class RunSummary
     const RunRecord& m_record;
     const faults::FaultLog& m_log;
     const RunQos& m_qos;
+    std::map<uint32_t, judge::TimeSet> m_downs; //!< by server
     std::vector<std::string> m_classifiers;
     ClassReports m_reports;
     std::map<std::string, ModelInUse> m_models;
