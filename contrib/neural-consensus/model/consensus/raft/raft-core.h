@@ -62,6 +62,8 @@ class RaftCore
     const Membership& GetMembership() const;
     /** @return index of the entry or snapshot that set it, 0 for the one in the settings */
     Index GetMembershipIndex() const;
+    /** @return the membership in force at an entry, or at the snapshot if that is later */
+    const Membership& GetMembershipAt(Index index) const;
     /** @return whether this server leads and the learner would be promoted now */
     bool HasCaughtUp(ServerId learner) const;
     /** @return whether this server leads and is handing over */

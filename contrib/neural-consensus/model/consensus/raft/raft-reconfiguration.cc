@@ -93,6 +93,16 @@ RaftCore::WhyNoChange(const ChangeMembership& change) const
     return "no such change";
 }
 
+const Membership&
+RaftCore::GetMembershipAt(Index index) const
+{
+    const auto next =
+        std::partition_point(std::next(m_memberships.begin()),
+                             m_memberships.end(),
+                             [index](const auto& each) { return each.index <= index; });
+    return std::prev(next)->membership;
+}
+
 void
 RaftCore::AdoptMembership(Index index, Membership membership)
 {

@@ -13,6 +13,30 @@ namespace ns3
 
 using namespace raft;
 
+namespace
+{
+
+std::vector<MembershipChange>
+MembershipChangesAt(const RaftCore& core, Index index)
+{
+    const Membership& before = core.GetMembershipAt(index - 1);
+    const Membership& after = core.GetMembershipAt(index);
+    std::vector<MembershipChange> changes;
+    for (const auto* ids : {&before.voters, &before.learners, &after.voters, &after.learners})
+    {
+        for (const ServerId id : *ids)
+        {
+            if (before.Contains(id) != after.Contains(id))
+            {
+                changes.push_back({index, id, before.Contains(id)});
+            }
+        }
+    }
+    return changes;
+}
+
+} // namespace
+
 void
 RaftApplication::HandleRequest(uint32_t client, Ptr<Packet> packet)
 {
@@ -128,6 +152,13 @@ RaftApplication::ApplyEntry(const Applied& applied)
     {
         result = m_store.Apply(applied.index, *applied.entry.command);
         m_uncommitted.Remove(*applied.entry.command);
+    }
+    else if (applied.entry.type == EntryType::MEMBERSHIP)
+    {
+        for (const MembershipChange& change : MembershipChangesAt(*m_core, applied.index))
+        {
+            m_membershipTrace(m_serverId, change);
+        }
     }
     m_applyTrace(m_serverId, applied);
     if (m_snapshotThreshold > 0 && applied.index % m_snapshotThreshold == 0)

@@ -26,6 +26,13 @@ IsGenuine(const evidence::KeyRing& keys, const TendermintPurpose& purpose)
            (!commit || evidence::IsGenuine(keys, *commit));
 }
 
+SeenVote
+AsSeen(const Vote& vote)
+{
+    const uint32_t stepInRound = vote.type == VoteType::PRECOMMIT ? 1 : 0;
+    return {vote.validator, vote.height, 2 * static_cast<uint32_t>(vote.round) + stepInRound};
+}
+
 Ptr<Packet>
 MakePacket(const TendermintMessage& message)
 {
@@ -72,6 +79,7 @@ TendermintApplication::Receive(uint32_t from, const TendermintVotes& votes)
         }
         Compare(from, vote);
         m_tally.Count(vote);
+        m_voteSeenTrace(m_serverId, AsSeen(vote));
         Feed(vote);
     }
 }
@@ -118,6 +126,7 @@ TendermintApplication::Say(Message message)
     {
         Broadcast(TendermintVotes{*vote});
         m_tally.Count(*vote);
+        m_voteSeenTrace(m_serverId, AsSeen(*vote));
         Feed(*vote);
         return;
     }

@@ -53,7 +53,16 @@ ConsensusServer::GetTypeId()
                             "Tendermint only: the validator begins the next height, and knows "
                             "which validators voted at the last.",
                             MakeTraceSourceAccessor(&ConsensusServer::m_votesTrace),
-                            "ns3::ConsensusServer::VotesCallback");
+                            "ns3::ConsensusServer::VotesCallback")
+            .AddTraceSource("VoteSeen",
+                            "Tendermint only: the validator has cast a vote, or received one.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_voteSeenTrace),
+                            "ns3::ConsensusServer::VoteSeenCallback")
+            .AddTraceSource("Membership",
+                            "Raft only: the server applies an entry that adds or removes a member; "
+                            "after a restart, it may do so again.",
+                            MakeTraceSourceAccessor(&ConsensusServer::m_membershipTrace),
+                            "ns3::ConsensusServer::MembershipCallback");
     return tid;
 }
 

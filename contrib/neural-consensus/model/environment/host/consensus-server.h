@@ -32,6 +32,22 @@ struct EntryVotes
     std::vector<uint32_t> missedTurns; //!< who was to propose it and did not succeed, in order
 };
 
+/** A vote that a validator has cast or received. */
+struct SeenVote
+{
+    uint32_t voter{0};
+    uint64_t entry{0}; //!< that it is about: in Tendermint the height
+    uint32_t step{0};  //!< grows with each vote that a validator casts about one entry
+};
+
+/** A server has joined the cluster, or has been removed from it. */
+struct MembershipChange
+{
+    uint64_t entry{0}; //!< of the log that has changed it
+    uint32_t member{0};
+    bool isRemoved{false};
+};
+
 /** What a server is at present. */
 struct ConsensusStanding
 {
@@ -44,8 +60,8 @@ struct ConsensusStanding
  * A server of a consensus protocol, as those see it who know no protocol by name: faults,
  * heartbeats and the files of a run.
  *
- * Traces: Standing, Commit, Life, Malformed, Votes, MessageSent, MessageReceived, Tx, Rx,
- * CommitIndex.
+ * Traces: Standing, Commit, Life, Malformed, Votes, VoteSeen, Membership, MessageSent,
+ * MessageReceived, Tx, Rx, CommitIndex.
  */
 class ConsensusServer : public HostProcess
 {
@@ -84,19 +100,27 @@ class ConsensusServer : public HostProcess
     typedef void (*ComplaintCallback)(uint32_t server, const char* reason);
     /** @param server who; @param votes for the entry before the one that it turns to */
     typedef void (*VotesCallback)(uint32_t server, const EntryVotes& votes);
+    /** @param server that has the vote; @param vote its own, or that of another validator */
+    typedef void (*VoteSeenCallback)(uint32_t server, const SeenVote& vote);
+
+    /** @param server that applies the change; @param change which is committed */
+    typedef void (*MembershipCallback)(uint32_t server, const MembershipChange& change);
+
     /** @param from a server or client; @param to another one; @param bytes of the message */
     typedef void (*TrafficCallback)(uint32_t from, uint32_t to, uint32_t bytes);
 
   protected:
     TracedCallback<uint32_t, uint32_t, uint32_t> m_messageSentTrace;     //!< MessageSent
     TracedCallback<uint32_t, uint32_t, uint32_t> m_messageReceivedTrace; //!< MessageReceived
-    TracedCallback<uint32_t, const EntryVotes&> m_votesTrace; //!< Votes, of validators of a chain
-    TracedCallback<uint32_t, const ConsensusStanding&> m_standingTrace; //!< Standing
-    TracedCallback<uint32_t, uint64_t> m_commitTrace;                   //!< Commit
-    TracedCallback<uint32_t, bool> m_lifeTrace;                         //!< Life
-    TracedCallback<uint32_t, const char*> m_malformedTrace;             //!< Malformed
-    TracedCallback<Ptr<const Packet>> m_txPacketTrace;                  //!< Tx
-    TracedCallback<Ptr<const Packet>> m_rxPacketTrace;                  //!< Rx
+    TracedCallback<uint32_t, const EntryVotes&> m_votesTrace;  //!< Votes, of validators of a chain
+    TracedCallback<uint32_t, const SeenVote&> m_voteSeenTrace; //!< VoteSeen, likewise
+    TracedCallback<uint32_t, const MembershipChange&> m_membershipTrace; //!< Membership
+    TracedCallback<uint32_t, const ConsensusStanding&> m_standingTrace;  //!< Standing
+    TracedCallback<uint32_t, uint64_t> m_commitTrace;                    //!< Commit
+    TracedCallback<uint32_t, bool> m_lifeTrace;                          //!< Life
+    TracedCallback<uint32_t, const char*> m_malformedTrace;              //!< Malformed
+    TracedCallback<Ptr<const Packet>> m_txPacketTrace;                   //!< Tx
+    TracedCallback<Ptr<const Packet>> m_rxPacketTrace;                   //!< Rx
 
   private:
     TracedValue<uint32_t> m_commitIndex{0}; //!< CommitIndex; ns-3 has no probe for 64 bits
