@@ -234,6 +234,38 @@ TEST(IncidentJudge, AFaultThatTheEndOfTheRunCutsShortIsNotMissed)
     });
 }
 
+TEST(IncidentJudge, MissingVotesAreRightIfTheyAreWithheldOrLost)
+{
+    const std::vector<Incident> votes{
+        With(Incident::Detail::VOTES_MISSING, {{13s, 20s}, Class::SLOW, 4})};
+    ExpectTruths({
+        {"byzantine-vote-withholding@10s+10s:node=4", votes, "right, after 3.0 s"},
+        {"omission@10s+10s:node=4", votes, "right, after 3.0 s"},
+        {"omission@10s+10s:node=4,to=1", votes, "right, after 3.0 s"},
+        {"omission@10s+10s:node=4,direction=in", votes, "partly right: 4 slow: link"},
+        {"disk-stall@10s+10s:node=4", votes, "partly right: 4 slow: disk"},
+        {"host-crash@10s+10s:node=4", votes, "wrong: 4 crashed"},
+        {"omission@10s+10s:node=3", votes, "missed: 3 slow: link; wrong: no fault"},
+    });
+}
+
+TEST(IncidentJudge, AFaultOfARemovedServerIsNotMissed)
+{
+    const FaultyRun run("host-crash@10s:node=4 host-crash@30s:node=5 partition@40s+9s:node=1");
+    const RemovedTimes removed{{4, TimeSet({20s, 60s})}, {5, TimeSet({20s, 60s})}};
+    const ClusterTruth truth(run.labels,
+                             {},
+                             FaultyRun::AllPaths(),
+                             ns3::neural::Profile::VITALS,
+                             FaultyRun::SPAN,
+                             removed);
+    const std::vector<JudgedIncident> rows = Judged({CutOff({41s, 49s}, 1, {2, 3})}, truth);
+    ASSERT_EQ(rows.size(), 2U);
+    EXPECT_EQ(rows[0].truth, "missed: 4 crashed");
+    EXPECT_EQ(rows[0].incident.span.end, 20s);
+    EXPECT_EQ(rows[1].truth, "right, after 1.0 s");
+}
+
 TEST(IncidentJudge, ASilenceExplainsOnlyItsOwnPlaceAndTimeAndNoLie)
 {
     NaturalSilences silences;

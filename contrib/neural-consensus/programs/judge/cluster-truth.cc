@@ -37,11 +37,12 @@ AddUninjected(Condition condition, const TimeSet& times, std::vector<TrueFact>& 
 std::vector<TrueFact>
 AllFacts(const faults::FaultHistory& history,
          const NaturalSilences& silences,
+         const RemovedTimes& removed,
          const std::set<Path>& watched,
          TimeSpan run)
 {
     std::vector<TrueFact> facts =
-        FactsOfFaults(history.Log(), watched, history.Options().memory, run);
+        FactsOfFaults(history.Log(), removed, watched, history.Options().memory, run);
     for (const auto& [path, times] : silences.outages)
     {
         AddUninjected({Condition::CUT_PATH, path.from, path.to}, times, facts);
@@ -79,11 +80,12 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
                            const NaturalSilences& silences,
                            std::set<Path> watched,
                            neural::Profile profile,
-                           TimeSpan run)
+                           TimeSpan run,
+                           const RemovedTimes& removed)
     : m_labels(labels),
       m_watched(std::move(watched)),
       m_profile(profile),
-      m_facts(AllFacts(labels.History(), silences, m_watched, run)),
+      m_facts(AllFacts(labels.History(), silences, removed, m_watched, run)),
       m_index(m_facts, [](const TrueFact& fact) {
           return faults::Span{fact.incident.span.start, fact.incident.span.end};
       })
@@ -93,7 +95,15 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
         for (const auto& [condition, times] : fact.parts)
         {
             m_state[condition].Add(times);
+            if (fact.losesVotesOf != 0)
+            {
+                m_state[{Condition::LOSING_VOTES, fact.losesVotesOf}].Add(times);
+            }
         }
+    }
+    for (const auto& [server, times] : removed)
+    {
+        m_state[{Condition::REMOVED, server}] = times;
     }
     for (uint32_t server = 1; server <= Servers(); ++server)
     {
@@ -146,8 +156,10 @@ ClusterTruth::WhenStopped(Path path, TimeSpan window) const
     TimeSet stopped;
     for (const uint32_t server : {path.from, path.to})
     {
-        stopped.Add(When({Condition::DOWN, server}).Within(window));
-        stopped.Add(When({Condition::PAUSED, server}).Within(window));
+        for (const auto trouble : {Condition::DOWN, Condition::PAUSED, Condition::REMOVED})
+        {
+            stopped.Add(When({trouble, server}).Within(window));
+        }
     }
     return stopped;
 }

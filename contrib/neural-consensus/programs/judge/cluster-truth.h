@@ -18,12 +18,14 @@ class ClusterTruth
      * @param watched paths from each peer to its observers
      * @param profile of the observers, which decides what is identifiable
      * @param run the time that is judged
+     * @param removed when servers were out of the cluster
      */
     ClusterTruth(const faults::FaultLabeller& labels,
                  const NaturalSilences& silences,
                  std::set<Path> watched,
                  neural::Profile profile,
-                 TimeSpan run);
+                 TimeSpan run,
+                 const RemovedTimes& removed = {});
     ClusterTruth(const ClusterTruth&) = delete;
     ClusterTruth& operator=(const ClusterTruth&) = delete;
 
@@ -32,7 +34,7 @@ class ClusterTruth
 
     /** @return when a condition held, by whichever fault or silence */
     const TimeSet& When(Condition condition) const;
-    /** @return when an end of the path was down or paused, within a window */
+    /** @return when an end of the path was down, paused or removed, within a window */
     TimeSet WhenStopped(Path path, TimeSpan window) const;
 
     /** @return by their start */

@@ -65,9 +65,10 @@ ContradictionOf(const Incident& incident, const ClusterTruth& truth)
     const bool saysDown = isOfAll || incident.detail == Incident::Detail::NONE;
     for (uint32_t server = 1; server <= truth.Servers(); ++server)
     {
-        const std::optional<TimeSpan> stop = isOfAll || server == incident.server
-                                                 ? LastStop(truth, server, incident.known)
-                                                 : std::nullopt;
+        const bool isMeant =
+            isOfAll ? !truth.When({Condition::REMOVED, server}).Contains(incident.known)
+                    : server == incident.server;
+        const auto stop = isMeant ? LastStop(truth, server, incident.known) : std::nullopt;
         if (stop && saysDown && stop->end < incident.known)
         {
             return std::to_string(server) + " ran again from " + InTenths(stop->end) + " s";
@@ -96,7 +97,7 @@ IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& tru
     {
         for (uint32_t server = 1; server <= truth.Servers(); ++server)
         {
-            AddClaim({{Condition::DOWN, server}});
+            AddClaim({{Condition::DOWN, server}, {Condition::REMOVED, server}});
         }
     }
     else if (incident.server == 0)
@@ -109,6 +110,10 @@ IncidentClaims::IncidentClaims(const Incident& incident, const ClusterTruth& tru
     else if (incident.detail == Incident::Detail::PAUSED)
     {
         AddClaim({{Condition::PAUSED, incident.server}});
+    }
+    else if (incident.detail == Incident::Detail::VOTES_MISSING)
+    {
+        AddClaim({{Condition::LOSING_VOTES, incident.server}});
     }
     else if (neural::HasCause(incident.failureClass))
     {
@@ -218,10 +223,11 @@ IncidentClaims::AreTrue() const
 std::set<Condition>
 IncidentClaims::PartsOf(const TrueFact& fact) const
 {
+    const bool tellsAll = m_told.count({Condition::LOSING_VOTES, fact.losesVotesOf}) > 0;
     std::set<Condition> parts;
     for (const auto& [condition, times] : fact.parts)
     {
-        if (m_told.count(condition) == 0)
+        if (!tellsAll && m_told.count(condition) == 0)
         {
             continue;
         }

@@ -62,8 +62,11 @@ Explains(const TrueFact& fact, const Incident& incident)
 bool
 HasClassOf(const Incident& incident, const Incident& truth)
 {
-    const bool looksAlike =
-        truth.detail == Incident::Detail::PAUSED && incident.failureClass == FailureClass::CRASHED;
+    // Most faults of a running validator can cost it its votes.
+    const bool looksAlike = (truth.detail == Incident::Detail::PAUSED &&
+                             incident.failureClass == FailureClass::CRASHED) ||
+                            (incident.detail == Incident::Detail::VOTES_MISSING &&
+                             truth.failureClass != FailureClass::CRASHED);
     return looksAlike ||
            truth.failureClass == (neural::HasCause(incident.failureClass) ? FailureClass::SLOW
                                                                           : incident.failureClass);

@@ -44,11 +44,24 @@ CauseOfFault(const faults::FaultRecord& fault)
     }
 }
 
+/** @return whether some messages of the fault's server never arrive, although it is heard */
+bool
+LosesOwnMessages(const faults::FaultRecord& fault)
+{
+    const bool isLossy =
+        fault.kind == FaultKind::OMISSION ||
+        (fault.kind == FaultKind::DEGRADE && CauseOfFault(fault) == FailureCause::LINK);
+    return fault.kind == FaultKind::BYZANTINE_VOTE_WITHHOLDING ||
+           fault.kind == FaultKind::BYZANTINE_SELECTIVE ||
+           (isLossy && fault.detail.find("direction=in") == std::string::npos);
+}
+
 /** Reads one log, and divides each of its faults into episodes. */
 class FaultEpisodes
 {
   public:
     FaultEpisodes(const faults::FaultLog& log,
+                  RemovedTimes removed,
                   const std::set<Path>& watched,
                   Nanos memory,
                   TimeSpan run);
@@ -64,6 +77,7 @@ class FaultEpisodes
     TimeSet WhenShown(Condition condition, const TimeSet& active);
 
     const faults::FaultLog& m_log;
+    RemovedTimes m_removed;
     const std::set<Path>& m_watched;
     Nanos m_memory;
     TimeSpan m_run;
@@ -74,10 +88,12 @@ class FaultEpisodes
 };
 
 FaultEpisodes::FaultEpisodes(const faults::FaultLog& log,
+                             RemovedTimes removed,
                              const std::set<Path>& watched,
                              Nanos memory,
                              TimeSpan run)
     : m_log(log),
+      m_removed(std::move(removed)),
       m_watched(watched),
       m_memory(memory),
       m_run(run)
@@ -225,16 +241,16 @@ FaultEpisodes::WhenTrue(Condition condition, TimeSpan fault)
     return times.Without(m_down[condition.server]).Without(m_down[condition.peer]);
 }
 
-/** @return when no crash, pause or cut hides the condition from the observers */
+/** @return when no crash, pause, cut or removal hides the condition from the observers */
 TimeSet
 FaultEpisodes::WhenShown(Condition condition, const TimeSet& active)
 {
     if (condition.trouble == Condition::DOWN || condition.trouble == Condition::PAUSED)
     {
-        return active;
+        return active.Without(m_removed[condition.server]);
     }
     const auto whileRunning = [this](uint32_t server, const TimeSet& times) {
-        return times.Without(m_down[server]).Without(m_paused[server]);
+        return times.Without(m_down[server]).Without(m_paused[server]).Without(m_removed[server]);
     };
     const TimeSet running = whileRunning(condition.peer, whileRunning(condition.server, active));
     if (condition.peer != 0)
@@ -299,6 +315,7 @@ FaultEpisodes::Of(std::size_t place)
             episode.crash = whole.span.end;
         }
         episode.mayStillCrash = fault.kind == FaultKind::DEGRADE && !fault.span.end;
+        episode.losesVotesOf = LosesOwnMessages(fault) ? fault.node : 0;
         episodes.push_back(episode);
     }
     return episodes;
@@ -372,11 +389,12 @@ IsCutShort(const faults::FaultRecord& fault, Nanos start, Nanos cutOff)
 
 std::vector<TrueFact>
 FactsOfFaults(const faults::FaultLog& log,
+              const RemovedTimes& removed,
               const std::set<Path>& watched,
               Nanos memory,
               TimeSpan run)
 {
-    FaultEpisodes reader(log, watched, memory, run);
+    FaultEpisodes reader(log, removed, watched, memory, run);
     std::multimap<Nanos, TrueFact> episodes;
     for (std::size_t place = 0; place < log.faults.size(); ++place)
     {

@@ -21,7 +21,9 @@ struct Condition
         SLOW_MEMORY,
         SLOW_DISK,
         SLOW_PATH, //!< without a peer: most paths of the server
-        CUT_PATH
+        CUT_PATH,
+        LOSING_VOTES, //!< no part of a fact, but a sign of one that withholds or loses messages
+        REMOVED       //!< by the operator, which is no fault
     };
 
     Trouble trouble{DOWN};
@@ -33,6 +35,9 @@ struct Condition
         return std::tie(trouble, server, peer) < std::tie(other.trouble, other.server, other.peer);
     }
 };
+
+/** By server, when the operator has had it out of the cluster. */
+using RemovedTimes = std::map<uint32_t, TimeSet>;
 
 /** @return the trouble of a slow server; its path if the cause is none of the host's own */
 Condition::Trouble TroubleOf(neural::FailureCause cause);
@@ -54,16 +59,19 @@ struct TrueFact
     TimeSet due{};                        //!< when it could show, and so can be missed
     std::optional<Nanos> crash{};         //!< in which a resource that runs out has ended
     bool mayStillCrash{false};            //!< such a resource has outlasted the run
+    uint32_t losesVotesOf{0};             //!< the server whose messages it withholds or loses
 };
 
 /**
  * @param log of the faults
+ * @param removed when servers were out of the cluster, where their faults cannot be missed
  * @param watched paths from each peer to its observers
  * @param memory for how long a server counts as a liar after its last lie
  * @param run the time that is judged
  * @return the episodes of all faults, by their start; cuts of one time and server are one
  */
 std::vector<TrueFact> FactsOfFaults(const faults::FaultLog& log,
+                                    const RemovedTimes& removed,
                                     const std::set<Path>& watched,
                                     Nanos memory,
                                     TimeSpan run);

@@ -7,6 +7,8 @@
 #include "programs/truth/fault-oracle.h"
 #include "scenario-options.h"
 
+#include "ns3/simulator.h"
+
 namespace ns3
 {
 
@@ -88,6 +90,20 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options,
         ListenToSignsOfLife(*observation.Monitors()[i],
                             [this](const auto& sign) { m_signs.push_back(sign); });
     }
+    for (const Ptr<HeartbeatMonitor>& monitor : observation.Monitors())
+    {
+        if (const Ptr<ConsensusServer> server = ConsensusServer::Of(monitor->GetNode()))
+        {
+            server->TraceConnectWithoutContext("Membership",
+                                               MakeCallback(&RunDiagnosis::OnMembership, this));
+        }
+    }
+}
+
+void
+RunDiagnosis::OnMembership(uint32_t /* server */, const MembershipChange& change)
+{
+    m_removals.Take(ToNanos(Simulator::Now()), change.entry, change.member, change.isRemoved);
 }
 
 RunDiagnosis::~RunDiagnosis()
@@ -133,7 +149,20 @@ RunDiagnosis::Judge(const faults::FaultLabeller& labels,
     {
         return tables;
     }
-    const judge::ClusterTruth truth(labels, silences, WatchedPaths(m_observation), m_profile, run);
+    judge::RemovedTimes removed;
+    for (uint32_t server = 1; server <= labels.History().Options().servers; ++server)
+    {
+        for (const neural::TimeSpan span : m_removals.SpansOf(server))
+        {
+            removed[server].Add({span.start, std::min(span.end, run.end)});
+        }
+    }
+    const judge::ClusterTruth truth(labels,
+                                    silences,
+                                    WatchedPaths(m_observation),
+                                    m_profile,
+                                    run,
+                                    removed);
     for (const std::string& label : m_detectors)
     {
         const auto events = m_events.find(label);

@@ -5,8 +5,10 @@
 #include "cluster-observation.h"
 #include "incident-table.h"
 #include "model/detector/diagnosis/contacts.h"
+#include "model/detector/diagnosis/removals.h"
 
 #include "ns3/cluster-diagnosis.h"
+#include "ns3/consensus-server.h"
 
 #include <deque>
 
@@ -31,6 +33,7 @@ class RunDiagnosis
                                      neural::TimeSpan run) const;
 
   private:
+    void OnMembership(uint32_t server, const MembershipChange& change);
     std::vector<IncidentEvent> EventsOfOracle(const faults::FaultLabeller& labels,
                                               neural::TimeSpan run) const;
 
@@ -40,6 +43,7 @@ class RunDiagnosis
     std::vector<std::string> m_detectors;
     Ptr<ClusterDiagnosis> m_diagnosis; //!< its own, so that a program's diagnosis stays as it is
     std::map<std::string, std::vector<IncidentEvent>> m_events; //!< by detector
+    neural::Removals m_removals;                                //!< for the truth
     std::deque<neural::SignOfLife> m_signs; //!< for the oracle, which reports after the run
 };
 

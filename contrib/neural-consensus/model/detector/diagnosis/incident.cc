@@ -130,6 +130,10 @@ DescribeOnce(const Incident& incident)
         return server + " paused";
     case Incident::Detail::PROVEN:
         return server + " byzantine, with proof";
+    case Incident::Detail::WAS_DOWN:
+        return server + " was down";
+    case Incident::Detail::VOTES_MISSING:
+        return "votes of " + server + " missing";
     case Incident::Detail::NONE:
         break;
     }

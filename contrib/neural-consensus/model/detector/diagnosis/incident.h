@@ -73,10 +73,12 @@ struct Incident
     enum class Detail : uint8_t
     {
         NONE,
-        RESTARTED, //!< crashed, and soon ran again
-        ALL_DOWN,  //!< crashed, of every server
-        PAUSED,    //!< slow: it stood still, and went on without a restart
-        PROVEN     //!< byzantine, with the first proof against this server
+        RESTARTED,    //!< crashed, and soon ran again
+        ALL_DOWN,     //!< crashed, of every server
+        PAUSED,       //!< slow: it stood still, and went on without a restart
+        PROVEN,       //!< byzantine, with the first proof against this server
+        WAS_DOWN,     //!< crashed for longer than a restart takes, but told only once it ran again
+        VOTES_MISSING //!< slow: a validator runs, but others do not get its votes
     };
 
     TimeSpan span; //!< from the first report, up to the last sign of the fact so far
