@@ -216,6 +216,25 @@ TEST(IncidentMerge, APauseAfterACrashIsNoSecondCrash)
                      "15 #2 closed 3 paused"}));
 }
 
+TEST(IncidentMerge, CrashesInARowAreRestartsOnlyIfAllAreShort)
+{
+    EXPECT_EQ(Timeline().Crash({5, 6, "3"}).Crash({7, 8, "3"}).Events().back(),
+              "8 #1 closed 3 restarted, 2 times");
+    EXPECT_EQ(Timeline()
+                  .Crash({5, 6, "3"})
+                  .Crash({7, 32, "3"})
+                  .Report({8, 32, "3"}, MISSING)
+                  .Events()
+                  .back(),
+              "32 #1 closed 3 crashed, 2 times");
+    EXPECT_EQ(
+        Timeline().Crash({5, 30, "3"}).Report({6, 30, "3"}, MISSING).Crash({31, 32, "3"}).Events(),
+        Lines({"6.4 #1 opened 3 crashed",
+               "30 #1 closed 3 crashed",
+               "32 #2 opened 3 restarted",
+               "32 #2 closed 3 restarted"}));
+}
+
 TEST(IncidentMerge, ACutGrowsByAServerThatComesBackBehindIt)
 {
     EXPECT_EQ(Timeline()
@@ -225,8 +244,8 @@ TEST(IncidentMerge, ACutGrowsByAServerThatComesBackBehindIt)
                   .Report({6, 30, "1", "345"}, MISSING)
                   .Events(),
               Lines({"6.4 #1 opened 1 cut off from 3, 4, 5",
-                     "20 #2 opened 2 restarted",
-                     "20 #2 closed 2 restarted",
+                     "20 #2 opened 2 was down",
+                     "20 #2 closed 2 was down",
                      "21.2 #1 changed 1, 2 cut off from 3, 4, 5",
                      "30 #1 closed 1, 2 cut off from 3, 4, 5"}));
 }
@@ -240,8 +259,8 @@ TEST(IncidentMerge, AServerStaysCutOffWhenAPeerComesBack)
                   .Report({6, 30, "3"}, MISSING)
                   .Events(),
               Lines({"6.4 #1 opened 3 cut off from 1, 4, 5",
-                     "20 #2 opened 2 restarted",
-                     "20 #2 closed 2 restarted",
+                     "20 #2 opened 2 was down",
+                     "20 #2 closed 2 was down",
                      "21.2 #1 changed 3 cut off from 1, 2, 4, 5",
                      "30 #1 closed 3 cut off from 1, 2, 4, 5"}));
 }

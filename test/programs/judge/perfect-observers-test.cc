@@ -207,7 +207,7 @@ TEST(PerfectObservers, TellIncidentsAsAnOperatorWould)
         {"partition@10s+10s:cut=1>2/1>3", "10-20 2, 3 do not hear 1. "},
         {"partition@10s+10s:cut=1-2/4>3", "10-20 links 1-2, 4>3 cut. "},
         {"flapping@10s+10s:cut=1-2", "10-19 1 cut off from 2 (5 times). "},
-        {"process-crash@10s+4s:node=3 process-crash@15s+4s:node=3", "10-19 3 restarted, 2 times. "},
+        {"process-crash@10s+4s:node=3 process-crash@15s+4s:node=3", "10-19 3 crashed, 2 times. "},
         {"process-crash@10s+50ms:node=3", "10-10 3 restarted. "},
         {"pause@10s+5s:node=2", "10-15 2 paused. "},
         {"minority-crash@10s+20s:count=4 host-crash@10s+20s:node=random host-crash@20s:node=3",

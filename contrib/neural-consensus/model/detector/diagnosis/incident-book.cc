@@ -41,15 +41,16 @@ IncidentBook::Tell(Nanos now, Incident& incident)
         incident.number = m_entries.size();
     }
     Entry& entry = m_entries.at(incident.number - 1);
-    const bool hasNewWords =
-        isNew || !HaveSameWords(incident, entry.incident) || incident.times != entry.incident.times;
+    const bool hasNewWords = isNew || !HaveSameWords(incident, entry.incident);
+    const bool hasNews = hasNewWords || incident.times != entry.incident.times ||
+                         DiffersMuch(entry.toldTimeLeft, now - entry.toldAt, incident.timeLeft);
     incident.known = hasNewWords ? now : entry.incident.known;
     entry.incident = incident;
     if (m_open.insert(incident.number).second)
     {
         Announce(now, IncidentChange::OPENED, entry);
     }
-    else if (hasNewWords || DiffersMuch(entry.toldTimeLeft, now - entry.toldAt, incident.timeLeft))
+    else if (hasNews)
     {
         Announce(now, IncidentChange::CHANGED, entry);
     }

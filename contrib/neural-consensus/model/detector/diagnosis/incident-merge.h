@@ -25,7 +25,8 @@ class IncidentMerge
     Reports& GetReports();
 
     /**
-     * To be called every DIAGNOSIS_STEP.
+     * To be called every DIAGNOSIS_STEP, but not necessarily after seconds without any sign of
+     * life.
      * @param run from the beginning of the diagnosis up to now
      * @return what has happened to the incidents
      */

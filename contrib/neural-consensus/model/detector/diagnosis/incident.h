@@ -90,7 +90,7 @@ struct Incident
     uint32_t times{1}; //!< that a crash, pause or cut has come in a row
 
     uint32_t number{0};                   //!< from 1, among the incidents of one detector
-    std::chrono::nanoseconds known{};     //!< when the incident got its present words
+    std::chrono::nanoseconds known{};     //!< when it got its words, apart from the count
     std::chrono::nanoseconds lastStart{}; //!< of a fact that came back; otherwise the span's start
     //! Until the resource of the cause is used up, if its trend goes on as a straight line
     std::optional<std::chrono::nanoseconds> timeLeft{};

@@ -10,6 +10,10 @@ namespace ns3::neural
 namespace
 {
 
+/** Servers that start within this time of the first one have shared its outage. */
+constexpr std::chrono::seconds JOINT_START{1};
+
+/** @return the incident of an absence that has been told while it lasted, or still lasts */
 Incident
 OutageOf(uint32_t server, const Absence& absence, Nanos start)
 {
@@ -20,10 +24,23 @@ OutageOf(uint32_t server, const Absence& absence, Nanos start)
         outage.failureClass = FailureClass::SLOW;
         outage.detail = Incident::Detail::PAUSED;
     }
-    else if (absence.end == Absence::End::RESTARTED &&
-             (absence.span.Length() <= LONGEST_BREAK || start == absence.span.end))
+    else if (absence.end == Absence::End::RESTARTED && absence.span.Length() <= LONGEST_BREAK)
     {
         outage.detail = Incident::Detail::RESTARTED;
+    }
+    return outage;
+}
+
+/** @return the incident of an absence that is first told after its end, too late for "crashed" */
+Incident
+PastOutageOf(const ClusterView& view, uint32_t server, const Absence& absence, Nanos start)
+{
+    Incident outage = OutageOf(server, absence, start);
+    if (outage.detail == Incident::Detail::NONE)
+    {
+        // A single server sends no heartbeats, so the length of its outage is unknown.
+        outage.detail = view.GetContacts().Servers() > 1 ? Incident::Detail::WAS_DOWN
+                                                         : Incident::Detail::RESTARTED;
     }
     return outage;
 }
@@ -76,7 +93,7 @@ OutageIncidents::FollowAllDown(const ClusterView& view, IncidentBook& book)
             silence.end = std::min(silence.end, ended.span.end);
         }
     }
-    const bool wereAllAway = m_allAway.end == view.Now() - DIAGNOSIS_STEP;
+    const bool wereAllAway = std::exchange(m_areAllAway, areAllAway);
     if (areAllAway)
     {
         m_allAway = {view.OverdueFrom(silence.start), view.Now()};
@@ -155,8 +172,9 @@ OutageIncidents::FirstNotice(const ClusterView& view, uint32_t id, const Absence
 bool
 OutageIncidents::IsPartOfAllDown(const ClusterView& view, TimeSpan absence) const
 {
-    return m_allDown.number != 0 &&
-           m_allDown.span.Widened(view.GetContacts().SettlingTime()).Covers(absence);
+    const TimeSpan shared{m_allDown.span.start - view.GetContacts().SettlingTime(),
+                          m_allDown.span.end + JOINT_START};
+    return m_allDown.number != 0 && shared.Covers(absence);
 }
 
 void
@@ -176,7 +194,7 @@ OutageIncidents::TellSilence(const ClusterView& view, IncidentBook& book, uint32
             return;
         }
         server.series = server.last;
-        Record(view, id, absence, *notice);
+        Record(view, absence, OutageOf(id, absence, *notice));
     }
     server.last.span.end = view.Now();
     book.Tell(view.Now(), server.last);
@@ -199,7 +217,7 @@ OutageIncidents::TellReturn(const ClusterView& view,
         }
         if (isInSeries)
         {
-            Record(view, id, absence, open.lastStart);
+            Record(view, absence, OutageOf(id, absence, open.lastStart));
         }
         else
         {
@@ -223,25 +241,32 @@ OutageIncidents::TellReturn(const ClusterView& view,
         const Nanos overdue = std::min(view.OverdueFrom(absence.span.start), absence.span.end);
         const Nanos suspicion =
             std::max(view.GetReports().FirstSuspicion(id, absence.span), overdue);
-        Record(view, id, absence, notice && *notice < absence.span.end ? *notice : suspicion);
+        const Nanos start = notice && *notice < absence.span.end ? *notice : suspicion;
+        const Incident past = PastOutageOf(view, id, absence, start);
+        if (past.detail != server.last.detail)
+        {
+            server.last = {}; // a series of both kinds would say "crashed" of a running server
+        }
+        Record(view, absence, past);
         book.Close(view.Now(), server.last);
     }
 }
 
-/** Makes the absence the server's latest incident, or one more time of that one. */
+/**
+ * Makes `next` the server's latest incident, or one more time of that one. Crashes in a row are
+ * restarts only if all were short.
+ */
 void
-OutageIncidents::Record(const ClusterView& view, uint32_t id, const Absence& absence, Nanos start)
+OutageIncidents::Record(const ClusterView& view, const Absence& absence, Incident next)
 {
-    Incident& last = m_servers[id].last;
-    Incident next = OutageOf(id, absence, start);
+    Incident& last = m_servers[next.server].last;
     if (view.GetContacts().Servers() > 1 && last.failureClass == next.failureClass &&
         FollowsClosely(absence, last))
     {
         next.number = last.number;
         next.span.start = last.span.start;
         next.times = last.times + 1;
-        next.detail =
-            absence.end == Absence::End::RESTARTED ? Incident::Detail::RESTARTED : next.detail;
+        next.detail = next.detail == last.detail ? next.detail : Incident::Detail::NONE;
     }
     else
     {

@@ -41,9 +41,10 @@ class OutageIncidents
                     IncidentBook& book,
                     uint32_t id,
                     const Absence& absence);
-    void Record(const ClusterView& view, uint32_t id, const Absence& absence, Nanos start);
+    void Record(const ClusterView& view, const Absence& absence, Incident next);
 
     std::vector<Server> m_servers; //!< by id
+    bool m_areAllAway{false};      //!< at the last step, which may be long ago
     TimeSpan m_allAway;            //!< the last time in which no observer was left
     Incident m_allDown;            //!< of that time, unless a pause was among the absences
     Incident m_withdrawn;          //!< that incident, until a single server takes it over
