@@ -273,6 +273,26 @@ TEST(IncidentMerge, AllServersDownStandsForTheLastOneUntilThatIsTold)
                      "11.1 #2 opened 5 crashed"}));
 }
 
+TEST(IncidentMerge, ACutThatComesBackIsOneIncidentWithACount)
+{
+    Timeline timeline;
+    for (const double from : {5, 11, 50})
+    {
+        timeline.CutPaths({from, from + 3, "1", "2"})
+            .Report({from + 1, from + 3, "1", "2"}, MISSING);
+    }
+    timeline.CutPaths({20, 23, "1", "3"}).Report({21, 23, "1", "3"}, MISSING);
+    EXPECT_EQ(timeline.Events(),
+              Lines({"6.4 #1 opened 2 does not hear 1",
+                     "8 #1 closed 2 does not hear 1",
+                     "12.4 #1 opened 2 does not hear 1 (2 times)",
+                     "14 #1 closed 2 does not hear 1 (2 times)",
+                     "21.4 #2 opened 3 does not hear 1",
+                     "23 #2 closed 3 does not hear 1",
+                     "51.4 #1 opened 2 does not hear 1 (3 times)",
+                     "53 #1 closed 2 does not hear 1 (3 times)"}));
+}
+
 TEST(IncidentMerge, AFewLostHeartbeatsAreNoPartOfACut)
 {
     EXPECT_EQ(Timeline()

@@ -9,6 +9,9 @@ namespace ns3::neural
 namespace
 {
 
+/** A cut that comes back within this time is one more time of its incident. */
+constexpr std::chrono::minutes LONGEST_FLAPPING_BREAK{1};
+
 std::set<Path>
 PathsOf(const Cut& cut)
 {
@@ -73,9 +76,13 @@ CutIncidents::Step(const ClusterView& view, IncidentBook& book)
         if (!outage.isOver)
         {
             Tell(view, book, outage);
+            // The report of a short cut may count only after its end.
+            outage.isOver = outage.cut.hasEnded && outage.reportedSince;
+            if (outage.isOver && outage.incident.number != 0)
+            {
+                m_ended[outage.incident.paths] = outage.incident;
+            }
         }
-        // The report of a short cut may count only after its end.
-        outage.isOver = outage.cut.hasEnded && outage.reportedSince;
         const bool isForgotten = outage.cut.hasEnded && outage.cut.span.end < forgotten;
         each = isForgotten ? m_outages.erase(each) : std::next(each);
     }
@@ -125,6 +132,7 @@ CutIncidents::Tell(const ClusterView& view, IncidentBook& book, Outage& outage)
     {
         return;
     }
+    ContinueFlapping(outage);
     if (cut.hasEnded || !cut.isVisible)
     {
         book.Close(view.Now(), incident);
@@ -133,6 +141,26 @@ CutIncidents::Tell(const ClusterView& view, IncidentBook& book, Outage& outage)
     {
         book.Tell(view.Now(), incident);
     }
+}
+
+/** Gives a cut that is told for the first time the incident of the last one on its paths. */
+void
+CutIncidents::ContinueFlapping(Outage& outage)
+{
+    Incident& incident = outage.incident;
+    const auto ended = m_ended.find(incident.paths);
+    if (ended == m_ended.end())
+    {
+        return;
+    }
+    const Incident& last = ended->second;
+    if (incident.number == 0 && outage.cut.span.start - last.span.end <= LONGEST_FLAPPING_BREAK)
+    {
+        incident.number = last.number;
+        incident.span.start = last.span.start;
+        incident.times += last.times;
+    }
+    m_ended.erase(ended);
 }
 
 } // namespace ns3::neural

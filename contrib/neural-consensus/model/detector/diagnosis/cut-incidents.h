@@ -26,10 +26,12 @@ class CutIncidents
     };
 
     Outage Begin(const Cut& cut) const;
-    static void Tell(const ClusterView& view, IncidentBook& book, Outage& outage);
+    void Tell(const ClusterView& view, IncidentBook& book, Outage& outage);
+    void ContinueFlapping(Outage& outage);
 
     SilentPaths m_silentPaths;
-    std::map<uint32_t, Outage> m_outages; //!< by the number of their cut
+    std::map<uint32_t, Outage> m_outages;       //!< by the number of their cut
+    std::map<std::set<Path>, Incident> m_ended; //!< the last one of these paths, unless reopened
 };
 
 } // namespace ns3::neural
