@@ -5,6 +5,7 @@
 #include "fault-table.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
+#include "programs/judge/incident-claims.h"
 #include "run-summary.h"
 
 #include <algorithm>
@@ -76,6 +77,29 @@ TellClients(const ClientFigures& clients)
                 RoundedSeconds(*longest);
     }
     return text + ".";
+}
+
+/** Has a line for each operation that was done. The remarks name the others. */
+void
+PrintOperations(std::ostream& out, const std::vector<RaftOperationOutcome>& operations)
+{
+    using Kind = RaftOperation::Kind;
+    for (const auto& [operation, done, failure] : operations)
+    {
+        if (!done)
+        {
+            continue;
+        }
+        const std::string server = "server " + std::to_string(operation.server);
+        const std::string transfer =
+            "transferred the leadership" + (operation.server != 0 ? " to " + server : "");
+        out << "Operator: "
+            << (operation.kind == Kind::ADD      ? "added " + server
+                : operation.kind == Kind::REMOVE ? "removed " + server
+                                                 : transfer)
+            << " at " << judge::InTenths(ToNanos(*done)) << " s, which took "
+            << RoundedSeconds(*done - operation.start) << ".\n";
+    }
 }
 
 /** Says why the table has more faults than the count of the diagnosis. */
@@ -163,6 +187,7 @@ RunSummary::PrintBrief(std::ostream& out,
     {
         PrintEarlyLeaves(out, m_faults, *outages);
     }
+    PrintOperations(out, operations);
     const ClientFigures clients = GetClients();
     if (clients.operations > 0)
     {

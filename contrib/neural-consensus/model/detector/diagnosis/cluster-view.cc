@@ -44,15 +44,21 @@ ClusterView::SilenceOf(uint32_t server) const
 }
 
 bool
+ClusterView::IsRemoved(uint32_t server) const
+{
+    return m_contacts.GetRemovals().IsRemoved(server);
+}
+
+bool
 ClusterView::IsAbsent(uint32_t server) const
 {
-    return SilenceOf(server).Length() >= m_contacts.ShortestGap();
+    return SilenceOf(server).Length() >= m_contacts.ShortestGap() || IsRemoved(server);
 }
 
 bool
 ClusterView::IsAway(uint32_t server) const
 {
-    return SilenceOf(server).Length() >= m_contacts.SettlingTime();
+    return SilenceOf(server).Length() >= m_contacts.SettlingTime() || IsRemoved(server);
 }
 
 Nanos

@@ -20,8 +20,8 @@ constexpr std::chrono::seconds LONGEST_RECOVERY{15};
 
 /**
  * The state of the cluster at one moment, as its observers know it together. A server is *absent*
- * once its silence counts, and *away* once that is more than a brief pause. No time that the view
- * gives lies before the beginning of the diagnosis.
+ * once its silence counts, and *away* once that is more than a brief pause. One that the operator
+ * has removed is both. No time that the view gives lies before the beginning of the diagnosis.
  */
 class ClusterView
 {
@@ -40,6 +40,7 @@ class ClusterView
 
     /** @return the time since the server's last sign of life */
     TimeSpan SilenceOf(uint32_t server) const;
+    bool IsRemoved(uint32_t server) const;
     bool IsAbsent(uint32_t server) const;
     bool IsAway(uint32_t server) const;
     /** @return when a heartbeat is overdue in a gap or an absence */

@@ -22,6 +22,20 @@ Contacts::Contacts(uint32_t servers, const std::set<Path>& watched, Nanos period
 void
 Contacts::Take(const SignOfLife& sign)
 {
+    using Kind = SignOfLife::Kind;
+    if (sign.kind == Kind::ADDED_PEER || sign.kind == Kind::REMOVED_PEER)
+    {
+        m_removals.Take(sign.time, sign.entry, sign.peer, sign.kind == Kind::REMOVED_PEER);
+    }
+    else
+    {
+        TakeOfMonitor(sign);
+    }
+}
+
+void
+Contacts::TakeOfMonitor(const SignOfLife& sign)
+{
     NoteRunning(sign);
     const Path path{sign.peer, sign.server};
     const auto known = sign.peer == 0 ? m_contacts.end() : m_contacts.find(path);
@@ -136,6 +150,12 @@ const std::map<Path, Contacts::Contact>&
 Contacts::Paths() const
 {
     return m_contacts;
+}
+
+const Removals&
+Contacts::GetRemovals() const
+{
+    return m_removals;
 }
 
 bool

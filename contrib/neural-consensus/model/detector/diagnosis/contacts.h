@@ -2,7 +2,7 @@
 #ifndef CONTACTS_H
 #define CONTACTS_H
 
-#include "ns3/incident.h"
+#include "removals.h"
 
 #include <deque>
 #include <map>
@@ -14,7 +14,7 @@ namespace ns3::neural
 
 using Nanos = std::chrono::nanoseconds;
 
-/** Something that the heartbeat monitor of a server has done. */
+/** Something that a server or its heartbeat monitor has done. */
 struct SignOfLife
 {
     enum class Kind : uint8_t
@@ -22,14 +22,17 @@ struct SignOfLife
         STARTED,
         SENT,
         GOT_HEARTBEAT,
-        GOT_REPLY
+        GOT_REPLY,
+        ADDED_PEER, //!< to the members of the cluster
+        REMOVED_PEER
     };
 
     Nanos time{};
     Kind kind{Kind::SENT};
     uint32_t server{0};
-    uint32_t peer{0};  //!< that has sent the heartbeat or the reply
+    uint32_t peer{0};  //!< that has sent the message, or has joined or left
     Nanos roundTrip{}; //!< of a reply
+    uint64_t entry{0}; //!< of the log, that has changed the members
 };
 
 /** A time in which a server neither sent nor handled a heartbeat. */
@@ -91,6 +94,8 @@ class Contacts
      */
     bool StandsOutByLoss(Path path, Nanos since) const;
 
+    const Removals& GetRemovals() const;
+
   private:
     struct Server
     {
@@ -99,6 +104,7 @@ class Contacts
         Nanos backSince{};
     };
 
+    void TakeOfMonitor(const SignOfLife& sign);
     void NoteRunning(const SignOfLife& sign);
     void NoteHeartbeat(Contact& contact, Nanos time) const;
     void Hear(Contact& contact, Nanos time) const;
@@ -107,6 +113,7 @@ class Contacts
     Nanos m_shortestGap;
     std::vector<Server> m_servers; //!< by id
     std::map<Path, Contact> m_contacts;
+    Removals m_removals;
 };
 
 } // namespace ns3::neural

@@ -16,7 +16,8 @@ LieIncidents::Step(const ClusterView& view, IncidentBook& book)
 {
     m_spell.Take(view.Now(), ReportedSince(view));
     const std::optional<Nanos> proof = view.GetReports().ProofAgainst(m_server);
-    const bool hasNewProof = proof && !m_hasToldProof && *proof >= view.Begin();
+    const bool hasNewProof =
+        proof && !m_hasToldProof && *proof >= view.Begin() && !view.IsRemoved(m_server);
     m_hasToldProof = proof.has_value();
     const bool isReported = m_spell.Holds() && m_spell.IsConfirmed();
     if (!book.IsOpen(m_incident))

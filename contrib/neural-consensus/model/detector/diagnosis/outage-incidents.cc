@@ -64,7 +64,14 @@ OutageIncidents::Step(const ClusterView& view, IncidentBook& book)
     FollowAllDown(view, book);
     for (uint32_t id = 1; id < m_servers.size(); ++id)
     {
-        FollowServer(view, book, id);
+        if (view.IsRemoved(id))
+        {
+            Dismiss(view, book, id);
+        }
+        else
+        {
+            FollowServer(view, book, id);
+        }
     }
     if (Incident untaken = std::exchange(m_withdrawn, {}); untaken.number != 0)
     {
@@ -82,6 +89,10 @@ OutageIncidents::FollowAllDown(const ClusterView& view, IncidentBook& book)
     TimeSpan silence{view.Begin(), view.Now()};
     for (uint32_t id = 1; id <= contacts.Servers(); ++id)
     {
+        if (view.IsRemoved(id))
+        {
+            continue;
+        }
         areAllAway = areAllAway && view.IsAway(id);
         isOneAbsent = isOneAbsent || view.IsAbsent(id);
         silence.start = std::max(silence.start, contacts.LastSign(id));
@@ -153,11 +164,26 @@ OutageIncidents::FollowServer(const ClusterView& view, IncidentBook& book, uint3
     }
 }
 
+/** Closes the incident of a removed server, and forgets its absences. */
+void
+OutageIncidents::Dismiss(const ClusterView& view, IncidentBook& book, uint32_t id)
+{
+    Server& server = m_servers[id];
+    if (book.IsOpen(server.last))
+    {
+        book.Close(view.Now(), server.last);
+    }
+    server = {};
+    server.absences = view.GetContacts().AbsencesOf(id).size();
+}
+
 /** @return from when the server was missed because of this absence, if it was */
 std::optional<Nanos>
 OutageIncidents::FirstNotice(const ClusterView& view, uint32_t id, const Absence& absence) const
 {
-    const TimeSpan reportable{view.OverdueFrom(absence.span.start), view.EndOfAftermath(absence)};
+    const Nanos added = view.GetContacts().GetRemovals().MemberSince(id);
+    const TimeSpan reportable{std::max(view.OverdueFrom(absence.span.start), added),
+                              view.EndOfAftermath(absence)};
     const bool isBrief = absence.span.Length() < view.GetContacts().SettlingTime();
     for (const TimeSpan missed : {m_allAway, m_servers[id].missed})
     {

@@ -32,6 +32,7 @@ class OutageIncidents
 
     void FollowAllDown(const ClusterView& view, IncidentBook& book);
     void FollowServer(const ClusterView& view, IncidentBook& book, uint32_t id);
+    void Dismiss(const ClusterView& view, IncidentBook& book, uint32_t id);
     std::optional<Nanos> FirstNotice(const ClusterView& view,
                                      uint32_t id,
                                      const Absence& absence) const;

@@ -4,6 +4,7 @@
 #include "model/environment/host/nanos.h"
 #include "model/environment/net/host-id.h"
 
+#include "ns3/consensus-server.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -38,6 +39,18 @@ ListenToSignsOfLife(HeartbeatMonitor& monitor,
     monitor.TraceConnectWithoutContext("Tx", Callback<void, uint32_t, uint32_t, uint64_t>(send));
     monitor.TraceConnectWithoutContext("Arrival",
                                        Callback<void, const detection::PeerArrival&>(receive));
+    const Ptr<ConsensusServer> replica = ConsensusServer::Of(monitor.GetNode());
+    if (!replica)
+    {
+        return;
+    }
+    const auto changeMembers = [listener, server](uint32_t, const MembershipChange& change) {
+        const Kind kind = change.isRemoved ? Kind::REMOVED_PEER : Kind::ADDED_PEER;
+        listener({ToNanos(Simulator::Now()), kind, server, change.member, {}, change.entry});
+    };
+    replica->TraceConnectWithoutContext(
+        "Membership",
+        Callback<void, uint32_t, const MembershipChange&>(changeMembers));
 }
 
 neural::Contacts
