@@ -27,6 +27,10 @@ Contacts::Take(const SignOfLife& sign)
     {
         m_removals.Take(sign.time, sign.entry, sign.peer, sign.kind == Kind::REMOVED_PEER);
     }
+    else if (sign.kind == Kind::GOT_VOTE)
+    {
+        m_votes.TakeVote(sign.time, {sign.peer, sign.server}, {sign.entry, sign.step});
+    }
     else
     {
         TakeOfMonitor(sign);
@@ -48,6 +52,7 @@ Contacts::TakeOfMonitor(const SignOfLife& sign)
     if (sign.kind == SignOfLife::Kind::GOT_HEARTBEAT)
     {
         NoteHeartbeat(contact, sign.time);
+        m_votes.TakeDecided(sign.time, sign.peer, sign.entry);
         return;
     }
     // A reply also shows that the reverse path works, which counts if that is not watched.
@@ -156,6 +161,12 @@ const Removals&
 Contacts::GetRemovals() const
 {
     return m_removals;
+}
+
+const VoteRecord&
+Contacts::GetVotes() const
+{
+    return m_votes;
 }
 
 bool

@@ -3,6 +3,7 @@
 #define CONTACTS_H
 
 #include "removals.h"
+#include "vote-record.h"
 
 #include <deque>
 #include <map>
@@ -23,6 +24,7 @@ struct SignOfLife
         SENT,
         GOT_HEARTBEAT,
         GOT_REPLY,
+        GOT_VOTE,   //!< of a peer, or its own
         ADDED_PEER, //!< to the members of the cluster
         REMOVED_PEER
     };
@@ -32,7 +34,8 @@ struct SignOfLife
     uint32_t server{0};
     uint32_t peer{0};  //!< that has sent the message, or has joined or left
     Nanos roundTrip{}; //!< of a reply
-    uint64_t entry{0}; //!< of the log, that has changed the members
+    uint64_t entry{0}; //!< that a vote or a change is about, or a heartbeat calls settled
+    uint32_t step{0};  //!< of a vote, as in VoteRecord::Step
 };
 
 /** A time in which a server neither sent nor handled a heartbeat. */
@@ -49,7 +52,7 @@ struct Absence
     End end{End::UNKNOWN};
 };
 
-/** What all observers know without a detector: when they ran, and when they heard each other. */
+/** What all observers know without a detector: when they ran, and what they heard of each other. */
 class Contacts
 {
   public:
@@ -95,6 +98,7 @@ class Contacts
     bool StandsOutByLoss(Path path, Nanos since) const;
 
     const Removals& GetRemovals() const;
+    const VoteRecord& GetVotes() const;
 
   private:
     struct Server
@@ -114,6 +118,7 @@ class Contacts
     std::vector<Server> m_servers; //!< by id
     std::map<Path, Contact> m_contacts;
     Removals m_removals;
+    VoteRecord m_votes;
 };
 
 } // namespace ns3::neural

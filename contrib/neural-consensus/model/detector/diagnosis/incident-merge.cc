@@ -14,15 +14,19 @@
  *   class if no other observer calls the server healthy.
  * - A restart needs no report. A silence of all servers needs none either, since no observer is
  *   left.
+ * - Missing votes need no report either, and one validator that lacks them suffices. They are not
+ *   told if another incident of that path or its ends is open.
  * - Paths whose silences begin together are one cut. If some of them heal, the rest is a new one.
  * - An incident begins with its first report, and an unreported restart with the first suspicion.
  *
  * When it closes, and opens again under its number:
- * - A crash, pause or cut that comes back within 2 s counts as one more time of its incident. But a
- *   silence that follows a pause so soon is told only after 2 s, and gets an incident of its own.
+ * - A crash or pause that comes back within 2 s counts as one more time of its incident, and so
+ * does a cut within a minute. But a silence that follows a pause so soon is told only after 2 s,
+ * and gets an incident of its own.
+ * - A server that the operator has removed is no observer, and its incidents end.
  * - A cut is also closed while its servers are down, since nothing shows it then.
- * - Slowness and lies are closed 2 s after their last report. The same words about a slow server or
- *   link within 15 s reopen their incident.
+ * - Slowness, missing votes and lies are closed 2 s after their last report. The first two reopen
+ *   their incident if the same words come back within 15 s.
  * - A new cause that lasts 2 s opens another incident. A cause that the server has had before does
  *   not, until the server has been well for 15 s or has restarted.
  * - No incident is taken back. One that ends at once is judged like any other.
@@ -73,6 +77,7 @@ IncidentMerge::Step(TimeSpan run)
     {
         incidents.Step(view, m_book);
     }
+    m_votes.Step(view, m_book);
     return m_book.TakeEvents();
 }
 

@@ -7,6 +7,7 @@
 #include "outage-incidents.h"
 #include "slow-link-incidents.h"
 #include "slow-server-incidents.h"
+#include "vote-incidents.h"
 
 namespace ns3::neural
 {
@@ -43,6 +44,7 @@ class IncidentMerge
     std::map<uint32_t, SlowServerIncidents> m_slowServers;
     std::map<Link, SlowLinkIncidents> m_slowLinks;
     std::vector<LieIncidents> m_lies;
+    VoteIncidents m_votes;
 };
 
 } // namespace ns3::neural

@@ -33,7 +33,8 @@ ListenToSignsOfLife(HeartbeatMonitor& monitor,
                   isHeartbeat ? Kind::GOT_HEARTBEAT : Kind::GOT_REPLY,
                   server,
                   arrival.peer,
-                  arrival.roundTrip});
+                  arrival.roundTrip,
+                  arrival.status.settled});
     };
     monitor.TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
     monitor.TraceConnectWithoutContext("Tx", Callback<void, uint32_t, uint32_t, uint64_t>(send));
@@ -48,6 +49,17 @@ ListenToSignsOfLife(HeartbeatMonitor& monitor,
         const Kind kind = change.isRemoved ? Kind::REMOVED_PEER : Kind::ADDED_PEER;
         listener({ToNanos(Simulator::Now()), kind, server, change.member, {}, change.entry});
     };
+    const auto seeVote = [listener, server](uint32_t, const SeenVote& vote) {
+        listener({ToNanos(Simulator::Now()),
+                  Kind::GOT_VOTE,
+                  server,
+                  vote.voter,
+                  {},
+                  vote.entry,
+                  vote.step});
+    };
+    replica->TraceConnectWithoutContext("VoteSeen",
+                                        Callback<void, uint32_t, const SeenVote&>(seeVote));
     replica->TraceConnectWithoutContext(
         "Membership",
         Callback<void, uint32_t, const MembershipChange&>(changeMembers));

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: MIT
+#include "vote-incidents.h"
+
+#include <algorithm>
+
+namespace ns3::neural
+{
+
+namespace
+{
+
+bool
+LacksVotes(const ClusterView& view, Path path, const Contacts::Contact& contact)
+{
+    const Contacts& contacts = view.GetContacts();
+    const Nanos heardSince = std::max({view.Begin(),
+                                       contact.lastGapEnd,
+                                       contacts.BackSince(path.from),
+                                       contacts.BackSince(path.to)});
+    return view.Now() - contact.lastHeard < contacts.ShortestGap() &&
+           contacts.GetVotes().AreMissing(path, {heardSince, view.Now()});
+}
+
+/** @return whether another incident already says what is wrong with a path or its ends */
+bool
+HasKnownTrouble(Path path, const std::vector<Incident>& open)
+{
+    return std::any_of(open.begin(), open.end(), [path](const Incident& incident) {
+        return incident.detail != Incident::Detail::VOTES_MISSING &&
+               (incident.server == path.from || incident.server == path.to ||
+                incident.paths.count(path) > 0);
+    });
+}
+
+} // namespace
+
+void
+VoteIncidents::Step(const ClusterView& view, IncidentBook& book)
+{
+    if (view.GetContacts().GetVotes().IsEmpty())
+    {
+        return;
+    }
+    const std::vector<Incident> open = book.OpenIncidents();
+    std::set<uint32_t> missed;
+    for (const auto& [path, contact] : view.GetContacts().Paths())
+    {
+        if (LacksVotes(view, path, contact) &&
+            (book.IsOpen(m_validators[path.from].incident) || !HasKnownTrouble(path, open)))
+        {
+            missed.insert(path.from);
+        }
+    }
+    for (auto& [id, validator] : m_validators)
+    {
+        validator.spell.Take(view.Now(),
+                             missed.count(id) > 0 ? std::optional(view.Now()) : std::nullopt);
+        Follow(view.Now(), book, id, validator);
+    }
+}
+
+void
+VoteIncidents::Follow(Nanos now, IncidentBook& book, uint32_t id, Validator& validator)
+{
+    Incident& incident = validator.incident;
+    if (!validator.spell.IsConfirmed())
+    {
+        if (book.IsOpen(incident))
+        {
+            book.Close(now, incident);
+        }
+        return;
+    }
+    const TimeSpan span = validator.spell.Span();
+    if (!book.IsOpen(incident) &&
+        (incident.number == 0 || span.start - incident.span.end > LONGEST_RECOVERY))
+    {
+        incident = {span, FailureClass::SLOW, id};
+        incident.detail = Incident::Detail::VOTES_MISSING;
+    }
+    incident.lastStart = span.start;
+    incident.span.end = span.end;
+    book.Tell(now, incident);
+}
+
+} // namespace ns3::neural
