@@ -137,6 +137,10 @@ ClassReporter::Decide(const Signs& signs) const
     {
         return {FailureClass::CRASHED, FailureCause::NONE, ReportReason::SUSPICION};
     }
+    if (signs.hasDiskAlarm)
+    {
+        return {FailureClass::SLOW, FailureCause::DISK, ReportReason::DISK_ALARM};
+    }
     if (signs.hasDelayAlarm)
     {
         return {FailureClass::SLOW, FailureCause::NONE, ReportReason::DELAY_ALARM};

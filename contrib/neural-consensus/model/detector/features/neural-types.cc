@@ -121,7 +121,11 @@ LikeliestCause(const float* logits)
 const std::string&
 ReportReasonName(ReportReason reason)
 {
-    static const std::vector<std::string> names{"none", "classifier", "suspicion", "alarm"};
+    static const std::vector<std::string> names{"none",
+                                                "classifier",
+                                                "suspicion",
+                                                "alarm",
+                                                "disk-alarm"};
     return names.at(static_cast<std::size_t>(reason));
 }
 

@@ -95,13 +95,14 @@ HasCause(FailureClass failureClass)
 /** Why a peer is reported as faulty. */
 enum class ReportReason : uint8_t
 {
-    NONE,       //!< it is reported as healthy
-    CLASSIFIER, //!< the classifier's evidence has added up
-    SUSPICION,  //!< the forecast has suspected it for long
-    DELAY_ALARM //!< the fixed rule of the attribute SlownessAlarm
+    NONE,        //!< it is reported as healthy
+    CLASSIFIER,  //!< the classifier's evidence has added up
+    SUSPICION,   //!< the forecast has suspected it for long
+    DELAY_ALARM, //!< the fixed rule of the attribute SlownessAlarm
+    DISK_ALARM   //!< the fixed rule for a disk that hangs, or is slow along with most others
 };
 
-/** @return none, classifier, suspicion or alarm, as in files */
+/** @return none, classifier, suspicion, alarm or disk-alarm, as in files */
 const std::string& ReportReasonName(ReportReason reason);
 
 /** What the network says of one window. */

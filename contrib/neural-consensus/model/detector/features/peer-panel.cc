@@ -99,6 +99,7 @@ PeerPanel::PeerPanel(const FeatureSettings& settings,
       m_witnessed(ChooseWitnessed(self, watched)),
       m_symptoms(watched.size(), PeerSymptoms(settings)),
       m_alarm(watched.size()),
+      m_disks(watched.size()),
       m_aboutMe(settings.interval)
 {
     m_peers.reserve(watched.size());
@@ -233,6 +234,19 @@ PeerPanel::OnVitals(std::size_t index, const detection::VitalSigns& signs)
 {
     m_peers[index].vitals.Take(signs);
     m_symptoms[index].TakeVitals(signs);
+    m_disks.TakeReading(index, signs.writeSeconds);
+}
+
+void
+PeerPanel::OnOwnVitals(const detection::VitalSigns& signs)
+{
+    m_disks.TakeOwnReading(signs.writeSeconds);
+}
+
+bool
+PeerPanel::HasDiskAlarm(std::size_t index) const
+{
+    return m_disks.IsRaised(index);
 }
 
 void
@@ -317,6 +331,10 @@ PeerPanel::Add(std::size_t index, Nanos now, const FeatureRow& core)
     }
     m_lags.push_back(peer.claims.HighLag(now));
     peer.vitals.TakeTick(now);
+    if (!peer.lastArrival || now - *peer.lastArrival > FRESH_PERIODS * m_settings.interval)
+    {
+        m_disks.DropReading(index);
+    }
     if (core[MESSAGE_RATE] > 0)
     {
         m_nextCommon.latency.Offer(peer.past.LatencyAboveUsual(core), index);
@@ -333,6 +351,7 @@ PeerPanel::Finish()
     m_common = std::exchange(m_nextCommon, {});
     m_usualLag = {MedianLag(m_lags, &DiskLag::entries), MedianLag(m_lags, &DiskLag::time)};
     m_lags.clear();
+    m_disks.Tick(static_cast<float>(SecondsIn(m_settings.tick)));
     for (std::size_t i = 0; i < m_peers.size(); ++i)
     {
         m_symptoms[i].Compare(i, m_common.symptoms, m_peers[i].testimonies.LowDelay(m_tickAt));

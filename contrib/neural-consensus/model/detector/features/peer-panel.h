@@ -2,6 +2,7 @@
 #define PEER_PANEL_H
 
 #include "delay-alarm.h"
+#include "disk-alarm.h"
 #include "pair-past.h"
 #include "panel-columns.h"
 #include "peer-claims.h"
@@ -73,6 +74,12 @@ class PeerPanel
 
     /** Takes what a watched peer told of itself. */
     void OnVitals(std::size_t index, const detection::VitalSigns& signs);
+
+    /** Takes what this host tells its peers of itself. */
+    void OnOwnVitals(const detection::VitalSigns& signs);
+
+    /** @return whether the DiskAlarm is raised for a peer */
+    bool HasDiskAlarm(std::size_t index) const;
 
     /** This server holds a proof against a peer from now on. */
     void OnProof(std::size_t index);
@@ -169,6 +176,7 @@ class PeerPanel
     std::vector<PeerSymptoms> m_symptoms; //!< by peer
     Nanos m_tickAt{};
     DelayAlarm m_alarm;
+    DiskAlarm m_disks;
     Testimonies m_aboutMe;                          //!< what peers say of this observer
     SlidingMaximum m_longest{SILENCE_MEMORY};       //!< silence of any peer, s
     std::map<uint32_t, ReportedSilence> m_reported; //!< by the observer that met it

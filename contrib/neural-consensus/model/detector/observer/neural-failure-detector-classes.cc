@@ -82,6 +82,7 @@ NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
     if (m_service->GetProfile() == neural::Profile::VITALS)
     {
         signs.isRunningOut = neural::IsRunningOut(m_observer->GetRow(target.host));
+        signs.hasDiskAlarm = m_observer->HasDiskAlarm(target.host);
     }
     signs.hasDelayAlarm = m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
                           m_observer->IsSlow(target.host);
@@ -108,7 +109,8 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
     {
         return;
     }
-    const bool isWeak = neural::HasCause(verdict.failureClass);
+    const bool isWeak =
+        neural::HasCause(verdict.failureClass) && !m_observer->HasDiskAlarm(target.host);
     const bool wasUnfamiliar = m_unfamiliarity->IsUnfamiliar();
     m_unfamiliarity->Take(IndexOf(target.host), isWeak, m_observer->GetClock()->Monotonic());
     if (m_unfamiliarity->IsUnfamiliar() && !wasUnfamiliar)

@@ -240,6 +240,10 @@ NeuralObserver::OnVitals(uint32_t peer, const detection::VitalSigns& signs)
     {
         m_panel->OnVitals(IndexOf(*target), signs);
     }
+    else if (m_up && m_panel && peer == m_observer)
+    {
+        m_panel->OnOwnVitals(signs);
+    }
 }
 
 void
@@ -293,6 +297,13 @@ NeuralObserver::IsSlow(uint32_t host) const
     const Target* target = Find(host);
     return m_up && m_panel && target &&
            m_panel->IsSlow(IndexOf(*target), m_clock->Monotonic(), m_lateness ? m_lateness() : 0);
+}
+
+bool
+NeuralObserver::HasDiskAlarm(uint32_t host) const
+{
+    const Target* target = Find(host);
+    return m_up && m_panel && target && m_panel->HasDiskAlarm(IndexOf(*target));
 }
 
 const neural::SilenceWatch&

@@ -127,7 +127,7 @@ class NeuralObserver : public Object
     void OnReports(const detection::PeerArrival& heartbeat,
                    const detection::WitnessReports& reports);
 
-    /** Takes what a peer told of its resources. */
+    /** Takes what a peer, or this node itself, told of its resources. */
     void OnVitals(uint32_t peer, const detection::VitalSigns& signs);
 
     /** This node's server holds a proof against a peer. */
@@ -172,6 +172,9 @@ class NeuralObserver : public Object
 
     /** @return whether a peer has suddenly become slow; never in the profile CORE */
     bool IsSlow(uint32_t target) const;
+
+    /** @return whether a fixed rule calls a peer's disk slow; only in the profile VITALS */
+    bool HasDiskAlarm(uint32_t target) const;
 
     /** Whose signs of life count. */
     enum class SilenceScope : uint8_t

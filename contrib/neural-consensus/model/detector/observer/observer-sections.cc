@@ -94,6 +94,7 @@ VitalsSection::Write(uint32_t, std::string& out)
     signs.queueLength = reading.queueLength;
     signs.left = reading.left;
     signs.Write(out);
+    m_observer->OnVitals(m_observer->GetObserver(), signs);
 }
 
 bool
