@@ -136,6 +136,9 @@ TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
     EXPECT_EQ(report({900ms, false}), "healthy none none");
     EXPECT_EQ(report({900ms, true}), "slow none alarm");
     EXPECT_EQ(report({1s, true}), "crashed none suspicion");
+    ClassReporter::Signs badDisk;
+    badDisk.hasDiskAlarm = true;
+    EXPECT_EQ(report(badDisk), "slow disk disk-alarm");
     for (const auto cause : {FailureCause::DISK, FailureCause::DISK, FailureCause::LINK})
     {
         reporter.Take({0, Say('S'), cause});

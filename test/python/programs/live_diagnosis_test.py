@@ -35,8 +35,9 @@ class LiveDiagnosis(Runs):
         for incident in incidents.itertuples():
             own = log[log.incident == incident.incident]
             self.assertRegex(" ".join(own.change), r"^(opened( changed)*( closed ?|$))+$")
-            renamed = own[own.diagnosis != own.diagnosis.shift()].iloc[-1]
-            self.assertEqual((incident.diagnosis, incident.known_s), (renamed.diagnosis, renamed.time_s))
+            self.assertEqual(incident.diagnosis, own.diagnosis.iloc[-1])
+            words = own.diagnosis.str.replace(r",? \(?\d+ times\)?$", "", regex=True)
+            self.assertEqual(incident.known_s, own.time_s[words == words.iloc[-1]].iloc[0])
 
     def test_a_pause_is_known_only_at_its_end(self):
         self.simulate("--detector=neural", "--warm-up=30s", "--duration=20s",
