@@ -122,7 +122,7 @@ def parsed_options() -> Namespace:
     add("--to", metavar="COLUMN", dest="end", help="place that received")
     add("--latency", metavar="COLUMN", help="latency")
     add("--time", metavar="COLUMN", help="time of the measurement, in seconds or as a date")
-    add("--loss", metavar="COLUMN", help="share of lost packets")
+    add("--loss", metavar="COLUMN", help="share of lost packets, or their count beside a column such as sent")
     add("--rate", metavar="COLUMN", help="rate of the link")
     options = parser.parse_args()
     try:

@@ -15,6 +15,7 @@ LATENCY = ["median", "mean", "average", "avg", *DELAY, *UNITS]
 TIME = ["time", "timestamp", "date", "datetime"]
 LOSS = ["loss", "lost", "plr", "drop"]
 RATE = ["rate", "datarate", "bandwidth", "bw", "capacity", "speed", "throughput"]
+TRAFFIC = {"throughput", "goodput", "tx", "rx", "send", "sending", "receive", "receiving", "offered"}
 # The other end, where the user names the host that sent everything.
 # InfluxDB has the pinging one as host, and the other one as url.
 HOST = [*TO, "url", "host", "hostname", "server", "peer", "address", "ip"]
@@ -31,6 +32,13 @@ def names_latency(name: str) -> bool:
 def is_other_measure(name: str) -> bool:
     """Whether a column is named after something else that is measured on a path than its latency."""
     return bool({*LOSS, *RATE, "jitter"} & set(words_of(name)) or "ps" in (rate_unit_in(name) or ""))
+
+
+def note_traffic(name: str, options: Namespace) -> None:
+    """For the column that has given links their rates."""
+    if not options.rate and TRAFFIC & set(words_of(name)):
+        note("{!r} is taken for the rate of the links, although traffic may not have filled them; remove it "
+             "to leave their rates open", name)
 
 
 def chosen_columns(options: Namespace) -> list[str | None]:

@@ -10,8 +10,9 @@ from xml.etree.ElementTree import ParseError
 
 import networkx
 
-from .columns import LOSS, RATE, column_of, listed
+from .columns import LOSS, RATE, column_of, listed, note_traffic
 from .graph import Graph, Link, Place, in_both_directions
+from .packet_counts import refuse_count
 from .program import Refusal, note
 from .values import Numbers, kind_in, latency, loss, position, rate, rate_unit_in, unit_in
 
@@ -157,10 +158,14 @@ def _link(start: str, end: str, data: dict[str, Any], attributes: list[str], opt
     ways = 2 if (options.kind or kind_in(delay_name)) == "rtt" else 1
     unit = "bps" if rate_name == "LinkSpeedRaw" else rate_unit_in(rate_name) or options.rate_unit
     loss_unit = options.loss_unit or ("share" if loss_name == "packet_loss" else None)  # as Shadow has it
+    if not loss_unit:
+        refuse_count(loss_name, lost)
+    bits = rate(speed, unit) if speed else None
+    if bits:
+        note_traffic(rate_name, options)
     return Link(start, end,
                 latency(delay, unit_in(delay_name) or options.unit, Numbers()) / ways if delay else None,
-                rate(speed, unit) if speed else None,
-                loss(lost, loss_name, loss_unit) if lost else Decimal(0))
+                bits, loss(lost, loss_name, loss_unit) if lost else Decimal(0))
 
 
 def _host_rate(data: dict[str, Any], names: list[str], options: Namespace) -> int | None:

@@ -64,6 +64,11 @@ def rate_unit_in(name: str) -> str | None:
     return found[0] if found else None
 
 
+def loss_unit_in(name: str) -> str | None:
+    """Whether the name of a column says that its losses are shares, or percentages."""
+    return "percent" if "%" in name else unit_in(name, LOSS_UNITS)
+
+
 def is_missing(text: str) -> bool:
     return MISSING.fullmatch(text) is not None
 
@@ -134,7 +139,7 @@ def rate(text: str, unit: str | None) -> int | None:
 def loss(text: str, name: str = "", chosen: str | None = None) -> Decimal:
     """Returns a share of lost packets between 0 and 1, written as 0.01 or 1%. A bare number has the chosen
     unit, or that of its column's name."""
-    unit = chosen or ("percent" if "%" in name else unit_in(name, LOSS_UNITS))
+    unit = chosen or loss_unit_in(name)
     is_percent = text.endswith("%") or unit == "percent"
     number = Numbers().read(text.rstrip("% "))
     if number is None or not 0 <= number <= (100 if is_percent else 1):

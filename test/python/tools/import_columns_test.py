@@ -29,7 +29,8 @@ class Columns(Importing):
                 ('delay "4ms" max_delay "9ms" LinkSpeedRaw 20000000.0 LinkSpeed 20', "4ms,20Mbps,")]:
             with self.subTest(attributes):
                 self.check(GRAPH.format(attributes), "", [EDGES, f"east,west,{expected}"],
-                           ["taken for a share"] * ("loss_rate" in attributes))
+                           ["taken for a share"] * ("loss_rate" in attributes)
+                           + ["taken for the rate"] * ("throughput" in attributes))
         self.check('GRAPH [ Node [ ID 0 Label "Node 7" ] Node [ ID 1 Label "west" ]\n'
                    'Edge [ Source 0 Target 1 Delay "4ms" ] ]', "", [EDGES, "Node 7,west,4ms,,"])
         self.check(GRAPHML.format("prop_delay", "4ms"), "", [EDGES, "east,west,4ms,,"])
