@@ -8,6 +8,7 @@ from typing import Protocol, TextIO
 from neural_consensus.importers import (adjacency, atlas, brite, mtr, ndnsim, nested_json, network_graphs,
                                         ping, prometheus, repetita, sndlib, statuses, topology_read,
                                         web_tables)
+from neural_consensus.importers.columns import known_names
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
 from neural_consensus.importers.options import Parser
@@ -69,7 +70,7 @@ def read_table(text: str, options: Namespace) -> Network:
         return read_latencies(list(rows_of_list(text)), ",", options)
     if text.lstrip().startswith(("<", "[")):
         raise Refusal("no known form of a network, expected one of those that --help lists")
-    separator, rows = read_rows(text.splitlines(keepends=True))
+    separator, rows = read_rows(text.splitlines(keepends=True), known_names(options))
     return read_latencies(list(rows), separator, options)
 
 

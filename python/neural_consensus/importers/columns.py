@@ -46,6 +46,14 @@ def chosen_columns(options: Namespace) -> list[str | None]:
     return [options.start, options.end, options.latency, options.time, options.loss, options.rate]
 
 
+def known_names(options: Namespace) -> list[str]:
+    """What the columns of a table of latencies may be called."""
+    counts = ["tx", "rx", "sent", "received", "packets", "bytes", "seq", "flow", "id", "node", "link"]
+    units = ["bps", "kbps", "mbps", "gbps", "percent", "pct"]
+    return [*FROM, *HOST, *LATENCY, *TIME, *LOSS, *RATE, "jitter", "min", "max", *counts, *units,
+            *filter(None, chosen_columns(options))]
+
+
 def chosen_unit(name: str, own: str | None, chosen: str | None) -> str | None:
     """The user's unit counts before that in the name of a column."""
     if chosen and own and chosen != own:

@@ -60,7 +60,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
                names_unused: bool = False) -> Iterator[str]:
     """Yields the lines of a heartbeats.csv, one for each row that it reads."""
     text = _Lines(lines)
-    separator, rows = read_rows(text)
+    usual = [name for role, words in WORDS.items() for name in (*words, getattr(options, role) or "")]
+    separator, rows = read_rows(text, [*usual, *HOSTS, "time"])
     line, header = next(rows)
     with at_line(line):
         columns, given = _columns(header, options)

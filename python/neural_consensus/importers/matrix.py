@@ -33,6 +33,9 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
     if not is_square and (not is_latency or any(map(kind_in, places)) or not has_header):
         raise Refusal(f"columns {listed(header)}, expected latencies between places; --from (or --source, if "
                       "one host sent all pings), --to and --latency name the columns of a list", first)
+    if not is_square and len(rows) == len(header) and all(
+            re.fullmatch(r"(0[0.,e+]*)?", cells[place]) for place, (_, cells) in enumerate(rows)):
+        raise Refusal("a matrix without names of rows, expected the place in front of each row", rows[0][0])
     unit, kind = unit_and_kind(corner, example, line, options)
 
     found: dict[Pair, Decimal] = {}

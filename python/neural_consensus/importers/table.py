@@ -2,10 +2,11 @@
 
 import csv
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from itertools import chain, islice
 
 from .cells import without_mark
+from .commented_header import header_among
 from .program import Refusal
 from .records import rows_of_lines
 
@@ -16,11 +17,30 @@ SKIPPED = ("#", "```")  # comments, and the fence around text from a chat
 LONG_JSON = re.compile(r"\s*(\[\s*\{|\{ *\r?\n)")  # other than an object in each line
 
 
-def read_rows(lines: Iterable[str]) -> tuple[str, Iterator[Row]]:
-    """Returns the separator, and the rows from the header on. Titles above it and comments are left out."""
+def read_rows(lines: Iterable[str], known: Collection[str] = ()) -> tuple[str, Iterator[Row]]:
+    """Returns the separator, and the rows from the header on. Titles above it and comments are left out. A
+    header behind a # needs the words that are `known` in names of columns."""
     lines = iter(lines)
     head = list(islice(lines, HEAD))
-    stream = enumerate(chain(head, lines), 1)
+    separator, rows = _separated(head, enumerate(chain(head, lines), 1))
+    comments = [(number, line) for number, line in enumerate(head, 1) if line.startswith("#")]
+    if not comments or not (first := list(islice(rows, HEAD))):
+        return separator, rows
+    above = [(number, _cells_of_comment(line)) for number, line in comments if number < first[0][0]]
+    header = header_among(above, first, known)
+    return separator, chain([header] if header else [], first, rows)
+
+
+def _cells_of_comment(line: str) -> list[str]:
+    """It may have another separator than the rows."""
+    text = line.lstrip("#").strip(" \r\n")
+    cells = next(csv.reader([text], delimiter=_separator(text) or " ", skipinitialspace=True), [])
+    while cells and not cells[-1].strip():
+        cells.pop()
+    return [without_mark(cell.strip()) for cell in cells]
+
+
+def _separated(head: list[str], stream: Iterator[tuple[int, str]]) -> tuple[str, Iterator[Row]]:
     if LONG_JSON.match("".join(head)):
         raise Refusal("no known form of JSON, expected a table as CSV, a JSON object in each line, or a log "
                       "of ping; --help lists all forms")
@@ -45,7 +65,13 @@ def _has_blanks_between_cells(head: list[str]) -> bool:
     header, *rows = [len(re.sub(r'"[^"]*"', "x", line).split()) for line in lines] or [0]
     # The header of a matrix has one cell more, for the unit.
     is_even = len(set(rows)) == 1 and rows[0] > 1 and header - rows[0] in (0, 1)
-    return is_even and not any(map(_separator, lines))
+    return is_even and not any(map(_separator, lines)) and not _has_commas_of_comment(head)
+
+
+def _has_commas_of_comment(head: list[str]) -> bool:
+    """Below a header behind a #, the commas of a row such as "2024-05-31 12:00,4,5" are not decimal."""
+    first = next(line for line in head if line.strip() and not line.startswith(SKIPPED))
+    return "," in first and any(line.count(",") == first.count(",") for line in head[:head.index(first)])
 
 
 def _separator(line: str) -> str:

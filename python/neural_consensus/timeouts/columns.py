@@ -12,7 +12,7 @@ from neural_consensus.importers.values import Numbers
 
 def columns_of(lines: Iterable[str], names: list[str]) -> np.ndarray:
     """The rows, with the columns of these names alone."""
-    separator, rows = read_rows(lines)
+    separator, rows = read_rows(lines, names)
     line, header = next(rows)
     places = {name.lower(): place for place, name in enumerate(header)}
     if not set(names) <= set(places):
