@@ -6,8 +6,8 @@ from collections.abc import Callable
 from typing import Protocol, TextIO
 
 from neural_consensus.importers import (adjacency, atlas, brite, mtr, ndnsim, nested_json, network_graphs,
-                                        ping, prometheus, repetita, sndlib, statuses, topology_read,
-                                        web_tables)
+                                        p2psim, ping, prometheus, repetita, sndlib, statuses,
+                                        topology_read, web_tables)
 from neural_consensus.importers.columns import known_names
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
@@ -37,6 +37,7 @@ forms, with an example each for neural-consensus; all print to stdout, so add > 
   adjacency matrix of 0 and 1, as in
     ns-3's example matrix-topology       import-network --delay=2ms adjacency_matrix.txt
   Rocketfuel with latencies as weights   import-network --unit=ms latencies.intra
+  p2psim, such as the King data set      import-network --unit=us --kind=rtt king.txt
   list of pairs, as CSV or JSON          import-network --kind=rtt pairs.csv
   the same with unusual column names     import-network --from=a --to=b --latency=t --unit=ms \\
                                            --kind=rtt pairs.csv
@@ -97,6 +98,7 @@ FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] =
     (brite.is_brite, brite.read_brite),
     (repetita.is_repetita, repetita.read_repetita),
     (ndnsim.is_ndnsim, ndnsim.read_ndnsim),
+    (p2psim.is_p2psim, p2psim.read_p2psim),
     (adjacency.is_adjacency, adjacency.read_adjacency),
     (topology_read.is_map, topology_read.read_map),
     (topology_read.is_inet, topology_read.read_inet),

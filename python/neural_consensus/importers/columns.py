@@ -87,12 +87,13 @@ def first_latency(rows: list[Row], columns: slice) -> tuple[str, int]:
     return next((found for found in cells if not is_missing(found[0])), ("", 0))
 
 
-def unit_and_kind(name: str, example: str, line: int, options: Namespace) -> tuple[str | None, str]:
+def unit_and_kind(name: str, example: str, line: int, options: Namespace,
+                  usual: str = "ms") -> tuple[str | None, str]:
     """Returns the unit and the kind of latencies, as the options or the column's name say."""
     unit, kind = chosen_unit(name, unit_in(name), options.unit), options.kind or kind_in(name)
     unknown = {}
     if not unit and example[-1:].isdigit():  # otherwise the cells have units
-        unknown["--unit=ms"] = f"the unit of latency {example!r}"
+        unknown[f"--unit={usual}"] = f"the unit of latency {example!r}"
     if not kind:
         unknown["--kind=rtt"] = "whether latencies are round trips or one-way"
     if unknown:
