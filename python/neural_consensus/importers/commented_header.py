@@ -38,7 +38,8 @@ def header_among(comments: list[Row], rows: list[Row], known: Collection[str]) -
 
 def _is_value(cell: str) -> bool:
     number = cell.strip("+-% ")
-    return any(map(str.isdigit, cell)) and bool(
+    is_address = number.count(".") == 3
+    return number.lstrip(".,")[:1].isdigit() and not is_address and bool(
         LIKE_A_LATENCY.fullmatch(number) or RATE.fullmatch(number) or date(cell))
 
 
@@ -80,7 +81,8 @@ def _has_numbered_columns(table: list[list[str]], words: set[str]) -> bool:
         below = [cells[column] for cells in later if column < len(cells) and not is_missing(cells[column])]
         if _is_known(name, words) and not is_missing(name) and below and all(map(_is_value, below)):
             return True
-    if _is_value(first[0]) or not _may_number_places(first):
+    body = [cell for cells in later for cell in cells[1:]]
+    if _is_value(first[0]) or not all(_is_value(cell) or is_missing(cell) for cell in body):
         return False
     is_square = len(later) > 1 and {cells[0] for cells in later} <= set(first[1:])
     is_corner = not first[0] or (_is_known(first[0], words) and bool(set(words_of(first[0])) & set(UNITS)))

@@ -29,7 +29,7 @@ LIKE_A_LATENCY = re.compile(r"(\d+([.,' \u202f]\d{3})*([.,]\d*)?|[.,]\d+)(e[+-]?
 MISSING = re.compile(r"|[-–—*?]+|[xX]+|#?n/?a|nan|null|none|nil|lost|timeout", re.IGNORECASE)
 NUMBER = re.compile(r"[+-]?(\d[\d.,]*|[.,]\d+)([eE][+-]?\d\d?)?")
 GROUPED = re.compile(r"[+-]?[1-9]\d{0,2}([.,]\d{3})+")
-RATE = re.compile(r"(?P<number>[\d.,eE+]+)\s*(?P<prefix>[kKmMgGtT]?)(?P<binary>i?)"
+RATE = re.compile(r"(?P<number>(?:[eE]-|[\d.,eE+])+)\s*(?P<prefix>[kKmMgGtT]?)(?P<binary>i?)"
                   r"(?P<unit>[Bb]ytes?|[Bb]its?|[Bb]?)(ps|/s|/sec)?")
 RATE_UNIT = re.compile(r"(?<![^\W_])[kKmMgGtT]?i?(?:[Bb](?:ps|/s|/sec)|(?:[Bb]its?|[Bb]ytes?)(?:ps|/s|/sec)?)"
                        r"(?![^\W_])")

@@ -45,6 +45,9 @@ class Columns(Importing):
             with self.subTest(name):
                 self.check(f"from,to,delay,{name}\neast,west,4ms,20\n", "", [EDGES, f"east,west,4ms,{rate},"])
 
+    def test_a_rate_may_have_an_exponent(self):
+        self.check("from,to,delay,rate_Mbps\neast,west,4ms,4.0e-01\n", "", [EDGES, "east,west,4ms,400kbps,"])
+
     def test_a_list_of_pings_from_one_host(self):
         text = "host,sent_s,rtt_ms\nhill,0,20\nhill,1,21\n"
         trace = [TRACE, "0,me,hill,20ms,", "1,me,hill,21ms,"]
