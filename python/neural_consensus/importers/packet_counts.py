@@ -55,7 +55,7 @@ def read_counts(names: list[str], rows: list[Row], loss: int, answered: list[boo
     is_difference = sent is not None and received is not None and all(
         (_number(cells[sent]) or 0) - (_number(cells[received]) or 0) == number
         for (_, cells), number in zip(rows, lost))
-    if not (is_difference or (are_whole and _names_count(name))):
+    if not (is_difference or ((are_whole or max(lost) > 1) and _names_count(name))):
         if are_whole:
             raise Refusal(f"{doubtful[0][1][loss]} in {name!r} may be a count or a percentage, expected the "
                           "name 'lost' for a count, or --loss-unit", doubtful[0][0])

@@ -34,7 +34,10 @@ def read_rows(lines: Iterable[str], known: Collection[str] = ()) -> tuple[str, I
 def _cells_of_comment(line: str) -> list[str]:
     """It may have another separator than the rows."""
     text = line.lstrip("#").strip(" \r\n")
-    cells = next(csv.reader([text], delimiter=_separator(text) or " ", skipinitialspace=True), [])
+    try:
+        (cells,) = csv.reader([text], delimiter=_separator(text) or " ", skipinitialspace=True)
+    except csv.Error:
+        return []
     while cells and not cells[-1].strip():
         cells.pop()
     return [without_mark(cell.strip()) for cell in cells]

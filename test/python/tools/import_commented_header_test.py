@@ -18,7 +18,7 @@ class CommentedHeader(unittest.TestCase):
         for program, header, rows, options in [
                 (NETWORK, "from,to,rate,delay", "4,5,100Mbps,2ms\n5,6,100Mbps,3ms\n", ""),
                 (NETWORK, "a,b,rate,delay", "4,5,100Mbps,2ms\n5,6,100Mbps,3ms\n", "--from=a --to=b"),
-                (NETWORK, "one,other,took", "hill,lake,5\n", f"--from=one --to=other --latency=took {MATRIX}"),
+                (NETWORK, "one,two,took", "hill,lake,5\n", f"--from=one --to=two --latency=took {MATRIX}"),
                 (NETWORK, "from,to,rtt_ms", "1,2,3\n2,3,7\n3,1,9\n", ""),  # no matrix of the places 2 and 3
                 (NETWORK, "from,to,rtt_ms", "core,1,5\n1,2,7\n2,core,9\n", ""),
                 (NETWORK, "from,to,rtt_ms", "core,hill,5\nhill,lake,7\nhill,pond,9\n", ""),
@@ -34,7 +34,7 @@ class CommentedHeader(unittest.TestCase):
                 (RECORDING, "seq sent_s arrived_s", "0.0 1.5e+00 1.6e+00\n1.0 2.5e+00 2.6e+00\n", "")]:
             clean = result(program, f"{header}\n{rows}", options)
             self.assertEqual(clean.status, 0, clean.said)
-            for form in ("# {}\n", "#{}\n", "## {}\n\n", "# measured in May, by Ann, at home\n# {}\n# ----\n"):
+            for form in ("# {}\n", "#{}\n", "## {}\n\n", "# made in May, by Ann, at home\n# {}\n# ----\n"):
                 with self.subTest(form.format(header)):
                     self.assertEqual(result(program, form.format(header) + rows, options), clean)
 
@@ -45,9 +45,9 @@ class CommentedHeader(unittest.TestCase):
                                  result(NETWORK, "from,to,rtt_ms\n1,2,5.5\n2,3,7\n", ""))
 
     def test_the_hash_may_be_a_cell(self):
-        for text, clean, options in [("#,from,to,rtt_ms\n1,hill,lake,5\n", "from,to,rtt_ms\nhill,lake,5\n", ""),
-                                     ("# hill lake\nhill 0 5\nlake 6 0\n", ",hill,lake\nhill,0,5\nlake,6,0\n",
-                                      MATRIX)]:
+        for text, clean, options in [
+                ("#,from,to,rtt_ms\n1,hill,lake,5\n", "from,to,rtt_ms\nhill,lake,5\n", ""),
+                ("# hill lake\nhill 0 5\nlake 6 0\n", ",hill,lake\nhill,0,5\nlake,6,0\n", MATRIX)]:
             with self.subTest(text):
                 self.assertEqual(result(NETWORK, text, options), result(NETWORK, clean, options))
 
@@ -67,7 +67,7 @@ class CommentedHeader(unittest.TestCase):
             clean = result(program, table, options)
             self.assertEqual(clean.status, 0, clean.said)
             for comment in ("measured in May, by Ann, at home", "latency in ms", "to,from,delay",
-                            "to,from,delay,loss", "seq,sent_s,arrived_s", "1,2,5", 'a 3" disk, b, c'):
+                            "to,from,delay,loss", "seq,sent_s,arrived_s", "1,2,5", "", 'a 3" disk, b, c'):
                 with self.subTest(comment=comment, table=table):
                     self.assertEqual(result(program, f"# {comment}\n{table}", options), clean)
 

@@ -71,6 +71,7 @@ class Counts(Importing):
                 (flow("tx,loss", "500,1"), "FILE:2: 1 in 'loss' may be a count or a percentage"),
                 (flow("tx,lost", "5,7"), "FILE:2: 7 of 5 packets are lost"),
                 (flow("tx,lost", ",7"), "FILE:2: '' in 'tx', expected a number of packets"),
+                (flow("tx,lost", "5000,1.200"), "FILE:2: '1.200' in 'lost', expected a number of packets"),
                 (flow("tx,lost", "1.000,1"), "FILE:2: '1.000' in 'tx', expected a number of packets")]:
             with self.subTest(text):
                 done = run(self.program, text)
