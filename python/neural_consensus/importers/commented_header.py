@@ -27,6 +27,9 @@ def header_among(comments: list[Row], rows: list[Row], known: Collection[str]) -
     found = [comment for comment in certain if comment in fitting]
     is_matrix = _is_matrix_of_numbers(table)
     if len({tuple(cells) for _, cells in found}) == 1 and not is_matrix:
+        if not _is_value(table[0][0]) and all(map(str.isdecimal, table[0][1:])):
+            note(f"the comment in line {found[-1][0]} is taken for the header; remove it if line "
+                 f"{rows[0][0]} is the header")
         return found[-1]
     if possible := certain or fitting:
         advice = f"remove the # in line {possible[-1][0]} if that is the header"
@@ -79,7 +82,8 @@ def _has_numbered_columns(table: list[list[str]], words: set[str]) -> bool:
     first, *later = table
     for column, name in enumerate(first):
         below = [cells[column] for cells in later if column < len(cells) and not is_missing(cells[column])]
-        if _is_known(name, words) and not is_missing(name) and below and all(map(_is_value, below)):
+        heads_values = all(map(date, below)) or (_is_known(name, words) and all(map(_is_value, below)))
+        if below and heads_values and not (_is_value(name) or is_missing(name)):
             return True
     body = [cell for cells in later for cell in cells[1:]]
     if _is_value(first[0]) or not all(_is_value(cell) or is_missing(cell) for cell in body):

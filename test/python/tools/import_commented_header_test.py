@@ -20,7 +20,7 @@ class CommentedHeader(unittest.TestCase):
                 (NETWORK, "a,b,rate,delay", "4,5,100Mbps,2ms\n5,6,100Mbps,3ms\n", "--from=a --to=b"),
                 (NETWORK, "one,two,took", "hill,lake,5\n", f"--from=one --to=two --latency=took {MATRIX}"),
                 (NETWORK, "from,to,rtt_ms", "1,2,3\n2,3,7\n3,1,9\n", ""),  # no matrix of the places 2 and 3
-                (NETWORK, "from,to,rtt_ms", "core,1,5\n1,2,7\n2,core,9\n", ""),
+                (NETWORK, "from,to,rtt_ms", "core,1,5.5\n1,2,7\n2,core,9\n", ""),
                 (NETWORK, "from,to,rtt_ms", "core,hill,5\nhill,lake,7\nhill,pond,9\n", ""),
                 (NETWORK, "from,to,rtt_ms", "us,eu,80\neu,asia,120\n", ""),
                 (NETWORK, "from,to,rtt_ms", "10.0.0.1,10.0.0.2,5\n10.0.0.2,10.0.0.3,7\n", ""),
@@ -63,6 +63,7 @@ class CommentedHeader(unittest.TestCase):
                 (NETWORK, "ms,rtt,1,2\n1,0,5\n2,6,0\n", ""),
                 (NETWORK, "RTT (ms),101,102\nhill,4,5\nlake,6,7\n", ""),
                 (NETWORK, "Time,1,2\n2024-05-31 12:00,4,5\n2024-05-31 12:01,6,7\n", f"--source=me {MATRIX}"),
+                (NETWORK, "Datum,1,2\n2024-05-31 12:00,4,5\n2024-05-31 12:01,6,7\n", f"--source=me {MATRIX}"),
                 (RECORDING, "seq,arrived_s,sent_s\n0,1.6,1.5\n", "")]:
             clean = result(program, table, options)
             self.assertEqual(clean.status, 0, clean.said)
@@ -91,6 +92,12 @@ class CommentedHeader(unittest.TestCase):
                 done = result(NETWORK, f"# {comment}\n{table}", MATRIX)
                 self.assertEqual((done.status, done.lines), (0, result(NETWORK, table, MATRIX).lines))
                 self.assertIn("remove the # in line 1", done.said)
+
+    def test_a_note_says_if_a_comment_takes_the_place_of_such_a_row(self):
+        table = "from,to,rtt_ms\ncore,1,5\ncore,2,7\n"
+        done = result(NETWORK, f"# {table}", "")
+        self.assertEqual((done.status, done.lines), (0, result(NETWORK, table, "").lines))
+        self.assertIn("the comment in line 1 is taken for the header", done.said)
 
     def test_a_matrix_needs_names_for_its_rows(self):
         for mark in ("", "# "):
