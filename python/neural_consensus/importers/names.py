@@ -9,6 +9,7 @@ from .program import note
 
 LONGEST = 60  # bytes, of the 64 that a topology file allows
 MOST_PLACES = 1000  # of a topology file
+EXPONENT = re.compile(r"\d(\.\d+)?[eE]\+0\d")  # as NumPy writes the number of a place
 
 
 def key_of(name: str) -> str:
@@ -23,6 +24,8 @@ class Spellings:
         self._first: dict[str, str] = {}
 
     def first(self, name: str) -> str:
+        if EXPONENT.fullmatch(name) and float(name).is_integer():
+            name = str(int(float(name)))
         return self._first.setdefault(key_of(name), name)
 
 

@@ -66,6 +66,8 @@ def _has_blanks_between_cells(head: list[str]) -> bool:
     lines = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in head  # without decimal commas
              if line.strip() and not line.startswith(SKIPPED)]
     header, *rows = [len(re.sub(r'"[^"]*"', "x", line).split()) for line in lines] or [0]
+    if not rows and head and head[0].startswith("#"):
+        rows = [header]  # the one row below a header behind a #
     # The header of a matrix has one cell more, for the unit.
     is_even = len(set(rows)) == 1 and rows[0] > 1 and header - rows[0] in (0, 1)
     return is_even and not any(map(_separator, lines)) and not _has_commas_of_comment(head)

@@ -44,6 +44,10 @@ class CommentedHeader(unittest.TestCase):
                 self.assertEqual(result(NETWORK, text, ""),
                                  result(NETWORK, "from,to,rtt_ms\n1,2,5.5\n2,3,7\n", ""))
 
+    def test_numpy_writes_the_numbers_of_places_with_an_exponent(self):
+        self.assertEqual(result(NETWORK, "# from to rtt_ms\n0.000e+00 1.200e+01 5.500e+00\n", ""),
+                         result(NETWORK, "from,to,rtt_ms\n0,12,5.5\n", ""))
+
     def test_the_hash_may_be_a_cell(self):
         for text, clean, options in [
                 ("#,from,to,rtt_ms\n1,hill,lake,5\n", "from,to,rtt_ms\nhill,lake,5\n", ""),
