@@ -86,12 +86,50 @@ TEST(TextTable, IsTheSameHoweverItIsSaved)
         {"rows cut short", "name,value,note\na,1.5\nb,20,x\n"},
         {"comments", "# mine, all\nname,value,note\na,1.5, # first\nb,20,x# second\n"},
         {"comments behind rows cut short", "name,value,note\na,1.5 # slow, but cheap\nb,20,x\n"},
+        {"a header behind #", "# name,value,note\na,1.5,\nb,20,x\n"},
+        {"the same among comments", "# mine, all, 3\n##name;value;note\n# ---\n\na;1.5;\nb;20;x\n"},
+        {"the same with blanks", "# name value note\na 1.5 \"\"\nb 20 x\n"},
+        {"the same in quotes", "\"# name\",\"value\",\"note\"\na,1.5,\nb,20,x\n"},
+        {"the same filled up", "My table,,,\n# name,value,note,\na,1.5,,\nb,20,x,\n"},
+        {"an older header behind #", "# name,note,value\n" + PLAIN},
+        {"the same and a title", "# name,note,value\nTable 2 here\n" + PLAIN},
+        {"a comment with a quote", "# \"3 disks, name\n" + PLAIN},
         {"a title", "My table\n\nname,value,note\na,1.5,\nb,20,x\n"},
         {"a title in a spreadsheet", "My table;;\nname;value;note\na;1.5;\nb;20;x\n"},
     };
     for (const auto& [form, text] : forms)
     {
         EXPECT_EQ(Read(text), CLEAN) << form;
+    }
+}
+
+TEST(TextTable, TakesAHeaderBehindAHashWithAnotherSeparatorThanItsNumbers)
+{
+    for (const char* text : {"# name,value\n1 2.5\n", "# name value\n1,2.5\n"})
+    {
+        EXPECT_EQ(Read(text), (Rows{{"name", "value"}, {"1", "2.5"}})) << text;
+    }
+}
+
+TEST(TextTable, KeepsDecimalCommasBelowAHeaderBehindAHash)
+{
+    EXPECT_EQ(Read("# name;value\n1,5;2,5\n"), (Rows{{"name", "value"}, {"1,5", "2,5"}}));
+}
+
+TEST(TextTable, NamesACommentThatMayBeTheHeader)
+{
+    const std::string advice = "values in the first row, expected a header: remove the # in line ";
+    const std::pair<std::string, std::string> table[] = {
+        {"# name,value,note\na,1\n", "t.csv:2: " + advice + "1 if that is one"},
+        {"# name of the value\n1 2\n3 4\n", "t.csv:3: " + advice + "1 if that is one"},
+        {"# name,value,note\n# name,note,value\na,1,2\n",
+         "t.csv:3: " + advice + "2 if that is one"},
+        {"# measured in May, by Ann\na,1\n", "no header on line 2"},
+        {"# name,value\nnmae,value\na,1\n", "no header on line 2"},
+    };
+    for (const auto& [text, message] : table)
+    {
+        EXPECT_EQ(Read(text), Rows{{message}}) << text;
     }
 }
 

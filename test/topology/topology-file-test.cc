@@ -1,5 +1,6 @@
 #include "support/net-fixture.h"
 #include "topology/topology-file.h"
+#include "topology/topology-parser.h"
 
 #include <cstdint>
 #include <cstdio>
@@ -236,6 +237,8 @@ TEST(TopologyFiles, MeanTheSameInEveryFormInWhichPeopleHaveThem)
         "from,to,delay (ms),rate_mbps,loss [%]\n1,core,5,10,1\n2,core,0.5,,\n",
         ",from,to,delay,rate,loss\n0,1,core,5ms,10Mbps,0.01\n1,2,core,0.5ms,,\n",
         EDGES + "1,core,5ms,10Mbps,0.01 # fast\n2,core,0.5ms # slow, but cheap\n",
+        "# " + EDGES + "1,core,5ms,10Mbps,0.01\n2,core,0.5ms,,\n",
+        EDGES + "1.000000e+00,core,5ms,10Mbps,0.01\n2E+00,core,0.5ms,,\n",
         EDGES + "Server-1,core,5ms,10Mbps,0.01\n2,core,0.5ms,,\n",
     };
     for (const std::string& text : links)
@@ -271,6 +274,16 @@ TEST(TopologyFiles, MeanTheSameInEveryFormInWhichPeopleHaveThem)
             << text;
         EXPECT_TRUE(file.gaps.empty()) << text;
     }
+}
+
+TEST(TopologyFiles, HaveANoteIfAServerIsWrittenWithADecimalPoint)
+{
+    std::istringstream in(EDGES + "1.0,2.0,5ms,,\n");
+    TopologyParser parser(in, "net.csv", 2, 0);
+    EXPECT_FALSE(parser.Parse().NamesHosts());
+    EXPECT_EQ(
+        parser.Notes(),
+        std::vector<std::string>{"1.0 is taken for the name of a place: write 1 for server 1"});
 }
 
 TEST(TopologyFiles, HaveNoPlaceForTheAveragesOfASpreadsheet)

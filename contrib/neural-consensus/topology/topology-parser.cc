@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cctype>
 #include <chrono>
+#include <cmath>
 #include <stdexcept>
 
 namespace ns3
@@ -28,6 +29,16 @@ IsMatrix(const codec::TextTable::Row& header)
     };
     return header.size() > 2 && isOneOf(header[0], {"us", "ms", "s"}) &&
            isOneOf(header[1], {"one-way", "rtt"});
+}
+
+/** @return the digits of a whole number that NumPy has written as 1.20e+01, or else the name */
+std::string
+WithoutExponent(const std::string& name)
+{
+    const bool hasExponent = codec::LowerCase(name).find("e+0") != std::string::npos;
+    const double number = hasExponent ? codec::ParseNumber(name).value_or(-1) : -1;
+    const bool isWhole = number >= 0 && number < 1e10 && number == std::floor(number);
+    return isWhole ? std::to_string(static_cast<uint64_t>(number)) : name;
 }
 
 } // namespace
@@ -113,7 +124,7 @@ TopologyParser::Next(Row& row)
 std::string
 TopologyParser::Canonical(const std::string& text) const
 {
-    std::string name = codec::Composed(text);
+    std::string name = WithoutExponent(codec::Composed(text));
     const std::string lower = codec::LowerCase(name);
     for (const bool server : {true, false})
     {
@@ -294,6 +305,10 @@ TopologyParser::Parse()
                 ", expected all of 1 to " + std::to_string(m_servers) +
                 (id == 1 ? " or " + names : ", " + names + ", or " + fewer));
         }
+    }
+    if (!m_file.NamesHosts() && m_places.count(KeyOf("1.0")) > 0)
+    {
+        m_notes.emplace_back("1.0 is taken for the name of a place: write 1 for server 1");
     }
     m_file.isWindows1252 = m_lines.IsWindows1252();
     return std::move(m_file);

@@ -71,6 +71,12 @@ TEST(LifeFile, TakesLateTimersOfWatchHostsForPauses)
               "750+250, of 1500");
 }
 
+TEST(LifeFile, MayHaveItsHeaderBehindAHash)
+{
+    EXPECT_EQ(Told("# of one day, by Ann\n# start_s pause_s\n1 0.5\n3 0.25\n"),
+              Told("start_s,pause_s\n1,0.5\n3,0.25\n"));
+}
+
 TEST(LifeFile, SaysWhatIsWrong)
 {
     const std::pair<const char*, const char*> cases[] = {

@@ -210,6 +210,8 @@ TEST_F(ReplayDetectors, TakesTimesOfLevelsAsTheRecordingMayHaveThem)
     for (const char* const times : {"2024-05-31 12:00:01.5\n",
                                     "time_s # those of suspicions.csv\n\"1717156801.5\"\n",
                                     "time_ms\n1717156801500\n",
+                                    "# time_ms\n# of one day\n1717156801500\n",
+                                    "# time_ms\ntime_s\n1717156801.5\n",
                                     "1717156801,5\n",
                                     "1717156801500 ms\n"})
     {

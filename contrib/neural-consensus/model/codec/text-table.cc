@@ -89,6 +89,21 @@ DropEmptyEnd(TextTable::Row& row, std::size_t least)
     }
 }
 
+/** @return whether a cell begins like a number, a quantity or a date */
+bool
+IsNumeric(std::string_view cell)
+{
+    const std::size_t first = cell.find_first_not_of("+-.");
+    return first != std::string_view::npos && IsDigit(cell[first]);
+}
+
+/** @return the text behind the # that begins it, or else all of it */
+std::string_view
+Uncommented(std::string_view text)
+{
+    return Trimmed(text.substr(std::min(text.find_first_not_of('#'), text.size())));
+}
+
 } // namespace
 
 std::string
@@ -162,6 +177,7 @@ bool
 TextTable::ReadHeader(const std::function<bool(const Row&)>& isHeader, Row& header)
 {
     char given = '\0';
+    bool hasValues = false;
     for (std::string_view line; m_lines.Number() <= MOST_TITLES && m_lines.Next(line);)
     {
         if (LowerCase(line.substr(0, DIRECTIVE.size())) == DIRECTIVE &&
@@ -171,6 +187,15 @@ TextTable::ReadHeader(const std::function<bool(const Row&)>& isHeader, Row& head
             continue;
         }
         m_separator = given != '\0' ? given : SeparatorOf(line);
+        if (Trimmed(line).substr(0, 1) == "#")
+        {
+            ReadComment(Uncommented(Trimmed(line)), isHeader);
+        }
+        else if (m_separator == ',' && !m_commented.empty() && m_commented[0].separator != BLANKS &&
+                 line.find(m_commented[0].separator) != std::string_view::npos)
+        {
+            m_separator = m_commented[0].separator; // the row has more decimal commas than those
+        }
         try
         {
             Split(line, header);
@@ -179,21 +204,78 @@ TextTable::ReadHeader(const std::function<bool(const Row&)>& isHeader, Row& head
         {
             return false; // quotes as no table has them
         }
+        const Row cells = header;
         DropEmptyEnd(header, 0);
+        if (!header.empty() && !isHeader(header))
+        {
+            header[0] = Uncommented(header[0]); // a spreadsheet has put the # into quotes
+        }
         if (!header.empty() && isHeader(header))
         {
             m_columns = header.size();
             return true;
         }
+        if (FitsComment(cells))
+        {
+            header.assign(m_commented[0].cells.begin(), m_commented[0].cells.end());
+            m_columns = header.size();
+            m_lines.Again();
+            return true;
+        }
+        hasValues = hasValues || std::any_of(cells.begin(), cells.end(), &IsNumeric);
         const auto filled = std::count_if(header.begin(), header.end(), [](std::string_view cell) {
             return !cell.empty();
         });
         if (filled > 1 && m_separator != BLANKS) // a title may have several words
         {
-            return false;
+            break;
         }
     }
+    if (hasValues && !m_commented.empty())
+    {
+        m_lines.Refuse("values in the first row, expected a header: remove the # in line " +
+                       std::to_string(m_commented.back().line) + " if that is one");
+    }
     return false;
+}
+
+/** Keeps a comment if it has the columns of a header, and other ones than the last such comment. */
+void
+TextTable::ReadComment(std::string_view text, const std::function<bool(const Row&)>& isHeader)
+{
+    Row row;
+    try
+    {
+        Split(text, row);
+    }
+    catch (const std::runtime_error&)
+    {
+        return; // a comment may have any quotes
+    }
+    DropEmptyEnd(row, 0);
+    const std::vector<std::string> cells(row.begin(), row.end());
+    if (!row.empty() && isHeader(row) && (m_commented.empty() || m_commented.back().cells != cells))
+    {
+        m_commented.push_back({cells, m_separator, m_lines.Number()});
+    }
+}
+
+/** @return whether a row has values for the columns of the one header among the comments */
+bool
+TextTable::FitsComment(const Row& row) const
+{
+    if (m_commented.size() != 1)
+    {
+        return false;
+    }
+    const std::size_t columns = m_commented[0].cells.size();
+    Row cells = row;
+    DropEmptyEnd(cells, columns);
+    const auto numbers =
+        static_cast<std::size_t>(std::count_if(row.begin(), row.end(), &IsNumeric));
+    // A title may have a number, and as many words as the header has cells.
+    const bool mayBeTitle = m_separator == BLANKS && m_commented[0].separator != BLANKS;
+    return cells.size() == columns && numbers >= (mayBeTitle ? columns : 1);
 }
 
 bool

@@ -30,10 +30,12 @@ class TextTable
     explicit TextTable(TextLines& lines);
 
     /**
-     * Reads the header. Titles may stand above it: rows with a single cell.
+     * Reads the header. Titles may stand above it: rows with a single cell. It may stand behind a
+     * #, as numpy.savetxt() writes it, if a row with numbers and as many cells follows.
      * @param isHeader whether a row is it
      * @param header set to its cells, without empty ones at its end
      * @return false where the first row that is no title is no header either, or there is none
+     * @throws std::runtime_error where a comment may be the header, but that is not certain
      */
     bool ReadHeader(const std::function<bool(const Row&)>& isHeader, Row& header);
 
@@ -55,6 +57,16 @@ class TextTable
     std::string WithPoint(std::string_view cell);
 
   private:
+    /** A comment above the table that has the columns of a header. */
+    struct CommentedHeader
+    {
+        std::vector<std::string> cells;
+        char separator{','};
+        std::size_t line{0};
+    };
+
+    void ReadComment(std::string_view text, const std::function<bool(const Row&)>& isHeader);
+    bool FitsComment(const Row& row) const;
     bool IsEnd(char c) const;
     bool IsComment(std::string_view line, std::size_t at);
     void Split(std::string_view line, Row& row);
@@ -67,6 +79,7 @@ class TextTable
     char m_decimal{'\0'};       //!< the mark in numbers so far
     bool m_mayHideCells{false}; //!< whether the comment behind the row read last may be more cells
     std::string m_cells;        //!< of that row, where they were in quotes
+    std::vector<CommentedHeader> m_commented;
 };
 
 /** @return the text with small letters in place of capital ones, as far as they are ASCII */

@@ -176,6 +176,13 @@ ReadTimes(const std::string& path)
     bool hasHeader = false;
     for (std::string_view line; lines.Next(line);)
     {
+        const std::size_t comment = line.find_first_not_of("# ");
+        if (times.empty() && !hasHeader && line.substr(0, 1) == "#" && comment < line.size())
+        {
+            // As numpy.savetxt() writes a header.
+            const codec::TableColumns header({codec::Trimmed(line.substr(comment))}, {"time_s"});
+            unit = header.AreThere() ? header.Unit(0) : unit;
+        }
         line = codec::Trimmed(line.substr(0, line.find('#')));
         if (line.size() > 1 && line.front() == '"' && line.back() == '"')
         {

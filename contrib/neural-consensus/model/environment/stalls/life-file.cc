@@ -85,7 +85,12 @@ class LifeTable
   private:
     codec::TableColumns FindColumns()
     {
-        m_table.ReadHeader([](const auto& header) { return header.size() > 1; }, m_row);
+        const auto isHeader = [](const auto& header) {
+            return codec::TableColumns(header, OF_WATCH_HOSTS).AreThere() ||
+                   codec::TableColumns(header, OF_PAUSES, {OF_PAUSES[YOUNG], OF_PAUSES[OLD]})
+                       .AreThere();
+        };
+        m_table.ReadHeader(isHeader, m_row);
         m_names =
             codec::TableColumns(m_row, OF_WATCH_HOSTS).AreThere() ? &OF_WATCH_HOSTS : &OF_PAUSES;
         codec::TableColumns columns(m_row, *m_names, {OF_PAUSES[YOUNG], OF_PAUSES[OLD]});
