@@ -5,6 +5,7 @@
 #include "programs/scenario/error-models.h"
 #include "support/temporary-folder.h"
 
+#include "ns3/config.h"
 #include "ns3/udp-socket-factory.h"
 
 #include <set>
@@ -19,7 +20,7 @@ namespace
 constexpr const char* TENTH_OF_PACKETS =
     "ns3::RateErrorModel[ErrorRate=0.1|ErrorUnit=ERROR_UNIT_PACKET]";
 
-/** Host 1 sends numbered datagrams to host 2, which are all there or gone when the run ends. */
+/** Host 1 sends numbered datagrams to host 2, from 2 s to 5 s. */
 class LostPackets : public AdoptedTest
 {
   protected:
@@ -59,7 +60,7 @@ class LostPackets : public AdoptedTest
                     network->SocketAddressOf(2, PORT));
             });
         }
-        RunUntil(Seconds(8));
+        RunUntil(m_end);
         captures.WriteFlowMonitor();
 
         Counts counts{SENT - arrived.size()};
@@ -104,6 +105,7 @@ class LostPackets : public AdoptedTest
         return ConsensusTopology::Adopt(BuildUserNetwork(kind, 3));
     }
 
+    Time m_end{Seconds(8)}; //!< of the run
     const std::vector<std::string> m_faults{"partition@3s+1s:node=1",
                                             "omission@3s+1s:node=1,loss=0.5",
                                             "host-crash@3s+1s:node=1",
@@ -157,6 +159,55 @@ TEST_F(LostPackets, OfFaultsOnNetworksOfTheUser)
             FaultInjectorHelper().InstallFault(topology.Servers(), fault);
             ExpectAgreement(Send(topology));
         }
+    }
+}
+
+TEST_F(LostPackets, AreNotThoseThatAFaultDelays)
+{
+    m_end = Seconds(20);
+    for (const std::string name : {"lan", "csma", "star", "own csma", "own switch"})
+    {
+        SCOPED_TRACE(name);
+        const bool isOwn = name.rfind("own ", 0) == 0;
+        const ConsensusTopology topology =
+            isOwn ? Adopted(name.substr(4)) : BuildTopology(Built(name));
+        FaultInjectorHelper().InstallFault(topology.Servers(),
+                                           "slow-link@3s:node=1,delay=30s,jitter=0s");
+        const Counts counts = Send(topology);
+        EXPECT_GT(counts.missing, 100U);
+        EXPECT_EQ(counts.lostInFlowMonitor, counts.dropLines);
+    }
+}
+
+TEST_F(LostPackets, AreNotThoseThatWaitForAThinOrLongLink)
+{
+    m_end = Seconds(20);
+    for (const auto& [attribute, value] :
+         {std::pair("DataRate", "2kbps"), std::pair("Delay", "30s")})
+    {
+        SCOPED_TRACE(attribute);
+        const ConsensusTopology topology = Adopted("full-mesh");
+        Config::SetFailSafe(std::string("/NodeList/*/DeviceList/*/") + attribute,
+                            StringValue(value));
+        Config::SetFailSafe(std::string("/ChannelList/*/") + attribute, StringValue(value));
+        const Counts counts = Send(topology);
+        EXPECT_GT(counts.missing, counts.dropLines + 50);
+        EXPECT_EQ(counts.lostInFlowMonitor, counts.dropLines);
+    }
+}
+
+TEST_F(LostPackets, AreThoseOverTenSecondsLateWhereDropsMayHaveNoTrace)
+{
+    m_end = Seconds(20);
+    for (const char* kind : {"wifi", "ipv6", "lte"})
+    {
+        SCOPED_TRACE(kind);
+        const ConsensusTopology topology = Adopted(kind);
+        FaultInjectorHelper().InstallFault(topology.Servers(),
+                                           "slow-link@3s:node=1,delay=30s,jitter=0s");
+        const Counts counts = Send(topology);
+        EXPECT_GT(counts.missing, 100U);
+        EXPECT_EQ(counts.lostInFlowMonitor, counts.missing);
     }
 }
 

@@ -124,6 +124,7 @@ ClusterFlowProbe::Install(const ConsensusTopology& topology)
         probe->Watch<Ipv4L3Protocol, Ipv4Header>(*node, ipv4, hosts.count(*node) > 0);
         probe->Watch<Ipv6L3Protocol, Ipv6Header>(*node, ipv6, hosts.count(*node) > 0);
         WatchDrops(*node, [probe](const PacketDrop& drop) { probe->OnDrop(drop); });
+        probe->m_seesAllDrops = probe->m_seesAllDrops && TracesAllDrops(*node);
     }
     Simulator::ScheduleDestroy([monitor] { monitor->Dispose(); });
     return probe;
@@ -272,7 +273,7 @@ ClusterFlowProbe::GetMonitor()
 void
 ClusterFlowProbe::CountOverdue()
 {
-    GetMonitor()->CheckForLostPackets(m_maxPerHopDelay);
+    GetMonitor()->CheckForLostPackets(m_seesAllDrops ? Time::Max() : m_maxPerHopDelay);
 }
 
 } // namespace ns3

@@ -33,7 +33,10 @@ class ClusterFlowProbe : public FlowProbe
     /** @return the monitor, after it has counted all drops until now */
     Ptr<FlowMonitor> GetMonitor();
 
-    /** Also counts the packets that no drop explains, if they are older than MaxPerHopDelay. */
+    /**
+     * Where a node may drop packets without a trace, also counts those that are older than
+     * MaxPerHopDelay. Elsewhere they are still under way.
+     */
     void CountOverdue();
 
   private:
@@ -56,6 +59,7 @@ class ClusterFlowProbe : public FlowProbe
     void CountIfDropped(uint64_t serial);
 
     Time m_maxPerHopDelay;                 //!< of the monitor, as the user has set it
+    bool m_seesAllDrops{true};             //!< whether all nodes trace theirs
     std::map<uint64_t, Pending> m_pending; //!< by the serial number in the packet's tag
 };
 

@@ -22,6 +22,9 @@
 #include "ns3/wifi-net-device.h"
 #endif
 
+#include <set>
+#include <string>
+
 namespace ns3
 {
 
@@ -273,6 +276,25 @@ WatchDrops(Ptr<Node> node, const DropListener& duringRun)
     WatchIpDrops<Ipv6L3Protocol, Ipv6, Ipv6Header>(node, listener);
     WatchArpDrops(node, listener);
     WatchAdoptedHostDrops(node, listener);
+}
+
+bool
+TracesAllDrops(Ptr<Node> node)
+{
+    static const std::set<std::string> wired{"ns3::BridgeNetDevice",
+                                             "ns3::CsmaNetDevice",
+                                             "ns3::LoopbackNetDevice",
+                                             "ns3::PointToPointNetDevice",
+                                             "ns3::SimpleNetDevice"};
+    for (uint32_t i = 0; i < node->GetNDevices(); ++i)
+    {
+        if (wired.count(node->GetDevice(i)->GetInstanceTypeId().GetName()) == 0)
+        {
+            return false;
+        }
+    }
+    const auto ipv6 = node->GetObject<Ipv6>();
+    return !ipv6 || ipv6->GetNInterfaces() <= 1; // the first is the loopback interface
 }
 
 } // namespace ns3

@@ -29,6 +29,12 @@ struct PacketDrop
  */
 void WatchDrops(Ptr<Node> node, const std::function<void(const PacketDrop&)>& listener);
 
+/**
+ * @return whether WatchDrops() misses none of a node's drops. Radios and IPv6's neighbour discovery
+ *         lose packets without a trace, and unknown devices may do so.
+ */
+bool TracesAllDrops(Ptr<Node> node);
+
 } // namespace ns3
 
 #endif /* PACKET_DROPS_H */
