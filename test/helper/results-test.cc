@@ -184,6 +184,42 @@ TEST_F(Results, AChainThatStopsBeforeTheSimulatorHasNotHalted)
     EXPECT_GT(Summary("run")["tendermint"]["least_margin"], 0.3);
 }
 
+TEST_F(Results, AClientThatIsStoppedGivesUpOnlyTheRequestsThatTimedOut)
+{
+    // The one request of a closed loop is open at any time, and is given up after 5 s.
+    for (const auto& [outage, givenUp] : {std::pair("", 0), std::pair("pause@4s+60s", 1)})
+    {
+        SCOPED_TRACE(outage);
+        const NodeContainer hosts = BuildUserNetwork("star", 4);
+        const NodeContainer servers = Some(hosts, {0, 1, 2});
+        RaftHelper raft;
+        raft.InstallServers(servers);
+        ApplicationContainer client = raft.InstallClients(hosts.Get(3), servers);
+        client.Get(0)->SetAttribute("ClosedLoop", BooleanValue(true));
+        client.Get(0)->SetAttribute("ThinkTime", TimeValue(Time(0)));
+        client.Stop(Seconds(10));
+        for (uint32_t id = 1; givenUp > 0 && id <= 3; ++id)
+        {
+            FaultInjectorHelper().InstallFault(servers, outage + (":node=" + std::to_string(id)));
+        }
+        ConsensusResultsHelper(m_folder / "run")
+            .Enable("brief")
+            .Install(ConsensusTopology::Adopt(servers, hosts.Get(3)));
+        RunUntil(Seconds(20));
+        testing::internal::CaptureStdout();
+        Simulator::Destroy();
+        const std::string brief = testing::internal::GetCapturedStdout();
+
+        const std::string counts = givenUp > 0 ? "1 GIVEN UP, 1 under way." : "1 under way.";
+        EXPECT_NE(brief.find("answered, " + counts), std::string::npos) << brief;
+        const nlohmann::json clients = Summary("run")["clients"];
+        EXPECT_EQ(clients["availability"] == 1, givenUp == 0);
+        EXPECT_LE(clients["latency_s"]["max"], 5) << "a stopped client does not wait";
+        TearDown();
+        SetUp();
+    }
+}
+
 TEST_F(Results, AProgramPrintsAllTablesIntoAPipeUnlessItAsksForTheBriefForm)
 {
     for (const auto& [option, words] :

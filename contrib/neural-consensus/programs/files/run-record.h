@@ -74,9 +74,10 @@ struct LeaderCommits
 struct RequestRecord
 {
     detection::Nanos call{};   //!< when it was made
-    detection::Nanos waited{}; //!< until its answer, or until it was given up
+    detection::Nanos waited{}; //!< until its answer, or until it was given up or cut off
     bool isAnswered{false};
     bool isWrite{false};
+    bool isCutOff{false}; //!< still under way when its client stopped
 };
 
 /** A server found a proof against another one. */

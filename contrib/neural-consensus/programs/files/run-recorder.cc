@@ -257,8 +257,11 @@ void
 RunRecorder::OnOperation(const ClientOperation& operation)
 {
     const Time end = operation.known ? operation.ret : Simulator::Now();
-    m_record.requests.Add(
-        {ToNanos(operation.call), ToNanos(end - operation.call), operation.known, operation.put});
+    m_record.requests.Add({ToNanos(operation.call),
+                           ToNanos(end - operation.call),
+                           operation.known,
+                           operation.put,
+                           operation.cutOff});
     if (m_files.keepsOperations && operation.call >= WarmUpEnd())
     {
         m_record.operations.push_back(operation);

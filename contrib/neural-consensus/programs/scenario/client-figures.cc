@@ -4,6 +4,8 @@
 #include "cluster-outages.h"
 #include "model/environment/host/nanos.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 
@@ -54,9 +56,11 @@ MeasureClients(const RunRecord& record,
         }
         ++figures.operations;
         figures.answered += request.isAnswered ? 1 : 0;
-        const bool isOpen = !request.isAnswered && request.call + request.waited >= end;
+        const bool isOpen =
+            !request.isAnswered && (request.isCutOff || request.call + request.waited >= end);
         figures.underWay += isOpen ? 1 : 0;
-        const faults::Nanos waited = isOpen ? end - request.call : request.waited;
+        const faults::Nanos waited =
+            isOpen ? std::min(request.waited, end - request.call) : request.waited;
         if (request.call < from || (isOpen && waited <= longest))
         {
             return;

@@ -18,13 +18,13 @@ struct ClientFigures
 {
     uint64_t operations{0};
     uint64_t answered{0};
-    uint64_t underWay{0};               //!< when the run ended
+    uint64_t underWay{0};               //!< when the run ended, or their client stopped
     std::optional<double> availability; //!< share of the requests that ended which were answered
     std::optional<double> lostShare;    //!< of the time, by requests that wait over the limit
     LatencyRecord latencies;            //!< of one without an answer, for how long it waited
 };
 
-/** A request that the end of the run cuts off before the latency limit is left out. */
+/** A request that is cut off under way before the latency limit is left out. */
 ClientFigures MeasureClients(const RunRecord& record,
                              const faults::FaultLog& log,
                              const RunSpan& span,

@@ -197,7 +197,9 @@ RaftClientApplication::End(uint64_t request)
     NS_LOG_STATIC_TEMPLATE_DEFINE("RaftClientApplication");
     NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " client " << m_clientId
                            << (operation.put ? " put " : " get ") << operation.key
-                           << (operation.known ? ": answered after " : ": given up after ")
+                           << (operation.known    ? ": answered after "
+                               : operation.cutOff ? ": still under way after "
+                                                  : ": given up after ")
                            << (Simulator::Now() - operation.call).As(Time::MS) << " and "
                            << operation.tries << " tries");
     m_operationTrace(operation);

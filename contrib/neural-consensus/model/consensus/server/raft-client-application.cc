@@ -191,6 +191,10 @@ RaftClientApplication::Finish()
     m_nextShift.Cancel();
     m_nextProbes.Cancel();
     m_registration.Cancel();
+    for (auto& [request, pending] : m_pending)
+    {
+        pending.operation.cutOff = true;
+    }
     GiveUp();
 }
 

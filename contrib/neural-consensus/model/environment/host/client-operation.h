@@ -21,6 +21,7 @@ struct ClientOperation
     Time ret;            //!< when the answer came; only if `known`
     bool known{false};   //!< whether the outcome is known
     uint32_t tries{0};   //!< times it was sent
+    bool cutOff{false};  //!< whether it was still under way when its client stopped
 };
 
 } // namespace ns3
