@@ -95,6 +95,29 @@ TEST_F(StallingCluster, AReplayOfTheHeartbeatsWithTheirHeapSuspectsSooner)
     EXPECT_LT(timeWith("vitals"), 0.8 * timeWith("witness"));
 }
 
+TEST_F(StallingCluster, AServerThatHasLeakedIsSuspectedWithinASecondOfEachCrash)
+{
+    const std::string leak = "s+30s:node=1,resource=heap,outcome=crash,down=3s";
+    const std::string plan = "--nodes=4 --clients=0 --warm-up=2min --duration=100s "
+                             "--detector=neural:classes=0 --fault=degrade@5" +
+                             leak + " --fault=degrade@45" + leak +
+                             " --fault=process-crash@90s+3s:node=1 ";
+    for (const char* options : {"--RngRun=2", "--RngRun=5 --topology=wan", "--profile=core"})
+    {
+        const auto summary = Run(plan + options);
+        EXPECT_EQ(summary["detectors"]["neural"]["outages"], 3) << options;
+        for (const auto& fault : summary["faults"])
+        {
+            if (fault["kind"] == "process-crash")
+            {
+                const auto& suspected = fault["suspected"]["neural"];
+                ASSERT_EQ(suspected["noticed"], 3) << options << ", " << fault["start_s"];
+                EXPECT_LT(suspected["median_s"], 1) << options << ", " << fault["start_s"];
+            }
+        }
+    }
+}
+
 TEST_F(StallingCluster, ClientsLoseLessWhereTheLeaderTransfersBeforeItsPause)
 {
     const auto lostWith = [this](const std::string& policy) {

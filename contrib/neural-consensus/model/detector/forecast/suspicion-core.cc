@@ -17,10 +17,6 @@ namespace
 using detection::PeerArrival;
 using detection::Reason;
 
-// The longest wait is a multiple of the longest silence on record, but at least some periods.
-constexpr float LONGEST_WAIT_FACTOR = 1.5F;
-constexpr float LONGEST_WAIT_PERIODS = 9;
-constexpr float LONGEST_WAIT_PERIODS_OF_NEW_PATH = 45;
 constexpr float PERIODS_BEFORE_FIRST_HEARTBEAT = 20;
 
 /** Shares of the false-positive target in a cluster. Many silences mislead both rules at once. */
@@ -93,6 +89,7 @@ SuspicionCore::Watch(uint32_t id, Nanos now)
         FalsePositiveCost(target * (IsTogether() ? SHARE_ALONE : 1), m_config.period),
         EvidenceThreshold({target * SHARE_TOGETHER, m_config.period, m_terms, m_leastSurprise}),
         RoundTripRecord(),
+        LongestWait(m_config.period),
         std::count(m_reported.begin(), m_reported.end(), id) > 0};
     Peer& peer = m_peers.try_emplace(id, fresh).first->second;
     peer.state = State();
@@ -119,6 +116,7 @@ SuspicionCore::OnHeartbeat(const PeerArrival& heartbeat)
     const bool restarted = !std::exchange(state.wasHeard, true) || order == Order::RESTART;
     const std::optional<Silence> silence = m_paths->Add(delivered, m_config.period, restarted);
     const PathRecord& path = m_paths->PathOf(heartbeat.peer);
+    peer.longestWait.Add(heartbeat, silence);
     if (silence && !silence->isFailure)
     {
         peer.cost.Add(path.Age(), silence->length, state.outlook.GetWaits(), silence->lateness);
@@ -271,11 +269,8 @@ SuspicionCore::ChooseDeadline(const Peer& peer, const PeerArrival& heartbeat) co
     const double cost = m_config.fixedCost ? *m_config.fixedCost : peer.cost.For(state.outlook);
     const Nanos forecast = std::max(soonest, state.due + Span(state.outlook.Find(cost).chosen));
 
-    const double youthPeriods =
-        peer.cost.Youth() * (LONGEST_WAIT_PERIODS_OF_NEW_PATH - LONGEST_WAIT_PERIODS);
     const double periods =
-        std::max<double>(LONGEST_WAIT_PERIODS + youthPeriods,
-                         LONGEST_WAIT_FACTOR * m_paths->PathOf(heartbeat.peer).LongestSilence());
+        peer.longestWait.Periods(m_paths->PathOf(heartbeat.peer), peer.cost.Youth());
     const Nanos longest = std::max(soonest, now - heartbeat.waited + Span(periods));
     if (longest < forecast && !m_config.fixedCost)
     {

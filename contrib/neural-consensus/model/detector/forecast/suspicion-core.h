@@ -5,6 +5,7 @@
 #include "evidence-threshold.h"
 #include "false-positive-cost.h"
 #include "forecaster.h"
+#include "longest-wait.h"
 #include "observer-record.h"
 #include "round-trip-record.h"
 
@@ -153,6 +154,7 @@ class SuspicionCore
         FalsePositiveCost cost;
         EvidenceThreshold threshold;
         RoundTripRecord roundTrips;
+        LongestWait longestWait;
         bool isReported{false};         //!< whether this observer tells its doubts of the peer
         Nanos newsPaidAt{Nanos::min()}; //!< when the news so far will have fitted their rate
         std::map<uint32_t, Nanos> refutedUntil{}; //!< by observer: when its errors are forgotten
