@@ -40,6 +40,7 @@ Clients::BePatient()
     m_plan.timeout = std::chrono::seconds(1);
     m_plan.maxAttempts = UINT32_MAX;
     m_plan.followRedirects = true;
+    m_isPatient = true;
 }
 
 void
@@ -341,9 +342,9 @@ ServerId
 Clients::AnotherServer(ServerId but)
 {
     const auto size = static_cast<ServerId>(m_cluster.GetSize());
-    if (size == 1)
+    if (size == 1 || m_isPatient)
     {
-        return 1;
+        return but % size + 1; // by chance, it could ask only removed servers until the test ends
     }
     const auto drawn = static_cast<ServerId>(1 + Below(size - 1));
     return drawn < but ? drawn : drawn + 1;

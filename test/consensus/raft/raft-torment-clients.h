@@ -164,6 +164,7 @@ class Clients : public ClusterWatcher
     ClientPlan m_plan;
     std::mt19937_64 m_random;
     bool m_running{false};
+    bool m_isPatient{false};
     std::vector<Client> m_clients;
     std::map<uint64_t, Call> m_calls;
     uint64_t m_lastCall{0};
