@@ -64,6 +64,7 @@ DocumentedSources()
         NC_SOURCE(raft, "Step", RaftApplication::StepCallback),
         NC_SOURCE(raft, "Action", RaftApplication::ActionCallback),
         NC_SOURCE(raft, "Membership", ConsensusServer::MembershipCallback),
+        NC_SOURCE(raft, "FailedTransfer", RaftApplication::FailedTransferCallback),
         NC_SOURCE(raft, "Term", TracedValueCallback::Uint32),
         NC_SOURCE(raft, "Leader", TracedValueCallback::Uint32),
         NC_SOURCE(tendermint, "Transition", TendermintApplication::TransitionCallback),

@@ -211,7 +211,9 @@ Cluster::Transmit(Message message)
         Note(std::to_string(message.from) + " votes for " + std::to_string(message.to) +
              " in term " + std::to_string(message.term));
     }
-    const bool cut = m_cuts.count({message.from, message.to}) > 0;
+    const bool cut =
+        m_cuts.count({message.from, message.to}) > 0 ||
+        (append && !append->entries.empty() && m_losingEntries.count(message.from) > 0);
     for (const Duration delay : DrawArrivals())
     {
         if (!cut)

@@ -112,6 +112,13 @@ Cluster::StepWith(ServerId id, decltype(Event::what) what)
 void
 Cluster::Handle(ServerId id, const Update& update)
 {
+    if (const auto& failed = update.failedTransfer)
+    {
+        ++m_tally.failedTransfers;
+        m_tally.resignations += failed->stepsDown ? 1 : 0;
+        Note(std::to_string(id) + " fails to transfer to " + std::to_string(failed->target) +
+             (failed->stepsDown ? " and steps down" : ""));
+    }
     NoteRoles(id, update);
     for (const Action& action : update.actions)
     {

@@ -121,8 +121,15 @@ Cluster::SetCut(ServerId from, ServerId to, bool cut)
 }
 
 void
+Cluster::LoseEntriesOf(ServerId id)
+{
+    m_losingEntries.insert(id);
+}
+
+void
 Cluster::HealAll()
 {
+    m_losingEntries.clear();
     m_cuts.clear();
 }
 

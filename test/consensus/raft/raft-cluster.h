@@ -60,6 +60,8 @@ struct ClusterTally
     uint64_t turns{0};      //!< candidacies by an order of successors
     uint64_t wrongOrders{0};
     uint64_t actions{0}; //!< of leaders, because of what is thought of somebody
+    uint64_t failedTransfers{0};
+    uint64_t resignations{0}; //!< of leaders whose transfers have failed
     uint64_t crashes{0};
     uint64_t tornWrites{0}; //!< crashes that left a part of a write, neither none nor all of it
     uint64_t stalls{0};
@@ -131,6 +133,8 @@ class Cluster
     bool IsUp(ServerId id) const;
     /** Loses (or no longer loses) what is sent from one server to another. */
     void SetCut(ServerId from, ServerId to, bool cut);
+    /** Loses a server's messages with entries, as a lossy link does, but not its heartbeats. */
+    void LoseEntriesOf(ServerId id);
     void HealAll();
     void SetClockRate(ServerId id, double rate);
     void JumpClock(ServerId id, Duration by);
@@ -242,6 +246,7 @@ class Cluster
     uint64_t m_order{0};
     TimePoint m_now{};
     std::set<std::pair<ServerId, ServerId>> m_cuts;
+    std::set<ServerId> m_losingEntries;
     InvariantChecker m_checker;
     ClusterTally m_tally;
     ClusterWatcher* m_watcher{nullptr};

@@ -4,6 +4,7 @@
 import csv
 import json
 import os
+import re
 import subprocess
 import tempfile
 import unittest
@@ -143,6 +144,21 @@ class Load(unittest.TestCase):
                     f"--fault=degrade@30s+30s:node=leader,resource={resource},outcome=crash")
                 before = [row["server"] for row in leaders if float(row["time_s"]) < float(crash["start_s"])]
                 self.assertNotEqual(before[-1], crash["target"])
+
+    def test_a_lossy_leader_whose_transfers_fail_steps_down(self):
+        def run(*options):
+            brief = subprocess.run(
+                [PROGRAM, "--brief", "--stack=auto", "--warm-up=1min", "--duration=60s", "--nodes=3", *self.LINK,
+                 "--request-rate=50", "--fault=omission@20s+40s:node=leader,loss=0.05", *options],
+                check=True, capture_output=True, text=True).stdout
+            given_up = re.search(r"(\d+) GIVEN UP", brief)
+            return int(given_up[1]) if given_up else 0, " ".join(brief.split())
+
+        for seed in ("--seed=1", "--seed=3"):  # with many others, the first transfer succeeds
+            with self.subTest(seed):
+                given_up, brief = run(seed, "--act-on=neural")
+                self.assertLessEqual(given_up, run(seed)[0] / 3)
+                self.assertRegex(brief, r"\d+ failed transfers, .* 1 leader stepped down")
 
 
 if __name__ == "__main__":

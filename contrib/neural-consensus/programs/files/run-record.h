@@ -70,6 +70,14 @@ struct LeaderCommits
     uint32_t server{0};
 };
 
+/** A leader's own transfer of leadership has timed out. */
+struct FailedTransferRecord
+{
+    Time time;
+    uint32_t leader{0};
+    bool stepsDown{false};
+};
+
 /** A client's request that has ended. */
 struct RequestRecord
 {
@@ -98,6 +106,7 @@ struct RunRecord
     std::map<std::string, ReasonCounts> reasons; //!< by neural detector
     std::vector<ClassRecord> classes;
     std::vector<StandingRecord> standings;
+    std::vector<FailedTransferRecord> failedTransfers; //!< after the warm-up
     std::vector<ProofRecord> proofs;
     std::vector<ClientOperation> operations;      //!< with ChosenFiles::keepsOperations
     Spool<RequestRecord> requests;                //!< all, in the order of their ends

@@ -48,6 +48,7 @@ RunRecorder::RestartCounts()
     m_record.messages = 0;
     m_record.messageBytes = 0;
     m_record.heartbeats.clear();
+    m_record.failedTransfers.clear();
     for (auto& [detector, counts] : m_record.reasons)
     {
         counts = {};
@@ -90,6 +91,9 @@ RunRecorder::WatchServer(Ptr<ConsensusServer> server)
     ++m_servers;
     // Only of servers that sign what they say.
     server->TraceConnectWithoutContext("Proof", MakeCallback(&RunRecorder::OnProof, this));
+    // Only of simulated Raft.
+    server->TraceConnectWithoutContext("FailedTransfer",
+                                       MakeCallback(&RunRecorder::OnFailedTransfer, this));
 }
 
 void
@@ -224,6 +228,12 @@ RunRecorder::OnMessageSent(uint32_t /* from */, uint32_t to, uint32_t bytes)
         ++m_record.messages;
         m_record.messageBytes += bytes;
     }
+}
+
+void
+RunRecorder::OnFailedTransfer(uint32_t server, uint32_t /* target */, bool stepsDown)
+{
+    m_record.failedTransfers.push_back({Simulator::Now(), server, stepsDown});
 }
 
 void

@@ -83,6 +83,7 @@ class RunRecorder
     void OnLife(uint32_t server, bool up);
     void OnCommit(uint32_t server, uint64_t settled);
     void OnMessageSent(uint32_t from, uint32_t to, uint32_t bytes);
+    void OnFailedTransfer(uint32_t server, uint32_t target, bool stepsDown);
     void OnProof(uint32_t server, const evidence::Proof& proof);
     void OnMalformed(uint32_t server, const char* reason);
     void OnMalformedDatagram(uint64_t count, const std::string& reason);

@@ -2,6 +2,7 @@
 #include "run-notes.h"
 
 #include "model/environment/host/nanos.h"
+#include "plain-words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -91,6 +92,23 @@ NoteShortTimeout(const RunSetting& setting,
     }
 }
 
+void
+NoteFailedTransfers(const std::vector<FailedTransferRecord>& failed,
+                    std::vector<std::string>& notes)
+{
+    if (failed.empty())
+    {
+        return;
+    }
+    const auto stepDowns =
+        std::count_if(failed.begin(), failed.end(), std::mem_fn(&FailedTransferRecord::stepsDown));
+    notes.push_back(
+        "Leadership transfers failed, and writes waited for them. In this run: " +
+        Counted(failed.size(), "failed transfer", "failed transfers") + ", the first by server " +
+        std::to_string(failed.front().leader) + " at " + InSeconds(failed.front().time, 4) + "; " +
+        (stepDowns == 0 ? "no leader" : Counted(stepDowns, "leader", "leaders")) + " stepped down");
+}
+
 /** @return whether a request waited for its client's retry, and a new leader was there sooner */
 bool
 WaitedForRetry(const RunRecord& record, const faults::Failover& failover, const RunSetting& setting)
@@ -168,6 +186,7 @@ NotesOn(const RunRecord& record,
         notes.emplace_back("A fault with node=leader was due before the first election, when it "
                            "hits a random server");
     }
+    NoteFailedTransfers(record.failedTransfers, notes);
     if (clients.availability.value_or(1) < outages->uptime.value_or(1) - 0.05)
     {
         notes.emplace_back("Requests went unanswered although a leader had its majority. Uptime "

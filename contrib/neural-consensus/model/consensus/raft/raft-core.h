@@ -187,6 +187,12 @@ class RaftCore
     const char* WhyStay(const Peer* successor) const;
     void ReviewOwnLead(const TransferLeadership& advice = {});
 
+    // raft-resignation.cc: a leader whose transfers fail
+    void OnTransferTimeout();
+    bool CanOthersElect() const;
+    const Peer* FindMostAdvanced() const;
+    void Resign(ServerId successor);
+
     // raft-succession.cc: elections by the order that the leader has published
     bool NamesSuccessors() const;
     Duration LeastTenure() const;
@@ -301,7 +307,9 @@ class RaftCore
     bool m_leaseRevoked{false};
     ServerId m_transferee{NO_SERVER};
     TimePoint m_transferDeadline{};
-    TimePoint m_mayRetireAt{}; //!< from when on it may hand over because of its own health
+    TimePoint m_mayRetireAt{};   //!< from when on it may hand over because of its own health
+    bool m_isOwnTransfer{false}; //!< the last transfer was not asked for by an operator
+    int m_failedTransfers{0};    //!< own ones in a row
 
     // Stable storage.
     uint64_t m_lastTicket{0};
@@ -326,6 +334,7 @@ class RaftCore
     TimePoint m_mayStandAt{}; //!< from when on it may do so again
     Term m_askedLeaderIn{0};  //!< the last term in which it left it to the leader to hand over
     bool m_asksLeader{false}; //!< pre-candidate: does so now
+    TimePoint m_abstainsUntil{TimePoint::min()}; //!< it has resigned, and is no candidate till then
 
     // Succession. It only sets times, so any values keep the cluster safe.
     std::vector<ServerId> m_preference;   //!< as the host told last

@@ -32,6 +32,10 @@ RaftCore::ResetElectionTimer()
 bool
 RaftCore::MayStand() const
 {
+    if (m_now < m_abstainsUntil)
+    {
+        return false;
+    }
     if (GetMembership().IsVoter(m_config.id))
     {
         return true;

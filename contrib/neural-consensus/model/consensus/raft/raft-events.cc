@@ -41,6 +41,7 @@ Update::Clear()
     roleChanges.clear();
     rejections.clear();
     actions.clear();
+    failedTransfer.reset();
     proposal.reset();
     lostEntriesAt = NO_SERVER;
     commitAdvanced = false;

@@ -181,6 +181,13 @@ struct Action
     const char* why{""};        //!< the policy's reason
 };
 
+/** A transfer of leadership that a leader began for an opinion, and that has timed out. */
+struct FailedTransfer
+{
+    ServerId target{NO_SERVER}; //!< the server that did not take over
+    bool stepsDown{false};      //!< whether the leader now leaves it to an election
+};
+
 /** Where a proposal went: accepted at (index, term), or the server to ask instead. */
 struct ProposalResult
 {
@@ -202,6 +209,7 @@ struct Update
     std::vector<RoleChange> roleChanges;
     std::vector<Rejection> rejections;
     std::vector<Action> actions;
+    std::optional<FailedTransfer> failedTransfer;
     std::optional<ProposalResult> proposal; //!< set exactly for Propose and ChangeMembership
     /** A follower that lacks entries which it has acknowledged. Raft is not safe against this. */
     ServerId lostEntriesAt{NO_SERVER};

@@ -18,7 +18,7 @@ RaftCore::HearFromLeader(ServerId leader, const char* reason)
     m_heardFrom = leader;
     m_hasYielded = false;
     m_electedAt.reset();
-    m_ignoresOrderUntil = TimePoint::min();
+    m_ignoresOrderUntil = m_abstainsUntil = TimePoint::min();
     m_lastLeader = m_leader;
     m_ledTerm = m_term;
     m_orderExpires = m_now + m_config.electionTimeoutMin + m_config.electionTimeoutMax;

@@ -297,6 +297,8 @@ RaftCore::ReviewOwnLead(const TransferLeadership& advice)
     m_mayRetireAt = m_now + LeastTenure();
     m_update.actions.push_back({successor->id, "is asked to lead", reason});
     OnTransfer(successor->id);
+    m_isOwnTransfer = true;
+    m_failedTransfers = 0;
 }
 
 } // namespace ns3::raft

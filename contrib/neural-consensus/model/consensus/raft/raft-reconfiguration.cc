@@ -7,6 +7,7 @@
 // whole log. A removed follower is not told so, and may stand for election until it knows that its
 // removal is committed. Unknown servers get votes and are followed, since a list of members may be
 // out of date. A transfer that takes longer than electionTimeoutMin fails, and the leader stays.
+// Only transfers that it has begun by itself can make it step down (raft-resignation.cc).
 
 #include "raft-core.h"
 
@@ -197,6 +198,7 @@ RaftCore::OnTransfer(ServerId target)
         return;
     }
     m_transferee = target;
+    m_isOwnTransfer = false;
     m_transferDeadline = m_now + m_config.electionTimeoutMin;
     if (FindPeer(target)->matchIndex == m_log.GetLastIndex())
     {

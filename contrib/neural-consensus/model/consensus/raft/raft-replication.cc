@@ -59,8 +59,11 @@ RaftCore::OnHeartbeatTimeout()
     }
     if (IsTransferring() && m_now >= m_transferDeadline)
     {
-        m_transferee = NO_SERVER; // take proposals again (3.10)
-        Reject(NO_SERVER, "no server took over within an election timeout (3.10)");
+        OnTransferTimeout();
+        if (m_role != Role::LEADER)
+        {
+            return;
+        }
     }
     m_heartbeatDeadline += m_config.heartbeatInterval;
     if (m_heartbeatDeadline <= m_now)

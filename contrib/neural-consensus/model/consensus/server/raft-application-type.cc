@@ -203,7 +203,11 @@ RaftApplication::GetTypeId()
             .AddTraceSource("Action",
                             "A leader has acted on a detector's report about a server.",
                             MakeTraceSourceAccessor(&RaftApplication::m_actionTrace),
-                            "ns3::RaftApplication::ActionCallback");
+                            "ns3::RaftApplication::ActionCallback")
+            .AddTraceSource("FailedTransfer",
+                            "A leadership transfer that no operator asked for has timed out.",
+                            MakeTraceSourceAccessor(&RaftApplication::m_failedTransferTrace),
+                            "ns3::RaftApplication::FailedTransferCallback");
     return tid;
 }
 

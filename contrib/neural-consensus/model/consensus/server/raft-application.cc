@@ -389,6 +389,10 @@ RaftApplication::CarryOut(const Update& update, const Work& work)
                                << ": " << action.why);
         m_actionTrace(m_serverId, action);
     }
+    if (const auto& failed = update.failedTransfer)
+    {
+        m_failedTransferTrace(m_serverId, failed->target, failed->stepsDown);
+    }
     // Held messages go out in order: one that waits for nothing may still overtake, Raft allows it.
     for (const auto& outgoing : update.messages)
     {

@@ -153,6 +153,12 @@ class RaftApplication : public ReplicaApplication
     typedef void (*MessageCallback)(const raft::Message& message, uint64_t id);
     /** @param server who acted; @param action what it did and why */
     typedef void (*ActionCallback)(uint32_t server, const raft::Action& action);
+    /**
+     * @param server the leader
+     * @param target the server that did not take over
+     * @param stepsDown whether the leader now leaves it to an election
+     */
+    typedef void (*FailedTransferCallback)(uint32_t server, uint32_t target, bool stepsDown);
     /** @param core state after the step; @param update what the step asked for */
     typedef void (*StepCallback)(const raft::RaftCore& core, const raft::Update& update);
 
@@ -314,6 +320,7 @@ class RaftApplication : public ReplicaApplication
     TracedCallback<const raft::Message&, uint64_t> m_rxTrace;
     TracedCallback<const raft::RaftCore&, const raft::Update&> m_stepTrace;
     TracedCallback<uint32_t, const raft::Action&> m_actionTrace;
+    TracedCallback<uint32_t, uint32_t, bool> m_failedTransferTrace;
 };
 
 } // namespace ns3
