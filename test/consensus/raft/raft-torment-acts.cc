@@ -234,6 +234,29 @@ Torment::Slander()
     }
 }
 
+void
+Torment::StarveFollowers()
+{
+    // A leader wants to leave, and its entries get lost. Three transfers take longer than the usual
+    // time between two acts, so the next one comes at any moment before or after its resignation.
+    const ServerId leader = m_cluster.FindLeader();
+    if (leader == NO_SERVER || !m_cluster.GetCore(leader).GetConfig().policy ||
+        m_cluster.GetCore(leader).GetMembership().voters.size() < 3 || !m_dice.OnceIn(20))
+    {
+        return;
+    }
+    m_cluster.HealAll();
+    RestartSome();
+    SilenceDetectors();
+    m_cluster.Tell(leader, Opinion{leader, Health::SLOW});
+    m_cluster.LoseEntriesOf(leader);
+    const TimePoint end = m_cluster.GetNow() + m_dice.Milliseconds(300, 2000);
+    while (m_cluster.GetNow() < end && m_cluster.FindLeader() == leader)
+    {
+        m_cluster.RunFor(m_dice.Milliseconds(1, 150));
+    }
+}
+
 double
 Torment::DrawRate()
 {

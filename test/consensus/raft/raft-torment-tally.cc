@@ -18,6 +18,8 @@ ForEach(Tally& t, Function f)
     f("elections by hand-over", t.cluster.handovers);
     f("pre-votes against a leader", t.cluster.overthrows);
     f("leaders' actions for health", t.cluster.actions);
+    f("failed transfers", t.cluster.failedTransfers);
+    f("resignations after failed transfers", t.cluster.resignations);
     f("turns of successors", t.cluster.turns);
     f("wrong orders of successors", t.cluster.wrongOrders);
     f("opinions", t.opinions);

@@ -36,6 +36,10 @@ Torment::Run()
     {
         Act();
         m_cluster.RunFor(m_dice.Milliseconds(1, 150));
+        if (m_plan.slander)
+        {
+            StarveFollowers();
+        }
     }
     Heal();
     Check();
@@ -205,6 +209,11 @@ Torment::WhyNotConverged() const
     if (first.GetCommitIndex() != first.GetLastIndex())
     {
         return "leader " + std::to_string(leader) + " cannot commit";
+    }
+    if (first.GetDurableIndex() != first.GetLastIndex())
+    {
+        // Its followers are quicker, and it may yet step down for its backlog of writes.
+        return "leader " + std::to_string(leader) + " has not written its log";
     }
     for (const auto* ids : {&first.GetMembership().voters, &first.GetMembership().learners})
     {

@@ -68,6 +68,7 @@ class Torment
     void ProbeLease(ServerId leader, int times);
     void Reconfigure();
     void Slander();
+    void StarveFollowers();
     double DrawRate();
     ServerId AnyServer();
     ServerId AnyLeader(); //!< or, now and then, another server
