@@ -10,11 +10,19 @@
 namespace
 {
 
+enum class Log : uint8_t
+{
+    IDLE,
+    BUSY, //!< entries wait, and one is stored each second
+    STUCK
+};
+
 /** For some seconds, the disks need these milliseconds. The first is the observer's own. */
 struct DiskPhase
 {
     double seconds;
     std::vector<double> writeMs;
+    Log log{Log::IDLE}; //!< of each peer
 };
 
 /** @return for each peer, `!` if its alarm is raised at the end, and otherwise `.` */
@@ -24,7 +32,7 @@ AlarmsAfter(const std::vector<DiskPhase>& phases)
     constexpr float TICK = 0.1F;
     const std::size_t peers = phases.front().writeMs.size() - 1;
     ns3::neural::DiskAlarm alarm(peers);
-    for (const auto& [seconds, writeMs] : phases)
+    for (const auto& [seconds, writeMs, log] : phases)
     {
         alarm.TakeOwnReading(writeMs[0] / 1000);
         for (std::size_t peer = 0; peer < peers; ++peer)
@@ -33,6 +41,10 @@ AlarmsAfter(const std::vector<DiskPhase>& phases)
         }
         for (int tick = 0; tick < seconds * 10; ++tick)
         {
+            for (std::size_t peer = 0; peer < peers; ++peer)
+            {
+                alarm.TakeLog(peer, log == Log::BUSY ? tick / 10 : 0, log != Log::IDLE);
+            }
             alarm.Tick(TICK);
         }
     }
@@ -68,9 +80,15 @@ TEST(DiskAlarm, NamesADiskThatHangsWhateverTheOthersDo)
     EXPECT_EQ(AlarmsAfter({calm, {3, hanging}}), "!!");
     EXPECT_EQ(AlarmsAfter({calm, {900, hanging}}), "!!");
     EXPECT_EQ(AlarmsAfter({calm, {900, hanging}, {0.1, {1, 1, 600}}}), ".!");
-    EXPECT_EQ(AlarmsAfter({{3, hanging}}), "!!") << "from the start";
+}
 
+TEST(DiskAlarm, ADiskThatIsAlwaysSlowHangsOnlyIfItsLogIsStuck)
+{
+    const std::vector<double> top{600, 600, 600};
     const DiskPhase alwaysSlow{60, {100, 100, 100}};
-    EXPECT_EQ(AlarmsAfter({alwaysSlow, {5, hanging}}), "..") << "such disks may be only busy";
-    EXPECT_EQ(AlarmsAfter({alwaysSlow, {11, hanging}}), "!!");
+    EXPECT_EQ(AlarmsAfter({{900, top}}), "..");
+    EXPECT_EQ(AlarmsAfter({{900, top, Log::BUSY}}), "..");
+    EXPECT_EQ(AlarmsAfter({alwaysSlow, {20, top, Log::BUSY}}), "..");
+    EXPECT_EQ(AlarmsAfter({alwaysSlow, {2, top, Log::STUCK}}), "..");
+    EXPECT_EQ(AlarmsAfter({alwaysSlow, {4, top, Log::STUCK}}), "!!");
 }

@@ -125,6 +125,11 @@ class LastingFaults(Runs):
                 self.assertGreater(min(float(row["end_s"]) for row in self.incidents), 51.5)
                 self.assertIn("disk-alarm", {row["reason"] for row in self.rows("run/verdicts.csv")})
 
+    def test_disks_that_are_always_very_slow_do_not_hang(self):
+        options = "--nodes=3 --duration=120s --ns3::NodeDisk::MedianLatency=600ms --request-rate=2"
+        self.diagnose("", options)
+        self.assertNotIn("disk-alarm", {row["reason"] for row in self.rows("run/verdicts.csv")})
+
     def test_validators_whose_votes_are_missing_are_named_whether_the_chain_halts_or_not(self):
         for nodes, withholders, victims in [(5, "45", "1.2.3"), (4, "34", "1.2"), (4, "4", "1.2.3"),
                                             (4, "4", "1")]:

@@ -47,7 +47,10 @@ DiskAlarm::Disk::IsAtTop() const
 bool
 DiskAlarm::Disk::Hangs() const
 {
-    return secondsAtTop >= (!isKnown || Excess() >= Tolerance() ? 2 : 10);
+    constexpr float HANGING_SECONDS = 2;
+    constexpr float STUCK_SECONDS = 3;
+    return (secondsAtTop >= HANGING_SECONDS && Excess() >= Tolerance()) ||
+           (isWaiting && secondsStuck >= STUCK_SECONDS);
 }
 
 DiskAlarm::DiskAlarm(std::size_t peers)
@@ -67,6 +70,16 @@ void
 DiskAlarm::TakeOwnReading(double seconds)
 {
     TakeReading(m_disks.size() - 1, seconds);
+}
+
+void
+DiskAlarm::TakeLog(std::size_t index, uint64_t durable, bool isWaiting)
+{
+    Disk& disk = m_disks[index];
+    const bool isStuck = disk.isWaiting && isWaiting && durable == disk.durable;
+    disk.secondsStuck = isStuck ? disk.secondsStuck : 0;
+    disk.durable = durable;
+    disk.isWaiting = isWaiting;
 }
 
 void
@@ -92,6 +105,7 @@ DiskAlarm::Tick(float seconds)
         const bool standsOut = disk.Excess() - best >= tolerance;
         disk.secondsStandingOut = standsOut ? disk.secondsStandingOut + seconds : 0;
         disk.secondsAtTop = disk.IsAtTop() ? disk.secondsAtTop + seconds : 0;
+        disk.secondsStuck = disk.IsAtTop() ? disk.secondsStuck + seconds : 0;
         if (&disk != &m_disks.back() && disk.octaves)
         {
             ++heard;

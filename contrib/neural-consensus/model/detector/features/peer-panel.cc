@@ -212,6 +212,13 @@ PeerPanel::OnReports(const detection::PeerArrival& heartbeat,
     if (const std::size_t sender = IndexOf(heartbeat.peer); sender < m_peers.size())
     {
         m_peers[sender].claims.TakeWaiting(heartbeat, reports.waiting);
+        // The count of waiting entries has a limit, beyond which the difference says nothing.
+        if (reports.waiting < std::numeric_limits<uint16_t>::max())
+        {
+            m_disks.TakeLog(sender,
+                            heartbeat.status.progress - reports.waiting,
+                            reports.waiting > 0);
+        }
     }
 }
 
