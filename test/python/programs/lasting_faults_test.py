@@ -140,6 +140,13 @@ class LastingFaults(Runs):
                 self.assertEqual({row["class"] for row in self.incidents}, {"slow"})
                 self.assertLess(max(float(row["end_s"]) for row in self.incidents), 46)
 
+    def test_slowness_that_loses_no_votes_does_not_hide_them(self):
+        for slowness in ("slow-cpu@1s:node=4", "slow-disk@1s:node=1,factor=500"):
+            with self.subTest(slowness):
+                told = self.diagnose(f"{slowness} byzantine-vote-withholding@6s:node=4,to=1",
+                                     "--protocol=tendermint --nodes=4 --duration=15s")
+                self.assertEqual(told[1:], [("votes of 4 missing", "right")])
+
     def test_a_validator_that_is_down_or_catches_up_is_not_named_for_its_votes(self):
         told = self.diagnose("host-crash@2s+40s:node=4", "--protocol=tendermint --nodes=4 --topology=wan "
                              "--duration=90s --commit-delay=0s", "fixed-timeout")

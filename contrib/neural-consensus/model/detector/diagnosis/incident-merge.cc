@@ -15,14 +15,14 @@
  * - A restart needs no report. A silence of all servers needs none either, since no observer is
  *   left.
  * - Missing votes need no report either, and one validator that lacks them suffices. They are not
- *   told if another incident of that path or its ends is open.
+ *   told if an open incident already has their cause.
  * - Paths whose silences begin together are one cut. If some of them heal, the rest is a new one.
  * - An incident begins with its first report, and an unreported restart with the first suspicion.
  *
  * When it closes, and opens again under its number:
  * - A crash or pause that comes back within 2 s counts as one more time of its incident, and so
- * does a cut within a minute. But a silence that follows a pause so soon is told only after 2 s,
- * and gets an incident of its own.
+ *   does a cut within a minute. But a silence that follows a pause so soon is told only after 2 s,
+ *   and gets an incident of its own.
  * - A server that the operator has removed is no observer, and its incidents end.
  * - A cut is also closed while its servers are down, since nothing shows it then.
  * - Slowness, missing votes and lies are closed 2 s after their last report. The first two reopen

@@ -21,14 +21,21 @@ LacksVotes(const ClusterView& view, Path path, const Contacts::Contact& contact)
            contacts.GetVotes().AreMissing(path, {heardSince, view.Now()});
 }
 
-/** @return whether another incident already says what is wrong with a path or its ends */
+/**
+ * A slow processor only delays votes, and of the receiver's troubles only its link loses any.
+ * @return whether another incident already tells why the votes on a path are missing
+ */
 bool
-HasKnownTrouble(Path path, const std::vector<Incident>& open)
+HasKnownCause(Path path, const std::vector<Incident>& open)
 {
     return std::any_of(open.begin(), open.end(), [path](const Incident& incident) {
-        return incident.detail != Incident::Detail::VOTES_MISSING &&
-               (incident.server == path.from || incident.server == path.to ||
-                incident.paths.count(path) > 0);
+        if (incident.server == path.from)
+        {
+            return incident.cause != FailureCause::PROCESSOR &&
+                   incident.cause != FailureCause::MEMORY;
+        }
+        return incident.server == path.to ? incident.cause == FailureCause::LINK
+                                          : incident.paths.count(path) > 0;
     });
 }
 
@@ -46,7 +53,7 @@ VoteIncidents::Step(const ClusterView& view, IncidentBook& book)
     for (const auto& [path, contact] : view.GetContacts().Paths())
     {
         if (LacksVotes(view, path, contact) &&
-            (book.IsOpen(m_validators[path.from].incident) || !HasKnownTrouble(path, open)))
+            (book.IsOpen(m_validators[path.from].incident) || !HasKnownCause(path, open)))
         {
             missed.insert(path.from);
         }
