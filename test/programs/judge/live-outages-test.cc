@@ -111,7 +111,8 @@ class RandomPlan
         }
     }
 
-    /** The server crashes before its removal or after it, and may be added again. */
+    /** The server crashes before its removal or after it, and may be added again. Its neighbour may
+     * be cut off. */
     void AddOperations(uint32_t server, uint32_t startMs)
     {
         const auto add = [&](const std::string& kind, uint32_t atMs) {
@@ -119,6 +120,10 @@ class RandomPlan
                                  "ms:node=" + std::to_string(server));
         };
         AddFault("host-crash", server, startMs + Between(0, 8000), Between(3000, 15000));
+        if (Between(0, 1))
+        {
+            AddFault("partition", 1 + server % servers, startMs, 12000);
+        }
         add("remove", startMs + 4000);
         if (Between(0, 1))
         {
@@ -353,7 +358,13 @@ ExpectRemovedServersHaveNoIncident(const DiagnosedRun& run)
             {
                 for (const auto& [number, incident] : run.OpenAt(now))
                 {
-                    ASSERT_NE(incident.server, id) << "at " << judge::InTenths(now);
+                    const auto endsThere = [id](neural::Path path) {
+                        return path.from == id || path.to == id;
+                    };
+                    ASSERT_TRUE(
+                        incident.server != id &&
+                        std::none_of(incident.paths.begin(), incident.paths.end(), endsThere))
+                        << id << " is out at " << judge::InTenths(now);
                 }
             }
         }

@@ -108,6 +108,8 @@ class LastingFaults(Runs):
         self.assertAlmostEqual(float(self.incidents[0]["end_s"]), 38, delta=0.2)
         self.assertIn("Operator: removed server 4 at 38.1 s", self.printed)
         self.assertEqual(self.diagnose("host-crash@10s:node=4", removal), [])
+        self.assertEqual(self.diagnose("partition@2s:groups=1.2.3|4.5", removal),
+                         [("4, 5 cut off from 1, 2, 3", "right"), ("5 cut off from 1, 2, 3", "right")])
         self.assertEqual(self.diagnose("host-crash@14s:node=4", f"{removal} --operation=add@10s:node=4"),
                          [("4 crashed", "right")])
 

@@ -50,6 +50,14 @@ UnexplainedSince(const ClusterView& view, Path path)
     return since;
 }
 
+bool
+HasRemovedServer(const ClusterView& view, const Cut& cut)
+{
+    return std::any_of(cut.paths.begin(), cut.paths.end(), [&view](const auto& each) {
+        return view.IsRemoved(each.first.from) || view.IsRemoved(each.first.to);
+    });
+}
+
 /** @return from when all paths of a cut have been silent */
 Nanos
 SilentSince(const Cut& cut)
@@ -78,7 +86,14 @@ SilentPaths::Step(const ClusterView& view)
     }
     for (Cut& cut : m_cuts)
     {
-        FollowHealing(view, cut);
+        if (HasRemovedServer(view, cut))
+        {
+            End(cut);
+        }
+        else
+        {
+            FollowHealing(view, cut);
+        }
     }
     Gather(view);
     for (auto cut = m_cuts.begin(); cut != m_cuts.end();)
@@ -137,8 +152,15 @@ SilentPaths::FollowHealing(const ClusterView& view, Cut& cut)
         }
         return;
     }
-    cut.hasEnded = true;
     cut.span.end = std::max(cut.span.start, std::min(cut.span.end, healing.end));
+    End(cut);
+}
+
+/** The paths that are still silent become a new cut. */
+void
+SilentPaths::End(Cut& cut)
+{
+    cut.hasEnded = true;
     for (const auto& [path, gapStart] : cut.paths)
     {
         m_released[path] = cut.span.end;

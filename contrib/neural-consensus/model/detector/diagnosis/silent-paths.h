@@ -30,6 +30,7 @@ class SilentPaths
 
   private:
     void FollowHealing(const ClusterView& view, Cut& cut);
+    void End(Cut& cut);
     void Gather(const ClusterView& view);
     bool AddIsolations(const ClusterView& view, Cut& cut) const;
     bool JoinsOlderCut(const ClusterView& view, const Cut& cut, bool isolates);
