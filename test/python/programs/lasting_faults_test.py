@@ -66,6 +66,13 @@ class LastingFaults(Runs):
                 self.assert_all_below(self.column(4), 1.5)
                 self.assertLess(float(self.incidents[0]["known_s"]), 33.5)
 
+    def test_a_missed_cut_among_others_is_named_by_its_time(self):
+        flapping = "flapping@2s+28s:cut=1-2,period=10s,duty=0.3,exact=1"
+        self.diagnose(f"{flapping} pause@14s+1s:node=1 pause@14s+1s:node=2",
+                      "--nodes=3 --duration=30s", "fixed-timeout:timeout=2s")
+        self.assertIn("(2 times)", self.printed)
+        self.assertIn("MISSED once, at 42.0 s", self.printed)
+
     def test_each_false_opening_counts_in_the_run_and_in_adapt(self):
         (self.place / "delays.csv").write_text(SHORT_DELAYS)
         self.diagnose("", "--nodes=3 --clients=0 --topology=delays.csv --duration=60s")

@@ -172,6 +172,13 @@ class Report(unittest.TestCase):
             self.move_slider(time)
             self.assertIn(words, self.text("#networks"))
 
+    def test_says_that_a_reopened_incident_has_breaks(self):
+        folder = self.place / "flapping"
+        simulate(folder, "--stack=direct", "--nodes=3", "--detector=fixed-timeout", "--incidents",
+                 "--duration=20s", "--fault=flapping@3s+15s:cut=1-2,period=5s,duty=0.4")
+        self.open(folder / "report.html")
+        self.assertIn("s, in 3 spells", self.text("#diagnoses"))
+
     def test_goes_from_event_to_event_by_keyboard(self):
         self.open(self.crash / "report.html")
         end = next(row["end_s"] for row in rows(self.crash / "faults.csv") if row["kind"] == "host-crash")

@@ -134,12 +134,23 @@ ReadMistakes(const std::string& path)
     return mistakes;
 }
 
+/** @param areNumbered whether the rows have the number of their incident, which older ones lack */
 Json
-ReadIncidents(const std::string& path)
+ReadIncidents(const std::string& path, bool areNumbered)
 {
-    codec::CsvTable table(
-        path,
-        {"start_s", "end_s", "detector", "target", "proven", "diagnosis", "outcome", "truth"});
+    std::vector<std::string> columns{"start_s",
+                                     "end_s",
+                                     "detector",
+                                     "target",
+                                     "proven",
+                                     "diagnosis",
+                                     "outcome",
+                                     "truth"};
+    if (areNumbered)
+    {
+        columns.emplace_back("incident");
+    }
+    codec::CsvTable table(path, columns);
     Json incidents = Json::array();
     while (table.Next())
     {
@@ -150,7 +161,8 @@ ReadIncidents(const std::string& path)
                              {"proven", table.Cell(4) == "1"},
                              {"diagnosis", table.Cell(5)},
                              {"outcome", table.Cell(6)},
-                             {"truth", table.Cell(7)}});
+                             {"truth", table.Cell(7)},
+                             {"incident", areNumbered ? table.Cell(8) : ""}});
     }
     return incidents;
 }
@@ -406,7 +418,7 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     }
     if (exists("incidents.csv"))
     {
-        run["incidents"] = ReadIncidents(path("incidents.csv"));
+        run["incidents"] = ReadIncidents(path("incidents.csv"), exists("incident-spells.csv"));
     }
     if (exists("incident-log.csv"))
     {

@@ -93,9 +93,12 @@ CellsOfOneFault(std::size_t place, const Spells& spells, const Misses& misses)
     if (first != misses.end())
     {
         const auto count = std::count_if(first, misses.end(), isUntold);
-        const std::string times = count > 1 ? " " + std::to_string(count) + " times" : "";
-        const std::string from = " from " + judge::InTenths(first->start) + " s on";
-        rows.push_back({first->start, "MISSED" + (rows.empty() ? "" : times + from), std::nullopt});
+        const std::string start = judge::InTenths(first->start) + " s";
+        const std::string when = count > 1
+                                     ? " " + std::to_string(count) + " times, first at " + start
+                                 : first->start < told.Hull().end ? " once, at " + start
+                                                                  : " from " + start + " on";
+        rows.push_back({first->start, "MISSED" + (rows.empty() ? "" : when), std::nullopt});
     }
     return rows;
 }

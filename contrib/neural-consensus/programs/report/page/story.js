@@ -73,8 +73,12 @@ function tellIncidents(place, run, course) {
     // The truth knows no overload and no new route, so an incident without a fault need not be wrong.
     const own = run.incidents.filter(({ detector }) => detector === name)
       .map((row) => row.truth === "wrong: no fault" ? { ...row, outcome: "", truth: "no injected fault" } : row);
-    const rows = own.slice(0, MOST).map(({ start, end, diagnosis, truth }) => {
-      const text = `${(start / SECOND).toFixed(1)} to ${(end / SECOND).toFixed(1)} s`;
+    const openings = (run.incidentLog ?? []).filter(({ detector, change }) => detector === name && change === "opened");
+    const spells = d3.group(openings, ({ incident }) => incident);
+    const rows = own.slice(0, MOST).map(({ start, end, diagnosis, truth, incident }) => {
+      const count = spells.get(incident)?.length;
+      const breaks = count > 1 ? `, in ${count} spells` : "";
+      const text = `${(start / SECOND).toFixed(1)} to ${(end / SECOND).toFixed(1)} s${breaks}`;
       return [{ text, choose: () => course.choose(run, undefined, start, true) }, diagnosis ? withServer(diagnosis) : "–", truth];
     });
     if (own.length > MOST) {
