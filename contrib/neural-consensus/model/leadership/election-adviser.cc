@@ -266,10 +266,11 @@ ElectionAdviser::Review(uint32_t peer)
     if (m_detector)
     {
         leadership::ServerRecord& record = m_estimate->Peer(peer);
-        record.report = m_detector->OpinionOf(peer).failureClass.value_or(FailureClass::HEALTHY);
-        const auto verdict =
-            neural::HasCause(record.report) ? m_detector->GetVerdict(peer) : std::nullopt;
-        record.cause = verdict ? verdict->cause : neural::FailureCause::NONE;
+        const std::optional<NeuralVerdict> verdict = m_detector->GetVerdict(peer);
+        // This alarm adds only cases with bad disks on most servers, where no leader is better.
+        const bool counts = verdict && verdict->reason != neural::ReportReason::DISK_ALARM;
+        record.report = counts ? verdict->failureClass : FailureClass::HEALTHY;
+        record.cause = counts ? verdict->cause : neural::FailureCause::NONE;
     }
     const detection::Opinion opinion = OpinionOf(peer);
     if (ActedOn(opinion) != ActedOn(std::exchange(m_waits[peer].announced, opinion)))

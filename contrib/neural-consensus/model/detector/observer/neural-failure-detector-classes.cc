@@ -104,13 +104,15 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
         return limit > 0 && each.scores.anomaly > limit;
     };
     const bool wasAnomalous = target.verdict && isAnomalous(*target.verdict);
+    const bool isDiskAlarm = verdict.reason == neural::ReportReason::DISK_ALARM;
+    const bool wasDiskAlarm =
+        target.verdict && target.verdict->reason == neural::ReportReason::DISK_ALARM;
     target.verdict = verdict;
     if (!m_classes)
     {
         return;
     }
-    const bool isWeak =
-        neural::HasCause(verdict.failureClass) && !m_observer->HasDiskAlarm(target.host);
+    const bool isWeak = neural::HasCause(verdict.failureClass) && !isDiskAlarm;
     const bool wasUnfamiliar = m_unfamiliarity->IsUnfamiliar();
     m_unfamiliarity->Take(IndexOf(target.host), isWeak, m_observer->GetClock()->Monotonic());
     if (m_unfamiliarity->IsUnfamiliar() && !wasUnfamiliar)
@@ -122,7 +124,7 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
     {
         m_anomalyTrace(verdict, !wasAnomalous);
     }
-    if (verdict.failureClass != last)
+    if (verdict.failureClass != last || isDiskAlarm != wasDiskAlarm)
     {
         NS_LOG_STATIC_TEMPLATE_DEFINE("NeuralFailureDetector");
         NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " " << Label() << " at server "

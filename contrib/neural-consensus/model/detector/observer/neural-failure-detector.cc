@@ -97,7 +97,9 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
     if (m_classes && target->verdict)
     {
         opinion.failureClass = target->verdict->failureClass;
-        opinion.standsOut = !m_unfamiliarity->IsUnfamiliar();
+        // If most disks are bad, each majority has one, whichever server leads.
+        opinion.standsOut = !m_unfamiliarity->IsUnfamiliar() &&
+                            target->verdict->reason != neural::ReportReason::DISK_ALARM;
     }
     return opinion;
 }
