@@ -197,6 +197,21 @@ TEST_F(RaftResignation, ALeaderStaysIfTheOthersAreNoMajority)
                           "11060 ms: 1 fails to transfer to 2"}));
 }
 
+TEST_F(RaftResignation, ALeaderStaysWhileAllDisksHang)
+{
+    Begin(3);
+    for (const ServerId id : {1, 2, 3})
+    {
+        m_cluster->StallDisk(id, std::chrono::seconds(20));
+    }
+    m_cluster->Propose(1, "not stored");
+    ReportTheLeaderAsSlow();
+    EXPECT_EQ(Until(10000),
+              (Transcript{"5060 ms: 1 fails to transfer to 2",
+                          "7060 ms: 1 fails to transfer to 2",
+                          "9060 ms: 1 fails to transfer to 2"}));
+}
+
 TEST_F(RaftResignation, TransfersOfAnOperatorDoNotCount)
 {
     Begin(3);

@@ -134,6 +134,12 @@ class LastingFaults(Runs):
                 self.assertGreater(min(float(row["end_s"]) for row in self.incidents), 51.5)
                 self.assertIn("disk-alarm", {row["reason"] for row in self.rows("run/verdicts.csv")})
 
+    def test_disks_that_all_hang_move_no_leader(self):
+        told = self.diagnose(on_each("123", "disk-stall@2s+15s:node=#"),
+                             "--nodes=3 --duration=25s --act-on=neural")
+        self.assertEqual(len(told), 3)
+        self.assertIn("Raft: 0 elections", self.printed)
+
     def test_disks_that_are_always_very_slow_do_not_hang(self):
         options = "--nodes=3 --duration=120s --ns3::NodeDisk::MedianLatency=600ms --request-rate=2"
         self.diagnose("", options)

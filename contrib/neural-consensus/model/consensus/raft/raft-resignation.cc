@@ -39,7 +39,10 @@ RaftCore::OnTransferTimeout()
     }
     m_update.failedTransfer = {target, false};
     // No entry was added during the transfer. If a majority has them all, only the target failed.
-    if (m_commitIndex == m_log.GetLastIndex() || !CanOthersElect())
+    // If its own disk hangs, all may. No election could end then, and this leader serves reads.
+    const bool failsToReplicate =
+        m_commitIndex < m_log.GetLastIndex() && GetDurableIndex() == m_log.GetLastIndex();
+    if (!failsToReplicate || !CanOthersElect())
     {
         return;
     }
