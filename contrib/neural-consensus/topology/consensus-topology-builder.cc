@@ -197,6 +197,14 @@ ConsensusTopologyBuilder::AddRouter()
 }
 
 Ptr<Node>
+ConsensusTopologyBuilder::MakeOutsider()
+{
+    NodeContainer host(1);
+    InstallStack(host, Ipv4StaticRoutingHelper());
+    return host.Get(0);
+}
+
+Ptr<Node>
 ConsensusTopologyBuilder::AddEcmpRouter()
 {
     NodeContainer router(1);

@@ -64,6 +64,9 @@ class ConsensusTopologyBuilder
     /** @return a new node that forwards IPv4 packets. */
     Ptr<Node> AddRouter();
 
+    /** @return a new node with IPv4 for cross traffic; it takes none of the topology's streams */
+    static Ptr<Node> MakeOutsider();
+
     /** @return a new node that forwards IPv4 packets by EcmpRouting. */
     Ptr<Node> AddEcmpRouter();
 

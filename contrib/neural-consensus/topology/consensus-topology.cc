@@ -25,6 +25,8 @@ namespace
 
 /** Addresses have room for this many in every family. */
 constexpr uint32_t MAX_HOSTS = 250;
+/** Far fewer than the sender has ports. */
+constexpr uint32_t MAX_TCP_FLOWS = 1000;
 
 struct Family
 {
@@ -48,7 +50,7 @@ Families()
         {"lan", &BuildLan, true, true, false, {0, 0, 0.05}, {0, 0, 2e-5}, NONE},
         {"star", &BuildStar, true, true, false, {0, 0, 0.2}, {0, 0, 1e-4}, NONE},
         {"mesh", &BuildMesh, true, true, false, {0, 0, 0.2}, {0, 0, 1e-4}, NONE},
-        {"dumbbell", &BuildDumbbell, true, true, false, {0, 0, 1}, {0, 0, 1e-3}, {0, 0, 0.002}},
+        {"dumbbell", &BuildDumbbell, true, true, true, {0, 0, 1}, {0, 0, 1e-3}, {0, 0, 0.002}},
         {"wan", &BuildWan, true, false, false, {0, 0.1, 1}, NONE, {0, 0.001, 0.005}},
         {"multi-az", &BuildMultiAz, true, false, false, {0.015, 0.01, 0.03}, {0, 0, 2e-5}, NONE},
         {"internet", &BuildInternet, true, false, false, NONE, {0, 0, 0.002}, NONE},
@@ -61,7 +63,7 @@ Families()
 #ifdef NC_HAVE_WIFI
         {"wifi", &BuildWifi, false, false, true, NONE, NONE, NONE, true},
 #endif
-        {"csma", &BuildCsma, true, true, false, {0, 0, 0.05}, {0, 0, 2e-5}, NONE, true},
+        {"csma", &BuildCsma, true, true, true, {0, 0, 0.05}, {0, 0, 2e-5}, NONE, true},
     };
     return families;
 }
@@ -151,7 +153,22 @@ Check(const TopologyOptions& options, const Family& family)
         reject("background load is " + std::to_string(*options.backgroundLoad) +
                ", expected a share from 0 to 1");
     }
-    if (options.stack == TopologyOptions::Stack::DIRECT && family.needsIp)
+    if ((options.tcpFlows || options.queueDisc) && family.name != "dumbbell")
+    {
+        reject(std::string(options.tcpFlows ? "TCP flows" : "queue disc") +
+               " given, but only dumbbell has a bottleneck");
+    }
+    if (options.tcpFlows && !(*options.tcpFlows >= 0.0 && *options.tcpFlows <= MAX_TCP_FLOWS))
+    {
+        reject(std::to_string(*options.tcpFlows) + " TCP flows, expected 0 to " +
+               std::to_string(MAX_TCP_FLOWS));
+    }
+    const bool isDirect = options.stack == TopologyOptions::Stack::DIRECT;
+    if (isDirect && options.queueDisc)
+    {
+        reject("the direct stack has no queue discs, expected ip");
+    }
+    if (isDirect && (family.needsIp || options.tcpFlows > 0.0 || options.backgroundLoad > 0.0))
     {
         reject("the direct stack has no shared media and no traffic of others, expected ip");
     }

@@ -6,6 +6,7 @@
 #include "ns3/netem-parameters.h"
 #include "ns3/node-container.h"
 #include "ns3/nstime.h"
+#include "ns3/object-factory.h"
 
 #include <cstdint>
 #include <functional>
@@ -29,7 +30,7 @@ struct TopologyOptions
     std::optional<DataRate> linkRate; ///< of every link, where the family does not say otherwise
     std::optional<Time> linkDelay;    ///< one way, of every link; not for wan and wifi
     NetemParameters impairment;       ///< of all that a host sends
-    std::optional<double> backgroundLoad; ///< of others' traffic, 0 to 1; leaf-spine and wifi
+    std::optional<double> backgroundLoad; ///< of others' traffic, 0 to 1, where the family has it
     bool random{false};                   ///< whether the family's parameters are drawn by the seed
 
     /** Impairments that hold as given, zero too, where the family would have others. */
@@ -56,6 +57,11 @@ struct TopologyOptions
 
     Stack stack{Stack::IP};
     std::optional<double> distanceMetres{}; ///< of wifi's stations from the access point, usually 5
+
+    /// Mean number of TCP downloads by other hosts through the bottleneck of dumbbell.
+    std::optional<double> tcpFlows{};
+    /// Makes the QueueDisc at each end of that bottleneck. Without it, the devices hold the queue.
+    std::optional<ObjectFactory> queueDisc{};
 };
 
 /**
@@ -126,8 +132,8 @@ class ConsensusTopology
      * @return the one-way delay within which at least 99 of 100 packets arrive, those lost apart,
      *         between the two hosts that are farthest from each other. It is a sum of the parts'
      *         99th percentiles and so errs on the far side; queues that the cluster itself fills
-     *         don't count. In edge lists, whose links may be slow, the time of a full frame on each
-     *         link does.
+     *         don't count, nor does cross traffic in dumbbell and csma. In edge lists, whose links
+     *         may be slow, the time of a full frame on each link does.
      */
     Time PathLatency() const;
 

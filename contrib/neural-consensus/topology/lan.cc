@@ -1,4 +1,5 @@
 #include "consensus-topology-builder.h"
+#include "cross-traffic.h"
 
 #include "ns3/bridge-helper.h"
 #include "ns3/csma-helper.h"
@@ -91,6 +92,7 @@ BuildCsma(ConsensusTopologyBuilder& builder)
         devices.Get(id - 1)->SetAddress(LocalAddress(0, id));
     }
     builder.AddSubnet({devices.Begin(), devices.End()});
+    AddCrossTraffic(builder, DynamicCast<CsmaChannel>(devices.Get(0)->GetChannel()));
 }
 
 } // namespace ns3

@@ -1,4 +1,6 @@
+#include "bottleneck-queue.h"
 #include "core-network.h"
+#include "cross-traffic.h"
 
 #include "ns3/ipv4.h"
 
@@ -31,6 +33,10 @@ BuildDumbbell(ConsensusTopologyBuilder& builder)
     const Ptr<Node> routers[] = {builder.AddRouter(), builder.AddRouter()};
     const Ipv4Address ends[] = {Ipv4Address("192.168.0.1"), Ipv4Address("192.168.0.2")};
     const NetDeviceContainer middle = bottleneck.Install(routers[0], routers[1]);
+    if (const auto& queueDisc = builder.Options().queueDisc)
+    {
+        InstallQueueDiscs(middle, *queueDisc);
+    }
     uint32_t interfaces[2];
     for (uint32_t side = 0; side < 2; ++side)
     {
@@ -46,6 +52,9 @@ BuildDumbbell(ConsensusTopologyBuilder& builder)
         RoutingOf(routers[across])
             ->AddNetworkRouteTo(HostNet(host), LINK_MASK, ends[side], interfaces[across]);
     }
+    const Bottleneck::End first{routers[0], ends[0], interfaces[0]};
+    const Bottleneck::End second{routers[1], ends[1], interfaces[1]};
+    AddCrossTraffic(builder, Bottleneck{{first, second}, rate, delay});
 }
 
 } // namespace ns3

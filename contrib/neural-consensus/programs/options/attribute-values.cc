@@ -231,6 +231,8 @@ SettingsIn(const std::string& text)
     return settings;
 }
 
+} // namespace
+
 ObjectFactory
 ReadFactory(const std::string& text, TypeId base)
 {
@@ -255,8 +257,6 @@ ReadFactory(const std::string& text, TypeId base)
     WarnOfRepeatedSettings(taken);
     return factory;
 }
-
-} // namespace
 
 std::optional<TypeId::AttributeInformation>
 FindUsableAttribute(TypeId type, const std::string& name)

@@ -3,6 +3,7 @@
 #define ATTRIBUTE_VALUES_H
 
 #include "ns3/attribute.h"
+#include "ns3/object-factory.h"
 #include "ns3/object.h"
 
 #include <optional>
@@ -29,6 +30,9 @@ Ptr<AttributeValue> ReadAttributeValue(const AttributeChecker& checker, const st
  * @return a new object, which shares none of the objects that the text names
  */
 Ptr<Object> ReadObject(const std::string& text, TypeId base);
+
+/** @return a factory of such objects, which share the objects that the text names */
+ObjectFactory ReadFactory(const std::string& text, TypeId base);
 
 } // namespace ns3
 

@@ -164,7 +164,16 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "circle (default: 5)"},
          {"background-load",
           Text(raw.backgroundLoad, "SHARE"),
-          "cross traffic in leaf-spine and wifi, 0 to 1 (default: the topology's)"},
+          "bursts of UDP between other hosts in csma, dumbbell, leaf-spine and wifi, 0 to 1 "
+          "(default: the topology's)"},
+         {"tcp-flows",
+          Text(raw.tcpFlows, "N"),
+          "in dumbbell: mean number of TCP downloads by other hosts through the bottleneck, 0 to "
+          "1000; they come and go, so it may be a fraction such as 0.2"},
+         {"queue-disc",
+          Text(raw.queueDisc, "TYPE[...]"),
+          "in dumbbell: a QueueDisc of ns-3 for each end of the bottleneck, as "
+          "'ns3::CoDelQueueDisc[Target=10ms]'; | separates attributes"},
          {"jitter",
           Text(raw.jitter, "TIME"),
           "standard deviation of a log-normal extra delay per packet (default: the topology's)"},

@@ -16,6 +16,7 @@ struct RawScenarioOptions
     std::string topology, nodes, linkRate, linkDelay, jitter, loss, burstLoss, duplicate, reorder;
     std::string radios, distance, backgroundLoad, duration, clients, requestRate, transport, watch,
         profile;
+    std::string tcpFlows, queueDisc;
     std::vector<std::string> detectors, faults;
     std::vector<std::string> operations, hostStalls;
     std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;

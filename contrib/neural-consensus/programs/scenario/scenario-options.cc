@@ -9,6 +9,7 @@
 #include "model/detector/classical/operator-monitors.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/run-files.h"
+#include "programs/options/attribute-values.h"
 #include "programs/options/attribute-variable.h"
 #include "programs/options/detector-options.h"
 #include "programs/options/nearest-option.h"
@@ -25,6 +26,7 @@
 #include "topology/topology-file.h"
 
 #include "ns3/fault-plan.h"
+#include "ns3/queue-disc.h"
 
 #include <algorithm>
 #include <boost/program_options.hpp>
@@ -41,6 +43,19 @@ namespace po = boost::program_options;
 
 namespace
 {
+
+ObjectFactory
+ReadQueueDisc(const std::string& text)
+{
+    try
+    {
+        return ReadFactory(text, QueueDisc::GetTypeId());
+    }
+    catch (const std::invalid_argument& wrong)
+    {
+        throw std::invalid_argument(std::string("option --queue-disc: ") + wrong.what());
+    }
+}
 
 void
 ReadTopology(const RawScenarioOptions& raw,
@@ -75,6 +90,15 @@ ReadTopology(const RawScenarioOptions& raw,
     if (!raw.backgroundLoad.empty())
     {
         topology.backgroundLoad = ReadShareValue("background-load", raw.backgroundLoad);
+    }
+    if (!raw.tcpFlows.empty())
+    {
+        topology.tcpFlows =
+            ReadNumberValue("tcp-flows", raw.tcpFlows, 0, 1000, "a mean number of 0 to 1000");
+    }
+    if (!raw.queueDisc.empty())
+    {
+        topology.queueDisc = ReadQueueDisc(raw.queueDisc);
     }
     if (!raw.distance.empty())
     {
@@ -222,6 +246,18 @@ WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
     if (!options.errorModel.empty())
     {
         return "--error-model";
+    }
+    if (options.topology.queueDisc)
+    {
+        return "--queue-disc";
+    }
+    if (options.topology.tcpFlows > 0.0)
+    {
+        return "--tcp-flows";
+    }
+    if (options.topology.backgroundLoad > 0.0)
+    {
+        return "--background-load";
     }
     return options.areReal              ? "--servers=" + raw.servers
            : options.transport != "udp" ? "--transport=" + options.transport
