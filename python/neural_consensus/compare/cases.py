@@ -67,8 +67,8 @@ def parse(text: str) -> list[Case]:
 
 
 def of_file(name: str) -> list[Case]:
-    """`standard` and `rough` are short for the shipped files."""
-    is_short = name in ("standard", "rough") and not Path(name).is_file()
+    """`standard`, `rough` and `congested` are short for the shipped files."""
+    is_short = name in ("standard", "rough", "congested") and not Path(name).is_file()
     path = shipped(Path(f"configs/cases/{name}.yaml" if is_short else name))
     try:
         return parse(plan.text_of_file(path))

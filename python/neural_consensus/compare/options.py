@@ -50,7 +50,7 @@ def add_run_options(options: Options) -> None:
         help="one or several, as lan,wan, beside those of --cases (default: lan)")
     add("--cases", action="append", default=[], metavar="FILE",
         help="networks with options of their own, in lines such as 'lossy: {topology: wan, loss: 0.01}'; "
-             "'standard' or 'rough' for the eight of such a file in configs/cases")
+             "'standard', 'rough' or 'congested' for that file in configs/cases")
     add("--program", metavar="FILE", help="one of your own with ConsensusScenarioMain(), as the simulator")
     add("--warm-up", type=seconds, default=600, metavar="TIME", help="before each run (default: 10min)")
     add("--duration", type=seconds, default=300, metavar="TIME",

@@ -39,6 +39,11 @@ class Cases(unittest.TestCase):
         given = options.parse(options.parser(), ["--cases=rough", "--question=classes"])
         self.assertEqual(len(options.comparison_of(given).cases), 8)
 
+    def test_the_congested_ones_are_three_queue_discs_and_a_thin_link(self):
+        given = options.parse(options.parser(), ["--cases=congested"])
+        self.assertEqual([case.name for case in options.comparison_of(given).cases],
+                         ["fifo", "codel", "fq-codel", "thin-link"])
+
     def test_built_in_detectors_can_be_left_out(self):
         given = options.parse(options.parser(), ["--without=LSTM", "--detector=swim"])
         self.assertEqual(list(options.comparison_of(given).detectors), ["neural", "alert-rules", "swim"])
