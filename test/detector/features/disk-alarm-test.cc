@@ -80,6 +80,7 @@ TEST(DiskAlarm, NamesADiskThatHangsWhateverTheOthersDo)
     EXPECT_EQ(AlarmsAfter({calm, {3, hanging}}), "!!");
     EXPECT_EQ(AlarmsAfter({calm, {900, hanging}}), "!!");
     EXPECT_EQ(AlarmsAfter({calm, {900, hanging}, {0.1, {1, 1, 600}}}), ".!");
+    EXPECT_EQ(AlarmsAfter({calm, {3, {1, 600, 1}}, {1, {1, 16, 1}}}), "..") << "only busy now";
 }
 
 TEST(DiskAlarm, ADiskThatIsAlwaysSlowHangsOnlyIfItsLogIsStuck)

@@ -100,8 +100,8 @@ DiskAlarm::Tick(float seconds)
     std::size_t standingOut = 0;
     for (Disk& disk : m_disks)
     {
-        // Readings vary, so a disk that has stood out needs only half as much to go on.
-        const float tolerance = disk.Tolerance() / (disk.isRaised ? 2 : 1);
+        // Readings vary, so a slow disk needs only half as much to go on.
+        const float tolerance = disk.Tolerance() / (disk.isSlow ? 2 : 1);
         const bool standsOut = disk.Excess() - best >= tolerance;
         disk.secondsStandingOut = standsOut ? disk.secondsStandingOut + seconds : 0;
         disk.secondsAtTop = disk.IsAtTop() ? disk.secondsAtTop + seconds : 0;
@@ -116,7 +116,7 @@ DiskAlarm::Tick(float seconds)
     for (Disk& disk : m_disks)
     {
         const bool hasStoodOut = disk.secondsStandingOut >= LASTING_SECONDS;
-        disk.isRaised = disk.Hangs() || (hasStoodOut && (isShared || disk.isRaised));
+        disk.isSlow = hasStoodOut && (isShared || disk.isSlow);
         if (disk.octaves && !disk.IsAtTop() && !hasStoodOut)
         {
             disk.usual.Take(*disk.octaves, seconds, false);
@@ -128,7 +128,7 @@ DiskAlarm::Tick(float seconds)
 bool
 DiskAlarm::IsRaised(std::size_t index) const
 {
-    return m_disks[index].isRaised;
+    return m_disks[index].Hangs() || m_disks[index].isSlow;
 }
 
 } // namespace ns3::neural

@@ -68,7 +68,7 @@ class DiskAlarm
         float secondsAtTop{0};
         float secondsStuck{0}; //!< of these, those since `durable` or `isWaiting` has changed
         float secondsStandingOut{0};
-        bool isRaised{false};
+        bool isSlow{false}; //!< it has stood out along with most others, and still does
     };
 
     std::vector<Disk> m_disks; //!< of the peers, and last the observer's own
