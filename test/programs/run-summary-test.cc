@@ -134,8 +134,9 @@ TEST_F(RunSummaryTest, EachOfTwoOverlappingPartitionsHasAllOfItsCuts)
     const FaultOutcome& second = summary.GetFaults().at(1);
     EXPECT_EQ(second.pairs,
               (std::vector<ObserverPair>{{1, 2}, {2, 1}, {2, 3}, {2, 4}, {3, 2}, {4, 2}}));
-    EXPECT_EQ(second.suspected.at("a").noticed, 2U);
-    EXPECT_EQ(second.suspected.at("a").first, Time(0)) << "1 suspects 2 already";
+    EXPECT_EQ(second.suspected.at("a").observers, 5U) << "1 suspects 2 already";
+    EXPECT_EQ(second.suspected.at("a").noticed, 1U);
+    EXPECT_EQ(second.suspected.at("a").first, MilliSeconds(400));
 }
 
 TEST_F(RunSummaryTest, SuspicionOfALivePeerWithinReachIsAMistakeAndExposureTheTimeInWhichItWouldBe)

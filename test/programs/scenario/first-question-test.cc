@@ -150,9 +150,9 @@ TEST_F(FirstQuestion, WhatWasProbablyNotMeantIsSaid)
 
 TEST_F(FirstQuestion, AClassThatWasNotReportedIsMissed)
 {
-    Run("--duration=5s --detector=neural --fault=host-crash@4.8s:node=2");
+    Run("--duration=5s --detector=neural --fault=slow-cpu@3s+1s:node=2,delay=1us");
     EXPECT_PRED_FORMAT2(IsSubstring, "Diagnosis by neural", m_said);
-    EXPECT_PRED_FORMAT2(IsSubstring, "missed: 2 crashed", m_said);
+    EXPECT_PRED_FORMAT2(IsSubstring, "missed: 2 slow: processor", m_said);
 }
 
 TEST_F(FirstQuestion, TheExamplesDataIsFoundFromAnyFolder)
