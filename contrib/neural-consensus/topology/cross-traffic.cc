@@ -51,7 +51,7 @@ AttachOutsider(const Bottleneck& bottleneck, uint32_t number)
     const Bottleneck::End& near = bottleneck.ends[number % 2];
     const Bottleneck::End& far = bottleneck.ends[1 - number % 2];
     const uint32_t network = Ipv4Address("10.1.0.0").Get() + (number << 8);
-    const Outsider host{ConsensusTopologyBuilder::MakeOutsider(), Ipv4Address(network + 1)};
+    Outsider host{ConsensusTopologyBuilder::MakeOutsider(), Ipv4Address(network + 1)};
     const Ipv4Address gateway(network + 2);
     // Faster than the bottleneck at any rate, so that the queue forms there.
     const DataRate rate(10 * bottleneck.rate.GetBitRate());
