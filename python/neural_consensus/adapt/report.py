@@ -11,8 +11,8 @@ from neural_consensus.adapt import lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.changes import AFTER, BEFORE, Measure, figure, pooled, time_at_equal_rates
 from neural_consensus.adapt.parts import CLASSIFIER
-from neural_consensus.compare.scoring.diagnoses import (DIAGNOSED, FALSE_AMONG_FAULTS, FALSE_SECONDS,
-                                                        FALSE_WHEN_HEALTHY)
+from neural_consensus.compare.scoring.diagnoses import (CONGESTED, DIAGNOSED, FALSE_AMONG_FAULTS,
+                                                        FALSE_SECONDS, FALSE_WHEN_HEALTHY)
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 from neural_consensus.texts import aligned
 
@@ -41,6 +41,8 @@ def rows_of(part: str, scores: pd.DataFrame, target: float) -> Iterator[Row]:
         yield Row("false incidents in a healthy hour", figure(FALSE_WHEN_HEALTHY), 1)
         yield Row("s of false incidents in a healthy hour", figure(FALSE_SECONDS), 0, is_detail=True)
         yield Row("false incidents in an hour of faults", figure(FALSE_AMONG_FAULTS), 1, is_detail=True)
+        if scores.part[scores.figure == CONGESTED].any():
+            yield Row("incidents of congestion in a healthy hour", figure(CONGESTED), 1)
         yield Row("faults diagnosed correctly, %", figure(DIAGNOSED), 0, 100)
     elif is_replayed(scores):
         yield Row("lone observer: s at equal false positives", time_at_equal_rates(target), 3)

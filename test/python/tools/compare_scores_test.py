@@ -121,7 +121,19 @@ class Faults(unittest.TestCase):
                       incident_spells=(SPELLS, spells)) as run:
             found = incidents.of_healthy_run("a", Truth(run), run, "a")
             self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
-                             {"healthy_incidents": 300, "healthy_baseless": 200, "healthy_baseless_s": 600})
+                             {"healthy_incidents": 300, "healthy_baseless": 200, "healthy_baseless_s": 600,
+                              "healthy_congested": 0})
+
+    def test_incidents_that_congestion_explains_are_counted_apart(self):
+        spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10, 0), (12, 13, "a", "2", "right", 0, "", 13, 15, 1),
+                  (20, 22, "a", "1-2", "right", 0, "", 21, 22, 1)]
+        with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
+                      faults=("start_s,end_s,kind,target,detail", []),
+                      incident_spells=(SPELLS + ",congested", spells)) as run:
+            found = incidents.of_healthy_run("a", Truth(run), run, "a")
+            self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
+                             {"healthy_incidents": 300, "healthy_baseless": 100, "healthy_baseless_s": 400,
+                              "healthy_congested": 200})
 
 
 class Foresight(unittest.TestCase):

@@ -93,6 +93,9 @@ def classes(result: Result) -> str:
     if any(counts) and all(figures.by_case(name, "healthy_baseless_s") for name in own):
         seconds = [str(total_of(figures, name, "healthy_baseless_s")) for name in own]
         sentence += f", open for {listed(seconds)}\N{NO-BREAK SPACE}s"
+    congested = [total_of(figures, name, "healthy_congested") for name in own]
+    if any(congested):
+        sentence += f". Congestion explains {listed(list(map(str, congested)))} further incidents"
     return sentence
 
 

@@ -13,6 +13,7 @@ from neural_consensus.texts import labels_of
 HEALTHY, FAULTS, PROBE = "healthy", "faults", "probe"  # kinds of runs
 FALSE_WHEN_HEALTHY, FALSE_AMONG_FAULTS = "healthy_baseless", "baseless_among_faults"
 FALSE_SECONDS = "healthy_baseless_s"  # for which false incidents are open in a healthy hour
+CONGESTED = "healthy_congested"  # incidents that congestion explains in a healthy hour
 DIAGNOSED = "faults_named"
 OF_KIND = "diagnosed:"  # begins the figure of each kind of fault in a probe
 
@@ -40,13 +41,16 @@ def open_seconds(detector: str, minutes: list[list[Row]], start_s: float, minute
 def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
               duration_s: float) -> Iterator[Score]:
     rows = read_rows(run / "incidents.csv")
-    false_spells = [row for row in read_rows(run / "incident-spells.csv") if row["baseless"] == "1"]
+    spells = read_rows(run / "incident-spells.csv")
     for label, text in labels_of(detectors).items():
         faults = judged_faults(run, [row for row in rows if row["detector"] == label])
-        false = by_minute((row for row in false_spells if row["detector"] == label), start_s, duration_s)
+        told = [row for row in spells if row["detector"] == label]
+        false = by_minute((row for row in told if row["baseless"] == "1"), start_s, duration_s)
         if kind == HEALTHY:
             yield from rates(text, FALSE_WHEN_HEALTHY, false, duration_s / HOUR_S)
             yield from open_seconds(text, false, start_s, duration_s / len(false))
+            congested = by_minute((row for row in told if row.get("congested") == "1"), start_s, duration_s)
+            yield from rates(text, CONGESTED, congested, duration_s / HOUR_S)
         elif kind == FAULTS:
             yield from rates(text, FALSE_AMONG_FAULTS, false, duration_s / HOUR_S)
             yield from (diagnosed(text, DIAGNOSED, own) for own in by_minute(faults, start_s, duration_s))

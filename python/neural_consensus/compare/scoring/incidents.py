@@ -22,7 +22,8 @@ def rows_of(run: Path, label: str, file: str = "incidents.csv") -> pd.DataFrame:
 
 def spells_of(run: Path, label: str) -> pd.DataFrame:
     """A row for each time that one detector has opened an incident."""
-    return rows_of(run, label, "incident-spells.csv")
+    spells = rows_of(run, label, "incident-spells.csv")
+    return spells if "congested" in spells else spells.assign(congested=0)  # as older programs write it
 
 
 def false_seconds(spells: pd.DataFrame) -> float:
@@ -65,7 +66,8 @@ def healthy_called_faulty(detector: str, truth: Truth, spells: pd.DataFrame) -> 
 def of_healthy_run(detector: str, truth: Truth, run: Path, label: str) -> Iterator[Score]:
     spells = spells_of(run, label)
     hours = len(truth.times) * truth.tick_hours
-    for figure, own in (("healthy_incidents", spells), ("healthy_baseless", spells[spells.baseless == 1])):
+    for figure, own in (("healthy_incidents", spells), ("healthy_baseless", spells[spells.baseless == 1]),
+                        ("healthy_congested", spells[spells.congested == 1])):
         yield Score(detector, figure, len(own), hours, squares_of(own.start_s))
     yield Score(detector, "healthy_baseless_s", false_seconds(spells), hours)
 
