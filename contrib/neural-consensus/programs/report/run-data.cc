@@ -196,6 +196,19 @@ ReadIncidentLog(const std::string& path)
     return events;
 }
 
+Json
+ReadCongestion(const std::string& path)
+{
+    codec::CsvTable table(path, {"start_s", "end_s", "place"});
+    Json spans = Json::array();
+    while (table.Next())
+    {
+        spans.push_back(
+            {{"start", MicrosOf(table, 0)}, {"end", MicrosOf(table, 1)}, {"place", table.Cell(2)}});
+    }
+    return spans;
+}
+
 /** The share of a chain's voting power that could still fail, in thousandths, height by height. */
 Json
 ReadMargins(const std::string& path)
@@ -423,6 +436,10 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     if (exists("incident-log.csv"))
     {
         run["incidentLog"] = ReadIncidentLog(path("incident-log.csv"));
+    }
+    if (exists("congestion.csv"))
+    {
+        run["congestion"] = ReadCongestion(path("congestion.csv"));
     }
     if (exists("votes.csv"))
     {

@@ -80,6 +80,7 @@ class Run {
     for (const span of this.suspicions) {
       span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
     }
+    this.congestion = data.congestion ?? [];
     this.incidents = data.incidents; // older runs have none
     this.incidentLog = data.incidentLog; // likewise
     this.mistakes = data.mistakes || [];

@@ -70,7 +70,7 @@ function felt(run, fault) {
 function tellIncidents(place, run, course) {
   const MOST = 100;
   for (const name of new Set((run.incidents ?? []).map(({ detector }) => detector))) {
-    // The truth knows no overload and no new route, so an incident without a fault need not be wrong.
+    // The truth knows no change of a route, so an incident without a fault need not be wrong.
     const own = run.incidents.filter(({ detector }) => detector === name)
       .map((row) => row.truth === "wrong: no fault" ? { ...row, outcome: "", truth: "no injected fault" } : row);
     const openings = (run.incidentLog ?? []).filter(({ detector, change }) => detector === name && change === "opened");

@@ -24,6 +24,9 @@ const CLASSES = [
   { name: "slow", colour: "#56b4e9" },
 ];
 
+/** So many congested links and processors get a row. */
+const MOST_QUEUES = 4;
+
 const colourOf = (failureClass) => CLASSES.find(({ name }) => name === failureClass).colour;
 
 /** The thing with the least distance, undefined of none. */
@@ -61,6 +64,12 @@ class Timeline {
     if (run.faults.length > 0) {
       const height = 16 * (1 + d3.max(this.faultLanes));
       rows.push({ title: "Faults", height, draw: this.#drawFaults, pick: this.#pickFault });
+    }
+    const queues = this.#busiestQueues();
+    for (const [place, spans] of queues.slice(0, MOST_QUEUES)) {
+      const others = place === queues[MOST_QUEUES - 1]?.[0] ? queues.length - MOST_QUEUES : 0;
+      const title = `Congestion of ${place}${others > 0 ? ` (congestion.csv has ${others} more)` : ""}`;
+      rows.push({ title, height: 12, spans, draw: this.#drawCongestion });
     }
     const height = run.count * this.lane;
     const heading = run.protocol === "raft" ? "Leader" : "Proposer";
@@ -101,6 +110,13 @@ class Timeline {
       rows.push({ title: "Writes committed per second", height: 34, draw: this.#drawCommits });
     }
     return rows;
+  }
+
+  /** Each congested place with its spans, the longest first. */
+  #busiestQueues() {
+    const lengthOf = (spans) => d3.sum(spans, ({ start, end }) => end - start);
+    const queues = d3.group(this.run.congestion, ({ place }) => place);
+    return [...queues].sort(([, a], [, b]) => lengthOf(b) - lengthOf(a));
   }
 
   /** Lanes so that faults at one time lie one below the other. */
@@ -234,6 +250,14 @@ class Timeline {
         pen.fillText(text, left + width + 4, y + 7.5);
       }
     });
+  }
+
+  #drawCongestion(row) {
+    this.pen.fillStyle = COLOUR.data;
+    for (const { start, end } of row.spans.filter((span) => this.#isInView(span.start, span.end))) {
+      const [left, width] = this.#span(start, end);
+      this.pen.fillRect(left, row.top, width, row.height - 2);
+    }
   }
 
   #pickFault(row, time, y) {
