@@ -28,10 +28,11 @@ struct FaultyRun
     /** @param plan faults as --fault takes them, with spaces between them; they start exactly */
     explicit FaultyRun(const std::string& plan,
                        const ns3::judge::NaturalSilences& silences = {},
-                       const Listener& listen = {})
+                       const Listener& listen = {},
+                       const std::vector<ns3::judge::Congestion>& congestion = {})
         : log(Simulate(plan, listen)),
           labels(log, {SERVERS}),
-          truth(labels, silences, AllPaths(), ns3::neural::Profile::VITALS, SPAN)
+          truth(labels, silences, AllPaths(), ns3::neural::Profile::VITALS, SPAN, {}, congestion)
     {
     }
 

@@ -25,6 +25,7 @@ RunFiles()
         {"verdicts.csv", "", ""},
         {"incident-log.csv", "", ""},
         {"incident-spells.csv", "", ""},
+        {"congestion.csv", "", ""},
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},

@@ -81,7 +81,8 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
                            std::set<Path> watched,
                            neural::Profile profile,
                            TimeSpan run,
-                           const RemovedTimes& removed)
+                           const RemovedTimes& removed,
+                           const std::vector<Congestion>& congestion)
     : m_labels(labels),
       m_watched(std::move(watched)),
       m_profile(profile),
@@ -104,6 +105,18 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
     for (const auto& [server, times] : removed)
     {
         m_state[{Condition::REMOVED, server}] = times;
+    }
+    for (const Congestion& queue : congestion)
+    {
+        if (queue.server != 0)
+        {
+            m_state[{Condition::CONGESTED_PROCESSOR, queue.server}] = queue.times;
+        }
+        for (const auto& [path, times] : queue.paths)
+        {
+            const auto [low, high] = std::minmax(path.from, path.to);
+            m_state[{Condition::CONGESTED_LINK, low, high}].Add(times);
+        }
     }
     for (uint32_t server = 1; server <= Servers(); ++server)
     {

@@ -2,6 +2,7 @@
 #ifndef CLUSTER_TRUTH_H
 #define CLUSTER_TRUTH_H
 
+#include "congestion.h"
 #include "programs/truth/fault-labeller.h"
 #include "true-fact.h"
 
@@ -19,13 +20,15 @@ class ClusterTruth
      * @param profile of the observers, which decides what is identifiable
      * @param run the time that is judged
      * @param removed when servers were out of the cluster
+     * @param congestion as measured at the queues
      */
     ClusterTruth(const faults::FaultLabeller& labels,
                  const NaturalSilences& silences,
                  std::set<Path> watched,
                  neural::Profile profile,
                  TimeSpan run,
-                 const RemovedTimes& removed = {});
+                 const RemovedTimes& removed = {},
+                 const std::vector<Congestion>& congestion = {});
     ClusterTruth(const ClusterTruth&) = delete;
     ClusterTruth& operator=(const ClusterTruth&) = delete;
 

@@ -9,6 +9,8 @@ namespace ns3::judge
 
 /** An incident may begin so long after a short fault. */
 constexpr std::chrono::seconds REPORT_LAG{1};
+/** A fault, a silence or congestion explains only incidents that begin at most so far from it. */
+constexpr std::chrono::seconds EXPLAINS_WITHIN{2};
 /** By so much, the ends of an incident and of its fault may differ. */
 constexpr std::chrono::seconds END_TOLERANCE{10};
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "incident-judge.h"
 
+#include "congestion-claims.h"
 #include "incident-claims.h"
 
 #include <algorithm>
@@ -14,9 +15,6 @@ namespace
 using neural::FailureClass;
 using neural::Incident;
 using Facts = std::vector<const TrueFact*>;
-
-/** A fault or a silence explains only incidents that are at most so far from it. */
-constexpr std::chrono::seconds EXPLAINS_WITHIN{2};
 
 bool
 Involves(const Incident& incident, uint32_t server)
@@ -265,7 +263,7 @@ Judge::Accept(const Incident& incident, const Facts& facts)
     return right;
 }
 
-/** Sets an incident that is not right beside the fact that explains it best. */
+/** Sets an incident that names no fact correctly beside what explains it best. */
 Ruling
 Judge::Reject(const Incident& incident, const IncidentClaims& claims)
 {
@@ -292,6 +290,11 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
         {
             best = fact;
         }
+    }
+    const bool tellsOfFault = best && !best->faults.empty() && claims.TellsOf(*best);
+    if (!tellsOfFault && IsExplainedByCongestion(incident, m_truth))
+    {
+        return {{incident, "right", "right: congestion (not injected)", {}, false, true}, {}};
     }
     if (!best)
     {
@@ -327,9 +330,11 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
 JudgedIncident
 Judge::Conclude(const std::vector<Ruling>& spells)
 {
-    const auto isBetter = [](const Ruling& a, const Ruling& b) {
-        return std::pair(FalsityOf(a.judged), a.judged.outcome != "right") <
-               std::pair(FalsityOf(b.judged), b.judged.outcome != "right");
+    const auto rank = [](const JudgedIncident& judged) {
+        return std::tuple(FalsityOf(judged), judged.isCongested, judged.outcome != "right");
+    };
+    const auto isBetter = [&rank](const Ruling& a, const Ruling& b) {
+        return rank(a.judged) < rank(b.judged);
     };
     const JudgedIncident& best = std::min_element(spells.begin(), spells.end(), isBetter)->judged;
     JudgedIncident row = best;
@@ -348,6 +353,7 @@ Judge::Conclude(const std::vector<Ruling>& spells)
         if (spell.judged.isBaseless && !row.isBaseless)
         {
             row.isBaseless = true;
+            row.isCongested = false;
             row.truth += "; no fault at " + InTenths(spell.judged.incident.span.start) + " s";
         }
     }

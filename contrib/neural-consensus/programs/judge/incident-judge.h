@@ -16,7 +16,8 @@ struct JudgedIncident
     std::string outcome;            //!< right, partly right, repeated, wrong or missed
     std::string truth;              //!< the outcome with its details, as "right, after 0.6 s"
     std::set<std::size_t> faults{}; //!< that it accounts for, by their places in the log
-    bool isBaseless{false};         //!< no fault or natural silence explains it, or one spell
+    bool isBaseless{false};         //!< nothing explains it, or one of its spells
+    bool isCongested{false};        //!< congestion explains it, and no fault does
     //! As `faults`, and also those that cannot be missed
     std::set<std::size_t> concerns{};
     //! Of a right spell, from each fault that it is the first to name until it was known

@@ -22,8 +22,10 @@ struct Condition
         SLOW_DISK,
         SLOW_PATH, //!< without a peer: most paths of the server
         CUT_PATH,
-        LOSING_VOTES, //!< no part of a fact, but a sign of one that withholds or loses messages
-        REMOVED       //!< by the operator, which is no fault
+        LOSING_VOTES,   //!< no part of a fact, but a sign of one that withholds or loses messages
+        REMOVED,        //!< by the operator, which is no fault
+        CONGESTED_LINK, //!< in either direction; the peer has the higher id
+        CONGESTED_PROCESSOR
     };
 
     Trouble trouble{DOWN};

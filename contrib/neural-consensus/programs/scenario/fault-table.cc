@@ -98,11 +98,9 @@ AddIncidentsWithoutFault(Rows& rows, const std::vector<IncidentCells>& incidents
 {
     for (std::size_t i = 0; i < std::min(incidents.size(), MOST_ROWS_WITHOUT_FAULT); ++i)
     {
-        const auto& [start, diagnosis, delay, isFalse] = incidents[i];
-        // A healthy host may pause, and a network may fail by itself.
-        const char* fault = isFalse ? "none" : "not injected";
+        const auto& [start, diagnosis, delay, origin] = incidents[i];
         rows.emplace(start,
-                     Row{judge::InTenths(start), fault, NOTHING, diagnosis, NOTHING, NOTHING});
+                     Row{judge::InTenths(start), origin, NOTHING, diagnosis, NOTHING, NOTHING});
     }
     if (incidents.size() > MOST_ROWS_WITHOUT_FAULT)
     {

@@ -77,6 +77,7 @@ ChooseFiles(ScenarioOptions& options)
         {"incidents.csv", hasClasses},
         {"incident-log.csv", hasClasses || options.diagnosesAll},
         {"incident-spells.csv", hasClasses || options.diagnosesAll},
+        {"congestion.csv", hasClasses || options.diagnosesAll},
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},

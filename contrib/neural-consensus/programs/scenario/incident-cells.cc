@@ -39,16 +39,35 @@ std::vector<Spells>
 GroupByWords(const Spells& spells)
 {
     std::vector<Spells> groups;
-    std::map<std::string, std::size_t> places;
+    std::map<std::pair<std::string, bool>, std::size_t> places;
     for (const JudgedSpell* spell : spells)
     {
-        const auto [place, isNew] = places.emplace(WordsOfSpell(*spell, 1), groups.size());
+        const auto [place, isNew] =
+            places.emplace(std::pair(WordsOfSpell(*spell, 1), spell->isCongested), groups.size());
         (isNew ? groups.emplace_back() : groups[place->second]).push_back(spell);
     }
     return groups;
 }
 
-/** The count of a false incident is that of its openings, as in the sum below the table. */
+/** Without a fault, a healthy host may still pause, and a network may fail by itself. */
+const char*
+OriginOf(const JudgedSpell& spell)
+{
+    return spell.isBaseless ? "none" : spell.isCongested ? "congested" : "not injected";
+}
+
+/** @return in brackets, how early a warning was, or what is true in place of a spell's words */
+std::string
+RemarkOn(const JudgedSpell& spell)
+{
+    if (spell.outcome == "partly right")
+    {
+        return " (" + spell.truth.substr(spell.truth.find(": ") + 2) + ")";
+    }
+    return spell.lead ? " (" + RoundedSeconds(ToTime(*spell.lead)) + " before it did)" : "";
+}
+
+/** False and congested incidents count their openings, as the sums below the table do. */
 IncidentCells
 CellsOfGroup(const Spells& group)
 {
@@ -56,14 +75,12 @@ CellsOfGroup(const Spells& group)
     uint32_t times = 0;
     for (const JudgedSpell* spell : group)
     {
-        times += first.isBaseless ? 1 : spell->addedTimes;
+        times += first.isBaseless || first.isCongested ? 1 : spell->addedTimes;
     }
-    const std::string lead =
-        first.lead ? " (" + RoundedSeconds(ToTime(*first.lead)) + " before it did)" : "";
     return {first.incident.span.start,
-            WordsOfSpell(first, std::max(times, 1U)) + lead,
+            WordsOfSpell(first, std::max(times, 1U)) + RemarkOn(first),
             std::nullopt,
-            first.isBaseless};
+            OriginOf(first)};
 }
 
 std::vector<IncidentCells>

@@ -13,7 +13,7 @@ struct IncidentCells
     faults::Nanos start{};              //!< of the first spell
     std::string diagnosis;              //!< with a count, if the row stands for several spells
     std::optional<faults::Nanos> delay; //!< from the fault until the first spell was known
-    bool isFalse{false};
+    const char* origin{"not injected"}; //!< for the column of faults, if no fault has the row
 };
 
 /** The spells and misses of a diagnosis, in rows that say nothing twice. */

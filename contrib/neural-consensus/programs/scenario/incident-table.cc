@@ -105,6 +105,7 @@ CountsOf(const IncidentTable& table)
     DiagnosisCounts counts{all.size(), correct.size()};
     for (const JudgedSpell& spell : table.spells)
     {
+        counts.congested += spell.isCongested ? 1 : 0;
         if (spell.isBaseless)
         {
             ++counts.falseIncidents;
@@ -145,7 +146,7 @@ void
 PrintIncidents(std::ostream& out, const IncidentTable& table)
 {
     constexpr std::size_t MOST_ROWS = 15;
-    // The truth knows no overload and no new route, so such an incident need not be wrong.
+    // The truth knows no change of a route, so such an incident need not be wrong.
     const std::string notInjected = "no injected fault";
     out << "\nDiagnosis by " << table.detector
         << (table.rows.empty() ? ": no incident\n" : ":\n\n");
@@ -175,7 +176,12 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
             << " partly right, " << outcomes["wrong"] << " wrong, " << outcomes[notInjected]
             << " with " << notInjected << ", " << outcomes["missed"] << " missed\n";
     }
-    if (const DiagnosisCounts counts = CountsOf(table); counts.falseIncidents > 0)
+    const DiagnosisCounts counts = CountsOf(table);
+    if (counts.congested > 0)
+    {
+        out << "Openings that congestion explains: " << counts.congested << '\n';
+    }
+    if (counts.falseIncidents > 0)
     {
         out << "Openings that nothing explains: " << counts.falseIncidents << ", for "
             << judge::InTenths(counts.falseTime) << " s in all\n";
@@ -186,13 +192,13 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
 void
 WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
 {
-    out << COLUMNS_OF_INCIDENTS << '\n';
+    out << COLUMNS_OF_INCIDENTS << ",congested\n";
     for (const IncidentTable& table : tables)
     {
         for (const judge::JudgedIncident& judged : table.rows)
         {
             WriteJudged(out, table.detector, judged);
-            out << '\n';
+            out << ',' << judged.isCongested << '\n';
         }
     }
 }
@@ -200,14 +206,14 @@ WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
 void
 WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables)
 {
-    out << COLUMNS_OF_INCIDENTS << ",opened_s,closed_s\n";
+    out << COLUMNS_OF_INCIDENTS << ",opened_s,closed_s,congested\n";
     for (const IncidentTable& table : tables)
     {
         for (const JudgedSpell& spell : table.spells)
         {
             WriteJudged(out, table.detector, spell);
             out << ',' << faults::FormatSeconds(spell.open.start) << ','
-                << faults::FormatSeconds(spell.open.end) << '\n';
+                << faults::FormatSeconds(spell.open.end) << ',' << spell.isCongested << '\n';
         }
     }
 }

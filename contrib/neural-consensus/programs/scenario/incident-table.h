@@ -34,6 +34,7 @@ struct DiagnosisCounts
     std::size_t correct{0};
     std::size_t falseIncidents{0}; //!< openings that nothing explains
     faults::Nanos falseTime{};     //!< for which these were open, summed up
+    std::size_t congested{0};      //!< openings that congestion explains
 };
 
 DiagnosisCounts CountsOf(const IncidentTable& table);

@@ -142,6 +142,7 @@ RunDiagnosis::EventsOfOracle(const faults::FaultLabeller& labels, neural::TimeSp
 std::vector<IncidentTable>
 RunDiagnosis::Judge(const faults::FaultLabeller& labels,
                     const judge::NaturalSilences& silences,
+                    const std::vector<judge::Congestion>& congestion,
                     neural::TimeSpan run) const
 {
     std::vector<IncidentTable> tables;
@@ -157,12 +158,8 @@ RunDiagnosis::Judge(const faults::FaultLabeller& labels,
             removed[server].Add({span.start, std::min(span.end, run.end)});
         }
     }
-    const judge::ClusterTruth truth(labels,
-                                    silences,
-                                    WatchedPaths(m_observation),
-                                    m_profile,
-                                    run,
-                                    removed);
+    const judge::ClusterTruth
+        truth(labels, silences, WatchedPaths(m_observation), m_profile, run, removed, congestion);
     for (const std::string& label : m_detectors)
     {
         const auto events = m_events.find(label);

@@ -30,6 +30,7 @@ class RunDiagnosis
     /** @return a table for each detector that reports classes, and with --incidents for all */
     std::vector<IncidentTable> Judge(const faults::FaultLabeller& labels,
                                      const judge::NaturalSilences& silences,
+                                     const std::vector<judge::Congestion>& congestion,
                                      neural::TimeSpan run) const;
 
   private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "run-notes.h"
 
+#include "congestion-text.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 
@@ -157,6 +158,10 @@ NotesOn(const RunRecord& record,
     if (!setting.fullBus.empty())
     {
         notes.push_back(setting.fullBus);
+    }
+    else if (!setting.congestion.empty())
+    {
+        notes.push_back(NoteOnCongestion(setting.congestion));
     }
     NoteShortTimeout(setting, clients, notes);
     if (outages == nullptr)

@@ -5,6 +5,8 @@
 #include "bus-load.h"
 #include "closing-lines.h"
 #include "cluster-observation.h"
+#include "congestion-text.h"
+#include "congestion-watch.h"
 #include "delay-meter.h"
 #include "heartbeat-gaps.h"
 #include "model/environment/host/nanos.h"
@@ -85,6 +87,7 @@ class RunResults::Recording
     UnexplainedSilences m_silences;
     HeartbeatGaps m_gaps;
     BusLoad m_buses;
+    CongestionWatch m_congestion;
     RunDiagnosis m_diagnosis;
     Ptr<FaultInjector> m_injector;
     std::vector<FaultInjectorHelper::Installed> m_relays;
@@ -108,6 +111,7 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
       m_silences(m_cluster->Servers(), m_observation),
       m_gaps(m_observation),
       m_buses(topology),
+      m_congestion(topology, m_observation),
       m_diagnosis(options, m_observation, Max(topology.WarmUp(), options.warmUp)),
       m_injector(FaultInjectorHelper().Install(topology.Servers())) // which finds an earlier one
 {
@@ -307,7 +311,8 @@ RunResults::Recording::Finish()
                                                                        log,
                                                                        labels.History().Options(),
                                                                        run.end);
-    summary.SetIncidents(m_diagnosis.Judge(labels, silences, run));
+    setting.congestion = m_congestion.Finish(log, setting.stalls, run);
+    summary.SetIncidents(m_diagnosis.Judge(labels, silences, setting.congestion, run));
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
     if (!m_options.out.empty())
@@ -355,6 +360,9 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
             write(file.Stream(), summary.GetIncidents());
             file.Commit();
         }
+        AtomicFile file(m_options.out + "/congestion.csv");
+        WriteCongestion(file.Stream(), summary.GetSetting().congestion);
+        file.Commit();
     }
     if (m_options.Writes("pauses.csv"))
     {

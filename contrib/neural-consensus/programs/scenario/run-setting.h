@@ -2,6 +2,7 @@
 #ifndef RUN_SETTING_H
 #define RUN_SETTING_H
 
+#include "programs/judge/congestion.h"
 #include "programs/truth/running-leader.h"
 
 #include "ns3/nstime.h"
@@ -37,8 +38,9 @@ struct RunSetting
     std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
     bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
-    std::vector<std::string> notes;         //!< on what the record and the faults do not show
-    std::string actsOn;                     //!< label of the detector that acts, or empty
+    std::vector<judge::Congestion> congestion; //!< the longest first
+    std::vector<std::string> notes;            //!< on what the record and the faults do not show
+    std::string actsOn;                        //!< label of the detector that acts, or empty
     std::map<std::string, std::string> detectorTexts; //!< by label, the name with its keys
 };
 

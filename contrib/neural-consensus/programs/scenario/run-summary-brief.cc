@@ -237,12 +237,17 @@ RunSummary::PrintErrorsOf(std::ostream& out, const std::string& detector) const
 {
     if (const IncidentTable* diagnosis = DiagnosisOf(detector))
     {
-        const auto [faults, correct, falseIncidents, falseTime] = CountsOf(*diagnosis);
-        out << "Diagnosis: "
-            << (faults > 0 ? "right for " + OutOf(correct, faults) + " faults, with " : "")
-            << Counted(falseIncidents, "false incident", "false incidents")
-            << (falseIncidents > 0 ? ", open for " + RoundedSeconds(ToTime(falseTime)) : "")
-            << ".\n";
+        const auto [faults, correct, falseIncidents, falseTime, congested] = CountsOf(*diagnosis);
+        PrintWrapped(
+            out,
+            "Diagnosis: " +
+                (faults > 0 ? "right for " + OutOf(correct, faults) + " faults, with " : "") +
+                Counted(falseIncidents, "false incident", "false incidents") +
+                (falseIncidents > 0 ? ", open for " + RoundedSeconds(ToTime(falseTime)) : "") +
+                (congested > 0
+                     ? ". Congestion explains " + Counted(congested, "incident", "incidents")
+                     : "") +
+                ".");
     }
     const DetectorOutcome& outcome = m_detectors.at(detector);
     out << "False positives: "
@@ -268,6 +273,13 @@ RunSummary::PrintDetectorTable(std::ostream& out) const
     {
         table.front().insert(table.front().end(), {"faults diagnosed", "false incidents"});
     }
+    const auto hasCongested = [](const IncidentTable& each) {
+        return CountsOf(each).congested > 0;
+    };
+    if (std::any_of(m_incidents.begin(), m_incidents.end(), hasCongested))
+    {
+        table.front().emplace_back("congested");
+    }
     for (const std::string& label : m_qos.GetDetectors())
     {
         const DetectorOutcome& outcome = m_detectors.at(label);
@@ -280,10 +292,12 @@ RunSummary::PrintDetectorTable(std::ostream& out) const
                std::to_string(outcome.mistakesOfImpaired)};
         if (const IncidentTable* diagnosis = DiagnosisOf(label))
         {
-            const auto [faults, correct, falseIncidents, falseTime] = CountsOf(*diagnosis);
+            const auto [faults, correct, falseIncidents, falseTime, congested] =
+                CountsOf(*diagnosis);
             const std::string time = " (" + RoundedSeconds(ToTime(falseTime)) + ")";
             row.push_back(OutOf(correct, faults));
             row.push_back(std::to_string(falseIncidents) + (falseIncidents > 0 ? time : ""));
+            row.push_back(std::to_string(congested));
         }
         row.resize(table.front().size(), "-");
     }

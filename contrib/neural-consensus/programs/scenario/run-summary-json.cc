@@ -361,7 +361,8 @@ RunSummary::WriteJson(std::ostream& out,
             figures["diagnosis"] = {{"faults", counts.faults},
                                     {"correct", counts.correct},
                                     {"false_incidents", counts.falseIncidents},
-                                    {"false_s", SecondsOf(std::optional(counts.falseTime))}};
+                                    {"false_s", SecondsOf(std::optional(counts.falseTime))},
+                                    {"congested_incidents", counts.congested}};
         }
         if (const auto model = m_models.find(name); model != m_models.end())
         {

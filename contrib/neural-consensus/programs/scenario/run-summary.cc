@@ -110,6 +110,12 @@ RunSummary::SetModels(std::map<std::string, ModelInUse> models)
     m_models = std::move(models);
 }
 
+const RunSetting&
+RunSummary::GetSetting() const
+{
+    return m_setting;
+}
+
 const std::vector<FaultOutcome>&
 RunSummary::GetFaults() const
 {

@@ -84,6 +84,7 @@ class RunSummary
     void SetSetting(RunSetting setting);
     void SetIncidents(std::vector<IncidentTable> tables);
 
+    const RunSetting& GetSetting() const;
     const std::vector<FaultOutcome>& GetFaults() const;
     const std::vector<IncidentTable>& GetIncidents() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;

@@ -152,6 +152,7 @@ DirectLink::Forward(const Ptr<DirectFrame>& frame, Time now)
     }
     else if (m_host || m_queue.size() < m_capacity)
     {
+        frame->queued = now;
         m_queue.push_back(frame);
         if (!std::exchange(m_isCalled, true))
         {
@@ -166,6 +167,7 @@ DirectLink::TransmitNext()
     const Time now = Simulator::Now();
     if (!m_queue.empty() && m_free <= now)
     {
+        m_queue.front()->NoteWait(*this, now - m_queue.front()->queued);
         Transmit(m_queue.front(), now);
         m_queue.pop_front();
     }

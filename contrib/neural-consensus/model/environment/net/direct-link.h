@@ -14,6 +14,8 @@
 namespace ns3
 {
 
+class DirectLink;
+
 /** An IPv4 packet as far as links care. It is also the event of its arrival at a link's far end. */
 struct DirectFrame : EventImpl
 {
@@ -24,8 +26,11 @@ struct DirectFrame : EventImpl
     uint32_t bytes{0}; //!< with the header, at most MTU
     Time sent;         //!< when its host sent it
     Time due;          //!< when the delay of its path is over
+    Time queued;       //!< when it came to the queue of its present link
 
     virtual Ptr<DirectFrame> Copy() const = 0;
+    /** Is called when the frame leaves the queue of a link that was busy. */
+    virtual void NoteWait(const DirectLink& busy, Time wait) const = 0;
 };
 
 /**

@@ -71,6 +71,16 @@ struct DirectStack::Frame : DirectFrame
         return Create<Frame>(*this);
     }
 
+    void NoteWait(const DirectLink& busy, Time wait) const override
+    {
+        if (datagram)
+        {
+            const Path& path = *datagram->path;
+            const uint16_t port = fragment == 0 ? datagram->port : 0;
+            path.receiver->m_queued({busy, wait, bytes, path.source, path.destination, port});
+        }
+    }
+
     void Notify() override
     {
         if (!datagram)
@@ -197,6 +207,12 @@ DirectStack::Send(Ptr<Packet> payload, uint16_t sourcePort, Ipv4Address destinat
         datagram->Send(UDP_HEADER + payload->GetSize());
     }
     return datagram->path != nullptr;
+}
+
+void
+DirectStack::ListenToQueues(const Callback<void, const QueuedFrame&>& listener)
+{
+    m_queued.ConnectWithoutContext(listener);
 }
 
 /** @return the path that IPv4 would take, found at the first call; null to an unknown host */

@@ -28,6 +28,17 @@ class DirectSocket;
 class DirectStack : public UdpSocketFactory
 {
   public:
+    /** A frame for this host that has waited in the queue of a link on its path. */
+    struct QueuedFrame
+    {
+        const DirectLink& link;
+        Time wait;
+        uint32_t bytes; //!< with the IP header
+        Ipv4Address source;
+        Ipv4Address destination;
+        uint16_t port; //!< of the receiver; 0 in a fragment without the UDP header
+    };
+
     static TypeId GetTypeId();
 
     DirectStack();
@@ -41,6 +52,9 @@ class DirectStack : public UdpSocketFactory
 
     /** @return whether the destination is a known host */
     bool Send(Ptr<Packet> payload, uint16_t sourcePort, Ipv4Address destination, uint16_t port);
+
+    /** Tells the listener of each such frame, when it leaves that queue. */
+    void ListenToQueues(const Callback<void, const QueuedFrame&>& listener);
 
   protected:
     void DoDispose() override;
@@ -78,6 +92,7 @@ class DirectStack : public UdpSocketFactory
     std::unordered_map<uint32_t, Path> m_paths;      //!< by the address as an integer
     std::map<uint16_t, Ptr<DirectSocket>> m_sockets; //!< by port
     std::unordered_map<const Datagram*, Reassembly> m_partial;
+    TracedCallback<const QueuedFrame&> m_queued;
 };
 
 } // namespace ns3

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: MIT
+#ifndef CONGESTION_WATCH_H
+#define CONGESTION_WATCH_H
+
+#include "cluster-observation.h"
+#include "programs/judge/congestion.h"
+#include "programs/truth/running-leader.h"
+
+#include "ns3/consensus-topology.h"
+
+#include <memory>
+
+namespace ns3
+{
+
+/** Measures for the truth when packets wait too long for a link, or heartbeats for a processor. */
+class CongestionWatch
+{
+  public:
+    /** Measures from now on. */
+    CongestionWatch(const ConsensusTopology& topology, const ClusterObservation& observation);
+
+    /**
+     * @param log of the faults. What these cost a processor is no congestion.
+     * @param stalls of healthy hosts, which are none either
+     * @param run the time that is judged
+     * @return the congested links between servers, and the processors; the longest first
+     */
+    std::vector<judge::Congestion> Finish(const faults::FaultLog& log,
+                                          const std::vector<faults::PauseSpan>& stalls,
+                                          neural::TimeSpan run) const;
+
+  private:
+    class Waits;
+
+    std::shared_ptr<Waits> m_waits; //!< shared with the queues, which outlive this
+};
+
+} // namespace ns3
+
+#endif /* CONGESTION_WATCH_H */
