@@ -79,6 +79,48 @@ ClusterView::EndOfAftermath(const Absence& absence) const
     return span.end + (isBrief ? m_contacts.Period() : LONGEST_BREAK);
 }
 
+const DelayLevel&
+ClusterView::RoundTripsOn(Path path) const
+{
+    return m_contacts.Paths().at(path).roundTrips;
+}
+
+bool
+ClusterView::HasQuickPath(uint32_t target, Finding finding) const
+{
+    std::optional<Nanos> leastReported;
+    std::optional<Nanos> leastHealthy;
+    for (const auto& [observer, report] : m_reports.About(target))
+    {
+        const DelayLevel& roundTrips = RoundTripsOn({target, observer});
+        const Nanos excess = roundTrips.Excess();
+        if (Since({target, observer}, report, finding))
+        {
+            if (!roundTrips.IsRaised()) // it may have seen losses
+            {
+                return false;
+            }
+            leastReported = std::min(leastReported.value_or(excess), excess);
+        }
+        else if (report.finding == NO_FINDING && !IsAbsent(observer) && !roundTrips.IsRaised())
+        {
+            leastHealthy = std::min(leastHealthy.value_or(excess), excess);
+        }
+    }
+    return leastReported && leastHealthy && 4 * *leastHealthy < *leastReported;
+}
+
+Finding
+ClusterView::FindingOf(Path path, const Reports::Report& report) const
+{
+    constexpr std::chrono::milliseconds IDLE_WAIT{1};
+    const bool isOfPath = report.finding == Finding(FailureClass::SLOW, FailureCause::PROCESSOR) &&
+                          RoundTripsOn(path).IsRaised() &&
+                          m_contacts.WaitsOf(path.from).Excess() < IDLE_WAIT &&
+                          !m_reports.TimeLeft(Now(), path.from, FailureCause::PROCESSOR);
+    return isOfPath ? SLOW_BY_LINK : report.finding;
+}
+
 /** A server that stands still, and then works off its backlog, may look like a slow one. */
 bool
 ClusterView::IsAboutPause(uint32_t target, const Reports::Report& report) const
@@ -110,9 +152,9 @@ ClusterView::Since(Path path, const Reports::Report& report, Finding finding) co
     {
         return finding == MISSING ? std::optional(std::max(report.since, observing)) : std::nullopt;
     }
-    const bool isSlow = HasCause(report.finding.first) &&
-                        finding == Finding(FailureClass::SLOW, report.finding.second);
-    if (IsAway(path.from) || (!isSlow && finding != report.finding))
+    const Finding own = FindingOf(path, report);
+    const bool isSlow = HasCause(own.first) && finding == Finding(FailureClass::SLOW, own.second);
+    if (IsAway(path.from) || (!isSlow && finding != own))
     {
         return std::nullopt;
     }
@@ -128,7 +170,7 @@ ClusterView::FindingsAbout(uint32_t target) const
     {
         if (report.finding != NO_FINDING)
         {
-            findings.insert(report.finding);
+            findings.insert(FindingOf({target, observer}, report));
         }
         if (report.finding.first == FailureClass::PRE_FAILURE)
         {

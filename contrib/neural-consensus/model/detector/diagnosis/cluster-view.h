@@ -17,6 +17,8 @@ constexpr std::chrono::seconds LASTING_REPORT{2};
 constexpr std::chrono::seconds LONGEST_BREAK{2};
 /** Slowness that comes back within this time reopens its incident. */
 constexpr std::chrono::seconds LONGEST_RECOVERY{15};
+/** Congestion comes and goes, so slow links reopen theirs for longer, with a higher count. */
+constexpr std::chrono::minutes LONGEST_RECOVERY_OF_LINKS{10};
 
 /**
  * The state of the cluster at one moment, as its observers know it together. A server is *absent*
@@ -48,7 +50,19 @@ class ClusterView
     /** @return up to when observers may report an absence, or its backlog */
     Nanos EndOfAftermath(const Absence& absence) const;
 
-    /** @return the findings about a server. A warning also counts as `slow`. */
+    /** @return the round trips between the ends of a path, which one of them has to watch */
+    const DelayLevel& RoundTripsOn(Path path) const;
+    /**
+     * @return whether the observers that report this of a server all see longer round trips, while
+     * one that calls it healthy sees next to no change. Then the delay lies elsewhere.
+     */
+    bool HasQuickPath(uint32_t target, Finding finding) const;
+
+    /**
+     * @return the findings about a server. A warning also counts as `slow`. A slow processor counts
+     * as a slow link if round trips are long, but neither the server's waits nor its metrics show
+     * it.
+     */
     std::set<Finding> FindingsAbout(uint32_t target) const;
     /** @return since when the receiver of a path reports this of its sender, unless it is away */
     std::optional<Nanos> ReportedSince(Path path, Finding finding) const;
@@ -63,6 +77,7 @@ class ClusterView
     bool IsUndisputed(uint32_t target) const;
 
   private:
+    Finding FindingOf(Path path, const Reports::Report& report) const;
     bool IsAboutPause(uint32_t target, const Reports::Report& report) const;
     std::optional<Nanos> Since(Path path, const Reports::Report& report, Finding finding) const;
 

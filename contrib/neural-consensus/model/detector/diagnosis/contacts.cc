@@ -49,6 +49,7 @@ Contacts::TakeOfMonitor(const SignOfLife& sign)
     }
     Contact& contact = known->second;
     Hear(contact, sign.time);
+    m_servers.at(sign.server).waits.Take(sign.time, sign.waited);
     if (sign.kind == SignOfLife::Kind::GOT_HEARTBEAT)
     {
         NoteHeartbeat(contact, sign.time);
@@ -59,6 +60,8 @@ Contacts::TakeOfMonitor(const SignOfLife& sign)
     Contact& reverse = m_contacts.at(path.Reversed());
     contact.roundTrip = std::min(contact.roundTrip.value_or(Nanos::max()), sign.roundTrip);
     reverse.roundTrip = contact.roundTrip;
+    contact.roundTrips.Take(sign.time, sign.roundTrip);
+    reverse.roundTrips = contact.roundTrips;
     if (!reverse.isWatched)
     {
         Hear(reverse, sign.time);
@@ -149,6 +152,12 @@ Nanos
 Contacts::BackSince(uint32_t server) const
 {
     return m_servers.at(server).backSince;
+}
+
+const DelayLevel&
+Contacts::WaitsOf(uint32_t server) const
+{
+    return m_servers.at(server).waits;
 }
 
 const std::map<Path, Contacts::Contact>&

@@ -2,6 +2,7 @@
 #ifndef CONTACTS_H
 #define CONTACTS_H
 
+#include "delay-level.h"
 #include "removals.h"
 #include "vote-record.h"
 
@@ -36,6 +37,7 @@ struct SignOfLife
     Nanos roundTrip{}; //!< of a reply
     uint64_t entry{0}; //!< that a vote or a change is about, or a heartbeat calls settled
     uint32_t step{0};  //!< of a vote, as in VoteRecord::Step
+    Nanos waited{};    //!< for the processor, by a heartbeat or reply that has arrived
 };
 
 /** A time in which a server neither sent nor handled a heartbeat. */
@@ -65,6 +67,7 @@ class Contacts
         Nanos lastHeartbeat{};
         std::optional<Nanos> roundTrip; //!< the fastest one on its link
         std::deque<TimeSpan> losses;    //!< a period for each recent lost heartbeat, but no outages
+        DelayLevel roundTrips;          //!< of its link, as both ends measure them
     };
 
     /**
@@ -91,6 +94,9 @@ class Contacts
     /** @return the end of the server's last absence that was more than a brief pause */
     Nanos BackSince(uint32_t server) const;
 
+    /** @return how long the messages that a server receives wait for its processor */
+    const DelayLevel& WaitsOf(uint32_t server) const;
+
     /** @return both paths of each watched link */
     const std::map<Path, Contact>& Paths() const;
     /** @return whether a link has lost at least three times as many heartbeats as the median path
@@ -106,6 +112,7 @@ class Contacts
         std::optional<Nanos> lastSign;
         std::vector<Absence> absences;
         Nanos backSince{};
+        DelayLevel waits;
     };
 
     void TakeOfMonitor(const SignOfLife& sign);

@@ -12,6 +12,8 @@
  *   stand for 0.4 s.
  * - One observer suffices for a cut. After 2 s, it also does for a lie or a slow link, and for any
  *   class if no other observer calls the server healthy.
+ * - A server's link is not blamed for longer round trips while one of its paths stays quick. Paths
+ *   between two groups of servers are one incident, which needs reports for 2 s.
  * - A restart needs no report. A silence of all servers needs none either, since no observer is
  *   left.
  * - Missing votes need no report either, and one validator that lacks them suffices. They are not
@@ -26,7 +28,8 @@
  * - A server that the operator has removed is no observer, and its incidents end.
  * - A cut is also closed while its servers are down, since nothing shows it then.
  * - Slowness, missing votes and lies are closed 2 s after their last report. The first two reopen
- *   their incident if the same words come back within 15 s.
+ *   their incident if the same words come back within 15 s. Slow links also do within 10 minutes,
+ *   with a higher count.
  * - A new cause that lasts 2 s opens another incident. A cause that the server has had before does
  *   not, until the server has been well for 15 s or has restarted.
  * - No incident is taken back. One that ends at once is judged like any other.
@@ -62,16 +65,23 @@ IncidentMerge::Step(TimeSpan run)
     const ClusterView view(m_contacts, m_reports, run);
     m_outages.Step(view, m_book);
     m_cuts.Step(view, m_book);
+    std::set<uint32_t> slowOnAllLinks;
     for (auto& [server, incidents] : m_slowServers)
     {
         incidents.Step(view, m_book);
+        if (incidents.LastSlowOnAllLinks() == view.Now())
+        {
+            slowOnAllLinks.insert(server);
+        }
     }
+    m_bottlenecks.Step(view, m_book, slowOnAllLinks);
     for (auto& [link, incidents] : m_slowLinks)
     {
         incidents.Step(view,
                        m_book,
-                       std::max(m_slowServers.at(link.first).LastSlowOnAllLinks(),
-                                m_slowServers.at(link.second).LastSlowOnAllLinks()));
+                       std::max({m_slowServers.at(link.first).LastSlowOnAllLinks(),
+                                 m_slowServers.at(link.second).LastSlowOnAllLinks(),
+                                 m_bottlenecks.LastSlow(link)}));
     }
     for (LieIncidents& incidents : m_lies)
     {

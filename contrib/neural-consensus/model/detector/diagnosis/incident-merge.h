@@ -2,6 +2,7 @@
 #ifndef INCIDENT_MERGE_H
 #define INCIDENT_MERGE_H
 
+#include "bottleneck-incidents.h"
 #include "cut-incidents.h"
 #include "lie-incidents.h"
 #include "outage-incidents.h"
@@ -42,6 +43,7 @@ class IncidentMerge
     OutageIncidents m_outages;
     CutIncidents m_cuts;
     std::map<uint32_t, SlowServerIncidents> m_slowServers;
+    BottleneckIncidents m_bottlenecks;
     std::map<Link, SlowLinkIncidents> m_slowLinks;
     std::vector<LieIncidents> m_lies;
     VoteIncidents m_votes;

@@ -116,6 +116,29 @@ DescribeCut(const std::set<Path>& paths)
     return DescribeSplit(groups);
 }
 
+/** Names two groups of servers if the paths are exactly those between them. */
+std::string
+DescribeSlowPaths(const std::set<Path>& paths)
+{
+    std::map<uint32_t, Servers> peers;
+    for (const auto [from, to] : paths)
+    {
+        peers[from].insert(to);
+        peers[to].insert(from);
+    }
+    std::set<Servers> groups;
+    for (const auto& [server, own] : peers)
+    {
+        groups.insert(own);
+    }
+    if (groups.size() != 2 || groups.begin()->size() < 2 || groups.rbegin()->size() < 2)
+    {
+        return ListLinks(paths) + " slow";
+    }
+    return "paths between " + ListServers(*groups.begin()) + " and " +
+           ListServers(*groups.rbegin()) + " slow";
+}
+
 std::string
 DescribeOnce(const Incident& incident)
 {
@@ -141,7 +164,7 @@ DescribeOnce(const Incident& incident)
     {
         return incident.failureClass == FailureClass::PARTITIONED
                    ? DescribeCut(incident.paths)
-                   : ListLinks(incident.paths) + " slow";
+                   : DescribeSlowPaths(incident.paths);
     }
     const std::string state = incident.failureClass == FailureClass::PRE_FAILURE
                                   ? "about to crash"

@@ -16,6 +16,8 @@ using Finding = std::pair<FailureClass, FailureCause>;
 constexpr Finding NO_FINDING{FailureClass::HEALTHY, FailureCause::NONE};
 /** Stands for `crashed` and `partitioned`, which the contacts tell apart better. */
 constexpr Finding MISSING{FailureClass::CRASHED, FailureCause::NONE};
+constexpr Finding SLOW_BY_LINK{FailureClass::SLOW, FailureCause::LINK};
+constexpr Finding SLOW_WITHOUT_CAUSE{FailureClass::SLOW, FailureCause::NONE};
 
 /** What the observers of one detector say of their peers now. */
 class Reports

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "slow-link-incidents.h"
 
+#include "spell.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -41,9 +43,7 @@ SlowLinkIncidents::Step(const ClusterView& view, IncidentBook& book, Nanos slowE
 std::optional<Nanos>
 SlowLinkIncidents::ReportedSince(const ClusterView& view) const
 {
-    constexpr Finding SLOW_LINK{FailureClass::SLOW, FailureCause::LINK};
-    constexpr Finding SLOW_WITHOUT_CAUSE{FailureClass::SLOW, FailureCause::NONE};
-    for (const Finding& finding : {SLOW_LINK, SLOW_WITHOUT_CAUSE})
+    for (const Finding& finding : {SLOW_BY_LINK, SLOW_WITHOUT_CAUSE})
     {
         const std::optional<Nanos> one = view.ReportedSince(m_path, finding);
         const auto other = one ? view.ReportedSince(m_path.Reversed(), finding) : std::nullopt;
@@ -55,7 +55,7 @@ SlowLinkIncidents::ReportedSince(const ClusterView& view) const
     for (const Path path : {m_path, m_path.Reversed()})
     {
         // Where all paths lose heartbeats, one of them always has a run of bad luck.
-        const std::optional<Nanos> since = view.LastingSince(path, SLOW_LINK);
+        const std::optional<Nanos> since = view.LastingSince(path, SLOW_BY_LINK);
         if (since &&
             (m_reported || view.GetContacts().StandsOutByLoss(path, *since - LASTING_REPORT)))
         {
@@ -70,14 +70,13 @@ SlowLinkIncidents::Tell(const ClusterView& view, IncidentBook& book, TimeSpan sl
 {
     if (!book.IsOpen(m_incident))
     {
-        if (m_incident.number == 0 || slow.start - m_incident.span.end > LONGEST_RECOVERY)
+        const Incident earlier = m_incident;
+        if (earlier.number == 0 || slow.start - earlier.span.end > LONGEST_RECOVERY)
         {
-            m_incident = {{slow.start, slow.start},
-                          FailureClass::SLOW,
-                          0,
-                          {m_path, m_path.Reversed()}};
+            m_incident = {slow, FailureClass::SLOW, 0, {m_path, m_path.Reversed()}};
+            TakeNumberOfEarlier(earlier, m_incident);
         }
-        m_incident.lastStart = std::max(slow.start, m_incident.span.end);
+        m_incident.lastStart = std::max(slow.start, earlier.span.end);
     }
     m_incident.span.end = slow.end;
     book.Tell(view.Now(), m_incident);

@@ -14,7 +14,7 @@ class SlowLinkIncidents
   public:
     explicit SlowLinkIncidents(Link link);
 
-    /** `slowEnd` is when one end of the link was last slow on all of its links. */
+    /** `slowEnd` is when the link was last part of a slow server's links, or of a bottleneck. */
     void Step(const ClusterView& view, IncidentBook& book, Nanos slowEnd);
 
   private:

@@ -82,8 +82,13 @@ SlowServerIncidents::FollowSpells(const ClusterView& view)
 std::optional<Nanos>
 SlowServerIncidents::HoldsSince(const ClusterView& view, Finding finding) const
 {
+    if ((finding == SLOW_BY_LINK || finding == SLOW_WITHOUT_CAUSE) &&
+        view.HasQuickPath(m_server, finding))
+    {
+        return std::nullopt;
+    }
     // All would see a slow host, unless another fault hides it. One slow link is no slow host.
-    if (m_undisputedSince && finding != Finding(FailureClass::SLOW, FailureCause::LINK))
+    if (m_undisputedSince && finding != SLOW_BY_LINK)
     {
         for (const auto& [observer, report] : view.GetReports().About(m_server))
         {
@@ -112,6 +117,10 @@ SlowServerIncidents::ForgetIfRecovered(const ClusterView& view, const IncidentBo
         if (!book.IsOpen(trouble.incident) &&
             (hasRestarted || next - m_lastSlow > LONGEST_RECOVERY))
         {
+            if (finding == SLOW_BY_LINK && trouble.incident.number != 0)
+            {
+                m_earlierOfLink = trouble.incident;
+            }
             trouble.incident = {};
             trouble.flickers = false;
         }
@@ -177,6 +186,10 @@ SlowServerIncidents::Begin(const ClusterView& view,
     Incident& incident = trouble.incident;
     incident.lastStart = isFirst ? span.start : std::max(span.start, incident.span.end);
     incident.span = {isFirst ? span.start : incident.span.start, span.end};
+    if (incident.number == 0 && finding == SLOW_BY_LINK)
+    {
+        TakeNumberOfEarlier(m_earlierOfLink, incident);
+    }
     incident.failureClass = failureClass;
     incident.server = m_server;
     incident.cause = cause;

@@ -40,6 +40,7 @@ class SlowServerIncidents
 
     uint32_t m_server;
     std::map<Finding, Trouble> m_troubles;
+    Incident m_earlierOfLink; //!< the last one that blamed the link, before the server recovered
     std::optional<Nanos> m_undisputedSince;
     Nanos m_lastReported{}; //!< the last step at which a confirmed finding held
     Nanos m_lastSlow{};     //!< the end of its incidents so far
