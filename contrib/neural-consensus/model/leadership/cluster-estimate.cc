@@ -74,6 +74,7 @@ ClusterEstimate::Start(Nanos now)
         m_own.AddCrash(now);
     }
     m_own.Restart();
+    m_bottleneck = {};
     m_diagnosis = OwnDiagnosis(m_settings.period); // the crash has proved it right
     m_own.fitness.condition = Condition::HEALTHY;
     m_own.fitness.commit = m_own.fitness.commitAsSuccessor = NO_MAJORITY;
@@ -106,6 +107,7 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.heardClients = readings.heardClients;
     m_own.report = ReportOfMajority(now);
     m_own.cause = CauseOfMajority(now);
+    m_bottleneck.Review(now, m_own, AnsweringPeers(now));
     ReviewLoad(now);
     if (m_own.report == FailureClass::SLOW && m_own.Leads() && IsLeaderLoaded(now))
     {
@@ -173,6 +175,16 @@ ClusterEstimate::VotingPeers() const
         }
     }
     return voters;
+}
+
+/** @return those that vote, and are not silent */
+std::vector<const ServerRecord*>
+ClusterEstimate::AnsweringPeers(Nanos now) const
+{
+    std::vector<const ServerRecord*> peers = VotingPeers();
+    const auto isSilent = [&](const ServerRecord* peer) { return !Answers(*peer, now); };
+    peers.erase(std::remove_if(peers.begin(), peers.end(), isSilent), peers.end());
+    return peers;
 }
 
 bool
@@ -254,6 +266,12 @@ const Settings&
 ClusterEstimate::GetSettings() const
 {
     return m_settings;
+}
+
+const BottleneckWatch&
+ClusterEstimate::GetBottleneck() const
+{
+    return m_bottleneck;
 }
 
 const ServerRecord&
@@ -374,6 +392,7 @@ ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
     const bool isOnTrial = m_changed && now - *m_changed < TRIAL &&
                            now - m_termSince > JUDGED_REPORTS * TrackRecord::STEP;
     if (!peer.Leads() || !isOnTrial || !MayChange(now) || IsLeaderLoaded(now) ||
+        m_bottleneck.IsSeen(now) ||
         peer.asLeader.LostInLast(JUDGED_REPORTS) < JUDGED_REPORTS * MOST_REQUESTS)
     {
         return false;

@@ -2,6 +2,7 @@
 #ifndef CLUSTER_ESTIMATE_H
 #define CLUSTER_ESTIMATE_H
 
+#include "bottleneck-watch.h"
 #include "model/detector/forecast/forecaster.h"
 #include "own-diagnosis.h"
 #include "server-record.h"
@@ -123,6 +124,8 @@ class ClusterEstimate
      */
     bool IsLeaderLoaded(Nanos now) const;
 
+    const BottleneckWatch& GetBottleneck() const;
+
     /** @return whether one loss is so far below another that a change of the leader is worth it */
     bool IsClearGain(const Loss& from, const Loss& to) const;
 
@@ -153,6 +156,7 @@ class ClusterEstimate
     void ReviewLoad(Nanos now);
     void ForgetPastSlowness(Nanos now);
     std::vector<const ServerRecord*> VotingPeers() const;
+    std::vector<const ServerRecord*> AnsweringPeers(Nanos now) const;
     Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
     detection::FailureClass ReportOfMajority(Nanos now) const;
     neural::FailureCause CauseOfMajority(Nanos now) const;
@@ -167,6 +171,7 @@ class ClusterEstimate
     ServerRecord m_own;
     OwnDiagnosis m_diagnosis;
     std::map<uint32_t, ServerRecord> m_peers;
+    BottleneckWatch m_bottleneck;
     bool m_watchesAll{true};          //!< all servers of the cluster are in m_peers
     uint64_t m_timers{0};             //!< so far; numbers the own heartbeats
     std::optional<uint32_t> m_leader; //!< the latest one that was seen

@@ -47,6 +47,13 @@ TrackRecord::TakeReports(Nanos now, uint64_t requests, uint64_t late)
 }
 
 void
+TrackRecord::SkipReports(uint64_t requests, uint64_t late)
+{
+    m_requests = requests;
+    m_late = late;
+}
+
+void
 TrackRecord::Add(Nanos now, double lateShare)
 {
     const auto worst = [this] {

@@ -32,6 +32,8 @@ class TrackRecord
 
     /** Takes the sums of the clients' reports since the observer's start, and adds what is new. */
     void TakeReports(Nanos now, uint64_t requests, uint64_t late);
+    /** Takes these sums without adding anything, where the leader is not to blame. */
+    void SkipReports(uint64_t requests, uint64_t late);
 
     /** Takes about a second under this server, with the share of its requests that were late. */
     void Add(Nanos now, double lateShare);

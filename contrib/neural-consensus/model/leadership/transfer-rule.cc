@@ -90,8 +90,10 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
     std::vector<std::pair<double, uint32_t>> better;
     std::map<uint32_t, Advice> whyLeave;
     const bool isLoaded = estimate.IsLeaderLoaded(now);
-    const char* whyStay =
-        isLoaded ? "load makes each leader slow" : "no peer would be a clearly better leader";
+    const BottleneckWatch& bottleneck = estimate.GetBottleneck();
+    const char* whyStay = isLoaded                 ? "load makes each leader slow"
+                          : bottleneck.IsSeen(now) ? "a bottleneck may make each leader slow"
+                                                   : "no peer would be a clearly better leader";
     for (const auto& [id, peer] : estimate.Peers())
     {
         const bool mayReturn = estimate.MayReturnTo(peer, now);
@@ -99,10 +101,11 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
             return estimate.IsClearGain(from, to) ||
                    (mayReturn && estimate.IsWorthReturn(from, to));
         };
+        const bool isAsSlow = isLoaded || (bottleneck.IsSeen(now) && !bottleneck.Spares(peer, now));
         const Loss here =
-            isLoaded ? own : LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
+            isAsSlow ? own : LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
         Loss estimated = estimate.LeastLossUnder(peer, now);
-        if (isLoaded)
+        if (isAsSlow)
         {
             // The delays would move with the leadership, and so would the late requests.
             estimated.slowness += std::max(0.0, estimate.Own().DelayLoss() - peer.DelayLoss());
