@@ -57,6 +57,7 @@ SettingOf(const ScenarioOptions& options,
           const ScenarioCluster& cluster)
 {
     RunSetting setting;
+    setting.servers = topology.Servers().GetN();
     setting.errorModel = DescribeErrorModel(options.errorModel);
     setting.roundTrip = 2 * topology.PathLatency();
     setting.healthyWait = DefaultLatencyLimit(options, 2 * topology.UsualLatency(), cluster);

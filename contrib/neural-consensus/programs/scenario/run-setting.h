@@ -22,6 +22,7 @@ struct ScenarioOptions;
 /** What the figures of a run depend on, beside its record and its faults. */
 struct RunSetting
 {
+    uint32_t servers{1};
     Time latencyLimit{MilliSeconds(50)};    //!< a request that waits longer is lost
     Time roundTrip;                         //!< between two hosts, at most
     Time longestStartUp{Seconds(10)};       //!< of a healthy cluster

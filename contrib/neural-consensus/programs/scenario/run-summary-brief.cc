@@ -9,7 +9,9 @@
 #include "run-summary.h"
 
 #include <algorithm>
+#include <iomanip>
 #include <numeric>
+#include <sstream>
 
 namespace ns3
 {
@@ -75,6 +77,30 @@ TellClients(const ClientFigures& clients)
     {
         text += ". The median wait was " + RoundedSeconds(*median) + ", and the longest " +
                 RoundedSeconds(*longest);
+    }
+    return text + ".";
+}
+
+/** @return what a server sends in the mean. The messages of real servers are not counted. */
+std::string
+TellTraffic(const std::string& detector,
+            const std::string& protocol,
+            const RunRecord& record,
+            uint32_t servers,
+            Time length)
+{
+    const auto rateOf = [length](double bytes) {
+        const double kilobytes = bytes / length.GetSeconds() / 1000;
+        std::ostringstream text;
+        text << std::fixed << std::setprecision(kilobytes < 9.95 ? 1 : 0) << kilobytes << " kB/s";
+        return text.str();
+    };
+    std::string text = "Traffic of a server: " + rateOf(record.bytesPerServer.at(detector)) +
+                       " for " + detector + " with headers";
+    if (record.messageBytes > 0)
+    {
+        text += ", and " + rateOf(static_cast<double>(record.messageBytes) / servers) + " for " +
+                (protocol == "raft" ? "Raft" : "Tendermint") + " without them";
     }
     return text + ".";
 }
@@ -192,6 +218,11 @@ RunSummary::PrintBrief(std::ostream& out,
     if (clients.operations > 0)
     {
         PrintWrapped(out, TellClients(clients));
+    }
+    if (const Time length = m_qos.GetSpan().end - m_qos.GetSpan().begin;
+        !detector.empty() && length.IsStrictlyPositive())
+    {
+        PrintWrapped(out, TellTraffic(detector, protocol, m_record, m_setting.servers, length));
     }
     for (const std::string& remark : Remarks(operations, Notes(clients, outages, Floors::LEFT_OUT)))
     {
