@@ -21,6 +21,7 @@ using namespace std::chrono_literals;
 constexpr uint32_t SERVERS = 5;
 constexpr Finding SLOW{FailureClass::SLOW, FailureCause::NONE};
 constexpr Finding SLOW_LINK{FailureClass::SLOW, FailureCause::LINK};
+constexpr Finding SLOW_PROCESSOR{FailureClass::SLOW, FailureCause::PROCESSOR};
 constexpr Finding SLOW_DISK{FailureClass::SLOW, FailureCause::DISK};
 constexpr Finding SLOW_MEMORY{FailureClass::SLOW, FailureCause::MEMORY};
 constexpr Finding NO_MEMORY{FailureClass::PRE_FAILURE, FailureCause::MEMORY};
@@ -43,7 +44,7 @@ struct Stretch
     }
 };
 
-/** What happens in a minute. Heartbeats go on all paths at each step, and take no time. */
+/** What happens in a minute. Heartbeats go on all paths at each step. Replies need a Delay(). */
 class Timeline
 {
   public:
@@ -84,6 +85,20 @@ class Timeline
     {
         m_lossy.push_back(stretch);
         return *this;
+    }
+
+    /** Round trips between the senders and the receivers take 100 ms, and not 1 ms. */
+    Timeline& Delay(const Stretch& stretch)
+    {
+        m_delayed.push_back(stretch);
+        return *this;
+    }
+
+    /** Messages wait 50 ms for the processors of the senders. */
+    Timeline& Overload(const Stretch& stretch)
+    {
+        m_overloaded.push_back(stretch);
+        return Delay(stretch);
     }
 
     /** @return for each event its second, the number of its incident, its change and its words */
@@ -145,7 +160,17 @@ class Timeline
             if (!isLost && !AnyHas(m_stopped, now, path) &&
                 !AnyHas(m_stopped, now, path.Reversed()))
             {
-                contacts.Take({now, Kind::GOT_HEARTBEAT, path.to, path.from});
+                SignOfLife sign{now, Kind::GOT_HEARTBEAT, path.to, path.from};
+                sign.waited = AnyHas(m_overloaded, now, path.Reversed()) ? 50ms : 0ms;
+                contacts.Take(sign);
+                sign.kind = Kind::GOT_REPLY;
+                const bool isDelayed =
+                    AnyHas(m_delayed, now, path) || AnyHas(m_delayed, now, path.Reversed());
+                sign.roundTrip = isDelayed ? 100ms : 1ms;
+                if (!m_delayed.empty())
+                {
+                    contacts.Take(sign);
+                }
             }
         }
     }
@@ -173,6 +198,8 @@ class Timeline
     std::vector<Stretch> m_crashed;
     std::vector<Stretch> m_cut;
     std::vector<Stretch> m_lossy;
+    std::vector<Stretch> m_delayed;
+    std::vector<Stretch> m_overloaded;
 };
 
 using Lines = std::vector<std::string>;
@@ -329,6 +356,55 @@ TEST(IncidentMerge, SlownessTakesHalfOfTheRunningObserversOrBothEndsOfALink)
     EXPECT_EQ(Timeline().Crash({1, 60, "2"}).Report({5, 60, "3", "12"}, SLOW).Events(), Lines());
     EXPECT_EQ(Timeline().Report({2, 60, "12", "12"}, SLOW).Events(),
               Lines({"4 #1 opened link 1-2 slow"}));
+}
+
+TEST(IncidentMerge, ABottleneckIsOneIncidentThatKeepsItsNumber)
+{
+    for (const Finding& finding : {SLOW_LINK, SLOW, SLOW_PROCESSOR})
+    {
+        Timeline timeline;
+        for (const double from : {5, 35})
+        {
+            timeline.Delay({from, from + 5, "135", "24"})
+                .Report({from + 1, from + 5, "135", "24"}, finding);
+        }
+        EXPECT_EQ(timeline.Events(),
+                  Lines({"8 #1 opened paths between 1, 3, 5 and 2, 4 slow",
+                         "12.1 #1 closed paths between 1, 3, 5 and 2, 4 slow",
+                         "38 #1 opened paths between 1, 3, 5 and 2, 4 slow (2 times)",
+                         "42.1 #1 closed paths between 1, 3, 5 and 2, 4 slow (2 times)"}));
+    }
+}
+
+TEST(IncidentMerge, AServersLinkIsBlamedOnlyIfAllOfItsPathsAreSlow)
+{
+    const Timeline reported = Timeline().Report({6, 60, "3", "12"}, SLOW_LINK);
+    EXPECT_EQ(Timeline(reported).Delay({5, 60, "3"}).Events(),
+              Lines({"6.4 #1 opened 3 slow: link"}));
+    EXPECT_EQ(Timeline(reported).Delay({5, 60, "3", "12"}).Events(),
+              Lines({"8 #1 opened link 1-3 slow", "8 #2 opened link 2-3 slow"}));
+}
+
+TEST(IncidentMerge, AProcessorIsBlamedOnlyIfMessagesWaitForIt)
+{
+    const Timeline reported = Timeline().Report({6, 60, "3"}, SLOW_PROCESSOR);
+    EXPECT_EQ(Timeline(reported).Overload({5, 60, "3"}).Events(),
+              Lines({"6.4 #1 opened 3 slow: processor"}));
+    EXPECT_EQ(Timeline(reported).Delay({5, 60, "3"}).Events(),
+              Lines({"6.4 #1 opened 3 slow: link"}));
+}
+
+TEST(IncidentMerge, ASlowLinkThatComesBackKeepsItsNumber)
+{
+    EXPECT_EQ(
+        Timeline().Report({2, 6, "3"}, SLOW_LINK).Report({40, 60, "3"}, SLOW_LINK).Events().back(),
+        "40.4 #1 opened 3 slow: link, 2 times");
+    EXPECT_EQ(Timeline()
+                  .Report({2, 6, "12", "12"}, SLOW)
+                  .Report({40, 60, "12", "12"}, SLOW)
+                  .Events()
+                  .back(),
+              "42 #1 opened link 1-2 slow (2 times)");
 }
 
 TEST(IncidentMerge, ShortBreaksAreBridgedAndFlickersDropped)

@@ -8,7 +8,7 @@ from simulating import Runs
 DUMBBELL = ("--topology=dumbbell", "--nodes=4", "--link-rate=2Mbps", "--tcp-flows=0.2",
             "--queue-disc=ns3::FifoQueueDisc", "--warm-up=2min")
 THIN_STAR = ("--topology=star", "--link-rate=200kbps", "--link-delay=10ms", "--detector=neural",
-             "--duration=20s")
+             "--warm-up=5s", "--duration=20s")
 HEARTBEATS_ONLY = ("--detector=fixed-timeout", "--incidents", "--nodes=3", "--duration=20s")
 
 
@@ -61,10 +61,11 @@ class Congestion(Runs):
                     self.assertEqual(self.rows("run/congestion.csv"), [])
 
     def test_a_partly_right_incident_has_its_reason(self):
-        self.simulate("--nodes=3", "--warm-up=1min", "--load-start=5s", "--duration=30s", "--link-rate=10Mbps",
-                      "--request-rate=70", "--ns3::RaftClientApplication::ValueSize=10000", "--brief",
-                      "--detector=neural", "--fault=slow-link@20s+10s:node=leader,delay=150ms")
-        self.assertRegex(self.printed, r"PARTLY RIGHT: server \d slow: link .*\(only from 80")
+        self.simulate("--nodes=3", "--warm-up=1min", "--load-start=5s", "--duration=30s", "--brief",
+                      "--link-rate=10Mbps", "--request-rate=70", "--detector=neural",
+                      "--ns3::RaftClientApplication::ValueSize=10000",
+                      "--fault=slow-link@20s+10s:node=leader,delay=150ms")
+        self.assertRegex(self.printed, r"PARTLY RIGHT: server \d slow: link \(only.* from 80")
 
 
 if __name__ == "__main__":
