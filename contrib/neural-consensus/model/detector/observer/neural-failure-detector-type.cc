@@ -46,6 +46,13 @@ NeuralFailureDetector::GetTypeId()
                           StringValue(""),
                           MakeStringAccessor(&NeuralFailureDetector::m_forecast),
                           MakeStringChecker())
+            .AddAttribute("ShareForecast",
+                          "Whether to share doubts and suspicions with the node's other detectors "
+                          "that have this attribute and the same Forecast, Mistakes and "
+                          "HardTimeout. Together they send the traffic of one detector",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&NeuralFailureDetector::m_shareForecast),
+                          MakeBooleanChecker())
             .AddAttribute(
                 "SlownessAlarm",
                 "Whether a fixed rule reports a peer as slow after its first late message. The "

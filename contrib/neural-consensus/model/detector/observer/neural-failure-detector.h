@@ -84,7 +84,7 @@ struct NeuralVerdict
  *
  * Attributes: Classes, AnomalyScores, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold,
  * SuspectClasses, HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost,
- * Service.
+ * ShareForecast, Service.
  * Traces: Verdict, Suspicion, Deadline, Anomaly, Unfamiliar, SuspectedPeers.
  */
 class NeuralFailureDetector : public Object,
@@ -116,7 +116,10 @@ class NeuralFailureDetector : public Object,
     /** @return the file whose forecast decides on suspicions; empty where classes do */
     std::string GetForecast() const;
 
-    /** @return what its forecast knows of each path; the choice of a leader uses it, too */
+    /**
+     * @return what its forecast knows of each path; the choice of a leader uses it, too. A detector
+     *         that shares a forecast takes the other detector's record at its start.
+     */
     std::shared_ptr<forecast::ObserverRecord> GetPaths() const;
 
     /** @param model the file that its scorer came from, for the record of a run */
@@ -239,6 +242,7 @@ class NeuralFailureDetector : public Object,
     bool m_anomalyScores{true};                             //!< attribute AnomalyScores
     double m_falseAlarms{1};                                //!< attribute FalseAlarms
     bool m_slownessAlarm{false};                            //!< attribute SlownessAlarm
+    bool m_shareForecast{true};                             //!< attribute ShareForecast
     double m_mistakes{0};                                   //!< attribute Mistakes
     double m_threshold{0};                                  //!< attribute SuspicionThreshold
     std::array<bool, neural::CLASS_COUNT> m_suspect{};      //!< attribute SuspectClasses

@@ -17,8 +17,8 @@ namespace ns3
 /**
  * Gives a forecast::SuspicionCore its messages and timers, and carries out what it decides.
  *
- * Detectors of a node that would send the same doubts share one rule. So several classifiers can
- * watch one run, whose traffic is that of a single detector.
+ * With ShareForecast, detectors of a node that would send the same doubts share one rule. So
+ * several classifiers can watch one run, whose traffic is that of a single detector.
  */
 class NeuralFailureDetector::ForecastRule : public Rule, public DoubtSection::Member
 {
@@ -48,12 +48,10 @@ class NeuralFailureDetector::ForecastRule : public Rule, public DoubtSection::Me
         }
     }
 
-    /** @return whether a rule that was made now for `other` would decide as this one does */
+    /** @return whether both detectors ask to share, and `other` would decide as this rule does */
     bool Fits(const NeuralFailureDetector& other) const
     {
-        // A holder of the other's record of paths, such as an adviser, needs that record filled.
-        const bool hasOwnPaths = other.m_paths.use_count() > 1;
-        return !hasOwnPaths && m_made == Simulator::Now() &&
+        return m_detector.m_shareForecast && other.m_shareForecast && m_made == Simulator::Now() &&
                other.m_forecast == m_detector.m_forecast &&
                other.m_mistakes == m_detector.m_mistakes &&
                other.m_hardTimeout == m_detector.m_hardTimeout;
