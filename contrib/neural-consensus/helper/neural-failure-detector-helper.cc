@@ -3,7 +3,8 @@
 #include "heartbeat-monitor-helper.h"
 #include "model/detector/classical/detector-list.h"
 #include "model/detector/diagnosis/alert-rules.h"
-#include "model/detector/neural/detector-keys.h"
+#include "model/detector/neural/decider.h"
+#include "model/detector/neural/detector-choice.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "model/detector/observer/doubt-section.h"
 #include "model/detector/observer/heap-section.h"
@@ -11,14 +12,12 @@
 #include "model/environment/host/nanos.h"
 #include "model/environment/net/host-id.h"
 
-#include "ns3/boolean.h"
 #include "ns3/consensus-server.h"
 #include "ns3/double.h"
 #include "ns3/evidence-statement.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"
 #include "ns3/node-cpu.h"
-#include "ns3/string.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -30,16 +29,6 @@ namespace ns3
 
 namespace
 {
-
-/** Keys of a detector, and the attributes that they set. */
-constexpr std::pair<const char*, const char*> ATTRIBUTES_OF_KEYS[] = {
-    {"classes", "Classes"},
-    {"false-alarms", "FalseAlarms"},
-    {"forecast", "Forecast"},
-    {"mistakes", "Mistakes"},
-    {"threshold", "SuspicionThreshold"},
-    {"timeout", "HardTimeout"},
-};
 
 /** @return the detector of a text that only chooses a model; the name of a file may have commas */
 std::optional<detection::DetectorSpec>
@@ -114,21 +103,6 @@ GrowTo(neural::Profile profile, Ptr<Node> node, Ptr<NeuralObserver> observer)
     {
         monitor.AddSection(std::make_shared<VitalsSection>(observer, HostVitals::Of(node)));
         monitor.AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
-    }
-}
-
-void
-Configure(NeuralFailureDetector& detector, const neural::ResolvedDetector& resolved)
-{
-    detector.SetModelFile(resolved.model);
-    detector.SetForecast(resolved.forecast);
-    if (resolved.scorerDecidesAlone)
-    {
-        detector.SetAttribute("Mistakes", DoubleValue(0));
-    }
-    if (resolved.needsSlownessAlarm)
-    {
-        detector.SetAttribute("SlownessAlarm", BooleanValue(true));
     }
 }
 
@@ -258,30 +232,6 @@ NeuralFailureDetectorHelper::DefaultProfile(const NodeContainer& nodes) const
                                                     : neural::Profile::CORE);
 }
 
-neural::DetectorChoice
-NeuralFailureDetectorHelper::Choose(const NodeContainer& nodes) const
-{
-    StringValue forecast;
-    DoubleValue threshold;
-    DoubleValue mistakes;
-    const Ptr<Object> detector = m_detectorFactory.Create();
-    detector->GetAttribute("Forecast", forecast);
-    detector->GetAttribute("SuspicionThreshold", threshold);
-    detector->GetAttribute("Mistakes", mistakes);
-    neural::DetectorChoice choice;
-    choice.profile = DefaultProfile(nodes);
-    if (!forecast.Get().empty())
-    {
-        choice.forecast = forecast.Get();
-    }
-    if (threshold.Get() > 0)
-    {
-        choice.threshold = threshold.Get();
-    }
-    choice.mistakes = mistakes.Get();
-    return choice;
-}
-
 std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      const std::string& model,
@@ -313,41 +263,29 @@ NeuralFailureDetectorHelper::InstallDetector(const NodeContainer& nodes,
                                              const detection::DetectorSpec& spec,
                                              const std::string& device) const
 {
-    neural::DetectorChoice choice = Choose(nodes);
-    if (spec.name == neural::ALERT_RULES)
+    DoubleValue threshold;
+    m_detectorFactory.Create()->GetAttribute("SuspicionThreshold", threshold);
+    const neural::DefaultModels defaults{"", DefaultProfile(nodes), threshold.Get() > 0};
+    return InstallChoice(
+        nodes,
+        neural::ReadDetectorChoice(spec, defaults, {"NeuralFailureDetectorHelper"}),
+        device);
+}
+
+std::vector<Ptr<NeuralFailureDetector>>
+NeuralFailureDetectorHelper::InstallChoice(const NodeContainer& nodes,
+                                           const neural::DetectorChoice& choice,
+                                           const std::string& device) const
+{
+    if (choice.name == neural::ALERT_RULES)
     {
-        choice.name = spec.name;
         const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
-        return InstallChoice(nodes, choice, neural::MakeAlertRules(spec.parameters, ToNanos(tick)));
+        return AttachDetectors(nodes,
+                               choice,
+                               neural::MakeAlertRules(choice.alertRules, ToNanos(tick)));
     }
-    const neural::KeySource source{"NeuralFailureDetectorHelper"};
-    const bool isLstm = spec.name == neural::LSTM_DETECTOR;
-    if (!isLstm && spec.name != "neural")
-    {
-        throw std::invalid_argument(source.name + ": detector '" + spec.name +
-                                    "': expected neural, lstm or alert-rules");
-    }
-    const neural::DetectorChoice named = neural::ReadDetectorKeys(spec, choice, source);
-    NeuralFailureDetectorHelper withKeys = *this;
-    for (const auto& [key, attribute] : ATTRIBUTES_OF_KEYS)
-    {
-        if (const auto given = spec.parameters.find(key); given != spec.parameters.end())
-        {
-            withKeys.SetDetectorAttribute(attribute, StringValue(given->second));
-        }
-    }
-    if (named.suspectBy == neural::Decider::FORECAST)
-    {
-        withKeys.SetDetectorAttribute("SuspicionThreshold", DoubleValue(0));
-    }
-    const std::string file = neural::ModelFileOf(named);
-    choice = withKeys.Choose(nodes);
-    choice.name = spec.name;
-    choice.suspectBy = named.suspectBy;
-    // A threshold of 0 chooses the file as any other does, but Choose() takes it for none.
-    choice.model = named.threshold == choice.threshold ? named.model : file;
-    const auto load = isLstm ? neural::LoadLstm : neural::LoadScorer;
-    return withKeys.InstallChoice(nodes, choice, load(file, device));
+    const auto load = choice.name == neural::LSTM_DETECTOR ? neural::LoadLstm : neural::LoadScorer;
+    return AttachDetectors(nodes, choice, load(choice.model, device));
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
@@ -355,19 +293,16 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      std::unique_ptr<neural::PeerScorer> scorer) const
 {
     NS_ABORT_MSG_IF(!scorer, "a neural failure detector needs a model");
-    neural::DetectorChoice choice = Choose(nodes);
-    choice.model = ""; // no file, not even a shipped one
-    return InstallChoice(nodes, choice, std::move(scorer));
+    return AttachDetectors(nodes, neural::DetectorChoice(), std::move(scorer));
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
-NeuralFailureDetectorHelper::InstallChoice(const NodeContainer& nodes,
-                                           const neural::DetectorChoice& choice,
-                                           std::unique_ptr<neural::PeerScorer> scorer) const
+NeuralFailureDetectorHelper::AttachDetectors(const NodeContainer& nodes,
+                                             const neural::DetectorChoice& choice,
+                                             std::unique_ptr<neural::PeerScorer> scorer) const
 {
-    const neural::ResolvedDetector resolved = neural::ResolveDetector(choice);
     const neural::Profile wanted = scorer->Config().profile;
-    const neural::Profile traced = choice.model ? wanted : neural::Profile::CORE;
+    const neural::Profile traced = choice.tracesAllFeatures ? wanted : neural::Profile::CORE;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         const neural::Profile most = FixedProfileOf(*node).value_or(m_profile.value_or(wanted));
@@ -385,8 +320,11 @@ NeuralFailureDetectorHelper::InstallChoice(const NodeContainer& nodes,
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         Ptr<NeuralFailureDetector> detector = m_detectorFactory.Create<NeuralFailureDetector>();
-        detector->SetLabel(choice.name);
-        Configure(*detector, resolved);
+        detector->Configure(choice);
+        if (detectors.empty() && !detector->GetForecast().empty())
+        {
+            neural::OriginOfForecast(detector->GetForecast()); // throws now, and not at the start
+        }
         Ptr<NeuralObserver> observer = AttachObserver(*node, traced, detector->NeedsFeatures());
         GrowTo(wanted, *node, observer);
         detector->Setup(observer, NodeCpu::Of(*node), service);

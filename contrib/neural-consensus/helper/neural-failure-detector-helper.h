@@ -85,6 +85,11 @@ class NeuralFailureDetectorHelper
         const detection::DetectorSpec& spec,
         const std::string& device = "cpu") const;
 
+    /** As above, for one detector that neural::ReadDetectorChoice() has parsed. */
+    std::vector<Ptr<NeuralFailureDetector>> InstallChoice(const NodeContainer& nodes,
+                                                          const neural::DetectorChoice& choice,
+                                                          const std::string& device) const;
+
     /** As above, with a model of one's own that decides on suspicions: see neural::BatchScorer. */
     std::vector<Ptr<NeuralFailureDetector>> Install(
         const NodeContainer& nodes,
@@ -94,9 +99,7 @@ class NeuralFailureDetectorHelper
     static std::vector<Ptr<NeuralFailureDetector>> DetectorsOf(Ptr<Node> node);
 
   private:
-    /** @return the choice that the profile and the attributes make together */
-    neural::DetectorChoice Choose(const NodeContainer& nodes) const;
-    std::vector<Ptr<NeuralFailureDetector>> InstallChoice(
+    std::vector<Ptr<NeuralFailureDetector>> AttachDetectors(
         const NodeContainer& nodes,
         const neural::DetectorChoice& choice,
         std::unique_ptr<neural::PeerScorer> scorer) const;

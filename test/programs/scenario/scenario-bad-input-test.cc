@@ -126,7 +126,7 @@ const std::vector<BadInput> BAD_INPUTS = {
     {"--ns3::RaftApplication::Port=9001", "9001"},
     {"--ns3::RaftApplication::SocketFactory=ns3::TcpSocketFactory", "--transport"},
     {"--ns3::RaftApplication::MaxBatchBytes=100000", "MaxBatchBytes"},
-    {"--detector=neural,neural --model=x", "neural"},
+    {"--detector=neural,neural", "more than once"},
     {"--link-delay=10000d", "10000d"},
     {"--ns3::RaftApplication::NoSuchThing=1", "NoSuchThing"},
     {"--ns3::RaftApplication::HeartbeatInterval=fast", "HeartbeatInterval"},

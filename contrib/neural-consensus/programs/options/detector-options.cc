@@ -2,7 +2,6 @@
 
 #include "model/detector/classical/detector-list.h"
 #include "model/detector/diagnosis/alert-rules.h"
-#include "model/detector/neural/detector-keys.h"
 #include "option-values.h"
 
 #include "ns3/attribute.h"
@@ -10,7 +9,6 @@
 #include "ns3/type-id.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <stdexcept>
 #include <utility>
 
@@ -55,25 +53,16 @@ NeuralDefault(const std::string& name)
     return attribute.initialValue->SerializeToString(attribute.checker);
 }
 
-/** Refuses bad keys of `neural` and `lstm`, and gives them the key `model`. */
-void
-ChooseModel(detection::DetectorSpec& spec, const DefaultModels& models, const std::string& option)
+neural::DetectorChoice
+ReadNeural(const detection::DetectorSpec& spec,
+           neural::DefaultModels models,
+           const std::string& option)
 {
-    neural::DetectorChoice choice;
-    choice.profile = models.profile;
-    if (spec.name != neural::LSTM_DETECTOR && !models.file.empty())
-    {
-        choice.model = models.file;
-    }
-    if (const std::string attribute = NeuralDefault("SuspicionThreshold"); attribute != "0")
-    {
-        choice.threshold = std::strtod(attribute.c_str(), nullptr);
-    }
+    models.hasThreshold = NeuralDefault("SuspicionThreshold") != "0";
     const neural::KeySource source{
         "option --" + option,
         option == "act-on" ? ", delay, replace, avoid, change-cost, change-interval" : ""};
-    const std::string model = neural::ModelFileOf(neural::ReadDetectorKeys(spec, choice, source));
-    spec.parameters["model"] = model;
+    return neural::ReadDetectorChoice(spec, models, source);
 }
 
 void
@@ -88,9 +77,11 @@ CheckAlertRules(const DetectorRequest& request, neural::Profile profile, const s
     neural::MakeAlertRules(request.spec.parameters, std::chrono::milliseconds(100));
 }
 
-/** Refuses bad keys and values, and gives a neural detector its model. */
+/** Refuses bad keys and values, and gives a neural detector its choice. */
 void
-CheckParameters(DetectorRequest& request, const DefaultModels& models, const std::string& option)
+CheckParameters(DetectorRequest& request,
+                const neural::DefaultModels& models,
+                const std::string& option)
 {
     detection::DetectorParameters& parameters = request.spec.parameters;
     switch (request.kind)
@@ -107,12 +98,13 @@ CheckParameters(DetectorRequest& request, const DefaultModels& models, const std
         }
         break;
     case DetectorKind::NEURAL:
+        request.choice = ReadNeural(request.spec, models, option);
         if (request.spec.name == neural::ALERT_RULES)
         {
             CheckAlertRules(request, models.profile, option);
             break;
         }
-        ChooseModel(request.spec, models, option);
+        parameters["model"] = request.choice.model; // for qos.csv
         break;
     }
 }
@@ -129,7 +121,7 @@ Find(const std::vector<DetectorRequest>& detectors, const std::string& name)
 /** @param others that have their labels */
 DetectorRequest
 Read(const std::string& text,
-     const DefaultModels& models,
+     const neural::DefaultModels& models,
      const DetectorOption& option,
      const std::vector<DetectorRequest>& others)
 {
@@ -147,16 +139,8 @@ Read(const std::string& text,
 bool
 ReportsClasses(const DetectorRequest& detector)
 {
-    if (detector.kind != DetectorKind::NEURAL)
-    {
-        return false;
-    }
-    if (const auto given = detector.spec.parameters.find("classes");
-        given != detector.spec.parameters.end())
-    {
-        return given->second == "1";
-    }
-    return NeuralDefault("Classes") == "true";
+    return detector.kind == DetectorKind::NEURAL &&
+           detector.choice.classes.value_or(NeuralDefault("Classes") == "true");
 }
 
 bool
@@ -182,7 +166,7 @@ SplitDetectors(const std::vector<std::string>& texts)
 }
 
 std::vector<DetectorRequest>
-ReadDetectors(const std::vector<std::string>& texts, const DefaultModels& models)
+ReadDetectors(const std::vector<std::string>& texts, const neural::DefaultModels& models)
 {
     std::vector<DetectorRequest> detectors;
     for (const std::string& text : SplitDetectors(texts))
@@ -201,7 +185,7 @@ ReadDetectors(const std::vector<std::string>& texts, const DefaultModels& models
 const DetectorRequest&
 FindOrAddDetector(std::vector<DetectorRequest>& detectors,
                   const std::string& text,
-                  const DefaultModels& models,
+                  const neural::DefaultModels& models,
                   const DetectorOption& option)
 {
     const auto found = Find(detectors, text);

@@ -1,8 +1,9 @@
 #ifndef DETECTOR_OPTIONS_H
 #define DETECTOR_OPTIONS_H
 
+#include "model/detector/neural/detector-choice.h"
+
 #include "ns3/failure-detector.h"
-#include "ns3/neural-types.h"
 
 #include <string>
 #include <vector>
@@ -25,6 +26,7 @@ struct DetectorRequest
     detection::DetectorSpec spec;
     DetectorKind kind{DetectorKind::CLASSICAL};
     std::string label; //!< in files: the name, for a further one of the name all of the text
+    neural::DetectorChoice choice{}; //!< the parsed text of a neural detector
 };
 
 /** @return whether it is a neural detector that says more than whom it suspects */
@@ -41,13 +43,6 @@ bool WantsDetector(const std::vector<DetectorRequest>& detectors, DetectorKind k
  */
 std::vector<std::string> SplitDetectors(const std::vector<std::string>& texts);
 
-/** What chooses the model of a detector that names none. */
-struct DefaultModels
-{
-    std::string file;                                 //!< for `neural`; empty for a shipped one
-    neural::Profile profile{neural::Profile::VITALS}; //!< which chooses among the shipped ones
-};
-
 /**
  * Reads all that was given for --detector.
  * @param texts each NAME[:key=value,...][,NAME...]
@@ -56,7 +51,7 @@ struct DefaultModels
  * @throws std::invalid_argument with one line that names what is wrong and what was expected
  */
 std::vector<DetectorRequest> ReadDetectors(const std::vector<std::string>& texts,
-                                           const DefaultModels& models);
+                                           const neural::DefaultModels& models);
 
 /** An option that takes detectors, for messages. */
 struct DetectorOption
@@ -76,7 +71,7 @@ struct DetectorOption
  */
 const DetectorRequest& FindOrAddDetector(std::vector<DetectorRequest>& detectors,
                                          const std::string& text,
-                                         const DefaultModels& models,
+                                         const neural::DefaultModels& models,
                                          const DetectorOption& option);
 
 } // namespace ns3

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "adapt-advice.h"
 
+#include "model/detector/neural/detector-choice.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/run-files.h"
 #include "scenario-record.h"

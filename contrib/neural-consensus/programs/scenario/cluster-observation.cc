@@ -5,11 +5,9 @@
 #include "model/detector/neural/resolved-detector.h"
 
 #include "ns3/boolean.h"
-#include "ns3/double.h"
 #include "ns3/failure-detector-bank.h"
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/neural-failure-detector-helper.h"
-#include "ns3/string.h"
 #include "ns3/swim-application.h"
 #include "ns3/uinteger.h"
 
@@ -22,25 +20,6 @@ namespace ns3
 
 namespace
 {
-
-/** @return the settings of an installed detector, which a program may have changed since */
-neural::DetectorChoice
-ChoiceOf(const NeuralFailureDetector& detector)
-{
-    StringValue forecast;
-    DoubleValue threshold;
-    DoubleValue mistakes;
-    detector.GetAttribute("Forecast", forecast);
-    detector.GetAttribute("SuspicionThreshold", threshold);
-    detector.GetAttribute("Mistakes", mistakes);
-    // The attributes already hold all that sets `lstm` apart from `neural`.
-    return {detector.Label().rfind(neural::ALERT_RULES, 0) == 0 ? neural::ALERT_RULES : "neural",
-            detector.GetModelFile(),
-            detector.GetObserver()->GetProfile(),
-            forecast.Get(),
-            threshold.Get(),
-            mistakes.Get()};
-}
 
 /** @return an attribute of the first monitor, or its default where there is none */
 Time
@@ -126,12 +105,17 @@ ClusterObservation::AddNeural(uint32_t observer,
     BooleanValue classes;
     detector->GetAttribute("Classes", classes);
     spec.parameters["classes"] = classes.Get() ? "1" : "0";
+    neural::DetectorChoice choice;
+    choice.name = spec.name;
+    choice.model = detector->GetModelFile();
+    choice.classes = classes.Get();
     m_neural.push_back(detector);
     if (Add({observer, PeekPointer(detector), HeartbeatMonitorHelper::MonitorOf(node)},
             DetectorKind::NEURAL,
-            spec))
+            spec,
+            choice))
     {
-        const neural::ResolvedDetector resolved = neural::ResolveDetector(ChoiceOf(*detector));
+        const neural::ResolvedDetector resolved = detector->Describe();
         m_models[detector->Label()] = {resolved,
                                        neural::NameDecider(resolved),
                                        detector->GetAnomalyThreshold()};
@@ -141,7 +125,8 @@ ClusterObservation::AddNeural(uint32_t observer,
 bool
 ClusterObservation::Add(const Detector& detector,
                         DetectorKind kind,
-                        const detection::DetectorSpec& spec)
+                        const detection::DetectorSpec& spec,
+                        const neural::DetectorChoice& choice)
 {
     const std::string& label = detector.source->Label();
     for (auto other = m_detectors.rbegin();
@@ -161,7 +146,7 @@ ClusterObservation::Add(const Detector& detector,
     });
     if (isFirst)
     {
-        m_kinds.push_back({label, spec, kind, label});
+        m_kinds.push_back({label, spec, kind, label, choice});
     }
     return isFirst;
 }

@@ -77,7 +77,10 @@ class ClusterObservation
     void FindDetectors(const NodeContainer& servers);
     void AddNeural(uint32_t observer, Ptr<NeuralFailureDetector> detector, Ptr<Node> node);
     /** @return whether it is the first detector with its label */
-    bool Add(const Detector& detector, DetectorKind kind, const detection::DetectorSpec& spec);
+    bool Add(const Detector& detector,
+             DetectorKind kind,
+             const detection::DetectorSpec& spec,
+             const neural::DetectorChoice& choice = {});
 
     uint32_t m_servers;
     std::vector<Ptr<HeartbeatMonitor>> m_monitors;

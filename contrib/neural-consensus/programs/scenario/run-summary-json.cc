@@ -224,25 +224,23 @@ RunSummary::WriteJson(std::ostream& out,
         }
     }
     Json& models = summary["models"] = Json::object();
-    for (const DetectorRequest& detector : options.detectors)
-    {
-        for (const auto& [key, file] : detector.spec.parameters)
-        {
-            const bool isFile =
-                key == "model" || (key == "forecast" && !forecast::MakeControlForecast(file));
-            if (detector.kind == DetectorKind::NEURAL && isFile)
-            {
-                models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
-            }
-        }
-    }
-    for (const auto& [label, model] : m_models) // the attribute Forecast may name a further file
-    {
-        const std::string& file = model.detector.forecast;
-        if (!file.empty() && !forecast::MakeControlForecast(file))
+    const auto addModel = [&models](const std::string& file) {
+        if (!file.empty())
         {
             models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
         }
+    };
+    const auto addForecast = [&addModel](const std::string& file) {
+        addModel(forecast::MakeControlForecast(file) ? "" : file);
+    };
+    for (const DetectorRequest& detector : options.detectors)
+    {
+        addForecast(detector.choice.forecast.value_or(""));
+        addModel(detector.choice.model);
+    }
+    for (const auto& [label, model] : m_models) // the attribute Forecast may name a further file
+    {
+        addForecast(model.detector.forecast);
     }
     summary["network"] = DescribeNetwork(network);
     if (network.IsAdopted())

@@ -100,7 +100,7 @@ InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& serv
             own.SetDetectorAttribute("AnomalyScores",
                                      StringValue("false")); // nobody would see them
         }
-        for (const auto& installed : own.InstallDetector(servers, detector.spec, options.device))
+        for (const auto& installed : own.InstallChoice(servers, detector.choice, options.device))
         {
             installed->SetLabel(detector.label);
         }

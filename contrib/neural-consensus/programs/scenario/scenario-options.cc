@@ -182,7 +182,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         RefuseValue("device", options.device, "cpu or cuda");
     }
     const auto& profiles = neural::ProfileNames();
-    DefaultModels models{options.model};
+    neural::DefaultModels models{options.model};
     options.hasNamedProfile = raw.profile != "auto";
     if (options.hasNamedProfile)
     {
@@ -215,9 +215,7 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         }
     }
     const auto usesModel = [&](const DetectorRequest& detector) {
-        return detector.kind == DetectorKind::NEURAL &&
-               detector.spec.parameters.count("model") > 0 &&
-               detector.spec.parameters.at("model") == options.model;
+        return detector.choice.model == options.model;
     };
     if (!options.model.empty() &&
         std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))

@@ -30,17 +30,6 @@ enum class ForecastOrigin
     CONTROL, //!< no neural network: forecast::MakeControlForecast()
 };
 
-/** @return the decider for the attributes Forecast, SuspicionThreshold and Mistakes */
-inline Decider
-DeciderFor(const std::string& forecast, double threshold, double mistakes)
-{
-    if (!forecast.empty() && threshold == 0)
-    {
-        return Decider::FORECAST;
-    }
-    return mistakes > 0 ? Decider::SILENCES : Decider::CLASSIFIER;
-}
-
 /** @param path of a model file with a forecast or of a forecast in TorchScript, or a control */
 ForecastOrigin OriginOfForecast(const std::string& path);
 

@@ -2,11 +2,13 @@
 
 #include "neural-failure-detector.h"
 
+#include "model/detector/diagnosis/alert-rules.h"
 #include "model/detector/diagnosis/class-reporter.h"
 #include "model/detector/diagnosis/unfamiliarity.h"
 #include "model/detector/features/panel-columns.h"
 #include "model/detector/forecast/observer-record.h"
-#include "model/detector/neural/decider.h"
+#include "model/detector/neural/detector-choice.h"
+#include "model/detector/neural/resolved-detector.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
 
@@ -30,6 +32,37 @@ NeuralFailureDetector::NeuralFailureDetector()
 }
 
 NeuralFailureDetector::~NeuralFailureDetector() = default;
+
+void
+NeuralFailureDetector::Configure(const neural::DetectorChoice& choice)
+{
+    NS_ABORT_MSG_IF(m_observer, "a neural failure detector is configured before Setup()");
+    m_label = choice.name;
+    m_modelFile = choice.model;
+    m_classes = choice.classes.value_or(m_classes);
+    m_falseAlarms = choice.falseAlarms.value_or(m_falseAlarms);
+    m_forecast = choice.forecast.value_or(m_forecast.empty() ? choice.defaultForecast : m_forecast);
+    m_mistakes = choice.mistakes.value_or(m_mistakes);
+    m_threshold = choice.threshold.value_or(m_threshold);
+    m_hardTimeout = choice.timeout ? NanoSeconds(choice.timeout->count()) : m_hardTimeout;
+    m_slownessAlarm = m_slownessAlarm || (choice.needsSlownessAlarm && !HasDecidingForecast());
+}
+
+neural::ResolvedDetector
+NeuralFailureDetector::Describe() const
+{
+    const neural::Profile profile = m_observer->GetProfile();
+    if (Label().rfind(neural::ALERT_RULES, 0) == 0) // whose scorer is a timeout
+    {
+        return {m_modelFile, profile, neural::Decider::TIMEOUT, "", std::nullopt};
+    }
+    neural::ResolvedDetector resolved{m_modelFile, profile, GetDecider(), m_forecast, std::nullopt};
+    if (HasDecidingForecast())
+    {
+        resolved.origin = neural::OriginOfForecast(m_forecast);
+    }
+    return resolved;
+}
 
 void
 NeuralFailureDetector::SetForecast(const std::string& model)
@@ -202,13 +235,23 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
 bool
 NeuralFailureDetector::HasDecidingForecast() const
 {
-    return neural::DeciderFor(m_forecast, m_threshold, m_mistakes) == neural::Decider::FORECAST;
+    return !m_forecast.empty() && m_threshold == 0;
+}
+
+neural::Decider
+NeuralFailureDetector::GetDecider() const
+{
+    if (HasDecidingForecast())
+    {
+        return neural::Decider::FORECAST;
+    }
+    return m_mistakes > 0 ? neural::Decider::SILENCES : neural::Decider::CLASSIFIER;
 }
 
 std::unique_ptr<NeuralFailureDetector::Rule>
 NeuralFailureDetector::MakeRule()
 {
-    switch (neural::DeciderFor(m_forecast, m_threshold, m_mistakes))
+    switch (GetDecider())
     {
     case neural::Decider::FORECAST:
         return MakeForecastRule();

@@ -37,6 +37,9 @@ namespace neural
 {
 class ClassReporter;
 class Unfamiliarity;
+enum class Decider;
+struct DetectorChoice;
+struct ResolvedDetector;
 } // namespace neural
 
 /** What the neural detector says of a peer at a tick. */
@@ -106,6 +109,15 @@ class NeuralFailureDetector : public Object,
      * @param service shared by the run
      */
     void Setup(Ptr<NeuralObserver> observer, Ptr<NodeCpu> cpu, Ptr<NeuralInferenceService> service);
+
+    /** @param choice a parsed text, whose values override the attributes; before Setup() */
+    void Configure(const neural::DetectorChoice& choice);
+
+    /**
+     * @return the model and the decider with the present attributes; after Setup()
+     * @throws std::runtime_error if the file of the deciding forecast cannot be read
+     */
+    neural::ResolvedDetector Describe() const;
 
     /**
      * Has a forecast decide on suspicions, unless SuspicionThreshold is set. Before the start.
@@ -218,6 +230,7 @@ class NeuralFailureDetector : public Object,
                        uint32_t target,
                        const std::vector<float>& row);
     void OnArrival(const detection::PeerArrival& arrival);
+    neural::Decider GetDecider() const;
     bool HasDecidingForecast() const;
     std::unique_ptr<Rule> MakeRule();
     std::unique_ptr<Rule> MakeForecastRule();
