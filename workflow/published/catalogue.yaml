@@ -117,6 +117,13 @@ measurements:
     reference: acting
     page: leader-choice.md
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
+  queue_discs:
+    command: scripts/neural-consensus sweep configs/sweeps/queue-discs.yaml
+    minutes: 5
+    parts: [vitals.forecast]
+    reference: suspicions
+    page: congestion.md
+    files: {queue-discs/means.csv: tables/queue-discs.csv, queue-discs/means.png: images/queue-discs.png}
   plan:
     command: scripts/workflow.sh plan
     minutes: 24

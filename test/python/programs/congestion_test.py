@@ -52,6 +52,23 @@ class Congestion(Runs):
         self.assertIn(("processor", leader),
                       {(row["resource"], row["target"]) for row in self.rows("run/congestion.csv")})
 
+    def test_the_backlog_of_a_pause_is_no_congestion(self):
+        self.simulate(*HEARTBEATS_ONLY, "--ns3::NodeCpu::MessageCost=2ms", "--request-rate=60",
+                      "--fault=pause@3s+10s:node=leader")
+        self.assertEqual(self.rows("run/congestion.csv"), [])
+
+    def test_a_server_with_an_unwatched_quick_path_has_no_congested_link(self):
+        self.simulate(*DUMBBELL[:3], "--tcp-flows=0.4", "--watch=1", "--warm-up=1min", "--duration=1min",
+                      "--detector=neural")
+        self.assertEqual({row["baseless"] for row in self.rows("run/incidents.csv") if row["cause"] == "link"},
+                         {"1"})
+
+    def test_steady_slowness_between_two_groups_blames_no_server(self):
+        self.simulate("--nodes=4", "--warm-up=10min", "--duration=70s", "--detector=neural",
+                      "--fault=slow-link@5s+60s:cut=1-2/1-4/3-2/3-4")
+        self.assertEqual([(row["diagnosis"], row["outcome"]) for row in self.rows("run/incidents.csv")],
+                         [("paths between 1, 3 and 2, 4 slow", "right")])
+
     def test_faults_and_distance_are_no_congestion(self):
         for self.stack in "direct", "ip":
             for cause in ("--fault=slow-link@5s+10s:node=2,delay=300ms", "--fault=slow-cpu@5s+10s:node=2",

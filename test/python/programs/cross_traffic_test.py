@@ -103,6 +103,8 @@ class CrossTraffic(Runs):
             (f"{disc}CoDelQueueDisc[Limit=5]", "sets no attribute"),
             (f"{disc}MqQueueDisc", "several queues"),
             (f"{disc}FqCoDelQueueDisc[MaxSize=10kB]", "in packets"),
+            (f"{disc}FqCoDelQueueDisc[Target=5msec]", "Target"),
+            (f"{disc}PrioQueueDisc[Priomap=1]", "Priomap"),
             (f"{disc}TbfQueueDisc[Rate=0bps]", "Rate above 0"),
         ]:
             with self.subTest(options):

@@ -179,6 +179,16 @@ class Report(unittest.TestCase):
         self.open(folder / "report.html")
         self.assertIn("s, in 3 spells", self.text("#diagnoses"))
 
+    def test_draws_congestion_below_the_faults(self):
+        folder = self.place / "congested"
+        simulate(folder, "--topology=dumbbell", "--nodes=3", "--link-rate=2Mbps", "--tcp-flows=2",
+                 "--detector=fixed-timeout", "--incidents", "--duration=10s", "--fault=pause@5s+1s:node=3")
+        self.open(folder / "report.html")
+        drawn = self.browser.execute_script(
+            "return course.timelines[0].rows.slice(1, 3).map(({ title, spans }) => [title, spans?.length])")
+        self.assertEqual(drawn, [["Faults", None], ["Congestion of the link from router 1 to router 2",
+                                                    len(rows(folder / "congestion.csv"))]])
+
     def test_goes_from_event_to_event_by_keyboard(self):
         self.open(self.crash / "report.html")
         end = next(row["end_s"] for row in rows(self.crash / "faults.csv") if row["kind"] == "host-crash")

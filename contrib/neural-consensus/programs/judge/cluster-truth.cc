@@ -34,6 +34,29 @@ AddUninjected(Condition condition, const TimeSet& times, std::vector<TrueFact>& 
     }
 }
 
+/** @return the servers at which all paths through a congested link begin or end */
+std::vector<uint32_t>
+OwnersOf(const Congestion& link)
+{
+    std::vector<uint32_t> owners;
+    if (link.paths.empty())
+    {
+        return owners;
+    }
+    const Path first = link.paths.begin()->first;
+    for (const uint32_t end : {first.from, first.to})
+    {
+        const auto endsThere = [end](const auto& path) {
+            return path.first.from == end || path.first.to == end;
+        };
+        if (std::all_of(link.paths.begin(), link.paths.end(), endsThere))
+        {
+            owners.push_back(end);
+        }
+    }
+    return owners;
+}
+
 std::vector<TrueFact>
 AllFacts(const faults::FaultHistory& history,
          const NaturalSilences& silences,
@@ -111,6 +134,10 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
         if (queue.server != 0)
         {
             m_state[{Condition::CONGESTED_PROCESSOR, queue.server}] = queue.times;
+        }
+        for (const uint32_t owner : OwnersOf(queue))
+        {
+            m_state[{Condition::CONGESTED_LINK, owner}].Add(queue.times);
         }
         for (const auto& [path, times] : queue.paths)
         {

@@ -26,21 +26,24 @@ CongestionMeantBy(const neural::Incident& incident, const ClusterTruth& truth)
     {
         return {{Condition::CONGESTED_PROCESSOR, server}};
     }
-    std::set<neural::Link> links = LinksOf(incident.paths);
-    for (uint32_t peer = 1; incident.cause == FailureCause::LINK && peer <= truth.Servers(); ++peer)
-    {
-        const bool isWatched = truth.IsWatched({server, peer}) || truth.IsWatched({peer, server});
-        if (isWatched &&
-            !truth.WhenStopped({peer, peer}, incident.span).Contains(incident.span.start))
-        {
-            links.insert(std::minmax(server, peer));
-        }
-    }
     std::vector<Condition> places;
-    places.reserve(links.size());
-    for (const auto& [low, high] : links)
+    for (const auto& [low, high] : LinksOf(incident.paths))
     {
         places.push_back({Condition::CONGESTED_LINK, low, high});
+    }
+    for (uint32_t peer = 1; incident.cause == FailureCause::LINK && peer <= truth.Servers(); ++peer)
+    {
+        if (peer == server ||
+            truth.WhenStopped({peer, peer}, incident.span).Contains(incident.span.start))
+        {
+            continue;
+        }
+        // A link without heartbeats may carry no packet, so the queue has to be the server's own.
+        const bool isWatched = truth.IsWatched({server, peer}) || truth.IsWatched({peer, server});
+        places.push_back(isWatched ? Condition{Condition::CONGESTED_LINK,
+                                               std::min(server, peer),
+                                               std::max(server, peer)}
+                                   : Condition{Condition::CONGESTED_LINK, server});
     }
     return places;
 }

@@ -24,7 +24,7 @@ struct Condition
         CUT_PATH,
         LOSING_VOTES,   //!< no part of a fact, but a sign of one that withholds or loses messages
         REMOVED,        //!< by the operator, which is no fault
-        CONGESTED_LINK, //!< in either direction; the peer has the higher id
+        CONGESTED_LINK, //!< to a peer with a higher id; without one: a queue of only its paths
         CONGESTED_PROCESSOR
     };
 

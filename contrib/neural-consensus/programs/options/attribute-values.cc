@@ -67,6 +67,22 @@ IsTime(const std::string& text)
     return unit != units.end() && number && std::abs(*number) * unit->second <= LONGEST;
 }
 
+bool
+IsPriomap(const std::string& text)
+{
+    constexpr int PRIORITIES = 16;
+    std::istringstream words(text);
+    int bands = 0;
+    for (std::string word; words >> word; ++bands)
+    {
+        if (!ReadNumber<uint16_t>(word))
+        {
+            return false;
+        }
+    }
+    return bands == PRIORITIES;
+}
+
 /**
  * What a value of a type has to look like where ns-3 would abort instead of refusing.
  * @return nothing wrong, or what was expected
@@ -99,6 +115,10 @@ WhatIsWrong(const std::string& type, const std::string& value)
         value.find_first_of(" \t") != std::string::npos)
     {
         return "a rate such as 5Mbps";
+    }
+    if (type.find("PriomapValue") != std::string::npos && !IsPriomap(value))
+    {
+        return "a Priomap: 16 bands with spaces between them";
     }
     TypeId ignored;
     if (type == "TypeIdValue" && !TypeId::LookupByNameFailSafe(value, &ignored))
@@ -251,6 +271,13 @@ ReadFactory(const std::string& text, TypeId base)
                                         ": see --PrintAttributes=" + type.GetName());
         }
         const std::string value = boost::trim_copy(setting.substr(equals + 1));
+        // Queue discs with a queue for each flow keep these times as texts, until a packet comes.
+        if ((name == "Target" || name == "Interval") &&
+            attribute->checker->GetValueTypeName().find("StringValue") != std::string::npos &&
+            !IsTime(value))
+        {
+            throw std::invalid_argument(name + ": '" + value + "' is not a time such as 150ms");
+        }
         factory.Set(name, *ReadAttributeValue(*attribute->checker, value));
         taken.push_back(name + "=" + value);
     }

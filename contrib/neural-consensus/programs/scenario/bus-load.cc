@@ -80,16 +80,16 @@ BusLoad::Describe(double heartbeatsPerSecond) const
     }
     constexpr uint32_t SMALL_FRAME_BYTES = 128; // about a heartbeat
     const Time sending = fullest->GetDataRate().CalculateBytesTxTime(SMALL_FRAME_BYTES);
+    const double framesPerSecond = 1 / (sending + fullest->GetDelay()).GetSeconds();
     std::ostringstream note;
     note << "The CSMA bus was full for " << longest
          << " s, so frames had to wait or were dropped. With "
          << fullest->GetDataRate().GetBitRate() / 1e6 << " Mbit/s (--link-rate) and "
          << 1000 * fullest->GetDelay().GetSeconds() << " ms (--link-delay), it carries about "
-         << std::lround(1 / (sending + fullest->GetDelay()).GetSeconds())
-         << " small frames a second"
+         << std::lround(framesPerSecond) << " small frames a second"
          << (fullest->GetDelay() > sending ? ", since ns-3 keeps it busy while a frame propagates"
                                            : "");
-    if (heartbeatsPerSecond > 0)
+    if (heartbeatsPerSecond >= framesPerSecond / 4)
     {
         note << ". Heartbeats and their replies need " << std::lround(heartbeatsPerSecond)
              << ": see --watch and --ns3::HeartbeatMonitor::Interval";

@@ -13,6 +13,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -25,6 +26,30 @@ using judge::TimeSet;
 
 /** A path takes part in a congestion while its slow packets are at most so far apart. */
 constexpr std::chrono::seconds LONGEST_LULL{1};
+
+/** @return by how much a wait is too long; not above 0 if it is harmless */
+Nanos
+ExcessOf(Nanos wait, Time delayWithoutQueue)
+{
+    return wait - std::max<Nanos>(judge::HARMLESS_WAIT, ToNanos(delayWithoutQueue));
+}
+
+/** @return the congested times of a processor, but not the backlog that a hindrance has left */
+TimeSet
+CongestedByLoad(const TimeSet& overdue, const TimeSet& hindered)
+{
+    const TimeSet aftermath = hindered.Widened({}, LONGEST_LULL);
+    const TimeSet congested = judge::CongestedTimes(overdue).Without(hindered);
+    TimeSet byLoad;
+    for (const neural::TimeSpan span : congested.Spans())
+    {
+        if (!aftermath.Contains(span.start) && span.Length() >= LONGEST_LULL)
+        {
+            byLoad.Add(span);
+        }
+    }
+    return byLoad;
+}
 
 /** @return when faults and pauses have kept a server's processor from its work */
 TimeSet
@@ -63,20 +88,12 @@ struct LongWaits
     TimeSet overdue;
     std::map<int64_t, Nanos> longest; //!< by the second of their end
 
-    /** @return whether the wait that ends now was too long */
-    bool Take(Time wait, Time delayWithoutQueue)
+    /** @param span in which the queue was overdue, up to the end of this wait */
+    void Add(neural::TimeSpan span, Nanos wait)
     {
-        const Nanos excess =
-            ToNanos(wait) - std::max<Nanos>(judge::HARMLESS_WAIT, ToNanos(delayWithoutQueue));
-        if (excess <= Nanos{})
-        {
-            return false;
-        }
-        const Nanos now = ToNanos(Simulator::Now());
-        overdue.Add({now - excess, now});
-        Nanos& ofSecond = longest[now / std::chrono::seconds(1)];
-        ofSecond = std::max(ofSecond, ToNanos(wait));
-        return true;
+        overdue.Add(span);
+        Nanos& ofSecond = longest[span.end / std::chrono::seconds(1)];
+        ofSecond = std::max(ofSecond, wait);
     }
 
     Nanos LongestIn(const TimeSet& times) const
@@ -162,10 +179,13 @@ CongestionWatch::Waits::TakeOfLink(const QueueWait& packet)
     LinkQueue& queue = QueueOf(*packet.device);
     const Time sending =
         queue.rate.GetBitRate() > 0 ? queue.rate.CalculateBytesTxTime(packet.bytes) : Time(0);
-    if (!queue.waits.Take(packet.wait, queue.delay + sending))
+    const Nanos excess = ExcessOf(ToNanos(packet.wait), queue.delay + sending);
+    if (excess <= Nanos{})
     {
         return;
     }
+    const Nanos now = ToNanos(Simulator::Now());
+    queue.waits.Add({now - excess, now}, ToNanos(packet.wait));
     queue.bytes += packet.bytes;
     const auto from = servers.find(packet.source);
     const auto to = servers.find(packet.destination);
@@ -175,7 +195,6 @@ CongestionWatch::Waits::TakeOfLink(const QueueWait& packet)
     }
     queue.heartbeatBytes += heartbeatPorts.count(packet.port) > 0 ? packet.bytes : 0;
     TimeSet& slow = queue.paths[{from->second, to->second}];
-    const Nanos now = ToNanos(Simulator::Now());
     const Nanos arrival = now - ToNanos(packet.wait);
     const bool goesOn = !slow.IsEmpty() && arrival - slow.Hull().end <= LONGEST_LULL;
     slow.Add({goesOn ? std::min(arrival, slow.Hull().end) : arrival, now});
@@ -215,12 +234,16 @@ CongestionWatch::CongestionWatch(const ConsensusTopology& topology,
     {
         TimeValue cost;
         NodeCpu::Of(monitor->GetNode())->GetAttribute("MessageCost", cost);
+        // Heartbeats are samples of the queue, and each stands for the time since the last one.
         const auto take = [waits = m_waits,
                            server = HostIdOf(monitor->GetNode()),
-                           cost = cost.Get()](const detection::PeerArrival& arrival) {
-            if (arrival.waited > judge::HARMLESS_WAIT)
+                           cost = cost.Get(),
+                           last = Nanos{}](const detection::PeerArrival& arrival) mutable {
+            const Nanos now = ToNanos(Simulator::Now());
+            const Nanos since = std::max<Nanos>(std::exchange(last, now), now - LONGEST_LULL);
+            if (const Nanos wait = arrival.waited - ToNanos(cost); ExcessOf(wait, cost) > Nanos{})
             {
-                waits->processors[server].Take(ToTime(arrival.waited) - cost, cost);
+                waits->processors[server].Add({since, now}, wait);
             }
         };
         monitor->TraceConnectWithoutContext("Arrival",
@@ -258,8 +281,8 @@ CongestionWatch::Finish(const faults::FaultLog& log,
     }
     for (const auto& [server, waits] : m_waits->processors)
     {
-        const TimeSet overdue = waits.overdue.Without(WhenHindered(server, log, stalls, run.end));
-        const TimeSet times = judge::CongestedTimes(overdue).Within(run);
+        const TimeSet hindered = WhenHindered(server, log, stalls, run.end);
+        const TimeSet times = CongestedByLoad(waits.overdue, hindered).Within(run);
         if (!times.IsEmpty())
         {
             const std::string place = "the processor of server " + std::to_string(server);

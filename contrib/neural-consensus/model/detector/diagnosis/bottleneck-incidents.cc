@@ -28,20 +28,16 @@ IsReportedSlow(const ClusterView& view, Path path)
 std::map<uint32_t, bool>
 SidesAround(const ClusterView& view, Path first, const std::set<uint32_t>& leftOut)
 {
-    const auto& paths = view.GetContacts().Paths();
     const Nanos excess = view.RoundTripsOn(first).Excess();
     std::map<uint32_t, bool> sides{{first.from, false}};
     for (std::vector<uint32_t> next{first.from}; !next.empty();)
     {
         const uint32_t server = next.back();
         next.pop_back();
-        for (auto at = paths.lower_bound({server, 0});
-             at != paths.end() && at->first.from == server;
-             ++at)
+        for (const uint32_t peer : view.GetContacts().PeersOf(server))
         {
-            const uint32_t peer = at->first.to;
             if (leftOut.count(peer) == 0 && !view.IsAway(peer) &&
-                ALIKE_WITHIN * at->second.roundTrips.Excess() >= excess &&
+                ALIKE_WITHIN * view.RoundTripsOn({server, peer}).Excess() >= excess &&
                 sides.emplace(peer, !sides.at(server)).second)
             {
                 next.push_back(peer);

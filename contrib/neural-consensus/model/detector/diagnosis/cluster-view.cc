@@ -89,36 +89,47 @@ bool
 ClusterView::HasQuickPath(uint32_t target, Finding finding) const
 {
     std::optional<Nanos> leastReported;
-    std::optional<Nanos> leastHealthy;
-    for (const auto& [observer, report] : m_reports.About(target))
+    std::optional<Nanos> leastOther;
+    for (const uint32_t peer : m_contacts.PeersOf(target))
     {
-        const DelayLevel& roundTrips = RoundTripsOn({target, observer});
+        const DelayLevel& roundTrips = RoundTripsOn({target, peer});
         const Nanos excess = roundTrips.Excess();
-        if (Since({target, observer}, report, finding))
+        if (ReportedSince({target, peer}, finding))
         {
-            if (!roundTrips.IsRaised()) // it may have seen losses
+            if (!roundTrips.IsRaised()) // the observer may have seen losses
             {
                 return false;
             }
             leastReported = std::min(leastReported.value_or(excess), excess);
         }
-        else if (report.finding == NO_FINDING && !IsAbsent(observer) && !roundTrips.IsRaised())
+        else if (!IsAbsent(peer) && !roundTrips.IsRaised())
         {
-            leastHealthy = std::min(leastHealthy.value_or(excess), excess);
+            leastOther = std::min(leastOther.value_or(excess), excess);
         }
     }
-    return leastReported && leastHealthy && 4 * *leastHealthy < *leastReported;
+    return leastReported && leastOther && 4 * *leastOther < *leastReported;
 }
 
 Finding
 ClusterView::FindingOf(Path path, const Reports::Report& report) const
 {
     constexpr std::chrono::milliseconds IDLE_WAIT{1};
-    const bool isOfPath = report.finding == Finding(FailureClass::SLOW, FailureCause::PROCESSOR) &&
-                          RoundTripsOn(path).IsRaised() &&
-                          m_contacts.WaitsOf(path.from).Excess() < IDLE_WAIT &&
-                          !m_reports.TimeLeft(Now(), path.from, FailureCause::PROCESSOR);
-    return isOfPath ? SLOW_BY_LINK : report.finding;
+    if (report.finding != Finding(FailureClass::SLOW, FailureCause::PROCESSOR) ||
+        m_contacts.WaitsOf(path.from).Excess() >= IDLE_WAIT ||
+        m_reports.TimeLeft(Now(), path.from, FailureCause::PROCESSOR))
+    {
+        return report.finding;
+    }
+    const auto isDelayed = [&](uint32_t peer) {
+        return RoundTripsOn({path.from, peer}).IsRaised();
+    };
+    if (isDelayed(path.to))
+    {
+        return SLOW_BY_LINK;
+    }
+    // An observer also hears what the others report of the server.
+    const std::vector<uint32_t>& peers = m_contacts.PeersOf(path.from);
+    return std::any_of(peers.begin(), peers.end(), isDelayed) ? NO_FINDING : report.finding;
 }
 
 /** A server that stands still, and then works off its backlog, may look like a slow one. */

@@ -54,14 +54,14 @@ class ClusterView
     const DelayLevel& RoundTripsOn(Path path) const;
     /**
      * @return whether the observers that report this of a server all see longer round trips, while
-     * one that calls it healthy sees next to no change. Then the delay lies elsewhere.
+     * those to another running peer have hardly changed. Then the delay lies elsewhere.
      */
     bool HasQuickPath(uint32_t target, Finding finding) const;
 
     /**
-     * @return the findings about a server. A warning also counts as `slow`. A slow processor counts
-     * as a slow link if round trips are long, but neither the server's waits nor its metrics show
-     * it.
+     * @return the findings about a server. A warning also counts as `slow`. If its round trips are
+     * long, but neither its waits nor its metrics show a slow processor, a report of that counts
+     * for the link, and on a quick path for nothing.
      */
     std::set<Finding> FindingsAbout(uint32_t target) const;
     /** @return since when the receiver of a path reports this of its sender, unless it is away */

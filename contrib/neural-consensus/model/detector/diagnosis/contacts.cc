@@ -17,6 +17,10 @@ Contacts::Contacts(uint32_t servers, const std::set<Path>& watched, Nanos period
         m_contacts[path].isWatched = true;
         m_contacts.try_emplace(path.Reversed());
     }
+    for (const auto& [path, contact] : m_contacts)
+    {
+        m_servers.at(path.from).peers.push_back(path.to);
+    }
 }
 
 void
@@ -152,6 +156,12 @@ Nanos
 Contacts::BackSince(uint32_t server) const
 {
     return m_servers.at(server).backSince;
+}
+
+const std::vector<uint32_t>&
+Contacts::PeersOf(uint32_t server) const
+{
+    return m_servers.at(server).peers;
 }
 
 const DelayLevel&

@@ -94,6 +94,8 @@ class Contacts
     /** @return the end of the server's last absence that was more than a brief pause */
     Nanos BackSince(uint32_t server) const;
 
+    /** @return the servers that it watches, or that watch it */
+    const std::vector<uint32_t>& PeersOf(uint32_t server) const;
     /** @return how long the messages that a server receives wait for its processor */
     const DelayLevel& WaitsOf(uint32_t server) const;
 
@@ -113,6 +115,7 @@ class Contacts
         std::vector<Absence> absences;
         Nanos backSince{};
         DelayLevel waits;
+        std::vector<uint32_t> peers;
     };
 
     void TakeOfMonitor(const SignOfLife& sign);
