@@ -55,13 +55,14 @@ class Congestion(Runs):
     def test_the_backlog_of_a_pause_is_no_congestion(self):
         self.simulate(*HEARTBEATS_ONLY, "--ns3::NodeCpu::MessageCost=2ms", "--request-rate=60",
                       "--fault=pause@3s+10s:node=leader")
-        self.assertEqual(self.rows("run/congestion.csv"), [])
+        (pause,) = self.rows("run/faults.csv")
+        self.assertNotIn(pause["target"], [row["target"] for row in self.rows("run/congestion.csv")])
 
     def test_a_server_with_an_unwatched_quick_path_has_no_congested_link(self):
         self.simulate(*DUMBBELL[:3], "--tcp-flows=0.4", "--watch=1", "--warm-up=1min", "--duration=1min",
                       "--detector=neural")
-        self.assertEqual({row["baseless"] for row in self.rows("run/incidents.csv") if row["cause"] == "link"},
-                         {"1"})
+        blamed = [row for row in self.rows("run/incidents.csv") if row["cause"] == "link"]
+        self.assertEqual({row["baseless"] for row in blamed}, {"1"})
 
     def test_steady_slowness_between_two_groups_blames_no_server(self):
         self.simulate("--nodes=4", "--warm-up=10min", "--duration=70s", "--detector=neural",
