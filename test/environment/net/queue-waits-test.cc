@@ -61,6 +61,10 @@ WaitsOfABurst(bool isBus, bool isIpv6)
     std::vector<QueueWait> waits;
     WatchQueueWaits(MilliSeconds(15), [&waits](const QueueWait& wait) { waits.push_back(wait); });
     const Ptr<Socket> socket = Socket::CreateSocket(nodes.Get(0), UdpSocketFactory::GetTypeId());
+    const Ptr<Socket> sink = Socket::CreateSocket(nodes.Get(1), UdpSocketFactory::GetTypeId());
+    // Without it, ICMP errors would take a part of the bus.
+    sink->Bind(isIpv6 ? Address(Inet6SocketAddress(Ipv6Address::GetAny(), PORT))
+                      : Address(InetSocketAddress(Ipv4Address::GetAny(), PORT)));
     const auto send = [&] { socket->SendTo(Create<Packet>(1200), 0, receiver); };
     Simulator::Schedule(Seconds(3), send); // finds the neighbour
     for (int i = 0; i < 8; ++i)
