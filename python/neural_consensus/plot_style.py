@@ -27,6 +27,10 @@ CLASSES = list(CLASS_COLOURS)
 # What else the timeline of a run shows. Reports use the same colours.
 RUN_COLOURS = {"leader": "#009e73", "candidate": "#f0e442", "suspicion": "#d55e00"}
 
+AUTHOR = "neural-consensus"
+METADATA = {"png": {"Software": AUTHOR}, "pdf": {"Creator": AUTHOR, "CreationDate": None},
+            "svg": {"Creator": AUTHOR, "Date": None}}
+
 plt.rcParams.update(
     {
         "figure.dpi": 130,
@@ -35,6 +39,8 @@ plt.rcParams.update(
         "axes.spines.right": False,
         "axes.titlesize": 10,
         "legend.frameon": False,
+        "pdf.fonttype": 42,  # TrueType, since publishers refuse Type 3
+        "svg.hashsalt": AUTHOR,  # or the ids of its elements are random
     }
 )
 
@@ -64,19 +70,21 @@ def plain(name: object) -> str:
     return f"\u200b{text}" if text.startswith("_") else text
 
 
-def save(figure, path, note=""):
+def save(figure, path, note="", also="png"):
     """Writes a picture that says who drew it, and has nothing that changes from one run to the next. It appears
-    whole or not at all. A note stands below all else."""
+    whole or not at all. A note stands below all else. Beside the PNG file, it writes one in the format `also`."""
     if note:
         drawn = figure.get_tightbbox(figure.canvas.get_renderer())
         lines = textwrap.fill(plain(note), int(17 * drawn.width), break_on_hyphens=False)
         figure.text(drawn.x0 / figure.get_figwidth(), (drawn.y0 - 0.08) / figure.get_figheight(), lines,
                     va="top", fontsize=7.5, color="#555555")
-    part = f"{path}.part"
-    try:
-        figure.savefig(part, format="png", bbox_inches="tight", metadata={"Software": "neural-consensus"})
-        os.replace(part, path)
-    finally:
-        if os.path.exists(part):
-            os.remove(part)
+    for form in dict.fromkeys(["png", also]):
+        file = path if form == "png" else f"{os.path.splitext(path)[0]}.{form}"
+        part = f"{file}.part"
+        try:
+            figure.savefig(part, format=form, bbox_inches="tight", metadata=METADATA[form])
+            os.replace(part, file)
+        finally:
+            if os.path.exists(part):
+                os.remove(part)
     plt.close(figure)

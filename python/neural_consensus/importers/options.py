@@ -30,6 +30,11 @@ class Options(argparse.ArgumentParser):
         self.register("action", None, LastValue)
         self.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
 
+    def add_format(self) -> None:
+        """Adds --format, whose value plot_style.save() and set_aside() take as `also`."""
+        self.add_argument("--format", choices=("png", "pdf", "svg"), default="png",
+                          help="pdf or svg writes a vector picture beside each PNG file (default: png)")
+
     def error(self, message: str) -> NoReturn:
         stop(f"{message}; --help lists the options")
 

@@ -13,6 +13,10 @@ from typing import TextIO
 
 from .program import note, stop
 
+# By the suffix of a picture, how plot_style.save() signs it.
+SIGNATURES = {".png": b"Software\0neural-consensus", ".pdf": b"/Creator (neural-consensus)",
+              ".svg": b"<dc:title>neural-consensus</dc:title>"}
+
 
 @contextlib.contextmanager
 def output(path: str | None = None, *sources: str) -> Iterator[TextIO]:
@@ -39,13 +43,12 @@ def spare(sources: Iterable[str], *paths: str | None) -> None:
             stop(f"{source}: is also the output, expected another file")
 
 
-def set_aside(picture: Path) -> None:
-    """Renames a file that has the name of a picture, unless a tool has drawn it."""
-    if picture.is_file():
-        with picture.open("rb") as file:
-            is_own = b"Software\0neural-consensus" in file.read(4096)
-        if not is_own:
-            _rename(picture)
+def set_aside(picture: Path, also: str = "png") -> None:
+    """Renames a file that has the name of a picture, or that name in the format `also`, unless a tool has
+    drawn it."""
+    for file in dict.fromkeys([picture, picture.with_suffix(f".{also}")]):
+        if file.is_file() and SIGNATURES[file.suffix] not in file.read_bytes():
+            _rename(file)
 
 
 @contextlib.contextmanager
