@@ -31,12 +31,14 @@ OPERATIONS = [("put", "#555555", "writes answered"), ("get", "#bbbbbb", "reads a
 if "snakemake" in globals():
     files = {name: getattr(snakemake.input, name) for name in snakemake.input.keys()}  # noqa: F821
     picture = snakemake.output.picture  # noqa: F821
+    also = "png"
 else:
     folder = Path(sys.argv[1])
     names = {"summary": "summary.json", "history": "history.ndjson"}
     names |= {name: f"{name}.csv" for name in ("faults", "roles", "suspicions", "verdicts")}
     files = {name: folder / file for name, file in names.items() if (folder / file).exists()}
     picture = folder / "timeline.png"
+    also = sys.argv[2] if len(sys.argv) > 2 else "png"
 summary = json.loads(Path(files["summary"]).read_text())
 faults = pd.read_csv(files["faults"], dtype={"target": str})
 roles = pd.read_csv(files["roles"])
@@ -181,4 +183,4 @@ figure.legend(
 name = Path(files["summary"]).resolve().parent.name
 topology = summary["options"]["topology"]
 panels[0, 0].set_title(plain(f"{name} ({topology}, {servers} servers): {title}"), pad=10)
-save(figure, picture)
+save(figure, picture, also=also)

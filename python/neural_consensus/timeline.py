@@ -12,13 +12,15 @@ from neural_consensus.importers.program import stop
 if __name__ == "__main__":
     parser = Options("Draws a run of consensus-scenario, server by server, as DIR/timeline.png.")
     parser.add_argument("folder", type=Path, metavar="DIR", help="folder that consensus-scenario wrote")
-    folder = parser.parse_args().folder
+    parser.add_format()
+    given = parser.parse_args()
+    folder = given.folder
     if not (folder / "summary.json").exists():
         stop(f"{folder} has no summary.json, expected a folder that consensus-scenario wrote")
-    sys.argv[1:] = [str(folder)]
+    sys.argv[1:] = [str(folder), given.format]
     try:
-        set_aside(folder / "timeline.png")
+        set_aside(folder / "timeline.png", given.format)
         runpy.run_module("neural_consensus.plot_timeline")
     except (OSError, KeyError, ValueError) as error:  # a full disk, or files of something else
         stop(f"{folder}: {error}")
-    print(folder / "timeline.png")
+    print(folder / f"timeline.{given.format}")

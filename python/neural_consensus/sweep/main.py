@@ -56,6 +56,7 @@ def arguments() -> argparse.Namespace:
     add("--folder", default=".", metavar="DIR", help="folder to work in (default: this one)")
     add("--jobs", type=int, metavar="N", help="jobs at a time (default: the cores; on Slurm 100)")
     add("--rerun", action="store_true", help="make all runs again, also those that are kept")
+    parser.add_format()
     add("--slurm", action="store_true", help="run on a Slurm cluster that shares this folder")
     add(
         "--resource",
@@ -132,11 +133,12 @@ def main() -> int:
             run.options, place) for run, place in runs])
     complete = [(run.labels, run.seed, place) for run, place in runs if (place / "summary.json").exists()]
     if complete:
-        write(complete, sweep.plot, folder)
+        write(complete, sweep.plot, folder, given.format)
     return 1 if failed else 0
 
 
-def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folder: Path) -> None:
+def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folder: Path,
+          also: str = "png") -> None:
     # These load pandas and matplotlib, which takes longer than all that is above.
     from neural_consensus.deciders import note_of_runs
     from neural_consensus.sweep.figures import notes_of, tidy, unfinished
@@ -158,10 +160,11 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
     (folder / "means.md").write_text("\n\n".join(paragraphs).rstrip() + "\n")
     seeds = table.seed.nunique()
     shown = f": means of {seeds} runs with 95 % intervals, and the runs" if seeds > 1 else ""
-    draw(table, means, wanted, folder.name + shown, folder / "means.png", f"{cut_off} {deciders}".strip())
+    remark = f"{cut_off} {deciders}".strip()
+    draw(table, means, wanted, folder.name + shown, folder / "means.png", remark, also)
     for note in notes:
         print(f"Note:    {note}")
-    print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md\nPicture: {folder}/means.png")
+    print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md\nPicture: {folder}/means.{also}")
 
 
 if __name__ == "__main__":

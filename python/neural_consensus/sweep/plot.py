@@ -53,7 +53,7 @@ def limits_of(figure: str, least: float, top: float) -> tuple[float, float]:
 
 
 def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, path: Path,
-         note: str = "") -> None:
+         note: str = "", also: str = "png") -> None:
     vary = list(means.columns[: list(means.columns).index("figure")])
     x = wanted.x if wanted.x in vary else ""
     panel = wanted.panels if wanted.panels in vary else ""
@@ -114,7 +114,7 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
         handles, labels = axes[0, 0].get_legend_handles_labels()
         place = {"loc": "center left", "bbox_to_anchor": (1, 0.5)}
         figure.legend(handles, labels, title=", ".join(lines), alignment="left", **place)
-    save(figure, path, note)
+    save(figure, path, note, also)
 
 
 def named(table: pd.DataFrame, lines: list[str]) -> list[str]:

@@ -79,6 +79,12 @@ class Failover(InFolder):
                 counts = [text.count(part) for part in ("One.", "Two.", "had not ended", "2 of 3 failovers")]
                 self.assertEqual(counts, [1, 1, lines, lines])
 
+    def test_the_picture_is_also_written_in_the_wanted_format(self) -> None:
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            main.write(self.runs({"raft": self.CLUSTER}), plan.Plot("", [], ""), Path(), "svg")
+        self.assertEqual(sorted(path.name for path in Path().glob("means.??g")), ["means.png", "means.svg"])
+        self.assertIn("Picture: ./means.svg", printed.getvalue())
+
     def test_a_note_is_told_without_the_details_of_each_run(self) -> None:
         runs = [{"notes": [f"Servers were silent. In this run: at {second} s"]} for second in (3, 4)]
         self.assertEqual(notes_of(runs), ["Servers were silent"])

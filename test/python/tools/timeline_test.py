@@ -14,8 +14,8 @@ from simulating import ROOT, Runs
 
 
 class Timeline(Runs):
-    def draw(self):
-        subprocess.run([sys.executable, ROOT / "scripts/neural-consensus", "timeline", "run"],
+    def draw(self, *options):
+        subprocess.run([sys.executable, ROOT / "scripts/neural-consensus", "timeline", "run", *options],
                        cwd=self.place, check=True, stdout=subprocess.DEVNULL)
 
     def pixels_in(self, colour):
@@ -43,6 +43,20 @@ class Timeline(Runs):
         suspected = self.pixels_in(RUN_COLOURS["suspicion"])
         columns = suspected[:len(suspected) // 2].any(axis=0)  # the legend is in the lower half
         self.assertEqual((np.diff(columns.astype(int)) == 1).sum(), 4)
+
+    def test_a_vector_picture_has_the_same_bytes_each_time_and_spares_a_file_of_the_user(self):
+        self.simulate("--nodes=2", "--duration=1s", "--clients=0")
+        for form, start in [("pdf", b"%PDF"), ("svg", b"<?xml")]:
+            picture = self.place / f"run/timeline.{form}"
+            picture.write_text("mine")
+            self.draw(f"--format={form}")
+            first = picture.read_bytes()
+            self.draw(f"--format={form}")
+            with self.subTest(form):
+                self.assertTrue(first.startswith(start))
+                self.assertEqual(picture.read_bytes(), first)
+                self.assertEqual([path.read_text() for path in self.place.glob(f"run/timeline-*.{form}")],
+                                 ["mine"])
 
 
 if __name__ == "__main__":
