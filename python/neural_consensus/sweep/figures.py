@@ -7,6 +7,8 @@ from typing import Any
 
 import pandas as pd
 
+from neural_consensus.traffic import protocol_bytes_per_s
+
 # By column: what a picture calls it. Nothing is below 0, and no share is above 1.
 FIGURES = {
     "detection_s": "time until a crash is suspected (s)",
@@ -29,14 +31,16 @@ FIGURES = {
     "elections": "elections won",
     "leaderless_s": "time without a leader (s)",
     "longest_pause_s": "longest time without a block (s)",
-    "messages_per_commit": "messages between servers per commit",
-    "bytes_per_commit": "bytes between servers per commit",
+    "messages_per_commit": "messages per commit (protocol only, no detector)",
+    "bytes_per_commit": "bytes per commit (protocol only, no detector)",
     "throughput_per_s": "answers per second",
     "availability": "operations answered (share)",
     "lost_s_per_hour": "time that clients lose (s per hour)",
     "latency_p50_s": "median latency (s)",
     "latency_p99_s": "99th percentile of latency (s)",
     "latency_max_s": "longest latency (s)",
+    "protocol_bytes_per_s": "a server's traffic for the protocol (bytes/s, without headers)",
+    "detector_bytes_per_s": "a server's traffic for the detector (bytes/s, with headers)",
 }
 # In the picture, if the file names none.
 USUAL = ["detection_s", "mistakes_per_hour", "latency_p99_s"]
@@ -75,13 +79,14 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
         "leaderless_s": summary.get("raft", {}).get("leaderless_s"),
         "longest_pause_s": summary.get("tendermint", {}).get("longest_pause_s"),
         **{name: servers.get(name) for name in ("messages_per_commit", "bytes_per_commit")},
+        "protocol_bytes_per_s": protocol_bytes_per_s(summary),
         "throughput_per_s": clients.get("throughput_per_s"),
         "availability": clients.get("availability"),
         "lost_s_per_hour": clients.get("lost_s_per_hour"),
         **{f"latency_{name}_s": latency.get(name) for name in ("p50", "p99", "max")},
     }
     if not summary.get("detectors"):
-        return [{"detector": "none", **of_run}]
+        return [{"detector": "none", "detector_bytes_per_s": 0, **of_run}]
     pairs = pd.read_csv(folder / "qos.csv", dtype={"parameters": str}, keep_default_na=False, na_values=[""])
     groups = pairs.fillna({"parameters": ""}).groupby(["detector", "parameters"], sort=False)
     # Both files have the detectors in the same order.
@@ -96,7 +101,8 @@ def totals(detector: dict[str, Any]) -> dict[str, float | None]:
 
     return {"false_positives": detector.get("mistakes"), "faults_detected": share("detected", "outages"),
             "median_detection_s": detector.get("median_detection_s"),
-            "classes_right": share("classes_right", "classifiable")}
+            "classes_right": share("classes_right", "classifiable"),
+            "detector_bytes_per_s": detector.get("bytes_per_s")}
 
 
 def quality(pairs: pd.DataFrame) -> dict[str, float | None]:
@@ -141,4 +147,6 @@ def tidy(runs: list[tuple[dict[str, str], int, Path]]) -> pd.DataFrame:
     table = pd.DataFrame(rows).reindex(columns=[*dict.fromkeys([*vary, "detector"]), "seed", *FIGURES])
     if "detector" not in vary and table.detector.nunique() == 1:
         table = table.drop(columns="detector")
+    if not table.detector_bytes_per_s.fillna(0).any():  # 0 only stands beside runs with a detector
+        table["detector_bytes_per_s"] = None
     return table.drop(columns=[name for name in FIGURES if table[name].isna().all()])

@@ -94,6 +94,15 @@ class Failover(InFolder):
         table = tidy(self.runs({"raft": costs}, {"tendermint": costs}))
         self.assertEqual(table[list(costs)].values.tolist(), [[4, 300], [4, 300]])
 
+    def test_the_traffic_of_a_detector_stands_beside_that_of_the_protocol(self) -> None:
+        alone = {"options": {"nodes": "5", "duration": "2min"},
+                 "raft": {"commits": 600, "bytes_per_commit": 300}}
+        self.write("1/qos.csv", "detector,parameters,hours,mistakes,crashes,detected\nswim,,1,0,0,0\n")
+        runs = self.runs(alone, {**alone, "detectors": {"swim": {"bytes_per_s": 90}}})
+        self.assertEqual(tidy(runs).filter(like="bytes_per_s").to_dict("list"),
+                         {"protocol_bytes_per_s": [300, 300], "detector_bytes_per_s": [0, 90]})
+        self.assertNotIn("detector_bytes_per_s", tidy(runs[:1]))
+
     def test_without_a_detector_the_picture_begins_with_failover_and_uptime(self) -> None:
         table = tidy(self.runs({"raft": self.CLUSTER, "faults": [failover(1, 1)]}))
         watched = table.assign(mistakes_per_hour=1)

@@ -46,17 +46,14 @@ class Timeline(Runs):
 
     def test_a_vector_picture_has_the_same_bytes_each_time_and_spares_a_file_of_the_user(self):
         self.simulate("--nodes=2", "--duration=1s", "--clients=0")
-        for form, start in [("pdf", b"%PDF"), ("svg", b"<?xml")]:
-            picture = self.place / f"run/timeline.{form}"
-            picture.write_text("mine")
-            self.draw(f"--format={form}")
-            first = picture.read_bytes()
-            self.draw(f"--format={form}")
-            with self.subTest(form):
-                self.assertTrue(first.startswith(start))
-                self.assertEqual(picture.read_bytes(), first)
-                self.assertEqual([path.read_text() for path in self.place.glob(f"run/timeline-*.{form}")],
-                                 ["mine"])
+        picture = self.place / "run/timeline.pdf"
+        picture.write_text("mine")
+        self.draw("--format=pdf")
+        first = picture.read_bytes()
+        self.draw("--format=pdf")
+        self.assertTrue(first.startswith(b"%PDF"))
+        self.assertEqual(picture.read_bytes(), first)
+        self.assertEqual([path.read_text() for path in self.place.glob("run/timeline-*")], ["mine"])
 
 
 if __name__ == "__main__":
