@@ -16,9 +16,10 @@ import pandas as pd
 
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR
 from neural_consensus.compare.figures import Figures as ComparedFigures
-from neural_consensus.compare.report.answers import pooled_of, verdict_of
+from neural_consensus.compare.report.answers import pooled_of
 from neural_consensus.compare.report.files import marked_table, page_of
 from neural_consensus.compare.report.tables import of_all_cases
+from neural_consensus.compare.report.verdicts import verdict_of
 from workflow.shared.page import rows_of, tables_in
 
 ROOT = Path(__file__).parents[3]
@@ -84,7 +85,7 @@ class Figures(unittest.TestCase):
                       (ROOT / "doc/results-classes.md").read_text())
         ours = figures.get(ALL_CASES, "neural", "warned")
         difference = figures.get(ALL_CASES, OPERATOR, "neural_minus_this")
-        verdict = re.match(r"neural (\w+)", section.answer)[1]
+        verdict = re.match(r"neural ([\w ]+):", section.answer)[1]
         for words in (f"`neural` {verdict}", f"{100 * ours.value:.0f} % of {ours.out_of:.0f} crashes",
                       *(f"{100 * share:+.1f}" for share in difference[:3])):
             self.assertIn(words, block_of("results-classes.md", "minus that of the rule"))
@@ -115,7 +116,8 @@ class Figures(unittest.TestCase):
                       f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
                       f"alone {span(waits, 'Raft alone', 'crash_wait_s', 1)} s",
                       f"**win** on {verdicts['faster']}, **tie** on {verdicts['not clearly different']}, "
-                      f"**loss** by up to {100 * (max(ratios).value - 1):.0f} % on {verdicts['slower']}."):
+                      f"**loss** by up to {100 * (max(ratios).value - 1):.0f} % on {verdicts['slower']}, "
+                      f"undecided on {verdicts['undecided']}."):
             self.assertIn(words, block_of("../README.md", "| experiment |"))
 
     def test_of_the_time_left(self):

@@ -13,9 +13,10 @@ from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.engine import Engine, Result
 from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, difference_of, estimate_of,
                                               percentile_99, ratio_of)
-from neural_consensus.compare.report.answers import against_rule, percent_of, verdict_of
+from neural_consensus.compare.report.answers import against_rule, percent_of
 from neural_consensus.compare.report.brief import conclusion_of
 from neural_consensus.compare.report.tables import sections_of
+from neural_consensus.compare.report.verdicts import runs_to_decide, verdict_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
 from neural_consensus.compare.settings import TIMEOUT, Cluster, Setting, untuned_timeout
@@ -102,8 +103,9 @@ class OperatorsRule(unittest.TestCase):
     def test_the_verdict_pairs_the_runs_of_all_cases(self):
         for crashes, ours, theirs, words in [(50, [15, 25, 35, 45], [5, 15, 25, 35], "wins: .* is [+]20.0 "),
                                              (50, [5, 15, 25, 35], [15, 25, 35, 45], "loses: .* is -20.0 "),
-                                             (50, [45, 35, 25, 15], [5, 15, 25, 35], "ties: .* is [+]20.0 "),
-                                             (2, [1, 1, 1], [0, 0, 0], "ties: .* is [+]50.0 "),
+                                             (50, [45, 35, 25, 15], [5, 15, 25, 35], "undecided: .*[+]20.0 "),
+                                             (2, [1, 1, 1], [0, 0, 0], "undecided: .* is [+]50.0 "),
+                                             (50, [40, 41, 40, 39], [40, 40, 41, 39], "ties: .* is [+]0.0 "),
                                              (50, [45], [5], "Too few runs"),
                                              (0, [0, 0], [0, 0], "^$")]:
             cases = tuple(Case(f"case {number}", ()) for number in range(len(ours)))
@@ -162,7 +164,7 @@ class Intervals(unittest.TestCase):
 
         for ours, theirs, verdict in [([3, 3, 3], [9, 9.5, 10], "faster"),
                                       ([9, 9.5, 10], [3, 3, 3], "slower"),
-                                      ([3, 3, 3], [0.5, 0.5, 9.99], "not clearly different"),
+                                      ([3, 3, 3], [0.5, 0.5, 9.99], "undecided"),
                                       ([3, 3, 3], [0.5, 0.5, 10], "undecided"),
                                       ([0.5, 0.5, 10], [3, 3, 3], "undecided"),
                                       ([3], [10], "undecided"),
@@ -170,6 +172,28 @@ class Intervals(unittest.TestCase):
                                       ([9, 9.5, 10], [30, 30, 30], "undecided")]:
             with self.subTest(ours=ours, theirs=theirs):
                 self.assertEqual(verdict_of(ratio_of(runs(ours), runs(theirs))), verdict)
+
+    def test_a_tie_needs_an_interval_within_a_tenth_of_equality(self):
+        for value, low, high, verdict in [(1, 0.9, 1.1, "not clearly different"),
+                                          (0.97, 0.96, 0.98, "not clearly different"),
+                                          (1, 0.89, 1.11, "undecided"),
+                                          (1.04, 0.97, 1.11, "undecided"),
+                                          (2, 0.5, 3.5, "undecided"),
+                                          (1.06, 1.03, 1.09, "slower")]:
+            self.assertEqual(verdict_of(Estimate(value, low, high, 1)), verdict, (value, low, high))
+
+    def test_the_runs_that_are_advised_just_decide_the_same_mean_and_spread(self):
+        def ratio(mean, deviation, runs):
+            steps = np.arange(runs) - (runs - 1) / 2
+            times = mean + deviation * steps / steps.std(ddof=1)
+            return ratio_of(runs_of([Score("a", "time", time) for time in times]),
+                            runs_of([Score("b", "time", 1)] * runs))
+
+        for mean, deviation, verdict in [(2, 1, "slower"), (0.8, 0.3, "faster"),
+                                         (1.02, 0.2, "not clearly different")]:
+            runs = runs_to_decide(ratio(mean, deviation, 3), 3)
+            self.assertEqual([verdict_of(ratio(mean, deviation, count)) for count in (3, runs - 1, runs)],
+                             ["undecided", "undecided", verdict])
 
     def test_a_small_share_is_not_printed_as_zero(self):
         for share, text in [(0, "0"), (0.0034, "0.34"), (0.691, "69")]:

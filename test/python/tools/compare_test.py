@@ -190,8 +190,8 @@ class Command(unittest.TestCase):
     def test_warnings_are_pooled_and_the_rule_says_where_it_was_tuned(self):
         asked = ["--question=warnings", "--without=lstm,alert-rules", "--fault=degrade@1s+15s:outcome=crash"]
         for more, crashes, verdict, tuned in [([], 1, "Too few runs", "in hindsight"),
-                                              (["--runs=2"], 2, "neural ties", "on the other seeds"),
-                                              (["--topology=lan,wan"], 2, "neural ties", "in hindsight"),
+                                              (["--runs=2"], 2, "is undecided", "on the other seeds"),
+                                              (["--topology=lan,wan"], 2, "is undecided", "in hindsight"),
                                               (["--profile=core"], 0, "", "is left out")]:
             with self.subTest(more):
                 printed = self.compare(*asked, *more)

@@ -5,11 +5,10 @@ import math
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, RAFT, WITHOUT_CLASSES
-from neural_consensus.compare.figures import Estimate, Figures
+from neural_consensus.compare.figures import Figures
+from neural_consensus.compare.report.verdicts import UNDECIDED, verdict_of, verdict_on_shares
 from neural_consensus.compare.report.words import listed, number, short_names, span
 from neural_consensus.compare.scoring.score import ORACLE
-
-TIE = 0.05  # ratios that are closer to 1 make no claim
 
 
 def span_of(figures: Figures, detector: str, figure: str) -> str:
@@ -28,15 +27,6 @@ def percent_of(figures: Figures, detector: str, figure: str) -> str:
     share = pooled_of(figures, detector, figure)
     decimals = 2 if 0 < share < 0.01 else 0
     return "none" if math.isnan(share) else f"{100 * share:.{decimals}f}\N{NO-BREAK SPACE}%"
-
-
-def verdict_of(ratio: Estimate) -> str:
-    """A bound has only one end of its interval, and a single run has none."""
-    if ratio.high < 1 and ratio.value <= 1 - TIE:
-        return "faster"
-    if ratio.low > 1 and ratio.value >= 1 + TIE:
-        return "slower"
-    return "undecided" if ratio.bound or math.isnan(ratio.high) else "not clearly different"
 
 
 def cases_by_verdict(figures: Figures) -> dict[str, str]:
@@ -95,12 +85,13 @@ def warnings(figures: Figures, reference: str) -> str:
 def against_rule(warnings: Figures, reference: str) -> str:
     """From the warnings of all cases together."""
     difference = warnings.get(ALL_CASES, OPERATOR, "neural_minus_this")
-    if not difference:
+    rule = warnings.get(ALL_CASES, OPERATOR, "warned")
+    if not difference or not rule:
         return ""
     if math.isnan(difference.high):
         return "Too few runs had such a crash to say which warns of more."
     value, low, high = (f"{100 * share:+.1f}" for share in difference[:3])
-    verdict = "wins" if difference.low > 0 else "loses" if difference.high < 0 else "ties"
+    verdict = verdict_on_shares(difference, rule.value).replace(UNDECIDED, f"is {UNDECIDED}")
     return (f"{reference} {verdict}: its share minus the rule's is {value} percentage points "
             f"({low} to {high}).")
 

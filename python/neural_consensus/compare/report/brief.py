@@ -11,6 +11,8 @@ from neural_consensus.compare.report import notes
 from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of
 from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
+from neural_consensus.compare.report.verdicts import (EQUAL, FASTER, SLOWER, UNDECIDED, runs_to_decide,
+                                                      verdict_of)
 from neural_consensus.compare.report.words import listed, short_cell, short_names
 from neural_consensus.compare.runs import Run
 
@@ -26,7 +28,7 @@ HEADS = {
     "warned": "crashes warned of, %",
     "precision": "true warnings, %",
 }
-OUTCOMES = {"faster": "wins", "not clearly different": "ties", "slower": "loses", "undecided": "is undecided"}
+OUTCOMES = {FASTER: "wins", EQUAL: "ties", SLOWER: "loses", UNDECIDED: "is undecided"}
 OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
 
 
@@ -59,6 +61,16 @@ def seconds_of(result: Result, detector: str, figure: str) -> str:
     return span and f"{span}\N{NO-BREAK SPACE}s"
 
 
+def what_would_decide(result: Result) -> str:
+    """A sentence to append, for the undecided cases that have an interval."""
+    runs = len(result.comparison.seeds)
+    names = short_names(result.figures.cases)
+    needed = {names[case]: more
+              for case, ratio in result.figures.by_case(BEST_TIMEOUT, "neural_over_this").items()
+              if verdict_of(ratio) == UNDECIDED and (more := runs_to_decide(ratio, runs))}
+    return f". About --runs={max(needed.values())} would decide {listed(list(needed))}" if needed else ""
+
+
 def speed(result: Result) -> str:
     reference, untuned = result.comparison.reference, untuned_name(result.comparison)
     if not (own := seconds_of(result, reference, "detection_s")):
@@ -68,7 +80,7 @@ def speed(result: Result) -> str:
     subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
     return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
             f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}, and a {untuned.replace(' ', ' of ', 1)} "
-            f"after {seconds_of(result, untuned, 'detection_s')}")
+            f"after {seconds_of(result, untuned, 'detection_s')}{what_would_decide(result)}")
 
 
 def total_of(figures: Figures, detector: str, figure: str) -> int:

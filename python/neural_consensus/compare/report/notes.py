@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: MIT
 """What a reader has to know beside the figures: their size, cliffs, bounds, and what the runs have said."""
 
+import functools
 import re
 from collections.abc import Iterator
 from pathlib import Path
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
-from neural_consensus.compare.engine import OPERATOR, Result
+from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
+from neural_consensus.compare.report.verdicts import UNDECIDED, runs_to_decide, verdict_on_shares
 from neural_consensus.compare.report.words import listed, number, short_cell, short_names
 from neural_consensus.compare.runs import DOWN_S, Run
 from neural_consensus.compare.scoring.score import summary_of
@@ -57,7 +59,14 @@ def of_rule(result: Result) -> str:
     if OPERATOR not in result.figures.detectors_with("false_warnings"):
         return f"The {OPERATOR} is left out, since it needs the readings of --profile=vitals."
     where = "on the other seeds" if len(result.comparison.seeds) > 1 else "in hindsight, for lack of seeds"
-    return f"The {OPERATOR} is tuned for the precision of {result.comparison.reference} {where}."
+    note = f"The {OPERATOR} is tuned for the precision of {result.comparison.reference} {where}."
+    difference = result.warnings.get(ALL_CASES, OPERATOR, "neural_minus_this")
+    if difference and (rule := result.warnings.get(ALL_CASES, OPERATOR, "warned")):
+        verdict = functools.partial(verdict_on_shares, theirs=rule.value)
+        runs = len(result.comparison.seeds)
+        if verdict(difference) == UNDECIDED and (more := runs_to_decide(difference, runs, verdict)):
+            note += f" About --runs={more} would decide which warns of more."
+    return note
 
 
 def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
