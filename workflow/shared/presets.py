@@ -36,9 +36,11 @@ def engine_of(comparison: Comparison, folder: Path, cores: int) -> Engine:
 
 
 def tunings_of(comparison: Comparison, folder: Path, cores: int) -> dict[str, Tuning]:
-    """Makes only the reference's healthy runs, from which baselines are chosen."""
+    """Makes only the runs from which baselines are chosen, and the reference's, which set their limit."""
     engine = engine_of(comparison, folder, cores)
-    engine.simulate("Tuning the baselines", [sample.healthy()[0] for sample in engine.samples])
+    runs = [run for sample in engine.samples
+            for run in (sample.tuning(), *sample.healthy_of([engine.reference]))]
+    engine.simulate("Tuning the baselines", runs)
     return engine.tune()
 
 

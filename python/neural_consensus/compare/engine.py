@@ -55,7 +55,7 @@ def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
 
 
 def first_runs(sample: Sample) -> Iterator[Run]:
-    """These need no baselines, and the healthy one tunes them."""
+    """These need no baselines, and one of them tunes these."""
     if sample.comparison.asks("speed", "classes", "waits"):
         yield from sample.healthy()
     if sample.comparison.asks("classes", "warnings"):
@@ -70,6 +70,8 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
     if comparison.asks("classes", "warnings"):
         yield from sample.faults_of(classical)
     if comparison.asks("speed"):
+        yield from sample.healthy_of(text for text in dict.fromkeys(lineup.values())
+                                     if text not in sample.detectors)
         for kind in comparison.outages:
             yield from sample.outages_in_turn(kind, tuning.cluster.servers, list(lineup.values()))
     if comparison.asks("waits") and sample.case.has_waits:

@@ -20,7 +20,7 @@ NO_VALUE = math.nan
 class Kind(Enum):
     """Decides on the interval."""
 
-    TIME = auto()
+    TIME = auto()  # or another amount
     RATE = auto()  # of rare errors
     SHARE = auto()  # of moments
     HITS = auto()  # a share of few events
@@ -29,7 +29,8 @@ class Kind(Enum):
 # By question, the figures that are a ratio of sums.
 FIGURES = {
     "speed": {"detection_s": Kind.TIME, "detected": Kind.SHARE, "trusted_again_s": Kind.TIME,
-              "false_positives": Kind.RATE, "p_a": Kind.SHARE, "by_forecast": Kind.SHARE},
+              "false_positives": Kind.RATE, "p_a": Kind.SHARE, "by_forecast": Kind.SHARE,
+              "bytes_per_s": Kind.TIME, "protocol_bytes_per_s": Kind.TIME},
     "classes": {**{f"f1_{name}": Kind.SHARE for name in CLASSES}, "faults_named": Kind.HITS,
                 "wrong_reports": Kind.RATE, "healthy_wrong_reports": Kind.RATE,
                 "healthy_called_faulty": Kind.SHARE, "incidents_right": Kind.HITS,
@@ -159,17 +160,10 @@ def mean_f1(scores: pd.DataFrame) -> Estimate | None:
     return estimate_of(scores[scores.figure.isin(occurring)], Kind.SHARE) if len(occurring) > 1 else None
 
 
-def with_replay(scores: pd.DataFrame) -> pd.DataFrame:
-    """A baseline takes part in no healthy run, and has its accuracy from the replay of these runs."""
-    if (scores.figure == "false_positives").any():
-        return scores
-    return scores.replace({"figure": {"replayed_false_positives": "false_positives", "replayed_p_a": "p_a"}})
-
-
 def estimates_of(question: str, scores: pd.DataFrame, reference: pd.DataFrame | None,
                  observers: int) -> Iterator[tuple[str, Estimate | None]]:
     """All figures of one detector for a question. `reference` has the scores of the reference detector."""
-    for figure, own in with_replay(scores).groupby("figure"):
+    for figure, own in scores.groupby("figure"):
         kind = FIGURES[question].get(figure.partition(":")[0])
         if kind and own.whole.sum() > 0:
             yield figure, estimate_of(own, kind, 0 if figure in OF_WHOLE_CLUSTER else observers)

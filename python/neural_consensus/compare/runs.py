@@ -7,6 +7,7 @@ from typing import Any
 
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.scoring.outages import RECOVERY_S
+from neural_consensus.compare.settings import TIMEOUT
 
 DOWN_S = 10  # how long a crashed server stays down
 MOST_OUTAGES = 10  # of a run
@@ -69,14 +70,18 @@ class Sample:
         profile = ["--profile=vitals"] if self.case.value_of("profile") is None else []
         return ["--oracle", "--observations", *profile]
 
+    def tuning(self) -> Run:
+        """A healthy run with the plain heartbeats of a classical detector, for the replay of all settings."""
+        return self.observed_by(TIMEOUT, ["--heartbeat-trace"], self.comparison.duration_s, "tuning",
+                                timeout_s=self.comparison.timeout_s)
+
     def healthy(self, tunes: bool = True) -> list[Run]:
-        """Counts false positives. If it `tunes`, the heartbeats of the reference's run are replayed to all
-        classical settings."""
-        reference, *others = self.detectors
-        duration_s, timeout_s = self.comparison.duration_s, self.comparison.timeout_s if tunes else None
-        run = self.observed_by(reference, ["--heartbeat-trace"], duration_s, "healthy", is_reference=True,
-                               timeout_s=timeout_s)
-        return [run, *(self.observed_by(text, [], duration_s, "healthy") for text in others)]
+        """Of the comparison's own detectors, and the run that `tunes`."""
+        return self.healthy_of(self.detectors) + ([self.tuning()] if tunes else [])
+
+    def healthy_of(self, detectors: Iterable[str]) -> list[Run]:
+        """Counts false positives and traffic."""
+        return [self.observed_by(text, [], self.comparison.duration_s, "healthy") for text in detectors]
 
     def outages_in_turn(self, kind: str, servers: int, baselines: Sequence[str],
                         after_s: float = 0) -> list[Run]:

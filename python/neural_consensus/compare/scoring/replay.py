@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Tries many settings of timeouts and phi accrual on the heartbeats that the neural detectors have seen."""
+"""Tries many settings of timeouts and phi accrual on the same heartbeats."""
 
 import subprocess
 import sys
