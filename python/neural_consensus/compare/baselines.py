@@ -1,16 +1,17 @@
 # SPDX-License-Identifier: MIT
-"""Chooses the classical settings that the neural detectors have to beat. All studies choose here."""
+"""Chooses the settings of the baselines, and of each detector that has a list. All studies choose here."""
 
 import statistics
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 import numpy as np
 import pandas as pd
 
+from neural_consensus.compare.scoring import replay
 from neural_consensus.compare.scoring.operator_rule import RULE
 from neural_consensus.compare.scoring.score import CLUSTER
-from neural_consensus.compare.settings import PHI, TIMEOUT, Cluster, Setting, grid_of
+from neural_consensus.compare.settings import PHI, TIMEOUT, Cluster, ListedSetting, Setting, SettingList, grid_of
 
 BEST_TIMEOUT, BEST_PHI, BEST_SINGLE = "best timeout", "best phi", "best single setting"
 FAMILIES = {BEST_TIMEOUT: TIMEOUT, BEST_PHI: PHI}
@@ -18,13 +19,15 @@ SLOW_SIDE = ", slow side"  # after the name of a baseline that sits on a cliff
 # A cliff: allowing 1.5 times the false positives saves a fifth of the detection time.
 CLIFF_RATE = 1.5
 CLIFF_TIME = 0.8
+# The scores that have the false positives and the detection time of a setting.
+REPLAYED, SIMULATED = (replay.RATE, replay.TIME), ("false_positives", "detection_s")
 
 
 @dataclass(frozen=True)
 class Trial:
-    """What a setting achieves in a replay."""
+    """What a setting achieves in a replay, or in runs of its own."""
 
-    setting: Setting
+    setting: Setting | ListedSetting
     false_positives: float
     detection_s: float
 
@@ -37,11 +40,12 @@ class Choice:
 
 @dataclass(frozen=True)
 class Tuning:
-    """All that the healthy runs of a case say about the classical settings."""
+    """All that the healthy runs of a case say about the settings."""
 
     cluster: Cluster
     limit: float  # false positives per pair-hour that a baseline may have
-    trials: list[Trial]
+    trials: list[Trial]  # of the baselines
+    listed: Mapping[str, list[Trial]] = field(default_factory=dict)  # by the text of each SettingList
 
     def of_family(self, family: str) -> list[Trial]:
         return [trial for trial in self.trials if trial.setting.family == family]
@@ -94,19 +98,34 @@ def choose_single(tunings: Sequence[Tuning]) -> Choice | None:
     return choose(overall, 1) if overall else None
 
 
-def tuning_of(scores: pd.DataFrame, reference: str, target: float, timeout_s: float) -> Tuning:
-    """From the healthy runs of a case. Baselines may use the target, or the reference's rate if higher."""
+def cluster_in(scores: pd.DataFrame) -> Cluster:
+    """From the scores of a case."""
+    facts = scores[scores.detector == CLUSTER].groupby("figure").part.first()
+    return Cluster(int(facts.servers), int(facts.observers), float(facts.period_s))
+
+
+def tuning_of(scores: pd.DataFrame, reference: str, target: float, timeout_s: float,
+              lists: Sequence[SettingList] = ()) -> Tuning:
+    """From the healthy runs of a case. All settings may use the target, or the reference's rate if higher.
+    If the reference has a list, that is its lowest rate."""
     groups = scores.groupby(["detector", "figure"])
     pooled = (groups.part.sum() / groups.whole.sum()).dropna().to_dict()
     runs = groups.size().to_dict()
-    facts = scores[scores.detector == CLUSTER].groupby("figure").part.first()
-    cluster = Cluster(int(facts.servers), int(facts.observers), float(facts.period_s))
-    trials = []
-    for setting in grid_of(cluster, timeout_s):
-        rate, time = (setting.text, "replayed_false_positives"), (setting.text, "replayed_s")
-        if rate in pooled and time in pooled and runs[rate] == runs[CLUSTER, "servers"]:
-            trials.append(Trial(setting, pooled[rate], pooled[time]))
-    return Tuning(cluster, max(target, pooled.get((reference, "false_positives"), 0)), trials)
+
+    def trials_of(settings: Iterable[Setting | ListedSetting], figures: tuple[str, str]) -> list[Trial]:
+        trials = []
+        for setting in settings:
+            rate, time = ((setting.text, figure) for figure in figures)
+            if rate in pooled and time in pooled and runs[rate] == runs[CLUSTER, "servers"]:
+                trials.append(Trial(setting, pooled[rate], pooled[time]))
+        return trials
+
+    cluster = cluster_in(scores)
+    listed = {each.text: trials_of(each.settings(cluster), REPLAYED if each.replayer else SIMULATED)
+              for each in lists}
+    of_reference = min((trial.false_positives for trial in listed.get(reference, [])),
+                       default=pooled.get((reference, "false_positives"), 0))
+    return Tuning(cluster, max(target, of_reference), trials_of(grid_of(cluster, timeout_s), REPLAYED), listed)
 
 
 def choices_of(tunings: Mapping[str, Tuning]) -> dict[str, dict[str, Choice]]:

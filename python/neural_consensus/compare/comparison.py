@@ -5,8 +5,12 @@ import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from neural_consensus.compare.settings import SettingList
+
 QUESTIONS = ("speed", "classes", "warnings", "waits")
 DEFAULT_TARGET = 3.0  # of the neural detector, in false positives per pair-hour
+TARGET_OPTION = "ns3::NeuralFailureDetector::Mistakes"
+WITH_FEATURES = ("neural", "lstm", "alert-rules")  # the detectors that classify
 SEEDS_OF_CASE = 1_000_000
 FIRST_BLOCK = 1000  # of seeds; the training data use lower ones
 
@@ -31,8 +35,8 @@ class Case:
 
     @property
     def target(self) -> float:
-        """The false positives per pair-hour that the neural detector aims at. 0 stands for the default."""
-        return float(self.value_of("ns3::NeuralFailureDetector::Mistakes") or 0) or DEFAULT_TARGET
+        """The false positives per pair-hour that detectors aim at. 0 stands for the default."""
+        return float(self.value_of(TARGET_OPTION) or 0) or DEFAULT_TARGET
 
     def rng_run(self, seed: int) -> int:
         """Each case has faults of its own, which do not depend on the cases beside it."""
@@ -52,6 +56,7 @@ class Comparison:
     duration_s: float = 300  # of the healthy runs, and of those with `faults`
     faults: tuple[str, ...] = ("--random-faults", "--fault-gap=5s")  # to classify and to warn of
     outages: tuple[str, ...] = ("host-crash",)  # kinds of faults whose detection is timed
+    lists: tuple[SettingList, ...] = ()  # those of `detectors` that are tuned to each case
 
     @property
     def reference(self) -> str:

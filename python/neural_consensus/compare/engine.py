@@ -11,11 +11,12 @@ import pandas as pd
 
 from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import BEST_TIMEOUT, SLOW_SIDE, Tuning
-from neural_consensus.compare.comparison import Comparison
+from neural_consensus.compare.comparison import WITH_FEATURES, Comparison
 from neural_consensus.compare.figures import Figure, Figures, estimates_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
-from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score
-from neural_consensus.compare.settings import untuned_timeout
+from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of
+from neural_consensus.compare.settings import SettingList, untuned_timeout
+from neural_consensus.importers.program import stop
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Job, Runner
 
@@ -33,7 +34,7 @@ Lineups = Mapping[str, Mapping[str, str]]  # by case and by name, the text of ea
 class Result:
     comparison: Comparison
     tunings: dict[str, Tuning]  # by case
-    baselines: Lineups
+    baselines: Lineups  # also the chosen settings of the detectors that have lists
     figures: Figures
     warnings: Figures = Figures([])  # of all cases together
 
@@ -43,10 +44,16 @@ def untuned_name(comparison: Comparison) -> str:
 
 
 def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
+    """With the chosen setting of each detector that has a list."""
     lineups: dict[str, dict[str, str]] = {case.name: {} for case in comparison.cases}
     for case, choices in baselines.choices_of(tunings).items():
-        untuned = untuned_timeout(tunings[case].cluster, comparison.timeout_s)
-        lineups[case][untuned_name(comparison)] = untuned.text
+        tuning = tunings[case]
+        lineups[case][untuned_name(comparison)] = untuned_timeout(tuning.cluster, comparison.timeout_s).text
+        for name, text in comparison.detectors.items():
+            if text in tuning.listed:
+                if not tuning.listed[text]:
+                    stop(f"{case}: no setting of {name} detects a crash in the replay")
+                choices[name] = baselines.choose(tuning.listed[text], tuning.limit)
         for name, choice in choices.items():
             lineups[case][name] = choice.best.setting.text
             if choice.slow_side:
@@ -56,7 +63,7 @@ def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
 
 def first_runs(sample: Sample) -> Iterator[Run]:
     """These need no baselines, and one of them tunes these."""
-    if sample.comparison.asks("speed", "classes", "waits"):
+    if sample.comparison.asks("speed", "classes", "waits") or sample.comparison.lists:
         yield from sample.healthy()
     if sample.comparison.asks("classes", "warnings"):
         yield from sample.faults()
@@ -70,22 +77,22 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
     if comparison.asks("classes", "warnings"):
         yield from sample.faults_of(classical)
     if comparison.asks("speed"):
-        yield from sample.healthy_of(text for text in dict.fromkeys(lineup.values())
-                                     if text not in sample.detectors)
+        yield from sample.healthy_of(lineup.values())
         for kind in comparison.outages:
             yield from sample.outages_in_turn(kind, tuning.cluster.servers, list(lineup.values()))
     if comparison.asks("waits") and sample.case.has_waits:
         for text in [*sample.detectors, *classical]:
             yield sample.waits(text, [f"--act-on={text}"])
         yield sample.waits(RAFT, [])
-        tuned = [lineup[BEST_TIMEOUT]] if BEST_TIMEOUT in lineup else []
-        for text in dict.fromkeys([*sample.detectors, *tuned, WITHOUT_CLASSES]):
+        tuned = [lineup[name] for name in (*comparison.detectors, BEST_TIMEOUT) if name in lineup]
+        has_neural = "neural" in map(label_of, comparison.detectors.values())
+        for text in dict.fromkeys([*sample.detectors, *tuned, *([WITHOUT_CLASSES] if has_neural else [])]):
             yield sample.foresight(text, [f"--act-on={text}"])
 
 
 def figures_of(comparison: Comparison, case: str, scores: pd.DataFrame,
                detectors: Mapping[str, str]) -> Iterator[Figure]:
-    reference = scores[scores.detector == comparison.detectors[comparison.reference]]
+    reference = scores[scores.detector == detectors[comparison.reference]]
     facts = scores[scores.detector == CLUSTER]
     observers = int(max(facts.part[facts.figure == "observers"], default=1))
     for name, text in detectors.items():
@@ -109,6 +116,7 @@ class Engine:
         self.made: list[tuple[Run, Path]] = []  # each run, and the folder with its summary
         self.scores = pd.DataFrame(columns=[*Score._fields, "network", "seed"])
         self._tables: list[pd.DataFrame] = []
+        self._places: set[tuple[str, Path]] = set()  # of `made`, each with its case
 
     @property
     def reference(self) -> str:
@@ -117,16 +125,29 @@ class Engine:
 
     def compare(self) -> Result:
         runs = [run for sample in self.samples for run in first_runs(sample)]
-        if self.comparison.questions == ("warnings",):
+        if self.comparison.questions == ("warnings",) and not self.comparison.lists:
             self.simulate("Runs with faults", runs)
             return Result(self.comparison, {}, {}, self.pool({}), self.pool_warnings())
-        self.simulate("Neural detectors (1 of 2)", runs)
+        is_neural = any(label_of(text) in WITH_FEATURES for text in self.comparison.detectors.values())
+        self.simulate(f"{'Neural detectors' if is_neural else 'Detectors'} (1 of 2)", runs)
+        self.try_settings([each for each in self.comparison.lists if not each.replayer])
         tunings = self.tune()
         lineups = baselines_of(self.comparison, tunings)
         runs = [run for sample in self.samples
                 for run in runs_with_baselines(sample, lineups[sample.case.name], tunings[sample.case.name])]
         self.simulate("Beside the baselines (2 of 2)", runs)
-        return Result(self.comparison, tunings, lineups, self.pool(lineups), self.pool_warnings())
+        return Result(self.comparison, tunings, lineups, self.pool(lineups), self.pool_warnings(lineups))
+
+    def try_settings(self, lists: Sequence[SettingList]) -> None:
+        """Gives each of their settings runs of its own. The cluster is known from the runs so far."""
+        if not lists:
+            return
+        runs = []
+        for sample in self.samples:
+            cluster = baselines.cluster_in(self.scores[self.scores.network == sample.case.name])
+            texts = [setting.text for each in lists for setting in each.settings(cluster)]
+            runs += sample.trials_of(texts, cluster.servers)
+        self.simulate("Settings that cannot be replayed", runs)
 
     def tune(self) -> dict[str, Tuning]:
         """By case, from the healthy runs so far."""
@@ -134,15 +155,22 @@ class Engine:
         tunings = {}
         for case in self.comparison.cases:
             scores = self.scores[self.scores.network == case.name]
-            tunings[case.name] = baselines.tuning_of(scores, self.reference, case.target, timeout_s)
+            tunings[case.name] = baselines.tuning_of(scores, self.reference, case.target, timeout_s,
+                                                     self.comparison.lists)
         return tunings
 
     def simulate(self, label: str, runs: Sequence[Run]) -> None:
-        """Makes the runs that are missing, and adds the scores of all. A failed run ends the program."""
-        jobs = [self._job_of(run) for run in runs]
-        if self.runner.complete(label, jobs):
+        """Makes the runs that are missing, and adds the scores of all, each only once. A failed run ends the
+        program."""
+        new = []
+        for run in runs:
+            job = self._job_of(run)
+            if (run.case.name, job.place) not in self._places:
+                self._places.add((run.case.name, job.place))
+                new.append((run, job))
+        if self.runner.complete(label, [job for _, job in new]):
             sys.exit(1)
-        for run, job in zip(runs, jobs):
+        for run, job in new:
             self.made.append((run, job.place))
             table = pd.read_csv(job.place / "scores.csv")
             if not table.empty:
@@ -152,7 +180,7 @@ class Engine:
 
     def pool(self, lineups: Lineups) -> Figures:
         """The figures of all runs so far, for the comparison's own detectors and for those of `lineups`."""
-        scores, rule = baselines.with_tuned_rule(self.scores, self.reference)
+        scores, rule = baselines.with_tuned_rule(self._with_chosen(lineups), self.reference)
         references = {**({OPERATOR: rule} if rule else {}), ORACLE: ORACLE, RAFT: RAFT}
         if any(run.scorer == "foresight" for run, _ in self.made):
             references[WITHOUT_CLASSES] = WITHOUT_CLASSES
@@ -162,9 +190,9 @@ class Engine:
             rows += figures_of(self.comparison, case.name, scores[scores.network == case.name], detectors)
         return Figures(rows)
 
-    def pool_warnings(self) -> Figures:
+    def pool_warnings(self, lineups: Lineups | None = None) -> Figures:
         """Of all cases that have the operator's rule together, since one case has few crashes."""
-        scores, rule = baselines.with_tuned_rule(self.scores, self.reference)
+        scores, rule = baselines.with_tuned_rule(self._with_chosen(lineups or {}), self.reference)
         if not rule or not self.comparison.asks("warnings"):
             return Figures([])
         scores = scores[scores.network.isin(scores.network[scores.detector == rule])]
@@ -172,6 +200,14 @@ class Engine:
         detectors = {**self.comparison.detectors, OPERATOR: rule, ORACLE: ORACLE}
         comparison = replace(self.comparison, questions=("warnings",))
         return Figures(figures_of(comparison, ALL_CASES, scores.assign(seed=runs), detectors))
+
+    def _with_chosen(self, lineups: Lineups) -> pd.DataFrame:
+        """All scores, and those of each case's chosen setting once more under the text of its list."""
+        scores, own = self.scores, self.comparison.detectors
+        chosen = [scores[(scores.network == case) & (scores.detector == text)].assign(detector=own[name])
+                  for case, lineup in lineups.items() for name, text in lineup.items()
+                  if own.get(name, text) != text]
+        return pd.concat([scores, *chosen], ignore_index=True)
 
     def _job_of(self, run: Run) -> Job:
         scoring = [run.scorer, json.dumps(run.arguments)]

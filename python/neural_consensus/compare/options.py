@@ -3,13 +3,14 @@
 
 import argparse
 import dataclasses
-import re
 from collections.abc import Sequence
 from pathlib import Path
 
-from neural_consensus.compare import cases
+from neural_consensus.compare import cases, detectors
 from neural_consensus.compare.comparison import QUESTIONS, Case, Comparison
 from neural_consensus.compare.runs import observing
+from neural_consensus.compare.scoring.score import label_of
+from neural_consensus.compare.settings import SettingList, combinations_of, keys_of, lists_in, with_keys
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import program, shipped_with, tree_in_use
@@ -19,7 +20,8 @@ from neural_consensus.sweep.runner import own_program
 from neural_consensus.texts import seconds
 
 HELP = """\
-Compares the neural detectors with timeouts, phi accrual and alert rules. It asks four questions:
+Compares the neural detectors, or your own, with timeouts, phi accrual and alert rules. It asks four
+questions:
 
   speed     How soon is a crash detected, and with how many false positives?
   classes   Is a fault diagnosed correctly, and how many incidents are false?
@@ -29,7 +31,8 @@ Compares the neural detectors with timeouts, phi accrual and alert rules. It ask
 doc/evaluation.md has the method. For example:
 
   neural-consensus compare --topology=lan,internet --nodes=7 --loss=0.01
-  neural-consensus compare --cases=standard --question=speed"""
+  neural-consensus compare --cases=standard --question=speed
+  neural-consensus compare --reference=chen-nfd-e:alpha=20ms/50ms/100ms --without=neural,lstm,alert-rules"""
 AFTER = """\
 All other options are those of consensus-scenario, except --act-on: each detector acts in turn. They
 override those of --cases and --config. Complete runs are kept, so call it again after an interruption.
@@ -37,7 +40,6 @@ Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an in
 NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
 OFF = (None, "", "false", "0")
 LONGEST = "10000d"  # of the simulator's times
-BESIDE_NEURAL = ("lstm", "alert-rules")
 MOST_CASES = 1000
 MANY_CASES = 20  # whose check takes long enough to be announced
 MOST_SAMPLES = 100_000  # cases times seeds
@@ -73,18 +75,17 @@ def parser() -> Options:
         help=f"only these, of {', '.join(QUESTIONS)} (default: all)")
     add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")
     add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
-    add("--detector", action="append", default=[], metavar="NAMES", help="further ones, as neural:model=FILE")
+    add("--detector", action="append", default=[], metavar="NAMES",
+        help="further ones, as neural:model=FILE; one with lists, as mine:margin=20/50/100, is tuned like "
+             "the baselines")
+    add("--reference", metavar="DETECTOR",
+        help="the one that the answer is about (default: neural, or without it the first of --detector)")
     add("--without", action="append", default=[], metavar="NAMES",
-        help=f"saves time by leaving out {' or '.join(BESIDE_NEURAL)}")
+        help=f"saves time by leaving out any of {', '.join(detectors.BUILT_IN)}")
     add("--brief", action="store_true", help="print one table and the answers (default on a terminal)")
     add("--verbose", action="store_true", help="print all tables and notes (default in a pipe or file)")
     add("--out", type=Path, default="results/compare", metavar="DIR", help="default: results/compare")
     return options
-
-
-def detectors_in(texts: list[str]) -> list[str]:
-    """A comma begins the next detector, unless a key follows it."""
-    return [each for text in texts for each in re.split(r",(?![^,:]*=)", text)]
 
 
 def joined(words: list[str]) -> list[str]:
@@ -128,14 +129,6 @@ def questions_of(given: argparse.Namespace) -> tuple[str, ...]:
     return tuple(name for name in QUESTIONS if name in asked or not asked)
 
 
-def built_in_detectors(given: argparse.Namespace) -> list[str]:
-    left_out = [name for text in given.without for name in text.lower().split(",")]
-    for name in left_out:
-        if name not in BESIDE_NEURAL:
-            stop(f"--without: '{name}' is not one of {', '.join(BESIDE_NEURAL)}")
-    return ["neural", *(name for name in BESIDE_NEURAL if name not in left_out)]
-
-
 def faults_of(given: argparse.Namespace) -> tuple[str, ...]:
     faults = [f"--fault={text}" for text in given.fault]
     if given.fault_file:
@@ -172,7 +165,7 @@ def complaint_about(case: Case, given: argparse.Namespace, *more: str) -> str:
     return plan.complaint_of(given.simulator)(options)
 
 
-def check(case: Case, given: argparse.Namespace, detectors: list[str], faults: Sequence[str]) -> None:
+def check(case: Case, given: argparse.Namespace, texts: list[str], faults: Sequence[str]) -> None:
     where = f"case {case.name}: " if given.cases else ""
     if case.value_of("act-on") not in OFF:
         stop(f"{where}act-on={case.value_of('act-on')}: each detector acts in turn, so add yours with "
@@ -183,7 +176,7 @@ def check(case: Case, given: argparse.Namespace, detectors: list[str], faults: S
         for name in NOT_IN_CONFIG:
             if case.value_of(name) not in OFF:
                 stop(f"{where}{name}={case.value_of(name)}: expected on the command line")
-    if complaint := complaint_about(case, given, *faults, *observing(detectors)):
+    if complaint := complaint_about(case, given, *faults, *observing(texts)):
         stop(where + complaint)
 
 
@@ -193,13 +186,25 @@ def why_no_waits(case: Case, given: argparse.Namespace) -> str:
     return "these servers cannot act on a detector" if complaint_about(case, given, "--act-on=none") else ""
 
 
+def list_of(text: str, case: Case, given: argparse.Namespace) -> SettingList:
+    """With gossip if the detector takes it, unless the user has chosen a quorum."""
+    gossiping = with_keys(combinations_of(text)[0], {"gossip": "1"})
+    adds_gossip = "gossip" not in keys_of(text) and not complaint_about(case, given, *observing([gossiping]))
+    is_replayed = label_of(text) not in detectors.UNLIKE_THEIR_REPLAY
+    return SettingList(text, detectors.replayer_of(text, given)[0] if is_replayed else (), adds_gossip)
+
+
 def comparison_of(given: argparse.Namespace) -> Comparison:
     questions = questions_of(given)
     found = cases_of(given)
-    own = detectors_in(given.detector)
+    texts = detectors.texts_of(given)
+    # A case may rule out lstm or alert-rules, which then gives a note.
+    dispensable = [name for name in detectors.BUILT_IN[1:]
+                   if name in texts[1:] and name not in detectors.detectors_in(given.detector)]
+    settings = [setting for text in texts if text not in dispensable for setting in combinations_of(text)]
     faults = faults_of(given) if {"classes", "warnings"} & set(questions) else ()
     for case in found:
-        check(case, given, list(dict.fromkeys(["neural", *own])), faults)
+        check(case, given, list(dict.fromkeys(settings)), faults)
     for case in found:
         if given.cases and not given.program and case.value_of("topology") is None:
             note(f"the case {case.name} has no option topology, so it runs on lan")
@@ -212,13 +217,13 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
             note(f"without the clients' waits: {cause}")
         found = [dataclasses.replace(case, has_waits=not cause) for case, cause in zip(found, causes)]
 
-    built_in = built_in_detectors(given)
     with_each_profile = {case.value_of("profile"): case for case in found}.values()
-    for name in built_in[1:]:
+    for name in dispensable:
         if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):
             note(f"without {name}: {cause}")
-            built_in.remove(name)
-    return Comparison(cases=tuple(found), detectors={text: text for text in built_in + own},
+            texts.remove(name)
+    return Comparison(cases=tuple(found), detectors={text: text for text in texts},
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
-                      faults=faults_of(given))
+                      faults=faults_of(given),
+                      lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)))

@@ -2,11 +2,12 @@
 """The runs that a comparison makes for each case and seed."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass, replace
 from typing import Any
 
-from neural_consensus.compare.comparison import Case, Comparison
-from neural_consensus.compare.scoring.outages import RECOVERY_S
+from neural_consensus.compare.comparison import WITH_FEATURES, Case, Comparison
+from neural_consensus.compare.scoring.outages import CRASH, RECOVERY_S
+from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.compare.settings import TIMEOUT
 
 DOWN_S = 10  # how long a crashed server stays down
@@ -62,7 +63,9 @@ class Sample:
 
     @property
     def detectors(self) -> list[str]:
-        return list(dict.fromkeys(self.comparison.detectors.values()))
+        """The comparison's own, without those that are still to be tuned."""
+        lists = [each.text for each in self.comparison.lists]
+        return [text for text in dict.fromkeys(self.comparison.detectors.values()) if text not in lists]
 
     @property
     def observations(self) -> list[str]:
@@ -72,8 +75,9 @@ class Sample:
 
     def tuning(self) -> Run:
         """A healthy run with the plain heartbeats of a classical detector, for the replay of all settings."""
+        lists = [asdict(each) for each in self.comparison.lists if each.replayer]
         return self.observed_by(TIMEOUT, ["--heartbeat-trace"], self.comparison.duration_s, "tuning",
-                                timeout_s=self.comparison.timeout_s)
+                                timeout_s=self.comparison.timeout_s, lists=lists)
 
     def healthy(self, tunes: bool = True) -> list[Run]:
         """Of the comparison's own detectors, and the run that `tunes`."""
@@ -82,6 +86,11 @@ class Sample:
     def healthy_of(self, detectors: Iterable[str]) -> list[Run]:
         """Counts false positives and traffic."""
         return [self.observed_by(text, [], self.comparison.duration_s, "healthy") for text in detectors]
+
+    def trials_of(self, texts: Iterable[str], servers: int) -> list[Run]:
+        """The false positives and detection times of settings that cannot be replayed."""
+        others = replace(self, comparison=replace(self.comparison, detectors={text: text for text in texts}))
+        return others.healthy(tunes=False) + others.outages_in_turn(CRASH, servers, [])
 
     def outages_in_turn(self, kind: str, servers: int, baselines: Sequence[str],
                         after_s: float = 0) -> list[Run]:
@@ -96,11 +105,13 @@ class Sample:
                 for text in dict.fromkeys([*self.detectors, *baselines])]
 
     def faults(self) -> list[Run]:
-        """The reference's run also scores the oracle, and the operator's rule on the same host metrics."""
-        reference, *others = self.detectors
+        """The run of the first detector that has features also scores the oracle, and the operator's rule on
+        the same host metrics. They would add to the traffic of a classical detector."""
+        first = [text for text in self.detectors if label_of(text) in WITH_FEATURES][:1]
         options = [*self.comparison.faults, "--incidents", *self.observations]
-        run = self.observed_by(reference, options, self.comparison.duration_s, "faults", with_references=True)
-        return [run, *self.faults_of(others)]
+        runs = [self.observed_by(text, options, self.comparison.duration_s, "faults", with_references=True)
+                for text in first]
+        return runs + self.faults_of([text for text in self.detectors if text not in first])
 
     def faults_of(self, detectors: Sequence[str]) -> list[Run]:
         """The same faults, without the oracle and the operator's rule."""

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: MIT
-"""The settings of timeouts and phi accrual that a comparison tries."""
+"""The settings that a comparison tries: of timeouts, of phi accrual, and from the lists of a user."""
 
+import itertools
 import math
+import os
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 import numpy as np
@@ -10,6 +13,7 @@ TIMEOUT, PHI = "fixed-timeout", "phi-gaussian"
 TIMEOUT_PERIODS = 0.9 + np.geomspace(0.11, 40, 80)  # from 1.01 on, in steps of 1 to 8 %
 PHI_THRESHOLDS = np.geomspace(0.4, 300, 16)
 ALONE = 0  # the quorum of a detector without gossip
+KEYS_OF_FILES = ("model", "forecast")
 
 
 @dataclass(frozen=True)
@@ -65,3 +69,54 @@ def grid_of(cluster: Cluster, timeout_s: float) -> list[Setting]:
         for min_std_s in (cluster.period_s / 100, cluster.period_s / 10, cluster.period_s):
             grid += [Setting(PHI, threshold, quorum, min_std_s) for threshold in PHI_THRESHOLDS]
     return list({setting.text: setting for setting in grid}.values())
+
+
+def keys_of(text: str) -> dict[str, str]:
+    """Of a detector, as --detector takes it."""
+    keys = text.partition(":")[2]
+    return dict(key.partition("=")[::2] for key in keys.split(",")) if keys else {}
+
+
+def with_keys(text: str, keys: Mapping[str, str]) -> str:
+    """In the order of Setting.text, so that equal settings share their runs."""
+    merged = ",".join(f"{key}={value}" for key, value in sorted({**keys_of(text), **keys}.items()))
+    return f"{text.partition(':')[0]}:{merged}" if merged else text
+
+
+def lists_in(text: str) -> dict[str, list[str]]:
+    """By key, the values that slashes separate. A path is a single value."""
+    def is_path(key: str, value: str) -> bool:
+        return key in KEYS_OF_FILES or value.startswith(("/", "./", "../")) or os.path.exists(value)
+
+    return {key: list(dict.fromkeys(value.split("/"))) for key, value in keys_of(text).items()
+            if "/" in value and not is_path(key, value)}
+
+
+def combinations_of(text: str) -> list[str]:
+    """The text itself, if it has no list."""
+    if not (lists := lists_in(text)):
+        return [text]
+    return [with_keys(text, dict(zip(lists, values))) for values in itertools.product(*lists.values())]
+
+
+@dataclass(frozen=True)
+class ListedSetting:
+    family: str
+    text: str
+    quorum: int
+
+
+@dataclass(frozen=True)
+class SettingList:
+    """A detector with lists of values, such as mine:margin=20/50/100."""
+
+    text: str
+    replayer: Sequence[str] = ()  # a command like replay-detectors; without one, each setting needs runs
+    adds_gossip: bool = False
+
+    def settings(self, cluster: Cluster) -> list[ListedSetting]:
+        texts = [text if quorum == ALONE else with_keys(text, {"gossip": str(quorum)})
+                 for quorum in (cluster.quorums if self.adds_gossip else [ALONE])
+                 for text in combinations_of(self.text)]
+        family = self.text.partition(":")[0]
+        return [ListedSetting(family, text, int(keys_of(text).get("gossip", ALONE))) for text in texts]

@@ -12,7 +12,7 @@ from unittest import mock
 import pandas as pd
 
 from neural_consensus import command
-from neural_consensus.compare import cases, options
+from neural_consensus.compare import cases, detectors, options
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import samples_of
@@ -27,7 +27,7 @@ class Cases(unittest.TestCase):
     def test_commas_separate_networks_and_detectors_but_not_their_parts(self):
         self.assertEqual([case.name for case in cases.of_topologies(["lan,wan:dublin,paris", "lte"])],
                          ["lan", "wan:dublin,paris", "lte"])
-        self.assertEqual(options.detectors_in(["swim,adr:late=3,window=9,neural:model=a.py", "bertier"]),
+        self.assertEqual(detectors.detectors_in(["swim,adr:late=3,window=9,neural:model=a.py", "bertier"]),
                          ["swim", "adr:late=3,window=9", "neural:model=a.py", "bertier"])
 
     def test_each_has_its_own_faults_whatever_stands_beside_it(self):

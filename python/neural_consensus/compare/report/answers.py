@@ -29,11 +29,11 @@ def percent_of(figures: Figures, detector: str, figure: str) -> str:
     return "none" if math.isnan(share) else f"{100 * share:.{decimals}f}\N{NO-BREAK SPACE}%"
 
 
-def cases_by_verdict(figures: Figures) -> dict[str, str]:
-    """Of the reference against the best timeout, such as {"faster": "lan and lte", "slower": "wan"}."""
+def cases_by_verdict(figures: Figures, baseline: str = BEST_TIMEOUT) -> dict[str, str]:
+    """Of the reference against a baseline, such as {"faster": "lan and lte", "slower": "wan"}."""
     names = short_names(figures.cases)
     cases: dict[str, list[str]] = {}
-    for case, ratio in figures.by_case(BEST_TIMEOUT, "neural_over_this").items():
+    for case, ratio in figures.by_case(baseline, "neural_over_this").items():
         cases.setdefault(verdict_of(ratio), []).append(names[case])
     return {verdict: listed(cases[verdict]) for verdict in sorted(cases)}
 
@@ -109,5 +109,6 @@ def foresight(figures: Figures, reference: str) -> str:
         return ""
     own, without_classes, timeout = (percent_of(figures, detector, "left_in_time")
                                      for detector in (reference, WITHOUT_CLASSES, BEST_TIMEOUT))
-    return (f"With {reference}, {own} of the leaders leave before their crash, and without its classes "
-            f"{without_classes}. With the {BEST_TIMEOUT}, {timeout} do.")
+    control = f", and without its classes {without_classes}" if reference == "neural" else ""
+    return (f"With {reference}, {own} of the leaders leave before their crash{control}. With the "
+            f"{BEST_TIMEOUT}, {timeout} do.")

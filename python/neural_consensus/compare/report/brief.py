@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: MIT
 """The brief form of a comparison: one table, and one sentence for each question."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 
-from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
+from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, RAFT, Result, untuned_name
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
@@ -13,7 +13,7 @@ from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
 from neural_consensus.compare.report.verdicts import (EQUAL, FASTER, SLOWER, UNDECIDED, runs_to_decide,
                                                       verdict_of)
-from neural_consensus.compare.report.words import listed, short_cell, short_names
+from neural_consensus.compare.report.words import in_thousands, listed, short_cell, short_names
 from neural_consensus.compare.runs import Run
 
 MOST_COLUMNS = 5
@@ -27,7 +27,9 @@ HEADS = {
     "crash_wait_s": "clients' wait after a crash, s",
     "warned": "crashes warned of, %",
     "precision": "true warnings, %",
+    "bytes_per_s": "kB/s sent",
 }
+PRICE = "bytes_per_s"  # is shown beside them in any case
 OUTCOMES = {FASTER: "wins", EQUAL: "ties", SLOWER: "loses", UNDECIDED: "is undecided"}
 OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
 
@@ -35,15 +37,26 @@ OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
 def cell_of(estimate: Estimate | None, figure: str) -> str:
     if estimate and HEADS[figure].endswith("%"):
         return f"{100 * estimate.value:.0f}"
+    if estimate and figure == PRICE:
+        return short_cell(in_thousands(estimate))
     return "0" if estimate and estimate.value == 0 else short_cell(estimate)
+
+
+def columns_of(figures: Figures) -> list[str]:
+    measured = [figure for figure in HEADS if figures.detectors_with(figure)]
+    return [figure for place, figure in enumerate(measured) if place < MOST_COLUMNS or figure == PRICE]
+
+
+def detectors_of(figures: Figures, own: Iterable[str]) -> list[str]:
+    """`own` names the detectors under test."""
+    untuned = [row.detector for row in figures.rows if row.detector.startswith("timeout ")]
+    return [*own, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR, RAFT]
 
 
 def table_of(result: Result) -> Rows:
     """With several cases, each has a row with its name above its detectors."""
     figures = result.figures
-    columns = [figure for figure in HEADS if figures.detectors_with(figure)][:MOST_COLUMNS]
-    detectors = [*result.comparison.detectors, untuned_name(result.comparison), BEST_SINGLE, BEST_TIMEOUT,
-                 OPERATOR, RAFT]
+    columns, detectors = columns_of(figures), detectors_of(figures, result.comparison.detectors)
     rows = [["", *(HEADS[figure] for figure in columns)]]
     for case, name in short_names(figures.cases).items():
         if len(figures.cases) > 1:
@@ -71,16 +84,22 @@ def what_would_decide(result: Result) -> str:
     return f". About --runs={max(needed.values())} would decide {listed(list(needed))}" if needed else ""
 
 
+def outcomes_against(figures: Figures, baseline: str) -> str:
+    return ", and ".join(f"{OUTCOMES[verdict]} on {cases}"
+                         for verdict, cases in cases_by_verdict(figures, baseline).items())
+
+
 def speed(result: Result) -> str:
     reference, untuned = result.comparison.reference, untuned_name(result.comparison)
     if not (own := seconds_of(result, reference, "detection_s")):
         return "no crash was timed"
-    outcomes = ", and ".join(f"{OUTCOMES[verdict]} on {cases}"
-                             for verdict, cases in cases_by_verdict(result.figures).items())
+    outcomes = outcomes_against(result.figures, BEST_TIMEOUT)
+    of_phi = outcomes_against(result.figures, BEST_PHI) if reference != "neural" else ""
+    second = of_phi and f". Against the {BEST_PHI}, it {of_phi}"
     subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
     return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
             f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}, and a {untuned.replace(' ', ' of ', 1)} "
-            f"after {seconds_of(result, untuned, 'detection_s')}{what_would_decide(result)}")
+            f"after {seconds_of(result, untuned, 'detection_s')}{what_would_decide(result)}{second}")
 
 
 def total_of(figures: Figures, detector: str, figure: str) -> int:
@@ -92,16 +111,22 @@ def classes(result: Result) -> str:
     figures = result.figures
     own = [name for name in result.comparison.detectors  # classical ones have no healthy incidents
            if figures.by_case(name, "faults_named") and figures.by_case(name, "healthy_baseless")]
-    if not own:
+    scored = [name for name in result.comparison.detectors if figures.by_case(name, "faults_named")
+              and (name in own or name == result.comparison.reference)]
+    if not scored:
         return "no fault was scored"
-    first, *others = own
+    first, *others = scored
     shares = [f"{first} diagnoses {percent_of(figures, first, 'faults_named')} of the faults correctly",
               *(f"{name} {percent_of(figures, name, 'faults_named')}" for name in others)]
+    if not own:
+        return listed(shares)
     counts = [total_of(figures, name, "healthy_baseless") for name in own]
-    minutes = 60 * sum(rate.out_of for rate in figures.by_case(first, "healthy_baseless").values())
+    minutes = 60 * sum(rate.out_of for rate in figures.by_case(own[0], "healthy_baseless").values())
     false = listed(list(map(str, counts))) if any(counts) else "no"
     incidents = "incident" if counts == [1] else "incidents"
-    sentence = f"{listed(shares)}, with {false} false {incidents} in {round(minutes, 1):g} healthy minutes"
+    whose = "" if own == scored else f" of {listed(own)}"
+    sentence = (f"{listed(shares)}, with {false} false {incidents}{whose} in {round(minutes, 1):g} healthy "
+                "minutes")
     if any(counts) and all(figures.by_case(name, "healthy_baseless_s") for name in own):
         seconds = [str(total_of(figures, name, "healthy_baseless_s")) for name in own]
         sentence += f", open for {listed(seconds)}\N{NO-BREAK SPACE}s"
@@ -151,6 +176,9 @@ def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     if result.tunings:
         remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
                        + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))
+    remarks += notes.of_lists(result)
+    if result.figures.detectors_with(PRICE):
+        remarks += ["The last column is what a server sends for the detector.", *notes.of_protocol(result)]
     if any(row.estimate.bound for row in result.figures.rows):
         remarks.append("A time after > is a lower bound.")
     unprovoked = notes.of_runs([(run, place) for run, place in made if "--random-faults" not in run.options])

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Writes the results of a comparison to its folder."""
 
+from itertools import chain
 from pathlib import Path
 
 import pandas as pd
@@ -28,14 +29,14 @@ def page_of(figures: Figures, own: list[str], notes: list[str], warnings: Figure
         if section.legend:
             paragraphs.append(f"Cells: {section.legend}")
         paragraphs.append(marked_table(f"compare-{section.question}", section.rows))
-    paragraphs += ["## All detectors", marked_table("compare", full_table(figures), numbers_from=2)]
+    paragraphs += ["## All detectors", marked_table("compare", full_table(figures, own[0]), numbers_from=2)]
     paragraphs.append("\n".join(f"- {without_markup(note)}" for note in notes))
     return "\n\n".join(filter(None, paragraphs)) + "\n"
 
 
 def tried_settings(tunings: dict[str, Tuning]) -> pd.DataFrame:
     rows = [(case, trial.setting.text, trial.setting.quorum, trial.false_positives, trial.detection_s)
-            for case, tuning in tunings.items() for trial in tuning.trials]
+            for case, tuning in tunings.items() for trial in chain(tuning.trials, *tuning.listed.values())]
     return pd.DataFrame(rows, columns=["network", "setting", "quorum", "false_positives", "detection_s"])
 
 

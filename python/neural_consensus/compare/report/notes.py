@@ -7,19 +7,23 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
+from neural_consensus.compare.comparison import TARGET_OPTION, WITH_FEATURES
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
 from neural_consensus.compare.report.verdicts import UNDECIDED, runs_to_decide, verdict_on_shares
-from neural_consensus.compare.report.words import listed, number, short_cell, short_names
-from neural_consensus.compare.runs import DOWN_S, Run
-from neural_consensus.compare.scoring.score import summary_of
+from neural_consensus.compare.report.words import in_thousands, listed, number, short_cell, short_names, span
+from neural_consensus.compare.runs import DOWN_S, NO_ANOMALY_SCORES, Run
+from neural_consensus.compare.scoring.score import label_of, summary_of
+from neural_consensus.compare.settings import lists_in
 from neural_consensus.sweep.figures import notes_of as notes_in_summaries
 from neural_consensus.sweep.runner import warnings_of
 
 ENOUGH_RUNS = 20
 UNUSED_TYPE = "has no effect: the run has no"  # only some runs have neural detectors, or act on them
-# These notes are about figures that a comparison does not use, or repeat a warning.
+# These notes are about figures that a comparison does not use or options that it uses itself, or repeat a
+# warning.
 NEEDLESS = ("Clients retry after", "Gaps between requests", "Requests went unanswered",
-            "The run or its servers ended before")
+            "The run or its servers ended before", f"--{TARGET_OPTION} has no effect",
+            f"{NO_ANOMALY_SCORES.partition('=')[0]} has no effect")
 
 
 def size_of(result: Result) -> str:
@@ -55,7 +59,36 @@ def of_baselines(result: Result) -> Iterator[str]:
         yield "The cases have no best single setting, since their heartbeats have different periods."
 
 
+def of_lists(result: Result) -> Iterator[str]:
+    """The setting that was chosen for each detector with a list."""
+    names = short_names(list(result.tunings))
+    for name, text in result.comparison.detectors.items():
+        if lists_in(text):
+            chosen = (f"{result.baselines[case][name]} on {short}" for case, short in names.items())
+            yield f"The best setting of {name} is {listed(list(chosen))}."
+
+
+def kilobytes_of(result: Result, detector: str, figure: str) -> str:
+    rates = [in_thousands(rate) for rate in result.figures.by_case(detector, figure).values()]
+    return f"{span(rates)}\N{NO-BREAK SPACE}kB/s" if rates else ""
+
+
+def of_protocol(result: Result) -> Iterator[str]:
+    if rate := kilobytes_of(result, result.comparison.reference, "protocol_bytes_per_s"):
+        yield f"For the protocol, it sends {rate}, and the network's headers on top."
+
+
+def of_traffic(result: Result) -> Iterator[str]:
+    rates = [f"{kilobytes_of(result, name, 'bytes_per_s')} for {name}"
+             for name in result.figures.detectors_with("bytes_per_s") if not name.endswith(SLOW_SIDE)]
+    if rates:
+        yield " ".join([f"A server sends {listed(rates)}.", *of_protocol(result)])
+
+
 def of_rule(result: Result) -> str:
+    if not any(label_of(text) in WITH_FEATURES and not lists_in(text)
+               for text in result.comparison.detectors.values()):
+        return f"The {OPERATOR} and the oracle are left out, since they need the runs of a neural detector."
     if OPERATOR not in result.figures.detectors_with("false_warnings"):
         return f"The {OPERATOR} is left out, since it needs the readings of --profile=vitals."
     where = "on the other seeds" if len(result.comparison.seeds) > 1 else "in hindsight, for lack of seeds"
@@ -95,7 +128,7 @@ def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     notes = [size_of(result), "In a table with intervals, (<x) is the upper end of one."]
     if len(result.comparison.cases) > 1:
         notes[1] = "Each case has its own faults. compare.md has the intervals, where (<x) is an upper end."
-    notes += of_baselines(result)
+    notes += [*of_baselines(result), *of_lists(result), *of_traffic(result)]
     if result.comparison.asks("warnings"):
         notes.append(of_rule(result))
     if any(row.estimate.bound for row in result.figures.rows):

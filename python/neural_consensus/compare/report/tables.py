@@ -78,9 +78,13 @@ class Section:
     answer: str
 
 
-def of_one_case(figures: Figures, detectors: list[str], columns: list[str]) -> Rows:
+def head_of(figure: str, reference: str) -> str:
+    return HEADS[figure] if reference == "neural" else HEADS[figure].replace("neural", "the reference")
+
+
+def of_one_case(figures: Figures, detectors: list[str], columns: list[str], reference: str) -> Rows:
     (case,) = figures.cases
-    rows = [["detector", *(HEADS[figure] for figure in columns)]]
+    rows = [["detector", *(head_of(figure, reference) for figure in columns)]]
     for detector in detectors:
         rows.append([detector, *(cell(figures.get(case, detector, figure)) for figure in columns)])
     return rows
@@ -108,7 +112,7 @@ def lstm_repeats_neural(figures: Figures, question: Question) -> bool:
 def of_all_cases(warnings: Figures, reference: str) -> Section:
     question = QUESTIONS["warnings"]
     columns = [question.gain, question.beside, *question.further]
-    rows = of_one_case(warnings, warnings.detectors_with(*columns), columns)
+    rows = of_one_case(warnings, warnings.detectors_with(*columns), columns, reference)
     return Section("all-warnings", "The warnings of all cases together", "", rows,
                    answers.against_rule(warnings, reference))
 
@@ -125,14 +129,14 @@ def sections_of(figures: Figures, own: list[str], warnings: Figures = Figures([]
         if not detectors:
             continue
         answer = question.answer(figures, own[0])
-        if name == "speed" and "lstm" in detectors and lstm_repeats_neural(figures, question):
+        if name == "speed" and "lstm" in detectors[1:] and lstm_repeats_neural(figures, question):
             detectors.remove("lstm")
             answer += " The figures of neural are also those of lstm."
         if name == "warnings" and len(figures.cases) == 1:
             answer = f"{answer} {answers.against_rule(warnings, own[0])}".strip()
         if len(figures.cases) == 1:
             legend = ""
-            rows = of_one_case(figures, detectors, columns)
+            rows = of_one_case(figures, detectors, columns, own[0])
         else:
             legend = f"{HEADS[question.gain]} ({HEADS[question.beside]})"
             rows = of_several_cases(figures, detectors, question)
@@ -142,8 +146,8 @@ def sections_of(figures: Figures, own: list[str], warnings: Figures = Figures([]
     return sections
 
 
-def full_table(figures: Figures) -> Rows:
-    rows = [["network", "detector", *(HEADS[figure] for figure in OF_FULL_TABLE)]]
+def full_table(figures: Figures, reference: str) -> Rows:
+    rows = [["network", "detector", *(head_of(figure, reference) for figure in OF_FULL_TABLE)]]
     for case in figures.cases:
         detectors = dict.fromkeys(row.detector for row in figures.rows if row.network == case)
         for place, detector in enumerate(detectors):

@@ -1,16 +1,17 @@
 # SPDX-License-Identifier: MIT
-"""Scores the run that tunes: describes its cluster, and replays its heartbeats to all settings."""
+"""Scores the run that tunes, by a replay of its heartbeats to all settings."""
 
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from neural_consensus.compare.scoring import replay
-from neural_consensus.compare.scoring.score import CLUSTER, Score, label_of, summary_of
+from neural_consensus.compare.scoring.score import Score, label_of, summary_of
+from neural_consensus.compare.settings import SettingList
 
 
-def scores_of(run: Path, detector: str, timeout_s: float) -> Iterator[Score]:
-    recording = replay.recording_of(run)
-    for name, value in vars(recording.cluster).items():
-        yield Score(CLUSTER, name, value)
+def scores_of(run: Path, detector: str, timeout_s: float, lists: list[dict[str, Any]]) -> Iterator[Score]:
+    """`lists` has the fields of each SettingList."""
     hours = summary_of(run)["detectors"][label_of(detector)]["pair_hours"]
-    yield from replay.scores_of(recording, hours, timeout_s)
+    return replay.scores_of(replay.recording_of(run), hours, timeout_s,
+                            [SettingList(**fields) for fields in lists])

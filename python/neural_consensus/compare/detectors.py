@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: MIT
+"""Which detectors take part in a comparison, which is the reference, and how a list of settings is tried."""
+
+import argparse
+import math
+import re
+import subprocess
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+
+from neural_consensus.compare.comparison import WITH_FEATURES
+from neural_consensus.compare.scoring.score import label_of
+from neural_consensus.compare.settings import combinations_of, lists_in
+from neural_consensus.importers.program import stop
+from neural_consensus.programs import program
+
+BUILT_IN = WITH_FEATURES
+# In a simulation, these also use messages that a recording of heartbeats lacks.
+UNLIKE_THEIR_REPLAY = (*WITH_FEATURES, "adr")
+MOST_SETTINGS = 1000  # of a list, before gossip multiplies them
+TINY_RECORDING = "seq,sent_s,arrived_s\n" + "".join(f"{seq},{seq},{seq}.5\n" for seq in range(5))
+
+
+def detectors_in(texts: list[str]) -> list[str]:
+    """A comma begins the next detector, unless a key follows it."""
+    return [each for text in texts for each in re.split(r",(?![^,:]*=)", text)]
+
+
+def left_out_by(given: argparse.Namespace) -> list[str]:
+    left_out = [name for text in given.without for name in text.lower().split(",")]
+    for name in left_out:
+        if name not in BUILT_IN:
+            stop(f"--without: '{name}' is not one of {', '.join(BUILT_IN)}")
+    return left_out
+
+
+def reference_among(built_in: Sequence[str], own: Sequence[str], given: argparse.Namespace) -> str:
+    """--reference may be only the name of a detector that has keys, or a further detector."""
+    wanted = given.reference
+    if wanted is None:
+        if not (built_in or own):
+            stop("--without: no detector is left, so add one with --detector")
+        return "neural" if "neural" in built_in else [*own, *built_in][0]
+    if len(detectors_in([wanted])) > 1:
+        stop(f"--reference: expected one detector, not {wanted}")
+    if wanted in (*built_in, *own):
+        return str(wanted)
+    named = [text for text in own if label_of(text) == wanted]
+    if len(named) > 1:
+        stop(f"--reference: expected {' or '.join(named)}")
+    if not named and wanted in left_out_by(given):
+        stop(f"--reference: --without leaves {wanted} out")
+    return str(named[0] if named else wanted)
+
+
+def texts_of(given: argparse.Namespace, offered: Sequence[str] = BUILT_IN) -> list[str]:
+    """The reference comes first. The `offered` ones take part unless they are left out."""
+    left_out = left_out_by(given)
+    built_in = [name for name in offered if name not in left_out]
+    own = list(dict.fromkeys(detectors_in(given.detector)))
+    texts = list(dict.fromkeys([reference_among(built_in, own, given), *built_in, *own]))
+    for text in texts:
+        if (count := math.prod(map(len, lists_in(text).values()))) > MOST_SETTINGS:
+            stop(f"--detector: {label_of(text)} has {count} settings, expected at most {MOST_SETTINGS}")
+    return texts
+
+
+def replayer_of(text: str, given: argparse.Namespace) -> tuple[tuple[str, ...], str]:
+    """The command that replays all settings of a detector, or none and the reason. A --program can do so if
+    it calls ReplayDetectorsMain() for the first argument `replay`."""
+    commands = [(program("replay-detectors"),), *([(given.simulator, "replay")] if given.program else [])]
+    complaint = ""
+    with tempfile.TemporaryDirectory() as folder:
+        recording, qos = Path(folder, "recording.csv"), Path(folder, "qos.csv")
+        recording.write_text(TINY_RECORDING)
+        options = ["--quiet", f"--recording={recording}", f"--qos={qos}"]
+        options += [f"--detector={setting}" for setting in combinations_of(text)]
+        for command in commands:
+            done = subprocess.run([*command, *options], capture_output=True, text=True)
+            if done.returncode == 0 and qos.exists():
+                return command, ""
+            said = done.stderr.strip().rpartition("\n")[2]
+            if said.startswith("replay-detectors: "):
+                complaint = said.removeprefix("replay-detectors: ")
+            else:
+                complaint += f"; {' '.join(command)} does not call ReplayDetectorsMain()"
+    return (), complaint.removeprefix("; ")
