@@ -59,9 +59,9 @@ def main(settings: presets.Settings, detectors: dict[str, str], folder: Path, co
     note = f"The best settings are those of {home}. {note_of(detectors)}"
     tables = {name: presets.cases_by_detectors(result.figures, figure) for name, figure in FIGURES.items()}
     presets.write_page(folder, tables, [note])
-    rates = Figures(row for row in result.figures.rows
-                    if row.figure in ("false_positives", "healthy_wrong_reports"))
-    summary_picture.draw(rates, list(detectors), folder / "false_positives.png", note)
+    columns = ("false_positives", "healthy_wrong_reports")
+    rates = Figures(row for row in result.figures.rows if row.figure in columns)
+    summary_picture.draw(rates, list(detectors), folder / "false_positives.png", note, columns=columns)
 
 
 if __name__ == "__main__":

@@ -57,6 +57,7 @@ class Comparison:
     faults: tuple[str, ...] = ("--random-faults", "--fault-gap=5s")  # to classify and to warn of
     outages: tuple[str, ...] = ("host-crash",)  # kinds of faults whose detection is timed
     lists: tuple[SettingList, ...] = ()  # those of `detectors` that are tuned to each case
+    curves: Mapping[str, SettingList] = field(default_factory=dict)  # by name, settings only for the frontier
 
     @property
     def reference(self) -> str:

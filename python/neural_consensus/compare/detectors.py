@@ -11,13 +11,14 @@ from pathlib import Path
 
 from neural_consensus.compare.comparison import WITH_FEATURES
 from neural_consensus.compare.scoring.score import label_of
-from neural_consensus.compare.settings import combinations_of, lists_in
+from neural_consensus.compare.settings import combinations_of, keys_of, lists_in, with_keys
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import program
 
 BUILT_IN = WITH_FEATURES
 # In a simulation, these also use messages that a recording of heartbeats lacks.
 UNLIKE_THEIR_REPLAY = (*WITH_FEATURES, "adr")
+MISTAKES = (0.3, 1, 3, 10, 30, 100)  # the curve of a neural detector
 MOST_SETTINGS = 1000  # of a list, before gossip multiplies them
 TINY_RECORDING = "seq,sent_s,arrived_s\n" + "".join(f"{seq},{seq},{seq}.5\n" for seq in range(5))
 
@@ -64,6 +65,14 @@ def texts_of(given: argparse.Namespace, offered: Sequence[str] = BUILT_IN) -> li
         if (count := math.prod(map(len, lists_in(text).values()))) > MOST_SETTINGS:
             stop(f"--detector: {label_of(text)} has {count} settings, expected at most {MOST_SETTINGS}")
     return texts
+
+
+def curve_of(text: str, target: float) -> str:
+    """A neural detector with a list of other false-positive targets than its own. Empty for any other."""
+    if label_of(text) not in ("neural", "lstm") or lists_in(text):
+        return ""
+    own = keys_of(text).get("mistakes", f"{target:g}")
+    return with_keys(text, {"mistakes": "/".join(f"{each:g}" for each in MISTAKES if f"{each:g}" != own)})
 
 
 def replayer_of(text: str, given: argparse.Namespace) -> tuple[tuple[str, ...], str]:

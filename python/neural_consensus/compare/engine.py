@@ -4,7 +4,7 @@
 import json
 import sys
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import pandas as pd
@@ -13,6 +13,7 @@ from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import BEST_TIMEOUT, SLOW_SIDE, Tuning
 from neural_consensus.compare.comparison import WITH_FEATURES, Comparison
 from neural_consensus.compare.figures import Figure, Figures, estimates_of
+from neural_consensus.compare.frontier import Point, points_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of
 from neural_consensus.compare.settings import SettingList, untuned_timeout
@@ -37,6 +38,7 @@ class Result:
     baselines: Lineups  # also the chosen settings of the detectors that have lists
     figures: Figures
     warnings: Figures = Figures([])  # of all cases together
+    frontier: list[Point] = field(default_factory=list)
 
 
 def untuned_name(comparison: Comparison) -> str:
@@ -130,13 +132,15 @@ class Engine:
             return Result(self.comparison, {}, {}, self.pool({}), self.pool_warnings())
         is_neural = any(label_of(text) in WITH_FEATURES for text in self.comparison.detectors.values())
         self.simulate(f"{'Neural detectors' if is_neural else 'Detectors'} (1 of 2)", runs)
-        self.try_settings([each for each in self.comparison.lists if not each.replayer])
+        lists = [*self.comparison.lists, *self.comparison.curves.values()]
+        self.try_settings([each for each in lists if not each.replayer])
         tunings = self.tune()
         lineups = baselines_of(self.comparison, tunings)
         runs = [run for sample in self.samples
                 for run in runs_with_baselines(sample, lineups[sample.case.name], tunings[sample.case.name])]
         self.simulate("Beside the baselines (2 of 2)", runs)
-        return Result(self.comparison, tunings, lineups, self.pool(lineups), self.pool_warnings(lineups))
+        return Result(self.comparison, tunings, lineups, self.pool(lineups), self.pool_warnings(lineups),
+                      self.frontier(tunings))
 
     def try_settings(self, lists: Sequence[SettingList]) -> None:
         """Gives each of their settings runs of its own. The cluster is known from the runs so far."""
@@ -200,6 +204,12 @@ class Engine:
         detectors = {**self.comparison.detectors, OPERATOR: rule, ORACLE: ORACLE}
         comparison = replace(self.comparison, questions=("warnings",))
         return Figures(figures_of(comparison, ALL_CASES, scores.assign(seed=runs), detectors))
+
+    def frontier(self, tunings: Mapping[str, Tuning]) -> list[Point]:
+        if not self.comparison.asks("speed"):
+            return []
+        return [point for case, tuning in tunings.items()
+                for point in points_of(self.comparison, case, tuning, self.scores[self.scores.network == case])]
 
     def _with_chosen(self, lineups: Lineups) -> pd.DataFrame:
         """All scores, and those of each case's chosen setting once more under the text of its list."""

@@ -52,6 +52,9 @@ class Estimate(NamedTuple):
     out_of: float  # the sum of the wholes: hours, crashes or moments
     bound: str = ""
 
+    def times(self, factor: float) -> "Estimate":
+        return self._replace(value=factor * self.value, low=factor * self.low, high=factor * self.high)
+
 
 class Figure(NamedTuple):
     """A row of compare.csv."""
@@ -99,17 +102,24 @@ def by_run(scores: pd.DataFrame, column: str) -> np.ndarray:
 
 
 def estimate_of(scores: pd.DataFrame, kind: Kind, observers: int = 0) -> Estimate:
-    """Of one figure, or the mean of several. Few runs may agree on rare events by chance, so their interval
-    is at least that of the independent events."""
-    value, low, high = jackknife_interval(by_run(scores, "part"), by_run(scores, "whole"))
-    part, whole = scores.part.sum(), scores.whole.sum()
-    if scores.is_capped.any():
+    """Of one figure, or the mean of several."""
+    return estimate_from(by_run(scores, "part"), by_run(scores, "whole"), scores.squares.sum(),
+                         scores.is_capped.any(), kind, observers)
+
+
+def estimate_from(parts: np.ndarray, wholes: np.ndarray, squares: float, is_capped: bool, kind: Kind,
+                  observers: int) -> Estimate:
+    """Few runs may agree on rare events by chance, so their interval is at least that of the independent
+    events."""
+    value, low, high = jackknife_interval(parts, wholes)
+    part, whole = parts.sum(), wholes.sum()
+    if is_capped:
         return Estimate(value, NO_VALUE, NO_VALUE, whole, LOWER)
     least, most = NO_VALUE, NO_VALUE
     if kind is Kind.RATE:
         # A server whose link fails is blamed by all of its observers, and blames as many peers.
         errors_of_an_event = max(2 * observers, 1)
-        least, most = clustered_rate_interval(part, scores.squares.sum(), whole, errors_of_an_event)
+        least, most = clustered_rate_interval(part, squares, whole, errors_of_an_event)
     elif kind is Kind.HITS:
         least, most = wilson(part, whole)
     ceiling = 1 if kind in (Kind.SHARE, Kind.HITS) else math.inf

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The tool compare: do the neural detectors beat timeouts on a network?"""
+"""The tool compare: does a detector beat timeouts on a network?"""
 
 import sys
 
@@ -22,13 +22,14 @@ def main() -> None:
     engine = Engine(comparison, Runner(given.out, given.simulator, given))
     result = engine.compare()
     notes = notes_of(result, engine.made)
-    files.write(result, notes, given.out)
+    files.write(result, notes, given.out, given.format)
     is_brief = not given.verbose and (given.brief or sys.stdout.isatty())
     details = brief.lines_of(result, engine.made) if is_brief else terminal.lines_of(result, notes)
+    frontier = [f"Frontier: {given.out}/frontier.{given.format}, frontier.csv"] if result.frontier else []
     with output() as out:
-        print(*details, "", *brief.conclusion_of(result), "",
+        print(*details, "", *brief.conclusion_of(result), "", *frontier,
               f"Tables:   {given.out}/compare.md, compare.csv",
-              f"Pictures: {given.out}/summary.png, compare.png", sep="\n", file=out)
+              f"Pictures: {given.out}/summary.{given.format}, compare.{given.format}", sep="\n", file=out)
 
 
 if __name__ == "__main__":

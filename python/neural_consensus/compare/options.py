@@ -82,6 +82,9 @@ def parser() -> Options:
         help="the one that the answer is about (default: neural, or without it the first of --detector)")
     add("--without", action="append", default=[], metavar="NAMES",
         help=f"saves time by leaving out any of {', '.join(detectors.BUILT_IN)}")
+    add("--frontier", action="store_true",
+        help="draw neural and lstm as curves over their key mistakes, with runs for each of five values")
+    options.add_format()
     add("--brief", action="store_true", help="print one table and the answers (default on a terminal)")
     add("--verbose", action="store_true", help="print all tables and notes (default in a pipe or file)")
     add("--out", type=Path, default="results/compare", metavar="DIR", help="default: results/compare")
@@ -194,8 +197,17 @@ def list_of(text: str, case: Case, given: argparse.Namespace) -> SettingList:
     return SettingList(text, detectors.replayer_of(text, given)[0] if is_replayed else (), adds_gossip)
 
 
+def curves_of(texts: list[str], case: Case, given: argparse.Namespace) -> dict[str, SettingList]:
+    """Of the detectors that take a false-positive target."""
+    curves = {text: curve for text in texts if (curve := detectors.curve_of(text, case.target))}
+    return {text: SettingList(curve) for text, curve in curves.items()
+            if not complaint_about(case, given, *observing(combinations_of(curve)[:1]))}
+
+
 def comparison_of(given: argparse.Namespace) -> Comparison:
     questions = questions_of(given)
+    if given.frontier and "speed" not in questions:
+        stop("--frontier: expected with the question speed")
     found = cases_of(given)
     texts = detectors.texts_of(given)
     # A case may rule out lstm or alert-rules, which then gives a note.
@@ -226,4 +238,5 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
                       faults=faults_of(given),
-                      lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)))
+                      lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)),
+                      curves=curves_of(texts, found[0], given) if given.frontier else {})

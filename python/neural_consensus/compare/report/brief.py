@@ -13,7 +13,7 @@ from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
 from neural_consensus.compare.report.verdicts import (EQUAL, FASTER, SLOWER, UNDECIDED, runs_to_decide,
                                                       verdict_of)
-from neural_consensus.compare.report.words import in_thousands, listed, short_cell, short_names
+from neural_consensus.compare.report.words import listed, short_cell, short_names
 from neural_consensus.compare.runs import Run
 
 MOST_COLUMNS = 5
@@ -38,7 +38,7 @@ def cell_of(estimate: Estimate | None, figure: str) -> str:
     if estimate and HEADS[figure].endswith("%"):
         return f"{100 * estimate.value:.0f}"
     if estimate and figure == PRICE:
-        return short_cell(in_thousands(estimate))
+        return short_cell(estimate.times(0.001))
     return "0" if estimate and estimate.value == 0 else short_cell(estimate)
 
 

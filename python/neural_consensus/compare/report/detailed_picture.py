@@ -4,9 +4,6 @@
 from pathlib import Path
 from typing import Any
 
-import numpy as np
-
-from neural_consensus.compare.baselines import FAMILIES
 from neural_consensus.compare.engine import Result, untuned_name
 from neural_consensus.compare.report import drawing
 from neural_consensus.compare.report.tables import HEADS, sections_of
@@ -56,12 +53,6 @@ def draw_bars(axes: Any, result: Result, case: str, groups: dict[str, str], with
 
 
 def draw_speed(axes: Any, result: Result, case: str) -> None:
-    for name, family in FAMILIES.items():
-        trials = sorted(result.tunings[case].of_family(family),
-                        key=lambda trial: (trial.false_positives, trial.detection_s))
-        fastest_so_far = np.minimum.accumulate([trial.detection_s for trial in trials])
-        axes.step([trial.false_positives for trial in trials], fastest_so_far,
-                  color=drawing.BASELINES[name].colour, where="post")
     draw_points(axes, result, case, "false_positives", "detection_s")
     times = [row.estimate.value for row in result.figures.rows if row.figure == "detection_s"]
     axes.set_yscale("log")
@@ -104,7 +95,7 @@ PANELS = {"speed": draw_speed, "classes": draw_classes, "incidents": draw_incide
           "warnings": draw_warnings, "waits": draw_waits, "foresight": draw_foresight}
 
 
-def draw(result: Result, path: Path, note: str) -> None:
+def draw(result: Result, path: Path, note: str, also: str) -> None:
     sections = sections_of(result.figures, list(result.comparison.detectors))
     names = short_names([case.name for case in result.comparison.cases])
     columns = max(len(sections), 1)
@@ -121,7 +112,6 @@ def draw(result: Result, path: Path, note: str) -> None:
     drawn = [row.detector for row in result.figures.rows]
     drawing.add_legend(picture, looks_of(result), drawn, columns + 1)
     if result.comparison.asks("speed"):
-        note += (" Curves are from a replay of all settings, and points from simulated crashes. Points "
-                 "differ in size so that none hides another.")
+        note += " Points differ in size so that none hides another."
     has_bounds = any(row.estimate.bound for row in result.figures.rows)
-    save(picture, path, note + (drawing.BOUNDS if has_bounds else ""))
+    save(picture, path, note + (drawing.BOUNDS if has_bounds else ""), also)

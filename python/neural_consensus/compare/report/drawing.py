@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""What both pictures share: a detector has the same colour and marker everywhere."""
+"""What the pictures share: a detector has the same colour and marker everywhere."""
 
 import itertools
 import textwrap
@@ -61,7 +61,8 @@ def style_of(look: Look, estimate: Estimate) -> dict[str, Any]:
 def plain_ticks(axis: Any) -> None:
     """For a logarithmic axis: 0.1 in place of a power of ten."""
     least, most = axis.get_view_interval()
-    axis.set_major_locator(LogLocator(subs=(1,) if most / least > 300 else (1, 3)))
+    span = most / least
+    axis.set_major_locator(LogLocator(subs=(1,) if span > 300 else (1, 3) if span > 10 else (1, 2, 3, 5)))
     axis.set_minor_locator(NullLocator())
     axis.set_major_formatter("{x:g}")
 

@@ -6,10 +6,11 @@ from pathlib import Path
 
 import pandas as pd
 
+from neural_consensus.compare import frontier
 from neural_consensus.compare.baselines import Tuning
 from neural_consensus.compare.engine import Result
 from neural_consensus.compare.figures import Figures
-from neural_consensus.compare.report import detailed_picture, summary_picture
+from neural_consensus.compare.report import detailed_picture, frontier_picture, summary_picture
 from neural_consensus.compare.report.notes import size_of
 from neural_consensus.compare.report.tables import Rows, full_table, sections_of
 from neural_consensus.sweep.means import save
@@ -40,12 +41,17 @@ def tried_settings(tunings: dict[str, Tuning]) -> pd.DataFrame:
     return pd.DataFrame(rows, columns=["network", "setting", "quorum", "false_positives", "detection_s"])
 
 
-def write(result: Result, notes: list[str], folder: Path) -> None:
+def write(result: Result, notes: list[str], folder: Path, also: str) -> None:
     own = list(result.comparison.detectors)
     page = page_of(result.figures, own, notes, result.warnings)
     (folder / "compare.md").write_text(page, encoding="utf-8")
     save(result.figures.to_table(), folder / "compare.csv")
     save(result.warnings.to_table(), folder / "warnings.csv")
     save(tried_settings(result.tunings), folder / "settings.csv")
-    summary_picture.draw(result.figures, own, folder / "summary.png", size_of(result))
-    detailed_picture.draw(result, folder / "compare.png", size_of(result))
+    summary_picture.draw(result.figures, own, folder / "summary.png", size_of(result), also)
+    detailed_picture.draw(result, folder / "compare.png", size_of(result), also)
+    save(frontier.table_of(result.frontier), folder / "frontier.csv")
+    if result.frontier:
+        frontier_picture.draw(result, folder / "frontier.png", size_of(result), also)
+    else:  # it would show an earlier comparison
+        (folder / "frontier.png").unlink(missing_ok=True)

@@ -10,7 +10,7 @@ from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, SLOW_S
 from neural_consensus.compare.comparison import TARGET_OPTION, WITH_FEATURES
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
 from neural_consensus.compare.report.verdicts import UNDECIDED, runs_to_decide, verdict_on_shares
-from neural_consensus.compare.report.words import in_thousands, listed, number, short_cell, short_names, span
+from neural_consensus.compare.report.words import listed, number, short_cell, short_names, span
 from neural_consensus.compare.runs import DOWN_S, NO_ANOMALY_SCORES, Run
 from neural_consensus.compare.scoring.score import label_of, summary_of
 from neural_consensus.compare.settings import lists_in
@@ -69,7 +69,7 @@ def of_lists(result: Result) -> Iterator[str]:
 
 
 def kilobytes_of(result: Result, detector: str, figure: str) -> str:
-    rates = [in_thousands(rate) for rate in result.figures.by_case(detector, figure).values()]
+    rates = [rate.times(0.001) for rate in result.figures.by_case(detector, figure).values()]
     return f"{span(rates)}\N{NO-BREAK SPACE}kB/s" if rates else ""
 
 

@@ -22,10 +22,6 @@ def number(value: float) -> str:
     return f"{value:.{digits_of(value)}f}"
 
 
-def in_thousands(estimate: Estimate) -> Estimate:
-    return estimate._replace(value=estimate.value / 1000, low=estimate.low / 1000, high=estimate.high / 1000)
-
-
 def short_cell(estimate: Estimate | None) -> str:
     return SIGNS[estimate.bound] + number(estimate.value) if estimate else "-"
 
