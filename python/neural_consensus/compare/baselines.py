@@ -11,7 +11,8 @@ import pandas as pd
 from neural_consensus.compare.scoring import replay
 from neural_consensus.compare.scoring.operator_rule import RULE
 from neural_consensus.compare.scoring.score import CLUSTER
-from neural_consensus.compare.settings import PHI, TIMEOUT, Cluster, ListedSetting, Setting, SettingList, grid_of
+from neural_consensus.compare.settings import (PHI, TIMEOUT, Cluster, ListedSetting, Setting, SettingList,
+                                               grid_of)
 
 BEST_TIMEOUT, BEST_PHI, BEST_SINGLE = "best timeout", "best phi", "best single setting"
 FAMILIES = {BEST_TIMEOUT: TIMEOUT, BEST_PHI: PHI}
@@ -125,7 +126,8 @@ def tuning_of(scores: pd.DataFrame, reference: str, target: float, timeout_s: fl
               for each in lists}
     of_reference = min((trial.false_positives for trial in listed.get(reference, [])),
                        default=pooled.get((reference, "false_positives"), 0))
-    return Tuning(cluster, max(target, of_reference), trials_of(grid_of(cluster, timeout_s), REPLAYED), listed)
+    of_baselines = trials_of(grid_of(cluster, timeout_s), REPLAYED)
+    return Tuning(cluster, max(target, of_reference), of_baselines, listed)
 
 
 def choices_of(tunings: Mapping[str, Tuning]) -> dict[str, dict[str, Choice]]:

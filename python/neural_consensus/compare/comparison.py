@@ -11,6 +11,7 @@ QUESTIONS = ("speed", "classes", "warnings", "waits")
 DEFAULT_TARGET = 3.0  # of the neural detector, in false positives per pair-hour
 TARGET_OPTION = "ns3::NeuralFailureDetector::Mistakes"
 WITH_FEATURES = ("neural", "lstm", "alert-rules")  # the detectors that classify
+STRETCHES = 10  # of the scored half of a recording, from which its intervals come
 SEEDS_OF_CASE = 1_000_000
 FIRST_BLOCK = 1000  # of seeds; the training data use lower ones
 
@@ -24,6 +25,7 @@ class Case:
     from_files: Mapping[str, str] = field(default_factory=dict)  # the options behind --config and --preset
     has_waits: bool = True  # whether it has clients, and servers that can act on a detector
     seed_key: str = ""  # chooses its faults in place of the name
+    is_recorded: bool = False  # its name is a file of heartbeats, which is replayed
 
     def value_of(self, option: str) -> str | None:
         """What the user has set, or None."""
@@ -63,6 +65,11 @@ class Comparison:
     def reference(self) -> str:
         """The name of the detector that the baselines are tuned for, and that ratios refer to."""
         return next(iter(self.detectors))
+
+    @property
+    def is_recorded(self) -> bool:
+        """Its seeds then number the stretches of each recording that are scored."""
+        return any(case.is_recorded for case in self.cases)
 
     def asks(self, *questions: str) -> bool:
         """Whether it asks any of these."""

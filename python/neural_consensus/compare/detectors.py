@@ -20,7 +20,7 @@ BUILT_IN = WITH_FEATURES
 UNLIKE_THEIR_REPLAY = (*WITH_FEATURES, "adr")
 MISTAKES = (0.3, 1, 3, 10, 30, 100)  # the curve of a neural detector
 MOST_SETTINGS = 1000  # of a list, before gossip multiplies them
-TINY_RECORDING = "seq,sent_s,arrived_s\n" + "".join(f"{seq},{seq},{seq}.5\n" for seq in range(5))
+MOST_VOTES = 256  # that the key gossip takes
 
 
 def detectors_in(texts: list[str]) -> list[str]:
@@ -69,10 +69,18 @@ def texts_of(given: argparse.Namespace, offered: Sequence[str] = BUILT_IN) -> li
 
 def curve_of(text: str, target: float) -> str:
     """A neural detector with a list of other false-positive targets than its own. Empty for any other."""
-    if label_of(text) not in ("neural", "lstm") or lists_in(text):
+    if label_of(text) not in ("neural", "lstm") or lists_in(text) or {"cost", "worth"} & set(keys_of(text)):
         return ""
     own = keys_of(text).get("mistakes", f"{target:g}")
     return with_keys(text, {"mistakes": "/".join(f"{each:g}" for each in MISTAKES if f"{each:g}" != own)})
+
+
+def tiny_recording(text: str) -> str:
+    """With as many observers as the detector's gossip needs."""
+    quorums = [int(each) for each in keys_of(text).get("gossip", "").split("/") if each.isdecimal()]
+    observers = range(2, 2 + min(max([1, *quorums]), MOST_VOTES))
+    rows = [f"{observer},1,{seq},{seq},{seq}.5\n" for seq in range(5) for observer in observers]
+    return "observer,target,seq,sent_s,arrived_s\n" + "".join(rows)
 
 
 def replayer_of(text: str, given: argparse.Namespace) -> tuple[tuple[str, ...], str]:
@@ -82,7 +90,7 @@ def replayer_of(text: str, given: argparse.Namespace) -> tuple[tuple[str, ...], 
     complaint = ""
     with tempfile.TemporaryDirectory() as folder:
         recording, qos = Path(folder, "recording.csv"), Path(folder, "qos.csv")
-        recording.write_text(TINY_RECORDING)
+        recording.write_text(tiny_recording(text))
         options = ["--quiet", f"--recording={recording}", f"--qos={qos}"]
         options += [f"--detector={setting}" for setting in combinations_of(text)]
         for command in commands:

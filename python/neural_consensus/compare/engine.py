@@ -208,8 +208,9 @@ class Engine:
     def frontier(self, tunings: Mapping[str, Tuning]) -> list[Point]:
         if not self.comparison.asks("speed"):
             return []
+        scores = self.scores
         return [point for case, tuning in tunings.items()
-                for point in points_of(self.comparison, case, tuning, self.scores[self.scores.network == case])]
+                for point in points_of(self.comparison, case, tuning, scores[scores.network == case])]
 
     def _with_chosen(self, lineups: Lineups) -> pd.DataFrame:
         """All scores, and those of each case's chosen setting once more under the text of its list."""

@@ -3,7 +3,7 @@
 
 import sys
 
-from neural_consensus.compare import options
+from neural_consensus.compare import options, recorded_options
 from neural_consensus.importers.output import output
 from neural_consensus.importers.program import stop
 from neural_consensus.sweep.runner import Runner, has_other_results
@@ -11,18 +11,21 @@ from neural_consensus.sweep.runner import Runner, has_other_results
 
 def main() -> None:
     given = options.parse(options.parser())
-    comparison = options.comparison_of(given)
+    comparison = (recorded_options if given.recording else options).comparison_of(given)
     if has_other_results(given.out):
         stop(f"{given.out} has other results: name another folder with --out")
     # These load SciPy and matplotlib, for which help and refusals need not wait.
+    from neural_consensus.compare import recorded
     from neural_consensus.compare.engine import Engine
     from neural_consensus.compare.report import brief, files, terminal
     from neural_consensus.compare.report.notes import notes_of
 
+    recordings = [recorded.heartbeats_in(case.name) for case in comparison.cases if case.is_recorded]
     engine = Engine(comparison, Runner(given.out, given.simulator, given))
-    result = engine.compare()
-    notes = notes_of(result, engine.made)
-    files.write(result, notes, given.out, given.format)
+    with engine.runner.lock:
+        result = recorded.compare(comparison, recordings, given.jobs) if recordings else engine.compare()
+        notes = notes_of(result, engine.made)
+        files.write(result, notes, given.out, given.format)
     is_brief = not given.verbose and (given.brief or sys.stdout.isatty())
     details = brief.lines_of(result, engine.made) if is_brief else terminal.lines_of(result, notes)
     frontier = [f"Frontier: {given.out}/frontier.{given.format}, frontier.csv"] if result.frontier else []

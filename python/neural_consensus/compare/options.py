@@ -36,6 +36,7 @@ doc/evaluation.md has the method. For example:
 AFTER = """\
 All other options are those of consensus-scenario, except --act-on: each detector acts in turn. They
 override those of --cases and --config. Complete runs are kept, so call it again after an interruption.
+--ns3::NeuralFailureDetector::Mistakes=N sets the false-positive target of all detectors (default: 3).
 Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an interruption."""
 NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
 OFF = (None, "", "false", "0")
@@ -71,6 +72,9 @@ def parser() -> Options:
     options = Options(HELP, AFTER)
     add = options.add_argument
     add_run_options(options)
+    add("--recording", action="append", default=[], metavar="FILE",
+        help="heartbeats or a log of ping, in place of simulations; any number. It answers the question of "
+             "speed: its first half tunes, and its second half is scored")
     add("--question", action="append", default=[], metavar="NAMES",
         help=f"only these, of {', '.join(QUESTIONS)} (default: all)")
     add("--runs", type=int, default=3, metavar="N", help="seeds (default: 3, a quick look; 20 for a claim)")

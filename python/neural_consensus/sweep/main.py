@@ -164,7 +164,8 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
     draw(table, means, wanted, folder.name + shown, folder / "means.png", remark, also)
     for note in notes:
         print(f"Note:    {note}")
-    print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md\nPicture: {folder}/means.{also}")
+    print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md")
+    print(f"Picture: {folder}/means.{also}")
 
 
 if __name__ == "__main__":

@@ -226,6 +226,21 @@ class Conclusion(unittest.TestCase):
             with self.subTest(hourly):
                 self.assertEqual(sentence.partition(", with ")[2], f"{ending} in 10 healthy minutes.")
 
+    def test_says_what_would_decide_and_where_speed_is_bought_with_false_positives(self):
+        for is_recorded, rate, ending in [(False, 3, "About --runs=46 would decide lan."),
+                                          (True, 3, "A recording about 5 times as long would decide lan."),
+                                          (False, 9, "On lan, it has more false positives than its target "
+                                                     "and the best timeout.")]:
+            values = {("neural", "detection_s"): (1.2, 0, 2), ("neural", "false_positives"): (rate, 0, 20),
+                      ("best timeout", "false_positives"): (1, 0, 20),
+                      ("best timeout", "neural_over_this"): (1.2, 0.72, 1.68)}
+            figures = Figures(Figure("lan", name, name, figure, Estimate(*value, 1))
+                              for (name, figure), value in values.items())
+            comparison = Comparison((Case("lan", (), is_recorded=is_recorded),), {"neural": "neural"},
+                                    range(10), questions=("speed",))
+            lines = conclusion_of(Result(comparison, {"lan": Tuning(FIVE, 3, [])}, {}, figures))
+            self.assertEqual(" ".join(" ".join(lines).split())[-len(ending):], ending)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -135,7 +135,7 @@ class Command(unittest.TestCase):
         brief = self.compare("--loss=0.02", "--timeout=150ms", f"--detector={own}", "--brief")
         conclusion = brief[brief.index("Speed: "):]
         self.assertTrue(printed[0].endswith(conclusion))
-        self.assertRegex(conclusion, r"^Speed: .*\. Classes: .*\. Warnings: .*\. Waits: [^:]*\. Tables: ")
+        self.assertRegex(conclusion, r"^Speed: .*\. Classes: .*\. Warnings: .*\. Waits: [^:]*\. Frontier: ")
         self.assertIn("against the best timeout, neural is undecided on lan: it detects", conclusion)
         self.assertNotIn("nan", conclusion)
         self.assertEqual(brief.count("crash false faults"), 1, "the head of the only table")
@@ -148,6 +148,8 @@ class Command(unittest.TestCase):
         self.assertLess(value["best timeout", "false_positives"], value[own, "false_positives"])
         self.assertGreater(value["Raft alone", "crash_wait_s"], 1)
         self.assertIn(f"{value['Raft alone', 'crash_wait_s']:.2f} s with Raft alone", conclusion)
+        self.assertLess(value["best timeout", "bytes_per_s"], 0.9 * value["neural", "bytes_per_s"])
+        self.assertIn(f"it sends {value['neural', 'protocol_bytes_per_s'] / 1000:.1f} kB/s", brief)
         replayed = pd.read_csv(self.results / "settings.csv").set_index("setting").false_positives
         self.assertGreater(min(value[own, "false_positives"], replayed["fixed-timeout:timeout=0.15"]), 300)
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The brief form of a comparison: one table, and one sentence for each question."""
 
+import math
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from neural_consensus.compare.runs import Run
 
 MOST_COLUMNS = 5
 HEAD_WIDTH = 13
+ROUNDING = 1.001
 # The first figures that were measured make the table.
 HEADS = {
     "detection_s": "crash detected after, s",
@@ -81,7 +83,22 @@ def what_would_decide(result: Result) -> str:
     needed = {names[case]: more
               for case, ratio in result.figures.by_case(BEST_TIMEOUT, "neural_over_this").items()
               if verdict_of(ratio) == UNDECIDED and (more := runs_to_decide(ratio, runs))}
-    return f". About --runs={max(needed.values())} would decide {listed(list(needed))}" if needed else ""
+    if not needed:
+        return ""
+    most, cases = max(needed.values()), listed(list(needed))
+    if result.comparison.is_recorded:
+        return f". A recording about {math.ceil(most / runs)} times as long would decide {cases}"
+    return f". About --runs={most} would decide {cases}"
+
+
+def excess_of(result: Result) -> str:
+    """A sentence to append, where the reference buys its speed with false positives."""
+    ours = result.figures.by_case(result.comparison.reference, "false_positives")
+    names = short_names(result.figures.cases)
+    cases = [names[case] for case, theirs in result.figures.by_case(BEST_TIMEOUT, "false_positives").items()
+             if case in ours and ours[case].value > ROUNDING * max(theirs.value, result.tunings[case].limit)]
+    return (f". On {listed(cases)}, it has more false positives than its target and the {BEST_TIMEOUT}"
+            if cases else "")
 
 
 def outcomes_against(figures: Figures, baseline: str) -> str:
@@ -99,7 +116,8 @@ def speed(result: Result) -> str:
     subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
     return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
             f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}, and a {untuned.replace(' ', ' of ', 1)} "
-            f"after {seconds_of(result, untuned, 'detection_s')}{what_would_decide(result)}{second}")
+            f"after {seconds_of(result, untuned, 'detection_s')}{what_would_decide(result)}{second}"
+            f"{excess_of(result)}")
 
 
 def total_of(figures: Figures, detector: str, figure: str) -> int:
@@ -173,7 +191,9 @@ def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     """Leaves out the warning that the comparison's own random faults provoke."""
     is_quick = len(result.comparison.seeds) < notes.ENOUGH_RUNS
     remarks = [f"This is a quick look: a claim needs --runs={notes.ENOUGH_RUNS}."] if is_quick else []
-    if result.tunings:
+    if result.comparison.is_recorded:
+        remarks = [notes.size_of(result)]
+    elif result.tunings:
         remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
                        + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))
     remarks += notes.of_lists(result)

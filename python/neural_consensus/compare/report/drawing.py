@@ -62,7 +62,7 @@ def plain_ticks(axis: Any) -> None:
     """For a logarithmic axis: 0.1 in place of a power of ten."""
     least, most = axis.get_view_interval()
     span = most / least
-    axis.set_major_locator(LogLocator(subs=(1,) if span > 300 else (1, 3) if span > 10 else (1, 2, 3, 5)))
+    axis.set_major_locator(LogLocator(subs=(1,) if span > 300 else (1, 3) if span > 30 else (1, 2, 3, 5)))
     axis.set_minor_locator(NullLocator())
     axis.set_major_formatter("{x:g}")
 

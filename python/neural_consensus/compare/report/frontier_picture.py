@@ -16,8 +16,8 @@ MOST_COLUMNS = 3
 LABELS = {BEST_TIMEOUT: "fixed timeout", BEST_PHI: "phi accrual"}
 MARK_GAP = 1.6  # least ratio of the false positives of two marks
 MOST_SHOWN = 300  # times the limit of false positives; a detector's best and chosen settings always show
-EXPLANATION = (" A line is the least time that a detector's settings reach with so many false positives. Large "
-               "marks are the settings of the table, which were chosen for the dotted rate.")
+EXPLANATION = (" A line is the least time that a detector's settings reach with so many false positives. "
+               "Large marks are the settings of the table, which were chosen for the dotted rate.")
 
 
 def unbeaten(points: list[Point]) -> list[Point]:
@@ -54,7 +54,8 @@ def draw_case(axes: Any, result: Result, case: str, looks: dict[str, drawing.Loo
         front = unbeaten(points)
         front[1:] = [point for point in front[1:] if point.false_positives.value <= MOST_SHOWN * limit]
         axes.step([point.false_positives.value for point in front],
-                  [point.detection_s.value for point in front], where="post", color=look.colour, linewidth=1.2)
+                  [point.detection_s.value for point in front],
+                  where="post", color=look.colour, linewidth=1.2)
         chosen = [point for point in points if point.setting == table.get(name)]
         for point in spaced(front):
             if point not in chosen:
@@ -67,7 +68,8 @@ def draw_case(axes: Any, result: Result, case: str, looks: dict[str, drawing.Loo
     axes.axvline(limit, color="#777777", linestyle=":", linewidth=1, zorder=0)
     axes.set_xscale("symlog", linthresh=1, linscale=0.5)
     axes.xaxis.set_major_formatter("{x:g}")
-    axes.set(xlim=(-0.2, 2 * max([5 * limit, *rates])), yscale="log", ylim=(min(times) / 1.5, 1.5 * max(times)))
+    axes.set(xlim=(-0.2, 2 * max([5 * limit, *rates])))
+    axes.set(yscale="log", ylim=(min(times) / 1.5, 1.5 * max(times)))
     drawing.plain_ticks(axes.yaxis)
     axes.set(xlabel="false positives per pair-hour", ylabel="detection time, s")
 
@@ -78,7 +80,8 @@ def draw(result: Result, path: Path, note: str, also: str) -> None:
     names = short_names(list(result.tunings))
     columns = min(len(names), MOST_COLUMNS)
     rows = math.ceil(len(names) / columns)
-    picture, grid = plt.subplots(rows, columns, figsize=(1.4 + 3.4 * columns, 0.5 + 2.8 * rows), squeeze=False)
+    picture, grid = plt.subplots(rows, columns, figsize=(1.4 + 3.4 * columns, 0.5 + 2.8 * rows),
+                                 squeeze=False)
     for axes, (case, name) in zip(grid.flat, names.items()):
         draw_case(axes, result, case, looks)
         axes.set_title(drawing.label_of(name, 40), weight="bold")

@@ -28,6 +28,9 @@ NEEDLESS = ("Clients retry after", "Gaps between requests", "Requests went unans
 
 def size_of(result: Result) -> str:
     runs = len(result.comparison.seeds)
+    if result.comparison.is_recorded:
+        return ("Settings are tuned on the first half of a recording, and scored on the second half, with "
+                f"assumed crashes. Intervals of 95 % are from {runs} stretches.")
     size = f"{runs} runs of each kind; intervals are of 95 %." if runs > 1 else "One run of each kind."
     return size if runs >= ENOUGH_RUNS else f"A quick look: a claim needs --runs={ENOUGH_RUNS}. {size}"
 
@@ -41,7 +44,8 @@ def side_of(result: Result, case: str, name: str) -> str:
 def of_baselines(result: Result) -> Iterator[str]:
     if not result.tunings:
         return
-    yield ("The best settings are the fastest, in hindsight, that keep to the false-positive target, or to "
+    how = "in the first half" if result.comparison.is_recorded else "in hindsight"
+    yield (f"The best settings are the fastest, {how}, that keep to the false-positive target, or to "
            f"the rate of {result.comparison.reference} if that is higher. compare.csv has their keys.")
     names = short_names(list(result.tunings))
     for case, tuning in result.tunings.items():
@@ -97,7 +101,8 @@ def of_rule(result: Result) -> str:
     if difference and (rule := result.warnings.get(ALL_CASES, OPERATOR, "warned")):
         verdict = functools.partial(verdict_on_shares, theirs=rule.value)
         runs = len(result.comparison.seeds)
-        if verdict(difference) == UNDECIDED and (more := runs_to_decide(difference, runs, verdict)):
+        more = runs_to_decide(difference, runs, verdict, is_student=False)
+        if verdict(difference) == UNDECIDED and more:
             note += f" About --runs={more} would decide which warns of more."
     return note
 
@@ -127,11 +132,12 @@ def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     """The first one is the size."""
     notes = [size_of(result), "In a table with intervals, (<x) is the upper end of one."]
     if len(result.comparison.cases) > 1:
-        notes[1] = "Each case has its own faults. compare.md has the intervals, where (<x) is an upper end."
+        faults = "" if result.comparison.is_recorded else "Each case has its own faults. "
+        notes[1] = f"{faults}compare.md has the intervals, where (<x) is an upper end."
     notes += [*of_baselines(result), *of_lists(result), *of_traffic(result)]
     if result.comparison.asks("warnings"):
         notes.append(of_rule(result))
-    if any(row.estimate.bound for row in result.figures.rows):
+    if any(row.estimate.bound for row in result.figures.rows) and not result.comparison.is_recorded:
         notes.append(f"A value after > is a lower bound: a crashed server was back after {DOWN_S} s, before "
                      "it was detected or replaced. A ratio to it is an upper bound.")
     return [*notes, *of_runs(made)]

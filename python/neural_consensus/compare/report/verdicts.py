@@ -32,19 +32,18 @@ def verdict_on_shares(difference: Estimate, theirs: float) -> str:
     return "ties" if max(-difference.low, difference.high) <= TIE * theirs else UNDECIDED
 
 
-def runs_to_decide(estimate: Estimate, runs: int,
-                   verdict: Callable[[Estimate], str] = verdict_of) -> int | None:
+def runs_to_decide(estimate: Estimate, runs: int, verdict: Callable[[Estimate], str] = verdict_of,
+                   is_student: bool = True) -> int | None:
     """If the value and the spread of the runs stay as they are. None if these are unknown, or if compare
-    cannot make so many runs."""
+    cannot make so many runs. Student's interval also gains from the degrees of freedom."""
     def width_with(count: int) -> float:
-        return float(special.stdtrit(count - 1, 0.975)) / math.sqrt(count)
+        return (float(special.stdtrit(count - 1, 0.975)) if is_student else 1) / math.sqrt(count)
 
     if estimate.bound or math.isnan(estimate.high):
         return None
     margin = max(estimate.high - estimate.value, estimate.value - estimate.low)
-    known = max(runs, 2)  # a single seed has an interval only over several cases
-    for more in range(known + 1, MOST_SEEDS + 1):
-        narrower = margin * width_with(more) / width_with(known)
+    for more in range(runs + 1, MOST_SEEDS + 1):
+        narrower = margin * width_with(more) / width_with(runs)
         expected = estimate._replace(low=estimate.value - narrower, high=estimate.value + narrower)
         if verdict(expected) != UNDECIDED:
             return more

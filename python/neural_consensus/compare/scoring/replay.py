@@ -136,7 +136,8 @@ def of_all(recording: Recording, baselines: Sequence[str], lists: Sequence[Setti
     yield from of_settings(remembered, baselines, [program("replay-detectors")], hours)
     done = set(baselines)
     for each in lists:
-        if texts := [setting.text for setting in each.settings(recording.cluster) if setting.text not in done]:
+        texts = [setting.text for setting in each.settings(recording.cluster) if setting.text not in done]
+        if texts:
             yield from of_settings(recording, texts, each.replayer, hours)
             done.update(texts)
 
