@@ -177,7 +177,7 @@ of_the_training:
   lstm.png: {lstm-vitals.classifier: 0356ba5302235dc1}
 
 # Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
-drawn_by_tests: [report.png, summary.png, timeline.png]
+drawn_by_tests: [own-frontier.png, report.png, summary.png, timeline.png]
 
 without_models: [
   detection_frontier.png, detector.svg, duration-cost.csv, failover.png, fault-cost.csv, frontier-targets.csv,

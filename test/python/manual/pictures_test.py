@@ -37,7 +37,7 @@ class Pictures(unittest.TestCase):
         self.folder = Path(folder.name)
         (self.folder / "build").mkdir()
         (self.folder / "build/bin").symlink_to(PROGRAMS)
-        for name in ("configs", "models", "python", "scripts", "workflow"):
+        for name in ("configs", "examples", "models", "python", "scripts", "workflow"):
             (self.folder / name).symlink_to(ROOT / name)
 
     def call(self, *command):
@@ -67,6 +67,14 @@ class Pictures(unittest.TestCase):
         summary_picture.draw(Figures.from_table(table), ["neural", "lstm", "alert-rules"],
                              self.folder / "summary.png", note)
         self.assert_published("summary.png", "summary.png")
+
+    @unittest.skipUnless((PROGRAMS / "a-detector-of-your-own").exists(), "the example is not built")
+    def test_and_table_of_a_detector_of_ones_own(self):
+        page = (ROOT / "doc/own-detector.md").read_text()
+        (command,) = [block for block in page.split("\n\n") if "--recording=" in block]
+        self.call("sh", "-c", f"{sys.executable} {command.strip()} > printed")
+        self.assertIn(page.split("```")[1], (self.folder / "printed").read_text())
+        self.assert_published("own-frontier.png", "results/compare/frontier.png")
 
     def test_of_the_guide(self):
         (run,) = (each for each in commands_in("doc/guide-faults.md") if "--out=results/kinds" in each)
