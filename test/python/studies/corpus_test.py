@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus import data
 from workflow.corpus import plan
 from workflow.corpus.datasheet import count_windows, folds_of
 from workflow.corpus.freeze import PACKED, difference
@@ -98,6 +99,21 @@ class Packing(unittest.TestCase):
             self.assertEqual(shard.texts("roles/role"), ["leader", "down"])
             self.assertEqual(shard.column("heartbeats/observer").tolist(), [1, 2])
             self.assertEqual(shard.column("heartbeats/latency_ns").tolist(), [NEVER, 3])
+
+    def test_a_thinned_shard_loads_as_its_run_does_and_keeps_its_split(self):
+        write_run(self.folder)
+        corpus = self.folder / "corpus"
+        corpus.mkdir()
+        for split, thinning in [("test", 1), ("train", 1), ("validation", 4)]:
+            pack(self.folder, corpus / f"{split}.h5", {"family": "lan", "seed": 7, "split": split}, thinning)
+        run = data.load(self.folder, window=WINDOW)
+        whole, thinned = data.load(corpus, window=WINDOW).split()
+        np.testing.assert_allclose(whole.windows[:], run.windows[:], rtol=1 / 2000)
+        np.testing.assert_array_equal(whole.labels, run.labels)
+        self.assertAlmostEqual(thinned.weights.sum() / len(run.labels), 1, delta=0.01)
+        self.assertLess(len(thinned.labels), 0.6 * len(run.labels))
+        with self.assertRaisesRegex(ValueError, "of the split train or validation"):
+            data.load(corpus / "test.h5")
 
     def test_orders_rows_by_pair_and_time_and_names_their_labels(self):
         write_run(self.folder)
