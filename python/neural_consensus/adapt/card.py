@@ -6,7 +6,7 @@ from pathlib import Path
 
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.changes import AFTER, BEFORE, SingleFigure, change_of
-from neural_consensus.adapt.decisions import probe_of
+from neural_consensus.adapt.decisions import MOST_LOST, probe_of
 from neural_consensus.adapt.paired import SIGNIFICANCE, paired
 from neural_consensus.adapt.parts import Trial
 from neural_consensus.adapt.report import Row, is_replayed, rows_of, sentence_of, table_of
@@ -16,8 +16,10 @@ from neural_consensus.texts import code, markdown, without_markup
 NOTE = ("Elsewhere the model may be worse than the original. Each table below sets a candidate beside the "
         f"model from which it was trained. A change is significant if p is below {SIGNIFICANCE}, or if it "
         "exceeds its 95 % margin. The candidate *halfway back* is the mean of the original and the "
-        "fine-tuned weights. A *probe* injects each kind of fault in turn, and rejects a candidate that "
-        "loses over a tenth of the diagnoses of one kind. The test counts both probes together.")
+        "fine-tuned weights. A *probe* injects each kind of fault in turn. It rejects a candidate that "
+        f"loses more than {MOST_LOST} diagnoses of one kind, if these are over a tenth of its faults. The "
+        "test adds the faults and losses of the choice's probe to its own. A fall to zero is rejected, too, "
+        "unless it is a single diagnosis in the test, and the candidate has found that kind in the choice.")
 
 
 def evidence_of(row: Row, trial: Trial) -> dict[str, str]:

@@ -21,7 +21,7 @@ OF_FORECAST = (DETECTION, FALSE_POSITIVES)
 LEAST_SEEDS = 3
 LEAST_FAULTS = 100
 LEAST_FALSE_POSITIVES = 5  # that the target allows in the held-out hours
-# The probe has a veto if a kind of fault loses more diagnoses than both of these.
+# The probes have a veto if a kind of fault loses more diagnoses than both of these, or all of them.
 MOST_LOST, MOST_LOST_SHARE = 2, 0.1
 
 
@@ -76,14 +76,16 @@ def probe_of(scores: pd.DataFrame) -> pd.DataFrame:
 
 
 def vetoes_of(probe: pd.DataFrame, of_choice: pd.DataFrame) -> Iterator[str]:
-    """Kinds that models often miss vary by chance, so the final test also counts the faults and losses of the
-    choice's probe. The gains there do not count, since they may be why the candidate was chosen."""
+    """Kinds that models often miss vary by chance, so the final test pools its probe with that of the
+    choice. Gains there offset no loss, since they may be why the candidate was chosen."""
     earlier = of_choice.reindex(probe.index, fill_value=0)
-    lost = probe[BEFORE] - probe[AFTER]
-    lost_in_both = lost + (earlier[BEFORE] - earlier[AFTER]).clip(lower=0)
-    has_veto = ((lost > MOST_LOST) & (lost > MOST_LOST_SHARE * probe.faults)
-                & (lost_in_both > MOST_LOST_SHARE * (probe.faults + earlier.faults)))
-    for kind, before, after, faults in probe[has_veto].itertuples():
+    both = probe + earlier
+    lost = probe[BEFORE] - probe[AFTER] + (earlier[BEFORE] - earlier[AFTER]).clip(lower=0)
+    is_weaker = (lost > MOST_LOST) & (lost > MOST_LOST_SHARE * both.faults)
+    is_blind = (probe[AFTER] == 0) & (probe[BEFORE] > 0) & ((earlier[AFTER] == 0) | (probe[BEFORE] > 1))
+    for kind in probe.index[is_weaker | is_blind]:
+        shows_both = not is_blind[kind] and earlier[AFTER][kind] <= earlier[BEFORE][kind]
+        before, after, faults = (both if shows_both else probe).loc[kind]
         yield f"it diagnoses {after} of {faults} {kind} faults instead of {before}"
 
 

@@ -38,16 +38,17 @@ def forecast(times, errors, errors_before=3, hours=1):
 QUIET = (0, 0, 0, 0)
 
 
-def final_veto(links, in_choice, in_test):
-    """Of a quiet classifier. Both stages have the slow links that are found before and after."""
-    def trial_of(stage, found):
-        sides = [[1] * count + [0] * (links - count) for count in found]
-        scores = pd.concat([classifier(false=QUIET).query("figure != 'diagnosed:slow-link'"),
-                            scores_of({"diagnosed:slow-link": (1, *sides)}, seeds=1)], ignore_index=True)
-        return Trial(stage, "quiet", scores, decisions.on_classifier(scores))
+def probed_trial(stage, links, found):
+    """Of a quiet classifier. `found` has the slow links that are diagnosed before and after."""
+    sides = [[1] * count + [0] * (links - count) for count in found]
+    scores = pd.concat([classifier(false=QUIET).query("figure != 'diagnosed:slow-link'"),
+                        scores_of({"diagnosed:slow-link": (1, *sides)}, seeds=1)], ignore_index=True)
+    return Trial(stage, "quiet", scores, decisions.on_classifier(scores))
 
-    choice = trial_of(CHOICE, in_choice)
-    with mock.patch.object(Classifier, "judge", return_value=[trial_of(TEST, in_test)]):
+
+def final_veto(links, in_choice, in_test):
+    choice = probed_trial(CHOICE, links, in_choice)
+    with mock.patch.object(Classifier, "judge", return_value=[probed_trial(TEST, links, in_test)]):
         test = Classifier(None, {}).final_test(choice, "quiet.ncm")
     return decisions.contradiction(choice.decision, test.decision)
 
@@ -109,15 +110,25 @@ class Rules(unittest.TestCase):
                               (classifier(false=QUIET, links=(0, 0)), "0 of 6 slow-link")]:
             self.assertRegex(decisions.contradiction(choice, decisions.on_classifier(scores)), words)
 
-    def test_the_final_veto_lapses_if_both_probes_together_lose_at_most_a_tenth(self):
+    def test_the_final_veto_counts_the_losses_of_both_probes(self):
         for links, in_choice, in_test, veto in [(24, (9, 8), (9, 6), "^$"),
-                                                (24, (9, 7), (9, 6), "6 of 24 slow-link faults instead of 9"),
+                                                (24, (9, 7), (9, 6), "13 of 48 slow-link .* instead of 18"),
                                                 (24, (9, 20), (9, 4), "4 of 24"),
-                                                (6, (6, 4), (6, 5), "^$"),
-                                                (6, (6, 6), (6, 3), "3 of 6"),
+                                                (6, (6, 5), (6, 5), "^$"),
+                                                (6, (6, 4), (6, 5), "9 of 12"),
+                                                (6, (6, 6), (6, 3), "9 of 12"),
+                                                (6, (0, 0), (2, 0), "0 of 6 slow-link .* instead of 2"),
+                                                (6, (0, 0), (1, 0), "0 of 6"),
+                                                (6, (2, 2), (2, 0), "0 of 6"),
+                                                (6, (2, 2), (1, 0), "^$"),
+                                                (6, (0, 0), (0, 0), "^$"),
                                                 (6, (2, 6), (6, 0), "0 of 6")]:
             with self.subTest(in_choice=in_choice, in_test=in_test):
                 self.assertRegex(final_veto(links, in_choice, in_test), veto)
+
+    def test_a_fall_to_zero_is_vetoed_in_the_choice(self):
+        for after, is_adapted, words in [(1, True, "false incidents fall"), (0, False, "0 of 6 slow-link")]:
+            self.check(probed_trial(CHOICE, 6, (2, after)).decision, is_adapted, words)
 
     def test_equal_models_rarely_differ_even_if_errors_come_in_bursts(self):
         draws = np.random.default_rng(1)
