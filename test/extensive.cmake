@@ -61,6 +61,7 @@ set(nc_extensive
   scenario.TrainingRefuses
 
   # Tools that are called many times, or on much data
+  tools.adapt_python_test
   tools.adapt_stages_test
   tools.advice_test
   tools.compare_test.Command.test_a_fault_is_named_if_the_run_says_so

@@ -20,6 +20,7 @@ class Outcome:
     reason: str
     trials: Sequence[Trial] = ()  # the last one has decided
     scores: pd.DataFrame | None = None  # of the original, and of the model that the user gets
+    rejected: Path | None = None  # the candidate of the last trial, if it gains despite its rejection
 
 
 def rejection(part: Part, decision: Decision, trials: Sequence[Trial] = ()) -> Outcome:
@@ -33,11 +34,16 @@ def adapt_part(part: Part) -> tuple[Path, Outcome]:
     trials = part.judge(CHOICE, candidates)
     passed = [trial for trial in trials if trial.decision.is_adapted]
     if not passed:
-        return part.workshop.original, rejection(part, trials[-1].decision, trials)
+        if not (trades := [trial for trial in trials if trial.decision.has_gain]):
+            return part.workshop.original, rejection(part, trials[-1].decision, trials)
+        best = part.best_of(trades)
+        outcome = rejection(part, best.decision, sorted(trials, key=lambda trial: trial is best))
+        return part.workshop.original, replace(outcome, rejected=candidates[best.candidate])
     best = part.best_of(passed)
     test = part.final_test(best, candidates[best.candidate])
     if objection := contradiction(best.decision, test.decision):
-        return part.workshop.original, Outcome(part.name, False, objection, [*trials, test])
+        trade = candidates[best.candidate] if test.decision.forgone else None
+        return part.workshop.original, Outcome(part.name, False, objection, [*trials, test], rejected=trade)
     return candidates[best.candidate], Outcome(part.name, True, best.decision.reason, [*trials, test])
 
 

@@ -9,7 +9,7 @@ from neural_consensus.adapt.changes import AFTER, BEFORE, SingleFigure, change_o
 from neural_consensus.adapt.decisions import MOST_LOST, probe_of
 from neural_consensus.adapt.paired import SIGNIFICANCE, paired
 from neural_consensus.adapt.parts import Trial
-from neural_consensus.adapt.report import Row, is_replayed, rows_of, sentence_of, table_of
+from neural_consensus.adapt.report import Row, is_replayed, rows_of, sentences_of, table_of
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.texts import code, markdown, without_markup
 
@@ -48,7 +48,7 @@ def card_of(model: Path, original: Path, command: str, outcomes: Sequence[Outcom
              ["from", f"{code(original.name)}, SHA-256 `{digest_of(str(original))}`"],
              ["SHA-256", f"`{digest_of(str(model))}`"]]
     lines = [f"# {code(model.name)}", "", *markdown(facts, numbers_from=2), "",
-             *(without_markup(sentence_of(outcome)) for outcome in outcomes)]
+             *map(without_markup, sentences_of(outcomes))]
     if table := table_of(outcomes, target):
         lines += ["", *markdown(table), "", NOTE]
     for outcome in outcomes:

@@ -31,10 +31,15 @@ class Decision(NamedTuple):
     setbacks: frozenset[str] = frozenset()  # the figures that got worse, if only by chance
     is_harmful: bool = False
     more_data: float = 0  # how many times as much held-out data would decide, if that is what lacks
+    forgone: frozenset[str] = frozenset()  # the figures in which a rejected classifier gains significantly
 
     @property
     def is_adapted(self) -> bool:
         return bool(self.gains)
+
+    @property
+    def has_gain(self) -> bool:
+        return bool(self.gains or self.forgone)
 
 
 def contradiction(choice: Decision, test: Decision) -> str:
@@ -102,14 +107,14 @@ def harms_of_classifier(scores: pd.DataFrame, of_choice: pd.DataFrame) -> Iterat
 def on_classifier(scores: pd.DataFrame, of_choice: pd.DataFrame | None = None) -> Decision:
     """The final test also has the scores of the choice."""
     changes = {figure: paired(scores, figure) for figure in OF_CLASSIFIER}
-    setbacks = setbacks_in(changes)
+    gains, setbacks = gains_in(changes), setbacks_in(changes)
     if harm := next(harms_of_classifier(scores, scores[:0] if of_choice is None else of_choice), ""):
-        return Decision(harm, is_harmful=True)
+        return Decision(harm, is_harmful=True, forgone=frozenset(gains))
     seeds, faults = scores.seed.nunique(), changes[DIAGNOSED].out_of
     if (times := max(LEAST_SEEDS / seeds, LEAST_FAULTS / max(faults, 1))) > 1:
         reason = f"{faults:.0f} faults of {seeds} seed{'s' * (seeds > 1)} prove nothing"
-        return Decision(reason, setbacks=setbacks, more_data=times)
-    if gains := gains_in(changes):
+        return Decision(reason, setbacks=setbacks, more_data=times, forgone=frozenset(gains))
+    if gains:
         return Decision(f"{in_words(gains[0], changes[gains[0]])} significantly", frozenset(gains), setbacks)
     return Decision("no significant gain in false incidents or correct diagnoses", setbacks=setbacks)
 

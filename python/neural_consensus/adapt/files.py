@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: MIT
 """Writes the model with its card and its picture, and spares the user's own files."""
 
+import itertools
+import os
 import shlex
+import shutil
 import sys
 from collections.abc import Sequence
 from pathlib import Path
 
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.card import card_of
+from neural_consensus.adapt.python_file import PythonModel, is_python, weights_of
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.importers.output import output, set_aside
 
@@ -19,34 +23,72 @@ def is_own_card(card: Path) -> bool:
     return any(line.startswith("| made by |") and COMMAND in line for line in lines)
 
 
-def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome]) -> str:
+def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], picture_format: str) -> str:
     """With its picture. Returns the line that names them."""
-    card, drawing = Path(f"{out}.md"), Path(f"{out}.png")
-    taken = [path for path in (card, drawing) if path.exists()]
+    card, drawing, shown = Path(f"{out}.md"), Path(f"{out}.png"), Path(f"{out}.{picture_format}")
+    taken = [path for path in (card, drawing, shown) if path.exists()]
     if taken and not is_own_card(card):
         return f"No card is written, since {taken[0]} exists and is not from adapt."
     command = f"{COMMAND} {shlex.join(sys.argv[1:])}"
     with output(str(card)) as file:
         file.write(card_of(out, workshop.original, command, outcomes, workshop.target))
-    set_aside(drawing)
-    drawing.unlink(missing_ok=True)
+    set_aside(drawing, picture_format)
+    for path in (drawing, shown):
+        path.unlink(missing_ok=True)
     tried = [outcome for outcome in outcomes if outcome.trials]
     if not tried:
         return f"Card: {card}"
     from neural_consensus.adapt import picture  # matplotlib takes half a second to load
 
-    picture.draw(tried, workshop.target, drawing)
-    return f"Card: {card}, picture: {drawing}"
+    picture.draw(tried, workshop.target, drawing, picture_format)
+    return f"Card: {card}, picture: {shown}"
 
 
-def write(model: Path, out: Path, workshop: Workshop, outcomes: Sequence[Outcome]) -> list[str]:
-    """Returns the lines that say what was written."""
-    content = model.read_bytes()
-    if model == workshop.original and out.is_file() and out.read_bytes() != content:
+def content_at(model: Path, file: Path) -> bytes:
+    """What a copy of the model has in that file."""
+    return PythonModel.of(model).content_at(file) if is_python(model) else model.read_bytes()
+
+
+def copy(model: Path, file: Path) -> None:
+    if is_python(model) and (weights := PythonModel.of(model).weights):
+        shutil.rmtree(weights_of(file), ignore_errors=True)
+        shutil.copytree(weights, weights_of(file))
+    with output(str(file)) as written:
+        written.buffer.write(content_at(model, file))
+
+
+def write_rejected(model: Path, out: Path) -> Path:
+    """Beside `out`. It replaces no other model, since the user may have chosen an earlier one."""
+    for number in itertools.count(1):
+        file = out.with_stem(f"{out.stem}-rejected{f'-{number}' * (number > 1)}")
+        if not (os.path.lexists(file) or weights_of(file).exists()):
+            copy(model, file)
+        if file.is_file() and file.read_bytes() == content_at(model, file):
+            break
+    return file
+
+
+def write(model: Path, out: Path, workshop: Workshop, outcomes: Sequence[Outcome],
+          picture_format: str) -> list[str]:
+    """Returns the lines that say what was written. The last one has the option that adapt advises."""
+    def option_for(file: Path) -> str:
+        return shlex.quote(f"--detector={workshop.text_of(file)}")
+
+    is_kept = model == workshop.original and out.is_file()
+    has_other = is_kept and out.read_bytes() != content_at(model, out)
+    has_card = is_kept and is_own_card(Path(f"{out}.md"))
+    advice = f"Use the model with {option_for(out)}"
+    if rejected := next((outcome.rejected for outcome in outcomes if outcome.rejected), None):
+        file = write_rejected(rejected, out)
+        if not has_other:
+            copy(model, out)
+        if model == workshop.original:
+            advice = f"Otherwise, keep the original: {option_for(workshop.original if has_other else out)}"
+        return [write_card(file if has_other or has_card else out, workshop, outcomes, picture_format),
+                f"To accept this trade, use {option_for(file)}", advice]
+    if has_other:
         return [f"Nothing is written: {out} has another model, which only an adapted one replaces."]
-    advice = f"Use the model with {shlex.quote('--detector=' + workshop.text_of(out))}"
-    if model == workshop.original and out.is_file() and is_own_card(Path(f"{out}.md")):
+    if has_card:
         return [f"Nothing is written: {out} is this model already, and keeps its card.", advice]
-    with output(str(out)) as file:
-        file.buffer.write(content)
-    return [write_card(out, workshop, outcomes), advice]
+    copy(model, out)
+    return [write_card(out, workshop, outcomes, picture_format), advice]

@@ -16,7 +16,7 @@ def main() -> None:
     given.out.parent.mkdir(parents=True, exist_ok=True)
     model, tried = adapt(workshop, [part for part in planned if isinstance(part, Part)])
     outcomes = [*tried, *(outcome for outcome in planned if isinstance(outcome, Outcome))]
-    written = files.write(model, given.out, workshop, outcomes)
+    written = files.write(model, given.out, workshop, outcomes, given.format)
     with output() as out:
         print("", *report.terminal_lines(outcomes, workshop.target), *written, sep="\n", file=out)
 

@@ -16,12 +16,14 @@ from neural_consensus.adapt import probe
 from neural_consensus.adapt.adaptation import Outcome, rejection
 from neural_consensus.adapt.decisions import LEAST_FALSE_POSITIVES
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
+from neural_consensus.adapt.python_file import is_adapted_file, is_python, weights_of
+from neural_consensus.adapt.python_model import BY_FORECAST, PythonClassifier, PythonWorkshop, check_methods
 from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
 from neural_consensus.adapt.workshop import CHOICE, STRETCH_OPTIONS, Workshop
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.program import Refusal, stop
+from neural_consensus.importers.program import Refusal, note, stop
 from neural_consensus.programs import shipped_with
 from neural_consensus.recording import read_recording
 from neural_consensus.sweep.inputs import options_behind
@@ -37,8 +39,12 @@ incidents or more correct diagnoses for the classifier. doc/adapt.md has the rul
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
   neural-consensus adapt --host-stalls=pauses.csv --out=jvm.ncm
-  neural-consensus adapt --recording=server-1.rec --out=ours.ncm"""
+  neural-consensus adapt --recording=server-1.rec --out=ours.ncm
+  neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""
 AFTER = """\
+A rejected classifier that also has a gain is written beside --out, with -rejected in its name.
+A model in Python needs the methods fit(), save() and load() (doc/own-model.md). Its file stays as it
+is: --out runs it with the weights in the folder FILE.weights.
 Recordings and files of pauses are split by time: half trains, a quarter chooses, a quarter tests.
 Runs with faults always have random ones, beside any of your own. The healthy runs that judge the
 classifier last twice the --duration.
@@ -52,12 +58,25 @@ def is_model(path: Path) -> bool:
         return file.read(len(MAGIC)) == MAGIC
 
 
+def out_of_python_model(out: Path) -> Path:
+    """The simulator knows a model in Python by its suffix."""
+    file = out if is_python(out) else Path(f"{out}.py")
+    for path in (file, weights_of(file)):
+        if path.exists() and not is_adapted_file(file):
+            stop(f"--out: {path} exists, and is not from adapt: expected another file")
+    if file != out:
+        note(f"the result is a model in Python, so its file is {file}")
+    return file
+
+
 def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     options = Options(HELP, AFTER)
     add = options.add_argument
     add("--out", type=Path, required=True, metavar="FILE",
         help="the model to write; its card is FILE.md, and its picture FILE.png")
-    add("--model", default="neural", metavar="NAME", help="to start from: neural (default), lstm or a file")
+    options.add_format()
+    add("--model", default="neural", metavar="NAME",
+        help="to start from: neural (default), lstm, a model file, or a model in Python")
     add("--recording", action="append", default=[], metavar="FILE",
         help="heartbeats of healthy hosts for the forecast, any number; the classifier needs a network")
     add("--minutes", type=float, default=60, metavar="N",
@@ -72,7 +91,9 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
         options.error("argument --minutes: expected 1 to 1000")
     if given.out.is_dir():
         options.error("argument --out: expected a file, such as mine.ncm")
-    if given.out.is_file() and not is_model(given.out):
+    if is_python(Path(given.model)):
+        given.out = out_of_python_model(given.out)
+    elif given.out.is_file() and not is_model(given.out):
         options.error(f"argument --out: {given.out} exists, and is no model file")
     for name in ("out", "model", "work"):
         if "," in str(getattr(given, name)):
@@ -98,7 +119,7 @@ def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str
 
 def model_in(summary: dict[str, Any], simulator: str) -> Path:
     """The file that the run has used. A shipped one and one of the user's may have the same name."""
-    name, model = next(iter(summary["models"].items()))
+    name, model = max(summary["models"].items(), key=lambda item: is_python(Path(item[0])))
     for folder in [Path(), *shipped_with(simulator)]:
         if digest_of(str(folder / name)) == model["sha256"]:
             return folder / name
@@ -143,6 +164,8 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
     if workshop.other_forecast:
         return Outcome(FORECAST, False, "the attribute Forecast takes its place")
+    if is_python(workshop.original):
+        return Outcome(FORECAST, False, "a model in Python uses the pretrained one")
     if given.recording:
         beats = read_recordings(given.recording)
     elif any("trace_start_s" in summary["network"]["parameters"] for summary in summaries.values()):
@@ -173,20 +196,25 @@ def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: boo
         if complaint := of_compare.complaint_about(each, given, *workshop.comparison.faults):
             return Outcome(CLASSIFIER, False,
                            f"it learns from random faults, which {each.name} cannot have ({complaint})")
-    if of_compare.complaint_about(case, given, "--detector=lstm"):
+    kind = PythonClassifier if is_python(workshop.original) else Classifier
+    if kind is Classifier and of_compare.complaint_about(case, given, "--detector=lstm"):
         return Outcome(CLASSIFIER, False, "its training needs LibTorch, which this build lacks")
-    return Classifier(workshop, {each.name: probe_faults(each, given, workshop.servers[each.name])
-                                 for each in workshop.comparison.cases})
+    return kind(workshop, {each.name: probe_faults(each, given, workshop.servers[each.name])
+                           for each in workshop.comparison.cases})
 
 
 def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
     """A part that cannot be adapted already has its outcome."""
     cases = of_compare.cases_of(given)
     text = given.model if given.model in ("neural", "lstm") else f"neural:model={given.model}"
+    text += BY_FORECAST * is_python(Path(given.model))
     summaries = {case.name: summary_of(case, given, text) for case in cases}
     original = model_in(summaries[cases[0].name], given.simulator)
-    if not is_model(original):
-        stop(f"--model: expected {given.model} to be a model file, as train-detector writes it")
+    if is_python(original):
+        check_methods(original)
+    elif not is_model(original):
+        stop(f"--model: expected {given.model} to be a model file, as train-detector writes it, or a model "
+             "in Python")
     if original.resolve() == given.out.resolve():
         stop(f"--out: expected another file than the original, {given.out}")
     if has_other_results(given.work):
@@ -196,8 +224,9 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                             warm_up_s=given.warm_up, duration_s=given.duration,
                             faults=of_compare.faults_of(given))
     servers = {case: int(summary["options"]["nodes"]) for case, summary in summaries.items()}
-    workshop = Workshop(original, text.partition(":")[0], comparison, servers, given.minutes,
-                        Runner(given.work, given.simulator, given))
+    kind = PythonWorkshop if is_python(original) else Workshop
+    workshop = kind(original, text.partition(":")[0], comparison, servers, given.minutes,
+                    Runner(given.work, given.simulator, given))
     if reason := obstacle_in(summaries.values(), workshop.detector):
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
     has_pauses = bool(files_of_pauses(summaries.values()))

@@ -113,21 +113,19 @@ class Classifier(Part):
 
     def scores_in(self, runs_of: Callable[[Sample], list[Run]], label: str, stage: Stage,
                   models: Models) -> pd.DataFrame:
-        """All models name the same forecast, so that they share their suspicions."""
-        forecast = self.workshop.other_forecast or self.workshop.original
-        return self.workshop.scores(label, stage, models, runs_of, f",forecast={forecast}")
+        return self.workshop.scores(label, stage, models, runs_of, self.workshop.shared_forecast)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_classifier(scores)
 
     def judge(self, stage: Stage, candidates: Models) -> list[Trial]:
-        """The probe can only veto, so it is needless once the choice has rejected all candidates."""
+        """The probe can only veto, so it is needless if no candidate gains in the choice."""
         def runs_of(sample: Sample) -> list[Run]:
             case = sample.case.name
             return runs.of_probe(sample, self.probes[case], self.workshop.servers[case])
 
         trials = super().judge(stage, candidates)
-        if stage is CHOICE and not any(trial.decision.is_adapted for trial in trials):
+        if stage is CHOICE and not any(trial.decision.has_gain for trial in trials):
             return trials
         probed = self.scores_in(runs_of, "probe", stage, {BEFORE: self.workshop.original, **candidates})
         return [self.trial_of(stage, name, pd.concat([scores, probed[probed.detector.isin([BEFORE, name])]]))

@@ -6,15 +6,18 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+import numpy as np
 import pandas as pd
 
 from neural_consensus.adapt.adaptation import Outcome
-from neural_consensus.adapt.changes import AFTER, BEFORE, curve_of, pooled
-from neural_consensus.adapt.report import Row, is_replayed, rows_of
+from neural_consensus.adapt.changes import AFTER, BEFORE, SingleFigure, curve_of, pooled
+from neural_consensus.adapt.report import REJECTED, Row, is_replayed, probes_of, rows_of
+from neural_consensus.compare.figures import FIGURES, OF_WHOLE_CLUSTER, estimate_of
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.plot_style import COLOURS, plt, save
 
 COLOUR = {BEFORE: COLOURS[7], AFTER: COLOURS[4]}
+KINDS = {name: kind for kinds in FIGURES.values() for name, kind in kinds.items()}
 
 
 def draw_curves(axes: Any, figures: pd.DataFrame, target: float, names: dict[str, str]) -> None:
@@ -30,31 +33,55 @@ def draw_curves(axes: Any, figures: pd.DataFrame, target: float, names: dict[str
     axes.legend()
 
 
-def draw_bars(axes: Any, row: Row, figures: pd.DataFrame, names: dict[str, str]) -> None:
-    values = row.measure(figures)[list(COLOUR)]
-    heights = row.scale * values.fillna(0).to_numpy()
-    bars = axes.bar([names[model] for model in COLOUR], heights, 0.7, color=list(COLOUR.values()))
-    axes.bar_label(bars, [row.cell(value) for value in values], padding=2)
-    axes.set_xlabel(textwrap.fill(row.title, 24, break_on_hyphens=False))
-    axes.set(yticks=[], ylim=(0, 1.15 * heights.max() or 1))
-    axes.spines["left"].set_visible(False)
+def draw_bars(axes: Any, row: Row, scores: pd.DataFrame, names: dict[str, str]) -> None:
+    """The intervals are those that compare gives to the figure."""
+    assert isinstance(row.measure, SingleFigure)
+    name = row.measure.name
+    observers = 0 if name in OF_WHOLE_CLUSTER else scores.observers.max()
+    for model, colour in COLOUR.items():
+        own = scores[(scores.figure == name) & (scores.detector == model)]
+        value, low, high, *_ = estimate_of(own, KINDS[name], observers)
+        label = f"{names[model]}\n{row.cell(value)}"
+        axes.bar(label, row.scale * np.nan_to_num(value), 0.7, color=colour)
+        axes.vlines(label, row.scale * low, row.scale * high, color=COLOURS[0], linewidth=1)
+    axes.set(ylabel=textwrap.fill(row.title, 36, break_on_hyphens=False), ylim=(0, None))
+
+
+def draw_probe(axes: Any, probe: pd.DataFrame, names: dict[str, str]) -> None:
+    places = np.arange(len(probe))
+    for shift, (model, colour) in zip((-0.2, 0.2), COLOUR.items()):
+        shares = (probe[model] / probe.faults).to_numpy()
+        axes.barh(places + shift, 100 * shares, 0.4, color=colour, label=names[model])
+    axes.set_yticks(places, [f"{kind} ({faults})" for kind, faults in probe.faults.items()], fontsize=8)
+    axes.set(xlabel="diagnosed correctly\nin the probe, %", xlim=(0, 100), ylim=(len(probe) - 0.4, -0.6))
+    axes.legend(loc="lower center", bbox_to_anchor=(0.5, 0.98), ncol=2, fontsize=8)
 
 
 def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
-    scores = outcome.trials[-1].scores
+    scores, probe = outcome.trials[-1].scores, probes_of(outcome)
     figure.suptitle(f"{outcome.part}: {'adapted' if outcome.is_adapted else 'attempt not kept'}")
-    names = {BEFORE: BEFORE, AFTER: AFTER if outcome.is_adapted else "rejected"}
+    names = {BEFORE: BEFORE, AFTER: AFTER if outcome.is_adapted else REJECTED}
     if is_replayed(scores):
         draw_curves(figure.subplots(), pooled(scores), target, names)
         return
     rows = [row for row in rows_of(outcome.part, scores, target) if not row.is_detail]
-    for axes, row in zip(figure.subplots(1, len(rows)), rows):
-        draw_bars(axes, row, pooled(scores), names)
+    widths = [1.0] * len(rows) + [1.3] * (not probe.empty)
+    panels = figure.subplots(1, len(widths), gridspec_kw={"width_ratios": widths})
+    for axes, row in zip(panels, rows):
+        draw_bars(axes, row, scores, names)
+    if not probe.empty:
+        draw_probe(panels[-1], probe, names)
 
 
-def draw(outcomes: Sequence[Outcome], target: float, path: Path) -> None:
+def draw(outcomes: Sequence[Outcome], target: float, path: Path, also: str = "png") -> None:
     """Each outcome has trials."""
-    figure = plt.figure(figsize=(4.8 * len(outcomes), 3), constrained_layout=True)
-    for own, outcome in zip(figure.subfigures(1, len(outcomes), squeeze=False, wspace=0.1)[0], outcomes):
+    widths = [4.8 if probes_of(outcome).empty else 7.2 for outcome in outcomes]
+    figure = plt.figure(figsize=(sum(widths), 3.4), constrained_layout=True)
+    parts = figure.subfigures(1, len(outcomes), squeeze=False, wspace=0.1, width_ratios=widths)[0]
+    for own, outcome in zip(parts, outcomes):
         draw_part(own, outcome, target)
-    save(figure, path)
+    has_bars = not all(is_replayed(outcome.trials[-1].scores) for outcome in outcomes)
+    has_probe = not all(probes_of(outcome).empty for outcome in outcomes)
+    note = ("Held-out runs, with intervals of 95 %. " * has_bars
+            + "Each kind of fault has its number in brackets." * has_probe)
+    save(figure, path, note, also)

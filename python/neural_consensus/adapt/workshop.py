@@ -56,6 +56,24 @@ class Workshop:
         """The file whose forecast the user has put in place of the model's."""
         return self.comparison.cases[0].value_of("ns3::NeuralFailureDetector::Forecast")
 
+    @property
+    def shared_forecast(self) -> str:
+        """The key with which classifiers name one forecast, so that they share their suspicions."""
+        return f",forecast={self.other_forecast or self.original}"
+
+    @property
+    def watcher(self) -> str:
+        """The detector of the runs that are trained on."""
+        return self.text_of(self.original)
+
+    @property
+    def trainer(self) -> str:
+        return program("adapt-detector")
+
+    @property
+    def suffix(self) -> str:
+        return ".ncm"
+
     def text_of(self, model: Path) -> str:
         return f"{self.detector}:model={model}"
 
@@ -74,7 +92,7 @@ class Workshop:
 
     def job_of(self, sample: Sample, *more: str) -> Job:
         """For a run that is trained on."""
-        detector = f"--detector={self.text_of(self.original)}{NO_CLASSES}"
+        detector = f"--detector={self.watcher}{NO_CLASSES}"
         options = sample.options_of([detector, *more], sample.comparison.duration_s)
         place = self.runner.place_of(options, "training")
         return Job(f"{sample.case.name}, seed {sample.seed}", options, place,
@@ -82,7 +100,7 @@ class Workshop:
 
     def trained(self, part: str, recipes: Sequence[Sequence[str]], jobs: Sequence[Job] = ()) -> list[Path]:
         """A model for each recipe of adapt-detector. The large files of `jobs` go afterwards."""
-        trainer = program("adapt-detector")
+        trainer = self.trainer
         commands = {}
         for recipe in recipes:
             has_seed = any(option.startswith("--seed=") for option in recipe)
@@ -90,7 +108,7 @@ class Workshop:
             options = [f"--model={self.original}", *seed, *recipe]
             # The files of runs come and go, so their places stand for them.
             key = self.runner.place_of(options[:1] if jobs else options, " ".join([trainer, *options])).name
-            commands[self.runner.folder / f"{part}-{key}.ncm"] = options
+            commands[self.runner.folder / f"{part}-{key}{self.suffix}"] = options
         missing = [model for model in commands
                    if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))]
         if missing:
@@ -108,13 +126,20 @@ class Workshop:
         removed, it has what their runs have used."""
         place = model.with_suffix("")
         model.unlink(missing_ok=True)
-        adapt_detector(*options, f"--out={place}/model.ncm", environment=used_files.begin(place))
+        trained = place / f"model{self.suffix}"
+        self.run_training(trained, options, used_files.begin(place))
         states = {name: state for name, state in used_files.states_in(place).items()
                   if not Path(name).is_relative_to(self.runner.folder)}
         for job in reversed(jobs):  # the oldest state of a file counts
             states |= used_files.states_in(job.place)
         used_files.keep(place, states)
-        (place / "model.ncm").rename(model)
+        self.move(trained, model)
+
+    def run_training(self, model: Path, options: Sequence[str], environment: Mapping[str, str]) -> None:
+        adapt_detector(*options, f"--out={model}", environment=environment)
+
+    def move(self, model: Path, file: Path) -> None:
+        model.rename(file)
 
     def halfway_back(self, tuned: Path) -> Path:
         """The model whose classifier has the mean of the fine-tuned and the original weights."""

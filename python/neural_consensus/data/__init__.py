@@ -73,19 +73,19 @@ def load(*paths: str | os.PathLike[str], features: Sequence[str] | None = None, 
     if not sources:
         raise ValueError("expected the path of a run, of a shard, or of a folder of either")
     rows = Rows(sources[0].names if features is None else features)
-    pieces = []
+    ticks, pieces = window or 1, []
     for run, source in enumerate(sources):
         first = len(rows.values)
         truth = source.read(rows)
         order = np.lexsort((truth.time_ns, truth.target, truth.observer))
         truth = Truth._make(column[order] for column in truth)
-        ends = ends_of_windows(truth, window or 1, all_windows)
+        ends = ends_of_windows(truth, ticks, all_windows)
         pieces.append([first + order, first + ends, np.full(len(ends), run, np.int32),
                        truth.label[ends].astype(np.int64), truth.weight[ends].astype(np.float32)])
     order, ends, runs, labels, weights = map(np.concatenate, zip(*pieces))
     if len(ends) == 0:
-        raise ValueError(f"the runs have no window of {window or 1} ticks to train on: expected longer ones")
-    offsets = np.array(0) if window is None else np.arange(1 - window, 1)
+        raise ValueError(f"the runs have no window of {ticks} ticks to train on: expected longer ones")
+    offsets = np.array(0) if window is None else np.arange(1 - ticks, 1)
     validation_runs = tuple(run for run, source in enumerate(sources) if source.split == "validation")
     windows = Windows(rows.features, rows.values, order, offsets, ends, runs, validation_runs)
     return Data(windows, labels, weights)

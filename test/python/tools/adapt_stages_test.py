@@ -12,7 +12,7 @@ from unittest import mock
 
 import pandas as pd
 
-from neural_consensus.adapt import options, probe, recorded, runs
+from neural_consensus.adapt import files, options, probe, recorded, runs
 from neural_consensus.adapt.adaptation import adapt
 from neural_consensus.adapt.changes import AFTER
 from neural_consensus.adapt.decisions import Decision
@@ -25,6 +25,7 @@ MODELS = Path(__file__).resolve().parents[3] / "models"
 QUICK = ("--from-scratch", "--epochs=1")  # a training of the forecast
 GAIN, NO_GAIN = Decision("gain", gains=frozenset(["speed"])), Decision("no gain")
 HARM, LOSS = Decision("harm", is_harmful=True), Decision("no gain", setbacks=frozenset(["speed"]))
+TRADE = Decision("blind", is_harmful=True, forgone=frozenset(["speed"]))
 
 
 @dataclass(frozen=True)
@@ -137,6 +138,25 @@ class Stages(unittest.TestCase):
                 self.assertEqual(model.stem, expected)
                 self.assertEqual(sum(outcome.is_adapted for outcome in outcomes), expected.count("+"))
                 self.assertEqual(list(outcomes[-1].scores.model), ["vitals", expected], "what is printed")
+
+    def test_a_rejected_candidate_with_a_gain_is_offered(self):
+        workshop, _ = self.plan()
+        for classifier, offered in [({"a": [HARM], "b": [NO_GAIN]}, None),
+                                    ({"a": [TRADE], "b": [HARM]}, Path("vitals+a")),
+                                    ({"a": [TRADE], "b": [GAIN, GAIN]}, None),
+                                    ({"a": [HARM], "b": [GAIN, TRADE]}, Path("vitals+b")),
+                                    ({"a": [GAIN, LOSS]}, None)]:
+            with self.subTest(classifier):
+                _, (outcome,) = adapt(workshop, [Scripted(workshop, classifier)])
+                self.assertEqual(outcome.rejected, offered)
+                self.assertEqual(outcome.reason == TRADE.reason, bool(offered))
+                self.assertEqual(outcome.trials[-1].decision is TRADE, bool(offered), "what is shown")
+
+    def test_a_rejected_model_replaces_no_earlier_one(self):
+        names = [files.write_rejected(MODELS / f"{model}.ncm", Path("mine.ncm")).name
+                 for model in ("core", "witness", "core")]
+        self.assertEqual(names, ["mine-rejected.ncm", "mine-rejected-2.ncm", "mine-rejected.ncm"])
+        self.assertEqual(Path(names[0]).read_bytes(), (MODELS / "core.ncm").read_bytes())
 
     def test_the_classifier_learns_from_healthy_runs_random_faults_and_the_kinds_that_it_forgets(self):
         workshop, _ = self.plan()

@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: MIT
+"""Trains a user's model further for adapt: python3 model_trainer.py FILE WEIGHTS [RUN...].
+
+Like model_host.py, it runs in the user's own Python. Without runs, it only tries to save and load. It writes
+the name of the model's class to standard output, or else an error in one line, with the exit status 2.
+"""
+
+import importlib
+import importlib.util
+import os
+import sys
+from typing import Any, List
+
+METHODS = {"fit": "fit(windows, labels, weights)", "save": "save(path)", "load": "load(path)"}
+SAMPLE = 200  # windows on which scores are compared
+
+
+def module_of_package(name: str) -> Any:
+    """The package is loaded by its path, since its folder may also hold the libraries of another Python."""
+    if "neural_consensus" not in sys.modules:
+        file = os.path.join(os.path.dirname(os.path.abspath(__file__)), "__init__.py")
+        spec: Any = importlib.util.spec_from_file_location("neural_consensus", file)
+        sys.modules[spec.name] = importlib.util.module_from_spec(spec)
+        spec.loader.exec_module(sys.modules[spec.name])
+    return importlib.import_module(f"neural_consensus.{name}")
+
+
+host = module_of_package("model_host")
+
+
+def train(path: str, weights: str, runs: List[str]) -> str:
+    module = host.import_seeded(path)
+    model = host.make_model(module)
+    if missing := [call for name, call in METHODS.items() if not callable(getattr(model, name, None))]:
+        raise host.Refusal(f"to adapt it, add to the class {type(model).__name__}: {', '.join(missing)}")
+    numpy = importlib.import_module("numpy")
+    if runs:
+        data = module_of_package("data").load(*runs, features=list(model.features), all_windows=True,
+                                              window=getattr(model, "window", None))
+        sample = data.windows[::max(len(data.labels) // SAMPLE, 1)].tobytes()
+        before = host.score(model, sample, numpy)
+        model.fit(*data)
+    model.save(weights)
+    loaded = host.make_model(module)
+    loaded.load(weights)
+    if runs and host.score(loaded, sample, numpy) == before != host.score(model, sample, numpy):
+        raise host.Refusal("after save() and load(), it scores as before fit(): expected load(path) to "
+                           "change the object on which it is called")
+    return str(type(model).__name__)
+
+
+def main(path: str, weights: str, *runs: str) -> None:
+    with os.fdopen(os.dup(1), "w") as answer:
+        os.dup2(2, 1)  # what the model prints
+        os.environ[host.PATH_VARIABLE] = os.path.abspath(path)
+        host.record_inputs()
+        try:
+            answer.write(train(path, weights, list(runs)))
+        except KeyboardInterrupt:
+            sys.exit(130)
+        except BaseException as error:  # also sys.exit() in the model
+            source = getattr(sys.modules.get(host.MODULE), "__file__", path)
+            answer.write(" ".join(host.cause_of(error, source).split()))
+            sys.exit(2)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
+elif __name__ == "__mp_main__":
+    sys.meta_path.append(host.ModelFinder)

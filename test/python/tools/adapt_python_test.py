@@ -1,0 +1,134 @@
+# SPDX-License-Identifier: MIT
+"""adapt trains a model in Python through its own methods, and judges it as it judges `neural`."""
+
+import contextlib
+import io
+import os
+import re
+import sys
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from simulating import Runs
+
+from neural_consensus.adapt import decisions, main, options, probe, python_model
+
+# Until it is trained, it takes server 1 for slow in 3 of each 20 seconds. Its training may make it blind.
+MODEL = """
+import numpy as np
+
+class Mine:
+    features = ["time_since_last_message", "write_time"]
+    window = 2
+    state = "jumpy"
+    ticks = 0
+
+    def score(self, rows):
+        self.ticks += 1
+        classes = np.where(rows[:, -1, 0] > 0.3, 2, 0)
+        classes[(rows[:, -1, 1] > 4) & (self.state != "blind")] = 5
+        classes[2::2] = np.maximum(classes[2::2], 5 * (self.state == "jumpy" and self.ticks % 200 > 170))
+        return np.eye(6)[classes]
+
+    def fit(self, windows, labels, weights):
+        assert windows.shape == (len(labels), 2, 2) and len(weights) == len(labels) and labels.any()
+        self.state = "{learns}"
+
+    def save(self, path):
+        with open(path, "w") as file:
+            file.write(self.state)
+
+    def load(self, path):
+        with open(path) as file:
+            self.state = file.read()
+"""
+SIZES = "--nodes=3 --clients=0 --minutes=1 --runs=3 --warm-up=1s --duration=31s"
+
+
+class PythonModel(Runs):
+    def setUp(self):
+        super().setUp()
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(self.place)
+        path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"  # whose python3 has NumPy
+        for patch in (mock.patch.dict(os.environ, PATH=path), mock.patch.object(decisions, "LEAST_FAULTS", 1),
+                      mock.patch.object(probe, "FAULTS", ["slow-disk:node={server}"]),
+                      mock.patch.object(options, "plan_of", self.closing(options.plan_of))):
+            patch.start()
+            self.addCleanup(patch.stop)
+
+    def closing(self, plan_of):
+        """The lock of the folder lasts as long as a call of the command."""
+        def planned(given):
+            workshop, parts = plan_of(given)
+            self.locks.callback(workshop.runner.lock.close)
+            return workshop, parts
+        return planned
+
+    def adapt(self, line, status=0):
+        said, code = io.StringIO(), 0
+        with (mock.patch.object(sys, "argv", ["adapt", *SIZES.split(), *line.split()]),
+              contextlib.redirect_stdout(said), contextlib.redirect_stderr(said),
+              contextlib.ExitStack() as self.locks):
+            try:
+                main.main()
+            except SystemExit as end:
+                code = end.code
+        self.assertEqual(code, status, said.getvalue())
+        return re.sub(" +", " ", said.getvalue())
+
+    def false_incidents_with(self, option):
+        self.simulate("--nodes=3", "--clients=0", "--duration=25s", "--incidents", option)
+        return sum(row["baseless"] == "1" for row in self.rows("run/incidents.csv"))
+
+    def test_a_gain_is_kept_and_the_users_file_stays(self):
+        Path("mine.py").write_text(MODEL.format(learns="calm"))
+        said = self.adapt("--model=mine.py --out=new/adapted --format=pdf")
+        self.assertIn("The classifier is adapted: false incidents fall significantly", said)
+        self.assertEqual(Path("mine.py").read_text(), MODEL.format(learns="calm"))
+        self.assertEqual(Path("new/adapted.py.pdf").read_bytes()[:4], b"%PDF")
+        self.assertNotRegex(self.adapt("--model=mine.py --out=new/again.py"), "fine-tuning|[1-9] to do")
+        self.assertEqual(Path("new/again.py").read_bytes(), Path("new/adapted.py").read_bytes())
+        Path("results").rename("removed")
+        self.assertEqual(said.split()[-1], "--detector=neural:model=new/adapted.py,suspect-by=forecast")
+        self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
+
+    def test_a_blind_model_is_rejected_and_offered_as_a_trade(self):
+        Path("mine.py").write_text(MODEL.format(learns="blind"))
+        Path("new-rejected.py").write_text("the user's")
+        said = self.adapt("--model=mine.py --out=new.py")
+        for line in [r"The classifier stays as it was: it diagnoses 0 of 3 slow-disk faults instead of 3\.",
+                     r"The rejected classifier has a gain, too: false incidents fall significantly\.",
+                     r" false incidents in a healthy hour ([1-9]\S+) \1 0\.0",
+                     r" slow-disk diagnosed, of 3 in the probe 3 3 0"]:
+            self.assertRegex(said, f"(?m)^{line}$")
+        trade, original = re.findall(r"--detector=\S+", said)
+        self.assertIn("new-rejected-2.py", trade)
+        self.assertEqual(Path("new-rejected.py").read_text(), "the user's")
+        self.assertEqual(self.false_incidents_with(trade), 0)
+        self.assertGreater(self.false_incidents_with(original), 0)
+
+    def test_what_is_wrong_gets_one_line(self):
+        good = MODEL.format(learns="calm")
+        for text, out, words in [
+                (good.replace("def fit", "def train").replace("def load", "def read"), "new.py",
+                 r"add to the class Mine: fit\(windows, labels, weights\), load\(path\)"),
+                (good.replace('"w"', '"r"'), "new.py", r"line \d+: FileNotFoundError"),
+                (good, "mine.py", "mine.py exists, and is not from adapt")]:
+            with self.subTest(words):
+                Path("mine.py").write_text(text)
+                self.assertRegex(self.adapt(f"--model=mine.py --out={out}", status=2), f"^.*{words}.*\n$")
+
+    def test_a_load_that_changes_nothing_is_named(self):
+        Path("mine.py").write_text(MODEL.format(learns="calm").replace("self.state = file.read()", "pass")
+                                   .replace("self.ticks % 200 > 170", "True"))
+        self.simulate("--nodes=3", "--duration=5s", "--fault=host-crash@2s", "--profile=vitals",
+                      "--observations")
+        with contextlib.redirect_stderr(io.StringIO()) as said, self.assertRaises(SystemExit):
+            python_model.run_trainer(Path("mine.py"), self.place, ["run"])
+        self.assertIn("scores as before fit()", said.getvalue())
+
+
+if __name__ == "__main__":
+    unittest.main()
