@@ -40,10 +40,13 @@ def draw_bars(axes: Any, row: Row, scores: pd.DataFrame, names: dict[str, str]) 
     observers = 0 if name in OF_WHOLE_CLUSTER else scores.observers.max()
     for model, colour in COLOUR.items():
         own = scores[(scores.figure == name) & (scores.detector == model)]
-        value, low, high, *_ = estimate_of(own, KINDS[name], observers)
+        value = low = high = np.nan
+        if own.whole.any():
+            value, low, high = estimate_of(own, KINDS[name], observers)[:3]
         label = f"{names[model]}\n{row.cell(value)}"
         axes.bar(label, row.scale * np.nan_to_num(value), 0.7, color=colour)
-        axes.vlines(label, row.scale * low, row.scale * high, color=COLOURS[0], linewidth=1)
+        if np.isfinite([low, high]).all():
+            axes.vlines(label, row.scale * low, row.scale * high, color=COLOURS[0], linewidth=1)
     axes.set(ylabel=textwrap.fill(row.title, 36, break_on_hyphens=False), ylim=(0, None))
 
 

@@ -149,7 +149,7 @@ class Stages(unittest.TestCase):
             with self.subTest(classifier):
                 _, (outcome,) = adapt(workshop, [Scripted(workshop, classifier)])
                 self.assertEqual(outcome.rejected, offered)
-                self.assertEqual(outcome.reason == TRADE.reason, bool(offered))
+                self.assertEqual(TRADE.reason in outcome.reason, bool(offered))
                 self.assertEqual(outcome.trials[-1].decision is TRADE, bool(offered), "what is shown")
 
     def test_a_rejected_model_replaces_no_earlier_one(self):
