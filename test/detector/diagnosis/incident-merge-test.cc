@@ -392,6 +392,9 @@ TEST(IncidentMerge, AProcessorIsBlamedOnlyIfMessagesWaitForIt)
               Lines({"6.4 #1 opened 3 slow: processor"}));
     EXPECT_EQ(Timeline(reported).Delay({5, 60, "3"}).Events(),
               Lines({"6.4 #1 opened 3 slow: link"}));
+    EXPECT_EQ(
+        Timeline().Delay({5, 60, "3", "1"}).Report({6, 60, "3", "1"}, SLOW_PROCESSOR).Events(),
+        Lines());
 }
 
 TEST(IncidentMerge, ASlowLinkThatComesBackKeepsItsNumber)

@@ -9,6 +9,20 @@
 namespace ns3::neural
 {
 
+namespace
+{
+
+/** The view may move such a report to the server's link, but it says nothing of one path. */
+bool
+BlamesProcessor(const ClusterView& view, Path path)
+{
+    const Reports::ByObserver& reports = view.GetReports().About(path.from);
+    const auto own = reports.find(path.to);
+    return own != reports.end() && own->second.finding.second == FailureCause::PROCESSOR;
+}
+
+} // namespace
+
 SlowLinkIncidents::SlowLinkIncidents(Link link)
     : m_path{link.first, link.second}
 {
@@ -47,7 +61,8 @@ SlowLinkIncidents::ReportedSince(const ClusterView& view) const
     {
         const std::optional<Nanos> one = view.ReportedSince(m_path, finding);
         const auto other = one ? view.ReportedSince(m_path.Reversed(), finding) : std::nullopt;
-        if (one && other)
+        if (one && other && !BlamesProcessor(view, m_path) &&
+            !BlamesProcessor(view, m_path.Reversed()))
         {
             return std::max(*one, *other);
         }
@@ -56,7 +71,7 @@ SlowLinkIncidents::ReportedSince(const ClusterView& view) const
     {
         // Where all paths lose heartbeats, one of them always has a run of bad luck.
         const std::optional<Nanos> since = view.LastingSince(path, SLOW_BY_LINK);
-        if (since &&
+        if (since && !BlamesProcessor(view, path) &&
             (m_reported || view.GetContacts().StandsOutByLoss(path, *since - LASTING_REPORT)))
         {
             return since;
