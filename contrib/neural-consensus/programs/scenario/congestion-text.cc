@@ -69,7 +69,8 @@ NoteOnCongestion(const std::vector<judge::Congestion>& congestion)
         return "";
     }
     const judge::Congestion& busiest = congestion.front();
-    std::string note = "Congestion: " + busiest.place + ServersBehind(busiest) + " was busy for " +
+    std::string note = "Congestion: " + busiest.place + ServersBehind(busiest) +
+                       " was busy. In this run: for " +
                        RoundedSeconds(ToTime(busiest.times.Length())) + ", with waits of up to " +
                        RoundedSeconds(ToTime(busiest.longestWait));
     if (busiest.heartbeatShare >= LARGE_SHARE)
