@@ -1,5 +1,5 @@
 # What the queue disc of a bottleneck with TCP downloads does to false positives and detection time.
-# 30 runs, about five processor minutes:
+# 30 runs, about ten processor minutes:
 #
 #   scripts/neural-consensus sweep configs/sweeps/queue-discs.yaml
 options:

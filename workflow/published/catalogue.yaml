@@ -119,7 +119,7 @@ measurements:
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
   queue_discs:
     command: scripts/neural-consensus sweep configs/sweeps/queue-discs.yaml
-    minutes: 5
+    minutes: 10
     parts: [vitals.forecast]
     reference: suspicions
     page: congestion.md
