@@ -28,6 +28,18 @@ def module_of_package(name: str) -> Any:
 host = module_of_package("model_host")
 
 
+def load(model: Any, weights: str) -> None:
+    try:
+        model.load(weights)
+    except FileNotFoundError as error:
+        written = sorted(os.listdir(os.path.dirname(weights)))
+        if error.filename != weights or not written:
+            raise
+        raise host.Refusal(f"save(path) wrote {', '.join(written)}, but load(path) reads "
+                           f"{os.path.basename(weights)}: expected one name in both (NumPy adds a suffix, "
+                           "unless it gets an open file)") from None
+
+
 def train(path: str, weights: str, runs: List[str]) -> str:
     module = host.import_seeded(path)
     model = host.make_model(module)
@@ -42,7 +54,7 @@ def train(path: str, weights: str, runs: List[str]) -> str:
         model.fit(*data)
     model.save(weights)
     loaded = host.make_model(module)
-    loaded.load(weights)
+    load(loaded, weights)
     if runs and host.score(loaded, sample, numpy) == before != host.score(model, sample, numpy):
         raise host.Refusal("after save() and load(), it scores as before fit(): expected load(path) to "
                            "change the object on which it is called")

@@ -115,6 +115,9 @@ class PythonModel(Runs):
                 (good.replace("def fit", "def train").replace("def load", "def read"), "new.py",
                  r"add to the class Mine: fit\(windows, labels, weights\), load\(path\)"),
                 (good.replace('"w"', '"r"'), "new.py", r"line \d+: FileNotFoundError"),
+                (good.replace("file.write(self.state)", "np.save(path, 1)")
+                 .replace('path, "w"', 'path + ".txt", "w"'), "new.py",
+                 r"save\(path\) wrote weights.npy, weights.txt, but load\(path\) reads weights:"),
                 (good, "mine.py", "mine.py exists, and is not from adapt")]:
             with self.subTest(words):
                 Path("mine.py").write_text(text)
