@@ -44,7 +44,7 @@ def reference_among(built_in: Sequence[str], own: Sequence[str], given: argparse
             stop("--without: no detector is left, so add one with --detector")
         return "neural" if "neural" in built_in else [*own, *built_in][0]
     if len(detectors_in([wanted])) > 1:
-        stop(f"--reference: expected one detector, not {wanted}")
+        stop(f"--reference: expected one detector, not {wanted}; slashes separate the values of a list")
     if wanted in (*built_in, *own):
         return str(wanted)
     named = [text for text in own if label_of(text) == wanted]

@@ -47,7 +47,9 @@ def list_of(text: str, given: argparse.Namespace) -> SettingList:
     """Also of a single setting, which gets no gossip."""
     replayer, complaint = detectors.replayer_of(text, given)
     if not replayer:
-        stop(f"--recording: cannot replay {text}: {complaint}")
+        lacks_program = complaint.startswith("unknown detector") and not given.program
+        stop(f"--recording: cannot replay {text}: {complaint}"
+             + "; a detector of your own needs --program" * lacks_program)
     return SettingList(text, replayer, bool(lists_in(text)) and "gossip" not in keys_of(text))
 
 

@@ -130,6 +130,8 @@ class Command(InFolder):
                              ("--without=neural --reference=neural", "leaves neural out"),
                              ("--detector=adr:late=2,adr:late=3 --reference=adr", "adr:late=2 or adr:late=3"),
                              ("--reference=adr,swim", "one detector"),
+                             ("--reference=adr:late=2,3", "slashes separate"),
+                             ("--recording=pings.csv --reference=mine", "needs --program"),
                              ("--reference=nothing", "nothing"),
                              ("--detector=adr:late=2/soon", "late=soon"),
                              (f"--detector=adr:late={many},window={many}", "1600 settings"),
