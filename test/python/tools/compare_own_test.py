@@ -110,6 +110,8 @@ class Command(InFolder):
         printed = self.compare("--recording=pings.csv", "--without=neural", f"--detector={mine}",
                                "--format=svg")
         self.assertIn(f"{mine} loses on pings.csv", printed)
+        self.assertIn("pings.csv is too short for a claim: its second half has 0.28 pair-hours", printed)
+        self.assertIn("the target is clearly missed by the best timeout", printed)
         rates, times = self.figure("false_positives").loc[mine], self.figure("detection_s").loc[mine]
         self.assertEqual(rates.setting, "chen-nfd-e:alpha=1.5")
         self.assertAlmostEqual(rates.value, 36, delta=0.5)  # ten in 1000 s

@@ -192,7 +192,7 @@ def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     is_quick = len(result.comparison.seeds) < notes.ENOUGH_RUNS
     remarks = [f"This is a quick look: a claim needs --runs={notes.ENOUGH_RUNS}."] if is_quick else []
     if result.comparison.is_recorded:
-        remarks = [notes.size_of(result)]
+        remarks = [notes.size_of(result), *notes.of_recordings(result)]
     elif result.tunings:
         remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
                        + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
+from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
 from neural_consensus.compare.comparison import TARGET_OPTION, WITH_FEATURES
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
 from neural_consensus.compare.report.verdicts import UNDECIDED, runs_to_decide, verdict_on_shares
@@ -33,6 +33,22 @@ def size_of(result: Result) -> str:
                 f"assumed crashes. Intervals of 95 % are from {runs} stretches.")
     size = f"{runs} runs of each kind; intervals are of 95 %." if runs > 1 else "One run of each kind."
     return size if runs >= ENOUGH_RUNS else f"A quick look: a claim needs --runs={ENOUGH_RUNS}. {size}"
+
+
+def of_recordings(result: Result) -> Iterator[str]:
+    """Where the times are not those at the false-positive target, although the answer compares them."""
+    if not result.comparison.is_recorded:
+        return
+    for case, name in short_names(list(result.tunings)).items():
+        limit = result.tunings[case].limit
+        rates = {baseline: rate for baseline in (BEST_TIMEOUT, BEST_PHI)
+                 if (rate := result.figures.get(case, baseline, "false_positives"))}
+        hours = max((rate.out_of for rate in rates.values()), default=0)
+        if 0 < limit * hours < 1:
+            yield (f"{name} is too short for a claim: its second half has {hours:.2g} pair-hours, in which "
+                   "the target allows less than one false positive.")
+        if over := [f"the {baseline}" for baseline, rate in rates.items() if rate.low > limit]:
+            yield f"In the second half of {name}, the target is clearly missed by {listed(over)}."
 
 
 def side_of(result: Result, case: str, name: str) -> str:
@@ -134,7 +150,7 @@ def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     if len(result.comparison.cases) > 1:
         faults = "" if result.comparison.is_recorded else "Each case has its own faults. "
         notes[1] = f"{faults}compare.md has the intervals, where (<x) is an upper end."
-    notes += [*of_baselines(result), *of_lists(result), *of_traffic(result)]
+    notes += [*of_recordings(result), *of_baselines(result), *of_lists(result), *of_traffic(result)]
     if result.comparison.asks("warnings"):
         notes.append(of_rule(result))
     if any(row.estimate.bound for row in result.figures.rows) and not result.comparison.is_recorded:
