@@ -19,10 +19,7 @@ namespace ns3::leadership
 class BottleneckWatch
 {
   public:
-    /**
-     * To be called once a period.
-     * @param peers that vote and answer; each has to stay in place
-     */
+    /** To be called once a period, with the peers that vote and answer. They stay in place. */
     void Review(Nanos now, const ServerRecord& own, const std::vector<const ServerRecord*>& peers);
 
     /** @return whether a bottleneck delays this server now, or has just done so */

@@ -88,7 +88,7 @@ struct LongWaits
     TimeSet overdue;
     std::map<int64_t, Nanos> longest; //!< by the second of their end
 
-    /** @param span in which the queue was overdue, up to the end of this wait */
+    /** The queue was overdue in `span`, which ends with this wait. */
     void Add(neural::TimeSpan span, Nanos wait)
     {
         overdue.Add(span);

@@ -16,7 +16,7 @@ namespace ns3::neural
 class BottleneckIncidents
 {
   public:
-    /** @param slowServers that are slow on all of their links now, and so belong to no group */
+    /** `slowServers` are slow on all of their links now, and so belong to no group. */
     void Step(const ClusterView& view, IncidentBook& book, const std::set<uint32_t>& slowServers);
 
     /** @return when a link was last part of a reported bottleneck, even of one too brief to tell */
