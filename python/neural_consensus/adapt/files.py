@@ -12,7 +12,9 @@ from pathlib import Path
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.card import card_of
 from neural_consensus.adapt.python_file import PythonModel, is_python, weights_of
+from neural_consensus.adapt.report import is_replayed
 from neural_consensus.adapt.workshop import Workshop
+from neural_consensus.compare.report.words import listed, short_names
 from neural_consensus.importers.output import output, set_aside
 
 COMMAND = "neural-consensus adapt"
@@ -40,7 +42,10 @@ def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], pictu
         return f"Card: {card}"
     from neural_consensus.adapt import picture  # matplotlib takes half a second to load
 
-    picture.draw(tried, workshop.target, drawing, picture_format)
+    networks = listed(list(short_names([case.name for case in workshop.comparison.cases]).values()))
+    is_recorded = any(is_replayed(outcome.trials[-1].scores) for outcome in tried)
+    subject = workshop.original.name + ("" if is_recorded else f" on {networks}")
+    picture.draw(tried, workshop.target, subject, drawing, picture_format)
     return f"Card: {card}, picture: {shown}"
 
 

@@ -46,7 +46,8 @@ def draw_bars(axes: Any, row: Row, scores: pd.DataFrame, names: dict[str, str]) 
         label = f"{names[model]}\n{row.cell(value)}"
         axes.bar(label, row.scale * np.nan_to_num(value), 0.7, color=colour)
         if np.isfinite([low, high]).all():
-            axes.vlines(label, row.scale * low, row.scale * high, color=COLOURS[0], linewidth=1)
+            axes.plot([label, label], [row.scale * low, row.scale * high], color=COLOURS[0], linewidth=1,
+                      marker="_", clip_on=False)
     axes.set(ylabel=textwrap.fill(row.title, 36, break_on_hyphens=False), ylim=(0, None))
 
 
@@ -76,8 +77,8 @@ def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
         draw_probe(panels[-1], probe, names)
 
 
-def draw(outcomes: Sequence[Outcome], target: float, path: Path, also: str = "png") -> None:
-    """Each outcome has trials."""
+def draw(outcomes: Sequence[Outcome], target: float, subject: str, path: Path, also: str = "png") -> None:
+    """Each outcome has trials. The subject names the model and the networks."""
     widths = [4.8 if probes_of(outcome).empty else 7.2 for outcome in outcomes]
     figure = plt.figure(figsize=(sum(widths), 3.4), constrained_layout=True)
     parts = figure.subfigures(1, len(outcomes), squeeze=False, wspace=0.1, width_ratios=widths)[0]
@@ -85,6 +86,6 @@ def draw(outcomes: Sequence[Outcome], target: float, path: Path, also: str = "pn
         draw_part(own, outcome, target)
     has_bars = not all(is_replayed(outcome.trials[-1].scores) for outcome in outcomes)
     has_probe = not all(probes_of(outcome).empty for outcome in outcomes)
-    note = ("Held-out runs, with intervals of 95 %. " * has_bars
+    note = (f"{subject}. " + "Held-out runs, with intervals of 95 %. " * has_bars
             + "Each kind of fault has its number in brackets." * has_probe)
     save(figure, path, note, also)
