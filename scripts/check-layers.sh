@@ -47,9 +47,14 @@ declare -A may=(
   [real]="ns3 codec neural host net topology"
   [slow-disk]=""
   [report]="codec neural files options features"
-  [scenario]="ns3 judge codec classical forecast neural raft tendermint host net stalls server observer
-              leadership faults topology helper files options real report truth features diagnosis"
-  [main]="ns3 options real replay report scenario"
+  [setup]="ns3 codec classical neural raft tendermint host net stalls server observer leadership faults
+           topology helper files options real truth features diagnosis printing"
+  [figures]="ns3 judge classical forecast neural host net server observer faults topology files options truth
+             diagnosis setup printing"
+  [printing]="ns3 codec judge classical forecast neural host faults files options truth diagnosis setup figures"
+  [scenario]="ns3 codec host net server observer faults topology helper files options report truth
+              setup figures printing"
+  [main]="ns3 options real replay report scenario setup"
 )
 
 declare -A owner exported path_of

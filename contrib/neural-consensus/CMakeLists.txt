@@ -14,11 +14,11 @@ nc_glob(nc_sources model/*/*.cc model/*/*/*.cc helper/*.cc topology/*.cc)
 list(FILTER nc_sources EXCLUDE REGEX "/neural-(torch|hdf5)-")
 nc_glob(nc_torch_sources model/detector/*/neural-torch-*.cc)
 nc_glob(nc_hdf5_sources model/detector/learning/neural-hdf5-*.cc)
-nc_glob(nc_study_sources programs/*/*.cc)
+nc_glob(nc_study_sources programs/*/*.cc programs/scenario/*/*.cc)
 string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux nc_is_linux)
 option(NC_REAL_SERVERS "Build what runs real servers, in namespaces of Linux" ${nc_is_linux})
 if(NOT NC_REAL_SERVERS)
-  list(FILTER nc_study_sources EXCLUDE REGEX "^programs/(real/|scenario/real-cluster)")
+  list(FILTER nc_study_sources EXCLUDE REGEX "^programs/(real/|scenario/setup/real-cluster)")
 endif()
 
 # Through the link, to the checkout that the folder stands in.

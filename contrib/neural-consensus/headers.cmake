@@ -138,5 +138,5 @@ set(nc_headers
   model/consensus/store/store-command.h
   programs/main/consensus-programs.h
   programs/scenario/consensus-results-helper.h
-  programs/scenario/simulate-warm-up.h
+  programs/scenario/setup/simulate-warm-up.h
 )

@@ -24,7 +24,7 @@ set(nc_old_headers
   consensus-heartbeat-reader.h programs/replay/heartbeat-reader.h
   consensus-heartbeat-survey.h programs/replay/heartbeat-survey.h
   consensus-history-reader.h programs/files/history-reader.h
-  consensus-node-spread.h programs/scenario/node-spread.h
+  consensus-node-spread.h programs/scenario/setup/node-spread.h
   consensus-ns3-options.h programs/options/ns3-options.h
   consensus-option-values.h programs/options/option-values.h
   consensus-program.h programs/options/program.h
@@ -35,14 +35,14 @@ set(nc_old_headers
   consensus-replay-report.h programs/replay/replay-report.h
   consensus-replay.h programs/replay/recording-replay.h
   consensus-row-writer.h programs/files/row-writer.h
-  consensus-run-progress.h programs/scenario/run-progress.h
-  consensus-run-qos.h programs/scenario/run-qos.h
+  consensus-run-progress.h programs/scenario/setup/run-progress.h
+  consensus-run-qos.h programs/scenario/figures/run-qos.h
   consensus-run-recorder.h programs/scenario/older-run-records.h
   consensus-run-summary.h programs/scenario/older-run-records.h
-  consensus-scenario-observation.h programs/scenario/scenario-observation.h
-  consensus-scenario-option-table.h programs/scenario/scenario-option-table.h
-  consensus-scenario-options.h programs/scenario/scenario-options.h
-  consensus-scenario-streams.h programs/scenario/scenario-streams.h
+  consensus-scenario-observation.h programs/scenario/setup/scenario-observation.h
+  consensus-scenario-option-table.h programs/scenario/setup/scenario-option-table.h
+  consensus-scenario-options.h programs/scenario/setup/scenario-options.h
+  consensus-scenario-streams.h programs/scenario/setup/scenario-streams.h
   consensus-scenario.h programs/scenario/scenario.h
   consensus-topology-access.h topology/core-network.h
   consensus-topology-file.h topology/topology-file.h
@@ -99,12 +99,12 @@ set(nc_old_headers
   raft-command.h model/consensus/store/store-command.h
   raft-datagram-transport.h model/environment/net/datagram-transport.h
   raft-entry-ledger.h model/consensus/raft/entry-ledger.h
-  raft-invariant-watch.h programs/scenario/raft-invariant-watch.h
+  raft-invariant-watch.h programs/scenario/setup/raft-invariant-watch.h
   raft-invariants.h model/consensus/raft/invariant-checker.h
   raft-key-value-store.h model/consensus/store/key-value-store.h
   raft-linearizability.h model/consensus/store/linearizability.h
   raft-message-check.h model/consensus/raft/message-check.h
-  raft-operator.h programs/scenario/raft-operator.h
+  raft-operator.h programs/scenario/setup/raft-operator.h
   raft-stream-transport.h model/environment/net/stream-transport.h
   raft-transport.h model/environment/net/message-transport.h
   raft-wal.h model/consensus/raft/wal.h

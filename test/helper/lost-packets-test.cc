@@ -2,7 +2,7 @@
 // flowmon.xml and the text traces count the packets that did not arrive, whatever has dropped them.
 #include "adopted-fixture.h"
 #include "programs/files/network-captures.h"
-#include "programs/scenario/error-models.h"
+#include "programs/scenario/setup/error-models.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/config.h"

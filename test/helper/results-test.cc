@@ -2,7 +2,7 @@
 // The files of a run for a program of one's own: by the helper, or by a registered topology.
 #include "adopted-fixture.h"
 #include "programs/files/run-files.h"
-#include "programs/scenario/scenario-streams.h"
+#include "programs/scenario/setup/scenario-streams.h"
 #include "support/temporary-folder.h"
 
 #include "ns3/global-value.h"

@@ -1,5 +1,5 @@
 // Which detectors run, how files call them, and which of them drives elections.
-#include "programs/scenario/scenario-options.h"
+#include "programs/scenario/setup/scenario-options.h"
 
 #include <gtest/gtest.h>
 #include <stdexcept>

@@ -1,4 +1,4 @@
-#include "programs/scenario/live-oracle.h"
+#include "programs/scenario/setup/live-oracle.h"
 #include "support/star-fixture.h"
 
 #include "ns3/fault-injector-helper.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // What keeps the cost of a long run in proportion, each beside the plain way to do the same.
 #include "programs/files/latency-record.h"
-#include "programs/scenario/soon-first-scheduler.h"
+#include "programs/scenario/setup/soon-first-scheduler.h"
 #include "programs/truth/recent-faults.h"
 #include "programs/truth/span-index.h"
 

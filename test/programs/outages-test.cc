@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Failover, uptime and what clients lose, in runs of 100 s whose truth can be worked out on paper.
 #include "model/codec/draws.h"
-#include "programs/scenario/client-figures.h"
-#include "programs/scenario/cluster-outages.h"
+#include "programs/scenario/figures/client-figures.h"
+#include "programs/scenario/figures/cluster-outages.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "programs/scenario/raft-operator.h"
+#include "programs/scenario/setup/raft-operator.h"
 #include "support/star-fixture.h"
 
 #include "ns3/consensus-topology.h"

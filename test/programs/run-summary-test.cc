@@ -1,5 +1,5 @@
 // How a run is judged, from records written by hand: times are seconds, (observer, target) pairs.
-#include "programs/scenario/run-summary.h"
+#include "programs/scenario/figures/run-summary.h"
 
 #include <functional>
 #include <gtest/gtest.h>

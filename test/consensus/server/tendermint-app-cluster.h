@@ -1,7 +1,7 @@
 #ifndef TENDERMINT_APP_CLUSTER_H
 #define TENDERMINT_APP_CLUSTER_H
 
-#include "programs/scenario/tendermint-invariant-watch.h"
+#include "programs/scenario/setup/tendermint-invariant-watch.h"
 #include "support/simulation-test.h"
 
 #include "ns3/application-container.h"

@@ -5,7 +5,7 @@
 #include "model/detector/diagnosis/removals.h"
 #include "model/environment/host/nanos.h"
 #include "programs/judge/incident-claims.h"
-#include "programs/scenario/raft-operator.h"
+#include "programs/scenario/setup/raft-operator.h"
 
 #include "ns3/cluster-diagnosis-helper.h"
 #include "ns3/consensus-topology.h"

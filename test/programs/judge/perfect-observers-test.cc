@@ -4,7 +4,7 @@
 #include "faulty-run.h"
 #include "model/detector/diagnosis/incident-merge.h"
 #include "model/detector/observer/signs-of-life.h"
-#include "programs/scenario/incident-table.h"
+#include "programs/scenario/figures/incident-table.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -4,8 +4,8 @@
 #include "programs/options/program.h"
 #include "programs/real/private-namespaces.h"
 #include "programs/replay/replay-report.h"
-#include "programs/scenario/scenario-record.h"
 #include "programs/scenario/scenario.h"
+#include "programs/scenario/setup/scenario-record.h"
 
 #include <filesystem>
 #include <iostream>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "consensus-results-helper.h"
 
-#include "cluster-observation.h"
-#include "file-options.h"
 #include "model/codec/text-values.h"
 #include "model/environment/host/warm-up-end.h"
 #include "programs/files/run-files.h"
 #include "programs/options/program.h"
+#include "programs/scenario/setup/cluster-observation.h"
+#include "programs/scenario/setup/file-options.h"
 #include "run-results.h"
 
 #include "ns3/boolean.h"

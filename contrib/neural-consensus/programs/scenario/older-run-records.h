@@ -3,8 +3,8 @@
 
 #include "model/environment/net/host-id.h"
 #include "programs/files/run-recorder.h"
-#include "run-qos.h"
-#include "run-summary.h"
+#include "programs/scenario/figures/run-qos.h"
+#include "programs/scenario/figures/run-summary.h"
 
 #include "ns3/failure-detector-bank.h"
 #include "ns3/swim-application.h"

@@ -3,9 +3,9 @@
 #define RUN_RESULTS_H
 
 #include "programs/files/run-folder.h"
+#include "programs/scenario/setup/scenario-cluster.h"
+#include "programs/scenario/setup/scenario-options.h"
 #include "programs/truth/fault-history.h"
-#include "scenario-cluster.h"
-#include "scenario-options.h"
 
 #include "ns3/consensus-topology.h"
 

@@ -1,7 +1,7 @@
 #ifndef SCENARIO_H
 #define SCENARIO_H
 
-#include "scenario-options.h"
+#include "programs/scenario/setup/scenario-options.h"
 
 namespace ns3
 {

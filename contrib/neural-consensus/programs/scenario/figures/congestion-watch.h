@@ -2,8 +2,8 @@
 #ifndef CONGESTION_WATCH_H
 #define CONGESTION_WATCH_H
 
-#include "cluster-observation.h"
 #include "programs/judge/congestion.h"
+#include "programs/scenario/setup/cluster-observation.h"
 #include "programs/truth/running-leader.h"
 
 #include "ns3/consensus-topology.h"

@@ -3,10 +3,10 @@
 #include "model/detector/forecast/false-positive-cost.h"
 #include "model/environment/host/nanos.h"
 #include "model/faults/fault-kind.h"
-#include "plain-words.h"
+#include "programs/scenario/printing/plain-words.h"
+#include "programs/scenario/printing/real-time-summary.h"
+#include "programs/scenario/printing/run-notes.h"
 #include "programs/truth/fault-history.h"
-#include "real-time-summary.h"
-#include "run-notes.h"
 
 #include <algorithm>
 #include <functional>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-record.h"
 
-#include "adapt-advice.h"
 #include "programs/options/config-file.h"
+#include "programs/scenario/printing/adapt-advice.h"
 
 #include <boost/program_options/parsers.hpp>
 #include <map>

@@ -4,7 +4,7 @@
 #include "model/detector/neural/detector-choice.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/run-files.h"
-#include "scenario-record.h"
+#include "programs/scenario/setup/scenario-record.h"
 
 #include <algorithm>
 #include <filesystem>

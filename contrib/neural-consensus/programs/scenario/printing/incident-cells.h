@@ -2,7 +2,7 @@
 #ifndef INCIDENT_CELLS_H
 #define INCIDENT_CELLS_H
 
-#include "incident-table.h"
+#include "programs/scenario/figures/incident-table.h"
 
 namespace ns3
 {

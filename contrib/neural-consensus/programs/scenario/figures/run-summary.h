@@ -5,9 +5,9 @@
 #include "client-figures.h"
 #include "cluster-outages.h"
 #include "incident-table.h"
-#include "raft-operator.h"
+#include "programs/scenario/setup/raft-operator.h"
+#include "programs/scenario/setup/scenario-options.h"
 #include "run-qos.h"
-#include "scenario-options.h"
 
 #include <cstdint>
 #include <map>

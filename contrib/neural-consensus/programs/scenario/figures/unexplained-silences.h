@@ -2,7 +2,7 @@
 #ifndef UNEXPLAINED_SILENCES_H
 #define UNEXPLAINED_SILENCES_H
 
-#include "cluster-observation.h"
+#include "programs/scenario/setup/cluster-observation.h"
 #include "run-qos.h"
 #include "run-setting.h"
 

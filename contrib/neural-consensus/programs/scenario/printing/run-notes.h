@@ -2,8 +2,8 @@
 #ifndef RUN_NOTES_H
 #define RUN_NOTES_H
 
-#include "client-figures.h"
-#include "cluster-outages.h"
+#include "programs/scenario/figures/client-figures.h"
+#include "programs/scenario/figures/cluster-outages.h"
 
 #include <string>
 #include <vector>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 // A run's summary for programs: summary.json.
 
-#include "cluster-figures.h"
 #include "model/detector/forecast/control-forecasts.h"
 #include "model/detector/neural/shipped-file.h"
 #include "model/environment/host/nanos.h"
 #include "programs/files/provenance.h"
+#include "programs/scenario/figures/cluster-figures.h"
+#include "programs/scenario/figures/run-summary.h"
+#include "programs/scenario/figures/write-pauses.h"
 #include "real-time-summary.h"
-#include "run-summary.h"
-#include "write-pauses.h"
 
 #include "ns3/rng-seed-manager.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "run-setting.h"
 
-#include "error-models.h"
 #include "model/environment/host/nanos.h"
-#include "scenario-cluster.h"
-#include "scenario-options.h"
-#include "scenario-stalls.h"
+#include "programs/scenario/setup/error-models.h"
+#include "programs/scenario/setup/scenario-cluster.h"
+#include "programs/scenario/setup/scenario-options.h"
+#include "programs/scenario/setup/scenario-stalls.h"
 
 #include "ns3/boolean.h"
 #include "ns3/raft-application.h"

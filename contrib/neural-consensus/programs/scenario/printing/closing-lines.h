@@ -2,7 +2,7 @@
 #ifndef CLOSING_LINES_H
 #define CLOSING_LINES_H
 
-#include "scenario-options.h"
+#include "programs/scenario/setup/scenario-options.h"
 
 #include <string>
 

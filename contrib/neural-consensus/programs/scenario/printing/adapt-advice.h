@@ -2,9 +2,9 @@
 #ifndef ADAPT_ADVICE_H
 #define ADAPT_ADVICE_H
 
-#include "incident-table.h"
 #include "programs/files/run-record.h"
-#include "scenario-options.h"
+#include "programs/scenario/figures/incident-table.h"
+#include "programs/scenario/setup/scenario-options.h"
 
 #include <map>
 #include <string>

@@ -2,7 +2,7 @@
 #ifndef FAULT_TABLE_H
 #define FAULT_TABLE_H
 
-#include "run-summary.h"
+#include "programs/scenario/figures/run-summary.h"
 #include "wrapped-text.h"
 
 namespace ns3

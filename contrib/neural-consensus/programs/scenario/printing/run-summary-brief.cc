@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 // The brief form of a run's summary: a row for each fault, and a few sentences.
 
-#include "cluster-figures.h"
 #include "fault-table.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
-#include "run-summary.h"
+#include "programs/scenario/figures/cluster-figures.h"
+#include "programs/scenario/figures/run-summary.h"
 
 #include <algorithm>
 #include <iomanip>

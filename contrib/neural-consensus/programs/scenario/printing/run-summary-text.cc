@@ -2,11 +2,11 @@
 // The verbose form of a run's summary. Scripts read these lines and tables, so they stay as they
 // are.
 
-#include "cluster-figures.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "print-table.h"
-#include "run-summary.h"
+#include "programs/scenario/figures/cluster-figures.h"
+#include "programs/scenario/figures/run-summary.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,8 +3,8 @@
 #define CLUSTER_OUTAGES_H
 
 #include "programs/files/run-record.h"
+#include "programs/scenario/setup/raft-operator.h"
 #include "programs/truth/failover.h"
-#include "raft-operator.h"
 #include "run-qos.h"
 #include "run-setting.h"
 

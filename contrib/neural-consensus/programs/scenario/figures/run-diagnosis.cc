@@ -4,8 +4,8 @@
 #include "model/detector/diagnosis/incident-merge.h"
 #include "model/detector/observer/signs-of-life.h"
 #include "model/environment/host/nanos.h"
+#include "programs/scenario/setup/scenario-options.h"
 #include "programs/truth/fault-oracle.h"
-#include "scenario-options.h"
 
 #include "ns3/simulator.h"
 

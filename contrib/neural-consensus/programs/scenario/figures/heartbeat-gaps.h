@@ -2,8 +2,8 @@
 #ifndef HEARTBEAT_GAPS_H
 #define HEARTBEAT_GAPS_H
 
-#include "cluster-observation.h"
 #include "programs/judge/natural-silences.h"
+#include "programs/scenario/setup/cluster-observation.h"
 
 namespace ns3
 {

@@ -2,10 +2,10 @@
 #ifndef RUN_DIAGNOSIS_H
 #define RUN_DIAGNOSIS_H
 
-#include "cluster-observation.h"
 #include "incident-table.h"
 #include "model/detector/diagnosis/contacts.h"
 #include "model/detector/diagnosis/removals.h"
+#include "programs/scenario/setup/cluster-observation.h"
 
 #include "ns3/cluster-diagnosis.h"
 #include "ns3/consensus-server.h"

@@ -3,9 +3,9 @@
 
 #include "incident-spells.h"
 #include "model/environment/host/nanos.h"
-#include "print-table.h"
 #include "programs/files/row-writer.h"
 #include "programs/judge/incident-claims.h"
+#include "programs/scenario/printing/print-table.h"
 
 #include <algorithm>
 
