@@ -48,9 +48,9 @@ declare -A may=(
   [slow-disk]=""
   [report]="codec neural files options features"
   [setup]="ns3 codec classical neural raft tendermint host net stalls server observer leadership faults
-           topology helper files options real truth features diagnosis printing"
+           topology helper files options real truth features diagnosis"
   [figures]="ns3 judge classical forecast neural host net server observer faults topology files options truth
-             diagnosis setup printing"
+             diagnosis setup"
   [printing]="ns3 codec judge classical forecast neural host faults files options truth diagnosis setup figures"
   [scenario]="ns3 codec host net server observer faults topology helper files options report truth
               setup figures printing"

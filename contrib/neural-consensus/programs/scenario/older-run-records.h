@@ -4,7 +4,7 @@
 #include "model/environment/net/host-id.h"
 #include "programs/files/run-recorder.h"
 #include "programs/scenario/figures/run-qos.h"
-#include "programs/scenario/figures/run-summary.h"
+#include "programs/scenario/printing/summary-forms.h"
 
 #include "ns3/failure-detector-bank.h"
 #include "ns3/swim-application.h"
@@ -82,7 +82,7 @@ class ConsensusRunSummary : private RunQos, public RunSummary
 
     void Print(std::ostream& out) const
     {
-        RunSummary::Print(out, "raft", {});
+        PrintVerbose(out, *this);
     }
 
   private:

@@ -22,7 +22,9 @@
 #include "programs/scenario/printing/adapt-advice.h"
 #include "programs/scenario/printing/closing-lines.h"
 #include "programs/scenario/printing/congestion-text.h"
+#include "programs/scenario/printing/incident-text.h"
 #include "programs/scenario/printing/run-notes.h"
+#include "programs/scenario/printing/summary-forms.h"
 #include "programs/scenario/setup/cluster-observation.h"
 #include "programs/scenario/setup/run-progress.h"
 
@@ -320,14 +322,7 @@ RunResults::Recording::Finish()
         WriteFiles(labels, silences, qos, summary);
     }
     std::ostringstream table;
-    if (PrintsBrief(m_options))
-    {
-        summary.PrintBrief(table, m_options.protocol, m_cluster->GetOperations());
-    }
-    else
-    {
-        summary.Print(table, m_options.protocol, m_cluster->GetOperations());
-    }
+    (PrintsBrief(m_options) ? PrintBrief : PrintVerbose)(table, summary);
     return {table.str(), AdviceToAdapt(m_options, summary.GetIncidents(), m_observation.Models())};
 }
 
@@ -380,7 +375,7 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
     }
     const std::vector<std::string> files = m_folder->List();
     AtomicFile file(m_options.out + "/summary.json");
-    summary.WriteJson(file.Stream(), m_options, m_topology, m_cluster->GetOperations(), files);
+    WriteSummaryJson(file.Stream(), summary, m_options, m_topology, files);
     file.Commit();
 }
 

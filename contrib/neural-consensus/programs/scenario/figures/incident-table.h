@@ -6,8 +6,6 @@
 
 #include "ns3/cluster-diagnosis.h"
 
-#include <ostream>
-
 namespace ns3
 {
 
@@ -49,18 +47,6 @@ IncidentTable TableOf(const std::string& detector,
                       std::vector<IncidentEvent> events,
                       const judge::ClusterTruth& truth,
                       faults::Nanos end);
-
-/** Prints the first rows, and counts the outcomes if there are more. */
-void PrintIncidents(std::ostream& out, const IncidentTable& table);
-
-/** Writes incidents.csv. */
-void WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables);
-
-/** Writes incident-spells.csv. */
-void WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables);
-
-/** Writes incident-log.csv. */
-void WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables);
 
 } // namespace ns3
 

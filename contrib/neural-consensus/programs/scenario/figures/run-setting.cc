@@ -57,6 +57,8 @@ SettingOf(const ScenarioOptions& options,
           const ScenarioCluster& cluster)
 {
     RunSetting setting;
+    setting.protocol = options.protocol;
+    setting.operations = cluster.GetOperations();
     setting.servers = topology.Servers().GetN();
     setting.errorModel = DescribeErrorModel(options.errorModel);
     setting.roundTrip = 2 * topology.PathLatency();

@@ -3,6 +3,7 @@
 #define RUN_SETTING_H
 
 #include "programs/judge/congestion.h"
+#include "programs/scenario/setup/raft-operator.h"
 #include "programs/truth/running-leader.h"
 
 #include "ns3/nstime.h"
@@ -42,6 +43,8 @@ struct RunSetting
     std::vector<judge::Congestion> congestion; //!< the longest first
     std::vector<std::string> notes;            //!< on what the record and the faults do not show
     std::string actsOn;                        //!< label of the detector that acts, or empty
+    std::string protocol{"raft"};
+    std::vector<RaftOperationOutcome> operations;     //!< of the operator
     std::map<std::string, std::string> detectorTexts; //!< by label, the name with its keys
 };
 

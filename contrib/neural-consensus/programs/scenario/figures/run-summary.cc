@@ -1,11 +1,7 @@
 #include "run-summary.h"
 
-#include "model/detector/forecast/false-positive-cost.h"
 #include "model/environment/host/nanos.h"
 #include "model/faults/fault-kind.h"
-#include "programs/scenario/printing/plain-words.h"
-#include "programs/scenario/printing/real-time-summary.h"
-#include "programs/scenario/printing/run-notes.h"
 #include "programs/truth/fault-history.h"
 
 #include <algorithm>
@@ -110,6 +106,36 @@ RunSummary::SetModels(std::map<std::string, ModelInUse> models)
     m_models = std::move(models);
 }
 
+const RunRecord&
+RunSummary::GetRecord() const
+{
+    return m_record;
+}
+
+const faults::FaultLog&
+RunSummary::GetLog() const
+{
+    return m_log;
+}
+
+const RunQos&
+RunSummary::GetQos() const
+{
+    return m_qos;
+}
+
+const std::vector<std::string>&
+RunSummary::GetClassifiers() const
+{
+    return m_classifiers;
+}
+
+const std::map<std::string, ModelInUse>&
+RunSummary::GetModels() const
+{
+    return m_models;
+}
+
 const RunSetting&
 RunSummary::GetSetting() const
 {
@@ -140,6 +166,15 @@ RunSummary::GetIncidents() const
     return m_incidents;
 }
 
+const IncidentTable*
+RunSummary::DiagnosisOf(const std::string& detector) const
+{
+    const auto table = std::find_if(m_incidents.begin(), m_incidents.end(), [&](const auto& each) {
+        return each.detector == detector;
+    });
+    return table == m_incidents.end() ? nullptr : &*table;
+}
+
 void
 RunSummary::SetSetting(RunSetting setting)
 {
@@ -156,61 +191,6 @@ ClientFigures
 RunSummary::GetClients() const
 {
     return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting);
-}
-
-std::vector<std::string>
-RunSummary::Notes(const ClientFigures& clients, const ClusterOutages* outages, Floors floors) const
-{
-    std::vector<std::string> notes =
-        NotesOn(m_record, m_log, m_qos.GetSpan(), m_setting, clients, outages);
-    notes.insert(notes.begin(), m_setting.notes.begin(), m_setting.notes.end());
-    if (floors == Floors::NOTED && outages != nullptr)
-    {
-        const auto ofFloors = NotesOnFloors(m_record, m_qos.GetSpan(), m_setting, *outages);
-        notes.insert(notes.end(), ofFloors.begin(), ofFloors.end());
-    }
-    const bool isEarly =
-        !m_faults.empty() && m_faults.front().fault.span.start < forecast::FalsePositiveCost::YOUTH;
-    const auto learns = [](const auto& each) {
-        return each.second.detector.decider == neural::Decider::FORECAST;
-    };
-    if (isEarly && !m_setting.warmUpHint.empty() &&
-        std::any_of(m_models.begin(), m_models.end(), learns))
-    {
-        notes.push_back("The neural detector was still learning the network at the first fault. "
-                        "For a cluster that has run for a while, use " +
-                        m_setting.warmUpHint);
-    }
-    return notes;
-}
-
-std::vector<std::string>
-RunSummary::Remarks(const std::vector<RaftOperationOutcome>& operations,
-                    const std::vector<std::string>& notes) const
-{
-    std::vector<std::string> remarks;
-    if (const std::size_t partitions = m_log.faults.size() - m_faults.size(); partitions > 0)
-    {
-        remarks.push_back("Network: " + Counted(partitions, "partition", "partitions") +
-                          " that no fault injected, in which servers had no path to each other");
-    }
-    if (!m_record.lateness.empty())
-    {
-        remarks.push_back(TellRealTime(m_record));
-    }
-    for (const auto& [operation, done, failure] : operations)
-    {
-        if (!done)
-        {
-            remarks.push_back("Not done: " + ToString(operation) + " (" +
-                              (failure.empty() ? "not before the end of the run" : failure) + ")");
-        }
-    }
-    for (const std::string& note : notes)
-    {
-        remarks.push_back("Note: " + note);
-    }
-    return remarks;
 }
 
 void

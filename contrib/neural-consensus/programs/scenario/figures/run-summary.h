@@ -6,13 +6,11 @@
 #include "cluster-outages.h"
 #include "incident-table.h"
 #include "programs/scenario/setup/raft-operator.h"
-#include "programs/scenario/setup/scenario-options.h"
 #include "run-qos.h"
 
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <ostream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -84,71 +82,24 @@ class RunSummary
     void SetSetting(RunSetting setting);
     void SetIncidents(std::vector<IncidentTable> tables);
 
+    const RunRecord& GetRecord() const;
+    const faults::FaultLog& GetLog() const;
+    const RunQos& GetQos() const;
+    const std::vector<std::string>& GetClassifiers() const;
+    const std::map<std::string, ModelInUse>& GetModels() const;
     const RunSetting& GetSetting() const;
     const std::vector<FaultOutcome>& GetFaults() const;
     const std::vector<IncidentTable>& GetIncidents() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
 
+    /** @return the incidents of a detector; null if it has no diagnosis */
+    const IncidentTable* DiagnosisOf(const std::string& detector) const;
+
     /** @param operations that changed who votes */
     ClusterOutages GetOutages(const std::vector<RaftOperationOutcome>& operations) const;
     ClientFigures GetClients() const;
 
-    /**
-     * Writes summary.json.
-     * @param out where to
-     * @param options of the run
-     * @param network that it ran on
-     * @param operations what became of what an operator did to the cluster
-     * @param files of the run, by their paths within its folder
-     */
-    void WriteJson(std::ostream& out,
-                   const ScenarioOptions& options,
-                   const ConsensusTopology& network,
-                   const std::vector<RaftOperationOutcome>& operations,
-                   const std::vector<std::string>& files) const;
-
-    /**
-     * Prints how cluster and clients fared, which operations were not done, and when each detector
-     * noticed each fault.
-     * @param out where to
-     * @param protocol of the servers
-     * @param operations as above
-     */
-    void Print(std::ostream& out,
-               const std::string& protocol,
-               const std::vector<RaftOperationOutcome>& operations) const;
-
-    /** Prints the same run for a person: a row for each fault, and a few sentences. */
-    void PrintBrief(std::ostream& out,
-                    const std::string& protocol,
-                    const std::vector<RaftOperationOutcome>& operations) const;
-
   private:
-    /** Whether notes explain the floors of figures that only the verbose form and files have. */
-    enum class Floors : uint8_t
-    {
-        NOTED,
-        LEFT_OUT
-    };
-
-    std::string MainDetector() const;
-    const IncidentTable* DiagnosisOf(const std::string& detector) const;
-    void PrintModels(std::ostream& out) const;
-    void PrintErrorsOf(std::ostream& out, const std::string& detector) const;
-    void PrintDetectorTable(std::ostream& out) const;
-
-    void PrintClients(std::ostream& out, const ClientFigures& figures) const;
-    void PrintFaults(std::ostream& out, const ClusterOutages* outages) const;
-    void PrintSuspicions(std::ostream& out) const;
-    void PrintMistakes(std::ostream& out) const;
-    void PrintTotals(std::ostream& out) const;
-
-    std::vector<std::string> Notes(const ClientFigures& clients,
-                                   const ClusterOutages* outages,
-                                   Floors floors = Floors::NOTED) const;
-    /** @return the lines on what else a reader has to know, which end with the notes */
-    std::vector<std::string> Remarks(const std::vector<RaftOperationOutcome>& operations,
-                                     const std::vector<std::string>& notes) const;
     void JudgeFault(std::size_t place);
     std::size_t CountMistakesOfImpaired(const std::string& detector) const;
     DetectorOutcome JudgeDetector(const std::string& detector) const;

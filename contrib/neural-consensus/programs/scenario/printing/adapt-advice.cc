@@ -3,12 +3,10 @@
 
 #include "model/detector/neural/detector-choice.h"
 #include "model/detector/neural/shipped-file.h"
-#include "programs/files/run-files.h"
 #include "programs/scenario/setup/scenario-record.h"
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
 
 namespace ns3
 {
@@ -72,28 +70,6 @@ UnusedModelFile()
 }
 
 } // namespace
-
-bool
-DescribesDeployment(const std::string& option)
-{
-    static const std::set<std::string> ofOneRun{"act-on",
-                                                "check-invariants",
-                                                "detector",
-                                                "duration",
-                                                "label-strategy",
-                                                "load-start",
-                                                "model",
-                                                "operation",
-                                                "random-faults",
-                                                "request-at-faults",
-                                                "stalls-stretch",
-                                                "stretch",
-                                                "voters",
-                                                "warm-up"};
-    const auto isItsFile = [&option](const RunFile& file) { return option == file.option; };
-    return ofOneRun.count(option) == 0 && option.rfind("fault", 0) != 0 &&
-           std::none_of(RunFiles().begin(), RunFiles().end(), isItsFile);
-}
 
 std::string
 AdviceToAdapt(const ScenarioOptions& options,

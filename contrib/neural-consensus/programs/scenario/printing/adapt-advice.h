@@ -13,9 +13,6 @@
 namespace ns3
 {
 
-/** @return whether `neural-consensus adapt` needs this option of a run to simulate its cluster */
-bool DescribesDeployment(const std::string& option);
-
 /**
  * `models` has the model of each neural detector, by the detector's label.
  * @return the lines with the `adapt` command for the first detector that had many false incidents,

@@ -6,7 +6,8 @@
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
 #include "programs/scenario/figures/cluster-figures.h"
-#include "programs/scenario/figures/run-summary.h"
+#include "run-remarks.h"
+#include "summary-forms.h"
 
 #include <algorithm>
 #include <iomanip>
@@ -166,107 +167,37 @@ PrintEarlyLeaves(std::ostream& out,
     }
 }
 
-} // namespace
-
-void
-RunSummary::PrintBrief(std::ostream& out,
-                       const std::string& protocol,
-                       const std::vector<RaftOperationOutcome>& operations) const
-{
-    const bool hasLeader = protocol != "tendermint";
-    const ClusterOutages measured = hasLeader ? GetOutages(operations) : ClusterOutages();
-    const ClusterOutages* outages = hasLeader ? &measured : nullptr;
-    const std::string detector = MainDetector();
-    PrintModels(out);
-    const TextTable faults =
-        TableOfFaults(m_faults,
-                      {detector, DiagnosisOf(detector), outages, ToNanos(m_qos.GetSpan().end)});
-    if (faults.size() == 1)
-    {
-        out << "No fault was injected.\n";
-    }
-    else
-    {
-        if (m_detectors.size() > 1)
-        {
-            PrintWrapped(out, "The faults, as " + detector + " saw them:");
-        }
-        PrintWrappedTable(out, faults);
-    }
-    out << '\n';
-    if (m_detectors.size() > 1)
-    {
-        PrintDetectorTable(out);
-        out << '\n';
-    }
-    else if (!detector.empty())
-    {
-        PrintErrorsOf(out, detector);
-    }
-
-    if (!m_incidents.empty())
-    {
-        PrintLateFaults(out, m_faults, ToNanos(m_qos.GetSpan().end));
-    }
-    PrintWrapped(out, TellCluster(protocol, m_record, m_qos.GetSpan(), outages));
-    if (outages != nullptr)
-    {
-        PrintEarlyLeaves(out, m_faults, *outages);
-    }
-    PrintOperations(out, operations);
-    const ClientFigures clients = GetClients();
-    if (clients.operations > 0)
-    {
-        PrintWrapped(out, TellClients(clients));
-    }
-    if (const Time length = m_qos.GetSpan().end - m_qos.GetSpan().begin;
-        !detector.empty() && length.IsStrictlyPositive())
-    {
-        PrintWrapped(out, TellTraffic(detector, protocol, m_record, m_setting.servers, length));
-    }
-    for (const std::string& remark : Remarks(operations, Notes(clients, outages, Floors::LEFT_OUT)))
-    {
-        PrintWrapped(out, remark);
-    }
-}
-
 /** Of several detectors, one that classifies goes first, and then the one that acts. */
 std::string
-RunSummary::MainDetector() const
+MainDetector(const RunSummary& summary)
 {
-    const std::vector<std::string>& labels =
-        m_classifiers.empty() ? m_qos.GetDetectors() : m_classifiers;
-    const auto acting = std::find(labels.begin(), labels.end(), m_setting.actsOn);
+    const std::vector<std::string>& labels = summary.GetClassifiers().empty()
+                                                 ? summary.GetQos().GetDetectors()
+                                                 : summary.GetClassifiers();
+    const auto acting = std::find(labels.begin(), labels.end(), summary.GetSetting().actsOn);
     return acting != labels.end() ? *acting : labels.empty() ? "" : labels.front();
 }
 
-const IncidentTable*
-RunSummary::DiagnosisOf(const std::string& detector) const
-{
-    const auto table = std::find_if(m_incidents.begin(), m_incidents.end(), [&](const auto& each) {
-        return each.detector == detector;
-    });
-    return table == m_incidents.end() ? nullptr : &*table;
-}
-
 void
-RunSummary::PrintModels(std::ostream& out) const
+PrintModels(std::ostream& out, const RunSummary& summary)
 {
-    for (const auto& [label, model] : m_models)
+    for (const auto& [label, model] : summary.GetModels())
     {
-        const bool classifies = std::count(m_classifiers.begin(), m_classifiers.end(), label) > 0;
+        const bool classifies =
+            std::count(summary.GetClassifiers().begin(), summary.GetClassifiers().end(), label) > 0;
         const bool hasLimit = model.detector.decider != neural::Decider::TIMEOUT;
-        PrintWrapped(out,
-                     label + ": " + WordsOfModel(model.detector, classifies) + "." +
-                         (hasLimit ? TellLimits(m_record.reasons.at(label).suspicions) : ""));
+        PrintWrapped(
+            out,
+            label + ": " + WordsOfModel(model.detector, classifies) + "." +
+                (hasLimit ? TellLimits(summary.GetRecord().reasons.at(label).suspicions) : ""));
     }
-    out << (m_models.empty() ? "" : "\n");
+    out << (summary.GetModels().empty() ? "" : "\n");
 }
 
 void
-RunSummary::PrintErrorsOf(std::ostream& out, const std::string& detector) const
+PrintErrorsOf(std::ostream& out, const RunSummary& summary, const std::string& detector)
 {
-    if (const IncidentTable* diagnosis = DiagnosisOf(detector))
+    if (const IncidentTable* diagnosis = summary.DiagnosisOf(detector))
     {
         const auto [faults, correct, falseIncidents, falseTime, congested] = CountsOf(*diagnosis);
         PrintWrapped(
@@ -280,7 +211,7 @@ RunSummary::PrintErrorsOf(std::ostream& out, const std::string& detector) const
                      : "") +
                 ".");
     }
-    const DetectorOutcome& outcome = m_detectors.at(detector);
+    const DetectorOutcome& outcome = summary.GetDetectors().at(detector);
     out << "False positives: "
         << Counted(outcome.mistakes - outcome.mistakesOfImpaired,
                    "suspicion of a healthy server",
@@ -293,35 +224,35 @@ RunSummary::PrintErrorsOf(std::ostream& out, const std::string& detector) const
 }
 
 void
-RunSummary::PrintDetectorTable(std::ostream& out) const
+PrintDetectorTable(std::ostream& out, const RunSummary& summary)
 {
     TextTable table{{"detector",
                      "outages detected",
                      "median time",
                      "suspicions of healthy servers",
                      "of slow or byzantine ones"}};
-    if (!m_incidents.empty())
+    if (!summary.GetIncidents().empty())
     {
         table.front().insert(table.front().end(), {"faults diagnosed", "false incidents"});
     }
     const auto hasCongested = [](const IncidentTable& each) {
         return CountsOf(each).congested > 0;
     };
-    if (std::any_of(m_incidents.begin(), m_incidents.end(), hasCongested))
+    if (std::any_of(summary.GetIncidents().begin(), summary.GetIncidents().end(), hasCongested))
     {
         table.front().emplace_back("congested");
     }
-    for (const std::string& label : m_qos.GetDetectors())
+    for (const std::string& label : summary.GetQos().GetDetectors())
     {
-        const DetectorOutcome& outcome = m_detectors.at(label);
+        const DetectorOutcome& outcome = summary.GetDetectors().at(label);
         std::vector<std::string>& row = table.emplace_back();
-        const auto text = m_setting.detectorTexts.find(label);
-        row = {text == m_setting.detectorTexts.end() ? label : text->second,
+        const auto text = summary.GetSetting().detectorTexts.find(label);
+        row = {text == summary.GetSetting().detectorTexts.end() ? label : text->second,
                OutOf(outcome.detected, outcome.outages),
                outcome.medianDetection ? RoundedSeconds(*outcome.medianDetection) : "-",
                std::to_string(outcome.mistakes - outcome.mistakesOfImpaired),
                std::to_string(outcome.mistakesOfImpaired)};
-        if (const IncidentTable* diagnosis = DiagnosisOf(label))
+        if (const IncidentTable* diagnosis = summary.DiagnosisOf(label))
         {
             const auto [faults, correct, falseIncidents, falseTime, congested] =
                 CountsOf(*diagnosis);
@@ -333,6 +264,79 @@ RunSummary::PrintDetectorTable(std::ostream& out) const
         row.resize(table.front().size(), "-");
     }
     PrintWrappedTable(out, table);
+}
+
+} // namespace
+
+void
+PrintBrief(std::ostream& out, const RunSummary& summary)
+{
+    const std::string& protocol = summary.GetSetting().protocol;
+    const std::vector<RaftOperationOutcome>& operations = summary.GetSetting().operations;
+    const bool hasLeader = protocol != "tendermint";
+    const ClusterOutages measured = hasLeader ? summary.GetOutages(operations) : ClusterOutages();
+    const ClusterOutages* outages = hasLeader ? &measured : nullptr;
+    const std::string detector = MainDetector(summary);
+    PrintModels(out, summary);
+    const TextTable faults = TableOfFaults(summary.GetFaults(),
+                                           {detector,
+                                            summary.DiagnosisOf(detector),
+                                            outages,
+                                            ToNanos(summary.GetQos().GetSpan().end)});
+    if (faults.size() == 1)
+    {
+        out << "No fault was injected.\n";
+    }
+    else
+    {
+        if (summary.GetDetectors().size() > 1)
+        {
+            PrintWrapped(out, "The faults, as " + detector + " saw them:");
+        }
+        PrintWrappedTable(out, faults);
+    }
+    out << '\n';
+    if (summary.GetDetectors().size() > 1)
+    {
+        PrintDetectorTable(out, summary);
+        out << '\n';
+    }
+    else if (!detector.empty())
+    {
+        PrintErrorsOf(out, summary, detector);
+    }
+
+    if (!summary.GetIncidents().empty())
+    {
+        PrintLateFaults(out, summary.GetFaults(), ToNanos(summary.GetQos().GetSpan().end));
+    }
+    PrintWrapped(out,
+                 TellCluster(protocol, summary.GetRecord(), summary.GetQos().GetSpan(), outages));
+    if (outages != nullptr)
+    {
+        PrintEarlyLeaves(out, summary.GetFaults(), *outages);
+    }
+    PrintOperations(out, operations);
+    const ClientFigures clients = summary.GetClients();
+    if (clients.operations > 0)
+    {
+        PrintWrapped(out, TellClients(clients));
+    }
+    if (const Time length = summary.GetQos().GetSpan().end - summary.GetQos().GetSpan().begin;
+        !detector.empty() && length.IsStrictlyPositive())
+    {
+        PrintWrapped(out,
+                     TellTraffic(detector,
+                                 protocol,
+                                 summary.GetRecord(),
+                                 summary.GetSetting().servers,
+                                 length));
+    }
+    for (const std::string& remark :
+         Remarks(summary, Notes(summary, clients, outages, Floors::LEFT_OUT)))
+    {
+        PrintWrapped(out, remark);
+    }
 }
 
 } // namespace ns3

@@ -6,9 +6,10 @@
 #include "model/environment/host/nanos.h"
 #include "programs/files/provenance.h"
 #include "programs/scenario/figures/cluster-figures.h"
-#include "programs/scenario/figures/run-summary.h"
 #include "programs/scenario/figures/write-pauses.h"
 #include "real-time-summary.h"
+#include "run-remarks.h"
+#include "summary-forms.h"
 
 #include "ns3/rng-seed-manager.h"
 
@@ -190,12 +191,13 @@ DescribeProofs(const std::vector<ProofRecord>& proofs)
 } // namespace
 
 void
-RunSummary::WriteJson(std::ostream& out,
-                      const ScenarioOptions& options,
-                      const ConsensusTopology& network,
-                      const std::vector<RaftOperationOutcome>& operations,
-                      const std::vector<std::string>& files) const
+WriteSummaryJson(std::ostream& out,
+                 const RunSummary& run,
+                 const ScenarioOptions& options,
+                 const ConsensusTopology& network,
+                 const std::vector<std::string>& files)
 {
+    const std::vector<RaftOperationOutcome>& operations = run.GetSetting().operations;
     Json summary;
     const std::string commit = BuiltCommit();
     summary["project"] = {{"name", "neural-consensus"},
@@ -238,14 +240,15 @@ RunSummary::WriteJson(std::ostream& out,
         addForecast(detector.choice.forecast.value_or(""));
         addModel(detector.choice.model);
     }
-    for (const auto& [label, model] : m_models) // the attribute Forecast may name a further file
+    for (const auto& [label, model] :
+         run.GetModels()) // the attribute Forecast may name a further file
     {
         addForecast(model.detector.forecast);
     }
     summary["network"] = DescribeNetwork(network);
     if (network.IsAdopted())
     {
-        summary["network"]["partitions"] = m_log.faults.size() - m_faults.size();
+        summary["network"]["partitions"] = run.GetLog().faults.size() - run.GetFaults().size();
     }
     for (const StallSource& source : options.stalls)
     {
@@ -259,24 +262,25 @@ RunSummary::WriteJson(std::ostream& out,
     {
         summary["system"] = options.protocol;
     }
-    const RunSpan& span = m_qos.GetSpan();
+    const RunSpan& span = run.GetQos().GetSpan();
     const bool hasLeader = options.protocol != "tendermint";
-    const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
+    const ClusterOutages outages = hasLeader ? run.GetOutages(operations) : ClusterOutages();
     summary[options.areReal ? "cluster" : options.protocol] =
-        hasLeader ? DescribeRaft(m_record, span, outages) : DescribeTendermint(m_record, span);
-    if (!m_setting.actsOn.empty())
+        hasLeader ? DescribeRaft(run.GetRecord(), span, outages)
+                  : DescribeTendermint(run.GetRecord(), span);
+    if (!run.GetSetting().actsOn.empty())
     {
-        summary["acts_on"] = m_setting.actsOn;
+        summary["acts_on"] = run.GetSetting().actsOn;
     }
-    const ClientFigures clients = GetClients();
-    summary["clients"] = DescribeClients(clients, span, m_setting.latencyLimit);
-    summary["notes"] = Notes(clients, hasLeader ? &outages : nullptr);
-    if (!m_record.lateness.empty())
+    const ClientFigures clients = run.GetClients();
+    summary["clients"] = DescribeClients(clients, span, run.GetSetting().latencyLimit);
+    summary["notes"] = Notes(run, clients, hasLeader ? &outages : nullptr);
+    if (!run.GetRecord().lateness.empty())
     {
-        summary["real_time"] = DescribeRealTime(m_record);
+        summary["real_time"] = DescribeRealTime(run.GetRecord());
     }
-    summary["malformed_packets"] = m_record.malformed;
-    summary["proofs"] = options.evidence ? DescribeProofs(m_record.proofs) : Json(nullptr);
+    summary["malformed_packets"] = run.GetRecord().malformed;
+    summary["proofs"] = options.evidence ? DescribeProofs(run.GetRecord().proofs) : Json(nullptr);
 
     Json& operationList = summary["operations"] = Json::array();
     for (const auto& [operation, done, failure] : operations)
@@ -286,14 +290,14 @@ RunSummary::WriteJson(std::ostream& out,
                                  {"failure", failure.empty() ? Json(nullptr) : Json(failure)}});
     }
     Json& faultList = summary["faults"] = Json::array();
-    const std::vector<Time> writes = WritesOf(m_record.operations);
-    for (std::size_t i = 0; i < m_faults.size(); ++i)
+    const std::vector<Time> writes = WritesOf(run.GetRecord().operations);
+    for (std::size_t i = 0; i < run.GetFaults().size(); ++i)
     {
-        const FaultOutcome& outcome = m_faults[i];
+        const FaultOutcome& outcome = run.GetFaults()[i];
         const Time start = ToTime(outcome.fault.span.start);
-        const Time next = i + 1 < m_faults.size()
-                              ? NanoSeconds(m_faults[i + 1].fault.span.start.count())
-                              : m_qos.GetSpan().end;
+        const Time next = i + 1 < run.GetFaults().size()
+                              ? NanoSeconds(run.GetFaults()[i + 1].fault.span.start.count())
+                              : run.GetQos().GetSpan().end;
         Json fault = {{"kind", faults::FaultKindName(outcome.fault.kind)},
                       {"target", outcome.fault.target},
                       {"start_s", SecondsOf(std::optional(outcome.fault.span.start))},
@@ -304,7 +308,7 @@ RunSummary::WriteJson(std::ostream& out,
                            : SecondsOf(std::optional(LongestPause(writes, start, next)))}};
         AddFailover(hasLeader ? outages.failovers[outcome.place] : std::nullopt, fault);
         Json& suspected = fault["suspected"] = Json::object();
-        for (const auto& detector : m_qos.GetDetectors())
+        for (const auto& detector : run.GetQos().GetDetectors())
         {
             suspected[detector] = Describe(outcome.suspected.at(detector));
         }
@@ -318,11 +322,11 @@ RunSummary::WriteJson(std::ostream& out,
             Json named = Describe(notice);
             named["class"] = outcome.expectedClass;
             named["reported"] = outcome.reported.at(detector);
-            if (detector == m_classifiers.front())
+            if (detector == run.GetClassifiers().front())
             {
                 fault["named"] = named;
             }
-            if (m_classifiers.size() > 1)
+            if (run.GetClassifiers().size() > 1)
             {
                 fault["named_by"][detector] = named;
             }
@@ -330,9 +334,9 @@ RunSummary::WriteJson(std::ostream& out,
         faultList.push_back(std::move(fault));
     }
     Json& detectorList = summary["detectors"] = Json::object();
-    for (const auto& name : m_qos.GetDetectors())
+    for (const auto& name : run.GetQos().GetDetectors())
     {
-        const DetectorOutcome& outcome = m_detectors.at(name);
+        const DetectorOutcome& outcome = run.GetDetectors().at(name);
         const bool exposed = outcome.pairHours > 0;
         detectorList[name] = {
             {"pair_hours", outcome.pairHours},
@@ -342,8 +346,8 @@ RunSummary::WriteJson(std::ostream& out,
                      : Json(nullptr)},
             {"p_a", exposed ? Json(1 - outcome.wrongHours / outcome.pairHours) : Json(nullptr)},
             {"bytes_per_s",
-             m_record.bytesPerServer.at(name) /
-                 (m_qos.GetSpan().end - m_qos.GetSpan().begin).GetSeconds()}};
+             run.GetRecord().bytesPerServer.at(name) /
+                 (run.GetQos().GetSpan().end - run.GetQos().GetSpan().begin).GetSeconds()}};
         Json& figures = detectorList[name];
         figures["outages"] = outcome.outages;
         figures["detected"] = outcome.detected;
@@ -353,7 +357,7 @@ RunSummary::WriteJson(std::ostream& out,
             figures["classifiable"] = outcome.classifiable;
             figures["classes_right"] = outcome.classesRight;
         }
-        if (const IncidentTable* diagnosis = DiagnosisOf(name))
+        if (const IncidentTable* diagnosis = run.DiagnosisOf(name))
         {
             const DiagnosisCounts counts = CountsOf(*diagnosis);
             figures["diagnosis"] = {{"faults", counts.faults},
@@ -362,12 +366,12 @@ RunSummary::WriteJson(std::ostream& out,
                                     {"false_s", SecondsOf(std::optional(counts.falseTime))},
                                     {"congested_incidents", counts.congested}};
         }
-        if (const auto model = m_models.find(name); model != m_models.end())
+        if (const auto model = run.GetModels().find(name); model != run.GetModels().end())
         {
             figures.update(DescribeResolved(model->second.detector));
             figures["decided_by"] = model->second.decider;
-            figures["deadlines_by"] = DescribeReasons(m_record.reasons.at(name).deadlines);
-            figures["suspicions_by"] = DescribeReasons(m_record.reasons.at(name).suspicions);
+            figures["deadlines_by"] = DescribeReasons(run.GetRecord().reasons.at(name).deadlines);
+            figures["suspicions_by"] = DescribeReasons(run.GetRecord().reasons.at(name).suspicions);
             if (model->second.anomalyThreshold > 0)
             {
                 figures["anomaly_threshold"] = model->second.anomalyThreshold;

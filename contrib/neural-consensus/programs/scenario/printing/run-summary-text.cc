@@ -2,11 +2,13 @@
 // The verbose form of a run's summary. Scripts read these lines and tables, so they stay as they
 // are.
 
+#include "incident-text.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "print-table.h"
 #include "programs/scenario/figures/cluster-figures.h"
-#include "programs/scenario/figures/run-summary.h"
+#include "run-remarks.h"
+#include "summary-forms.h"
 
 #include <algorithm>
 #include <cmath>
@@ -68,19 +70,167 @@ CellsOfFault(const faults::FaultRecord& fault)
             fault.target};
 }
 
+void
+PrintClients(std::ostream& out, const RunSummary& summary, const ClientFigures& figures)
+{
+    if (figures.operations == 0)
+    {
+        return;
+    }
+    const Time length = summary.GetQos().GetSpan().end - summary.GetQos().GetSpan().begin;
+    out << "Clients: " << figures.answered << " of "
+        << Counted(figures.operations, "operation", "operations") << " answered, "
+        << Rounded(static_cast<double>(figures.answered) / length.GetSeconds()) << "/s";
+    if (figures.answered > 0 && figures.latencies.Percentile(1))
+    {
+        const auto milliseconds = [&](double share) {
+            return Rounded(1000 *
+                           figures.latencies.Percentile(share).value_or(Time()).GetSeconds());
+        };
+        out << ", median " << milliseconds(0.5) << " ms, 99th percentile " << milliseconds(0.99)
+            << " ms, longest " << milliseconds(1) << " ms";
+    }
+    out << '\n';
+    if (figures.lostShare)
+    {
+        const bool givesUpEarlier = summary.GetSetting().clientTimeout.value_or(Time::Max()) <
+                                    summary.GetSetting().latencyLimit;
+        out << "Clients lose " << std::lround(3600 * *figures.lostShare)
+            << " s an hour in requests that wait over "
+            << 1000 * summary.GetSetting().latencyLimit.GetSeconds() << " ms (--latency-limit)"
+            << (givesUpEarlier ? ", or that time out sooner\n" : "\n");
+    }
+}
+
+void
+PrintFaults(std::ostream& out, const RunSummary& summary, const ClusterOutages* outages)
+{
+    if (summary.GetFaults().empty())
+    {
+        out << "No fault was injected.\n";
+        return;
+    }
+    std::vector<std::vector<std::string>> table{{"time, s", "fault", "server"}};
+    if (outages != nullptr)
+    {
+        table.front().insert(table.front().end(),
+                             {"election began after", "new leader committed after"});
+    }
+    for (const auto& outcome : summary.GetFaults())
+    {
+        std::vector<std::string>& row = table.emplace_back(CellsOfFault(outcome.fault));
+        const auto failover = outages != nullptr ? outages->failovers[outcome.place] : std::nullopt;
+        if (failover)
+        {
+            const bool hasBegun = failover->isDone || failover->election.count() > 0;
+            row.push_back((hasBegun ? "" : "over ") + Cell(ToTime(failover->detection)));
+            row.push_back((failover->isDone ? "" : "over ") + Cell(ToTime(failover->Length())));
+        }
+        row.resize(table.front().size(), "-");
+    }
+    PrintTable(out, table);
+}
+
+void
+PrintSuspicions(std::ostream& out, const RunSummary& summary)
+{
+    std::vector<std::vector<std::string>> table{{"time, s",
+                                                 "fault",
+                                                 "server",
+                                                 "detector",
+                                                 "observers",
+                                                 "first after",
+                                                 "median after",
+                                                 "trusted again after"}};
+    for (const auto& outcome : summary.GetFaults())
+    {
+        const auto isNoticed = [](const auto& each) { return each.second.noticed > 0; };
+        if (std::none_of(outcome.suspected.begin(), outcome.suspected.end(), isNoticed))
+        {
+            continue;
+        }
+        std::vector<std::string> row = CellsOfFault(outcome.fault);
+        for (const auto& detector : summary.GetQos().GetDetectors())
+        {
+            const FaultNotice& notice = outcome.suspected.at(detector);
+            row.insert(row.end(),
+                       {detector,
+                        OutOf(notice.noticed, notice.observers),
+                        Cell(notice.first),
+                        Cell(notice.median),
+                        outcome.trusted.empty() ? "-" : Cell(outcome.trusted.at(detector).median)});
+            table.push_back(std::exchange(row, std::vector<std::string>(3)));
+        }
+    }
+    if (table.size() > 1)
+    {
+        out << "\nFaults that raised a suspicion:\n\n";
+        PrintTable(out, table);
+    }
+    else if (!summary.GetFaults().empty())
+    {
+        out << "\nNo fault raised a suspicion.\n";
+    }
+}
+
+void
+PrintMistakes(std::ostream& out, const RunSummary& summary)
+{
+    for (const auto& name : summary.GetQos().GetDetectors())
+    {
+        const DetectorOutcome& outcome = summary.GetDetectors().at(name);
+        out << (name == summary.GetQos().GetDetectors().front() ? "\nFalse positives: " : ", ")
+            << name << " " << outcome.mistakes << " in " << Rounded(outcome.pairHours)
+            << " pair-hours";
+    }
+    out << '\n';
+    for (const auto& [name, model] : summary.GetModels())
+    {
+        const ReasonCounts& reasons = summary.GetRecord().reasons.at(name);
+        if (model.detector.decider == neural::Decider::FORECAST)
+        {
+            out << "Deadlines of " << name << ": "
+                << TellReasons(reasons.deadlines, model.decider, true) << '\n';
+        }
+        out << "Suspicions of " << name << ": "
+            << TellReasons(reasons.suspicions, model.decider, false) << '\n';
+    }
+}
+
+void
+PrintTotals(std::ostream& out, const RunSummary& summary)
+{
+    std::vector<std::vector<std::string>> table{{"detector",
+                                                 "outages detected",
+                                                 "median time",
+                                                 "false positives",
+                                                 "named by most observers"}};
+    for (const auto& name : summary.GetQos().GetDetectors())
+    {
+        const DetectorOutcome& outcome = summary.GetDetectors().at(name);
+        table.push_back({name,
+                         OutOf(outcome.detected, outcome.outages),
+                         Cell(outcome.medianDetection),
+                         std::to_string(outcome.mistakes),
+                         OutOf(outcome.classesRight, outcome.classifiable)});
+    }
+    out << "\nAll faults:\n\n";
+    PrintTable(out, table);
+}
+
 } // namespace
 
 void
-RunSummary::Print(std::ostream& out,
-                  const std::string& protocol,
-                  const std::vector<RaftOperationOutcome>& operations) const
+PrintVerbose(std::ostream& out, const RunSummary& summary)
 {
-    const RunSpan& span = m_qos.GetSpan();
+    const std::string& protocol = summary.GetSetting().protocol;
+    const std::vector<RaftOperationOutcome>& operations = summary.GetSetting().operations;
+    const RunSpan& span = summary.GetQos().GetSpan();
     const bool hasLeader = protocol != "tendermint";
-    const ClusterOutages outages = hasLeader ? GetOutages(operations) : ClusterOutages();
-    const ClusterFigures cluster = MeasureCluster(m_record, span);
-    PrintFaults(out, hasLeader ? &outages : nullptr);
-    for (const IncidentTable& table : m_incidents)
+    const ClusterOutages outages = hasLeader ? summary.GetOutages(operations) : ClusterOutages();
+    const ClusterFigures cluster = MeasureCluster(summary.GetRecord(), span);
+    PrintFaults(out, summary, hasLeader ? &outages : nullptr);
+    for (const IncidentTable& table : summary.GetIncidents())
     {
         PrintIncidents(out, table);
     }
@@ -98,15 +248,15 @@ RunSummary::Print(std::ostream& out,
         out << "Tendermint: " << Counted(cluster.commits, "block", "blocks") << ", up to "
             << Counted(cluster.highestAttempt, "round", "rounds") << " for one, longest pause "
             << Rounded(cluster.longestPause.GetSeconds()) << " s";
-        if (m_record.leastMargin && *m_record.leastMargin <= 0)
+        if (summary.GetRecord().leastMargin && *summary.GetRecord().leastMargin <= 0)
         {
             out << "; halted without a quorum, with the votes of "
-                << std::lround(1000 * (*m_record.leastMargin + 2.0 / 3)) / 10.0
+                << std::lround(1000 * (*summary.GetRecord().leastMargin + 2.0 / 3)) / 10.0
                 << " % of the voting power where it needs over two thirds";
         }
-        else if (m_record.leastMargin)
+        else if (summary.GetRecord().leastMargin)
         {
-            out << "; at least " << std::lround(1000 * *m_record.leastMargin) / 10.0
+            out << "; at least " << std::lround(1000 * *summary.GetRecord().leastMargin) / 10.0
                 << " % of the voting power more than needed for these blocks";
         }
         out << '\n';
@@ -127,169 +277,22 @@ RunSummary::Print(std::ostream& out,
         }
         out << '\n';
     }
-    const ClientFigures clients = GetClients();
-    PrintClients(out, clients);
+    const ClientFigures clients = summary.GetClients();
+    PrintClients(out, summary, clients);
     for (const std::string& remark :
-         Remarks(operations, Notes(clients, hasLeader ? &outages : nullptr)))
+         Remarks(summary, Notes(summary, clients, hasLeader ? &outages : nullptr)))
     {
         out << remark << '\n';
     }
-    if (!m_qos.GetDetectors().empty())
+    if (!summary.GetQos().GetDetectors().empty())
     {
-        PrintSuspicions(out);
-        PrintMistakes(out);
-        if (m_faults.size() > 1)
+        PrintSuspicions(out, summary);
+        PrintMistakes(out, summary);
+        if (summary.GetFaults().size() > 1)
         {
-            PrintTotals(out);
+            PrintTotals(out, summary);
         }
     }
-}
-
-void
-RunSummary::PrintClients(std::ostream& out, const ClientFigures& figures) const
-{
-    if (figures.operations == 0)
-    {
-        return;
-    }
-    const Time length = m_qos.GetSpan().end - m_qos.GetSpan().begin;
-    out << "Clients: " << figures.answered << " of "
-        << Counted(figures.operations, "operation", "operations") << " answered, "
-        << Rounded(static_cast<double>(figures.answered) / length.GetSeconds()) << "/s";
-    if (figures.answered > 0 && figures.latencies.Percentile(1))
-    {
-        const auto milliseconds = [&](double share) {
-            return Rounded(1000 *
-                           figures.latencies.Percentile(share).value_or(Time()).GetSeconds());
-        };
-        out << ", median " << milliseconds(0.5) << " ms, 99th percentile " << milliseconds(0.99)
-            << " ms, longest " << milliseconds(1) << " ms";
-    }
-    out << '\n';
-    if (figures.lostShare)
-    {
-        const bool givesUpEarlier =
-            m_setting.clientTimeout.value_or(Time::Max()) < m_setting.latencyLimit;
-        out << "Clients lose " << std::lround(3600 * *figures.lostShare)
-            << " s an hour in requests that wait over "
-            << 1000 * m_setting.latencyLimit.GetSeconds() << " ms (--latency-limit)"
-            << (givesUpEarlier ? ", or that time out sooner\n" : "\n");
-    }
-}
-
-void
-RunSummary::PrintFaults(std::ostream& out, const ClusterOutages* outages) const
-{
-    if (m_faults.empty())
-    {
-        out << "No fault was injected.\n";
-        return;
-    }
-    std::vector<std::vector<std::string>> table{{"time, s", "fault", "server"}};
-    if (outages != nullptr)
-    {
-        table.front().insert(table.front().end(),
-                             {"election began after", "new leader committed after"});
-    }
-    for (const auto& outcome : m_faults)
-    {
-        std::vector<std::string>& row = table.emplace_back(CellsOfFault(outcome.fault));
-        const auto failover = outages != nullptr ? outages->failovers[outcome.place] : std::nullopt;
-        if (failover)
-        {
-            const bool hasBegun = failover->isDone || failover->election.count() > 0;
-            row.push_back((hasBegun ? "" : "over ") + Cell(ToTime(failover->detection)));
-            row.push_back((failover->isDone ? "" : "over ") + Cell(ToTime(failover->Length())));
-        }
-        row.resize(table.front().size(), "-");
-    }
-    PrintTable(out, table);
-}
-
-void
-RunSummary::PrintSuspicions(std::ostream& out) const
-{
-    std::vector<std::vector<std::string>> table{{"time, s",
-                                                 "fault",
-                                                 "server",
-                                                 "detector",
-                                                 "observers",
-                                                 "first after",
-                                                 "median after",
-                                                 "trusted again after"}};
-    for (const auto& outcome : m_faults)
-    {
-        const auto isNoticed = [](const auto& each) { return each.second.noticed > 0; };
-        if (std::none_of(outcome.suspected.begin(), outcome.suspected.end(), isNoticed))
-        {
-            continue;
-        }
-        std::vector<std::string> row = CellsOfFault(outcome.fault);
-        for (const auto& detector : m_qos.GetDetectors())
-        {
-            const FaultNotice& notice = outcome.suspected.at(detector);
-            row.insert(row.end(),
-                       {detector,
-                        OutOf(notice.noticed, notice.observers),
-                        Cell(notice.first),
-                        Cell(notice.median),
-                        outcome.trusted.empty() ? "-" : Cell(outcome.trusted.at(detector).median)});
-            table.push_back(std::exchange(row, std::vector<std::string>(3)));
-        }
-    }
-    if (table.size() > 1)
-    {
-        out << "\nFaults that raised a suspicion:\n\n";
-        PrintTable(out, table);
-    }
-    else if (!m_faults.empty())
-    {
-        out << "\nNo fault raised a suspicion.\n";
-    }
-}
-
-void
-RunSummary::PrintMistakes(std::ostream& out) const
-{
-    for (const auto& name : m_qos.GetDetectors())
-    {
-        const DetectorOutcome& outcome = m_detectors.at(name);
-        out << (name == m_qos.GetDetectors().front() ? "\nFalse positives: " : ", ") << name << " "
-            << outcome.mistakes << " in " << Rounded(outcome.pairHours) << " pair-hours";
-    }
-    out << '\n';
-    for (const auto& [name, model] : m_models)
-    {
-        const ReasonCounts& reasons = m_record.reasons.at(name);
-        if (model.detector.decider == neural::Decider::FORECAST)
-        {
-            out << "Deadlines of " << name << ": "
-                << TellReasons(reasons.deadlines, model.decider, true) << '\n';
-        }
-        out << "Suspicions of " << name << ": "
-            << TellReasons(reasons.suspicions, model.decider, false) << '\n';
-    }
-}
-
-void
-RunSummary::PrintTotals(std::ostream& out) const
-{
-    std::vector<std::vector<std::string>> table{{"detector",
-                                                 "outages detected",
-                                                 "median time",
-                                                 "false positives",
-                                                 "named by most observers"}};
-    for (const auto& name : m_qos.GetDetectors())
-    {
-        const DetectorOutcome& outcome = m_detectors.at(name);
-        table.push_back({name,
-                         OutOf(outcome.detected, outcome.outages),
-                         Cell(outcome.medianDetection),
-                         std::to_string(outcome.mistakes),
-                         OutOf(outcome.classesRight, outcome.classifiable)});
-    }
-    out << "\nAll faults:\n\n";
-    PrintTable(out, table);
 }
 
 } // namespace ns3

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "scenario-record.h"
 
+#include "programs/files/run-files.h"
 #include "programs/options/config-file.h"
-#include "programs/scenario/printing/adapt-advice.h"
 
+#include <algorithm>
 #include <boost/program_options/parsers.hpp>
 #include <map>
 #include <set>
@@ -34,6 +35,29 @@ TextsOf(const po::variable_value& value)
     }
     const auto* list = boost::any_cast<std::vector<std::string>>(&value.value());
     return list ? *list : std::vector<std::string>();
+}
+
+/** @return whether `neural-consensus adapt` needs this option of a run to simulate its cluster */
+bool
+DescribesDeployment(const std::string& option)
+{
+    static const std::set<std::string> ofOneRun{"act-on",
+                                                "check-invariants",
+                                                "detector",
+                                                "duration",
+                                                "label-strategy",
+                                                "load-start",
+                                                "model",
+                                                "operation",
+                                                "random-faults",
+                                                "request-at-faults",
+                                                "stalls-stretch",
+                                                "stretch",
+                                                "voters",
+                                                "warm-up"};
+    const auto isItsFile = [&option](const RunFile& file) { return option == file.option; };
+    return ofOneRun.count(option) == 0 && option.rfind("fault", 0) != 0 &&
+           std::none_of(RunFiles().begin(), RunFiles().end(), isItsFile);
 }
 
 } // namespace

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: MIT
+#ifndef INCIDENT_TEXT_H
+#define INCIDENT_TEXT_H
+
+#include "programs/scenario/figures/incident-table.h"
+
+#include <ostream>
+
+namespace ns3
+{
+
+/** Prints the first rows, and counts the outcomes if there are more. */
+void PrintIncidents(std::ostream& out, const IncidentTable& table);
+
+/** Writes incidents.csv. */
+void WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables);
+
+/** Writes incident-spells.csv. */
+void WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables);
+
+/** Writes incident-log.csv. */
+void WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables);
+
+} // namespace ns3
+
+#endif /* INCIDENT_TEXT_H */
