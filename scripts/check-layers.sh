@@ -17,7 +17,8 @@ declare -A may=(
   [raft]="codec store"
   [tendermint]="codec"
   [evidence]="codec raft tendermint"
-  [server]="ns3 codec store raft tendermint evidence host net"
+  [plugin]="codec"
+  [server]="ns3 codec store plugin raft tendermint evidence host net"
   # model/detector
   [classical]="codec"
   [forecast]="codec classical"
@@ -34,7 +35,7 @@ declare -A may=(
   [byzantine]="ns3 raft tendermint evidence classical host server observer faults"
   # the rest of the module
   [topology]="ns3 codec host net"
-  [helper]="ns3 codec raft classical evidence host net neural server observer leadership faults byzantine
+  [helper]="ns3 codec plugin raft classical evidence host net neural server observer leadership faults byzantine
             diagnosis"
   # programs
   [options]="ns3 diagnosis codec classical neural learning faults net topology features"

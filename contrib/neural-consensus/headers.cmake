@@ -6,14 +6,18 @@ set(nc_headers
   helper/fault-injector-helper.h
   helper/heartbeat-monitor-helper.h
   helper/neural-failure-detector-helper.h
+  helper/protocol-helper.h
   helper/raft-helper.h
   helper/swim-helper.h
   helper/tendermint-helper.h
   topology/consensus-topology-builder.h
   topology/consensus-topology-draw.h
   topology/consensus-topology.h
+  model/codec/bytes.h
+  model/consensus/plugin/consensus-protocol.h
   model/consensus/server/evidence-exchange.h
   model/consensus/server/mempool.h
+  model/consensus/server/protocol-application.h
   model/consensus/server/raft-application.h
   model/consensus/server/replica-application.h
   model/consensus/server/raft-client-application.h

@@ -46,6 +46,7 @@ DocumentedSources()
 {
     const std::string raft = PathOfApplication("RaftApplication");
     const std::string tendermint = PathOfApplication("TendermintApplication");
+    const std::string plugin = PathOfApplication("ProtocolApplication");
     const std::string client = PathOfApplication("RaftClientApplication");
     const std::string monitor = PathOfApplication("HeartbeatMonitor");
     const std::string swim = PathOfApplication("SwimApplication");
@@ -76,6 +77,8 @@ DocumentedSources()
         NC_SOURCE(tendermint, "Votes", ConsensusServer::VotesCallback),
         NC_SOURCE(tendermint, "VoteSeen", ConsensusServer::VoteSeenCallback),
         NC_SOURCE(tendermint, "Round", TracedValueCallback::Uint32),
+        NC_SOURCE(plugin, "Apply", ProtocolApplication::ApplyCallback),
+        NC_SOURCE(plugin, "Disagreement", ProtocolApplication::DisagreementCallback),
         NC_SOURCE(client, "Operation", RaftClientApplication::OperationCallback),
         NC_SOURCE(client, "Malformed", RaftClientApplication::ComplaintCallback),
         NC_SOURCE(monitor, "Tx", HeartbeatMonitor::TxCallback),
@@ -177,6 +180,7 @@ class TraceSources : public AdoptedTest
 TEST_F(TraceSources, AllConnectByTheirDocumentedPathAndSignature)
 {
     TendermintHelper().Install(BuildTopology({}).Servers());
+    CreateObject<Node>()->AddApplication(CreateObject<ProtocolApplication>());
     const std::string page = ReadAll(NC_MODULE_PAGE);
     std::set<std::pair<std::string, std::string>> reached; // classes and their sources
     for (const DocumentedSource& source : DocumentedSources())

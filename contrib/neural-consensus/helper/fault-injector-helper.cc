@@ -7,6 +7,7 @@
 #include "ns3/fault-plan.h"
 #include "ns3/node-list.h"
 #include "ns3/object-vector.h"
+#include "ns3/protocol-application.h"
 #include "ns3/tendermint-application.h"
 
 #include <algorithm>
@@ -65,6 +66,14 @@ ExpectedInsteadOf(faults::FaultKind kind, const NodeContainer& servers)
     {
         return "a byzantine kind that Tendermint has: byzantine-lying, -selective, -equivocating, "
                "-twin or -vote-withholding";
+    }
+    const bool isBuiltIn = static_cast<std::size_t>(kind) < faults::FAULT_KIND_COUNT;
+    if (const auto server =
+            servers.GetN() > 0 ? FindApplication<ProtocolApplication>(servers.Get(0)) : nullptr;
+        server && faults::IsByzantine(kind) && isBuiltIn)
+    {
+        return "a fault of a host, link or disk, since this lie does not know the messages of " +
+               server->GetProtocolName();
     }
     const bool isOfPaths = kind == FaultKind::PARTITION || kind == FaultKind::FLAPPING ||
                            kind == FaultKind::SLOW_LINK || kind == FaultKind::OMISSION ||

@@ -1,13 +1,12 @@
 #include "raft-helper.h"
 
+#include "acting-detector.h"
 #include "heartbeat-monitor-helper.h"
 #include "model/environment/net/host-adoption.h"
 #include "model/environment/net/host-id.h"
 #include "model/leadership/election-adviser.h"
 #include "model/leadership/raft-connection.h"
-#include "neural-failure-detector-helper.h"
 
-#include "ns3/failure-detector-bank.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/neural-failure-detector.h"
 #include "ns3/node-cpu.h"
@@ -15,7 +14,6 @@
 #include "ns3/raft-application.h"
 #include "ns3/raft-client-application.h"
 #include "ns3/string.h"
-#include "ns3/swim-application.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -51,43 +49,6 @@ PromiseAsInstalled(const RaftApplication& server)
     TimeValue timeout;
     server.GetAttribute("ElectionTimeoutMin", timeout);
     return readMode.Get() == "lease" ? timeout.Get() : Time(0);
-}
-
-std::vector<detection::SuspicionSource*>
-DetectorsOn(const Ptr<Node>& node)
-{
-    const auto bank = node->GetObject<FailureDetectorBank>();
-    auto detectors = bank ? bank->GetSources() : std::vector<detection::SuspicionSource*>();
-    for (const auto& neural : NeuralFailureDetectorHelper::DetectorsOf(node))
-    {
-        detectors.push_back(PeekPointer(neural));
-    }
-    for (uint32_t i = 0; i < node->GetNApplications(); ++i)
-    {
-        if (const auto swim = DynamicCast<SwimApplication>(node->GetApplication(i)))
-        {
-            detectors.push_back(PeekPointer(swim));
-        }
-    }
-    return detectors;
-}
-
-detection::SuspicionSource&
-FindDetector(const Ptr<Node>& node, const std::string& label)
-{
-    const auto detectors = DetectorsOn(node);
-    std::string labels;
-    for (detection::SuspicionSource* each : detectors)
-    {
-        if (label.empty() ? detectors.size() == 1 : each->Label() == label)
-        {
-            return *each;
-        }
-        labels += (labels.empty() ? "" : " or ") + each->Label();
-    }
-    throw std::invalid_argument(
-        "RaftHelper::ActOn() on node " + std::to_string(node->GetId()) + ": expected " +
-        (labels.empty() ? "a detector to be installed first" : "the name " + labels));
 }
 
 } // namespace
@@ -141,7 +102,7 @@ RaftHelper::ActOn(const NodeContainer& servers, const std::string& detector)
                                         std::to_string((*node)->GetId()) +
                                         ": expected a Raft server to be installed first");
         }
-        Connect(server, FindDetector(*node, detector));
+        Connect(server, FindActingDetector(*node, detector, "RaftHelper::ActOn()"));
     }
 }
 
@@ -230,7 +191,7 @@ RaftHelper::AssignStreams(const ApplicationContainer& applications, int64_t stre
     int64_t next = stream;
     for (auto at = applications.Begin(); at != applications.End(); ++at)
     {
-        if (auto server = DynamicCast<RaftApplication>(*at))
+        if (auto server = DynamicCast<ReplicaApplication>(*at))
         {
             Ptr<Node> node = server->GetNode();
             next += server->AssignStreams(next);

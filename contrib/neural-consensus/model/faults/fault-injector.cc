@@ -149,6 +149,7 @@ FaultInjector::Plan(const FaultSpec& spec)
 void
 FaultInjector::AddPlan(const FaultPlan& plan, int64_t stream, Ptr<const FaultInjector> settings)
 {
+    m_site->WatchStops();
     for (const FaultSpec& spec : plan)
     {
         m_plan.push_back(spec);
@@ -271,7 +272,7 @@ FaultInjector::Resolve(const FaultTarget& target)
     {
         const Ptr<ConsensusServer> server = m_site->Host(id).GetServer();
         const ConsensusProgress progress = server ? server->Progress() : ConsensusProgress{};
-        if (progress.coordinator && progress.attempt > latest)
+        if (progress.coordinator && (leader == 0 || progress.attempt > latest))
         {
             leader = id;
             latest = progress.attempt;

@@ -30,16 +30,26 @@ FaultSite::SetServers(const NodeContainer& servers)
     for (uint32_t i = 0; i < servers.GetN(); ++i)
     {
         m_hosts.push_back(std::make_unique<FaultHost>(servers.Get(i), m_hostIds));
-        if (const Ptr<ConsensusServer> server = m_hosts.back()->GetServer())
-        {
-            server->TraceConnectWithoutContext("Stopped", Callback<void>([this, node = i + 1] {
-                                                   LogStop(node);
-                                               }));
-        }
         NodeDisk::Of(servers.Get(i))
             ->TraceConnectWithoutContext(
                 "Written",
                 Callback<void, Time>([this, node = i + 1](Time took) { LogWrite(node, took); }));
+    }
+    m_watched.clear();
+    WatchStops();
+}
+
+void
+FaultSite::WatchStops()
+{
+    for (uint32_t node = 1; node <= Size(); ++node)
+    {
+        const Ptr<ConsensusServer> server = Host(node).GetServer();
+        if (server && m_watched.insert(node).second)
+        {
+            server->TraceConnectWithoutContext("Stopped",
+                                               Callback<void>([this, node] { LogStop(node); }));
+        }
     }
 }
 

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace ns3::faults
@@ -37,6 +38,9 @@ class FaultSite
 
     /** @param servers faults and the log number them from 1; in place of earlier ones */
     void SetServers(const NodeContainer& servers);
+
+    /** Logs the stop of each server application that has been installed since the last call. */
+    void WatchStops();
 
     /** Lets go of the servers; the log stays. */
     void Dispose();
@@ -88,6 +92,7 @@ class FaultSite
     std::vector<uint32_t> m_hostIds;
     std::vector<std::unique_ptr<FaultHost>> m_hosts; //!< by server id - 1
     std::map<uint32_t, std::size_t> m_openDown;      //!< by server, index in the log's downs
+    std::set<uint32_t> m_watched;                    //!< servers whose stop is logged
     std::size_t m_endedPauses{0};                    //!< at the front of the log's
     std::map<Cut, std::size_t> m_openCut;            //!< index in the log's cuts
     FaultLog m_log;

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#ifndef AGREEMENT_CHECK_H
+#define AGREEMENT_CHECK_H
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace ns3
+{
+
+/** Checks that all servers of a cluster apply the same sequence of commands. */
+class AgreementCheck
+{
+  public:
+    /**
+     * @param server that applies a command
+     * @param position of the command, from 1 on and without gaps for each server
+     * @param command its bytes
+     * @return a server that has applied another command there; only for the cluster's first
+     * conflict
+     */
+    std::optional<uint32_t> Add(uint32_t server, uint64_t position, std::string_view command);
+
+  private:
+    struct Applied
+    {
+        uint32_t server{0}; //!< the first to apply it
+        std::size_t hash{0};
+    };
+
+    std::vector<Applied> m_sequence;
+    bool m_hasFailed{false};
+};
+
+} // namespace ns3
+
+#endif /* AGREEMENT_CHECK_H */
