@@ -86,6 +86,27 @@ TEST_F(Results, AProgramWarmsUpInOneLineAndFiguresBeginWhenTheNetworkIsReady)
     }
 }
 
+TEST_F(Results, NodesWithOnlyTheUsersApplicationsGetADiagnosisAndNoFiguresOfLeaders)
+{
+    const NodeContainer hosts = BuildUserNetwork("csma", 5);
+    UdpServerHelper(9).Install(hosts);
+    NeuralFailureDetectorHelper().Install(hosts);
+    FaultInjectorHelper().InstallFault(hosts, "host-crash@10s+6s:node=2");
+    ConsensusResultsHelper(m_folder / "run")
+        .Enable("quiet")
+        .Install(ConsensusTopology::Adopt(hosts));
+    Simulator::Stop(Seconds(20));
+    Simulator::Run();
+    Simulator::Destroy();
+
+    const nlohmann::json summary = Summary("run");
+    EXPECT_EQ(summary["system"], "none");
+    EXPECT_EQ(summary["faults"][0]["suspected"]["neural"]["noticed"], 4);
+    EXPECT_EQ(summary["detectors"]["neural"]["diagnosis"]["correct"], 1);
+    EXPECT_EQ(summary["detectors"]["neural"]["diagnosis"]["false_incidents"], 0);
+    EXPECT_FALSE(summary.contains("cluster") || summary.contains("clients"));
+}
+
 TEST_F(Results, AWarmUpNamesTheUsersTrafficThatItUsesUp)
 {
     const NodeContainer hosts = BuildUserNetwork("star", 3);
@@ -424,9 +445,10 @@ TEST_F(Results, MisuseIsRefusedWithWhatWasExpected)
               "topology \"lan\" exists: expected another name");
     EXPECT_EQ(RefusalOf([&] { RegisterTopology("my.net", three); }),
               "topology \"my.net\": expected a name of letters, digits, '-' and '_'");
-    EXPECT_EQ(RefusalOf([&] { ConsensusResultsHelper("").Install(three(options)); }),
-              "node 3 has no server: expected RaftHelper or TendermintHelper before "
-              "ConsensusResultsHelper");
+    const ConsensusTopology topology = three(options);
+    RaftHelper().InstallServers(Some(topology.Servers(), {0, 1}));
+    EXPECT_EQ(RefusalOf([&] { ConsensusResultsHelper("").Install(topology); }),
+              "node 5 has no server: expected one on all of the topology's servers or on none");
     EXPECT_EQ(RefusalOf([] {
                   ConsensusResultsHelper("").Enable("pictures");
               }).rfind("result \"pictures\": expected one of brief, verbose, quiet, report, ", 0),

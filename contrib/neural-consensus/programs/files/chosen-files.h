@@ -49,6 +49,7 @@ struct ChosenFiles
     bool keepsOperations{true}; //!< of clients, in the RunRecord; history.ndjson needs them
     /** Asked for each large file that is written after the run; it and its answer may be null. */
     std::function<FileProgress(const char* name)> watch{};
+    bool keepsTermZero{false}; //!< in roles.csv, for servers that have a role before any election
 };
 
 } // namespace ns3

@@ -38,7 +38,7 @@ ReplicationTrace::WatchServer(Ptr<Application> server)
         server->TraceConnectWithoutContext("Life", MakeCallback(&ReplicationTrace::OnLife, this));
         server->TraceConnectWithoutContext("Step", MakeCallback(&ReplicationTrace::OnStep, this));
     }
-    else if (DynamicCast<TendermintApplication>(server))
+    else
     {
         server->TraceConnectWithoutContext("Apply", MakeCallback(&ReplicationTrace::OnApply, this));
     }

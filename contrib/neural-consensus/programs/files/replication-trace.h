@@ -5,7 +5,6 @@
 #include "ns3/client-operation.h"
 #include "ns3/nstime.h"
 #include "ns3/raft-application.h"
-#include "ns3/tendermint-application.h"
 
 #include <cstdint>
 #include <deque>
@@ -28,7 +27,7 @@ class ReplicationTrace
     /** @param path of the file */
     explicit ReplicationTrace(std::string path);
 
-    /** @param server of Raft or Tendermint; of any other, nothing is known */
+    /** @param server of Raft; of any other, only its trace source Apply is known */
     void WatchServer(Ptr<Application> server);
     /** @param client with the trace source Operation */
     void WatchClient(Ptr<Application> client);

@@ -96,7 +96,7 @@ FilesOfRun(const fs::path& folder, const fs::path& summary)
     std::ifstream file(summary);
     const nlohmann::json run = nlohmann::json::parse(file, nullptr, false);
     if (!run.is_object() || !run.contains("options") || !run.contains("seed") ||
-        !run.contains("clients"))
+        !(run.contains("clients") || run.contains("system")))
     {
         return {};
     }

@@ -134,7 +134,9 @@ RunRecorder::WriteRoles()
     }
     for (const StandingRecord& record : m_record.standings)
     {
-        const bool started = record.up && record.standing.attempt == 0; // nothing has happened yet
+        const bool started = // nothing has happened yet
+            record.up &&
+            (m_files.keepsTermZero ? record.standing.role.empty() : record.standing.attempt == 0);
         if (!started && (record.time >= WarmUpEnd() || warm[record.server] == &record))
         {
             file.Stream() << FormatFileTime(Max(record.time, WarmUpEnd())) << ',' << record.server

@@ -49,6 +49,7 @@ const Remedies OPTIONS_FOR_TYPES{
     {"*::ElectionAdviser::*", "it needs --act-on"},
     {"*::Tendermint*", "it needs --protocol=tendermint"},
     {"*::RaftApplication::*", "it needs --protocol=raft"},
+    {"*::ProtocolApplication::*", "it needs a --protocol of RegisterProtocol()"},
     {"*::RaftClient*", "it needs --clients"},
     {"*::Csma*", "it needs --topology=csma", "ns3::CsmaNetDevice"},
     {"*Wifi*", "it needs --topology=wifi", "ns3::WifiNetDevice"},

@@ -381,7 +381,7 @@ ReadSummary(const std::string& path)
     std::ifstream file(path);
     Json summary = Json::parse(file, nullptr, false);
     if (!summary.is_object() || !summary.contains("options") || !summary.contains("seed") ||
-        !summary.contains("clients"))
+        !(summary.contains("clients") || summary.contains("system")))
     {
         throw std::runtime_error(path + ": expected the summary of a run of consensus-scenario");
     }

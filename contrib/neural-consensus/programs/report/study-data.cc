@@ -85,7 +85,7 @@ ReadRun(const fs::path& summary, const fs::path& study, const fs::path& page)
             {"command", run.value("command", "")},
             {"seed", run.at("seed").at("RngRun")},
             {"options", run.at("options")},
-            {"clients", run.at("clients")}};
+            {"clients", run.value("clients", Json())}};
 }
 
 } // namespace

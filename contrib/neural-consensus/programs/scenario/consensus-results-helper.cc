@@ -7,15 +7,15 @@
 #include "programs/options/program.h"
 #include "programs/scenario/setup/cluster-observation.h"
 #include "programs/scenario/setup/file-options.h"
+#include "programs/scenario/setup/idle-server.h"
+#include "programs/scenario/setup/protocol-registry.h"
 #include "run-results.h"
 
-#include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/neural-failure-detector-helper.h"
-#include "ns3/raft-application.h"
+#include "ns3/raft-client-application.h"
 #include "ns3/simulator.h"
-#include "ns3/tendermint-application.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -29,18 +29,24 @@ namespace ns3
 namespace
 {
 
+/** @return the servers, or an IdleServer for each host if none has one */
 ApplicationContainer
-FindServers(const ConsensusTopology& topology)
+ProvideServers(const NodeContainer& hosts)
 {
+    const bool hasProtocol = std::any_of(hosts.Begin(), hosts.End(), &ConsensusServer::Of);
     ApplicationContainer servers;
-    for (auto node = topology.Servers().Begin(); node != topology.Servers().End(); ++node)
+    for (auto node = hosts.Begin(); node != hosts.End(); ++node)
     {
-        const auto server = FindApplication<ReplicaApplication>(*node);
+        if (!hasProtocol)
+        {
+            IdleServer::Install(*node)->FollowApplications();
+        }
+        const auto server = ConsensusServer::Of(*node);
         if (!server)
         {
-            throw std::invalid_argument("node " + std::to_string((*node)->GetId()) +
-                                        " has no server: expected RaftHelper or TendermintHelper "
-                                        "before ConsensusResultsHelper");
+            throw std::invalid_argument(
+                "node " + std::to_string((*node)->GetId()) +
+                " has no server: expected one on all of the topology's servers or on none");
         }
         servers.Add(server);
     }
@@ -65,25 +71,6 @@ FindClients(const ConsensusTopology& topology)
         }
     }
     return clients;
-}
-
-void
-DescribeServers(Ptr<Application> first, ScenarioOptions& options)
-{
-    if (const auto raft = DynamicCast<RaftApplication>(first))
-    {
-        options.voters = raft->GetServers().size();
-        options.evidence = raft->HasIdentity();
-        return;
-    }
-    options.protocol = "tendermint";
-    BooleanValue evidence;
-    first->GetAttribute("Evidence", evidence);
-    options.evidence = evidence.Get();
-    for (const auto& validator : DynamicCast<TendermintApplication>(first)->GetValidators())
-    {
-        options.powers.push_back(validator.power);
-    }
 }
 
 /** Installs what the files need and the program has not installed. */
@@ -194,7 +181,7 @@ ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
         throw std::invalid_argument(
             "ConsensusResultsHelper has missed who leads: expected it before SimulateWarmUp()");
     }
-    const ApplicationContainer servers = FindServers(topology);
+    const ApplicationContainer servers = ProvideServers(topology.Servers());
     const ApplicationContainer clients = FindClients(topology);
     ScenarioOptions options;
     options.out = m_folder;

@@ -37,7 +37,9 @@ class ConsensusResultsHelper
      * Records the servers, clients, detectors and faults of a cluster. Call it after their helpers,
      * and before Simulator::Run(). Simulator::Destroy() writes the results; if it cannot, it ends
      * the program with one line and status 2. Each cluster of a simulation takes its own folder.
-     * @throws std::exception in one line, if a server is missing or the folder cannot be used
+     * Hosts may also have no protocol; figures of leaders and clients are then left out.
+     * @throws std::exception in one line, if only some hosts have a server or the folder cannot be
+     * used
      */
     void Install(const ConsensusTopology& topology) const;
 

@@ -76,6 +76,9 @@ class ConsensusRunSummary : private RunQos, public RunSummary
         : RunQos(recorder.GetRecord(), log, std::move(pairs), detectors, span),
           RunSummary(recorder.GetRecord(), log, *this, Classifiers(detectors))
     {
+        RunSetting setting;
+        setting.protocol.title = "Raft";
+        SetSetting(setting);
     }
 
     using RunSummary::GetDetectors;

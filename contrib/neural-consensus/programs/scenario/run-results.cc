@@ -26,6 +26,7 @@
 #include "programs/scenario/printing/run-notes.h"
 #include "programs/scenario/printing/summary-forms.h"
 #include "programs/scenario/setup/cluster-observation.h"
+#include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/run-progress.h"
 
 #include "ns3/boolean.h"
@@ -139,11 +140,13 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
 void
 RunResults::Recording::Record()
 {
+    const ProtocolTraits protocol = TraitsOf(m_options);
     RunRecorder::Files files;
     files.folder = m_options.out;
     files.names.insert(m_options.files.begin(), m_options.files.end());
     files.profile = m_options.profile;
     files.keepsOperations = m_options.Writes("history.ndjson");
+    files.keepsTermZero = protocol.isRegistered || protocol.kind == ProtocolTraits::Kind::NONE;
     files.watch = [quiet = m_options.quiet](const char* name) {
         return WatchPass(quiet, std::string("writing ") + name);
     };
@@ -152,7 +155,7 @@ RunResults::Recording::Record()
     {
         m_replication = std::make_unique<ReplicationTrace>(m_options.out + "/replication.csv");
     }
-    if (m_options.protocol == "tendermint")
+    if (protocol.kind == ProtocolTraits::Kind::CHAIN)
     {
         m_recorder->WatchVotes(m_options.powers, 2 * m_topology.PathLatency());
     }
@@ -304,6 +307,10 @@ RunResults::Recording::Finish()
     setting.notes = NotesOnFaults(m_injector->GetPlan(),
                                   FaultsOfRelays(),
                                   m_options.duration - (endsWithFault ? Time(0) : jitter.Get()));
+    for (const std::string& note : m_cluster->Notes())
+    {
+        setting.notes.push_back(note);
+    }
     m_silences.AddNote(log, span, setting);
     setting.fullBus = m_buses.Describe(HeartbeatsPerSecond());
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));

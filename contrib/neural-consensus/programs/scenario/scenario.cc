@@ -8,6 +8,7 @@
 #include "programs/scenario/setup/error-models.h"
 #include "programs/scenario/setup/live-oracle.h"
 #include "programs/scenario/setup/node-spread.h"
+#include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/run-progress.h"
 #include "programs/scenario/setup/scenario-cluster.h"
 #include "programs/scenario/setup/scenario-observation.h"
@@ -130,7 +131,7 @@ Scenario::RandomPlanSettings() const
     settings.duration = ToNanos(m_options.duration);
     settings.lanes = m_options.faultLanes;
     settings.splits = m_options.faultSplits;
-    if (m_options.protocol == "tendermint" && settings.lanes == 0)
+    if (TraitsOf(m_options).kind == ProtocolTraits::Kind::CHAIN && settings.lanes == 0)
     {
         settings.lanes = std::max(1U, (settings.servers - 1) / 3); // with more it stands still
     }

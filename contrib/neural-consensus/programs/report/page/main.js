@@ -41,7 +41,7 @@ class Course {
           events.push({ run, time: fault.end, thing: fault });
         }
       }
-      if (run.protocol === "raft") {
+      if (run.hasLeaders) {
         events.push(...run.elections.map(({ time }) => ({ run, time })));
       }
       const until = new Map(); // a server is suspected by its first observer to its last
@@ -177,20 +177,20 @@ class Course {
 
 /** Says row by row what colours and marks mean. */
 function explainColours(runs) {
-  const leads = runs[0].protocol === "raft" ? "leads" : "proposes";
+  const { title, verb } = runs[0].roleWords;
+  const roles = verb
+    ? [[COLOUR.leader, verb], [COLOUR.follower, "follows"], [COLOUR.candidate, "candidate"]]
+    : [[COLOUR.follower, "up"]];
   const rows = {
-    [runs[0].protocol === "raft" ? "Leader" : "Proposer"]: [
-      [COLOUR.leader, leads],
-      [COLOUR.follower, "follows"],
-      [COLOUR.candidate, "candidate"],
-      [null, "— down"],
-    ],
+    [title]: [...roles, [null, "— down"]],
     Suspected: [[COLOUR.suspicion, "correctly"], [COLOUR.falsePositive, "▼ false positive"]],
   };
   if (runs.some((run) => run.faults.length + Object.keys(run.verdicts).length > 0)) {
     rows["Faults and classes"] = CLASSES.map((each) => [each.colour, each.name]);
   }
-  rows.Latency = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
+  if (runs.some((run) => run.summary.clients)) {
+    rows.Latency = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
+  }
   rows.Network = runs.every((run) => run.hasHeartbeats)
     ? [[colourOf("slow"), "slow heartbeats"], [null, "- - no heartbeats"]]
     : [[colourOf("slow"), "slow or lossy"], [null, "- - cut or down"]];
@@ -213,9 +213,10 @@ function start() {
   const names = runs.map(({ name }) => name).join(" and ");
   document.title = `${names} · neural-consensus`;
   byId("title").textContent = names;
-  const system = run.summary.system || (run.protocol === "raft" ? "Raft" : "Tendermint");
+  const noun = run.count === 1 ? "server" : "servers";
+  const servers = run.system ? `${run.system} ${noun}` : `${noun} without a protocol`;
   const { topology } = run.summary.options;
-  byId("setting").textContent = `${run.count} ${system} ${run.count === 1 ? "server" : "servers"} in the network ${topology}, ${inWords(run.end - run.begin)} of ${run.summary.real_time ? "real" : "simulated"} time${run.begin > 0 ? ` after a warm-up of ${inWords(run.begin)}` : ""}`;
+  byId("setting").textContent = `${run.count} ${servers} in the network ${topology}, ${inWords(run.end - run.begin)} of ${run.summary.real_time ? "real" : "simulated"} time${run.begin > 0 ? ` after a warm-up of ${inWords(run.begin)}` : ""}`;
   const course = new Course(runs);
   for (const each of runs) {
     if (runs.length > 1) {

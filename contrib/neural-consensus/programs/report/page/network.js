@@ -87,12 +87,12 @@ class Network {
   #describe(time, faults, suspicions) {
     const { run } = this;
     const leader = run.leaderAt(time);
-    const verb = run.protocol === "raft" ? "leads" : "proposes";
+    const { verb } = run.roleWords;
     const broken = faults.map(({ title }) => title).join(", ");
     const suspected = [...new Set(suspicions.map(({ target }) => target))].sort(d3.ascending);
     const liars = run.provenLiarsAt(time);
     return [
-      leader ? `Server ${leader} ${verb}.` : "No server leads.",
+      ...(verb ? [leader ? `Server ${leader} ${verb}.` : "No server leads."] : []),
       broken ? `Broken: ${broken}.` : "Nothing is broken.",
       run.detectors.length === 0 ? "No detector watches."
         : suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",

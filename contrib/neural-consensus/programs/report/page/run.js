@@ -51,7 +51,12 @@ class Run {
     this.count = data.servers;
     this.servers = d3.range(1, this.count + 1);
     this.hosts = data.summary.network.hosts || this.servers.map((id) => `server-${id}`);
-    this.protocol = data.summary.tendermint ? "tendermint" : "raft";
+    const { raft, tendermint, cluster, system } = data.summary;
+    this.system = raft ? "Raft" : tendermint ? "Tendermint" : cluster ? system : ""; // none without a protocol
+    this.cluster = raft ?? tendermint ?? cluster ?? {};
+    this.hasLeaders = !tendermint && this.system !== "" && this.cluster.leaderless_s !== null;
+    this.roleWords = tendermint ? { title: "Proposer", verb: "proposes" }
+      : this.hasLeaders ? { title: "Leader", verb: "leads" } : { title: "Running" };
     this.faults = data.faults.map((fault) => {
       const place = Run.#placeOf(fault.target);
       const groups = this.#groupsWithout(place.links);

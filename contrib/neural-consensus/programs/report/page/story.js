@@ -111,9 +111,9 @@ function tellFaults(place, run, course) {
     "For",
     ...run.detectors.map((name) => `Suspected by ${name} after: median; first`),
     ...classifiers.map((name) => `Class reported by ${name}`),
-    ...(run.protocol === "raft" ? ["Leader"] : []),
-    ...(hasFailovers ? ["Failover: until Raft asks for votes + election"] : []),
-    "Clients' wait: median, longest",
+    ...(run.hasLeaders ? ["Leader"] : []),
+    ...(hasFailovers ? [`Failover: until ${run.system} asks for votes + election`] : []),
+    ...(run.summary.clients ? ["Clients' wait: median, longest"] : []),
   ];
   const rows = injected.slice(0, MOST).map((fault, i) => {
     const { suspected = {}, named, named_by: by } = run.summary.faults[i] ?? {};
@@ -123,9 +123,9 @@ function tellFaults(place, run, course) {
       fault.end < 0 ? "the rest" : inWords(fault.end - fault.start),
       ...run.detectors.map((name) => suspectedBy(run, name, fault, suspected[name])),
       ...classifiers.map((name) => namedBy(by ? by[name] : named)),
-      ...(run.protocol === "raft" ? [succession(run, fault)] : []),
+      ...(run.hasLeaders ? [succession(run, fault)] : []),
       ...(hasFailovers ? [failoverOf(run.summary.faults[i] ?? {})] : []),
-      felt(run, fault),
+      ...(run.summary.clients ? [felt(run, fault)] : []),
     ];
   });
   tableOf(place, head, rows);
@@ -135,12 +135,11 @@ function tellFaults(place, run, course) {
 }
 
 /** Figures of a run: name, value, and how to write it. */
-function figuresOf({ summary, detectors, protocol, begin }) {
+function figuresOf({ summary, detectors, cluster, begin }) {
   const seconds = (value) => inWords(value * SECOND);
   const plain = (value) => String(+value.toPrecision(4));
   const percent = (value) => `${+(100 * value).toFixed(2)} %`;
-  const { clients } = summary;
-  const cluster = summary[protocol] || summary.cluster;
+  const { clients = { latency_s: {} } } = summary;
   const failovers = summary.faults.map((fault) => fault.failover_s).filter(Boolean);
   const figures = [
     ["Uptime", cluster.uptime, percent],

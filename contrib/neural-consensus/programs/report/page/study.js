@@ -28,8 +28,8 @@ function showRuns(place, runs) {
     report ? { text: folder, link: report.split("/").map(encodeURIComponent).join("/") } : folder,
     ...varied.map((name) => [options[name] ?? ""].flat().join(" ")),
     seed,
-    clients.throughput_per_s.toFixed(2),
-    clients.latency_s.p99 === null ? "" : `${clients.latency_s.p99.toFixed(3)} s`,
+    clients?.throughput_per_s.toFixed(2) ?? "",
+    clients?.latency_s.p99 == null ? "" : `${clients.latency_s.p99.toFixed(3)} s`,
     command,
   ]);
   tableOf(place, head, rows);

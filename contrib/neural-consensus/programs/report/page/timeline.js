@@ -72,8 +72,7 @@ class Timeline {
       rows.push({ title, height: 12, spans, draw: this.#drawCongestion });
     }
     const height = run.count * this.lane;
-    const heading = run.protocol === "raft" ? "Leader" : "Proposer";
-    rows.push({ title: heading, height, lanes: run.servers, draw: this.#drawRoles });
+    rows.push({ title: run.roleWords.title, height, lanes: run.servers, draw: this.#drawRoles });
     if (run.votes) {
       const title = "Voting power that could still fail";
       rows.push({ title, height: 40, name: this.#nameMargins, draw: this.#drawMargins });

@@ -3,12 +3,11 @@
 
 #include "model/environment/host/nanos.h"
 #include "programs/scenario/setup/error-models.h"
-#include "programs/scenario/setup/scenario-cluster.h"
+#include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/scenario-options.h"
 #include "programs/scenario/setup/scenario-stalls.h"
 
 #include "ns3/boolean.h"
-#include "ns3/raft-application.h"
 
 #include <algorithm>
 #include <cmath>
@@ -43,7 +42,7 @@ DefaultLatencyLimit(const ScenarioOptions& options, Time roundTrip, const Scenar
     // Raft takes a round trip to the leader and one to a majority. In Tendermint a request may just
     // miss a block, and then waits for that one, the pause, and its own.
     const Time needed =
-        options.protocol == "tendermint"
+        TraitsOf(options).kind == ProtocolTraits::Kind::CHAIN
             ? 5 * roundTrip + TimeOf(cluster.Servers(), "CommitDelay").value_or(Time(0))
             : 2 * roundTrip;
     return MilliSeconds(50 + std::lround(1000 * needed.GetSeconds()));
@@ -57,7 +56,7 @@ SettingOf(const ScenarioOptions& options,
           const ScenarioCluster& cluster)
 {
     RunSetting setting;
-    setting.protocol = options.protocol;
+    setting.protocol = TraitsOf(options);
     setting.operations = cluster.GetOperations();
     setting.servers = topology.Servers().GetN();
     setting.errorModel = DescribeErrorModel(options.errorModel);
@@ -87,11 +86,8 @@ SettingOf(const ScenarioOptions& options,
         setting.warmUpHint =
             options.command == "your-program" ? "SimulateWarmUp(Minutes(10))" : "--warm-up=10min";
     }
-    if (const auto raft = DynamicCast<RaftApplication>(cluster.Servers().Get(0)))
-    {
-        setting.actsOn = raft->GetDetectorLabel();
-    }
-    else if (options.actOn)
+    setting.actsOn = cluster.ActsOn();
+    if (options.areReal && options.actOn)
     {
         setting.actsOn = options.actOn->detector.substr(0, options.actOn->detector.find(':'));
     }

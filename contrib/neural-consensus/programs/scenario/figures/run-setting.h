@@ -3,6 +3,7 @@
 #define RUN_SETTING_H
 
 #include "programs/judge/congestion.h"
+#include "programs/scenario/setup/protocol-traits.h"
 #include "programs/scenario/setup/raft-operator.h"
 #include "programs/truth/running-leader.h"
 
@@ -27,7 +28,7 @@ struct RunSetting
     Time latencyLimit{MilliSeconds(50)};    //!< a request that waits longer is lost
     Time roundTrip;                         //!< between two hosts, at most
     Time longestStartUp{Seconds(10)};       //!< of a healthy cluster
-    std::optional<Time> electionTimeoutMin; //!< of simulated Raft
+    std::optional<Time> electionTimeoutMin; //!< of simulated servers
     std::optional<Time> electionTimeoutMax; //!< likewise
     std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
@@ -43,7 +44,7 @@ struct RunSetting
     std::vector<judge::Congestion> congestion; //!< the longest first
     std::vector<std::string> notes;            //!< on what the record and the faults do not show
     std::string actsOn;                        //!< label of the detector that acts, or empty
-    std::string protocol{"raft"};
+    ProtocolTraits protocol;
     std::vector<RaftOperationOutcome> operations;     //!< of the operator
     std::map<std::string, std::string> detectorTexts; //!< by label, the name with its keys
 };

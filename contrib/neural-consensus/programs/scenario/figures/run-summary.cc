@@ -187,6 +187,20 @@ RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) cons
     return MeasureOutages(m_record, m_log, m_qos.GetSpan(), m_setting, m_voters, operations);
 }
 
+std::optional<ClusterOutages>
+RunSummary::GetOutagesOfLeaders() const
+{
+    const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
+    const bool needsNoLeader =
+        m_setting.protocol.isRegistered && m_record.firstCommit &&
+        std::none_of(m_record.standings.begin(), m_record.standings.end(), leads);
+    if (m_setting.protocol.kind != ProtocolTraits::Kind::LOG || needsNoLeader)
+    {
+        return std::nullopt;
+    }
+    return GetOutages(m_setting.operations);
+}
+
 ClientFigures
 RunSummary::GetClients() const
 {

@@ -97,6 +97,10 @@ class RunSummary
 
     /** @param operations that changed who votes */
     ClusterOutages GetOutages(const std::vector<RaftOperationOutcome>& operations) const;
+
+    /** @return the same for this run's operations; nothing if its protocol has no leader */
+    std::optional<ClusterOutages> GetOutagesOfLeaders() const;
+
     ClientFigures GetClients() const;
 
   private:

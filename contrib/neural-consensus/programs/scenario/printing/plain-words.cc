@@ -93,6 +93,13 @@ Counted(uint64_t count, const std::string& one, const std::string& several)
 }
 
 std::string
+CountedCommits(const ProtocolTraits& protocol, uint64_t commits)
+{
+    return protocol.kind == ProtocolTraits::Kind::CHAIN ? Counted(commits, "block", "blocks")
+                                                        : Counted(commits, "entry", "entries");
+}
+
+std::string
 OutOf(std::size_t part, std::size_t all)
 {
     return all == 0 ? "-" : std::to_string(part) + " of " + std::to_string(all);

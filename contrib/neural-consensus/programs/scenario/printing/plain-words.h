@@ -3,6 +3,7 @@
 #define PLAIN_WORDS_H
 
 #include "programs/files/run-record.h"
+#include "programs/scenario/setup/protocol-traits.h"
 
 #include "ns3/fault-log.h"
 #include "ns3/incident.h"
@@ -18,6 +19,9 @@ namespace ns3
 
 /** @return such as "1 election" or "2 elections" */
 std::string Counted(uint64_t count, const std::string& one, const std::string& several);
+
+/** @return such as "3 entries" or "1 block" */
+std::string CountedCommits(const ProtocolTraits& protocol, uint64_t commits);
 
 /** @return such as "2 of 3", or "-" of nothing */
 std::string OutOf(std::size_t part, std::size_t all);

@@ -163,6 +163,10 @@ NotesOn(const RunRecord& record,
     {
         notes.push_back(NoteOnCongestion(setting.congestion));
     }
+    if (setting.protocol.kind == ProtocolTraits::Kind::NONE)
+    {
+        return notes;
+    }
     NoteShortTimeout(setting, clients, notes);
     if (outages == nullptr)
     {

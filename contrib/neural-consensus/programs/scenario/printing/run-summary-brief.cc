@@ -39,7 +39,7 @@ TellLimits(const ReasonCounts::Counts& suspicions)
 }
 
 std::string
-TellCluster(const std::string& protocol,
+TellCluster(const ProtocolTraits& protocol,
             const RunRecord& record,
             const RunSpan& span,
             const ClusterOutages* outages)
@@ -49,12 +49,11 @@ TellCluster(const std::string& protocol,
     if (outages == nullptr)
     {
         const bool hasHalted = record.leastMargin && *record.leastMargin <= 0;
-        return "Tendermint: " + Counted(cluster.commits, "block", "blocks") + " in " + length +
+        return protocol.title + ": " + CountedCommits(protocol, cluster.commits) + " in " + length +
                ", with a longest pause of " + RoundedSeconds(cluster.longestPause) + "." +
                (hasHalted ? " It HALTED without a quorum." : "");
     }
-    return (protocol == "raft" ? "Raft" : protocol) + ": " +
-           Counted(cluster.elections, "election", "elections") + " and " +
+    return protocol.title + ": " + Counted(cluster.elections, "election", "elections") + " and " +
            (record.firstCommit ? RoundedSeconds(outages->downtime) + " of downtime" : "NO COMMIT") +
            " in " + length + ".";
 }
@@ -85,7 +84,7 @@ TellClients(const ClientFigures& clients)
 /** @return what a server sends in the mean. The messages of real servers are not counted. */
 std::string
 TellTraffic(const std::string& detector,
-            const std::string& protocol,
+            const ProtocolTraits& protocol,
             const RunRecord& record,
             uint32_t servers,
             Time length)
@@ -101,7 +100,7 @@ TellTraffic(const std::string& detector,
     if (record.messageBytes > 0)
     {
         text += ", and " + rateOf(static_cast<double>(record.messageBytes) / servers) + " for " +
-                (protocol == "raft" ? "Raft" : "Tendermint") + " without them";
+                protocol.title + " without them";
     }
     return text + ".";
 }
@@ -271,11 +270,10 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
 void
 PrintBrief(std::ostream& out, const RunSummary& summary)
 {
-    const std::string& protocol = summary.GetSetting().protocol;
+    const ProtocolTraits& protocol = summary.GetSetting().protocol;
     const std::vector<RaftOperationOutcome>& operations = summary.GetSetting().operations;
-    const bool hasLeader = protocol != "tendermint";
-    const ClusterOutages measured = hasLeader ? summary.GetOutages(operations) : ClusterOutages();
-    const ClusterOutages* outages = hasLeader ? &measured : nullptr;
+    const std::optional<ClusterOutages> measured = summary.GetOutagesOfLeaders();
+    const ClusterOutages* outages = measured ? &*measured : nullptr;
     const std::string detector = MainDetector(summary);
     PrintModels(out, summary);
     const TextTable faults = TableOfFaults(summary.GetFaults(),
@@ -310,8 +308,12 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     {
         PrintLateFaults(out, summary.GetFaults(), ToNanos(summary.GetQos().GetSpan().end));
     }
-    PrintWrapped(out,
-                 TellCluster(protocol, summary.GetRecord(), summary.GetQos().GetSpan(), outages));
+    if (protocol.kind != ProtocolTraits::Kind::NONE)
+    {
+        PrintWrapped(
+            out,
+            TellCluster(protocol, summary.GetRecord(), summary.GetQos().GetSpan(), outages));
+    }
     if (outages != nullptr)
     {
         PrintEarlyLeaves(out, summary.GetFaults(), *outages);

@@ -117,7 +117,7 @@ PerCommit(uint64_t amount, const ClusterFigures& cluster)
 }
 
 Json
-DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& outages)
+DescribeLog(const RunRecord& run, const RunSpan& span, const std::optional<ClusterOutages>& outages)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
     return {{"elections_won", cluster.elections},
@@ -126,14 +126,14 @@ DescribeRaft(const RunRecord& run, const RunSpan& span, const ClusterOutages& ou
             {"commits", cluster.commits},
             {"messages_per_commit", PerCommit(run.messages, cluster)},
             {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
-            {"leaderless_s", SecondsOf(std::optional(outages.leaderless))},
+            {"leaderless_s", outages ? SecondsOf(std::optional(outages->leaderless)) : Json()},
             {"startup_s", SecondsOf(cluster.startUp)},
-            {"downtime_s", SecondsOf(std::optional(outages.downtime))},
-            {"uptime", outages.uptime ? Json(*outages.uptime) : Json(nullptr)}};
+            {"downtime_s", outages ? SecondsOf(std::optional(outages->downtime)) : Json()},
+            {"uptime", outages && outages->uptime ? Json(*outages->uptime) : Json(nullptr)}};
 }
 
 Json
-DescribeTendermint(const RunRecord& run, const RunSpan& span)
+DescribeChain(const RunRecord& run, const RunSpan& span)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
     return {{"blocks", cluster.commits},
@@ -258,23 +258,29 @@ WriteSummaryJson(std::ostream& out,
                 SecondsOf(std::optional(source.life->Length()));
         }
     }
-    if (options.areReal)
+    const ProtocolTraits& protocol = run.GetSetting().protocol;
+    if (protocol.summaryKey == ProtocolTraits().summaryKey)
     {
-        summary["system"] = options.protocol;
+        summary["system"] = protocol.name;
     }
     const RunSpan& span = run.GetQos().GetSpan();
-    const bool hasLeader = options.protocol != "tendermint";
-    const ClusterOutages outages = hasLeader ? run.GetOutages(operations) : ClusterOutages();
-    summary[options.areReal ? "cluster" : options.protocol] =
-        hasLeader ? DescribeRaft(run.GetRecord(), span, outages)
-                  : DescribeTendermint(run.GetRecord(), span);
+    const std::optional<ClusterOutages> outages = run.GetOutagesOfLeaders();
+    if (protocol.kind != ProtocolTraits::Kind::NONE)
+    {
+        summary[protocol.summaryKey] = protocol.kind == ProtocolTraits::Kind::CHAIN
+                                           ? DescribeChain(run.GetRecord(), span)
+                                           : DescribeLog(run.GetRecord(), span, outages);
+    }
     if (!run.GetSetting().actsOn.empty())
     {
         summary["acts_on"] = run.GetSetting().actsOn;
     }
     const ClientFigures clients = run.GetClients();
-    summary["clients"] = DescribeClients(clients, span, run.GetSetting().latencyLimit);
-    summary["notes"] = Notes(run, clients, hasLeader ? &outages : nullptr);
+    if (protocol.kind != ProtocolTraits::Kind::NONE)
+    {
+        summary["clients"] = DescribeClients(clients, span, run.GetSetting().latencyLimit);
+    }
+    summary["notes"] = Notes(run, clients, outages ? &*outages : nullptr);
     if (!run.GetRecord().lateness.empty())
     {
         summary["real_time"] = DescribeRealTime(run.GetRecord());
@@ -306,7 +312,7 @@ WriteSummaryJson(std::ostream& out,
                        writes.empty() || next <= start
                            ? Json(nullptr)
                            : SecondsOf(std::optional(LongestPause(writes, start, next)))}};
-        AddFailover(hasLeader ? outages.failovers[outcome.place] : std::nullopt, fault);
+        AddFailover(outages ? outages->failovers[outcome.place] : std::nullopt, fault);
         Json& suspected = fault["suspected"] = Json::object();
         for (const auto& detector : run.GetQos().GetDetectors())
         {

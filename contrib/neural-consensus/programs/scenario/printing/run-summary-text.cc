@@ -71,6 +71,61 @@ CellsOfFault(const faults::FaultRecord& fault)
 }
 
 void
+PrintCluster(std::ostream& out, const RunSummary& summary, const ClusterOutages* outages)
+{
+    const ProtocolTraits& protocol = summary.GetSetting().protocol;
+    const RunRecord& record = summary.GetRecord();
+    const RunSpan& span = summary.GetQos().GetSpan();
+    const ClusterFigures cluster = MeasureCluster(record, span);
+    if (outages != nullptr)
+    {
+        out << protocol.title << ": " << Counted(cluster.elections, "election", "elections")
+            << " won, highest term " << cluster.highestAttempt << ", "
+            << Counted(cluster.commits, "entry", "entries") << " committed, "
+            << Rounded(outages->leaderless.GetSeconds()) << " s without a leader\n";
+    }
+    else if (protocol.kind == ProtocolTraits::Kind::LOG)
+    {
+        out << protocol.title << ": " << CountedCommits(protocol, cluster.commits)
+            << " committed, longest pause " << Rounded(cluster.longestPause.GetSeconds()) << " s\n";
+    }
+    else if (protocol.kind == ProtocolTraits::Kind::CHAIN)
+    {
+        out << protocol.title << ": " << Counted(cluster.commits, "block", "blocks") << ", up to "
+            << Counted(cluster.highestAttempt, "round", "rounds") << " for one, longest pause "
+            << Rounded(cluster.longestPause.GetSeconds()) << " s";
+        if (record.leastMargin && *record.leastMargin <= 0)
+        {
+            out << "; halted without a quorum, with the votes of "
+                << std::lround(1000 * (*record.leastMargin + 2.0 / 3)) / 10.0
+                << " % of the voting power where it needs over two thirds";
+        }
+        else if (record.leastMargin)
+        {
+            out << "; at least " << std::lround(1000 * *record.leastMargin) / 10.0
+                << " % of the voting power more than needed for these blocks";
+        }
+        out << '\n';
+    }
+    if (cluster.startUp)
+    {
+        out << (cluster.startUp->IsZero()
+                    ? "Warm-up: until " + Rounded(span.begin.GetSeconds())
+                    : "Start-up: first commit after " + Rounded(cluster.startUp->GetSeconds()))
+            << " s";
+        if (outages != nullptr && outages->uptime)
+        {
+            const bool isCut = outages->endOfStartUp < span.begin + *cluster.startUp;
+            out << "; since "
+                << (isCut ? Rounded(outages->endOfStartUp.GetSeconds()) + " s" : "then")
+                << " down for " << Rounded(outages->downtime.GetSeconds()) << " s, uptime "
+                << Rounded(100 * *outages->uptime) << " %";
+        }
+        out << '\n';
+    }
+}
+
+void
 PrintClients(std::ostream& out, const RunSummary& summary, const ClientFigures& figures)
 {
     if (figures.operations == 0)
@@ -223,64 +278,18 @@ PrintTotals(std::ostream& out, const RunSummary& summary)
 void
 PrintVerbose(std::ostream& out, const RunSummary& summary)
 {
-    const std::string& protocol = summary.GetSetting().protocol;
-    const std::vector<RaftOperationOutcome>& operations = summary.GetSetting().operations;
-    const RunSpan& span = summary.GetQos().GetSpan();
-    const bool hasLeader = protocol != "tendermint";
-    const ClusterOutages outages = hasLeader ? summary.GetOutages(operations) : ClusterOutages();
-    const ClusterFigures cluster = MeasureCluster(summary.GetRecord(), span);
-    PrintFaults(out, summary, hasLeader ? &outages : nullptr);
+    const std::optional<ClusterOutages> measured = summary.GetOutagesOfLeaders();
+    const ClusterOutages* outages = measured ? &*measured : nullptr;
+    PrintFaults(out, summary, outages);
     for (const IncidentTable& table : summary.GetIncidents())
     {
         PrintIncidents(out, table);
     }
     out << '\n';
-    if (hasLeader)
-    {
-        out << (protocol == "raft" ? "Raft" : protocol) << ": "
-            << Counted(cluster.elections, "election", "elections") << " won, highest term "
-            << cluster.highestAttempt << ", " << Counted(cluster.commits, "entry", "entries")
-            << " committed, " << Rounded(outages.leaderless.GetSeconds())
-            << " s without a leader\n";
-    }
-    else
-    {
-        out << "Tendermint: " << Counted(cluster.commits, "block", "blocks") << ", up to "
-            << Counted(cluster.highestAttempt, "round", "rounds") << " for one, longest pause "
-            << Rounded(cluster.longestPause.GetSeconds()) << " s";
-        if (summary.GetRecord().leastMargin && *summary.GetRecord().leastMargin <= 0)
-        {
-            out << "; halted without a quorum, with the votes of "
-                << std::lround(1000 * (*summary.GetRecord().leastMargin + 2.0 / 3)) / 10.0
-                << " % of the voting power where it needs over two thirds";
-        }
-        else if (summary.GetRecord().leastMargin)
-        {
-            out << "; at least " << std::lround(1000 * *summary.GetRecord().leastMargin) / 10.0
-                << " % of the voting power more than needed for these blocks";
-        }
-        out << '\n';
-    }
-    if (cluster.startUp)
-    {
-        out << (cluster.startUp->IsZero()
-                    ? "Warm-up: until " + Rounded(span.begin.GetSeconds())
-                    : "Start-up: first commit after " + Rounded(cluster.startUp->GetSeconds()))
-            << " s";
-        if (outages.uptime)
-        {
-            const bool isCut = outages.endOfStartUp < span.begin + *cluster.startUp;
-            out << "; since "
-                << (isCut ? Rounded(outages.endOfStartUp.GetSeconds()) + " s" : "then")
-                << " down for " << Rounded(outages.downtime.GetSeconds()) << " s, uptime "
-                << Rounded(100 * *outages.uptime) << " %";
-        }
-        out << '\n';
-    }
+    PrintCluster(out, summary, outages);
     const ClientFigures clients = summary.GetClients();
     PrintClients(out, summary, clients);
-    for (const std::string& remark :
-         Remarks(summary, Notes(summary, clients, hasLeader ? &outages : nullptr)))
+    for (const std::string& remark : Remarks(summary, Notes(summary, clients, outages)))
     {
         out << remark << '\n';
     }

@@ -4,6 +4,7 @@
 #include "leader-replacement.h"
 #include "model/environment/host/host-stalls.h"
 #include "model/leadership/election-adviser.h"
+#include "protocol-registry.h"
 
 #include "ns3/double.h"
 #include "ns3/neural-failure-detector.h"
@@ -65,8 +66,10 @@ ConnectElectionDrivers(const ScenarioOptions& options,
         std::find_if(options.detectors.begin(),
                      options.detectors.end(),
                      [&given](const auto& each) { return each.text == given.detector; });
-    const bool isNeural = asked != options.detectors.end() && asked->kind == DetectorKind::NEURAL;
-    const bool hasOrder = given.policy->NamesSuccessors() && !options.areReal;
+    const bool takesAdvice = TraitsOf(options).takesAdvice;
+    const bool isNeural =
+        takesAdvice && asked != options.detectors.end() && asked->kind == DetectorKind::NEURAL;
+    const bool hasOrder = takesAdvice && given.policy->NamesSuccessors() && !options.areReal;
     const bool isAdvised = isNeural || given.detector == "heap" || hasOrder;
     if ((given.changeCost && !isNeural && !hasOrder) ||
         (given.changeInterval && !isAdvised && !options.areReal))
@@ -86,7 +89,7 @@ ConnectElectionDrivers(const ScenarioOptions& options,
                                              : given.NamesDetector()
                                                  ? observation.Sources(asked->label).at(id)
                                                  : nullptr;
-        auto* neural = dynamic_cast<NeuralFailureDetector*>(source);
+        auto* neural = isNeural ? dynamic_cast<NeuralFailureDetector*>(source) : nullptr;
         const Ptr<Node> node = cluster.Servers().Get(id - 1)->GetNode();
         ElectionAdviser* adviser = isAdvised ? &InstallAdviser(options, node, neural) : nullptr;
         if (source && !neural) // the opinions of a neural one pass through the adviser

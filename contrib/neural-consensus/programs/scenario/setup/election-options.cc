@@ -101,6 +101,7 @@ ReadElectionOptions(const std::string& text)
         own.push_back(part);
     }
     WarnOfRepeatedSettings(own);
+    options.hasOwnKeys = !own.empty();
     options.policy = raft::MakeElectionPolicy(order, replace, avoid);
     return options;
 }

@@ -19,6 +19,7 @@ struct ElectionOptions
     std::optional<Time> changeCost;     //!< ElectionAdviser's attribute, if it is given
     std::optional<Time> changeInterval; //!< likewise
     std::optional<double> heapLimit;    //!< likewise
+    bool hasOwnKeys{false};             //!< whether keys of the policy or the adviser were given
 
     /** @return whether `detector` is one as for --detector */
     bool NamesDetector() const

@@ -13,7 +13,9 @@ namespace ns3
 {
 
 void
-ReadElectionTimeout(const std::string& text, const std::vector<std::string>& forNs3)
+ReadElectionTimeout(const std::string& text,
+                    const std::string& serverType,
+                    const std::vector<std::string>& forNs3)
 {
     const std::size_t dots = text.find("..");
     const Time least = ReadTimeValue("election-timeout", text.substr(0, dots));
@@ -25,17 +27,17 @@ ReadElectionTimeout(const std::string& text, const std::vector<std::string>& for
         RefuseValue("election-timeout", text, "a time above 0, or a range such as 300ms..600ms");
     }
     TypeId::AttributeInformation attributeOfHeartbeat;
-    TypeId::LookupByName("ns3::RaftApplication")
+    TypeId::LookupByName(serverType)
         .LookupAttributeByName("HeartbeatInterval", &attributeOfHeartbeat);
     const Time heartbeat = DynamicCast<const TimeValue>(attributeOfHeartbeat.initialValue)->Get();
     if (least <= heartbeat)
     {
         RefuseValue("election-timeout",
                     text,
-                    "more than the " + std::to_string(heartbeat.GetMilliSeconds()) +
-                        "ms of --ns3::RaftApplication::HeartbeatInterval");
+                    "more than the " + std::to_string(heartbeat.GetMilliSeconds()) + "ms of --" +
+                        serverType + "::HeartbeatInterval");
     }
-    const std::string attribute = "ns3::RaftApplication::ElectionTimeout";
+    const std::string attribute = serverType + "::ElectionTimeout";
     for (const std::string& argument : forNs3)
     {
         if (argument.rfind("--" + attribute, 0) == 0)

@@ -4,6 +4,7 @@
 #include "programs/files/run-files.h"
 #include "programs/options/detector-options.h"
 #include "programs/options/option-values.h"
+#include "protocol-registry.h"
 
 #include <algorithm>
 #include <sstream>
@@ -53,7 +54,17 @@ ChooseFiles(ScenarioOptions& options)
         }
         return;
     }
-    const bool isTendermint = options.protocol == "tendermint";
+    const ProtocolTraits protocol = TraitsOf(options);
+    const bool hasProtocol = protocol.kind != ProtocolTraits::Kind::NONE;
+    if (options.Writes("replication.csv"))
+    {
+        RequireOption(protocol, "replication-trace");
+    }
+    if (options.files.erase("raft-trace.ndjson") > 0)
+    {
+        RequireOption(protocol, "raft-trace");
+        options.files.insert(protocol.traceFile);
+    }
     const bool hasClasses =
         std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
     options.diagnosesAll = options.Writes("incidents.csv");
@@ -68,9 +79,9 @@ ChooseFiles(ScenarioOptions& options)
         {"labels.csv", true},
         {"suspicions.csv", true},
         {"roles.csv", true},
-        {"history.ndjson", options.topology.clients > 0},
+        {"history.ndjson", hasProtocol && options.topology.clients > 0},
         {"proofs.csv", options.evidence},
-        {"votes.csv", isTendermint},
+        {"votes.csv", protocol.kind == ProtocolTraits::Kind::CHAIN},
         {"qos.csv", !options.detectors.empty()},
         {"mistakes.csv", !options.detectors.empty()},
         {"verdicts.csv", hasClasses},
@@ -81,8 +92,7 @@ ChooseFiles(ScenarioOptions& options)
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},
-        {"replication.csv", hasReport && !options.areReal},
-        {"tendermint-trace.ndjson", isTendermint && options.Writes("raft-trace.ndjson")},
+        {"replication.csv", hasReport && protocol.options.count("replication-trace") > 0},
     };
     for (const auto& [name, isWritten] : others)
     {
@@ -90,10 +100,6 @@ ChooseFiles(ScenarioOptions& options)
         {
             options.files.insert(name);
         }
-    }
-    if (isTendermint)
-    {
-        options.files.erase("raft-trace.ndjson");
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "model/codec/text-values.h"
 #include "programs/options/option-values.h"
+#include "protocol-registry.h"
 
 #include <filesystem>
 #include <stdexcept>
@@ -78,11 +79,8 @@ ReadPowers(const std::string& text, uint32_t validators)
 void
 ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
 {
-    if (!raw.protocol.empty())
-    {
-        options.protocol = raw.protocol;
-    }
-    if (!raw.servers.empty() && raw.servers != "raft" && raw.servers != "tendermint")
+    options.protocol = raw.protocol.empty() ? Protocols().front().traits.name : raw.protocol;
+    if (!raw.servers.empty() && !IsProtocol(raw.servers))
     {
         ReadRealServers(raw, options);
         return;
@@ -95,28 +93,25 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
         }
         options.protocol = raw.servers;
     }
-    const bool isRaft = options.protocol == "raft";
-    if (!isRaft && options.protocol != "tendermint")
-    {
-        RefuseValue("protocol", options.protocol, "raft or tendermint");
-    }
-    const std::pair<const char*, bool> foreign[] = {
-        {"voters", !isRaft && !raw.voters.empty()},
-        {"election-timeout", !isRaft && !raw.electionTimeout.empty()},
-        {"act-on", !isRaft && !raw.actOn.empty()},
-        {"operation", !isRaft && !raw.operations.empty()},
-        {"block-size", isRaft && !raw.blockSize.empty()},
-        {"powers", isRaft && !raw.powers.empty()},
-        {"commit-delay", isRaft && !raw.commitDelay.empty()},
+    const ProtocolTraits protocol = TraitsOf(options);
+    const std::pair<const char*, bool> ofSome[] = {
+        {"voters", !raw.voters.empty()},
+        {"election-timeout", !raw.electionTimeout.empty()},
+        {"act-on", !raw.actOn.empty()},
+        {"operation", !raw.operations.empty()},
+        {"block-size", !raw.blockSize.empty()},
+        {"powers", !raw.powers.empty()},
+        {"commit-delay", !raw.commitDelay.empty()},
+        {"check-invariants", options.checkInvariants},
     };
-    for (const auto& [name, given] : foreign)
+    for (const auto& [name, given] : ofSome)
     {
         if (given)
         {
-            throw std::invalid_argument(std::string("option --") + name + ": expected --protocol=" +
-                                        (isRaft ? "tendermint" : "raft"));
+            RequireOption(protocol, name);
         }
     }
+    options.evidence = options.evidence && protocol.signs;
     if (!raw.voters.empty())
     {
         options.voters = ReadCountValue("voters", raw.voters, 1, options.topology.servers);
@@ -125,7 +120,7 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
     {
         options.operations.push_back(ParseRaftOperation(text, options.topology.servers));
     }
-    if (!isRaft)
+    if (protocol.kind == ProtocolTraits::Kind::CHAIN)
     {
         options.powers = ReadPowers(raw.powers, options.topology.servers);
     }

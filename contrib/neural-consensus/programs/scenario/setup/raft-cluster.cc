@@ -38,6 +38,34 @@ RaftCluster::RaftCluster(const ScenarioOptions& options)
 {
 }
 
+ProtocolTraits
+RaftCluster::Traits()
+{
+    ProtocolTraits traits;
+    traits.name = traits.summaryKey = "raft";
+    traits.title = "Raft";
+    traits.serverType = RaftApplication::GetTypeId().GetName();
+    traits.options = {"act-on",
+                      "check-invariants",
+                      "election-timeout",
+                      "operation",
+                      "raft-trace",
+                      "replication-trace",
+                      "voters"};
+    traits.traceFile = "raft-trace.ndjson";
+    traits.signs = true;
+    traits.takesAdvice = true;
+    return traits;
+}
+
+void
+RaftCluster::Describe(Ptr<Application> server, ScenarioOptions& options)
+{
+    const auto raft = DynamicCast<RaftApplication>(server);
+    options.voters = raft->GetServers().size();
+    options.evidence = raft->HasIdentity();
+}
+
 void
 RaftCluster::Watch()
 {
@@ -71,6 +99,18 @@ RaftCluster::Commit()
     {
         m_trace->Commit();
     }
+}
+
+void
+RaftCluster::ActOn(uint32_t server, detection::SuspicionSource& detector)
+{
+    RaftHelper::Connect(DynamicCast<RaftApplication>(m_servers.Get(server - 1)), detector);
+}
+
+std::string
+RaftCluster::ActsOn() const
+{
+    return DynamicCast<RaftApplication>(m_servers.Get(0))->GetDetectorLabel();
 }
 
 ScenarioCluster::Operations

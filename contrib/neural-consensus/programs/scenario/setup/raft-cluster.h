@@ -18,8 +18,15 @@ class RaftCluster : public ScenarioCluster
     /** Installs nothing, for Take(). */
     explicit RaftCluster(const ScenarioOptions& options);
 
+    static ProtocolTraits Traits();
+
+    /** As ProtocolEntry::describe. */
+    static void Describe(Ptr<Application> server, ScenarioOptions& options);
+
     void Watch() override;
     void Commit() override;
+    void ActOn(uint32_t server, detection::SuspicionSource& detector) override;
+    std::string ActsOn() const override;
     Operations GetOperations() const override;
 
   private:

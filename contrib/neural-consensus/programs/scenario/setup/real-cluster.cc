@@ -140,16 +140,6 @@ RealCluster::InstallRealClients(const ScenarioOptions& options, const ConsensusT
 }
 
 void
-RealCluster::Watch()
-{
-}
-
-void
-RealCluster::Commit()
-{
-}
-
-void
 RealCluster::ActOn(uint32_t server, detection::SuspicionSource& detector)
 {
     m_replacement->Listen(server, detector);

@@ -20,8 +20,6 @@ class RealCluster : public ScenarioCluster
     /** Starts the servers, and returns once they have formed a cluster. */
     RealCluster(const ScenarioOptions& options, const ConsensusTopology& topology);
 
-    void Watch() override;
-    void Commit() override;
     void ActOn(uint32_t server, detection::SuspicionSource& detector) override;
     void FinishClients() override;
     std::string Refuse(faults::FaultKind kind) const override;

@@ -1,8 +1,7 @@
 #include "scenario-cluster.h"
 
-#include "raft-cluster.h"
+#include "protocol-registry.h"
 #include "scenario-streams.h"
-#include "tendermint-cluster.h"
 
 #include "ns3/double.h"
 #include "ns3/raft-client-application.h"
@@ -31,11 +30,7 @@ ScenarioCluster::Install(const ScenarioOptions& options, const ConsensusTopology
         return std::make_unique<RealCluster>(options, topology);
     }
 #endif
-    if (options.protocol == "tendermint")
-    {
-        return std::make_unique<TendermintCluster>(options, topology);
-    }
-    return std::make_unique<RaftCluster>(options, topology);
+    return ProtocolNamed(options.protocol).make(options, &topology);
 }
 
 std::unique_ptr<ScenarioCluster>
@@ -43,15 +38,7 @@ ScenarioCluster::Take(const ScenarioOptions& options,
                       const ApplicationContainer& servers,
                       const ApplicationContainer& clients)
 {
-    std::unique_ptr<ScenarioCluster> cluster;
-    if (options.protocol == "tendermint")
-    {
-        cluster = std::make_unique<TendermintCluster>(options);
-    }
-    else
-    {
-        cluster = std::make_unique<RaftCluster>(options);
-    }
+    auto cluster = ProtocolNamed(options.protocol).make(options, nullptr);
     cluster->m_servers = servers;
     cluster->m_clients = clients;
     return cluster;
@@ -70,9 +57,31 @@ ScenarioCluster::Clients() const
 }
 
 void
-ScenarioCluster::ActOn(uint32_t server, detection::SuspicionSource& detector)
+ScenarioCluster::Watch()
 {
-    RaftHelper::Connect(DynamicCast<RaftApplication>(m_servers.Get(server - 1)), detector);
+}
+
+void
+ScenarioCluster::Commit()
+{
+}
+
+void
+ScenarioCluster::ActOn(uint32_t /* server */, detection::SuspicionSource& /* detector */)
+{
+    NS_ABORT_MSG("a detector is to drive servers that do not take --act-on");
+}
+
+std::string
+ScenarioCluster::ActsOn() const
+{
+    return "";
+}
+
+std::vector<std::string>
+ScenarioCluster::Notes() const
+{
+    return {};
 }
 
 void

@@ -1,6 +1,7 @@
 #ifndef SCENARIO_CLUSTER_H
 #define SCENARIO_CLUSTER_H
 
+#include "protocol-traits.h"
 #include "scenario-options.h"
 
 #include "ns3/application-container.h"
@@ -44,10 +45,10 @@ class ScenarioCluster
     const ApplicationContainer& Clients() const;
 
     /** Begins the trace of all steps and the check of invariants, where they are asked for. */
-    virtual void Watch() = 0;
+    virtual void Watch();
 
     /** Completes the trace. */
-    virtual void Commit() = 0;
+    virtual void Commit();
 
     /**
      * Has a detector drive elections.
@@ -55,6 +56,12 @@ class ScenarioCluster
      * @param detector of that server; it lives until the run has ended
      */
     virtual void ActOn(uint32_t server, detection::SuspicionSource& detector);
+
+    /** @return the label of the detector that simulated servers act on, or an empty one */
+    virtual std::string ActsOn() const;
+
+    /** @return what a reader of the results has to know about these servers */
+    virtual std::vector<std::string> Notes() const;
 
     /** Ends the clients, so that they tell what they have not told yet. */
     virtual void FinishClients();

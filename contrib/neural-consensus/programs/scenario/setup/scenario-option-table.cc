@@ -5,6 +5,7 @@
 #include "programs/options/option-kinds.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
+#include "protocol-registry.h"
 #include "scenario-help.h"
 
 #include "ns3/election-policy.h"
@@ -91,9 +92,11 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
         "and change-interval=0s is the least time between two (6min with real servers)";
     const std::string detectors = HelpOnDetectors();
 
-    std::string servers =
-        "what runs on the servers: raft (default) or tendermint, both simulated; or real "
-        "programs: ";
+    std::string servers = "what runs on the servers: a simulated --protocol, or real programs: ";
+    const std::string protocols = "simulated protocol: " + ProtocolNames() +
+                                  " (default: " + Protocols().front().traits.name +
+                                  "). With none, the hosts run only detectors, and clients stay "
+                                  "idle. A program can add protocols (doc/own-protocol.md)";
 #ifdef NC_REAL_SERVERS
     for (const std::string& name : RealSystem::Names())
     {
@@ -199,10 +202,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "first simulates the healthy cluster for this long, such as 10min, so that detectors "
           "know the network. All other times count from its end, and results leave it out"},
          {"servers", Text(raw.servers, "NAME|FILE"), servers.c_str()},
-         {"protocol", Text(raw.protocol, "NAME"), "the same, for simulated servers only"},
+         {"protocol", Text(raw.protocol, "NAME"), protocols.c_str()},
          {"election-timeout",
           Text(raw.electionTimeout, "TIME[..TIME]"),
-          "range from which Raft's servers draw their election timeouts; 300ms means "
+          "range from which servers draw their election timeouts; 300ms means "
           "300ms..600ms (default: 1s..2s)"},
          {"latency-limit",
           Text(raw.latencyLimit, "TIME"),

@@ -19,6 +19,7 @@
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
 #include "protocol-options.h"
+#include "protocol-registry.h"
 #include "scenario-help.h"
 #include "scenario-option-table.h"
 #include "scenario-record.h"
@@ -193,10 +194,19 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
         models.profile = options.profile = neural::ParseProfile(raw.profile);
     }
     options.detectors = ReadDetectors(raw.detectors, models);
+    const ProtocolTraits protocol = TraitsOf(options);
     if (!raw.actOn.empty())
     {
         options.actOn = ReadElectionOptions(raw.actOn);
         std::string& driving = options.actOn->detector;
+        const bool suspects = options.actOn->NamesDetector() || driving == "oracle";
+        if (!protocol.takesAdvice && (!suspects || options.actOn->hasOwnKeys))
+        {
+            RefuseValue("act-on",
+                        raw.actOn,
+                        "a detector or oracle without Raft's keys, since " + protocol.name +
+                            " chooses its leader itself");
+        }
         if (options.actOn->NamesDetector())
         {
             driving = FindOrAddDetector(options.detectors,
@@ -208,7 +218,8 @@ ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
     for (const DetectorRequest& detector : options.detectors)
     {
-        if (options.protocol != "tendermint" && detection::CountsVotes(detector.spec.name))
+        if (protocol.kind != ProtocolTraits::Kind::CHAIN &&
+            detection::CountsVotes(detector.spec.name))
         {
             throw std::invalid_argument("option --detector: " + detector.spec.name +
                                         " counts votes in blocks: expected --protocol=tendermint");
@@ -275,6 +286,8 @@ OwnAttributes()
         {"--ns3::TendermintApplication::BlockSize", "use --block-size"},
         {"--ns3::TendermintApplication::CommitDelay", "use --commit-delay"},
         {"--ns3::TendermintApplication::Evidence", "use --evidence"},
+        {"--ns3::ProtocolApplication::ServerId", "servers are 1 to --nodes"},
+        {"--ns3::ProtocolApplication::SocketFactory", "use --transport"},
         {"--ns3::RaftClientApplication::SocketFactory", "use --transport"},
         {"--ns3::RaftClientApplication::Rate", "use --request-rate"},
         {"--ns3::RaftClientApplication::ShiftInterval", "use --load-shift"},
@@ -343,7 +356,7 @@ ParseScenarioOptions(int argc, char* argv[])
     ReadProtocol(raw, options);
     if (!raw.electionTimeout.empty())
     {
-        ReadElectionTimeout(raw.electionTimeout, unknown);
+        ReadElectionTimeout(raw.electionTimeout, TraitsOf(options).serverType, unknown);
     }
     if (!raw.latencyLimit.empty())
     {
@@ -364,7 +377,8 @@ ParseScenarioOptions(int argc, char* argv[])
     }
     ChooseFiles(options);
     ReadStackValue(raw.stack, WhatNeedsIp(raw, options), forNs3, options.topology);
-    if (IsRegisteredTopology(raw.topology)) // which consensus-scenario does not have
+    // consensus-scenario has neither.
+    if (IsRegisteredTopology(raw.topology) || TraitsOf(options).isRegistered)
     {
         options.command = std::filesystem::path(argv[0]).filename();
     }

@@ -29,7 +29,7 @@ struct ScenarioOptions
     Time duration{Seconds(60)};     //!< simulated time after the warm-up
     Time warmUp;                    //!< of SimulateWarmUp(); the other times count from its end
     double requestRate{20};         //!< client operations per second, whole cluster
-    std::string protocol{"raft"};   //!< raft, tendermint, or the name of a real system
+    std::string protocol{"raft"};   //!< one of Protocols(), or a real system
     bool areReal{false};            //!< whether the servers are real programs
     std::string servers;            //!< then the name or file of their adapter
     std::string transport{"udp"};   //!< between servers and from clients: udp or tcp

@@ -36,6 +36,37 @@ TendermintCluster::TendermintCluster(const ScenarioOptions& options)
 {
 }
 
+ProtocolTraits
+TendermintCluster::Traits()
+{
+    ProtocolTraits traits;
+    traits.name = traits.summaryKey = "tendermint";
+    traits.title = "Tendermint";
+    traits.kind = ProtocolTraits::Kind::CHAIN;
+    traits.serverType = TendermintApplication::GetTypeId().GetName();
+    traits.options = {"block-size",
+                      "check-invariants",
+                      "commit-delay",
+                      "powers",
+                      "raft-trace",
+                      "replication-trace"};
+    traits.traceFile = "tendermint-trace.ndjson";
+    traits.signs = true;
+    return traits;
+}
+
+void
+TendermintCluster::Describe(Ptr<Application> server, ScenarioOptions& options)
+{
+    BooleanValue evidence;
+    server->GetAttribute("Evidence", evidence);
+    options.evidence = evidence.Get();
+    for (const auto& validator : DynamicCast<TendermintApplication>(server)->GetValidators())
+    {
+        options.powers.push_back(validator.power);
+    }
+}
+
 void
 TendermintCluster::Watch()
 {

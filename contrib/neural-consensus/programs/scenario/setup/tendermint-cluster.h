@@ -18,6 +18,11 @@ class TendermintCluster : public ScenarioCluster
     /** Installs nothing, for Take(). */
     explicit TendermintCluster(const ScenarioOptions& options);
 
+    static ProtocolTraits Traits();
+
+    /** As ProtocolEntry::describe. */
+    static void Describe(Ptr<Application> server, ScenarioOptions& options);
+
     void Watch() override;
     void Commit() override;
 
