@@ -198,7 +198,7 @@ foreach(target IN ITEMS nc-test-scenario nc-test-compatibility)
     NC_PROGRAM_PREFIX="${nc_program_prefix}" NC_PROGRAM_SUFFIX="${nc_program_suffix}")
   add_dependencies(${target} check-history consensus-scenario election-trials replay-detectors
                    train-detector train-forecast adapt-detector evaluate-detector
-                   a-detector-of-your-own)
+                   a-detector-of-your-own a-protocol-of-your-own)
   if(TARGET neural-consensus-torch)
     add_dependencies(${target} neural-consensus-torch)
   endif()

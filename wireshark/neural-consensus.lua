@@ -1,7 +1,7 @@
 -- SPDX-License-Identifier: MIT
 --
--- Wireshark dissector for the messages of neural-consensus: Raft, Tendermint, clients, heartbeats
--- and SWIM. doc/wire-formats.md leads to their bytes, doc/captures.md shows how to use this file:
+-- Wireshark dissector for the messages of neural-consensus: Raft, Tendermint, users' protocols, clients,
+-- heartbeats and SWIM. doc/wire-formats.md leads to their bytes, doc/captures.md shows how to use this file:
 --
 --     tshark -X lua_script:neural-consensus.lua -r server-1-0.pcap
 --
@@ -25,6 +25,7 @@ local protocols = {
     consensus = consensus,
     raft = Proto("raft", "Raft"),
     tendermint = Proto("tendermint", "Tendermint"),
+    plugin = Proto("plugin", "User's protocol in neural-consensus"),
     client = Proto("client", "Client of neural-consensus"),
     command = Proto("command", "Command for the key-value store"),
     heartbeat = Proto("heartbeat", "Heartbeat"),
@@ -512,6 +513,9 @@ declare {
     {"command.value_length", "u32", "Length of the value", most = MAX_FRAME},
     {"command.key", "text", "Key", length = "command.key_length"},
     {"command.value", "text", "Value", length = "command.value_length"},
+
+    {"plugin.length", "u32", "Length of the message"},
+    {"plugin.message", "bytes", "Message", length = "plugin.length"},
 
     {"client.length", "u32", "Length of the command"},
     {"client.status", "u8", "Status", names = STATUS},
@@ -1185,6 +1189,8 @@ local LOCATOR = {
     {body = {"client.probe"}, info = "echo {probe}", answers = "probe {probe}"},
 }
 
+local PLUGIN = {body = {"plugin.length", "plugin.message"}, info = "message of {length} bytes"}
+
 local MESSAGES = {
     [0x52] = {
         owner = protocols.raft, column = "Raft", version = 3, types = RAFT, names = RAFT_TYPES,
@@ -1204,6 +1210,7 @@ local MESSAGES = {
         names = TENDERMINT_TYPES,
         head = {"tendermint.type"},
     },
+    [0x50] = {owner = protocols.plugin, column = "Plugin", version = 1, only = PLUGIN, head = {}},
     [0x51] = {owner = protocols.client, column = "Client", version = 2, only = REQUEST, head = {}},
     [0x41] = {owner = protocols.client, column = "Client", version = 2, only = REPLY, head = {}},
     [0x4c] = {

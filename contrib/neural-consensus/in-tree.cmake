@@ -86,7 +86,8 @@ macro(nc_finish_in_tree)
   # Without ns-3's own shared libraries, programs are linked with nothing but ns-3.
   if(ENABLE_EXAMPLES OR NOT (NS3_STATIC OR NS3_MONOLIB))
     file(GLOB programs CONFIGURE_DEPENDS "${nc_repository}/scratch/*.cc"
-                                         "${nc_repository}/examples/a-detector-of-your-own.cc")
+                                         "${nc_repository}/examples/a-detector-of-your-own.cc"
+                                         "${nc_repository}/examples/a-protocol-of-your-own.cc")
     foreach(program IN LISTS programs)
       get_filename_component(name "${program}" NAME_WE)
       build_exec(
@@ -99,6 +100,7 @@ macro(nc_finish_in_tree)
       endif()
     endforeach()
     nc_offer_example(a-detector-of-your-own)
+    nc_offer_example(a-protocol-of-your-own)
   endif()
 
   if(ENABLE_TESTS AND NC_TESTS)
