@@ -8,7 +8,7 @@ from neural_consensus.texts import seconds
 
 def protocol_bytes_per_s(summary: dict[str, Any]) -> float | None:
     """The mean over the servers, without the network's headers. A run without commits does not tell it."""
-    servers = summary.get("raft") or summary.get("tendermint") or {}
+    servers = summary.get("raft") or summary.get("cluster") or summary.get("tendermint") or {}
     commits = servers.get("commits") or servers.get("blocks")
     if not commits or servers.get("bytes_per_commit") is None:
         return None

@@ -15,13 +15,14 @@ from neural_consensus.compare.comparison import WITH_FEATURES, Comparison
 from neural_consensus.compare.figures import Figure, Figures, estimates_of
 from neural_consensus.compare.frontier import Point, points_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
-from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of
+from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of, summary_of
 from neural_consensus.compare.settings import SettingList, untuned_timeout
 from neural_consensus.importers.program import stop
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Job, Runner
 
-RAFT = "Raft alone"  # no detector acts
+ALONE = " alone"  # follows the name of a protocol, in the runs in which no detector acts
+RAFT = f"Raft{ALONE}"
 OPERATOR = "operator's rule"
 WITHOUT_CLASSES = "neural:classes=0"  # shows what acting owes to the classifier
 ALL_CASES = "all cases"
@@ -43,6 +44,11 @@ class Result:
 
 def untuned_name(comparison: Comparison) -> str:
     return f"timeout {1000 * comparison.timeout_s:g} ms"
+
+
+def alone_in(figures: Figures) -> str:
+    """The name of the runs in which no detector acts."""
+    return next((row.detector for row in figures.rows if row.setting == RAFT), RAFT)
 
 
 def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
@@ -185,7 +191,7 @@ class Engine:
     def pool(self, lineups: Lineups) -> Figures:
         """The figures of all runs so far, for the comparison's own detectors and for those of `lineups`."""
         scores, rule = baselines.with_tuned_rule(self._with_chosen(lineups), self.reference)
-        references = {**({OPERATOR: rule} if rule else {}), ORACLE: ORACLE, RAFT: RAFT}
+        references = {**({OPERATOR: rule} if rule else {}), ORACLE: ORACLE, self._alone(): RAFT}
         if any(run.scorer == "foresight" for run, _ in self.made):
             references[WITHOUT_CLASSES] = WITHOUT_CLASSES
         rows: list[Figure] = []
@@ -211,6 +217,12 @@ class Engine:
         scores = self.scores
         return [point for case, tuning in tunings.items()
                 for point in points_of(self.comparison, case, tuning, scores[scores.network == case])]
+
+    def _alone(self) -> str:
+        """Names a user's protocol in the place of Raft."""
+        summaries = [summary_of(place) for run, place in self.made if run.arguments.get("detector") == RAFT]
+        protocols = {"Raft" if "real_time" in each else each.get("system", "Raft") for each in summaries}
+        return " or ".join(sorted(protocols) or ["Raft"]) + ALONE
 
     def _with_chosen(self, lineups: Lineups) -> pd.DataFrame:
         """All scores, and those of each case's chosen setting once more under the text of its list."""

@@ -190,7 +190,8 @@ def check(case: Case, given: argparse.Namespace, texts: list[str], faults: Seque
 def why_no_waits(case: Case, given: argparse.Namespace) -> str:
     if case.value_of("clients") == "0":
         return "there are no clients"
-    return "these servers cannot act on a detector" if complaint_about(case, given, "--act-on=none") else ""
+    can_act = not complaint_about(case, given, "--act-on=fixed-timeout")
+    return "" if can_act else "these servers cannot act on a detector"
 
 
 def list_of(text: str, case: Case, given: argparse.Namespace) -> SettingList:

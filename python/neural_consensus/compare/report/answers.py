@@ -4,7 +4,7 @@
 import math
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
-from neural_consensus.compare.engine import ALL_CASES, OPERATOR, RAFT, WITHOUT_CLASSES
+from neural_consensus.compare.engine import ALL_CASES, OPERATOR, WITHOUT_CLASSES, alone_in
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report.verdicts import UNDECIDED, verdict_of, verdict_on_shares
 from neural_consensus.compare.report.words import listed, number, short_names, span
@@ -97,8 +97,8 @@ def against_rule(warnings: Figures, reference: str) -> str:
 
 
 def waits(figures: Figures, reference: str) -> str:
-    parts = []
-    for detector, name in ((reference, reference), (BEST_TIMEOUT, f"the {BEST_TIMEOUT}"), (RAFT, RAFT)):
+    parts, alone = [], alone_in(figures)
+    for detector, name in ((reference, reference), (BEST_TIMEOUT, f"the {BEST_TIMEOUT}"), (alone, alone)):
         if wait := span_of(figures, detector, "crash_wait_s"):
             parts.append(f"{wait} s with {name}")
     return f"A request at the worst moment waits {listed(parts)}." if parts else ""

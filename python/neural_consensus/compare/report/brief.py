@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT
-from neural_consensus.compare.engine import OPERATOR, RAFT, Result, untuned_name
+from neural_consensus.compare.engine import OPERATOR, Result, alone_in, untuned_name
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
 from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of
@@ -52,7 +52,7 @@ def columns_of(figures: Figures) -> list[str]:
 def detectors_of(figures: Figures, own: Iterable[str]) -> list[str]:
     """`own` names the detectors under test."""
     untuned = [row.detector for row in figures.rows if row.detector.startswith("timeout ")]
-    return [*own, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR, RAFT]
+    return [*own, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR, alone_in(figures)]
 
 
 def table_of(result: Result) -> Rows:
@@ -167,8 +167,8 @@ def warnings(result: Result) -> str:
 
 
 def waits(result: Result) -> str:
-    reference = result.comparison.reference
-    names = {reference: reference, BEST_TIMEOUT: f"the {BEST_TIMEOUT}", RAFT: RAFT}
+    reference, alone = result.comparison.reference, alone_in(result.figures)
+    names = {reference: reference, BEST_TIMEOUT: f"the {BEST_TIMEOUT}", alone: alone}
     parts = [f"{wait} with {name}" for detector, name in names.items()
              if (wait := seconds_of(result, detector, "crash_wait_s"))]
     return f"a request at the leader's crash waits {listed(parts)}" if parts else "no wait was measured"

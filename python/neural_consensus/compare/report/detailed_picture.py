@@ -4,7 +4,7 @@
 from pathlib import Path
 from typing import Any
 
-from neural_consensus.compare.engine import Result, untuned_name
+from neural_consensus.compare.engine import Result, alone_in, untuned_name
 from neural_consensus.compare.report import drawing
 from neural_consensus.compare.report.tables import HEADS, sections_of
 from neural_consensus.compare.report.words import short_cell, short_names
@@ -17,7 +17,7 @@ LABELS = HEADS | {"faults_named": "faults diagnosed correctly",
 
 def looks_of(result: Result) -> dict[str, drawing.Look]:
     untuned = {untuned_name(result.comparison): drawing.UNTUNED}
-    return drawing.looks_of(result.comparison.detectors) | untuned
+    return drawing.looks_of(result.comparison.detectors, alone_in(result.figures)) | untuned
 
 
 def draw_points(axes: Any, result: Result, case: str, rate: str, gain: str) -> None:

@@ -34,15 +34,16 @@ BASELINES = {
     OPERATOR: Look("#5c5c00", "^"),
     ORACLE: Look("#9fa8da", "P"),
     WITHOUT_CLASSES: Look("#d6898f", "<"),
-    RAFT: Look("#999999", "X"),
 }
+ALONE = Look("#999999", "X")  # of the protocol, without a detector that acts
 UNTUNED = Look("#444444", "v")  # of the timeout whose name has its length
 
 
-def looks_of(own: Iterable[str]) -> dict[str, Look]:
+def looks_of(own: Iterable[str], alone: str = RAFT) -> dict[str, Look]:
     """Of the detectors under test, and of the baselines."""
     further = itertools.cycle(FURTHER_COLOURS)
-    return {name: Look(OWN_COLOURS.get(name) or next(further), "o") for name in own} | BASELINES
+    looks = {name: Look(OWN_COLOURS.get(name) or next(further), "o") for name in own}
+    return looks | BASELINES | {alone: ALONE}
 
 
 def label_of(name: str, width: int = 22) -> str:

@@ -9,6 +9,7 @@ from typing import Any
 
 import numpy as np
 
+from neural_consensus.compare.engine import alone_in
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import brief, drawing
 from neural_consensus.compare.report.words import short_names
@@ -69,7 +70,7 @@ def draw(figures: Figures, own: list[str], path: Path, note: str, also: str = "p
          columns: Sequence[str] = ()) -> None:
     """`own` names the detectors under test. `columns` replaces the figures of the brief table."""
     columns = [figure for figure in columns or brief.columns_of(figures) if figures.detectors_with(figure)]
-    known = drawing.looks_of(own)
+    known = drawing.looks_of(own, alone_in(figures))
     looks = {name: known.get(name, drawing.UNTUNED) for name in brief.detectors_of(figures, own)}
     labels = [drawing.label_of(name) for name in short_names(figures.cases).values()]
     rows = max(math.ceil(len(columns) / MOST_COLUMNS), 1)

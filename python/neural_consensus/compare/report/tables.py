@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
-from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
+from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES, alone_in
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import answers
 from neural_consensus.compare.report.words import cell, short_cell, short_names
@@ -125,7 +125,8 @@ def sections_of(figures: Figures, own: list[str], warnings: Figures = Figures([]
         columns = [question.gain, question.beside, *question.further]
         detectors = figures.detectors_with(*columns)
         if question.baselines is not None:
-            detectors = [detector for detector in detectors if detector in (*own, *question.baselines)]
+            baselines = [alone_in(figures) if each == RAFT else each for each in question.baselines]
+            detectors = [detector for detector in detectors if detector in (*own, *baselines)]
         if not detectors:
             continue
         answer = question.answer(figures, own[0])
