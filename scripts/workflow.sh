@@ -48,12 +48,15 @@ if [ ! -x build/bin/train-detector ] || [ -z "$found" ]; then
   found=${found:-$(find_snakemake)}
 fi
 [ -n "$found" ] || { echo "workflow.sh: needs a snakemake on the PATH whose Python has $libraries" >&2; exit 2; }
-# These studies run two examples, which are not among the programs.
+# These studies run examples, which are not among the programs.
 if [[ " $* " =~ \ (adaptation|radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell
 fi
 if [[ " $* " =~ \ (models|acceptance)\  && ! -x build/bin/a-swarm ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm
+fi
+if [[ " $* " =~ \ ((protocols|paxos_safety)(_smoke)?|all)\  && ! -x build/bin/a-protocol-of-your-own ]]; then
+  scripts/progress.py Building scripts/build.sh a-protocol-of-your-own check-history
 fi
 cores=$(nproc) # before the settings below, which it would heed
 snakemake=("$found")

@@ -30,9 +30,12 @@ def seeds_of(settings: Settings, runs: int) -> range:
     return range(settings["first_seed"] + 1, settings["first_seed"] + 1 + runs)
 
 
+def runner_of(folder: Path, cores: int, simulator: str = f"{PROGRAMS}/consensus-scenario") -> Runner:
+    return Runner(folder, simulator, argparse.Namespace(jobs=cores, slurm=False, per_job=1))
+
+
 def engine_of(comparison: Comparison, folder: Path, cores: int) -> Engine:
-    how = argparse.Namespace(jobs=cores, slurm=False, per_job=1)
-    return Engine(comparison, Runner(folder, f"{PROGRAMS}/consensus-scenario", how))
+    return Engine(comparison, runner_of(folder, cores))
 
 
 def tunings_of(comparison: Comparison, folder: Path, cores: int) -> dict[str, Tuning]:

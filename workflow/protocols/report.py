@@ -1,0 +1,51 @@
+# SPDX-License-Identifier: MIT
+"""The table and the picture of the classifiers beside several protocols."""
+
+from pathlib import Path
+
+import pandas as pd
+
+from neural_consensus.compare.figures import Kind, difference_of, estimate_of
+from neural_consensus.compare.scoring.diagnoses import FALSE_WHEN_HEALTHY
+from neural_consensus.plot_style import COLOURS, plt, save
+
+
+def gain_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> str:
+    """In percentage points of the diagnosed faults, with an interval of 95 % over the runs."""
+    by_run = (each.groupby("seed", as_index=False)[["part", "whole"]].sum() for each in (ours, theirs))
+    gain = difference_of(*by_run)
+    return "{:+.1f} ({:+.1f} to {:+.1f})".format(*(100 * share for share in gain[:3])) if gain else "-"
+
+
+def rows_of(scores: pd.DataFrame) -> list[list[str]]:
+    first = scores.protocol.iloc[0]
+    rows = [["detector", "protocol", "faults diagnosed correctly", f"minus {first}, points",
+             "false incidents in a healthy hour"]]
+    for detector, own in scores.groupby("detector", sort=False):
+        is_false = own.figure == FALSE_WHEN_HEALTHY
+        for protocol, faults in own[~is_false].groupby("protocol", sort=False):
+            false = estimate_of(own[is_false & (own.protocol == protocol)], Kind.RATE)
+            gain = gain_of(faults, own[~is_false & (own.protocol == first)]) if protocol != first else ""
+            share = f"{100 * faults.part.sum() / faults.whole.sum():.0f} % of {faults.whole.sum():.0f}"
+            rows.append([str(detector), str(protocol), share, gain, f"{false.value:.1f}"])
+    return rows
+
+
+def kinds_of(scores: pd.DataFrame) -> pd.DataFrame:
+    faults = scores[scores.figure != FALSE_WHEN_HEALTHY].rename(columns={"part": "correct", "whole": "faults"})
+    return faults.groupby(["detector", "protocol", "kind"], sort=False)[["correct", "faults"]].sum().reset_index()
+
+
+def draw(kinds: pd.DataFrame, path: Path) -> None:
+    by_detector = kinds.groupby("detector", sort=False)
+    counts = kinds.groupby("kind").faults.max().sort_values()
+    picture, panels = plt.subplots(1, len(by_detector), figsize=(10, 4.6), sharey=True, squeeze=False)
+    for panel, (detector, own) in zip(panels[0], by_detector):
+        shares = own.assign(share=100 * own.correct / own.faults).pivot(index="kind", columns="protocol")["share"]
+        shares = shares.reindex(counts.index)[own.protocol.unique()[::-1]]
+        shares.plot.barh(ax=panel, width=0.8, legend=False, color=COLOURS[:len(shares.columns)][::-1])
+        panel.set(title=detector, xlim=(0, 100), xlabel="faults diagnosed correctly, %", ylabel="")
+        panel.set_yticklabels([f"{kind} ({count:.0f})" for kind, count in counts.items()])
+    handles, labels = panels[0, 0].get_legend_handles_labels()
+    picture.legend(handles[::-1], labels[::-1], loc="lower center", ncol=len(labels), bbox_to_anchor=(0.5, 0.93))
+    save(picture, path, "All protocols meet the same faults, whose numbers are in brackets.")

@@ -1,0 +1,41 @@
+# The protocol of examples/a-protocol-of-your-own.cc: scripts/workflow.sh protocols paxos_safety
+
+
+configfile: "workflow/protocols/settings.yaml"
+
+
+for study, settings in sizes_of(config, "protocols").items():
+
+    rule:
+        name:
+            study
+        input:
+            program=f"{PROGRAMS}/a-protocol-of-your-own",
+        output:
+            tables=f"results/{study}/tables.md",
+            kinds=f"results/{study}/kinds.csv",
+            picture=f"results/{study}/protocols.png",
+        params:
+            build=BUILD,
+            settings=settings,
+        threads: CORES
+        script:
+            "classifiers.py"
+
+
+for study, settings in sizes_of(config, "paxos_safety").items():
+
+    rule:
+        name:
+            study
+        input:
+            program=f"{PROGRAMS}/a-protocol-of-your-own",
+        output:
+            tables=f"results/{study}/tables.md",
+            scenarios=f"results/{study}/scenarios.csv",
+        params:
+            build=BUILD,
+            settings=settings,
+        threads: CORES
+        script:
+            "histories.py"

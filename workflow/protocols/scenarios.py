@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: MIT
+"""Random scenarios with crashes, restarts, partitions and loss, for any protocol. A scenario is drawn from its
+number alone."""
+
+import random
+
+from workflow.safety.scenarios import fault
+
+TOPOLOGIES = ["lan", "star", "mesh", "dumbbell", "wan"]
+KINDS = ["host-crash", "process-crash", "partition", "omission"]  # each scenario has them all
+FURTHER_KINDS = [*KINDS, "flapping", "slow-link", "slow-disk", "disk-stall"]
+# Two of them are often wrong.
+DETECTORS = ["fixed-timeout:timeout=110ms", "phi-gaussian:threshold=2", "oracle", "neural:classes=0"]
+
+
+def options_of(number: int) -> list[str]:
+    rng = random.Random(number)
+    options = [
+        f"--topology={TOPOLOGIES[number % len(TOPOLOGIES)]}",
+        f"--nodes={rng.choice([3, 5, 5, 7])}",
+        f"--transport={rng.choice(['udp', 'udp', 'tcp'])}",
+        f"--loss={rng.choice([0, 0.005, 0.02, 0.1])}",
+        f"--duplicate={rng.choice([0, 0, 0.02])}",
+        f"--reorder={rng.choice([0, 0, 0.05])}",
+        f"--election-timeout={rng.choice(['300ms', '1s'])}",
+        f"--request-rate={rng.choice([40, 80])}",
+        "--clients=4",
+        "--duration=40s",
+        f"--RngRun={number + 1}",
+    ]
+    options += [fault(rng, kind) for kind in KINDS + rng.choices(FURTHER_KINDS, k=rng.randint(1, 4))]
+    return [*options, f"--act-on={rng.choice(DETECTORS)}" if rng.random() < 0.5 else "--detector=none"]
