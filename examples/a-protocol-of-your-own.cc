@@ -200,16 +200,12 @@ class Paxos : public ConsensusProtocol
     }
 
   protected:
-    /** The rule that makes Paxos safe: of each slot, a leader keeps the highest ballot's command.
-     */
-    virtual void Recover(const Log& promised)
+    /** The rule that makes Paxos safe: a new leader keeps the command with the highest ballot. */
+    virtual void Recover(Proposal& known, const Proposal& reported) const
     {
-        for (const auto& [slot, proposal] : promised)
+        if (reported.ballot > known.ballot)
         {
-            if (proposal.ballot > m_recovered[slot].ballot)
-            {
-                m_recovered[slot] = proposal;
-            }
+            known = reported;
         }
     }
 
@@ -249,7 +245,10 @@ class Paxos : public ConsensusProtocol
         {
             return;
         }
-        Recover(promise.log);
+        for (const auto& [slot, reported] : promise.log)
+        {
+            Recover(m_recovered[slot], reported);
+        }
         m_promisers.insert(from);
         if (m_promisers.size() >= Majority())
         {
@@ -478,14 +477,14 @@ class Paxos : public ConsensusProtocol
     std::map<uint32_t, Slot> m_acceptedBy;
 };
 
-/** Breaks one rule on purpose: a new leader ignores what the others have accepted. */
+/** Breaks one rule on purpose: a new leader ignores the commands that others have accepted. */
 class BrokenPaxos : public Paxos
 {
   public:
     using Paxos::Paxos;
 
   protected:
-    void Recover(const Log& /* promised */) override
+    void Recover(Proposal& /* known */, const Proposal& /* reported */) const override
     {
     }
 };

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The table and the picture of the classifiers beside several protocols."""
 
+import math
 from pathlib import Path
 
 import pandas as pd
@@ -14,7 +15,10 @@ def gain_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> str:
     """In percentage points of the diagnosed faults, with an interval of 95 % over the runs."""
     by_run = (each.groupby("seed", as_index=False)[["part", "whole"]].sum() for each in (ours, theirs))
     gain = difference_of(*by_run)
-    return "{:+.1f} ({:+.1f} to {:+.1f})".format(*(100 * share for share in gain[:3])) if gain else "-"
+    if gain is None:
+        return "-"
+    value, low, high = (f"{100 * share:+.1f}" for share in gain[:3])
+    return value if math.isnan(gain.low) else f"{value} ({low} to {high})"
 
 
 def rows_of(scores: pd.DataFrame) -> list[list[str]]:

@@ -29,4 +29,6 @@ def options_of(number: int) -> list[str]:
         f"--RngRun={number + 1}",
     ]
     options += [fault(rng, kind) for kind in KINDS + rng.choices(FURTHER_KINDS, k=rng.randint(1, 4))]
-    return [*options, f"--act-on={rng.choice(DETECTORS)}" if rng.random() < 0.5 else "--detector=none"]
+    if rng.random() < 0.5:
+        options.append(f"--act-on={rng.choice(DETECTORS)}")
+    return options

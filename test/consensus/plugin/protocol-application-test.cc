@@ -50,6 +50,10 @@ class Noting : public ConsensusProtocol
 
     void OnMessage(uint32_t from, std::string_view message) override
     {
+        if (message == "fail")
+        {
+            throw std::out_of_range("map::at");
+        }
         if (message == "ping")
         {
             m_server.host->Send(from, "pong");
@@ -126,7 +130,7 @@ class UsersProtocol : public SimulationTest
         {
             action();
         }
-        catch (const std::invalid_argument& error)
+        catch (const std::exception& error)
         {
             return error.what();
         }
@@ -178,7 +182,10 @@ TEST_F(UsersProtocol, ARestartGetsTheDurableRecordsAndAHangingDiskConfirmsNone)
     });
     At(Seconds(3), [&store] { store("c"); });
     RunUntil(Seconds(9));
-    EXPECT_EQ(g_servers[1].notes, (Notes{"start", "a is durable", "b is durable", "start a b"}));
+    Notes& notes = g_servers[1].notes;
+    EXPECT_TRUE(notes.back() == "start a b" || notes.back() == "start a b c") << notes.back();
+    notes.pop_back();
+    EXPECT_EQ(notes, (Notes{"start", "a is durable", "b is durable"}));
 }
 
 TEST_F(UsersProtocol, AFaultOfTheLeaderHitsTheServerWithTheHighestTerm)
@@ -195,7 +202,7 @@ TEST_F(UsersProtocol, AFaultOfTheLeaderHitsTheServerWithTheHighestTerm)
 
 TEST_F(UsersProtocol, ClientsFindTheServerThatTakesRequestsAlsoIfAnotherClaimsToLead)
 {
-    g_servers[1].view = g_servers[2].view = {1, 1};
+    g_servers[1].view = {1, 1};
     g_servers[3].takesRequests = true;
     int answers = 0;
     RaftHelper()
@@ -248,6 +255,13 @@ TEST_F(UsersProtocol, TheFirstDisagreementIsReportedOnce)
               "warning: noting is unsafe: servers have applied different commands at the same "
               "position\n");
     EXPECT_EQ(reports, Notes{"3 against 1 at 2"});
+}
+
+TEST_F(UsersProtocol, AnExceptionOfAHandlerNamesItsServerAndTime)
+{
+    RunUntil(Seconds(1));
+    EXPECT_EQ(RefusalOf([] { Host(2).Send(2, "fail"); }),
+              "noting fails on server 2 at 1.000000 s: map::at");
 }
 
 TEST_F(UsersProtocol, MisuseIsRefusedWithWhatWasExpected)

@@ -233,7 +233,16 @@ ProtocolApplication::Run(Handler handler)
     }
     for (; !handlers.empty(); handlers.pop_front())
     {
-        handlers.front()();
+        try
+        {
+            handlers.front()();
+        }
+        catch (const std::exception& error) // which alone may say no more than "map::at"
+        {
+            throw std::runtime_error(
+                GetProtocolName() + " fails on server " + std::to_string(m_serverId) + " at " +
+                std::to_string(Simulator::Now().GetSeconds()) + " s: " + error.what());
+        }
         TraceProgress();
     }
     m_stepping = false;
