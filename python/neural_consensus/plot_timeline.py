@@ -54,7 +54,8 @@ elif "detector" in verdicts and verdicts.detector.nunique() > 1:
     classifiers = {f"class by {name}": own for name, own in verdicts.groupby("detector", sort=False)}
 else:
     classifiers = {"class": verdicts}
-tracks = ["fault", "leader", *detectors, *classifiers]
+has_protocol = summary.get("system") != "none"
+tracks = ["fault", *(["leader"] if has_protocol else []), *detectors, *classifiers]
 begin = seconds(summary["options"].get("warm-up", "0s"))
 end = begin + seconds(summary["options"]["duration"]) if verdicts is None else float(verdicts.time_s.max())
 
@@ -140,7 +141,7 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     for start, until in leader_spans(server):
         axes.barh(level["leader"], until - start, left=start, color=RUN_COLOURS["leader"], height=0.5)
     stood = roles.time_s[(roles.server == server) & (roles.role == "candidate")]
-    axes.plot(stood, [level["leader"]] * len(stood), **CANDIDATE)
+    axes.plot(stood, [level.get("leader")] * len(stood), **CANDIDATE)
     for detector in detectors:
         share = suspecting(server, detector, times)
         axes.fill_between(
@@ -163,17 +164,16 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
 panels[-1, 0].set_xlim(begin, end)
 panels[-1, 0].set_xlabel("simulated time (s)")
 shown = CLASSES
-title = "faults, leaders and suspicions"
+title = "faults, leaders and suspicions" if has_protocol else "faults and suspicions"
 if verdicts is None:
     shown = [name for name in CLASSES if name in set(map(fault_class, faults.itertuples()))]
 else:
     title += ", and the class that most observers reported"
 handles = [Patch(color=CLASS_COLOURS[name], label=name) for name in shown]
-handles += [
-    Patch(color=RUN_COLOURS["leader"], label="leads"),
-    Line2D([], [], label="candidate", **CANDIDATE),
-    Patch(color=RUN_COLOURS["suspicion"], label="suspected by (share of observers)"),
-]
+if has_protocol:
+    handles.append(Patch(color=RUN_COLOURS["leader"], label="leads"))
+    handles.append(Line2D([], [], label="candidate", **CANDIDATE))
+handles.append(Patch(color=RUN_COLOURS["suspicion"], label="suspected by (share of observers)"))
 if history:
     plot_answers(panels[-1, 0])
     handles += [Patch(color=colour, label=name) for _, colour, name in OPERATIONS]

@@ -22,9 +22,10 @@ FAULTS = ("--random-faults", "--fault-gap=5s",
 
 
 def comparison_of(settings: Settings, protocol: str) -> Comparison:
-    networks = [case for case in cases.of_file("standard") if case.name in settings["cases"]]
-    return Comparison(tuple(replace(case, options=(*case.options, f"--protocol={protocol}")) for case in networks),
-                      {name: name for name in settings["detectors"]}, seeds_of(settings, settings["runs"]),
+    networks = tuple(replace(case, options=(*case.options, f"--protocol={protocol}"))
+                     for case in cases.of_file("standard") if case.name in settings["cases"])
+    detectors = {name: name for name in settings["detectors"]}
+    return Comparison(networks, detectors, seeds_of(settings, settings["runs"]),
                       warm_up_s=settings["warm_up_s"], duration_s=settings["duration_s"])
 
 

@@ -36,8 +36,9 @@ def rows_of(scores: pd.DataFrame) -> list[list[str]]:
 
 
 def kinds_of(scores: pd.DataFrame) -> pd.DataFrame:
-    faults = scores[scores.figure != FALSE_WHEN_HEALTHY].rename(columns={"part": "correct", "whole": "faults"})
-    return faults.groupby(["detector", "protocol", "kind"], sort=False)[["correct", "faults"]].sum().reset_index()
+    faults = scores[scores.figure != FALSE_WHEN_HEALTHY]
+    by_kind = faults.groupby(["detector", "protocol", "kind"], sort=False)
+    return by_kind.agg(correct=("part", "sum"), faults=("whole", "sum")).reset_index()
 
 
 def draw(kinds: pd.DataFrame, path: Path) -> None:
@@ -45,11 +46,12 @@ def draw(kinds: pd.DataFrame, path: Path) -> None:
     counts = kinds.groupby("kind").faults.max().sort_values()
     picture, panels = plt.subplots(1, len(by_detector), figsize=(10, 4.6), sharey=True, squeeze=False)
     for panel, (detector, own) in zip(panels[0], by_detector):
-        shares = own.assign(share=100 * own.correct / own.faults).pivot(index="kind", columns="protocol")["share"]
-        shares = shares.reindex(counts.index)[own.protocol.unique()[::-1]]
+        table = own.pivot(index="kind", columns="protocol").reindex(counts.index)
+        shares = (100 * table["correct"] / table["faults"])[own.protocol.unique()[::-1]]
         shares.plot.barh(ax=panel, width=0.8, legend=False, color=COLOURS[:len(shares.columns)][::-1])
         panel.set(title=detector, xlim=(0, 100), xlabel="faults diagnosed correctly, %", ylabel="")
         panel.set_yticklabels([f"{kind} ({count:.0f})" for kind, count in counts.items()])
     handles, labels = panels[0, 0].get_legend_handles_labels()
-    picture.legend(handles[::-1], labels[::-1], loc="lower center", ncol=len(labels), bbox_to_anchor=(0.5, 0.93))
+    picture.legend(handles[::-1], labels[::-1], loc="lower center", ncol=len(labels),
+                   bbox_to_anchor=(0.5, 0.93))
     save(picture, path, "All protocols meet the same faults, whose numbers are in brackets.")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Random scenarios with crashes, restarts, partitions and loss, for any protocol. A scenario is drawn from its
-number alone."""
+"""Random scenarios with crashes, restarts, partitions and loss, for any protocol. A scenario is drawn from
+its number alone."""
 
 import random
 

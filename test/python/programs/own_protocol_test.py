@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""A user's protocol gets what Raft gets, as the example's Paxos shows. Hosts also run without any protocol."""
+"""A user's protocol gets what Raft gets, as the example's Paxos shows. Hosts also run without one."""
 
 import json
 import subprocess
@@ -25,8 +25,8 @@ class Paxos(Runs):
     def test_its_leader_crashes_and_the_run_has_a_failover_a_diagnosis_and_a_checked_history(self):
         for self.stack, transport in [("direct", "udp"), ("ip", "udp"), ("ip", "tcp")]:
             with self.subTest(stack=self.stack, transport=transport):
-                summary = self.simulate(CRASH, "--duration=20s", f"--transport={transport}", "--detector=neural",
-                                        "--brief")
+                summary = self.simulate(CRASH, "--duration=20s", f"--transport={transport}", "--brief",
+                                        "--detector=neural")
                 self.assertEqual(summary["system"], "paxos")
                 self.assertEqual(summary["cluster"]["elections_won"], 2)
                 self.assertTrue(0.9 < summary["faults"][0]["failover_s"] < 2.1)
@@ -46,7 +46,7 @@ class Paxos(Runs):
                 summary = self.simulate(CRASH, "--duration=12s", f"--act-on={detector}")
                 self.assertEqual(summary["acts_on"], detector.partition(":")[0])
                 self.assertLess(summary["faults"][0]["failover_s"], 0.5)
-                self.assertLess(summary["clients"]["latency_s"]["max"], 0.5, "the new leader tells the clients")
+                self.assertLess(summary["clients"]["latency_s"]["max"], 0.5, "a leader tells the clients")
 
     def test_the_command_of_a_run_repeats_it(self):
         first = self.simulate(CRASH, "--duration=12s", "--protocol=broken-paxos", "--election-timeout=300ms")
@@ -63,7 +63,9 @@ class Paxos(Runs):
         self.assertIn("warning: broken-paxos is unsafe", run.stderr)
         self.assertIn("UNSAFE", json.loads((self.place / "run/summary.json").read_text())["notes"][0])
         self.assertEqual(self.check_history(), 1)
-        self.assertNotEqual(self.call(*LOST_WRITES, "--protocol=broken-paxos", "--check-invariants").returncode, 0)
+        stopped = self.call(*LOST_WRITES, "--protocol=broken-paxos", "--check-invariants")
+        self.assertEqual(stopped.returncode, 2)
+        self.assertIn("UNSAFE", stopped.stderr)
 
     def test_what_only_raft_has_is_refused_in_one_line(self):
         for option, expected in [
@@ -108,7 +110,8 @@ class NoProtocol(Runs):
         for form in ("--brief", "--verbose"):
             with self.subTest(form):
                 summary = self.simulate("--protocol=none", "--detector=neural", "--duration=30s", form,
-                                        "--fault=process-crash@8s+6s:node=2", "--fault=partition@20s+6s:node=3")
+                                        "--fault=process-crash@8s+6s:node=2",
+                                        "--fault=partition@20s+6s:node=3")
                 self.assertEqual(summary["detectors"]["neural"]["diagnosis"]["correct"], 2)
                 self.assertEqual(summary["system"], "none")
                 self.assertFalse({"raft", "cluster", "clients"} & set(summary))

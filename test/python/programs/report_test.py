@@ -110,6 +110,19 @@ class Report(unittest.TestCase):
         ActionChains(self.browser).move_to_element_with_offset(
             canvas, round(x - size["width"] / 2), round(y - size["height"] / 2)).click().perform()
 
+    def test_names_a_users_protocol_and_leaves_out_what_hosts_without_one_lack(self):
+        for protocol, servers, has_leaders in [("paxos", "5 paxos servers", True),
+                                               ("none", "5 servers without a protocol", False)]:
+            done = run(PROGRAMS / "a-protocol-of-your-own", f"--protocol={protocol}", "--duration=12s",
+                       "--fault=host-crash@8s:node=2", "--detector=fixed-timeout", "--report",
+                       f"--out={self.place / protocol}")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.open(self.place / protocol / "report.html")
+            self.assertIn(servers, self.text("#setting"))
+            for part, word in [("#faults", "Leader"), ("#faults", "Clients"), ("#numbers", "Leaders elected"),
+                               ("#legend", "candidate")]:
+                self.assertEqual(word in self.text(part), has_leaders, (protocol, word))
+
     def test_tells_each_fault_as_the_files_do(self):
         self.open(self.crash / "report.html")
         told = self.table("#faults")

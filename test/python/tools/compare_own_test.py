@@ -78,6 +78,20 @@ class Command(InFolder):
         rows = [f"{seq},{seq},{'' if seq in lost else seq + 0.01}\n" for seq in range(heartbeats)]
         self.write(name, "seq,sent_s,arrived_s\n" + "".join(rows))
 
+    def test_a_users_protocol_has_its_own_name_and_hosts_without_one_have_no_waits(self):
+        small = ["--question=speed,waits", "--runs=1", "--warm-up=5s", "--duration=20s", "--nodes=3",
+                 "--stack=direct", "--request-rate=10", ALONE, "--detector=phi-gaussian"]
+        printed = self.compare(*small, f"--program={PROGRAMS / 'a-protocol-of-your-own'}")
+        self.assertIn("with paxos alone", printed)
+        self.assertNotIn("Raft", printed + Path("out/compare.md").read_text())
+        waits = self.figure("crash_wait_s").value
+        self.assertLess(waits["phi-gaussian"], waits["paxos alone"])
+        self.assertGreater(self.figure("protocol_bytes_per_s").value["phi-gaussian"], 0)
+
+        self.compare(*small, "--protocol=none")
+        self.assertIn("phi-gaussian", self.figure("detection_s").index)
+        self.assertTrue(self.figure("crash_wait_s").empty)
+
     @unittest.skipUnless(OWN_PROGRAM.exists(), "the example a-detector-of-your-own is not built")
     def test_lists_are_tuned_by_a_replay_or_by_runs_of_their_own(self):
         missed, adr = "missed:count=2/8/20", "adr:gossip=2,timeout=101ms/800ms"

@@ -35,6 +35,12 @@ class Timeline(Runs):
         self.assertLess(crash_row, slow_row)
         self.assertAlmostEqual(slow_length / crash_length, 2, delta=0.1)
 
+    def test_leaders_are_left_out_without_a_protocol(self):
+        for protocol, has_leaders in [("raft", True), ("none", False)]:
+            self.simulate("--nodes=2", "--duration=3s", f"--protocol={protocol}")
+            self.draw()
+            self.assertEqual(self.pixels_in(RUN_COLOURS["leader"]).any(), has_leaders)
+
     def test_a_suspicion_is_drawn_however_short_it_is(self):
         self.simulate("--nodes=3", "--duration=300s", "--clients=0",
                       "--detector=fixed-timeout:timeout=150ms",

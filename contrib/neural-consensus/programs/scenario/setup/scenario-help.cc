@@ -16,7 +16,8 @@ std::string
 ScenarioHelp(const boost::program_options::options_description& all)
 {
     std::ostringstream help;
-    help << R"(Simulates a cluster of Raft or Tendermint under faults, while detectors watch it.
+    help
+        << R"(Simulates a cluster of Raft, Tendermint or your own protocol under faults, while detectors watch it.
 Usage: consensus-scenario [--NAME=VALUE ...]
 
 Crash the leader, and see how long the cluster is down:
@@ -34,14 +35,15 @@ Most runs need only these options:
     --warm-up=10min           healthy time before that, in which detectors learn
     --fault=host-crash@20s+5s kind, start and length of a fault (doc/faults.md)
     --detector=lstm,neural    detectors that only watch; classical ones are listed below
-    --act-on=neural           the detector that starts Raft's elections
+    --act-on=neural           the detector that starts elections
     --seed=1                  the same seed gives the same results
     --out=DIR                 folder for the files of results
     --pcap                    adds packet captures to that folder
     --report                  adds report.html
 
 All options follow.
-)" << all << R"(
+)" << all
+        << R"(
 Servers exchange heartbeats only for detectors, evidence of byzantine or random faults, real
 servers, --profile=witness or vitals, and the last group of results. This traffic changes a run.
 The seed is --seed=N, which ns-3 calls --RngRun=N (default: 1).

@@ -81,7 +81,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
 {
     const std::string policies =
         "NAME[:key=value,...] of the one detector that starts Raft's elections; a new leader then "
-        "tells the clients.\n"
+        "tells the clients. A protocol that the program has added only gets its suspicions, and "
+        "takes "
+        "a detector or oracle without the keys below.\n"
         "In place of a detector: oracle knows the true state; with heap, a leader transfers "
         "leadership when the heap of --host-stalls is over full=0.7; none only orders the "
         "candidates.\n"
