@@ -33,7 +33,10 @@ namespace
 using Ballot = uint64_t; //!< no two servers use the same; 0 is none
 using Slot = uint64_t;   //!< from 1 on
 
-/** How many slots may be open at once. This keeps promises and bursts of messages small. */
+/**
+ * How many slots may be open at once, or be repeated after a heartbeat. This keeps promises and
+ * bursts of messages small, but no follower catches up with over 640 commands a second.
+ */
 constexpr Slot WINDOW = 64;
 
 /** A command, and the ballot in which it was accepted. An empty command is a no-op. */

@@ -107,6 +107,15 @@ TEST_F(Results, NodesWithOnlyTheUsersApplicationsGetADiagnosisAndNoFiguresOfLead
     EXPECT_FALSE(summary.contains("cluster") || summary.contains("clients"));
 }
 
+TEST_F(Results, ServersThatComeAfterTheResultsAreRefused)
+{
+    const NodeContainer hosts = BuildUserNetwork("csma", 1);
+    ConsensusResultsHelper("").Enable("quiet").Install(ConsensusTopology::Adopt(hosts));
+    RaftHelper().InstallServers(hosts);
+    EXPECT_EQ(RefusalOf([] { RunUntil(Seconds(1)); }),
+              "node 0 has got its server too late: expected it before ConsensusResultsHelper");
+}
+
 TEST_F(Results, AWarmUpNamesTheUsersTrafficThatItUsesUp)
 {
     const NodeContainer hosts = BuildUserNetwork("star", 3);

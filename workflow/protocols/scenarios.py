@@ -8,7 +8,7 @@ from workflow.safety.scenarios import fault
 
 TOPOLOGIES = ["lan", "star", "mesh", "dumbbell", "wan"]
 KINDS = ["host-crash", "process-crash", "partition", "omission"]  # each scenario has them all
-FURTHER_KINDS = [*KINDS, "flapping", "slow-link", "slow-disk", "disk-stall"]
+FURTHER_KINDS = [*KINDS, "flapping", "slow-link", "slow-cpu", "slow-disk", "disk-stall", "degrade"]
 # Two of them are often wrong.
 DETECTORS = ["fixed-timeout:timeout=110ms", "phi-gaussian:threshold=2", "oracle", "neural:classes=0"]
 

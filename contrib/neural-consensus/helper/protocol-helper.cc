@@ -7,6 +7,7 @@
 #include "model/environment/net/host-id.h"
 
 #include "ns3/protocol-application.h"
+#include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -128,12 +129,31 @@ void
 ProtocolHelper::Connect(ProtocolApplication& server, detection::SuspicionSource& detector)
 {
     server.SetDetectorLabel(detector.Label());
-    detector.Listen([&server](uint32_t peer, const detection::Opinion& opinion) {
+    const auto tell = [&server](uint32_t peer, const detection::Opinion& opinion) {
         const auto& reported = opinion.failureClass;
         server.TakeSuspicion(
             peer,
             {opinion.suspected, reported ? detection::FailureClassName(*reported) : ""});
-    });
+    };
+    detector.Listen(tell);
+    // A detector may outlive the server's process, whose successor has then missed these changes.
+    const auto repeatSuspicions = [&server, &detector, tell] {
+        for (const uint32_t peer : server.GetServers())
+        {
+            if (peer != server.GetServerId() && detector.OpinionOf(peer).suspected)
+            {
+                tell(peer, detector.OpinionOf(peer));
+            }
+        }
+    };
+    server.TraceConnectWithoutContext(
+        "Life",
+        Callback<void, uint32_t, bool>([repeatSuspicions](uint32_t, bool isUp) {
+            if (isUp)
+            {
+                Simulator::ScheduleNow(repeatSuspicions); // once all of the host has restarted
+            }
+        }));
 }
 
 } // namespace ns3

@@ -38,6 +38,17 @@ class Noting : public ConsensusProtocol
         m_server.host = &host;
     }
 
+    ~Noting() override
+    {
+        m_server.host->Store("farewell", [] {});
+        m_server.host->Send(m_server.host->Id(), "farewell");
+        m_server.host->Send(3, "farewell");
+        m_server.host->SetTimer(9, 1ms);
+    }
+
+    Noting(const Noting&) = delete;
+    Noting& operator=(const Noting&) = delete;
+
     void OnStart(const std::vector<std::string>& records) override
     {
         std::string note = "start";
@@ -188,6 +199,29 @@ TEST_F(UsersProtocol, ARestartGetsTheDurableRecordsAndAHangingDiskConfirmsNone)
     EXPECT_EQ(notes, (Notes{"start", "a is durable", "b is durable"}));
 }
 
+TEST_F(UsersProtocol, WhatItsDestructorAsksOfTheHostDoesNotHappen)
+{
+    Inject("process-crash@2s+1s:node=1");
+    RunUntil(Seconds(5));
+    EXPECT_EQ(g_servers[1].notes, (Notes{"start", "start"}));
+    EXPECT_EQ(g_servers[3].notes, Notes{"start"});
+}
+
+TEST_F(UsersProtocol, APauseHoldsBackTimersMessagesAndTheDisk)
+{
+    Inject("pause@1s+2s:node=1");
+    At(Seconds(1) - MicroSeconds(1), [] {
+        Host(1).SetTimer(1, 100ms);
+        Host(1).Store("a", [] { g_servers[1].notes.emplace_back("a is durable"); });
+    });
+    At(Seconds(2), [] { Host(2).Send(1, "hello"); });
+    RunUntil(Seconds(2.9));
+    EXPECT_EQ(g_servers[1].notes, Notes{"start"});
+    RunUntil(Seconds(4));
+    EXPECT_EQ(g_servers[1].notes,
+              (Notes{"start", "a is durable", "timer 1 at 3000", "hello from 2"}));
+}
+
 TEST_F(UsersProtocol, AFaultOfTheLeaderHitsTheServerWithTheHighestTerm)
 {
     Inject("host-crash@2s+1s:node=leader");
@@ -269,9 +303,11 @@ TEST_F(UsersProtocol, MisuseIsRefusedWithWhatWasExpected)
     RunUntil(Seconds(1));
     EXPECT_EQ(RefusalOf([] { Host(1).Send(4, "ping"); }),
               "noting sends a message to 4: expected the id of a server");
-    EXPECT_EQ(
-        RefusalOf([] { Host(1).Send(2, std::string(70000, 'x')); }),
-        "noting sends a message of 70006 bytes: expected at most 65507 with ns3::UdpSocketFactory");
+    EXPECT_EQ(RefusalOf([] { Host(1).Send(2, std::string(70000, 'x')); }),
+              "noting sends a message of 70006 bytes: expected at most 65507, or --transport=tcp");
+    g_servers[2].view = {7, 1};
+    EXPECT_EQ(RefusalOf([] { Host(2).Send(2, ""); }),
+              "noting says that 7 leads: expected the id of a server, or 0");
     EXPECT_EQ(RefusalOf([] { RegisterProtocol<Noting>("raft"); }),
               "protocol \"raft\" exists: expected another name");
     EXPECT_EQ(RefusalOf([] { RegisterProtocol<Noting>("my paxos"); }),

@@ -48,9 +48,15 @@ class Paxos(Runs):
                 self.assertLess(summary["faults"][0]["failover_s"], 0.5)
                 self.assertLess(summary["clients"]["latency_s"]["max"], 0.5, "a leader tells the clients")
 
+    def test_a_restarted_process_learns_what_its_detector_still_suspects(self):
+        summary = self.simulate("--duration=20s", "--act-on=oracle", "--fault=host-crash@4s:node=1",
+                                "--fault=process-crash@8s+2s:node=2", "--fault=host-crash@15s:node=leader")
+        self.assertLess(summary["faults"][2]["failover_s"], 0.1)
+
     def test_the_command_of_a_run_repeats_it(self):
-        first = self.simulate(CRASH, "--duration=12s", "--protocol=broken-paxos", "--election-timeout=300ms")
-        self.assertTrue(first["command"].startswith("a-protocol-of-your-own "))
+        first = self.simulate(CRASH, "--duration=12s", "--election-timeout=300ms")
+        self.assertRegex(first["command"], "^a-protocol-of-your-own .* --protocol=paxos ")
+        self.assertIn("'paxos' is not raft", Runs.call(self, "--config=run/summary.json").stderr)
         self.assertEqual(self.call("--config=run/summary.json", "--out=again").returncode, 0)
         self.assertEqual((self.place / "run/history.ndjson").read_bytes(),
                          (self.place / "again/history.ndjson").read_bytes())

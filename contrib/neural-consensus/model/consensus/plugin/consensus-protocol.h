@@ -66,7 +66,8 @@ class ProtocolHost
     /**
      * Applies the next command that the servers have agreed on, and answers its client if that has
      * asked this server. All servers have to apply the same sequence, from its beginning after each
-     * start. A request that is applied twice takes effect once.
+     * start. A request that is applied twice takes effect once. A cluster counts as down until its
+     * leader has applied something, so each leader should begin with a no-op.
      * @param command as OnRequest() got it on any server; other bytes, such as none, are a no-op
      */
     virtual void Apply(std::string_view command) = 0;

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: MIT
-// What a ProtocolApplication does for its protocol.
+// What a ProtocolApplication does for its protocol. There is no process while the protocol's
+// destructor runs, so its calls have no effect.
 
 #include "model/consensus/plugin/agreement-check.h"
 #include "model/consensus/plugin/stored-records.h"
 #include "model/environment/host/nanos.h"
+#include "numbered-timers.h"
 #include "protocol-application.h"
 #include "protocol-header.h"
 #include "raft-client-header.h"
+
+#include "ns3/udp-socket-factory.h"
 
 #include <algorithm>
 #include <iostream>
@@ -56,6 +60,10 @@ ProtocolApplication::HeartbeatInterval() const
 void
 ProtocolApplication::Send(uint32_t to, std::string message)
 {
+    if (!m_process)
+    {
+        return;
+    }
     if (to == m_serverId)
     {
         Run([this, bytes = std::move(message)] { GetProtocol()->OnMessage(m_serverId, bytes); });
@@ -70,10 +78,11 @@ ProtocolApplication::Send(uint32_t to, std::string message)
     packet->AddHeader(ProtocolHeader(std::move(message)));
     if (packet->GetSize() > m_transport->MaxMessageSize())
     {
+        const bool isUdp = m_socketFactory == UdpSocketFactory::GetTypeId();
         throw std::invalid_argument(
             GetProtocolName() + " sends a message of " + std::to_string(packet->GetSize()) +
-            " bytes: expected at most " + std::to_string(m_transport->MaxMessageSize()) + " with " +
-            m_socketFactory.GetName());
+            " bytes: expected at most " + std::to_string(m_transport->MaxMessageSize()) +
+            (isUdp ? ", or --transport=tcp" : ""));
     }
     m_transport->Send(to, packet);
 }
@@ -81,34 +90,35 @@ ProtocolApplication::Send(uint32_t to, std::string message)
 void
 ProtocolApplication::SetTimer(uint64_t timer, Duration delay)
 {
-    const auto expire = [this, timer] {
-        CancelTimer(timer);
-        Run([this, timer] { GetProtocol()->OnTimer(timer); });
-    };
-    DeadlineTimer& deadline = m_timers.try_emplace(timer, expire).first->second;
-    deadline.SetNode(m_clock, m_cpu);
-    deadline.Arm(Now() + std::clamp(delay, Duration::zero(), DeadlineTimer::NEVER - Now()));
+    if (m_process)
+    {
+        m_timers->Set(timer, Now() + std::clamp(delay, Duration::zero(), Duration::max() - Now()));
+    }
 }
 
 void
 ProtocolApplication::CancelTimer(uint64_t timer)
 {
-    if (const auto known = m_timers.find(timer); known != m_timers.end())
-    {
-        known->second.Arm(DeadlineTimer::NEVER);
-    }
+    m_timers->Cancel(timer);
 }
 
 void
 ProtocolApplication::Store(std::string record, std::function<void()> then)
 {
-    m_process->writes[++m_lastTicket] = std::move(then);
-    m_storage->Write({m_lastTicket, std::move(record)});
+    if (m_process)
+    {
+        m_process->writes[++m_lastTicket] = std::move(then);
+        m_storage->Write({m_lastTicket, std::move(record)});
+    }
 }
 
 void
 ProtocolApplication::Apply(std::string_view bytes)
 {
+    if (!m_process)
+    {
+        return;
+    }
     const uint64_t position = ++m_process->applied;
     if (const auto other = m_shared.agreement->Add(m_serverId, position, bytes))
     {

@@ -3,6 +3,7 @@
 
 #include "client-table.h"
 #include "model/consensus/plugin/stored-records.h"
+#include "numbered-timers.h"
 #include "protocol-header.h"
 
 #include "ns3/simulator.h"
@@ -85,6 +86,12 @@ ProtocolApplication::GetProtocolName() const
     return m_shared.protocol;
 }
 
+const std::vector<uint32_t>&
+ProtocolApplication::GetServers() const
+{
+    return m_shared.servers;
+}
+
 ConsensusProtocol*
 ProtocolApplication::GetProtocol() const
 {
@@ -161,6 +168,9 @@ ProtocolApplication::StartApplication()
     }
     ReplicaApplication::StartApplication();
     m_storage = std::make_unique<decltype(m_storage)::element_type>(NodeDisk::Of(GetNode()));
+    m_timers = std::make_unique<NumberedTimers>(m_clock, m_cpu, [this](uint64_t timer) {
+        Run([this, timer] { GetProtocol()->OnTimer(timer); });
+    });
     m_storage->SetWritten([this](uint64_t ticket) { HandleWritten(ticket); });
     Restart();
 }
@@ -168,12 +178,8 @@ ProtocolApplication::StartApplication()
 void
 ProtocolApplication::DoDispose()
 {
-    if (m_process)
-    {
-        m_process->protocol.reset(); // its destructor may still use the host
-    }
     m_process.reset();
-    m_timers.clear();
+    m_timers.reset();
     m_storage.reset();
     ReplicaApplication::DoDispose();
 }
@@ -211,13 +217,9 @@ ProtocolApplication::Crash()
     }
     ++m_life;
     m_storage->Crash(m_random->GetValue());
-    m_process->protocol.reset();
     m_process.reset();
     m_transport.reset();
-    for (auto& [number, timer] : m_timers)
-    {
-        timer.Cancel();
-    }
+    m_timers->CancelAll();
     m_lifeTrace(m_serverId, false);
 }
 
@@ -252,6 +254,12 @@ void
 ProtocolApplication::TraceProgress()
 {
     const LeaderView view = GetProtocol()->WhoLeads();
+    if (view.leader != 0 && !IsServer(view.leader))
+    {
+        throw std::invalid_argument(GetProtocolName() + " says that " +
+                                    std::to_string(view.leader) +
+                                    " leads: expected the id of a server, or 0");
+    }
     const bool leads = view.leader == m_serverId && !view.isCandidate;
     const char* role = leads ? "leader" : view.isCandidate ? "candidate" : "follower";
     ConsensusStanding& standing = m_process->standing;

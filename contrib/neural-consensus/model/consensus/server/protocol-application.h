@@ -6,7 +6,6 @@
 #include "stable-storage.h"
 
 #include "ns3/consensus-protocol.h"
-#include "ns3/deadline-timer.h"
 
 #include <deque>
 #include <functional>
@@ -21,6 +20,7 @@ namespace ns3
 
 class AgreementCheck;
 class ClientTable;
+class NumberedTimers;
 struct LocatorMessage;
 
 namespace plugin
@@ -58,6 +58,9 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
 
     /** @return the name that RegisterProtocol() was given */
     const std::string& GetProtocolName() const;
+
+    /** @return the ids of all servers of its cluster */
+    const std::vector<uint32_t>& GetServers() const;
 
     /** @return the protocol of the present process; null while that is down */
     ConsensusProtocol* GetProtocol() const;
@@ -147,7 +150,7 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
     Cluster m_shared;
     std::string m_detectorLabel;
     std::unique_ptr<Process> m_process; //!< null while it is down
-    std::map<uint64_t, DeadlineTimer> m_timers;
+    std::unique_ptr<NumberedTimers> m_timers;
     std::unique_ptr<StableStorage<plugin::RecordWrite, plugin::StoredRecords>> m_storage;
     uint64_t m_lastTicket{0};
 

@@ -6,6 +6,7 @@
 #include "ns3/node-cpu.h"
 #include "ns3/simulator.h"
 
+#include <stdexcept>
 #include <utility>
 
 namespace ns3
@@ -51,6 +52,16 @@ IdleServer::FollowApplications()
 void
 IdleServer::DoInitialize()
 {
+    for (uint32_t i = 0; i < GetNode()->GetNApplications(); ++i)
+    {
+        const auto server = DynamicCast<ConsensusServer>(GetNode()->GetApplication(i));
+        if (server && server != this)
+        {
+            throw std::invalid_argument(
+                "node " + std::to_string(GetNode()->GetId()) +
+                " has got its server too late: expected it before ConsensusResultsHelper");
+        }
+    }
     if (!m_followed.empty() && Simulator::Now().IsZero())
     {
         m_startTime = Time::Max();

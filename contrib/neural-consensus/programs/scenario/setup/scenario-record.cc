@@ -4,6 +4,8 @@
 #include "programs/files/run-files.h"
 #include "programs/options/config-file.h"
 
+#include "ns3/protocol-helper.h"
+
 #include <algorithm>
 #include <boost/program_options/parsers.hpp>
 #include <map>
@@ -98,6 +100,12 @@ RecordOptions(const po::options_description& description,
         recorded[name] = TextsOf(value);
     }
     recorded["nodes"] = {std::to_string(options.topology.servers)};
+    // Another program has another default.
+    const bool namesProtocol = !RegisteredProtocolNames().empty() && values.count("servers") == 0;
+    if (namesProtocol)
+    {
+        recorded["protocol"] = {options.protocol};
+    }
     // Without --nodes, powers and regions give the number of servers.
     const bool hasOtherCount =
         values.count("powers") > 0 || options.topology.name.rfind("wan:", 0) == 0;
@@ -112,9 +120,10 @@ RecordOptions(const po::options_description& description,
         {
             continue;
         }
-        const bool isDefault = values.count(name) == 0 ||
-                               (defaults.count(name) > 0 && TextsOf(defaults[name]) == texts &&
-                                !(name == "nodes" && hasOtherCount));
+        const bool isGiven = values.count(name) > 0 || (name == "protocol" && namesProtocol);
+        const bool isDefault =
+            !isGiven || (defaults.count(name) > 0 && TextsOf(defaults[name]) == texts &&
+                         !(name == "nodes" && hasOtherCount));
         const bool isSwitch = description.find(name, false).semantic()->max_tokens() == 0;
         for (const std::string& text : texts)
         {
