@@ -1,15 +1,26 @@
 # SPDX-License-Identifier: MIT
+# Leaves a link that is right alone, since a running sweep takes a new link for a changed input.
+function(nc_link target link)
+  if(IS_SYMLINK "${link}")
+    file(READ_SYMLINK "${link}" present)
+    if(present STREQUAL target)
+      return()
+    endif()
+  endif()
+  file(CREATE_LINK "${target}" "${link}" SYMBOLIC)
+endfunction()
+
 # Links models and configurations beside the libraries of a build, where programs look for them
 # (model/detector/neural/shipped-file.h). An installation has copies at the same place.
 function(nc_link_shipped_folders)
   set(data "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/../share/neural-consensus")
   file(MAKE_DIRECTORY "${data}")
   foreach(folder IN ITEMS models configs examples systems wireshark)
-    file(CREATE_LINK "${nc_repository}/${folder}" "${data}/${folder}" SYMBOLIC)
+    nc_link("${nc_repository}/${folder}" "${data}/${folder}")
   endforeach()
-  file(CREATE_LINK "${nc_folder}/programs/report/page" "${data}/report" SYMBOLIC)
+  nc_link("${nc_folder}/programs/report/page" "${data}/report")
   foreach(script IN ITEMS model_host.py model_inputs.py)
-    file(CREATE_LINK "${nc_repository}/python/neural_consensus/${script}" "${data}/${script}" SYMBOLIC)
+    nc_link("${nc_repository}/python/neural_consensus/${script}" "${data}/${script}")
   endforeach()
   nc_link_d3("${data}/d3")
 endfunction()
@@ -28,8 +39,8 @@ function(nc_link_d3 folder)
   find_file(NC_D3_LICENCE NAMES copyright LICENSE NO_DEFAULT_PATH
             PATHS "${dist}/../../../doc/node-d3" "${dist}/..")
   file(MAKE_DIRECTORY "${folder}")
-  file(CREATE_LINK "${NC_D3}" "${folder}/d3.min.js" SYMBOLIC)
-  file(CREATE_LINK "${NC_D3_LICENCE}" "${folder}/copyright" SYMBOLIC)
+  nc_link("${NC_D3}" "${folder}/d3.min.js")
+  nc_link("${NC_D3_LICENCE}" "${folder}/copyright")
 endfunction()
 
 # Writes the commit that is built beside them, at each build.
