@@ -118,7 +118,7 @@ done < <(grep -rlE '^ *# *include *[<"](torch|ATen|c10)/' model topology helper 
 
 # Studies use the tools. No tool or script uses a study, and the package no script.
 cd ../..
-if grep -rnE --include='*.py' --include='*.sh' --include=Snakefile --exclude={workflow,test-matrix}.sh \
+if grep -rnE --include='*.py' --include='*.sh' --exclude={workflow,test-matrix}.sh \
   '(from|import|-m) +(workflow|scripts)\b|"(workflow|scripts)\.|\bworkflow/[a-z]' python scripts; then
   echo "python/ and scripts/ may use nothing of workflow/, and import nothing of scripts/"
   failed=1

@@ -65,7 +65,7 @@ if [[ " $* " == *" --slurm "* ]]; then
   cores=100000
   python=/usr/bin/python3 # Slurm needs Snakemake 7, which Debian 12 has
   [ -x /usr/bin/snakemake ] || python=$(dirname "$(realpath "$found")")/python3
-  snakemake=(env "PYTHONPATH=$PWD/python" "$python" -m neural_consensus.slurm)
+  snakemake=(env "PYTHONPATH=$PWD/python" "$python" -m workflow.shared.snakemake_7)
 fi
 # Parallelism comes from processes: a second pool of threads in each would only get in the way.
 export OPENBLAS_NUM_THREADS=1 OMP_NUM_THREADS=1

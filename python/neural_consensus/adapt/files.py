@@ -16,6 +16,7 @@ from neural_consensus.adapt.report import is_replayed
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.compare.report.words import listed, short_names
 from neural_consensus.importers.output import output, set_aside
+from neural_consensus.sweep import job_options
 
 COMMAND = "neural-consensus adapt"
 
@@ -31,7 +32,7 @@ def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], pictu
     taken = [path for path in (card, drawing, shown) if path.exists()]
     if taken and not is_own_card(card):
         return f"No card is written, since {taken[0]} exists and is not from adapt."
-    command = f"{COMMAND} {shlex.join(sys.argv[1:])}"
+    command = f"{COMMAND} {shlex.join(job_options.left_out_of(sys.argv[1:]))}"
     with output(str(card)) as file:
         file.write(card_of(out, workshop.original, command, outcomes, workshop.target))
     set_aside(drawing, picture_format)

@@ -47,7 +47,7 @@ A model in Python needs the methods fit(), save() and load() (doc/own-model.md).
 is: --out runs it with the weights in the folder FILE.weights.
 Recordings and files of pauses are split by time: half trains, a quarter chooses, a quarter tests.
 Runs with faults always have random ones, beside any of your own. The healthy runs that judge the
-classifier last twice the --duration.
+classifier last twice the --duration. With --slurm, fine-tuning and replays stay on this machine.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
 interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
 options, 130 after an interruption."""

@@ -98,7 +98,7 @@ class RecordedForecast(Part):
             return pd.DataFrame(scores, columns=Score._fields).assign(network="the recording", seed=block)
 
         observers = self.beats.groupby("target").observer.nunique().max()
-        with ThreadPoolExecutor(self.workshop.runner.given.jobs) as pool:
+        with ThreadPoolExecutor(self.workshop.runner.threads) as pool:
             return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True).assign(observers=observers)
 
     def decide(self, scores: pd.DataFrame) -> Decision:

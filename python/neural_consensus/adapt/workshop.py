@@ -115,7 +115,7 @@ class Workshop:
             if jobs and self.runner.complete(f"{part.capitalize()}, training data", list(jobs)):
                 sys.exit(1)
             say(f"{part.capitalize()}: fine-tuning")
-            with ThreadPoolExecutor(self.runner.given.jobs) as pool:
+            with ThreadPoolExecutor(self.runner.threads) as pool:
                 list(pool.map(lambda model: self._train(model, commands[model], jobs), missing))
         for job in jobs:
             shutil.rmtree(job.place, ignore_errors=True)

@@ -15,7 +15,7 @@ from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import program, shipped_with, tree_in_use
 from neural_consensus.progress import say
-from neural_consensus.sweep import plan
+from neural_consensus.sweep import job_options, plan
 from neural_consensus.sweep.runner import own_program
 from neural_consensus.texts import seconds
 
@@ -63,9 +63,8 @@ def add_run_options(options: Options) -> None:
     add("--random-faults", action="store_true", help="random faults beside your own")
     add("--fault-gap", default="5s", metavar="TIME", help="mean pause between random faults (default: 5s)")
     add("--seed", "--RngRun", type=int, default=1, metavar="N", help="first seed (default: 1)")
-    add("--jobs", type=int, metavar="N", help="runs at a time (default: the cores)")
     add("--rerun", action="store_true", help="make all runs again, also those that are kept")
-    options.set_defaults(slurm=False, per_job=1)
+    job_options.add_to(options)
 
 
 def parser() -> Options:
@@ -116,8 +115,7 @@ def parse(options: Options, words: Sequence[str] | None = None) -> argparse.Name
             options.error(f"argument --{name}: expected a time above 0, and at most {LONGEST}")
     if not 1 <= given.runs <= plan.MOST_SEEDS:
         options.error(f"argument --runs: expected 1 to {plan.MOST_SEEDS}")
-    if given.jobs is not None and given.jobs < 1:
-        options.error("argument --jobs: expected at least 1")
+    job_options.check(options, given)
     if given.seed < 0:
         options.error("argument --seed: expected at least 0")
     given.simulator = own_program(given.program) if given.program else program("consensus-scenario")

@@ -13,7 +13,7 @@ from neural_consensus.compare.settings import SettingList, keys_of, lists_in, wi
 from neural_consensus.importers.program import stop
 
 OF_SIMULATIONS = ("topology", "cases", "duration", "fault", "fault-file", "random-faults", "fault-gap",
-                  "seed", "runs")
+                  "seed", "runs", "slurm", "per-job")
 
 
 def check(given: argparse.Namespace) -> None:

@@ -4,18 +4,16 @@ import argparse
 import json
 import os
 import re
-import shutil
 import sys
 from collections import Counter
 from collections.abc import Iterator
-from importlib import metadata
 from pathlib import Path
 from typing import Any
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import program, shipped, shipped_with
-from neural_consensus.sweep import plan
+from neural_consensus.sweep import job_options, plan
 from neural_consensus.sweep.runner import (
     Job, Runner, has_other_results, own_program, warnings_of,
 )
@@ -54,31 +52,11 @@ def arguments() -> argparse.Namespace:
     add = parser.add_argument
     add("file", type=Path, metavar="FILE.yaml", help="what to run, as above")
     add("--folder", default=".", metavar="DIR", help="folder to work in (default: this one)")
-    add("--jobs", type=int, metavar="N", help="jobs at a time (default: the cores; on Slurm 100)")
     add("--rerun", action="store_true", help="make all runs again, also those that are kept")
     parser.add_format()
-    add("--slurm", action="store_true", help="run on a Slurm cluster that shares this folder")
-    add(
-        "--resource",
-        action="append",
-        default=[],
-        metavar="NAME=VALUE",
-        help="on Slurm, for each run: slurm_account, slurm_partition, runtime in minutes, mem_mb; any number",
-    )
-    add(
-        "--per-job",
-        type=int,
-        default=1,
-        metavar="N",
-        help="runs in one job (default: 1): on Slurm each job takes some seconds more than its runs",
-    )
+    job_options.add_to(parser)
     given = parser.parse_args()
-    if given.jobs is not None and given.jobs < 1:
-        parser.error("argument --jobs: expected at least 1")
-    if given.per_job < 1:
-        parser.error("argument --per-job: expected at least 1")
-    if given.resource and not given.slurm:
-        parser.error("argument --resource: expected with --slurm")
+    job_options.check(parser, given)
     return given
 
 
@@ -114,11 +92,6 @@ def main() -> int:
     given = arguments()
     path = shipped(given.file).resolve()
     os.chdir(given.folder)
-    versions = [each.version for each in metadata.distributions(name="snakemake")] if given.slurm else ["7."]
-    if not any(version.startswith("7.") for version in versions):
-        stop(f"--slurm needs Snakemake 7, as in Debian 12; here is {', '.join(versions) or 'none'}")
-    if given.slurm and not shutil.which("sbatch"):
-        stop("--slurm needs Slurm's program sbatch")
     sweep = read(path, given.file)
     simulator = simulator_of(sweep)
 

@@ -5,6 +5,7 @@
 set -euo pipefail
 folder=$1 then=$2
 shift 2
+[ ! -e "$folder/summary.json" ] || exit 0 # Slurm begins a job again if its node fails
 mkdir -p "$folder"
 temporary=$(mktemp --directory)
 trap 'rm -rf "$temporary"' EXIT

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
 """The jobs of a sweep on one machine."""
 
-import argparse
 import io
 import os
 import shutil
@@ -11,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from neural_consensus.sweep import runner
+from neural_consensus.sweep import local_jobs
 from sweeping import LONG_JOB, InFolder
 
 ROOT = Path(__file__).parents[3]
@@ -53,10 +52,9 @@ class Checkout(unittest.TestCase):
 
 class Jobs(InFolder):
     def test_a_job_may_be_longer_than_an_argument(self) -> None:
-        runner.write_jobs(Path("study"), [LONG_JOB])
-        command = runner.command_for(Path("study"), argparse.Namespace(slurm=False, jobs=1))
-        run = subprocess.run(command, capture_output=True, text=True)
-        self.assertEqual((run.stdout, run.stderr), ("done\n", ""))
+        log = io.StringIO()
+        self.assertTrue(local_jobs.run("a", [LONG_JOB], 1, Path("study"), log))
+        self.assertEqual(log.getvalue(), "")
         self.assertTrue(Path("last").exists())
 
     def test_a_hangup_ends_a_sweep_unless_it_is_ignored(self) -> None:
@@ -66,7 +64,7 @@ class Jobs(InFolder):
         for before, goes_on in ((signal.SIG_IGN, True), (signal.SIG_DFL, False)):
             with self.subTest(before):
                 signal.signal(signal.SIGHUP, before)
-                self.assertEqual(runner.simulate("a", command, io.StringIO(), 1), goes_on)
+                self.assertEqual(local_jobs.run("a", [[command]], 1, Path("study"), io.StringIO()), goes_on)
 
 
 if __name__ == "__main__":

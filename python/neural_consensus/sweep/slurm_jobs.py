@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: MIT
+"""Runs jobs on Slurm, one job array at a time, and says why jobs have failed."""
+
+import contextlib
+import re
+import shutil
+import time
+from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
+from typing import IO, NoReturn
+
+from neural_consensus import slurm
+from neural_consensus.importers.program import note, stop
+from neural_consensus.progress import say, show
+from neural_consensus.sweep.interruption import Interruption
+from neural_consensus.sweep.job_array import JobArray, Runs, number_of
+
+LARGEST_ARRAY = 1000  # Slurm's default limit
+TOO_MANY = re.compile("Invalid job array specification|MaxSubmit|GrpSubmit")  # a smaller array may be taken
+SILENCE_S = 600  # for which Slurm may fail to answer
+FILE_DELAY_S = 60  # after which a shared file system shows what a node has written
+
+
+def advice_for(reason: str, resources: dict[str, str]) -> str:
+    """The option that helps, or nothing."""
+    if TOO_MANY.search(reason):
+        return "call again when your other jobs have ended"
+    if not (names := slurm.resources_behind(reason, resources)):
+        return ""
+    values = " or ".join(f"{name}={resources.get(name, 'VALUE')}" for name in names)
+    return f"{'change' if names[0] in resources else 'set'} --resource {values}"
+
+
+def refuse(reason: str, resources: dict[str, str]) -> NoReturn:
+    stop("; ".join(filter(None, [f"Slurm refused the jobs: {reason}", advice_for(reason, resources)])))
+
+
+def cause_of(array: JobArray, job: int) -> str:
+    """Why a job has ended early, with the option that helps; or nothing."""
+    state, log, resources = array.end_of(job), array.log_of(job), array.resources
+    if state == "TIMEOUT":
+        runtime = f"raise --resource runtime={resources['runtime']}" if "runtime" in resources else (
+            "set --resource runtime=MINUTES")
+        return f"ran out of time: {runtime}" + ", or lower --per-job" * (len(array.runs[0]) > 1)
+    if state == "OUT_OF_MEMORY":
+        name = "mem_mb_per_cpu" if "mem_mb_per_cpu" in resources else "mem_mb"
+        return "ran out of memory: " + (f"raise --resource {name}={resources[name]}" if name in resources
+                                        else "set --resource mem_mb=MEGABYTES")
+    if state == "FAILED" and log is None:
+        return f"failed without a log: the nodes have to share {array.folder.parent.absolute()}"
+    if state == "FAILED" and log and log.strip():
+        return f"failed: {log.strip().splitlines()[-1]}"
+    return {"COMPLETED": "", "CANCELLED": "got cancelled"}.get(state, f"ended in Slurm's state {state}")
+
+
+def watch(array: JobArray, interruption: Interruption) -> Iterator[list[slurm.Entry]]:
+    """The jobs that are alive, from time to time, until there is none. An interruption cancels them."""
+    began = answered = ran = time.monotonic()
+    while not interruption.has_come:
+        now = time.monotonic()
+        try:
+            alive = array.alive()
+        except slurm.SlurmError as error:
+            if now - answered >= SILENCE_S:
+                stop(f"Slurm does not answer: {error}; the next call waits for the jobs again")
+            note(f"Slurm does not answer, and is asked again: {error}")
+        else:
+            answered = now
+            yield alive
+            if not alive:
+                return
+            if not (reason := slurm.why_none_runs(alive)):
+                ran = now
+            elif now - ran >= slurm.PATIENCE_S:
+                note(f"the jobs wait in Slurm's queue, for the reason {reason}")
+        interruption.sleep(slurm.pause_after(now - began))
+    try:
+        array.cancel()  # its folder stays, since the jobs take a while to end
+    except slurm.SlurmError as error:
+        note(f"the jobs may still run, and `scancel --name={array.name}` ends them: {error}")
+
+
+def take_over(label: str, results: Path, wanted: Collection[str], resources: dict[str, str] | None) -> bool:
+    """Waits for the jobs of a killed call that make any of the wanted runs, and cancels its others. A job
+    that has not begun stays only if it has these resources. Returns whether no interruption came."""
+    with Interruption() as interruption:
+        for array in JobArray.left_in(results):
+            try:
+                alive = array.alive() if shutil.which("squeue") else []  # or the folder has left the cluster
+                useful = [entry for entry in alive if not entry.can_never_start
+                          and any(run in wanted for run in array.runs[number_of(entry)])
+                          and (entry.state != "PENDING" or array.resources == resources)]
+                slurm.cancel([entry for entry in alive if entry not in useful])
+            except slurm.SlurmError as error:
+                stop(f"{array.folder} has jobs of an earlier call, and Slurm does not answer: {error}")
+            if alive:
+                say(f"{label}: an earlier call has left {len(alive)} job{'s' * (len(alive) > 1)} on Slurm; "
+                    f"waiting for {len(useful)}" + ", and cancelling the rest" * (useful != alive))
+                show(label, (f"{len(alive) - len(left)} of {len(alive)} steps"
+                             for left in watch(array, interruption)))
+            if interruption.has_come:
+                return False
+            array.remove()
+    return True
+
+
+class SlurmJobs:
+    """The jobs of one step of a call."""
+
+    def __init__(self, results: Path, resources: dict[str, str], at_once: int, log: IO[str]) -> None:
+        self.results, self.resources, self.at_once, self.log = results, resources, at_once, log
+        self.causes: dict[Path, str] = {}  # by run, why its job has ended early
+        self._size = LARGEST_ARRAY
+
+    def run(self, label: str, jobs: Sequence[Runs]) -> bool:
+        """Whether the jobs came to their end. If told to stop, it first cancels them."""
+        with Interruption() as interruption:
+            show(label, (f"{done} of {len(jobs)} steps" for done in self._ended(label, jobs, interruption)))
+        return not interruption.has_come
+
+    def _ended(self, label: str, jobs: Sequence[Runs], interruption: Interruption) -> Iterator[int]:
+        """Their number, from time to time."""
+        done = 0
+        while done < len(jobs) and not interruption.has_come:
+            array = self._submit(label, jobs[done:])
+            own = jobs[done:][:len(array.runs)]
+            done += len(own)
+            for alive in watch(array, interruption):
+                if hopeless := next((entry for entry in alive if entry.can_never_start), None):
+                    with contextlib.suppress(slurm.SlurmError):  # then the next call cancels them
+                        array.cancel()
+                    refuse(hopeless.reason, self.resources)
+                if done > len(alive):
+                    yield done - len(alive)
+            if not interruption.has_come:
+                self._close(array, own, interruption)
+
+    def _submit(self, label: str, jobs: Sequence[Runs]) -> JobArray:
+        """As many of the first jobs as Slurm takes in one array."""
+        while True:
+            array = JobArray.write(self.results, jobs[:self._size], self.resources)
+            count = len(array.runs)
+            try:
+                number = array.submit(self.at_once)
+            except slurm.SlurmError as error:
+                if "timed out" in str(error):  # Slurm may have taken the jobs all the same
+                    stop(f"Slurm does not answer: {error}; the next call looks for the jobs")
+                array.remove()
+                if count == 1 or not TOO_MANY.search(str(error)):
+                    refuse(str(error), self.resources)
+                self._size = (count + 1) // 2
+            else:
+                say(f"{label}: {count} job{'s' * (count > 1)} in Slurm's array {number}")
+                return array
+
+    def _close(self, array: JobArray, jobs: Sequence[Runs], interruption: Interruption) -> None:
+        """Keeps what the ended jobs have said."""
+        made = [run for number, job in enumerate(jobs) if array.end_of(number) == "COMPLETED" for run in job]
+        end = time.monotonic() + FILE_DELAY_S
+        for run in made:
+            while not ((run / "summary.json").exists() or (run / "errors.txt").exists()
+                       or interruption.has_come or time.monotonic() >= end):
+                interruption.sleep(1)
+        for number, job in enumerate(jobs):
+            self.log.write(f"job {number} of {array.name}: {array.end_of(number)}\n")
+            self.log.write(array.log_of(number) or "")
+            if cause := cause_of(array, number):
+                self.causes |= dict.fromkeys(job, cause)
+        array.remove()
