@@ -23,12 +23,46 @@ Options:
   --config STUDY='{"KEY": VALUE}'  changes settings of workflow/STUDY/settings.yaml
   --configfile FILE                the same from a file; for plan, a changed copy of configs/default.yaml
   --dry-run                        lists the steps, and runs none
-  --slurm --jobs N                 runs the steps on a cluster
+  --slurm --jobs N                 runs each step as a job of Slurm, N at a time; needs Snakemake 7
+  --executor slurm --jobs N        the same with Snakemake 8 or later and its plugin; not tried
+  --job-cores N                    most cores of a step (default: all; on a cluster 4, or those of its
+                                   smallest node)
 All further options go to Snakemake: see snakemake --help.
 END
     exit 0
     ;;
 esac
+stop() {
+  echo "workflow.sh: $1" >&2
+  exit 2
+}
+words=()
+executor=local
+while [ $# -gt 0 ]; do
+  case $1 in
+    --job-cores=*) export NC_JOB_CORES=${1#*=} ;;
+    --job-cores) export NC_JOB_CORES=${2:-} && shift $(($# > 1)) ;;
+    *) words+=("$1") ;;
+  esac
+  case $1 in
+    --slurm) executor=slurm ;;
+    --executor=*) executor=${1#*=} ;;
+    --executor | -e) executor=${2:-local} ;;
+  esac
+  shift
+done
+[ ${#words[@]} -gt 0 ] || stop "expected a target"
+set -- "${words[@]}"
+[[ ${NC_JOB_CORES-1} =~ ^[1-9][0-9]{0,4}$ ]] || stop "--job-cores: expected a number above 0"
+# Slurm would keep a job that fits no node in its queue for ever.
+nodes=() # their cores
+[ "$executor" != slurm ] || mapfile -t nodes < <(sinfo --noheader --exact --format=%c 2>/dev/null | sort -n)
+if [ ${#nodes[@]} -gt 0 ]; then
+  export NC_JOB_CORES=${NC_JOB_CORES:-$((nodes[0] < 4 ? nodes[0] : 4))}
+  [ "$NC_JOB_CORES" -le "${nodes[-1]}" ] ||
+    stop "--job-cores: expected at most ${nodes[-1]}, the cores of the largest node"
+fi
+
 libraries="h5py matplotlib pandas scipy sklearn xgboost yaml"
 # Prints the first Snakemake on the PATH whose Python has the libraries, or else Debian's.
 find_snakemake() {
@@ -47,7 +81,7 @@ if [ ! -x build/bin/train-detector ] || [ -z "$found" ]; then
   scripts/progress.py Building scripts/build.sh programs
   found=${found:-$(find_snakemake)}
 fi
-[ -n "$found" ] || { echo "workflow.sh: needs a snakemake on the PATH whose Python has $libraries" >&2; exit 2; }
+[ -n "$found" ] || stop "needs a snakemake on the PATH whose Python has $libraries"
 # These studies run examples, which are not among the programs.
 if [[ " $* " =~ \ (adaptation|radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell
@@ -61,11 +95,17 @@ fi
 cores=$(nproc) # before the settings below, which it would heed
 snakemake=("$found")
 # On a cluster Snakemake counts the cores of all jobs, and --jobs says how many there may be.
-if [[ " $* " == *" --slurm "* ]]; then
+if [[ ! $executor =~ ^(local|dryrun|touch)$ ]]; then
   cores=100000
-  python=/usr/bin/python3 # Slurm needs Snakemake 7, which Debian 12 has
+  export NC_JOB_CORES=${NC_JOB_CORES:-4}
+  export USER=${USER:-$(id -un)} # Snakemake asks Slurm for this user's accounts
+fi
+if [[ " $* " =~ \ (--executor[\ =]|-e\ ) && $("$found" --version) == [0-7].* ]]; then
+  stop "--executor needs Snakemake 8 or later; with this one, use --slurm"
+elif [[ " $* " == *" --slurm "* ]]; then
+  python=/usr/bin/python3 # for Snakemake 7, which Debian 12 has
   [ -x /usr/bin/snakemake ] || python=$(dirname "$(realpath "$found")")/python3
-  snakemake=(env "PYTHONPATH=$PWD/python" "$python" -m workflow.shared.snakemake_7)
+  snakemake=(env "PYTHONPATH=$PWD/python${PYTHONPATH:+:$PYTHONPATH}" "$python" -m workflow.shared.snakemake_7)
 fi
 # Parallelism comes from processes: a second pool of threads in each would only get in the way.
 export OPENBLAS_NUM_THREADS=1 OMP_NUM_THREADS=1
@@ -73,10 +113,7 @@ export NC_NS3_TREE= # the tools take the programs of build/, also in a clone ins
 # One run at a time. Snakemake's own lock would outlive a run that was killed.
 mkdir -p results
 exec 9>results/.lock
-flock --nonblock 9 || {
-  echo "workflow.sh: another run is under way in this folder" >&2
-  exit 2
-}
+flock --nonblock 9 || stop "another run is under way in this folder"
 common=(--snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
 if [[ "$1" = models && ! " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   # The corpus has hundreds of like steps. The later steps are few and long, and show their own progress.

@@ -43,6 +43,8 @@ rule measure_acceptance:
         build=BUILD,
         settings=lambda wildcards: ACCEPTANCES[wildcards.acceptance],
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "runs.py"
 

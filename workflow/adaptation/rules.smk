@@ -30,5 +30,7 @@ for study, settings in ADAPTATIONS.items():
             build=BUILD,
             settings=settings,
         threads: CORES
+        resources:
+            mem_mb=memory.of_runs,
         script:
             "preset.py"

@@ -38,5 +38,7 @@ rule tune_alert_rules:
         settings=lambda wildcards: ALERT_RULES[wildcards.alert_rules],
         runs=runs_for_alert_rules,
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "tune.py"

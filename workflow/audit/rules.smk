@@ -57,6 +57,8 @@ rule audit_corpus:
         json="results/{audit}/audit.json",
         text="results/{audit}/audit.txt",
     threads: CORES
+    resources:
+        mem_mb=memory.of_trees,
     script:
         "report.py"
 

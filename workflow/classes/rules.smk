@@ -57,6 +57,8 @@ rule score_windows:
     params:
         split=lambda wildcards: CLASSIFICATIONS[wildcards.classification]["split"],
         data=lambda wildcards: data_options(wildcards.classification.replace("classification", "corpus")),
+    resources:
+        mem_mb=memory.of_rows,
     shell:
         "{PROGRAMS}/evaluate-detector --model={input.model} --split={params.split} --replicates=0 {params.data}"
         " --out=results/{wildcards.classification}/{wildcards.profile} --scores={output.scores}"
@@ -73,6 +75,8 @@ rule classification_judge:
         split=lambda wildcards: CLASSIFICATIONS[wildcards.classification]["split"],
         trees=lambda wildcards: json.dumps(OBSERVATIONS[wildcards.classification.replace("classification", "observation")]),
         folder=folder_of_output,
+    resources:
+        mem_mb=memory.of_trees,
     shell:
         "{sys.executable} -m workflow.classes.classification {params.folder} {params.split} {threads} {params.trees:q}"
         " {input.shards}"

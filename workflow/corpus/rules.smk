@@ -122,6 +122,8 @@ rule freeze:
         build=BUILD,
         frozen=FROZEN,
         settings=json.dumps(CORPORA["corpus"]),
+    resources:
+        mem_mb=memory.of_runs,
     shell:
         f"{FREEZE} {{input.shards}}"
 
@@ -135,5 +137,7 @@ rule frozen:
         frozen=FROZEN,
         settings=json.dumps(CORPORA["corpus"]),
         content=pathlib.Path(FROZEN).read_text() if os.path.exists(FROZEN) else "",
+    resources:
+        mem_mb=memory.of_runs,
     shell:
         FREEZE

@@ -34,5 +34,7 @@ rule compare_speed:
         settings=lambda wildcards: SPEEDS[wildcards.speed],
         detectors=lambda wildcards: SPEED_DETECTORS[wildcards.speed],
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "preset.py"

@@ -95,6 +95,8 @@ rule end_choose:
         build=BUILD,
         settings=end_keys("choice", "candidates"),
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "choose.py"
 
@@ -124,6 +126,8 @@ rule end_crashes:
         build=BUILD,
         settings=end_keys("crash", "policies", "delay_s", "patience_s"),
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "crashes.py"
 

@@ -37,5 +37,7 @@ rule compare_false_positives:
         settings=lambda wildcards: FALSE[wildcards.false],
         detectors=false_detectors,
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "preset.py"

@@ -30,5 +30,7 @@ rule compare_first_minutes:
         build=BUILD,
         settings=lambda wildcards: FIRST_MINUTES[wildcards.first_minutes],
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "preset.py"

@@ -68,6 +68,8 @@ rule lockbox_opening:
         observation=lambda wildcards: json.dumps(OBSERVATIONS[wildcards.lockbox.replace("lockbox", "observation")]),
         tests=lambda wildcards: f"results/{corpus_of_lockbox(wildcards)}/lockbox",
         folder=folder_of_output,
+    resources:
+        mem_mb=memory.of_trees,
     shell:
         "OUT={params.folder} FOLDER={params.tests} TESTS='{input.tests}' KNOWN='{input.known}' CORES={threads}"
         " PYTHON={sys.executable} OBSERVATION={params.observation:q}"

@@ -82,6 +82,8 @@ rule train_model:
         training=lambda wildcards: recipes.training_with_forecast(MODELS[wildcards.models], wildcards.shipped),
         data=shards_as_data,
     threads: CORES  # It uses one, but holds all rows in memory, so no second training may run beside it.
+    resources:
+        mem_mb=memory.of_rows,
     message:
         "Training {output.model}"
     shell:
@@ -102,6 +104,8 @@ rule finish_model:
         fitting=lambda wildcards, output: recipes.fitting_of(MODELS[wildcards.models], wildcards.shipped, output.model),
         data=shards_as_data,
         folder=folder_of_output,
+    resources:
+        mem_mb=memory.of_rows,
     message:
         "Scoring {wildcards.shipped}, and fitting its report rules"
     shell:

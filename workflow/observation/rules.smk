@@ -43,6 +43,8 @@ rule observation_judge:
     threads: CORES
     params:
         settings=lambda wildcards: json.dumps(OBSERVATIONS[wildcards.observation]),
+    resources:
+        mem_mb=memory.of_trees,
     shell:
         "{sys.executable} -m workflow.observation.judge {output.report} validation {threads} {params.settings:q}"
         " {input.shards}"
@@ -117,5 +119,7 @@ rule observation_noise_judge:
     params:
         shards=shards_by_noise,
         settings=lambda wildcards: OBSERVATIONS[wildcards.noisy.replace("_noise", "")],
+    resources:
+        mem_mb=memory.of_trees,
     script:
         "noise.py"

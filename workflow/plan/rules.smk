@@ -122,6 +122,8 @@ rule plan_experiments:
         settings=lambda wildcards: PLANS[wildcards.plan],
         detectors=lambda wildcards: plan_settings.detectors_of(wildcards.plan, PLANS[wildcards.plan]),
     threads: CORES
+    resources:
+        mem_mb=memory.of_runs,
     script:
         "experiments.py"
 

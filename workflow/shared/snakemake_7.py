@@ -1,18 +1,72 @@
-"""Snakemake 7 for Slurm, with two mistakes mended: python3 -m workflow.shared.snakemake_7 OPTION..."""
+# SPDX-License-Identifier: MIT
+"""Snakemake 7 for Slurm: python3 -m workflow.shared.snakemake_7 OPTION...
 
-from __future__ import annotations
+It takes any name of the checkout, leaves no job in the queue that cannot start, and says what helps a
+job that has failed.
+"""
 
+import contextlib
+import os
+import re
 import shlex
 import sys
+import time
 from typing import Any
 
 import snakemake
 from snakemake import scheduler
+from snakemake.exceptions import WorkflowError
+
+from neural_consensus import slurm
+from neural_consensus.importers.program import note, stop
 
 try:
     from snakemake.executors.slurm.slurm_submit import SlurmExecutor
 except ImportError:
-    sys.exit(f"--slurm needs Snakemake 7, as in Debian 12; here is {snakemake.__version__}")
+    print(f"workflow.sh: --slurm needs Snakemake 7; with {snakemake.__version__}, use --executor slurm",
+          file=sys.stderr)
+    sys.exit(2)
+
+CAUSES = {"TIMEOUT": "reached its time limit", "OUT_OF_MEMORY": "ran out of memory"}
+FRESH_S = 0.5  # for which one look at the queue serves all jobs
+
+
+def advice_for(reason: str, job: Any) -> str:
+    """The options that help Snakemake's job, or nothing."""
+    asked = {name: value for name, value in job.resources.items() if value}
+    if "mem_mb_per_cpu" in asked:
+        asked.pop("mem_mb", None)  # Snakemake passes only one of them on
+    if job.threads > 1:
+        asked["cpus_per_task"] = job.threads
+
+    def option_for(name: str) -> str:
+        if name == "cpus_per_task":
+            return f"--job-cores={job.threads}"
+        option = f"--set-resources {job.name}:" if name.startswith("mem") else "--default-resources "
+        return f"{option}{name}={asked.get(name, 'VALUE')}"
+
+    names = slurm.resources_behind(reason, asked)
+    options = " or ".join(map(option_for, names))
+    return options and f"; {'change' if names[0] in asked else 'set'} {options}"
+
+
+def refusal_of(reason: str, job: Any) -> str:
+    return f"Slurm refused the job of {job.name}: {reason}{advice_for(reason, job)}"
+
+
+def own_jobs() -> list[slurm.Entry]:
+    """Those of the studies in this checkout."""
+    here = os.getcwd()
+    return [entry for entry in slurm.queue() if entry.name.startswith("snakejob") and entry.folder == here]
+
+
+def cancel_leftovers() -> None:
+    """The jobs of a killed call would write the same files. workflow.sh allows one call in a folder."""
+    began = time.monotonic()
+    while left := [entry for entry in own_jobs() if not entry.has_ended]:
+        note("cancelling the jobs that an earlier call has left on Slurm")
+        slurm.cancel(left)
+        time.sleep(slurm.pause_after(time.monotonic() - began))
 
 
 class QuotedWorkflow:
@@ -31,6 +85,13 @@ class Executor(SlurmExecutor):  # type: ignore[misc]
     workflow: Any
 
     def __init__(self, *arguments: Any, **named: Any) -> None:
+        try:
+            cancel_leftovers()
+        except slurm.SlurmError as error:
+            stop(f"Slurm does not answer: {error}")
+        self._entries: dict[str, slurm.Entry] = {}  # by id
+        self._refused: dict[str, str] = {}  # by id, Slurm's reason
+        self._looked = self._ran = time.monotonic()
         super().__init__(*arguments, **named)
         # It stands in the command for sbatch as it is, whatever the shell makes of blanks and quotes.
         try:
@@ -38,11 +99,51 @@ class Executor(SlurmExecutor):  # type: ignore[misc]
         except AttributeError:  # no setter from 7.30.2 on; in 7.32.4, local jobs also quote it themselves
             self.workflow = QuotedWorkflow(self.workflow)
 
+    def run(self, job: Any, *arguments: Any, **named: Any) -> None:
+        try:
+            super().run(job, *arguments, **named)
+        except WorkflowError as error:
+            if said := str(error).partition("The error message was ")[2]:
+                raise WorkflowError(refusal_of(slurm.in_one_line("sbatch", said), job)) from None
+            raise
+
+    def _entry_of(self, jobid: str) -> slurm.Entry | None:
+        now = time.monotonic()
+        if jobid not in self._entries or now - self._looked > FRESH_S:
+            self._entries = {}
+            with contextlib.suppress(slurm.SlurmError):
+                self._entries = {entry.id: entry for entry in own_jobs()}
+            self._looked = time.monotonic()
+            if not (reason := slurm.why_none_runs(list(self._entries.values()))):
+                self._ran = now
+            elif now - self._ran >= slurm.PATIENCE_S:
+                note(f"the jobs wait in Slurm's queue, for the reason {reason}")
+        return self._entries.get(jobid)
+
     async def job_status(self, jobid: str) -> str:
-        """One word: Snakemake knows CANCELLED, and waits for ever for a job that is CANCELLED by 1000."""
-        return str(await super().job_status(jobid)).split()[0]
+        entry = self._entry_of(jobid)
+        if not entry:
+            # One word: Snakemake knows CANCELLED, and waits for ever for a job that is CANCELLED by 1000.
+            return str(await super().job_status(jobid)).split()[0]
+        if not entry.can_never_start:
+            return entry.state
+        with contextlib.suppress(slurm.SlurmError):  # then the next call cancels it
+            slurm.cancel([entry])
+        self._refused[jobid] = entry.reason
+        return "CANCELLED"
+
+    def print_job_error(self, job: Any, msg: str | None = None, **named: Any) -> None:
+        super().print_job_error(job, msg=msg, **named)
+        if not (found := re.search(r"SLURM-job '(\w+)' failed, SLURM status is: '(\w+)", msg or "")):
+            return
+        jobid, state = found.groups()
+        if jobid in self._refused:
+            note(refusal_of(self._refused[jobid], job))
+        elif state in CAUSES:
+            note(f"a job of {job.name} {CAUSES[state]}{advice_for(CAUSES[state], job)}")
 
 
 if __name__ == "__main__":
+    sys.argv[0] = "workflow.sh"  # in messages
     scheduler.SlurmExecutor = Executor
     sys.exit(snakemake.main())

@@ -85,6 +85,8 @@ rule train_for_transfer:
     params:
         training=lambda wildcards: MODELS[wildcards.transfer.replace("transfer", "models")]["training"],
         data=lambda wildcards, input: data_of(input),
+    resources:
+        mem_mb=memory.of_rows,
     shell:
         "{PROGRAMS}/train-detector --profile={wildcards.profile} {params.training} {params.data} --out={output}"
 
@@ -98,6 +100,8 @@ rule adapt_to_family:
     params:
         known=lambda wildcards: TRANSFERS[wildcards.transfer]["known"][wildcards.known],
         data=lambda wildcards, input: data_of(input.shards),
+    resources:
+        mem_mb=memory.of_rows,
     shell:
         "{PROGRAMS}/adapt-detector --model={input.model} {params.known} {params.data} --out={output}"
 
@@ -119,6 +123,8 @@ rule score_transfer:
         scores="results/{transfer}/{profile}/{left_out}/{way}.h5",
     params:
         data=lambda wildcards, input: data_of(input.shards),
+    resources:
+        mem_mb=memory.of_rows,
     shell:
         "{PROGRAMS}/evaluate-detector --model={input.model} --split=validation --replicates=0 {params.data}"
         " --out=results/{wildcards.transfer}/{wildcards.profile}/{wildcards.left_out}/{wildcards.way}"

@@ -31,6 +31,8 @@ for study, settings in sizes_of(config, "unseen_pauses").items():
             data=shards_as_data,
             validation=lambda _, input: [f"--data={shard}" for shard in input.validation],
             folder=folder_of_output,
+        resources:
+            mem_mb=memory.of_rows,
         message:
             "Training {output.model}"
         shell:
@@ -53,6 +55,8 @@ for study, settings in sizes_of(config, "unseen_pauses").items():
             build=BUILD,
             settings=settings,
         threads: CORES
+        resources:
+            mem_mb=memory.of_runs,
         script:
             "preset.py"
 
@@ -71,5 +75,7 @@ for study, settings in sizes_of(config, "learning_curve").items():
             build=BUILD,
             settings=settings,
         threads: CORES
+        resources:
+            mem_mb=memory.of_runs,
         script:
             "learning_curve.py"
