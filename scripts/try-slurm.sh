@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Runs a sweep on a Slurm cluster of this machine alone, and compares the results with those of a local
-# run, to the byte. The first call on Slurm is interrupted, the second loses a job, the third goes on. All is in
-# results/try-slurm/.
+# Tries sweep, compare, adapt and a study on a Slurm cluster of this machine alone, and compares their results
+# with those of local runs, to the byte. It also cancels jobs, kills a call, and lets jobs exceed their limits.
 #
 #   scripts/try-slurm.sh [FILE.yaml [N]]    as root; by default configs/sweeps/detectors.yaml, 3 runs a job
 #
-# It needs Debian's packages slurm-wlm, slurmdbd, mariadb-server and munge; none of their services has to
-# run. Its own daemons have their files in a temporary folder. They live in a network of their own, which has
-# nothing but the loopback interface, and end with the script, however it ends.
+# It replaces results/try-slurm/ and results/detection_speed_smoke/. It needs Debian 12's packages slurm-wlm
+# and munge; none of their services has to run. Its own daemons have their files in a temporary folder. They
+# live in a network of their own, which has nothing but the loopback interface, and end with the script,
+# however it ends.
 set -euo pipefail
 root=$(realpath "$(dirname "$0")/..")
 file=$(realpath "${1:-$root/configs/sweeps/detectors.yaml}")
@@ -15,9 +15,9 @@ per_job=${2:-3}
 
 if [ "${NC_INSIDE:-}" != 1 ]; then
   [ "$(id -u)" = 0 ] || { echo "try-slurm.sh: expected to be run as root" >&2; exit 2; }
-  for program in munged mariadbd slurmdbd slurmctld slurmd; do
+  for program in munged slurmctld slurmd; do
     PATH=$PATH:/usr/sbin command -v "$program" >/dev/null || {
-      echo "try-slurm.sh: $program is missing: apt-get install slurm-wlm slurmdbd mariadb-server munge" >&2
+      echo "try-slurm.sh: $program is missing: apt-get install slurm-wlm munge" >&2
       exit 2
     }
   done
@@ -56,38 +56,13 @@ chmod 400 "$folder/munge/key"
 munged --key-file="$folder/munge/key" --socket="$folder/munge/socket" --pid-file="$folder/munge/pid" \
   --seed-file="$folder/munge/seed" --log-file="$folder/munge/munged.log"
 
-mkdir "$folder/database"
-mariadb-install-db --no-defaults --user=root --datadir="$folder/database" --skip-test-db >"$folder/install.log" 2>&1
-mariadbd --no-defaults --user=root --datadir="$folder/database" --socket="$folder/mariadb.socket" \
-  --pid-file="$folder/mariadb.pid" --bind-address=127.0.0.1 --port=3306 >"$folder/mariadb.log" 2>&1 &
-await mariadb --no-defaults --socket="$folder/mariadb.socket" -e "select 1"
-mariadb --no-defaults --socket="$folder/mariadb.socket" -e "
-  create user slurm@'127.0.0.1' identified by 'slurm'; create user slurm@localhost identified by 'slurm';
-  grant all on slurm.* to slurm@'127.0.0.1'; grant all on slurm.* to slurm@localhost"
-
-cat >"$folder/slurmdbd.conf" <<END
-AuthType=auth/munge
-AuthInfo=socket=$folder/munge/socket
-DbdHost=localhost
-SlurmUser=root
-LogFile=$folder/slurmdbd.log
-PidFile=$folder/slurmdbd.pid
-StorageType=accounting_storage/mysql
-StorageHost=127.0.0.1
-StorageUser=slurm
-StoragePass=slurm
-StorageLoc=slurm
-END
-chmod 600 "$folder/slurmdbd.conf"
+# One node with one core, and no accounting. Slurm ends a job that takes too much memory.
 cat >"$folder/slurm.conf" <<END
 ClusterName=here
 SlurmctldHost=localhost
 SlurmUser=root
 AuthType=auth/munge
 AuthInfo=socket=$folder/munge/socket
-AccountingStorageType=accounting_storage/slurmdbd
-AccountingStorageHost=localhost
-AccountingStoragePass=$folder/munge/socket
 StateSaveLocation=$folder/state
 SlurmdSpoolDir=$folder/spool
 SlurmctldPidFile=$folder/slurmctld.pid
@@ -99,50 +74,151 @@ TaskPlugin=task/none
 MpiDefault=none
 ReturnToService=2
 SelectType=select/cons_tres
-SelectTypeParameters=CR_Core
-NodeName=localhost CPUs=$(nproc) RealMemory=4000
-PartitionName=all Nodes=localhost Default=YES
+SelectTypeParameters=CR_Core_Memory
+SchedulerParameters=batch_sched_delay=0
+JobAcctGatherType=jobacct_gather/linux
+JobAcctGatherFrequency=2
+JobAcctGatherParams=OverMemoryKill
+MaxArraySize=11
+NodeName=localhost CPUs=1 RealMemory=4000
+PartitionName=all Nodes=localhost Default=YES MaxTime=120
 END
-slurmdbd
-await sacctmgr --immediate --noheader list cluster
-sacctmgr --immediate add cluster here >/dev/null
 slurmctld
 slurmd
 await sh -c 'sinfo --noheader --format=%T | grep -qx idle'
+sinfo --version
 sinfo
+
+fail() {
+  echo "try-slurm.sh: $1" >&2
+  exit 1
+}
+# begin COMMAND... starts it in the background, and ends_with STATUS [TEXT] checks its end and what it has said.
+begin() {
+  "$@" >"$folder/said" 2>&1 &
+  call=$!
+}
+ends_with() {
+  local status=0
+  wait "$call" || status=$?
+  grep -vE ': [0-9]+ of [0-9]+ steps' "$folder/said" | tail -n 12 || true
+  [ "$status" = "$1" ] || fail "expected exit status $1, got $status"
+  [ $# = 1 ] || grep -qF -- "$2" "$folder/said" || fail "expected the words '$2'"
+  await sh -c '[ -z "$(squeue --noheader)" ]'
+}
+# The same, but it returns once jobs are in the queue. They stay there until `release`.
+begin_held() {
+  scontrol update PartitionName=all State=DOWN
+  begin "$@"
+  await sh -c 'squeue --noheader | grep .'
+}
+release() { scontrol update PartitionName=all State=UP; }
+cancel_a_job() {
+  scancel "$(squeue --noheader --array --format=%i | tail -n 1)"
+  release
+}
+jobs_so_far() { squeue --noheader --array --states=all --format=%i | sort; }
+# The files of the first folder that have these patterns must be in the second one, too.
+same() {
+  local name
+  for name in $(cd "$1" && echo ${*:3}); do cmp "$1/$name" "$2/$name"; done
+  echo "The same bytes:" $(cd "$1" && echo ${*:3})
+}
+tool=$root/scripts/neural-consensus
 
 # Under a name of its own, so that no results of the sweep are lost.
 cp "$file" "$folder/try-slurm.yaml"
-file=$folder/try-slurm.yaml
+sweep=("$tool" sweep "$folder/try-slurm.yaml")
 results=results/try-slurm
-before=$(mktemp --directory --tmpdir="$folder")
-compared=(runs.csv means.csv means.md means.png)
 
-echo "== here"
+echo "== sweep, here"
 rm -rf "$results"
-scripts/sweep.sh "$file"
-for result in "${compared[@]}"; do cp "$results/$result" "$before"; done
+begin "${sweep[@]}"
+ends_with 0
+mv "$results" "$folder/sweep"
+sweep+=(--slurm --per-job="$per_job")
 
-echo "== on Slurm, interrupted after the first runs"
-rm -rf "$results"
-scripts/sweep.sh --slurm --per-job="$per_job" "$file" &
-sweep=$!
-await sh -c "[ \$(ls $results/runs/*/summary.json | wc -l) -ge 2 ]"
-kill -INT "$sweep"
-status=0
-wait "$sweep" || status=$?
-[ "$status" = 130 ] || { echo "try-slurm.sh: expected exit status 130 after an interruption, got $status" >&2; exit 1; }
-await sh -c '[ -z "$(squeue --noheader)" ]'
+echo "== sweep on Slurm, interrupted"
+begin_held "${sweep[@]}"
+kill -INT "$call"
+ends_with 130 interrupted
+release
 
-echo "== on Slurm, where a user cancels a job"
-scripts/sweep.sh --slurm --per-job="$per_job" "$file" &
-sweep=$!
-await sh -c 'scancel --verbose $(squeue --noheader --format=%i --states=PENDING | head -n 1) 2>&1 | grep Terminating'
-status=0
-wait "$sweep" || status=$?
-[ "$status" = 1 ] || { echo "try-slurm.sh: expected exit status 1 after a cancelled job, got $status" >&2; exit 1; }
+echo "== sweep on Slurm, where a user cancels a job"
+begin_held "${sweep[@]}"
+cancel_a_job
+ends_with 1 "got cancelled"
 
-echo "== on Slurm, to the end"
-scripts/sweep.sh --slurm --per-job="$per_job" "$file"
-for result in "${compared[@]}"; do cmp "$results/$result" "$before/$result"; done
-echo "try-slurm.sh: the results of Slurm and of this machine are the same"
+echo "== sweep on Slurm, killed and called again"
+begin_held "${sweep[@]}"
+kill -KILL "$call"
+wait "$call" 2>/dev/null || true
+jobs_so_far >"$folder/jobs"
+begin "${sweep[@]}"
+await grep "an earlier call" "$folder/said"
+release
+ends_with 0
+[ -z "$(jobs_so_far | comm -13 "$folder/jobs" -)" ] || fail "the second call has submitted jobs"
+same "$folder/sweep" "$results" 'runs.csv means.*'
+
+printf '#!/bin/sh\ncase "$*" in *--duration=1ms*) ;; *) sleep 600 ;; esac\n' >"$folder/idle"
+chmod +x "$folder/idle"
+echo "{program: $folder/idle, options: {nodes: 3}, seeds: 1}" >"$folder/idle.yaml"
+while read -r resource status words; do
+  echo "== sweep on Slurm, of a run without an end, with $resource"
+  begin "$tool" sweep --folder="$folder" "$folder/idle.yaml" --slurm --resource "$resource"
+  ends_with "$status" "$words --resource $resource"
+done <<END
+slurm_partition=none 2 change
+mem_mb=8000 2 change
+runtime=600 2 change
+cpus_per_task=2 2 change
+mem_mb=1 1 ran out of memory: raise
+runtime=1 1 ran out of time: raise
+END
+
+# Calls a tool in two folders, here and on Slurm.
+in_both() {
+  mkdir -p "$folder/here" "$folder/slurm"
+  echo "== $1, here"
+  begin env --chdir="$folder/here" "$tool" "$@"
+  ends_with 0
+  echo "== $1 on Slurm"
+  begin env --chdir="$folder/slurm" "$tool" "$@" --slurm --per-job=2 --resource runtime=10
+  ends_with 0 "in Slurm's array"
+}
+small=(--nodes=3 --warm-up=10s --duration=20s)
+in_both compare "${small[@]}" --runs=1 --without=lstm
+same "$folder"/{here,slurm}/results/compare '*.csv *.md *.png'
+in_both adapt "${small[@]}" --runs=2 --minutes=1 --out=adapted.ncm
+same "$folder"/{here,slurm} 'adapted* results/adapt/*.ncm'
+
+study=detection_speed_smoke
+echo "== $study, here"
+rm -rf "results/$study"
+begin scripts/workflow.sh $study --quiet
+ends_with 0
+mv "results/$study" "$folder/study"
+on_slurm=(scripts/workflow.sh $study --quiet --slurm --jobs 4 --max-status-checks-per-second 1)
+
+echo "== $study on Slurm, with more cores than a node has"
+begin "${on_slurm[@]}" --job-cores=2
+ends_with 2 --job-cores
+begin "${on_slurm[@]}" --set-threads compare_speed=2
+ends_with 1 "Slurm refused"
+
+echo "== $study on Slurm, where a user cancels a job"
+begin_held "${on_slurm[@]}"
+cancel_a_job
+ends_with 1 CANCELLED
+
+echo "== $study on Slurm, killed and called again"
+begin_held "${on_slurm[@]}"
+kill -KILL "$call"
+wait "$call" 2>/dev/null || true
+begin "${on_slurm[@]}"
+await grep "an earlier call" "$folder/said"
+release
+ends_with 0
+same "$folder/study" "results/$study" '*.csv *.md *.png'
+echo "try-slurm.sh: all results of Slurm and of this machine are the same"
