@@ -13,6 +13,7 @@
 
 #include "ns3/bytes.h"
 #include "ns3/consensus-programs.h"
+#include "ns3/consensus-protocol.h"
 #include "ns3/protocol-helper.h"
 
 #include <algorithm>

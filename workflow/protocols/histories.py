@@ -2,7 +2,6 @@
 """Runs the example's two protocols in the same random scenarios, and lets check-history judge them."""
 
 import json
-import subprocess
 import sys
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -15,7 +14,8 @@ from workflow.shared.presets import runner_of, write_page
 from workflow.shared.programs import PROGRAMS
 
 PROTOCOLS = ("paxos", "broken-paxos")
-VIOLATION = 1  # an exit status of check-history
+# Gets the folder of a run, and the one that is kept. Exit status 1 is a violation, and 2 an error.
+CHECK = ["sh", "-c", f'{PROGRAMS}/check-history "$0/history.ndjson" >"$1/verdict.txt" || [ $? = 1 ]']
 
 
 class Verdict(NamedTuple):
@@ -28,12 +28,11 @@ class Verdict(NamedTuple):
 
 
 def verdict_on(protocol: str, scenario: int, run: Path) -> Verdict:
-    checked = subprocess.run([f"{PROGRAMS}/check-history", run / "history.ndjson"], capture_output=True)
-    if checked.returncode != VIOLATION:
-        checked.check_returncode()
+    verdict = (run / "verdict.txt").read_text()
     summary = json.loads((run / "summary.json").read_text())
     return Verdict(protocol, scenario, summary["cluster"]["elections_won"], summary["cluster"]["commits"],
-                   checked.returncode == 0, any("UNSAFE" in note for note in summary["notes"]))
+                   verdict.rstrip().endswith(": linearizable"),
+                   any("UNSAFE" in note for note in summary["notes"]))
 
 
 def rows_of(verdicts: pd.DataFrame) -> list[list[str]]:
@@ -53,7 +52,8 @@ def main(snakemake: Any) -> None:
     for protocol in PROTOCOLS:
         for number in range(snakemake.params.settings["scenarios"]):
             options = [f"--protocol={protocol}", *options_of(number)]
-            jobs[protocol, number] = Job(f"{protocol}, scenario {number}", options, runner.place_of(options))
+            place = runner.place_of(options, CHECK[-1])
+            jobs[protocol, number] = Job(f"{protocol}, scenario {number}", options, place, CHECK)
     if runner.complete("Random scenarios", list(jobs.values())):
         sys.exit(1)
     verdicts = pd.DataFrame([verdict_on(*scenario, job.place) for scenario, job in jobs.items()])

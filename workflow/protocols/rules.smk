@@ -19,6 +19,8 @@ for study, settings in sizes_of(config, "protocols").items():
             build=BUILD,
             settings=settings,
         threads: CORES
+        resources:
+            mem_mb=memory.of_runs,
         script:
             "classifiers.py"
 
@@ -37,5 +39,7 @@ for study, settings in sizes_of(config, "paxos_safety").items():
             build=BUILD,
             settings=settings,
         threads: CORES
+        resources:
+            mem_mb=memory.of_runs,
         script:
             "histories.py"
