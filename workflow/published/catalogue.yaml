@@ -139,6 +139,28 @@ measurements:
     reference: acting
     page: verification.md
     files: {safety/scenarios.csv: tables/safety-scenarios.csv, safety/safety.png: images/safety.png}
+  protocols:
+    command: scripts/workflow.sh protocols
+    minutes: 50
+    parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
+    reference: classes
+    page: own-protocol.md
+    tables: {protocols/tables.md: [protocols]}
+    files: {protocols/protocols.png: images/protocols.png}
+  paxos_safety:
+    command: scripts/workflow.sh paxos_safety
+    minutes: 7
+    parts: [vitals.forecast]
+    reference: suspicions
+    page: own-protocol.md
+    tables: {paxos_safety/tables.md: [paxos-safety]}
+  paxos_failover:
+    command: scripts/neural-consensus sweep configs/sweeps/paxos.yaml
+    minutes: 2
+    parts: *neural
+    reference: acting
+    page: own-protocol.md
+    files: {paxos/means.png: images/paxos-failover.png}
   stalls:
     command: >-
       scripts/workflow.sh stalls --config stalls='{"collectors": []}'
