@@ -29,7 +29,6 @@ if(NOT NC_SANITIZE AND NOT NC_FUZZERS) # theirs come with the program
 endif()
 
 find_package(Threads REQUIRED)
-find_package(OpenSSL REQUIRED)
 add_library(nc-hosts STATIC
   addresses.cc message.cc metrics-server.cc outlet.cc packed-table.cc pulse.cc recorder.cc recording-files.cc
   session.cc watcher.cc watcher-routes.cc watcher-words.cc worker.cc)

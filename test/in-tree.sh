@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: MIT
-# in-tree.sh CHECK: does what users do at the top of a configured ns-3 tree with a clone in contrib/.
-# It changes both, so `scripts/test-matrix.sh tree-source` calls it in copies.
+# in-tree.sh CHECK: does what users do at the top of an ns-3 tree with a clone in contrib/. It changes
+# both, so scripts/test-matrix.sh calls it in copies. From readme_lines on, the tree has to be configured.
 set -euxo pipefail
 clone=contrib/neural-consensus
 tool=$clone/scripts/neural-consensus
@@ -15,6 +15,24 @@ says() {
   cat results/said
   [ "$status" = "$1" ]
   grep -qE -- "$2" results/said
+}
+
+# configure OPTION...: with CMake, as ./ns3 calls it.
+configure() { cmake -S . -B cmake-cache -G Ninja --warn-uninitialized -DNS3_TESTS=ON -DNS3_EXAMPLES=ON "$@"; }
+
+# In a tree that was never configured, since CMake remembers what it has found.
+missing_libraries() {
+  local hidden=(-DCMAKE_IGNORE_PATH=/usr/include -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON)
+  local packages='libboost-program-options-dev.*libssl-dev.*nlohmann-json3-dev.*zlib1g-dev'
+  says 0 "Skipping contrib/neural-consensus.*$packages" configure "${hidden[@]}"
+  grep -q ns3-core .lock-ns3_*
+  [ "$(grep -c "ns3-neural-consensus" .lock-ns3_*)" = 0 ]
+  says 1 'CMake Error.*neural-consensus' configure -DNS3_ENABLED_MODULES=neural-consensus
+  grep -qzE "$packages" results/said
+  # The user has installed them.
+  says 0 'Generating done' configure -UCMAKE_IGNORE_PATH -UCMAKE_DISABLE_FIND_PACKAGE_Boost
+  grep -q ns3-neural-consensus .lock-ns3_*
+  [ "$(grep -c "^CMake Warning.*$clone" results/said)" = 0 ]
 }
 
 readme_lines() {

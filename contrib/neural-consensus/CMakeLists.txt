@@ -4,6 +4,17 @@
 # neural-torch- includes LibTorch and goes into a library of its own, which is loaded only where a
 # run uses lstm or TorchScript; neural-hdf5- includes HDF5, for programs that read the corpus.
 
+if(COMMAND build_lib)
+  include(libraries.cmake)
+  # Where the user has chosen modules, ns-3 comes here only if this one is chosen, or needed by one.
+  if(nc_missing_libraries AND (NS3_ENABLED_MODULES OR ns3rc_enabled_modules))
+    message(FATAL_ERROR "neural-consensus needs ${nc_missing_libraries}")
+  elseif(nc_missing_libraries)
+    message(${HIGHLIGHTED_STATUS} "Skipping contrib/neural-consensus: it needs ${nc_missing_libraries}")
+    return()
+  endif()
+endif()
+
 # Paths are relative, as ns-3's build_lib() wants them.
 macro(nc_glob variable)
   file(GLOB ${variable} CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" ${ARGN})

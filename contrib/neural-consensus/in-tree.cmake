@@ -6,12 +6,6 @@ endif()
 
 option(NC_TORCH "Build the neural part where LibTorch is found" ON)
 option(NC_TESTS "With ns-3's tests, also build the unit tests where GoogleTest is found" ON)
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW)
-endif()
-find_package(Boost REQUIRED COMPONENTS program_options)
-find_package(OpenSSL REQUIRED)
-find_package(ZLIB REQUIRED)
 
 # In a tree, programs/ is a part of the module's library, since pkg-config and ns-3's Python bindings
 # know one library for a module. Its own libraries are paths, which ns-3 copies into the .pc file.
@@ -55,7 +49,8 @@ macro(nc_finish_in_tree)
       if(NOT nc_alias)
         target_compile_definitions(${target} PRIVATE ${nc_definitions})
         target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-        target_include_directories(${target} SYSTEM PRIVATE ${Boost_INCLUDE_DIRS} ${OPENSSL_INCLUDE_DIR})
+        target_include_directories(${target} SYSTEM PRIVATE
+                                   ${Boost_INCLUDE_DIRS} ${OPENSSL_INCLUDE_DIR} ${ZLIB_INCLUDE_DIRS})
       endif()
     endif()
   endforeach()

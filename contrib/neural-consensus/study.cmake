@@ -4,8 +4,6 @@
 #
 # nc_add_study_library(<the module's library> <further libraries...>)
 
-find_package(OpenSSL REQUIRED)
-
 function(nc_add_study_library module)
   add_library(neural-consensus-study STATIC EXCLUDE_FROM_ALL ${nc_study_sources})
   nc_unite(neural-consensus-study ${nc_study_sources})

@@ -38,7 +38,6 @@ foreach(name IN ITEMS consensus/server/raft-header consensus/server/raft-client-
   target_sources(nc-fuzz-wire-formats PRIVATE "${module}/model/${name}.cc")
 endforeach()
 target_sources(nc-fuzz-swim-core PRIVATE ${swim_sources})
-find_package(OpenSSL REQUIRED)
 target_sources(nc-fuzz-host-messages PRIVATE ../../hosts/message.cc ../../hosts/session.cc)
 target_include_directories(nc-fuzz-host-messages PRIVATE ../../hosts)
 target_link_libraries(nc-fuzz-host-messages PRIVATE OpenSSL::Crypto)
