@@ -36,7 +36,7 @@ models:
       the best of three seeds in the first minute and on `examples/zookeeper-pauses.csv.gz`.
     credits:
       - "NUWiNS: [multi-carrier dataset](https://github.com/NUWiNS/pam2025-multi-carrier-dataset), pings of two drives in 2023, CC0 1.0."
-      - "CICV5G: [measurements on the test site of Tongji University](https://github.com/zxr805/CICV5G), doi 10.5281/zenodo.17475688, CC BY 4.0."
+      - "CICV5G: X. Zhang, L. Xiong, P. Zhang, H. Feng, J. Huang, X. Wang, M. Tian: [5G communication delay dataset for cloud-based vehicle planning and control](https://github.com/zxr805/CICV5G), Zenodo 2025, doi 10.5281/zenodo.17475688, CC BY 4.0."
 
 models_smoke:
   corpora: [corpus_smoke]

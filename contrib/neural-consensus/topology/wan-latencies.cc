@@ -23,9 +23,9 @@ struct Row
     std::array<uint16_t, WAN_REGIONS> toMs; //!< one way, in milliseconds, in the order of the rows
 };
 
-// Measured between AWS regions: test/e2e/pkg/latency/aws-latencies.csv of CometBFT
+// Measured between AWS regions: test/e2e/pkg/files/aws-latencies.csv of CometBFT v1.0.1
 // (https://github.com/cometbft/cometbft), by the CometBFT authors, under the Apache License 2.0
-// (LICENSES/Apache-2.0.txt). Changed here: round trips are halved.
+// (LICENSES/Apache-2.0.txt). One-way delays, unchanged.
 // clang-format off
 constexpr std::array<Row, WAN_REGIONS> TABLE{{
     {"N_Virginia", "Virginia",       {{  0,   7,  30,  38,  39,  33,  44,  58,  73,  93,  98,  87, 105}}},
