@@ -17,6 +17,9 @@ Usage: scripts/test-matrix.sh NAME...
   syntax        what includes no ns-3 compiles as C++20 and 23, not only as C++17; needs no root
   trixie        on Debian 13 one scenario writes the same bytes as on this system
   trixie-tests  all tests pass there
+  tree-configure
+                as a clone in the source tree of this system's ns-3, or in a copy of NS3_SOURCE: the
+                tree configures, also if the module's libraries are missing; compiles nothing
   tree          inside the source tree of Debian 12's ns-3, as a clone there, with wifi, LibTorch and
                 GoogleTest: ./test.py passes, the scenario writes the same bytes
   tree-minimal  the same without these three, with a link to the module's folder
@@ -29,7 +32,7 @@ Usage: scripts/test-matrix.sh NAME...
   newest        the same with the latest ones of conda-forge, and with its LibTorch
 
 The last two need micromamba. Those that install a Debian need root and debootstrap. All but syntax
-take up to an hour at their first call. Systems, source trees and logs are kept in
+and tree-configure take up to an hour at their first call. Systems, source trees and logs are kept in
 $cache; remove it to start anew.
 END
 }
@@ -211,6 +214,33 @@ copy_into_tree() {
     tar -C "$1/$module" -x
 }
 
+# Sets NS3_SOURCE. apt gets lists of its own, so this needs neither root nor a deb-src line of the system.
+# shellcheck disable=SC2016 # for apt and the inner shell
+fetch_source_of_system() {
+  local folder=$cache/source-of-system
+  NS3_SOURCE=$folder/ns-3
+  [ ! -e "$NS3_SOURCE" ] || return 0
+  rm -rf "$folder"
+  mkdir -p "$folder"/{lists/partial,parts}
+  apt-get indextargets --no-release-info --format 'deb-src $(REPO_URI) $(RELEASE) $(COMPONENT)' \
+    "Release: $(. /etc/os-release && echo "$VERSION_CODENAME")" | sort -u >"$folder/sources.list"
+  step tree-configure "source of ns-3" env -C "$folder" bash -euc '
+    apt-get "$@" update || true # other repositories may have no sources
+    apt-get "$@" source ns3
+    mv ns3-*/ns-3.* ns-3' bash -o Dir::Etc::SourceList="$folder/sources.list" \
+    -o Dir::Etc::SourceParts="$folder/parts" -o Dir::State::Lists="$folder/lists" -o Dir::Cache="$folder"
+}
+
+tree_configure() {
+  local top=$cache/tree-configure
+  [ -n "${NS3_SOURCE:-}" ] || { local NS3_SOURCE; fetch_source_of_system; }
+  rm -rf "$top"
+  copy_into_tree "$top"
+  # ns-3 changes the settings of ccache.
+  step tree-configure "missing libraries" env -C "$top" CCACHE_CONFIGPATH="$top/ccache.conf" \
+    "$module/test/in-tree.sh" missing_libraries
+}
+
 tree_source() {
   local name top options check
   name=ns-$(<"$NS3_SOURCE/VERSION")
@@ -251,7 +281,8 @@ for name in "$@"; do
   case "$name" in
     -h | --help) usage; exit ;;
     syntax) ;;
-    tree-source)
+    tree-configure | tree-source)
+      [[ $name == tree-configure && -z ${NS3_SOURCE:-} ]] && continue
       [ -f "${NS3_SOURCE:-}/ns3" ] && [[ $NS3_SOURCE == /* ]] ||
         { echo "test-matrix.sh: expected the absolute path of an ns-3 source tree in NS3_SOURCE" >&2; exit 2; }
       ;;
@@ -285,6 +316,7 @@ for name in "$@"; do
         >"$cache/fresh/etc/apt/preferences.d/no-torch"
       fresh_tests
       ;;
+    tree-configure) tree_configure ;;
     tree-source) tree_source ;;
     trixie) trixie ;;
     trixie-tests) trixie_tests ;;

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# Runs all checks of the project on Debian 12, also in forks.
+# Runs all checks of the project on Debian 12, and builds the module in a tree of ns-3, also in forks.
 name: CI
 on: [push, pull_request]
 permissions:
@@ -25,3 +25,22 @@ jobs:
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
       - run: .ci/run
+  tree:
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      options: --privileged # for the mounts of the Debian that it installs
+    timeout-minutes: 150
+    env:
+      XDG_CACHE_HOME: /tmp/cache
+      CCACHE_DIR: /tmp/cache/neural-consensus/ccache
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates debootstrap
+      - uses: actions/checkout@v7
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/cache@v5
+        with:
+          path: /tmp/cache/neural-consensus/ccache
+          key: tree-${{ github.sha }}
+          restore-keys: tree-
+      - run: scripts/test-matrix.sh tree
