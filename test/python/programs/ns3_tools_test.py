@@ -31,11 +31,17 @@ class Campaigns(Runs):
         defaults = self.defaults()
         self.assertEqual({*defaults, "help"} - {"h"},
                          {"help", *re.findall(r"^  --([a-z-]+)", self.call("--help").stdout, re.M)})
-        self.assertEqual([defaults[name] for name in ("nodes", "topology", "pcap", "detector")],
-                         [5, "lan", False, "None"])
+        self.assertEqual(set(defaults.values()), {"None"})
+        text = self.call("--PrintHelp").stdout
+        for name, default in [("nodes", "5"), ("topology", "lan")]:
+            self.assertRegex(text, rf"--{name}: .* \(default: {default}\) \[None]")
 
     def test_the_defaults_passed_back_give_the_same_run(self):
+        (self.place / "own.ini").write_text("nodes = 3\nrequest-rate = 5\nverbose = true\n")
         for own in ({}, {"topology": "lte"}, {"topology": "wifi", "nodes": 3},
+                    {"preset": "cosmos-hub"}, {"config": "own.ini"},
+                    {"topology": "wan:frankfurt,dublin,virginia"},
+                    {"protocol": "tendermint", "powers": "3,2,1,1"},
                     {"protocol": "tendermint"}, {"detector": "neural", "random-faults": True}):
             with self.subTest(own):
                 runs = []

@@ -65,6 +65,8 @@ std::string
 HelpInFormOfNs3(const std::string& program, const po::options_description& options)
 {
     constexpr int NAME_WIDTH = 24;
+    // SEM passes back what stands in brackets, which would override files and presets.
+    const bool readsFiles = options.find_nothrow("config", false) != nullptr;
     std::ostringstream help;
     help << program << " [Program Options] [General Arguments]\n\nProgram Options:\n";
     for (const auto& option : options.options())
@@ -77,8 +79,14 @@ HelpInFormOfNs3(const std::string& program, const po::options_description& optio
         std::string text = boost::replace_all_copy(option->description(), "--", "");
         boost::replace_all(text, "\n", " ");
         boost::replace_all(text, "\t", "");
+        std::optional<std::string> byDefault = DefaultTextOf(*option);
+        if (readsFiles && byDefault)
+        {
+            text += IsSwitch(*option) ? "" : " (default: " + *byDefault + ")";
+            byDefault.reset();
+        }
         help << "    " << std::left << std::setw(NAME_WIDTH) << "--" + option->long_name() + ": "
-             << text << " [" << DefaultTextOf(*option).value_or(NO_VALUE) << "]\n";
+             << text << " [" << byDefault.value_or(NO_VALUE) << "]\n";
     }
     help << "\nGeneral Arguments:\n"
          << "    --PrintHelp:            Print this help message.\n"

@@ -19,7 +19,10 @@ namespace ns3
 /** @return the default of an option as it is typed, `false` for a switch; nothing if it has none */
 std::optional<std::string> DefaultTextOf(const boost::program_options::option_description& option);
 
-/** @return the text of --PrintHelp. An option without a default shows the default None. */
+/**
+ * @return the text of --PrintHelp. An option without a default shows the default None. So do all
+ *         options of a program that has --config, whose defaults are a part of their descriptions.
+ */
 std::string HelpInFormOfNs3(const std::string& program,
                             const boost::program_options::options_description& options);
 
