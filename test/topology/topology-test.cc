@@ -1,3 +1,4 @@
+#include "model/environment/net/protocol-numbers.h"
 #include "support/net-fixture.h"
 #include "support/topology-test-name.h"
 
@@ -144,7 +145,7 @@ TEST_P(EveryTopology, ResolvesNoAddressOnTheWire)
             disc->TraceConnectWithoutContext(
                 "Enqueue",
                 Callback<void, Ptr<const QueueDiscItem>>([&](Ptr<const QueueDiscItem> item) {
-                    requests += item->GetProtocol() == ArpL3Protocol::PROT_NUMBER;
+                    requests += item->GetProtocol() == protocol_number::ARP;
                 }));
         }
         End(host).SendAt(topology.WarmUp() + MilliSeconds(host), host % 4 + 1, 0);
