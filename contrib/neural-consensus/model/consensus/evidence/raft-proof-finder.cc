@@ -116,6 +116,17 @@ RaftProofFinder::Listen(ServerId from, const Digest& digest)
     return m_found;
 }
 
+/** A follower hears few signers, so its digests need not cost time for each server. */
+void
+RaftProofFinder::NoteOwnShelf(ServerId signer)
+{
+    const auto place = std::lower_bound(m_filled.begin(), m_filled.end(), signer - 1);
+    if (place == m_filled.end() || *place != signer - 1)
+    {
+        m_filled.insert(place, signer - 1);
+    }
+}
+
 void
 RaftProofFinder::TakeLeads(const Leads& leads)
 {
@@ -150,6 +161,10 @@ RaftProofFinder::TakeStatement(const Statement& statement, bool own, ServerId wi
     if (known || !(own ? signer.own : signer.relayed).statements.Add(statement))
     {
         return; // nothing new
+    }
+    if (own)
+    {
+        NoteOwnShelf(by);
     }
     for (const Signed& other : m_signers)
     {
@@ -205,6 +220,7 @@ RaftProofFinder::TakeEntry(const Holds& entry, bool own, ServerId witness)
     shelf.entries[at] = entry;
     if (own)
     {
+        NoteOwnShelf(entry.signer);
         shelf.arrivals[shelf.entriesAdded++ % ENTRIES_KEPT] = static_cast<uint16_t>(at);
     }
 }
@@ -245,6 +261,7 @@ RaftProofFinder::Convict(ServerId accused, const Statement& a, const Statement& 
     }
     m_found.push_back({*rule, accused, TermOf(a), index, witness, a, b});
     // From the shelf of the accused everybody gets to know.
+    NoteOwnShelf(accused);
     signer.own.statements.Add(a);
     signer.own.statements.Add(b);
 }
@@ -258,11 +275,13 @@ RaftProofFinder::Tell(ServerId to, Digest& digest)
     }
     auto& told = m_told[to - 1];
     told.resize(m_signers.size());
-    const std::size_t count = m_signers.size();
-    m_turn = (m_turn + 1) % count; // so that nobody's statements are always the last in line
+    m_turn = (m_turn + 1) % m_signers.size(); // so that no signer is always the last in line
+    const std::size_t count = m_filled.size();
+    const auto first = static_cast<std::size_t>(
+        std::lower_bound(m_filled.begin(), m_filled.end(), m_turn) - m_filled.begin());
     for (std::size_t i = 0; i < count; ++i)
     {
-        const std::size_t at = (m_turn + i) % count;
+        const std::size_t at = m_filled[(first + i) % count];
         m_signers[at].own.statements.TellNext(
             told[at].statements,
             STATEMENTS_TOLD,
@@ -270,7 +289,7 @@ RaftProofFinder::Tell(ServerId to, Digest& digest)
     }
     for (std::size_t i = 0; i < count; ++i)
     {
-        const std::size_t at = (m_turn + i) % count;
+        const std::size_t at = m_filled[(first + i) % count];
         TellEntries(m_signers[at].own, told[at], digest);
     }
 }

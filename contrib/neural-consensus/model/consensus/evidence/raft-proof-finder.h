@@ -93,6 +93,7 @@ class RaftProofFinder
 
     static const Holds* FindEntry(const Shelf& shelf, const Holds& like);
 
+    void NoteOwnShelf(ServerId signer);
     void TakeLeads(const Leads& leads);
     void TakeEntry(const Holds& entry, bool own, ServerId witness);
     void TakeStatement(const Statement& statement, bool own, ServerId witness);
@@ -104,6 +105,7 @@ class RaftProofFinder
     std::shared_ptr<const KeyRing> m_keys;
     std::vector<Signed> m_signers;              //!< by id - 1
     std::vector<std::vector<ToldCount>> m_told; //!< by peer's id - 1, then signer's
+    std::vector<std::size_t> m_filled;          //!< signers with an own shelf, as ascending id - 1
     std::vector<Proof> m_found;                 //!< by the present call
     ServerId m_turn{0};                         //!< whose statements a digest begins with
     uint64_t m_forged{0};
