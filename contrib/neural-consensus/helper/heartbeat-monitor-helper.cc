@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <iostream>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <vector>
@@ -121,15 +122,15 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
     const std::vector<uint32_t> ring = Shuffle(n, m_ringStream);
 
     std::vector<std::vector<uint32_t>> watched(n);
-    std::vector<std::vector<uint32_t>> audience(n);
+    const auto observers = std::make_shared<HeartbeatMonitor::Observers>();
     for (uint32_t place = 0; place < n; ++place)
     {
         for (uint32_t step = 1; step <= count; ++step)
         {
             const uint32_t watcher = ring[place];
-            const uint32_t target = ring[(place + step) % n];
-            watched[watcher].push_back(HostIdOf(servers.Get(target)));
-            audience[target].push_back(HostIdOf(servers.Get(watcher)));
+            const uint32_t target = HostIdOf(servers.Get(ring[(place + step) % n]));
+            watched[watcher].push_back(target);
+            (*observers)[target].push_back(HostIdOf(servers.Get(watcher)));
         }
     }
     ObjectFactory factory = m_factory;
@@ -141,11 +142,13 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
     ApplicationContainer applications;
     for (uint32_t i = 0; i < n; ++i)
     {
+        std::vector<uint32_t>& audience = (*observers)[HostIdOf(servers.Get(i))];
         std::sort(watched[i].begin(), watched[i].end());
-        std::sort(audience[i].begin(), audience[i].end());
+        std::sort(audience.begin(), audience.end());
         Ptr<HeartbeatMonitor> monitor = factory.Create<HeartbeatMonitor>();
         monitor->SetWatched(watched[i]);
-        monitor->SetAudience(audience[i]);
+        monitor->SetAudience(audience);
+        monitor->SetObservers(count + 1 < n ? observers : nullptr);
         if (const auto server = ConsensusServer::Of(servers.Get(i)))
         {
             monitor->SetStatusSource([server] { return StatusOf(*server); });

@@ -20,21 +20,21 @@ class RaftSuccession : public ::testing::Test
   protected:
     using Transcript = std::vector<std::string>;
 
-    /** Runs five servers for 2 s. */
+    /** Runs the servers for 2 s. */
     void Begin(const std::function<void(Config&)>& change = [](Config&) {})
     {
         std::vector<Config> configs;
-        for (ServerId id = 1; id <= 5; ++id)
+        for (ServerId id = 1; id <= m_servers; ++id)
         {
-            Config& config = configs.emplace_back(MakeConfig(id, 5));
+            Config& config = configs.emplace_back(MakeConfig(id, m_servers));
             config.preVote = config.checkQuorum = config.leaderStickiness = true;
             config.policy = std::make_shared<SuccessorPolicy>();
             change(config);
         }
         m_cluster = std::make_unique<Cluster>(std::move(configs), World{}, 1);
-        for (ServerId id = 1; id <= 5; ++id)
+        for (ServerId id = 1; id <= m_servers; ++id)
         {
-            m_cluster->FixRandom(id, 0.2 * (id - 1));
+            m_cluster->FixRandom(id, 1.0 / m_servers * (id - 1));
         }
         m_cluster->Start();
         m_cluster->Prefer(1, {4, 3, 2, 5});
@@ -68,6 +68,33 @@ class RaftSuccession : public ::testing::Test
 
     std::unique_ptr<Cluster> m_cluster;
     std::size_t m_mark{0};
+    ServerId m_servers{5};
+};
+
+/** Nine servers, of which few watch the leader. Its last heartbeat arrives at 1975 ms. */
+class RaftObservers : public RaftSuccession
+{
+  protected:
+    void BeginWith(const std::vector<ServerId>& observers, Duration promise = {})
+    {
+        m_servers = 9;
+        Begin([&](Config& config) {
+            config.observers = std::make_shared<const Observers>(Observers{{1, observers}});
+            config.leastPromise = promise;
+        });
+    }
+
+    /** @return the elections after a crash of the leader that these servers detect */
+    Transcript AfterACrashSeenBy(const std::vector<ServerId>& servers)
+    {
+        m_cluster->Crash(1);
+        Tell(servers, 1, Health::CRASHED);
+        return ElectionsUntil(6000);
+    }
+
+    const Transcript m_early{"2140 ms: 4 is candidate in term 2", "2170 ms: 4 is leader in term 2"};
+    const Transcript m_byTimeout{"2990 ms: 4 is candidate in term 2",
+                                 "3020 ms: 4 is leader in term 2"};
 };
 
 } // namespace
@@ -227,6 +254,82 @@ TEST_F(RaftSuccession, ALeaderThatIsSlowTransfersToTheFirstSuccessor)
     Tell({1}, 1, Health::SLOW);
     EXPECT_EQ(ElectionsUntil(6000),
               (Transcript{"4075 ms: 4 is candidate in term 2", "4105 ms: 4 is leader in term 2"}));
+}
+
+TEST_F(RaftObservers, HalfOfThemSpeakForFollowersThatMissAHeartbeat)
+{
+    BeginWith({6, 7, 8, 9});
+    m_cluster->Crash(9);
+    EXPECT_EQ(AfterACrashSeenBy({6, 7}), m_early);
+}
+
+TEST_F(RaftObservers, FewerDoNotAndOtherServersDoNotCount)
+{
+    BeginWith({5, 6, 7, 8, 9});
+    EXPECT_EQ(AfterACrashSeenBy({2, 6, 7}), m_byTimeout);
+}
+
+TEST_F(RaftObservers, OneNeverSpeaksAlone)
+{
+    BeginWith({6});
+    EXPECT_EQ(AfterACrashSeenBy({6}), m_byTimeout);
+}
+
+TEST_F(RaftObservers, ThoseWithoutAVoteAreLeftOut)
+{
+    BeginWith({6, 7, 10, 11, 12});
+    EXPECT_EQ(AfterACrashSeenBy({6, 7}), m_early);
+}
+
+TEST_F(RaftObservers, IfAllHaveCrashedTheElectionTimeoutReplacesTheLeader)
+{
+    BeginWith({7, 8, 9});
+    for (const ServerId observer : {7, 8, 9})
+    {
+        m_cluster->Crash(observer);
+    }
+    EXPECT_EQ(AfterACrashSeenBy({}), m_byTimeout);
+}
+
+TEST_F(RaftObservers, NotEvenAllOfThemDeposeALeaderThatTheOthersHear)
+{
+    for (const bool areCutOff : {false, true})
+    {
+        BeginWith({6, 7, 8, 9});
+        m_cluster->GetWorld().delayMax = Ms(45); // so that heartbeats are often a little late
+        for (const ServerId observer : {6, 7, 8, 9})
+        {
+            m_cluster->SetCut(1, observer, areCutOff);
+        }
+        Tell({6, 7, 8, 9}, 1, Health::CRASHED);
+        EXPECT_EQ(ElectionsUntil(30000), Transcript{}) << areCutOff;
+    }
+}
+
+TEST_F(RaftObservers, OneThatLiesDoesNotDeposeALeaderWhoseHeartbeatsAreLostForAWhile)
+{
+    BeginWith({6, 7, 8, 9});
+    Tell({6}, 1, Health::CRASHED);
+    for (ServerId follower = 2; follower <= 9; ++follower)
+    {
+        m_cluster->SetCut(1, follower, true);
+    }
+    m_cluster->RunFor(Ms(700));
+    m_cluster->HealAll();
+    EXPECT_EQ(ElectionsUntil(10000), Transcript{});
+}
+
+TEST_F(RaftObservers, TheyShortenNoPromiseThatALeaseRestsOn)
+{
+    BeginWith({6, 7, 8, 9}, Ms(300));
+    // The promises of the observers end at 2275 ms, and those of the others at 2375 ms.
+    for (const ServerId observer : {6, 7, 8, 9})
+    {
+        m_cluster->SetCut(1, observer, true);
+    }
+    m_cluster->RunUntil(Ms(2100));
+    EXPECT_EQ(AfterACrashSeenBy({6, 7, 8, 9}),
+              (Transcript{"2375 ms: 4 is candidate in term 2", "2405 ms: 4 is leader in term 2"}));
 }
 
 } // namespace ns3::raft::test

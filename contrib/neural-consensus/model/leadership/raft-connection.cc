@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raft-connection.h"
 
+#include "ns3/heartbeat-monitor.h"
+#include "ns3/node.h"
+
 namespace ns3::leadership
 {
 
@@ -36,6 +39,10 @@ CauseOfTransfer(uint32_t server, const detection::SuspicionSource& source)
 void
 ConnectToRaft(RaftApplication& server, detection::SuspicionSource& source)
 {
+    if (const auto monitor = FindApplication<HeartbeatMonitor>(server.GetNode()))
+    {
+        server.SetObservers(monitor->GetObservers());
+    }
     source.Listen([&server](uint32_t peer, const detection::Opinion& opinion) {
         server.TakeOpinion({peer, HealthIn(opinion), opinion.round});
     });

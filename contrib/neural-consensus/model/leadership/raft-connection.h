@@ -13,6 +13,7 @@ raft::Health HealthIn(const detection::Opinion& opinion);
 
 /**
  * Tells a server the opinions of a source from now on, and lets the source ask for transfers.
+ * The server also learns which servers watch each possible leader.
  * @param server that has an election policy
  * @param source a classical detector, or the ElectionAdviser of a neural one
  */

@@ -4,6 +4,7 @@
 #include "election-policy.h"
 #include "raft-types.h"
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -16,6 +17,9 @@ enum class ReadMode : uint8_t
     INDEX = 0, //!< after a round of heartbeats that a majority answered
     LEASE = 1  //!< at once while a majority answered recently; needs clocks of bounded drift
 };
+
+/** For each server, the servers whose failure detectors watch it. */
+using Observers = std::map<ServerId, std::vector<ServerId>>;
 
 /** Settings of one server. */
 struct Config
@@ -73,6 +77,13 @@ struct Config
      * record a heartbeat to find out; 0 to let heartbeats go on whatever the disk does.
      */
     Duration maxWriteSilence{};
+
+    // Health
+    /**
+     * Null if all servers watch each other. Otherwise, a follower under an order of successors
+     * that misses a heartbeat gives up on the leader as soon as half of its observers do.
+     */
+    std::shared_ptr<const Observers> observers;
 };
 
 /**

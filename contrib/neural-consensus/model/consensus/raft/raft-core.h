@@ -203,6 +203,8 @@ class RaftCore
     std::size_t PlaceInOrder(ServerId id) const;
     bool IsFresh(TimePoint preVote) const;
     const Dissent* DissentOf(const Peer& peer) const;
+    bool HaveObserversGivenUp() const;
+    Duration ToleratedSilence() const;
     const char* WhyGiveUp() const;
     bool HasAgreedToElection() const;
     bool HasSupport() const;

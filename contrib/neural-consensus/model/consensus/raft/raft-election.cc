@@ -215,7 +215,7 @@ TimePoint
 RaftCore::PromisedUntil() const
 {
     // Who would replace the leader itself is bound for as long only as leases need it (6.4.1).
-    const Duration span = WhyGiveUp() ? LeastPromise() : m_config.electionTimeoutMin;
+    const Duration span = WhyGiveUp() ? LeastPromise() : ToleratedSilence();
     return m_heardAt ? std::max(*m_heardAt + span, m_boundUntil) : TimePoint::min();
 }
 

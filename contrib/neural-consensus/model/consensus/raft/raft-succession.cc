@@ -154,6 +154,38 @@ RaftCore::DissentOf(const Peer& peer) const
     return holds ? &*peer.dissent : nullptr;
 }
 
+/** @return whether half of the voters that watch the leader want an election, and two at least */
+bool
+RaftCore::HaveObserversGivenUp() const
+{
+    if (!HasOrder() || !m_config.observers || m_config.observers->count(m_heardFrom) == 0)
+    {
+        return false;
+    }
+    std::size_t voters = 0;
+    std::size_t dissenters = 0;
+    for (const ServerId id : m_config.observers->at(m_heardFrom))
+    {
+        const Peer* peer = FindPeer(id);
+        voters += GetMembership().IsVoter(id) ? 1 : 0;
+        dissenters += peer && DissentOf(*peer) ? 1 : 0;
+    }
+    return dissenters > 1 && 2 * dissenters >= voters;
+}
+
+/**
+ * Where few servers watch the leader, these speak for all. But a follower also has to miss a
+ * heartbeat itself, so even all observers together cannot depose a leader that a majority hears.
+ * @return for how long a leader that this server has nothing against may be silent
+ */
+Duration
+RaftCore::ToleratedSilence() const
+{
+    const Duration missed = m_config.heartbeatInterval * 3 / 2; // with room for jitter
+    return HaveObserversGivenUp() ? std::clamp(missed, LeastPromise(), m_config.electionTimeoutMin)
+                                  : m_config.electionTimeoutMin;
+}
+
 /** @return why this server no longer waits for the last leader that it has heard, or null */
 const char*
 RaftCore::WhyGiveUp() const
@@ -311,10 +343,12 @@ RaftCore::ReviewSuccession()
     if (m_role != Role::PRE_CANDIDATE)
     {
         const char* reason = follows ? WhyGiveUp() : "the election of this term has failed";
+        const char* silence =
+            HaveObserversGivenUp()
+                ? "a heartbeat is missing, and the leader's observers have given up"
+                : "the leader was silent for the minimum election timeout";
         m_supportedAt.reset();
-        BeginCandidacy(Role::PRE_CANDIDATE,
-                       m_leader,
-                       reason ? reason : "the leader was silent for the minimum election timeout");
+        BeginCandidacy(Role::PRE_CANDIDATE, m_leader, reason ? reason : silence);
     }
     if (!HasSupport())
     {

@@ -22,6 +22,12 @@ RaftApplication::GetPolicy() const
 }
 
 void
+RaftApplication::SetObservers(std::shared_ptr<const Observers> observers)
+{
+    m_observers = std::move(observers);
+}
+
+void
 RaftApplication::SetDetectorLabel(std::string label)
 {
     m_detectorLabel = std::move(label);

@@ -148,6 +148,7 @@ RaftApplication::MakeConfig() const
     config.leaderWritesFirst = m_leaderWritesFirst;
     config.maxWriteSilence = ToNanos(m_maxWriteSilence);
     config.policy = m_policy;
+    config.observers = m_observers;
     config.impliedPromise = ToNanos(m_impliedPromise);
     config.leastPromise = ToNanos(m_leastPromise);
     if (m_policy && config.readMode == raft::ReadMode::LEASE && m_leastPromise.IsZero())

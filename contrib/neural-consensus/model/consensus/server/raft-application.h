@@ -93,6 +93,9 @@ class RaftApplication : public ReplicaApplication
      */
     void SetPolicy(std::shared_ptr<const raft::ElectionPolicy> policy);
 
+    /** @param observers raft::Config::observers, from the server's next start */
+    void SetObservers(std::shared_ptr<const raft::Observers> observers);
+
     /** @param promise raft::Config::impliedPromise, the same for all servers of a cluster */
     void SetImpliedPromise(Time promise);
 
@@ -278,6 +281,7 @@ class RaftApplication : public ReplicaApplication
     std::vector<uint32_t> m_servers;
     InterceptorChain<RaftInterceptor> m_interceptors;
     std::shared_ptr<const raft::ElectionPolicy> m_policy; //!< null to ignore opinions
+    std::shared_ptr<const raft::Observers> m_observers;   //!< null if all watch all
     std::string m_detectorLabel;
     std::unique_ptr<RaftStorage> m_storage; //!< survives a crash
     DeadlineTimer m_timer;                  //!< when the core wants its next tick

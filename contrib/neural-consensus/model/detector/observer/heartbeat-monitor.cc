@@ -79,6 +79,18 @@ HeartbeatMonitor::SetAudience(std::vector<uint32_t> audience)
 }
 
 void
+HeartbeatMonitor::SetObservers(std::shared_ptr<const Observers> observers)
+{
+    m_observers = std::move(observers);
+}
+
+const std::shared_ptr<const HeartbeatMonitor::Observers>&
+HeartbeatMonitor::GetObservers() const
+{
+    return m_observers;
+}
+
+void
 HeartbeatMonitor::SetStatusSource(std::function<detection::PeerStatus()> source)
 {
     m_status = std::move(source);

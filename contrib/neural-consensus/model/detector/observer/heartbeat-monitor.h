@@ -15,6 +15,7 @@
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -55,6 +56,15 @@ class HeartbeatMonitor : public DatagramProcess
 
     /** @param audience peers that watch this host; takes effect at the next (re)start */
     void SetAudience(std::vector<uint32_t> audience);
+
+    /** For each host of a cluster, the hosts that watch it. */
+    using Observers = std::map<uint32_t, std::vector<uint32_t>>;
+
+    /** @param observers of this host's cluster, for a protocol that acts on their suspicions */
+    void SetObservers(std::shared_ptr<const Observers> observers);
+
+    /** @return the observers of each host; null if all hosts watch each other */
+    const std::shared_ptr<const Observers>& GetObservers() const;
 
     /** @param source yields how far the server on this host is; without one all fields are 0 */
     void SetStatusSource(std::function<detection::PeerStatus()> source);
@@ -137,6 +147,7 @@ class HeartbeatMonitor : public DatagramProcess
     Time m_jitter;                                             //!< attribute IntervalJitter
     std::vector<uint32_t> m_watched;                           //!< peers to report
     std::vector<uint32_t> m_audience;                          //!< peers that watch this host
+    std::shared_ptr<const Observers> m_observers;              //!< null if all watch all
     std::function<detection::PeerStatus()> m_status;           //!< of the server here
     std::vector<std::shared_ptr<HeartbeatSection>> m_sections; //!< by id
     std::set<HeartbeatSection::Id> m_news;                     //!< sections to tell now
