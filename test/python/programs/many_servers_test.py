@@ -45,5 +45,16 @@ class FewObservers(Runs):
                 self.assertEqual((last["server"], float(last["time_s"]) < 5), ("1", True), (detector, fault))
 
 
+class Note(Runs):
+    def test_a_run_names_the_option_once_if_over_20_servers_all_exchange_heartbeats(self):
+        for options, times in (("--nodes=21 --detector=fixed-timeout", 1),
+                               ("--nodes=20 --detector=fixed-timeout", 0),
+                               ("--nodes=21 --detector=fixed-timeout --watch=4", 0),
+                               ("--nodes=21", 0)):
+            run = self.call("--duration=1s", *options.split())
+            self.assertEqual(run.returncode, 0, run.stderr)
+            self.assertEqual((run.stdout + run.stderr).count("--watch"), times, options)
+
+
 if __name__ == "__main__":
     unittest.main()

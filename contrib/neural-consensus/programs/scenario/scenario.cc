@@ -232,6 +232,7 @@ Scenario::Run()
                   << m_topology.Repetition().GetSeconds() << " s, and then begins anew"
                   << std::endl;
     }
+    NoteCostOfWatchingAll(m_options, m_topology.Servers().GetN(), std::cerr);
     SimulateWarmUp(m_options.warmUp, m_options.quiet);
     std::unique_ptr<RunProgress> progress;
     if (!m_options.quiet)

@@ -12,6 +12,7 @@
 #include "ns3/swim-helper.h"
 
 #include <algorithm>
+#include <ostream>
 #include <string>
 
 namespace ns3
@@ -19,6 +20,8 @@ namespace ns3
 
 namespace
 {
+
+constexpr uint32_t MOST_SERVERS_WITHOUT_NOTE = 20;
 
 /** @return whether a server may lie, which heartbeats prove */
 bool
@@ -130,6 +133,18 @@ InstallObservation(const ScenarioOptions& options, const ConsensusTopology& topo
     InstallMonitors(options, topology);
     InstallClassicalDetectors(options, topology);
     InstallNeuralDetectors(options, topology.Servers());
+}
+
+void
+NoteCostOfWatchingAll(const ScenarioOptions& options, uint32_t servers, std::ostream& out)
+{
+    if (servers > MOST_SERVERS_WITHOUT_NOTE && options.watch == 0 && NeedsHeartbeats(options))
+    {
+        out << "consensus-scenario: each of the " << servers
+            << " servers watches all others; --watch=4 needs less traffic and time "
+               "(doc/leader-choice.md)"
+            << std::endl;
+    }
 }
 
 } // namespace ns3

@@ -6,6 +6,9 @@
 
 #include "ns3/consensus-topology.h"
 
+#include <cstdint>
+#include <iosfwd>
+
 namespace ns3
 {
 
@@ -15,6 +18,9 @@ namespace ns3
  * @throws std::invalid_argument where what the options ask for does not fit together
  */
 void InstallObservation(const ScenarioOptions& options, const ConsensusTopology& topology);
+
+/** Names --watch in one line, if over 20 servers all exchange heartbeats. */
+void NoteCostOfWatchingAll(const ScenarioOptions& options, uint32_t servers, std::ostream& out);
 
 } // namespace ns3
 
