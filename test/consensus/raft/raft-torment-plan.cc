@@ -112,6 +112,18 @@ DrawClients(Dice& dice)
     return clients;
 }
 
+/** @return a ring, in which the next two servers watch each one */
+std::shared_ptr<const Observers>
+TwoObserversEach(ServerId servers)
+{
+    Observers observers;
+    for (ServerId id = 1; id <= servers && servers > 2; ++id)
+    {
+        observers[id] = {id % servers + 1, (id + 1) % servers + 1};
+    }
+    return std::make_shared<const Observers>(std::move(observers));
+}
+
 } // namespace
 
 TormentPlan
@@ -145,6 +157,10 @@ DrawPlan(Dice& dice)
     plan.mixed = dice.OnceIn(2);
     config.impliedPromise =
         plan.clusterSeed % 2 == 0 ? config.electionTimeoutMin : Duration::zero();
+    if (plan.clusterSeed % 3 == 0)
+    {
+        config.observers = TwoObserversEach(servers + joining);
+    }
     for (ServerId id = 1; id <= servers + joining; ++id)
     {
         plan.configs.push_back(config);
