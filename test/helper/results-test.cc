@@ -113,7 +113,8 @@ TEST_F(Results, ServersThatComeAfterTheResultsAreRefused)
     ConsensusResultsHelper("").Enable("quiet").Install(ConsensusTopology::Adopt(hosts));
     RaftHelper().InstallServers(hosts);
     EXPECT_EQ(RefusalOf([] { RunUntil(Seconds(1)); }),
-              "node " + std::to_string(hosts.Get(0)->GetId()) + " has got its server too late: expected it before ConsensusResultsHelper");
+              "node " + std::to_string(hosts.Get(0)->GetId()) +
+                  " has got its server too late: expected it before ConsensusResultsHelper");
 }
 
 TEST_F(Results, AWarmUpNamesTheUsersTrafficThatItUsesUp)
