@@ -113,6 +113,12 @@ class KeptRuns(unittest.TestCase):
         call("--fault-file=a/faults.txt", then=["sh", "-c", "touch a/notes.txt notes.txt"])
         self.assertEqual(call("--fault-file=a/faults.txt"), KEPT)
 
+    def test_a_shipped_file_counts_only_if_the_run_reads_it(self):
+        subprocess.run([SIMULATOR, "--preset=bridge", "--duration=1ms"], check=True, capture_output=True,
+                       env=os.environ | {"NC_USED_FILES": "used"})
+        used = re.findall(r"share/neural-consensus/((?:configs|systems)/[^\0]*)", Path("used").read_text())
+        self.assertEqual(set(used), {"configs/presets/bridge.ini"})
+
     def test_a_copy_of_the_folder_follows_its_own_files(self):
         call("--config=s.ini")
         os.chdir(shutil.copytree(".", "copy"))

@@ -57,24 +57,13 @@ ParseConfigFile(const std::string& path, const po::options_description& options,
 std::string
 PresetFile(const std::string& name)
 {
-    namespace fs = std::filesystem;
-    const fs::path folder =
-        fs::path(neural::ShippedFile("configs/presets/cosmos-hub.ini")).parent_path();
-    const fs::path file = folder / (name + ".ini");
-    if (name.find('/') == std::string::npos && fs::exists(file))
+    const std::set<std::string> known = neural::ShippedNames("configs/presets", ".ini");
+    if (known.count(name) == 0)
     {
-        return file.string();
+        throw std::runtime_error("option --preset: unknown '" + name + "': expected one of " +
+                                 codec::Join(known));
     }
-    std::set<std::string> known;
-    if (fs::is_directory(folder))
-    {
-        for (const auto& entry : fs::directory_iterator(folder))
-        {
-            known.insert(entry.path().stem().string());
-        }
-    }
-    throw std::runtime_error("option --preset: unknown '" + name + "': expected one of " +
-                             codec::Join(known));
+    return neural::ShippedFile("configs/presets/" + name + ".ini");
 }
 
 /** @return the options of an INI file that the program has not described */

@@ -10,6 +10,7 @@
 #include <cstring>
 #include <fcntl.h>
 #include <filesystem>
+#include <set>
 #include <stdexcept>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -57,20 +58,10 @@ LastLine(std::string text)
 std::vector<std::string>
 RealSystem::Names()
 {
-    std::vector<std::string> names;
-    std::error_code error; // without that folder there are none
-    for (const auto& file : std::filesystem::directory_iterator(
-             std::filesystem::path(neural::ShippedFile("systems/run.py")).parent_path(),
-             error))
-    {
-        const std::string name = file.path().stem();
-        if (file.path().extension() == ".py" && name != "run" && name != "system")
-        {
-            names.push_back(name);
-        }
-    }
-    std::sort(names.begin(), names.end());
-    return names;
+    std::set<std::string> names = neural::ShippedNames("systems", ".py");
+    names.erase("run");
+    names.erase("system");
+    return {names.begin(), names.end()};
 }
 
 RealSystem::RealSystem(const std::string& name, uint32_t servers)

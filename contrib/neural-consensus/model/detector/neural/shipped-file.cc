@@ -24,25 +24,57 @@ FileOf(const void* address)
     return error ? std::string(info.dli_fname) : file.string();
 }
 
-std::string
-ShippedFile(const std::string& path)
+/** @return share/neural-consensus; empty if there is none */
+static fs::path
+FolderOfShippedFiles()
 {
     std::error_code error;
     fs::path folder = fs::path(FileOf(reinterpret_cast<const void*>(&ShippedFile))).parent_path();
-    while (folder.has_relative_path())
+    for (; folder.has_relative_path(); folder = folder.parent_path())
     {
-        const fs::path data = folder / "share" / "neural-consensus";
+        fs::path data = folder / "share" / "neural-consensus";
         if (fs::is_directory(data, error))
         {
-            if (path != "commit") // which changes no result
-            {
-                codec::NoteUsedFile((data / path).string());
-            }
-            return fs::is_regular_file(data / path, error) ? (data / path).string() : path;
+            return data;
         }
-        folder = folder.parent_path();
     }
-    return path;
+    return {};
+}
+
+std::string
+ShippedFile(const std::string& path)
+{
+    const fs::path data = FolderOfShippedFiles();
+    if (data.empty())
+    {
+        return path;
+    }
+    if (path != "commit") // which changes no result
+    {
+        codec::NoteUsedFile((data / path).string());
+    }
+    std::error_code error;
+    return fs::is_regular_file(data / path, error) ? (data / path).string() : path;
+}
+
+std::set<std::string>
+ShippedNames(const std::string& folder, const std::string& extension)
+{
+    std::set<std::string> names;
+    const fs::path data = FolderOfShippedFiles();
+    if (data.empty())
+    {
+        return names;
+    }
+    std::error_code error; // without that folder there are none
+    for (const auto& file : fs::directory_iterator(data / folder, error))
+    {
+        if (file.path().extension() == extension)
+        {
+            names.insert(file.path().stem().string());
+        }
+    }
+    return names;
 }
 
 std::string

@@ -2,6 +2,7 @@
 #ifndef SHIPPED_FILE_H
 #define SHIPPED_FILE_H
 
+#include <set>
 #include <string>
 
 /**
@@ -22,6 +23,13 @@ std::string FileOf(const void* address);
  * @return where that file is; `path` as it stands where no such file came with the module
  */
 std::string ShippedFile(const std::string& path);
+
+/**
+ * @param folder as in the repository, such as `configs/presets`
+ * @param extension such as `.ini`
+ * @return the names of such files that came with the module, without the extension
+ */
+std::set<std::string> ShippedNames(const std::string& folder, const std::string& extension);
 
 /** @return the path that ShippedFile() finds a file by, such as `models/core.ncm`; others as they
  * are */
