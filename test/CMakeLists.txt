@@ -131,7 +131,7 @@ target_link_libraries(nc-torment-program PRIVATE ${codec_library})
 add_executable(raft-torment consensus/torment/raft-torment-program.cc)
 target_link_libraries(raft-torment PRIVATE nc-torment-program nc-torments-raft)
 add_test(NAME raft.torment-program COMMAND raft-torment --first=1000 --seeds=20 --quiet)
-# What other implementations of Tendermint did; doc/tendermint.md has the form of these files.
+# What other implementations of Tendermint did; log-replay-test.cc has the form of these files.
 set(NC_TENDERMINT_LOGS "" CACHE PATH "Folder of logs that the core of Tendermint replays")
 if(NOT NC_TENDERMINT_LOGS)
   message(STATUS "No NC_TENDERMINT_LOGS: the core of Tendermint replays only its own logs")

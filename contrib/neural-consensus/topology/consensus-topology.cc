@@ -43,6 +43,17 @@ struct Family
 
 constexpr TopologyRange NONE{0, 0, 0};
 
+/**
+ * A new topology needs:
+ *
+ * - A function Build...(), declared in consensus-topology-builder.h.
+ * - A line here, with `needsIp` unless each link joins two devices and each pair of hosts has one
+ *   path.
+ * - Its name in TOPOLOGY_HELP of topology-value.h.
+ *
+ * Captures of a new type of device hold IP packets, unless network-captures.cc and text-traces.cc
+ * know it. packet-drops.cc finds its drops for the text traces and FlowMonitor.
+ */
 const std::vector<Family>&
 Families()
 {

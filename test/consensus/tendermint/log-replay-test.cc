@@ -75,6 +75,10 @@ TEST(TendermintLogs, OfThisProjectAreReplayed)
     EXPECT_EQ(ReplayFolder(NC_OWN_TENDERMINT_LOGS), 3U);
 }
 
+// To compare with another implementation, set CMake's NC_TENDERMINT_LOGS to a folder with its logs.
+// As in logs/runs.jsonl, each line has one validator's steps: the event (`in`), the reaction
+// (`out`) and the new `state`. Its own messages take effect at once in runs.jsonl, and are separate
+// events in scenarios.jsonl.
 #ifdef NC_TENDERMINT_LOGS
 TEST(TendermintLogs, OfAnotherSpecificationAreReplayed)
 {

@@ -4,6 +4,8 @@
 namespace ns3
 {
 
+// A new file needs a line here, in doc/files.md, and in a list of looking_test.py and of
+// results-test.cc. A member of RunRecorder writes it from a trace source, as NeuralFiles does.
 const std::vector<RunFile>&
 RunFiles()
 {

@@ -1,4 +1,11 @@
 // clock-skew: the host's clock is off.
+//
+// A new kind of fault needs:
+// - A value of FaultKind in fault-spec.h, and a higher FAULT_KIND_COUNT.
+// - A file like this one. The fault must record itself in the FaultLog.
+// - The right class and cause in true-fact.cc and python/neural_consensus/compare/scoring/truth.py.
+// - A line in test/faults/fault-kinds-packets-test.cc.
+// - Its keys in workflow/generator/faults.py, from which training and the search for harm draw.
 #include "model/faults/active-fault.h"
 #include "model/faults/fault-draw.h"
 #include "model/faults/fault-kind.h"
