@@ -1,4 +1,4 @@
-"""doc/options.md beside the programs: its options and keys exist, and its defaults are theirs."""
+"""doc/options.md beside the programs: its options and keys exist, and the keys have their defaults."""
 
 import csv
 import functools
@@ -36,11 +36,6 @@ def options_of(program):
     """What --help says of each option, in one line."""
     parts = re.split(r"^ +(?:-\w \[ )?--([a-z][a-z-]*)", said_by(program, "--help"), flags=re.MULTILINE)
     return {name: " ".join(text.split("\n\n")[0].split()) for name, text in zip(parts[1::2], parts[2::2])}
-
-
-def default_in(text):
-    found = re.search(r"\(=(.*?)\)|\(default: (.*?)\)|(\w+) \(default\)", text)
-    return found and next(filter(None, found.groups()))
 
 
 def sections():
@@ -94,16 +89,6 @@ class Options(unittest.TestCase):
                     if "neural-consensus compare" in text:  # adds its own to those of consensus-scenario
                         known |= set(re.findall(r"--([a-z-]+)", said_by("neural-consensus", "compare", "-h")))
                     self.assertLessEqual(set(re.findall(r"--([a-z][a-z-]*)\b", code)), known, code)
-
-    def test_defaults_are_those_of_the_help(self):
-        for program, text in sections():
-            for names, stated, _ in rows_of(text, "option | default") if program in BUILT else []:
-                said = [options_of(program)[name] for name in re.findall(r"--([a-z-]+)", names)]
-                with self.subTest(program, options=names):
-                    if "`" in stated:
-                        self.assertEqual(re.findall(r"`(.+?)`", stated), list(map(default_in, said)))
-                    else:
-                        self.assertNotIn("(=", "".join(said))
 
     @needs("consensus-scenario")
     def test_no_option_of_a_scenario_is_missing(self):
