@@ -129,8 +129,11 @@ TopologyParser::Canonical(const std::string& text) const
     for (const bool server : {true, false})
     {
         const std::string prefix = server ? "server-" : "client-";
-        const auto id =
-            lower.rfind(prefix, 0) == 0 ? HostNumber(name.substr(prefix.size())) : std::nullopt;
+        if (lower.rfind(prefix, 0) != 0)
+        {
+            continue;
+        }
+        const auto id = HostNumber(name.substr(prefix.size()));
         if (id && server != (*id <= m_servers))
         {
             Reject(name + " with " + std::to_string(m_servers) + " servers, expected " +

@@ -201,13 +201,13 @@ ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
     times.reserve(m_peers.size());
     for (const ServerRecord* peer : VotingPeers())
     {
-        const bool answers = Answers(*peer, now) && (countsLeader || !peer->Leads());
-        const auto roundTrip = answers ? peer->RoundTrip() : std::nullopt;
+        const std::optional<Nanos> roundTrip = peer->RoundTrip();
+        const bool answers = roundTrip && Answers(*peer, now) && (countsLeader || !peer->Leads());
         if (m_watchesAll)
         {
-            times.push_back(roundTrip ? *roundTrip + peer->fitness.write : NO_MAJORITY);
+            times.push_back(answers ? *roundTrip + peer->fitness.write : NO_MAJORITY);
         }
-        else if (roundTrip)
+        else if (answers)
         {
             // A few peers say nothing of the way to a majority, only what holds this server up.
             times.push_back(*roundTrip - peer->Distance());
