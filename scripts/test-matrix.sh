@@ -232,13 +232,14 @@ fetch_source_of_system() {
 }
 
 tree_configure() {
-  local top=$cache/tree-configure
+  local top=$cache/tree-configure check
   [ -n "${NS3_SOURCE:-}" ] || { local NS3_SOURCE; fetch_source_of_system; }
   rm -rf "$top"
   copy_into_tree "$top"
-  # ns-3 changes the settings of ccache.
-  step tree-configure "missing libraries" env -C "$top" CCACHE_CONFIGPATH="$top/ccache.conf" \
-    "$module/test/in-tree.sh" missing_libraries
+  for check in missing_libraries units; do
+    # ns-3 changes the settings of ccache.
+    step tree-configure "$check" env -C "$top" CCACHE_CONFIGPATH="$top/ccache.conf" "$module/test/in-tree.sh" "$check"
+  done
 }
 
 tree_source() {

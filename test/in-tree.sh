@@ -35,6 +35,20 @@ missing_libraries() {
   [ "$(grep -c "^CMake Warning.*$clone" results/said)" = 0 ]
 }
 
+units() {
+  local together apart
+  says 0 'Generating done' configure -DNS3_ENABLED_MODULES=neural-consensus -DNC_UNITY=OFF
+  apart=$(units_of_libraries)
+  says 0 'Generating done' configure -UNC_UNITY
+  together=$(units_of_libraries)
+  [ "$together" -gt 0 ]
+  [ $((4 * together)) -lt "$apart" ]
+}
+
+units_of_libraries() {
+  grep -cE '"command".*/(lib)?neural-consensus(-obj|-torch)?\.dir/' cmake-cache/compile_commands.json
+}
+
 readme_lines() {
   local lines
   lines=$(sed -n '/^```cpp/,/^```$/{/^```/!p}' $clone/README.md)

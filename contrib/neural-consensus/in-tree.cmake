@@ -51,6 +51,7 @@ macro(nc_finish_in_tree)
         target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
         target_include_directories(${target} SYSTEM PRIVATE
                                    ${Boost_INCLUDE_DIRS} ${OPENSSL_INCLUDE_DIR} ${ZLIB_INCLUDE_DIRS})
+        nc_unite(${target} ${nc_sources} ${nc_study_sources})
       endif()
     endif()
   endforeach()

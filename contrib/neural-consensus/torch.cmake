@@ -43,7 +43,7 @@ function(nc_add_torch_library module)
   if(EXISTS "${folder}/libstdc++.so.6" AND NOT folder IN_LIST CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES)
     set_property(TARGET ${module} APPEND PROPERTY INTERFACE_LINK_OPTIONS "LINKER:-rpath,${folder}")
   endif()
-  if(NC_UNITY AND NOT COMMAND build_lib) # in one unit, since LibTorch's headers take most of the time
+  if(NC_UNITY) # in one unit, since LibTorch's headers take most of the time
     set_target_properties(neural-consensus-torch PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   endif()
   # Debug information of torch headers costs more time than it is worth.

@@ -26,7 +26,8 @@ set(nc_apart
   programs/replay/replay-report.cc
   topology/from-file.cc)
 
-# nc_read_headers_once(<target>): precompiles what most files of a library include.
+# nc_read_headers_once(<target>): precompiles what most files of a library include. In a tree, ns-3
+# decides on precompiled headers, and turns them off for compilers that have bugs with them.
 function(nc_read_headers_once target)
   if(NC_UNITY AND NOT COMMAND build_lib)
     target_precompile_headers(${target} PRIVATE
@@ -38,7 +39,7 @@ endfunction()
 
 # nc_unite(<target> <sources...>)
 function(nc_unite target)
-  if(NOT NC_UNITY OR COMMAND build_lib) # in a tree of ns-3 as its own modules
+  if(NOT NC_UNITY)
     return()
   endif()
   foreach(source IN LISTS ARGN)
