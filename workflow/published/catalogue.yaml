@@ -117,6 +117,14 @@ measurements:
     reference: acting
     page: leader-choice.md
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
+  many_servers:
+    command: scripts/workflow.sh many_servers
+    minutes: 22
+    parts: *neural
+    reference: acting
+    page: leader-choice.md
+    files: {many_servers/many_servers.csv: tables/many-servers.csv,
+            many_servers/many_servers.png: images/many-servers.png}
   queue_discs:
     command: scripts/neural-consensus sweep configs/sweeps/queue-discs.yaml
     minutes: 10
