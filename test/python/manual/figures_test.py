@@ -9,7 +9,6 @@ import shutil
 import subprocess
 import tempfile
 import unittest
-from collections import Counter
 from pathlib import Path
 
 import pandas as pd
@@ -19,7 +18,6 @@ from neural_consensus.compare.figures import Figures as ComparedFigures
 from neural_consensus.compare.report.answers import pooled_of
 from neural_consensus.compare.report.files import marked_table, page_of
 from neural_consensus.compare.report.tables import of_all_cases
-from neural_consensus.compare.report.verdicts import verdict_of
 from workflow.shared.page import rows_of, tables_in
 
 ROOT = Path(__file__).parents[3]
@@ -101,24 +99,30 @@ class Figures(unittest.TestCase):
         def diagnosed(detector):
             return f"{100 * pooled_of(classes, detector, 'faults_named'):.0f} %"
 
-        ratios = speed.by_case("best timeout", "neural_over_this").values()
-        verdicts = Counter(map(verdict_of, ratios))
-        false = [f"{pooled_of(classes, name, 'healthy_baseless'):.1f}"
-                 for name in ("lstm", "neural", "alert-rules")]
-        for words in (f"both {span(speed, 'neural', 'detection_s', 2)} s",
-                      f"needs {span(speed, 'timeout 500 ms', 'detection_s', 2)} s",
-                      f"both {span(speed, 'neural', 'false_positives', 1)} |",
-                      f"have {span(speed, 'best timeout', 'false_positives', 1)},",
-                      f"`lstm` {diagnosed('lstm')}, `neural` {diagnosed('neural')}",
-                      f"gets {diagnosed('timeout 500 ms')}", f"rules ({diagnosed('alert-rules')})",
-                      "`lstm` has {} an hour, `neural` {}, and the rules {}".format(*false),
-                      *(f"both {span(waits, name, 'crash_wait_s', 2)} s" for name in ("lstm", "neural")),
+        def false_incidents(detector):
+            return f"{pooled_of(classes, detector, 'healthy_baseless'):.1f}"
+
+        quiet = sum(rate.value == 0 for rate in speed.by_case("timeout 500 ms", "false_positives").values())
+        for words in (f"| {span(speed, 'neural', 'detection_s', 2)} s |",
+                      f"a 500 ms timeout needs {span(speed, 'timeout 500 ms', 'detection_s', 2)} s",
+                      f"best timeout needs {span(speed, 'best timeout', 'detection_s', 2)} s",
+                      f"| {span(speed, 'neural', 'false_positives', 1)} |", f"none on {quiet} networks",
+                      f"have {span(speed, 'best timeout', 'false_positives', 1)}.",
+                      f"| {diagnosed('neural')} |", f"gets {diagnosed('timeout 500 ms')}",
+                      f"rules get {diagnosed('alert-rules')}",
+                      f"| {false_incidents('neural')} |", f"rules have {false_incidents('alert-rules')}.",
+                      f"| {span(waits, 'neural', 'crash_wait_s', 2)} s |",
                       f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
-                      f"alone {span(waits, 'Raft alone', 'crash_wait_s', 1)} s",
-                      f"**win** on {verdicts['faster']}, **tie** on {verdicts['not clearly different']}, "
-                      f"**loss** by up to {100 * (max(ratios).value - 1):.0f} % on {verdicts['slower']}, "
-                      f"undecided on {verdicts['undecided']}."):
+                      f"give {span(waits, 'best timeout', 'crash_wait_s', 2)} s"):
             self.assertIn(words, block_of("../README.md", "| experiment |"))
+
+    def test_of_the_traffic(self):
+        command = "build/bin/consensus-scenario --topology=wan --duration=20s"
+        rates = [self.summary_of(f"{command} --detector={name}")["detectors"][name]["bytes_per_s"] / 1000
+                 for name in ("neural", "fixed-timeout")]
+        stated = re.findall(r"([\d.]+) kB/s", block_of("../README.md", "The price is traffic"))
+        self.assertEqual(len(stated), len(rates))
+        self.assert_figures(stated, rates)
 
     def test_of_the_time_left(self):
         self.summary_of(block_of("results-classes.md", "--fault-weights=degrade:1000").rstrip())
