@@ -13,6 +13,7 @@ OPTIONS = {"runtime": "--time", "mem_mb": "--mem", "mem_mb_per_cpu": "--mem-per-
            "cpus_per_task": "--cpus-per-task", "slurm_account": "--account", "slurm_partition": "--partition",
            "constraint": "--constraint"}
 NAMES = (*OPTIONS, "tmpdir", "slurm_extra")
+LIMITS = {"time": "--time(=|$)|-t", "memory": "--mem(-per-.pu)?(=|$)"}  # their options of sbatch
 MEGABYTES = {"": 1, "m": 1, "mb": 1, "mib": 1, "g": 1000, "gb": 1000, "gib": 1024}
 MINUTES = {"": 1, "s": 1 / 60, "m": 1, "min": 1, "h": 60, "d": 1440}
 MEMORY = (MEGABYTES, "megabytes, as 4000 or 4G")
@@ -36,6 +37,15 @@ def value_of(name: str, text: str) -> str:
     return str(math.ceil(math.prod(map(float, found[1].split("*"))) * units[found[2]]))
 
 
+def is_in_extra(limit: str, resources: Mapping[str, str]) -> bool:
+    """Whether slurm_extra sets the limit of time or of memory, which overrides the other resources."""
+    try:
+        words = shlex.split(resources.get("slurm_extra", ""))
+    except ValueError:
+        raise ValueError("slurm_extra: expected a closing quote") from None
+    return any(re.match(LIMITS[limit], word) for word in words)
+
+
 def resources_in(texts: Sequence[str]) -> dict[str, str]:
     """By name. A ValueError says what is wrong with a text."""
     resources = {"mem_mb": str(MEM_MB)}
@@ -46,11 +56,7 @@ def resources_in(texts: Sequence[str]) -> dict[str, str]:
             resources[name] = value_of(name, value)
         else:  # Snakemake took any name
             note(f"--resource {name} has no effect: expected one of {', '.join(NAMES)}")
-    try:
-        extra = shlex.split(resources.get("slurm_extra", ""))
-    except ValueError:
-        raise ValueError("slurm_extra: expected a closing quote") from None
-    if "mem_mb_per_cpu" in resources or any(re.match("--mem(-per-.pu)?(=|$)", word) for word in extra):
+    if is_in_extra("memory", resources) or "mem_mb_per_cpu" in resources:
         del resources["mem_mb"]  # Slurm takes only one of them
     # With 0, the cluster's default applies. To Slurm it would mean no limit.
     return {name: value for name, value in resources.items() if name not in AMOUNTS or value != "0"}

@@ -14,6 +14,7 @@ from neural_consensus.importers.program import note, stop
 from neural_consensus.progress import say, show
 from neural_consensus.sweep.interruption import Interruption
 from neural_consensus.sweep.job_array import JobArray, Runs, number_of
+from neural_consensus.sweep.resources import is_in_extra
 
 LARGEST_ARRAY = 1000  # Slurm's default limit
 TOO_MANY = re.compile("Invalid job array specification|MaxSubmit|GrpSubmit")  # a smaller array may be taken
@@ -38,6 +39,9 @@ def refuse(reason: str, resources: dict[str, str]) -> NoReturn:
 def cause_of(array: JobArray, job: int) -> str:
     """Why a job has ended early, with the option that helps; or nothing."""
     state, log, resources = array.end_of(job), array.log_of(job), array.resources
+    lacked = {"TIMEOUT": "time", "OUT_OF_MEMORY": "memory"}.get(state)
+    if lacked and is_in_extra(lacked, resources):
+        return f"ran out of {lacked}: raise the limit in --resource slurm_extra"
     if state == "TIMEOUT":
         runtime = f"raise --resource runtime={resources['runtime']}" if "runtime" in resources else (
             "set --resource runtime=MINUTES")

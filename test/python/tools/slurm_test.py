@@ -140,6 +140,14 @@ class Failures(OnSlurm):
                 self.assertEqual(self.call([1, 2], per_job=2, resource=["runtime=1"]), 1)
                 self.assertEqual(self.said.splitlines()[1:], [f"  2 runs whose job {cause}"])
 
+    def test_a_limit_in_the_further_options_is_the_one_to_raise(self):
+        for state, extra, lacked in [("TIMEOUT", "--time=5", "time"), ("TIMEOUT", "-t5", "time"),
+                                     ("OUT_OF_MEMORY", "--qos=long --mem 2G", "memory")]:
+            with self.subTest(extra):
+                self.cluster.set(fates={0: [state, ""]})
+                self.assertEqual(self.call([1], resource=["runtime=60", f"slurm_extra={extra}"]), 1)
+                self.assertIn(f"ran out of {lacked}: raise the limit in --resource slurm_extra", self.said)
+
     def test_the_next_call_makes_only_the_lost_runs(self):
         self.cluster.set(fates={1: ["CANCELLED", None]})
         self.assertEqual((self.call(), self.made()), (1, [1, 3]))
