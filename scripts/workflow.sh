@@ -25,8 +25,8 @@ Options:
   --dry-run                        lists the steps, and runs none
   --slurm --jobs N                 runs each step as a job of Slurm, N at a time; needs Snakemake 7
   --executor slurm --jobs N        the same with Snakemake 8 or later and its plugin; not tried
-  --job-cores N                    most cores of a step (default: all; on a cluster 4, or those of its
-                                   smallest node)
+  --job-cores N                    on a cluster, the most cores of a step (default: 4, or those of the
+                                   smallest node); on one machine, those of all steps (default: all)
 All further options go to Snakemake: see snakemake --help.
 END
     exit 0
@@ -92,7 +92,7 @@ fi
 if [[ " $* " =~ \ ((protocols|paxos_safety)(_smoke)?|all)\  && ! -x build/bin/a-protocol-of-your-own ]]; then
   scripts/progress.py Building scripts/build.sh a-protocol-of-your-own check-history
 fi
-cores=$(nproc) # before the settings below, which it would heed
+cores=${NC_JOB_CORES:-$(nproc)} # before the settings below, which it would heed
 snakemake=("$found")
 # On a cluster Snakemake counts the cores of all jobs, and --jobs says how many there may be.
 if [[ ! $executor =~ ^(local|dryrun|touch)$ ]]; then

@@ -105,6 +105,7 @@ class Cores(InCheckout):
         for words, cores in [([], "all"), (["--job-cores=1"], "1")]:
             self.assertEqual(self.call(*words), 0)
             self.assertTrue(self.said.startswith(f"{cores}: large --snakefile"), self.said)
+        self.assertIn(" --cores 1 ", self.said)  # so a step that takes all cores still runs alone
 
     def test_wrong_options_give_one_line(self):
         self.install("7.21.0")
