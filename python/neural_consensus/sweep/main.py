@@ -122,9 +122,11 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
         return (json.loads((place / "summary.json").read_text()) for _, _, place in runs)
 
     deciders, cut_off = note_of_runs(summaries()), unfinished(summaries())
-    ignored = Counter(line for _, _, place in runs for line in warnings_of(place) if "has no effect" in line)
+    warnings = Counter(line for _, _, place in runs for line in warnings_of(place))
     notes = list(filter(None, [*notes_of(summaries()), cut_off]))
-    notes += [f"In {count} of {len(runs)} runs, {line}" for line, count in ignored.items()]
+    ignored = [line for line in warnings if "has no effect" in line]
+    large = [line for line in warnings if "watches all others" in line]  # one for each number of servers
+    notes += [f"In {warnings[line]} of {len(runs)} runs, {line}" for line in ignored + large[:1]]
     table = tidy(runs)
     means = means_of(table)
     save(table, folder / "runs.csv")

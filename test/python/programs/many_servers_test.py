@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: MIT
 """With --watch=4, the few observers of a leader speak for the cluster."""
 
+import subprocess
+import sys
+import tempfile
 import unittest
+from pathlib import Path
 
 from simulating import Runs
 
+COMMAND = Path(__file__).resolve().parents[3] / "scripts/neural-consensus"
 SERVERS = 11  # whose majority is more than the observers
 CLUSTER = (f"--nodes={SERVERS}", "--watch=4", "--check-invariants", "--operation=transfer@3s:node=1")
 DETECTORS = ("neural", "phi-gaussian")
@@ -54,6 +59,13 @@ class Note(Runs):
             run = self.call("--duration=1s", *options.split())
             self.assertEqual(run.returncode, 0, run.stderr)
             self.assertEqual((run.stdout + run.stderr).count("--watch"), times, options)
+
+    def test_a_sweep_of_large_clusters_names_the_option_once(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "large.yaml").write_text(
+                "{seeds: 1, options: {nodes: [5, 21, 22], duration: 1ms, detector: fixed-timeout}}")
+            printed = subprocess.check_output([sys.executable, COMMAND, "sweep", "large.yaml"], cwd=folder)
+        self.assertEqual(printed.count(b"--watch"), 1)
 
 
 if __name__ == "__main__":
