@@ -103,6 +103,7 @@ Describe(Options& options)
     return all;
 }
 
+#ifdef NC_HAVE_HDF5
 /** @return the splits that a name stands for */
 std::vector<std::string>
 SplitsOf(const std::string& name)
@@ -115,6 +116,7 @@ SplitsOf(const std::string& name)
     }
     return name == "all" ? all : std::vector<std::string>{name};
 }
+#endif
 
 /** Names the class of each window. */
 std::vector<FailureClass>
