@@ -316,6 +316,85 @@ TEST_F(PeerPanelTest, ComparesVitalsWithWhatIsUsualForTheHost)
     EXPECT_NEAR(At(2, 200ms, DISK_LEFT), 0.25, 0.03);
 }
 
+TEST_F(PeerPanelTest, ScoresAHostMetricByItsOwnHealthySpread)
+{
+    FeatureRow heard{};
+    heard[MESSAGE_RATE] = 1;
+    const auto tick = [&](Nanos now, double calmLeft, double noisyLeft) {
+        m_panel.OnVitals(0, VitalSigns{1e-3, 0, 0, 0, {calmLeft, 1, 1, 1}});
+        m_panel.OnVitals(1, VitalSigns{1e-3, 0, 0, 0, {noisyLeft, 1, 1, 1}});
+        m_panel.OnVitals(2, VitalSigns{1e-3, 0, 0, 0, {0.6, 1, 1, 1}});
+        for (const std::size_t index : {0, 1, 2})
+        {
+            m_panel.Add(index, now, heard);
+        }
+        m_panel.Finish();
+    };
+    for (int i = 1; i <= 1200; ++i)
+    {
+        tick(i * 100ms, 0.6, i % 2 ? 0.4 : 0.8);
+    }
+    tick(120100ms, 0.4, 0.4);
+    EXPECT_NEAR(At(2, 121s, MEMORY_USED), At(3, 121s, MEMORY_USED), 0.01);
+    EXPECT_NEAR(std::sinh(At(2, 121s, MEMORY_SCORE)), 20, 1) << "deviations, on the calm host";
+    EXPECT_NEAR(std::sinh(At(3, 121s, MEMORY_SCORE)), 1, 0.1) << "and on the noisy one";
+    EXPECT_EQ(At(2, 121s, WRITE_TIME_SCORE), 0);
+}
+
+TEST_F(PeerPanelTest, TellsRecentGapsFromUsualOnes)
+{
+    // Peer 2 loses three heartbeats in the last second. Peer 3 always loses one a second. Peer 4
+    // had one outage of 20 s, and peer 5 does not get one in ten of this server's heartbeats.
+    for (uint64_t number = 1; number <= 3000; ++number)
+    {
+        const Nanos now = 100ms * static_cast<int64_t>(number);
+        const std::array<bool, 4> isLost{number > 2990 && number % 3 == 0 &&
+                                             number<3000, number % 10 == 5, number> 1000 &&
+                                             number <= 1200,
+                                         false};
+        for (uint32_t peer = 2; peer <= 5; ++peer)
+        {
+            PeerArrival message = Heartbeat(peer, now, number);
+            if (!isLost[peer - 2])
+            {
+                m_panel.OnArrival(peer - 2, message);
+            }
+            message.kind = PeerArrival::Kind::REPLY;
+            if (peer != 5 || number % 10 != 5)
+            {
+                m_panel.OnArrival(peer - 2, message);
+            }
+            m_panel.Add(peer - 2, now, {});
+        }
+        m_panel.Finish();
+    }
+    EXPECT_NEAR(std::exp2(At(2, 300s, HEARTBEAT_GAPS)) - 1, 3, 0.3);
+    EXPECT_LT(At(2, 300s, USUAL_HEARTBEAT_GAPS), 1);
+    EXPECT_GT(At(3, 300s, USUAL_HEARTBEAT_GAPS), 6);
+    EXPECT_LT(At(4, 300s, USUAL_HEARTBEAT_GAPS), 2) << "an outage is one gap";
+    EXPECT_EQ(At(5, 300s, HEARTBEAT_GAPS), 0);
+    EXPECT_GT(At(5, 300s, ANSWER_GAPS), 2);
+    EXPECT_GT(At(5, 300s, USUAL_ANSWER_GAPS), 6);
+    EXPECT_EQ(At(2, 300s, COMMON_ANSWER_GAPS), 0) << "one lossy path is not the network";
+}
+
+TEST_F(PeerPanelTest, KnowsHowFarTheRoundTripsOfOtherPathsWander)
+{
+    for (int tick = 1; tick <= 3000; ++tick)
+    {
+        for (const std::size_t index : {0, 1, 2, 3})
+        {
+            FeatureRow core{};
+            const int route = index == 0 ? 0 : tick / 100 % 3;
+            core[RESPONSE_TIME] = 0.01F + 0.03F * static_cast<float>(route);
+            m_panel.Add(index, tick * 100ms, core);
+        }
+        m_panel.Finish();
+    }
+    EXPECT_LT(std::sinh(At(2, 300s, RESPONSE_SPREAD)), 1) << "ms";
+    EXPECT_NEAR(std::sinh(At(2, 300s, COMMON_RESPONSE_SPREAD)), 30, 4);
+}
+
 TEST_F(PeerPanelTest, ASilenceIsComparedWithTheLongestThatHealthyPeersKept)
 {
     // Server 2 is heard each 100 ms, 3 once after 400 ms, and was down for 5 s.

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/detector/diagnosis/class-reporter.h"
+#include "model/detector/features/panel-columns.h"
+#include "model/detector/learning/calibrate.h"
 #include "model/detector/learning/report-fit.h"
+#include "model/detector/learning/window-dataset.h"
 
 #include <chrono>
 #include <gtest/gtest.h>
@@ -90,4 +93,45 @@ TEST(ReportFit, TheHigherThePriceOfWrongReportsTheLongerANewModelWaits)
     EXPECT_TRUE(EndsInReport(fittedAt(0), "9"));
     EXPECT_FALSE(EndsInReport(fittedAt(0.02), stall));
     EXPECT_TRUE(EndsInReport(fittedAt(0.02), partition));
+}
+
+TEST(ReportFit, KnowsWhenAResourceRunsOutAlsoForAModelWithFewerFeatures)
+{
+    // The scores are the same while the peer is slow and just before its crash. Only its memory
+    // tells them apart, and only with that is a warning worth its price.
+    CorpusRun run;
+    run.profile = Profile::VITALS;
+    run.subtypes = {"heap"};
+    std::vector<Scores> scores;
+    for (const auto& [label, ticks] : {std::pair(FailureClass::HEALTHY, 100),
+                                       {FailureClass::SLOW, 200},
+                                       {FailureClass::PRE_FAILURE, 50}})
+    {
+        std::vector<float> features(VITALS_FEATURES);
+        features[MEMORY_USED] = features[MEMORY_URGENCY] =
+            label == FailureClass::PRE_FAILURE ? 2 : 0;
+        for (int tick = 0; tick < ticks; ++tick)
+        {
+            CorpusRow row;
+            row.time = std::chrono::milliseconds(100) * run.rows.size();
+            row.label = label;
+            row.weight = 1;
+            run.rows.push_back(row);
+            run.features.insert(run.features.end(), features.begin(), features.end());
+            scores.push_back(label == FailureClass::HEALTHY ? Scores{0, {1}}
+                                                            : Scores{0, {0, 0.3F, 0, 0, 0, 0.7F}});
+        }
+    }
+    for (const std::size_t count : {VITALS_FEATURES, std::size_t{RECENT_RESTART + 1}})
+    {
+        DatasetOptions options;
+        options.profile = Profile::VITALS;
+        options.window = 1;
+        options.features = FeatureNames(Profile::VITALS);
+        options.features.resize(count);
+        WindowDataset dataset(options);
+        dataset.AddRun(run);
+        const ReportRules rules = CalibrateRules(dataset, scores, {}, 0).reportRules.value();
+        EXPECT_LT(rules[static_cast<std::size_t>(FailureClass::PRE_FAILURE)].begin, 0) << count;
+    }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "pair-past.h"
 
+#include "model/codec/quick-log.h"
 #include "neural-features.h"
 #include "panel-columns.h"
 #include "panel-scales.h"
@@ -92,6 +93,7 @@ PairPast::TakeHeartbeat(const detection::PeerArrival& heartbeat)
     m_late.Add(heartbeat.arrived, SecondsIn(gap - m_period));
     if (numbers != 1)
     {
+        m_heartbeatLosses.NoteGap(heartbeat.arrived);
         return Step::AFTER_GAP;
     }
     m_intervals.Add(SecondsIn(gap));
@@ -109,6 +111,11 @@ PairPast::TakeAnswer(const detection::PeerArrival& answer)
     const bool isLate = m_answerLate.Add(answer.arrived, slower) > IN_A_HUNDRED;
     m_lateAnswers = isLate ? m_lateAnswers + 1 : 0;
     m_answers.Add(time);
+    if (m_lastAnswered && answer.sequence > *m_lastAnswered + 1)
+    {
+        m_answerLosses.NoteGap(answer.arrived);
+    }
+    m_lastAnswered = answer.sequence;
 }
 
 void
@@ -128,6 +135,8 @@ PairPast::TakeRow(Nanos now, const FeatureRow& core)
     m_unanswered += (1 - core[RESPONSE_RATE] - m_unanswered) / VALUES_5S;
     m_ticks = std::min(m_ticks + 1, static_cast<float>(VALUES_5_MINUTES));
     m_meanDrop += (LostShare() - m_meanDrop) / m_ticks;
+    m_heartbeatLosses.TakeTick(now);
+    m_answerLosses.TakeTick(now);
 }
 
 void
@@ -158,6 +167,28 @@ PairPast::Fill(Nanos now, const FeatureRow& core, float* row) const
     row[ANSWER_CUSUM] = static_cast<float>(m_answers.Sum());
     row[HEARTBEAT_EXCESS] = m_intervals.Octaves();
     row[ANSWERS_LATE_IN_A_ROW] = std::log2(1 + static_cast<float>(m_lateAnswers));
+}
+
+void
+PairPast::FillSpreads(Nanos now, float* row) const
+{
+    row[HEARTBEAT_GAPS] = m_heartbeatLosses.Recent(now);
+    row[USUAL_HEARTBEAT_GAPS] = m_heartbeatLosses.Usual();
+    row[ANSWER_GAPS] = m_answerLosses.Recent(now);
+    row[USUAL_ANSWER_GAPS] = UsualAnswerGaps();
+    row[RESPONSE_SPREAD] = ResponseSpread();
+}
+
+float
+PairPast::UsualAnswerGaps() const
+{
+    return m_answerLosses.Usual();
+}
+
+float
+PairPast::ResponseSpread() const
+{
+    return codec::QuickAsinh(static_cast<float>(m_response.spread.Get() / MILLISECOND));
 }
 
 uint32_t

@@ -3,6 +3,7 @@
 #define PAIR_PAST_H
 
 #include "delay-cusum.h"
+#include "loss-frequency.h"
 #include "neural-peer-history.h"
 #include "neural-types.h"
 #include "running-statistics.h"
@@ -10,6 +11,7 @@
 #include "ns3/heartbeat-order.h"
 
 #include <cstdint>
+#include <optional>
 
 namespace ns3::neural
 {
@@ -40,6 +42,15 @@ class PairPast
 
     /** Fills the columns that compare the features of this moment with the past. */
     void Fill(Nanos now, const FeatureRow& core, float* row) const;
+
+    /** Fills the columns from heartbeat_gaps to response_spread, which only VITALS has. */
+    void FillSpreads(Nanos now, float* row) const;
+
+    /** @return the column usual_answer_gaps */
+    float UsualAnswerGaps() const;
+
+    /** @return the column response_spread */
+    float ResponseSpread() const;
 
     /** @return how many of the last 32 heartbeats are missing */
     uint32_t CountLost() const;
@@ -91,6 +102,9 @@ class PairPast
     uint32_t m_arrived{0};  //!< bit i: number m_newest - i came
     uint32_t m_expected{0}; //!< how many of these numbers there were, at most 32
     FadingCount m_repeats;
+    std::optional<uint64_t> m_lastAnswered; //!< sequence number
+    LossFrequency m_heartbeatLosses;
+    LossFrequency m_answerLosses;
     RecentSurprise m_late;       //!< heartbeats, after the last one
     RecentSurprise m_answerLate; //!< answers, after the fastest
     double m_fastestAnswer{0};   //!< s, of late

@@ -206,8 +206,37 @@ namespace ns3::neural
     COLUMN(RECENT_SILENCE, "recent_silence")                                                       \
     COLUMN(RECENT_RESTART, "recent_restart")
 
+/**
+ * Columns behind NC_SYMPTOM_COLUMNS, also in the profile VITALS. They say how much a host and a
+ * path vary while they are healthy, so that a model can be keen on calm ones and patient with
+ * others. Without data a column is 0.
+ *
+ * - ..._score: asinh(excess of a host metric beyond others / its own healthy deviation)
+ * - heartbeat_gaps, answer_gaps: LossFrequency::Recent() of the peer's heartbeats and replies
+ * - usual_heartbeat_gaps, usual_answer_gaps: their LossFrequency::Usual()
+ * - response_spread: asinh(ms by which response_time is usually off its median of 5 minutes)
+ * - common_answer_gaps, common_response_spread: second smallest usual_answer_gaps and
+ *   response_spread of all other peers
+ */
+#define NC_SPREAD_COLUMNS(COLUMN)                                                                  \
+    COLUMN(WRITE_TIME_SCORE, "write_time_score")                                                   \
+    COLUMN(TIMER_LATENESS_SCORE, "timer_lateness_score")                                           \
+    COLUMN(QUEUE_LENGTH_SCORE, "queue_length_score")                                               \
+    COLUMN(MEMORY_SCORE, "memory_score")                                                           \
+    COLUMN(QUOTA_SCORE, "quota_score")                                                             \
+    COLUMN(LINK_SCORE, "link_score")                                                               \
+    COLUMN(DISK_SCORE, "disk_score")                                                               \
+    COLUMN(HEARTBEAT_GAPS, "heartbeat_gaps")                                                       \
+    COLUMN(USUAL_HEARTBEAT_GAPS, "usual_heartbeat_gaps")                                           \
+    COLUMN(ANSWER_GAPS, "answer_gaps")                                                             \
+    COLUMN(USUAL_ANSWER_GAPS, "usual_answer_gaps")                                                 \
+    COLUMN(RESPONSE_SPREAD, "response_spread")                                                     \
+    COLUMN(COMMON_ANSWER_GAPS, "common_answer_gaps")                                               \
+    COLUMN(COMMON_RESPONSE_SPREAD, "common_response_spread")
+
 #define NC_PANEL_COLUMNS(COLUMN)                                                                   \
-    NC_WITNESS_COLUMNS(COLUMN) NC_VITAL_COLUMNS(COLUMN) NC_SYMPTOM_COLUMNS(COLUMN)
+    NC_WITNESS_COLUMNS(COLUMN)                                                                     \
+    NC_VITAL_COLUMNS(COLUMN) NC_SYMPTOM_COLUMNS(COLUMN) NC_SPREAD_COLUMNS(COLUMN)
 #define NC_ENUMERATOR(column, name) column,
 #define NC_NAME(column, name) name,
 

@@ -350,6 +350,8 @@ PeerPanel::Add(std::size_t index, Nanos now, const FeatureRow& core)
     m_nextCommon.silence.Offer(InPeriods(SpanOf(core[TIME_SINCE_LAST]), m_settings.interval),
                                index);
     m_nextCommon.unanswered.Offer(1 - core[RESPONSE_RATE], index);
+    m_nextCommon.answerGaps.Offer(peer.past.UsualAnswerGaps(), index);
+    m_nextCommon.responseSpread.Offer(peer.past.ResponseSpread(), index);
 }
 
 void
@@ -394,6 +396,9 @@ PeerPanel::Fill(std::size_t index,
     {
         peer.vitals.Fill(row);
         FillSymptoms(index, now, row);
+        peer.past.FillSpreads(now, row);
+        row[COMMON_ANSWER_GAPS] = CommonBeside(index, m_common.answerGaps);
+        row[COMMON_RESPONSE_SPREAD] = CommonBeside(index, m_common.responseSpread);
     }
 }
 

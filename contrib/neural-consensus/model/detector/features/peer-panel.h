@@ -154,6 +154,8 @@ class PeerPanel
         LowRanking drop;
         LowRanking silence;
         LowRanking unanswered;
+        LowRanking answerGaps;
+        LowRanking responseSpread;
         PeerSymptoms::Rankings symptoms;
     };
 

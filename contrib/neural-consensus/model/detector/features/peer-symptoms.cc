@@ -205,6 +205,12 @@ PeerSymptoms::Fill(float* row) const
         row[LOSS_EXCESS + i - LOSS] = m_symptoms[i].beyondOthers;
     }
     row[TIMER_LATENESS_SLOPE] = m_symptoms[LATENESS].Slope();
+    for (std::size_t i = WRITE; i < MEASURES; ++i)
+    {
+        const Symptom& metric = m_symptoms[i];
+        row[WRITE_TIME_SCORE + i - WRITE] =
+            codec::QuickAsinh(metric.beyondOthers / metric.baseline.Deviation());
+    }
 
     constexpr float LEAST_LEFT = 0.05F;
     constexpr float HORIZON_SECONDS = 10;

@@ -69,7 +69,7 @@ class PeerSymptoms
     /** @return the column delay_beyond_others, as WitnessReport::delay has it */
     uint8_t DelayGrade() const;
 
-    /** Fills the columns from delay_excess to disk_urgency. */
+    /** Fills the columns from delay_excess to disk_urgency, and the scores of host metrics. */
     void Fill(float* row) const;
 
   private:

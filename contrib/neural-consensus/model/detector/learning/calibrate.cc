@@ -1,6 +1,7 @@
 #include "calibrate.h"
 
 #include "model/detector/diagnosis/class-reporter.h"
+#include "model/detector/features/panel-columns.h"
 #include "quiet-moments.h"
 #include "report-fit.h"
 #include "training.h"
@@ -143,6 +144,15 @@ FitOffsets(const TrainingData& data, const std::vector<Scores>& scores, Calibrat
     }
 }
 
+/** @return whether IsRunningOut() can read such rows; an earlier model has fewer columns behind */
+bool
+HasResourcesInPlace(const std::vector<std::string>& features)
+{
+    const auto all = FeatureNames(Profile::VITALS).begin();
+    return features.size() > DISK_URGENCY &&
+           std::equal(all, all + DISK_URGENCY + 1, features.begin());
+}
+
 /** @return of each pair in the validation runs; only the validation windows have a weight */
 std::vector<PairHistory>
 HistoriesOf(const TrainingData& data,
@@ -168,7 +178,7 @@ HistoriesOf(const TrainingData& data,
             liars.emplace(window.run, window.target);
         }
     }
-    const bool hasResources = data.dataset->FeaturesOfRows() == FeatureNames(Profile::VITALS);
+    const bool hasResources = HasResourcesInPlace(data.dataset->FeaturesOfRows());
     std::vector<PairHistory> histories(places.size());
     for (std::size_t i = 0; i < windows.size(); ++i)
     {
