@@ -71,7 +71,9 @@ def runs_of(settings):
                     duration = shape.get("run_s", settings["run_s"])
                     if is_drawn:
                         generator = overlaid(settings["generator"], shape.get("generator", {}))
-                        options = [*draw_training_run(generator, name, duration, seed), plan["options"]]
+                        topologies = family.get("topologies", [name])
+                        topology = topologies[seed % len(topologies)]
+                        options = [*draw_training_run(generator, topology, duration, seed), plan["options"]]
                     else:
                         options = options_in_turn(settings, family, part, seed, place, turn)
                     options.append(f"--duration={duration}s --RngRun={seed}")

@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 10         # of this configuration: raise it whenever a corpus made by it would change
+  version: 11         # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -98,12 +98,17 @@ corpus_smoke:
     fault-free:
       runs: {validation: 1, test: 1}
 
-# What the default models are trained on. A family that is `drawn` gives only its name as the topology, and
-# workflow/generator draws all else. No result is measured on these runs.
+# What the default models are trained on. A family that is `drawn` gives its name or its `topologies`, and
+# workflow/generator draws all else, with the changes in its `generator`. No result is measured on these runs.
+#
+# These stay out of all training and tuning of the classifiers, so that they can show whether a model carries over:
+# ns-3's ad hoc Wi-Fi (a-swarm) and LTE (a-cell), recordings of networks, logs of JVMs, real servers, protocols
+# that a program adds, and bottlenecks with FqCoDel or RED.
 corpus_varied:
   first_seed: 40000000
   families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, star, mesh, dumbbell, csma,
-             leaf-spine, wifi]
+             leaf-spine, wifi, bottleneck, thin-links, busy-links, busy-processors, slow-heartbeats, no-protocol,
+             many-servers, light-loss, worn-disks, slow-leaks, three-servers]
   run_s: 240
   thinning: 1
   observers: 2 # of each peer are kept; the others see much the same
@@ -125,21 +130,21 @@ corpus_varied:
       plan_splits: 0.8
   parts:
     faults:
-      options: --oracle --observations --profile=vitals --detector=fixed-timeout
+      options: --oracle --observations --profile=vitals --detector=fixed-timeout --incidents # for congestion.csv
       runs: {train: 40, validation: 6, test: 0}
     degradations:
       runs: {train: 0, validation: 0, test: 0}
     fault-free:
       runs: {validation: 0, test: 0}
   catalogue:
-    lan: {drawn: true, share: 2.6}
+    lan: {drawn: true, share: 1.8}
     multi-az: {drawn: true}
-    wan: {drawn: true, share: 2.2}
+    wan: {drawn: true, share: 1.5}
     internet: {drawn: true, share: 1.2}
     starlink: {drawn: true, share: 0.8}
     lte: {drawn: true, share: 0.5}
     lte-driving: {number: 12, like: lte, network: --topology=lte-driving, drawn: true, share: 1.2}
-    shifting: {drawn: true, share: 0.7}
+    shifting: {drawn: true, share: 1.3, generator: {warm_ups_s: [0, 60..200, 310], gaps_s: [30..100]}}
     anything: {drawn: true, share: 0.5, run_s: 240}
     star: {number: 13, like: lan, network: --topology=star, drawn: true, share: 0.1}
     mesh: {number: 14, like: lan, network: --topology=mesh, drawn: true, share: 0.1}
@@ -148,6 +153,128 @@ corpus_varied:
     csma: {number: 16, like: lan, network: --topology=csma, drawn: true, share: 0.04, generator: &small {servers: [3, 4], warm_ups_s: [0], request_rates: [20]}}
     leaf-spine: {drawn: true, share: 0.06, run_s: 120, generator: *small}
     wifi: {drawn: true, share: 0.06, generator: *small}
+
+    # Deployments in which packets or messages wait.
+    bottleneck:
+      number: 17
+      like: wan
+      drawn: true
+      topologies: [dumbbell]
+      share: 0.3
+      generator:
+        servers: [3, 4, 4, 5]
+        warm_ups_s: [0, 10..100]
+        request_rates: [5..20]
+        value_sizes: [16]
+        conditions:
+          link-rate: {share: 1, values: [1..3Mbps]}
+          tcp-flows: {share: 1, values: [0.05..0.5]}
+          queue-disc: {share: 0.85, values: ["ns3::FifoQueueDisc", "ns3::CoDelQueueDisc", "ns3::PieQueueDisc"]}
+    thin-links:
+      number: 18
+      like: lan
+      drawn: true
+      topologies: [star]
+      share: 0.35
+      generator:
+        servers: [3, 4, 5, 5]
+        request_rates: [10..40]
+        value_sizes: [16]
+        conditions:
+          link-rate: {share: 1, values: [220..900kbps]}
+          link-delay: {share: 1, values: [1..30ms]}
+          "ns3::HeartbeatMonitor::Interval": {share: 0.2, values: [100..1000ms]}
+    busy-links:
+      number: 19
+      like: lan
+      drawn: true
+      topologies: [star]
+      share: 0.15
+      generator:
+        <<: &busy {protocols: [raft], servers: [3, 3, 5], clients: [1, 2], warm_ups_s: [0, 10..100], request_rates: [50..150]}
+        value_sizes: [1000]
+        conditions: {link-rate: {share: 1, values: [1.5..5Mbps]}, load-shift: {share: 1}}
+    busy-processors:
+      number: 20
+      like: lan
+      drawn: true
+      topologies: [lan, wan]
+      share: 0.15
+      generator:
+        <<: *busy
+        conditions: {"ns3::NodeCpu::MessageCost": {share: 1, values: [0.3..2ms]}, load-shift: {share: 1}}
+
+    # Unusual clusters.
+    slow-heartbeats:
+      number: 21
+      drawn: true
+      topologies: [lte-driving, lan, lte-driving, wan, internet, lte-driving, lte, starlink]
+      share: 0.9
+      generator:
+        warm_ups_s: [0, 10..100, 310]
+        conditions: {"ns3::HeartbeatMonitor::Interval": {share: 1, values: [400..1000ms, 1000ms, 1000..2000ms]}}
+    no-protocol:
+      number: 22
+      drawn: true
+      topologies: &wired [lan, wan, multi-az, lan, internet]
+      share: 0.5
+      generator: {protocols: [none], clients: [0]}
+    many-servers:
+      number: 23
+      drawn: true
+      topologies: *wired
+      share: 0.15
+      run_s: 120
+      generator: {protocols: [raft], servers: [11, 15, 21], request_rates: [5..20], gaps_s: [3..10], plan_gaps_s: [3..8]}
+
+    # Faults that are easily missed.
+    light-loss:
+      number: 24
+      drawn: true
+      topologies: *wired
+      share: 0.7
+      generator:
+        <<: &few_others {plans: 0.3, plan_gaps_s: [15..40], warm_ups_s: [0, 10..100, 10..100, 310]}
+        kinds: {omission: 1}
+        fault_keys: {omission: [["node={node}"], ["", "", "to={peers}"], ["direction={direction}"], ["loss=0.02..0.2"]]}
+        gaps_s: [25..50]
+        lengths_s: [2..30]
+    worn-disks:
+      number: 25
+      drawn: true
+      topologies: *wired
+      share: 0.4
+      generator:
+        <<: *few_others
+        kinds: {degrade: 1}
+        fault_keys: {degrade: [["node={node},resource=disk,down=3s"], ["severity=0.03..1"]]}
+        gaps_s: [30..60]
+        degradations_s: [30..90]
+    slow-leaks:
+      number: 26
+      drawn: true
+      topologies: *wired
+      share: 0.2
+      run_s: 400
+      generator:
+        <<: *few_others
+        kinds: {degrade: 1}
+        fault_keys: {degrade: [["node={node},down=3s"], ["resource=heap", "resource=heap", "resource=cpu"], ["severity=0.05..1"]]}
+        gaps_s: [80..120]
+        degradations_s: [80..300]
+    three-servers:
+      number: 27
+      drawn: true
+      topologies: *wired
+      share: 0.6
+      generator:
+        <<: *few_others
+        servers: [3]
+        kinds: {slow-link: 2, slow-cpu: 1, slow-disk: 1}
+        fault_keys: {slow-link: [["node={node},jitter=0ms"], ["delay=5..300ms"]]}
+        on_two_servers: 0.4
+        gaps_s: [40..80]
+        lengths_s: [4..40, 4..40, 40..120]
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:

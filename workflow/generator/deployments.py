@@ -16,7 +16,7 @@ MOST_WATCHED = 3  # peers, where each server watches only some
 class Deployment(NamedTuple):
     options: list[str]  # of consensus-scenario
     servers: int
-    is_raft: bool
+    protocol: str
     tempting: int  # the server that looks like the best leader, if any does
 
 
@@ -44,7 +44,7 @@ def raft_options(settings: dict[str, Any], servers: int, run_s: float, draws: ra
 
 def conditions_of(conditions: dict[str, Any], draws: random.Random) -> list[str]:
     return [f"--{name}={draw_value(each['values'], draws)}".removesuffix("=")
-            for name, each in conditions.items() if draws.random() < each["share"]]
+            for name, each in conditions.items() if each["share"] > 0 and draws.random() < each["share"]]
 
 
 def draw_deployment(settings: dict[str, Any], topology: str, run_s: float, draws: random.Random,
@@ -71,4 +71,4 @@ def draw_deployment(settings: dict[str, Any], topology: str, run_s: float, draws
         options.append(f"--watch={draws.randint(1, min(servers - 2, MOST_WATCHED))}")
     if protocol == "raft":
         options += raft_options(settings, servers, run_s, draws)
-    return Deployment(options, servers, protocol == "raft", tempting)
+    return Deployment(options, servers, protocol, tempting)

@@ -72,10 +72,11 @@ def places_of(server: int, servers: int, draws: random.Random) -> dict[str, str]
             "direction": draws.choice(["out", "in", "both"])}
 
 
-def draw_keys(kind: str, server: int, servers: int, draws: random.Random) -> str:
+def draw_keys(kind: str, server: int, servers: int, draws: random.Random,
+              own_keys: list[list[str]] | None = None) -> str:
     """What follows a fault's times, with its colon. A third of the faults that name no second server hit
     the leader instead."""
-    keys = ",".join(filter(None, (draw_value(entries, draws) for entries in KINDS[kind].keys)))
+    keys = ",".join(filter(None, (draw_value(entries, draws) for entries in own_keys or KINDS[kind].keys)))
     places = places_of(server, servers, draws)
     if "{peers}" not in keys and draws.random() < 1 / 3:
         places["node"] = "leader"

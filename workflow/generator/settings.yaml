@@ -36,6 +36,7 @@ generator:
     load-shift: {share: 0.4, values: [20..120s]}
     evidence: {share: 0.08, values: [0]}
     "ns3::HeartbeatMonitor::Interval": {share: 0.2, values: [30..1000ms]}
+    "ns3::HostVitals::Noise": {share: 0.35, values: [0.3..1, 1..4, 2..4]}
 
   # The faults of a training run. workflow/generator/faults.py has their kinds and keys.
   plans: 0.7 # share of the runs with --random-faults
@@ -43,8 +44,11 @@ generator:
   plan_weights: [] # of --fault-weights
   plan_splits: 0 # of --fault-splits
   kinds: {} # weights of the other faults, in place of those in faults.py
+  fault_keys: {} # by kind, their keys, in place of those in faults.py
+  on_two_servers: 0 # share of them that hit the next server, too
   gaps_s: [12..100] # between the starts of the other faults, on average
   lengths_s: [0.3..4, 0.3..4, 4..40, 4..40, 4..40, 4..40, 4..40, 4..40, 4..40, 60..240]
+  degradations_s: [10..60] # no resource runs out in a moment
   unlearned: # kinds that training leaves out, and why
     byzantine-selective: lost packets have the same symptoms, and an honest server must not be accused
     byzantine-vote-withholding: lost votes have the same symptoms

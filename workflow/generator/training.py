@@ -9,28 +9,41 @@ from workflow.generator.faults import KINDS, draw_keys
 from workflow.generator.values import draw_value
 
 FIRST_FAULT_S = 5  # after the first election
-DEGRADATIONS_S = ["10..60"]  # no resource runs out in a moment
 LASTING_OUTAGE_S = 30  # a longer one shows nothing new, and hides other faults
 OUTAGES = ("host-crash", "process-crash", "minority-crash", "cascade", "pause", "blackout")
 
 
 def length_of(kind: str, settings: dict[str, Any], draws: random.Random) -> float:
-    length_s = float(draw_value(DEGRADATIONS_S if kind == "degrade" else settings["lengths_s"], draws))
+    length_s = float(draw_value(settings["degradations_s" if kind == "degrade" else "lengths_s"], draws))
     return min(length_s, LASTING_OUTAGE_S) if kind in OUTAGES else length_s
+
+
+def can_happen(kind: str, protocol: str) -> bool:
+    if protocol == "none":
+        return not kind.startswith("byzantine")
+    return protocol == "raft" or not KINDS[kind].is_only_of_raft
 
 
 def faults_of(settings: dict[str, Any], deployment: Deployment, run_s: float,
               draws: random.Random) -> list[str]:
     weights = {name: kind.weight for name, kind in KINDS.items()
-               if name not in settings["unlearned"] and (deployment.is_raft or not kind.is_only_of_raft)}
+               if name not in settings["unlearned"] and can_happen(name, deployment.protocol)}
     weights = settings["kinds"] or weights
     gap_s = float(draw_value(settings["gaps_s"], draws))
     options = []
     start_s: float = FIRST_FAULT_S
     while (start_s := start_s + draws.expovariate(1 / gap_s)) < run_s - 1:
         (kind,) = draws.choices(list(weights), list(weights.values()))
-        keys = draw_keys(kind, draws.randint(1, deployment.servers), deployment.servers, draws)
-        options.append(f"--fault={kind}@{start_s:.1f}s+{length_of(kind, settings, draws):g}s{keys}")
+        server = draws.randint(1, deployment.servers)
+        keys = draw_keys(kind, server, deployment.servers, draws, settings["fault_keys"].get(kind))
+        if deployment.protocol == "none":
+            keys = keys.replace("node=leader", f"node={server}")
+        length_s = length_of(kind, settings, draws)
+        options.append(f"--fault={kind}@{start_s:.1f}s+{length_s:g}s{keys}")
+        if f"node={server}" in keys and draws.random() < settings["on_two_servers"]:
+            keys = keys.replace(f"node={server}", f"node={server % deployment.servers + 1}")
+            later_s = min(start_s + draws.choice([0, draws.uniform(0, length_s / 2)]), run_s - 1)
+            options.append(f"--fault={kind}@{later_s:.1f}s+{length_s:g}s{keys}")
     return options
 
 

@@ -20,6 +20,7 @@ harm:
   request_rates: [20, 20, 20, 60]
   value_sizes: [16, 16, 1000, 4000]
   operations: 0.2
+  conditions: {"ns3::HostVitals::Noise": {share: 0}}
   uneven: # each server at a site of its own; the shares of these networks with each flaw
     delays_ms: [0.5, 10, 40] # from a site to the hub
     thin: 0.35

@@ -13,10 +13,10 @@ from workflow.shared.settings import overlaid
 
 # Tables whose keys are names that the user chooses.
 OPEN = {
-    "acts", "alone", "candidates", "catalogue", "conditions", "detectors", "draws", "evaluations", "faults",
-    "few", "files", "kinds", "known", "levels", "logs", "networks", "neural", "patience_s", "policies",
-    "presets", "protocols", "public", "readings", "recordings", "sizes", "sources", "sweeps", "systems",
-    "targets", "unlearned", "witnesses",
+    "acts", "alone", "candidates", "catalogue", "conditions", "detectors", "draws", "evaluations",
+    "fault_keys", "faults", "few", "files", "kinds", "known", "levels", "logs", "networks", "neural",
+    "patience_s", "policies", "presets", "protocols", "public", "readings", "recordings", "sizes", "sources",
+    "sweeps", "systems", "targets", "unlearned", "unusual", "witnesses",
 }
 # Further tables whose entries are of one kind, so that each may have the keys of all.
 ALIKE = {"end_to_end", "parts", "real_servers"}

@@ -10,7 +10,7 @@ FORMAT = "neural-consensus-corpus"
 VERSION = 2
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
 NO_LABEL = -1
-ROLES = ["down", "follower", "pre-candidate", "candidate", "leader", "validator", "proposer"]
+ROLES = ["down", "follower", "pre-candidate", "candidate", "leader", "validator", "proposer", "up"]
 NEVER = -1  # a fault without end, a heartbeat that was lost
 CHUNK_BYTES = 1 << 18
 

@@ -57,6 +57,18 @@ class Generator(unittest.TestCase):
                       ["--error-model=", "--warm-up=310s"], ["Interval=", "--node-spread=", "--warm-up=0s"]):
             self.assertTrue(any(all(part in run for part in parts) for run in TRAINING), parts)
 
+    def test_the_data_have_unusual_deployments_and_faint_faults(self):
+        for pattern in ("--tcp-flows=.*CoDel", r"--link-rate=\d+kbps", "MessageCost=", r"Noise=3\.",
+                        "lte-driving.*Interval=1000ms", "--protocol=none", "--nodes=21",
+                        r"direction=in,loss=0\.0", r"resource=disk,down=3s,severity=0\.0",
+                        r"degrade@[\d.]+s\+2\d\ds", "--nodes=3.*jitter=0ms",
+                        r"--nodes=3.*(slow-\w+@\S+:)node=\d\S* --fault=\1"):
+            self.assertTrue(any(re.search(pattern, run) for run in TRAINING), pattern)
+
+    def test_hosts_without_a_protocol_have_no_liar_and_no_leader(self):
+        refused = "protocol=none.*(--fault=byzantine|node=leader)"
+        self.assertEqual([run for run in TRAINING if re.search(refused, run)], [])
+
     def test_no_model_is_trained_on_a_recording_a_log_or_moving_radios(self):
         models = CONFIG["models"]
         corpora = {corpus for name in models["shipped"] for corpus in corpora_of(models, name)}
@@ -65,6 +77,7 @@ class Generator(unittest.TestCase):
         self.assertEqual(set(re.findall(r"--host-stalls=(?:\d+=)?(\S+)", options)), {"random"})
         # A file has a dot or a slash. Moving radios need the programs a-swarm and a-cell.
         self.assertEqual(re.findall(r"--topology=(?:\S*[./:]|swarm|cell)\S*", options), [])
+        self.assertEqual(re.findall("FqCoDel|RedQueue|--servers=|paxos", options), [])
 
     def test_an_earlier_family_stands_for_that_of_its_network(self):
         given = {"corpus_varied": {"families": ["paced-lan", "multi-az", "links-lan"]}}

@@ -12,11 +12,13 @@ from workflow.generator.faults import KINDS
 from workflow.harm.clusters import draw_cluster
 from workflow.harm.compare import harms, mean_latency_ms
 from workflow.harm.report import elects_in_vain
+from workflow.shared.settings import overlaid
 
 ROOT = Path(__file__).parents[3]
 SETTINGS = {}
 for study in ("generator", "harm"):
-    SETTINGS |= yaml.safe_load((ROOT / f"workflow/{study}/settings.yaml").read_text())[study]
+    own = yaml.safe_load((ROOT / f"workflow/{study}/settings.yaml").read_text())[study]
+    SETTINGS = overlaid(SETTINGS, own)
 
 
 class Harm(unittest.TestCase):
