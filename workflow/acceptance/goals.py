@@ -23,33 +23,42 @@ class Measure(NamedTuple):
     goal: float | None = None
     cases: str = ".*"
     of_worst_case: bool = False
+    is_relative: bool = False  # the goal is a multiple of what the shipped model has
+    by: str = "case"  # or `kind` of fault, of which the worst one counts
 
 
+OF_COMPARE = "healthy (standard|rough|congested)"
 MEASURES = [
+    Measure("false incidents an hour: standard, rough and congested cases", OF_COMPARE, "baseless", FEWER, 1),
+    Measure("false incidents an hour: worst of these", OF_COMPARE, "baseless", FEWER, 6, of_worst_case=True),
+    *(Measure(f"false incidents an hour: {case}", "healthy .*", "baseless", FEWER, 6, case)
+      for case in ("noisy-hosts", "thin-link", "slow-heartbeats")),
+    Measure("seconds of false incidents an hour, in all of these", "healthy .*", "baseless_s", FEWER, 0.5,
+            is_relative=True),
+    Measure("faults named: standard and rough cases", "standard|rough", "faults_named", MORE, 0.77),
+    Measure("lost packets and worn disks named, over the oracle's", "faint", "of_oracle", MORE, 0.8),
+    Measure("listed faults named: the kind that loses most", "listed|lasting", "named", MORE, 0.9,
+            of_worst_case=True, is_relative=True, by="kind"),
+    Measure("failing leaders that leave in time", "standard|rough", "left_in_time", MORE, 0.9),
+    Measure("false incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
+    Measure("false incidents an hour: worst of those", "recordings", "baseless", FEWER, 10,
+            of_worst_case=True),
     Measure("runs without a liar that accuse a server", "listed|lasting", "accused", FEWER, 0.01),
     Measure("healthy runs of Tendermint that accuse a server", "healthy rough|validators", "accused", FEWER,
             0.01, ".*validators"),
-    Measure("baseless incidents an hour: standard cases", "healthy standard", "baseless", FEWER),
-    Measure("baseless incidents an hour: rough cases", "healthy rough", "baseless", FEWER, 3),
-    Measure("baseless incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
-    Measure("baseless incidents an hour: worst case", "healthy .*|recordings", "baseless", FEWER, 10,
-            of_worst_case=True),
-    Measure("seconds of baseless incidents an hour", "healthy .*|recordings", "baseless_s", FEWER),
     Measure("listed faults named", "listed", "named", MORE, 0.9),
     Measure("listed faults named: worst fault", "listed", "named", MORE, 0.7, of_worst_case=True),
     Measure("mean F1: standard cases", "standard", "f1_.*", MORE, 0.71),
     Measure("wrong reports per observer-hour: internet", "standard", "wrong_reports", FEWER, 20, "internet"),
-    Measure("faults named: standard cases", "standard", "faults_named", MORE),
-    Measure("faults named: rough cases", "rough", "faults_named", MORE),
     Measure("listed liars found", "listed", "liar_found", MORE),
     Measure("F1 of byzantine", "standard|rough", "f1_byzantine", MORE),
     Measure("crashes warned of", "standard|rough", "warned", MORE),
     Measure("warnings that are true", "standard|rough", "precision", MORE),
     Measure("lasting faults named to their end", "lasting", "named_to_the_end", MORE),
     Measure("faults named: a-swarm", "swarm", "faults_named", MORE),
-    Measure("baseless incidents in a run: a-swarm", "swarm", "baseless", FEWER),
+    Measure("false incidents in a run: a-swarm", "swarm", "baseless", FEWER),
     Measure("faults named: real etcd", "etcd", "faults_named", MORE),
-    Measure("baseless incidents in a run: real etcd", "etcd", "baseless", FEWER),
+    Measure("false incidents in a run: real etcd", "etcd", "baseless", FEWER),
 ]
 
 
@@ -84,27 +93,43 @@ def margin_of(differences: np.ndarray) -> float:
     return float(stats.t.ppf(CONFIDENCE, others) * np.sqrt(others * differences.var())) if others else np.inf
 
 
-def worst_of(scores: pd.DataFrame, better: int) -> tuple[float, str]:
-    values = [(pooled(own)[0], str(case)) for case, own in scores.groupby("case")]
-    return min(values, key=lambda each: better * each[0])
+def worst_of(measure: Measure, sides: list[pd.DataFrame]) -> tuple[float, float, str]:
+    """The values of the shipped and the new model, and where the new one is worst. A relative measure
+    compares them there, and any other each with its own worst."""
+    shipped, new = (pd.Series({name: pooled(own)[0] for name, own in side.groupby(measure.by)})
+                    for side in sides)
+    worst = (measure.better * (new / shipped if measure.is_relative else new)).fillna(np.inf).idxmin()
+    before = worst if measure.is_relative else (measure.better * shipped).idxmin()
+    return shipped[before], new[worst], str(worst)
 
 
 def verdict_of(measure: Measure, scores: pd.DataFrame) -> Verdict:
+    scores = scores.assign(kind=scores.case.str.partition(":")[0])
     sides = [scores[scores.side == side] for side in ("shipped", "new")]
     if measure.of_worst_case:
-        (shipped, _), (new, case) = (worst_of(side, measure.better) for side in sides)
+        shipped, new, case = worst_of(measure, sides)
         margin = np.inf
     else:
         (shipped, shipped_without), (new, new_without) = map(pooled, sides)
         case, margin = "", margin_of(new_without - shipped_without)
-    misses_goal = measure.goal is not None and measure.better * (new - measure.goal) < 0
-    return Verdict(measure.name, shipped, new, measure.goal, misses_goal,
+    goal = measure.goal * shipped if measure.goal is not None and measure.is_relative else measure.goal
+    misses_goal = goal is not None and measure.better * (new - goal) < 0
+    return Verdict(measure.name, shipped, new, goal, misses_goal,
                    measure.better * (shipped - new) > margin, scores.groupby(RUN).ngroups, case)
 
 
-def verdicts_of(scores: pd.DataFrame) -> Iterator[Verdict]:
+def eased_for_lstm(measure: Measure) -> Measure:
+    """The LSTM may have twice the false incidents, and name three faults in a hundred fewer."""
+    if measure.goal is not None and measure.figures == "baseless":
+        return measure._replace(goal=2 * measure.goal)
+    if measure.goal is not None and measure.figures == "faults_named":
+        return measure._replace(goal=measure.goal - 0.03)
+    return measure
+
+
+def verdicts_of(scores: pd.DataFrame, detector: str = "neural") -> Iterator[Verdict]:
     """Of one detector, for the measures that have runs."""
-    for measure in MEASURES:
+    for measure in map(eased_for_lstm, MEASURES) if detector == "lstm" else MEASURES:
         own = scores[scores.group.str.fullmatch(measure.groups) & scores.case.str.fullmatch(measure.cases)
                      & scores.figure.str.fullmatch(measure.figures)]
         if not own.empty:

@@ -15,25 +15,28 @@ COLOURS = {"shipped": "#aaaaaa", "new": "#0072b2"}
 
 
 def cell_of(verdict: Any) -> str:
-    remarks = ["misses the goal"] * verdict.misses_goal + ["worse"] * verdict.is_worse
     values = f"{verdict.shipped:.3g} to {verdict.new:.3g}"
+    notes = [] if pd.isna(verdict.goal) else [f"goal {verdict.goal:.3g}"]
+    if verdict.worst_case:
+        notes.append(verdict.worst_case)
     if verdict.runs < FEW_RUNS:
-        values += f" (only {verdict.runs} run{'s' * (verdict.runs > 1)})"
-    return f"**{values}, {', '.join(remarks)}**" if remarks else values
+        notes.append(f"only {verdict.runs} run{'s' * (verdict.runs > 1)}")
+    remarks = ["misses the goal"] * verdict.misses_goal + ["worse"] * verdict.is_worse
+    cell = f"**{values}, {', '.join(remarks)}**" if remarks else values
+    return f"{cell} ({'; '.join(notes)})" if notes else cell
 
 
 def table_of(verdicts: pd.DataFrame) -> list[list[str]]:
-    rows = [["measure", "goal", *(f"`{name}`" for name in verdicts.detector.unique())]]
+    rows = [["measure", *(f"`{name}`" for name in verdicts.detector.unique())]]
     for measure, own in verdicts.groupby("measure", sort=False):
-        goal = own.goal.iloc[0]
-        rows.append([measure, "no worse" if pd.isna(goal) else f"{goal:g}", *map(cell_of, own.itertuples())])
+        rows.append([measure, *map(cell_of, own.itertuples())])
     return rows
 
 
 def draw(by_case: pd.DataFrame, path: Path) -> None:
     healthy = by_case[by_case.group.str.fullmatch("healthy .*|recordings") & (by_case.figure == "baseless")]
     detectors = healthy.detector.unique()
-    figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 7), sharex=True, sharey=True,
+    figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 9), sharex=True, sharey=True,
                                      squeeze=False)
     for axes, detector in zip(panels, detectors):
         own = healthy[healthy.detector == detector]
@@ -43,7 +46,7 @@ def draw(by_case: pd.DataFrame, path: Path) -> None:
                               color=colour, label="before" if side == "shipped" else side)
             axes.bar_label(drawn, fmt="%.0f", padding=2, fontsize=8)
             axes.set_yticks(range(len(bars)), bars.case)
-        axes.set(title=detector, xlabel="baseless incidents in a healthy hour")
+        axes.set(title=detector, xlabel="false incidents in a healthy hour")
     panels[0].invert_yaxis()
     panels[0].legend()
     figure.tight_layout()
@@ -53,7 +56,7 @@ def draw(by_case: pd.DataFrame, path: Path) -> None:
 def main(snakemake: Any) -> None:
     folder = Path(snakemake.output.tables).parent
     scores = pd.concat(map(pd.read_csv, snakemake.input))
-    verdicts = pd.concat(pd.DataFrame(verdicts_of(own)).assign(detector=detector)
+    verdicts = pd.concat(pd.DataFrame(verdicts_of(own, detector)).assign(detector=detector)
                          for detector, own in scores.groupby("detector", sort=False))
     by_case = scores.groupby(["detector", "group", "case", "figure", "side"], sort=False, as_index=False)
     sums = by_case[["part", "whole"]].sum()

@@ -3,11 +3,20 @@
 acceptance:
   new: results/models # folders with vitals.ncm and lstm-vitals.ncm
   shipped: models
-  first_seed: 300
-  runs: {neural: 6, lstm: 2} # of each case and listed fault; a run of lstm takes several times as long
+  first_seed: 7100 # a recipe is tried on other seeds, and without the recordings, the swarm and etcd
+  runs: {neural: 4, lstm: 1} # of each case and listed fault; a run of lstm takes several times as long
   warm_up_s: 310 # features remember five minutes
-  duration_s: 300
-  cases: [standard, rough] # of compare
+  duration_s: 300 # of a run with random faults
+  healthy_s: 900
+
+  # The cases of compare: with random faults, without any, and with leaders that run out of a resource.
+  cases: [standard, rough]
+  healthy_cases: [standard, rough, congested]
+  acting_cases: [standard]
+  unusual:
+    noisy-hosts: --topology=lan --ns3::HostVitals::Noise=3
+    slow-heartbeats: --topology=lte-driving --ns3::HeartbeatMonitor::Interval=1s
+  faint: --random-faults --fault-gap=5s --fault-weights=omission:4 # beside the oracle; "" leaves it out
 
   # Healthy deployments of a kind that training leaves out. A case with {data} needs that folder.
   data: ""
@@ -26,7 +35,7 @@ acceptance:
     --fault=slow-cpu@27s+7s:node=2,factor=100 --fault=partition@39s+7s:cut=1-3 --fault=disk-stall@51s+7s:node=3
     --fault=host-crash@63s+7s:node=2
 
-  # Each of these faults has runs of its own on each topology, every second one after a warm-up.
+  # The probe. Each line has runs of its own on each topology, every second one after a warm-up.
   topologies: [lan, wan]
   fault_s: 15
   listed:
@@ -38,13 +47,19 @@ acceptance:
     - slow-cpu:node=2
     - slow-cpu:node=2,delay=200ms
     - slow-cpu:node=2,ramp=9s
+    - slow-cpu:node=2 slow-cpu:node=3 --nodes=3
     - slow-disk:node=2
+    - slow-disk:node=2 slow-disk:node=3 --nodes=3
+    - slow-disk:node=2 --protocol=none
     - slow-disk:node=2,factor=1000,bout=2s,gap=2s
     - disk-stall:node=2
     - slow-link:node=2
     - slow-link:node=2,delay=500ms
     - slow-link:cut=2-3,delay=100ms
+    - slow-link:node=2,jitter=0ms --nodes=3
     - omission:node=2
+    - omission:node=2,loss=0.05
+    - omission:node=2,loss=0.08,direction=in
     - omission:node=2,loss=0.5
     - omission:node=2,loss=0.8
     - omission:node=2,direction=in
@@ -69,14 +84,17 @@ acceptance:
     - byzantine-term-inflation:node=2
     - byzantine-stale-replay:node=2
   lasting_s: 200
-  lasting: ["slow-cpu:node=2", "slow-disk:node=2", "slow-link:node=2", "omission:node=2"]
+  lasting: ["slow-cpu:node=2", "slow-disk:node=2", "slow-link:node=2", "omission:node=2",
+            "degrade:node=2,outcome=recover"]
 
 acceptance_smoke:
   new: results/models_smoke
   runs: {neural: 2, lstm: 0}
   warm_up_s: 5
   duration_s: 20
+  healthy_s: 20
   cases: [standard]
+  healthy_cases: [standard]
   swarm: ""
   etcd: ""
   topologies: [lan]

@@ -13,7 +13,8 @@ import yaml
 
 from neural_consensus.sweep.runner import Runner
 from workflow.acceptance.goals import verdicts_of
-from workflow.acceptance.runs import COLUMNS, Trial, healthy_trials, scores_of_trials, trials_of_faults
+from workflow.acceptance.runs import COLUMNS, scores_of_trials
+from workflow.acceptance.trials import Trial, healthy_trials, trials_of_faults
 from workflow.models.card import header_of
 from workflow.models.recipes import training_of
 from workflow.shared.presets import case_of
@@ -43,8 +44,8 @@ class Verdicts(unittest.TestCase):
     def test_a_goal_is_absolute_and_worse_is_beyond_chance(self):
         for shipped, new, misses_goal, is_worse in [([9, 8, 9, 7], [1, 0, 2, 1], False, False),
                                                     ([9, 8, 9, 7], [5, 4, 5, 4], True, False),
-                                                    ([0, 1, 0, 1], [2, 3, 2, 4], False, True),
-                                                    ([0, 1, 0, 1], [0, 0, 0, 9], False, False)]:
+                                                    ([0, 0, 0, 0], [1, 1, 1, 1], False, True),
+                                                    ([0, 1, 0, 1], [0, 0, 0, 4], False, False)]:
             rows = [("healthy rough", "lossy", seed, side, "baseless", count, 1)
                     for side, counts in (("shipped", shipped), ("new", new))
                     for seed, count in enumerate(counts)]
@@ -57,7 +58,23 @@ class Verdicts(unittest.TestCase):
         rows = [(trial.group, trial.case.name, 1, side, "baseless", 60 * (trial.case.name == "shifting"), 1)
                 for trial in healthy_trials(settings, range(1, 2)) for side in ("shipped", "new")]
         missed = [each for each in verdicts_of(pd.DataFrame(rows, columns=COLUMNS)) if each.misses_goal]
-        self.assertEqual([(each.worst_case, each.new) for each in missed], [("shifting", 60)])
+        self.assertEqual([(each.worst_case, each.new) for each in missed], [("", 3), ("shifting", 60)])
+
+    def test_the_probe_fails_if_one_kind_loses_over_a_tenth_whatever_the_others_gain(self):
+        shipped = {"omission:node=2": 2, "pause:node=2": 0, "slow-link:node=2": 10, "slow-link:cut=2-3": 10}
+        for of_single_links, misses_goal in [(8, False), (7, True)]:
+            new = shipped | {"omission:node=2": 10, "slow-link:cut=2-3": of_single_links}
+            rows = [("listed", case, 1, side, "named", count, 10)
+                    for side, counts in (("shipped", shipped), ("new", new))
+                    for case, count in counts.items()]
+            verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
+            self.assertEqual((verdict.worst_case, verdict.misses_goal), ("slow-link", misses_goal))
+
+    def test_the_lstm_may_have_twice_the_false_incidents(self):
+        scores = pd.DataFrame([("healthy rough", "lossy", 1, side, "baseless", 2, 1)
+                               for side in ("shipped", "new")], columns=COLUMNS)
+        self.assertEqual([next(verdicts_of(scores, name)).misses_goal for name in ("neural", "lstm")],
+                         [True, False])
 
 
 class ShippedModels(unittest.TestCase):
