@@ -32,8 +32,8 @@ models:
     model: core
     recipe: >-
       `scripts/workflow.sh forecast` trains one like it, on synthetic networks and hosts and on recordings of mobile
-      networks [1, 2]. The shipped one had a further `train-forecast --go-on --seed=2` on these recordings. It was
-      the best of three seeds in the first minute and on `examples/zookeeper-pauses.csv.gz`.
+      networks [1, 2]. The shipped one was the best of three seeds in its last stage, in the first minute
+      and on `examples/zookeeper-pauses.csv.gz`.
     credits:
       - "NUWiNS: [multi-carrier dataset](https://github.com/NUWiNS/pam2025-multi-carrier-dataset), pings of two drives in 2023, CC0 1.0."
       - "CICV5G: X. Zhang, L. Xiong, P. Zhang, H. Feng, J. Huang, X. Wang, M. Tian: [5G communication delay dataset for cloud-based vehicle planning and control](https://github.com/zxr805/CICV5G), Zenodo 2025, doi 10.5281/zenodo.17475688, CC BY 4.0."

@@ -17,6 +17,14 @@ measurements:
     page: results.md
     tables: {speed/compare.md: [compare-speed]}
     files: {speed/compare.csv: tables/compare.csv}
+  forecast_seeds:
+    command: >-
+      scripts/workflow.sh forecast_seeds --config forecast_seeds='{"cases": ["starlink", "lan-pauses"], "runs": 6}'
+    minutes: 115
+    parts: [core.forecast]
+    reference: suspicions
+    page: training.md
+    tables: {forecast_seeds/tables.md: [forecast-seeds]}
   first_minutes:
     command: scripts/workflow.sh first_minutes
     minutes: 41

@@ -23,6 +23,18 @@ def forecast_options(wildcards):
     return f"--random-networks={settings['random_networks']} --steps={settings['steps']}"
 
 
+def seed_of_forecast(wildcards):
+    return int(wildcards.forecast.partition("/")[2] or 1)
+
+
+def recording_options(wildcards, input):
+    return [f"--recording={path}" for path in input.recordings]
+
+
+wildcard_constraints:
+    forecast=r"forecast|forecast_seeds/\d+",
+
+
 rule recordings:
     input:
         [f"results/recordings/{key}.csv" for key in public_recordings()],
@@ -57,12 +69,13 @@ rule public_recording:
 
 rule forecast_of_random_networks:
     output:
-        model="results/forecast/random.ncm",
+        model="results/{forecast}/random.ncm",
     params:
         build=BUILD,
         options=forecast_options,
+        seed=seed_of_forecast,
     shell:
-        "{PROGRAMS}/train-forecast --model=models/core.ncm --out={output.model} {params.options}"
+        "{PROGRAMS}/train-forecast --model=models/core.ncm --out={output.model} {params.options} --seed={params.seed}"
 
 
 rule forecast_without_recording:
@@ -73,27 +86,49 @@ rule forecast_without_recording:
         model="results/forecast/without-{recorded}.ncm",
     params:
         options=forecast_options,
-        recordings=lambda wildcards, input: [f"--recording={path}" for path in input.recordings],
+        recordings=recording_options,
     shell:
         "{PROGRAMS}/train-forecast --quiet --go-on --model={input.model} --out={output.model} {params.options}"
         " {params.recordings}"
 
 
-rule forecast:
+rule forecast_with_recordings:
     input:
-        model="results/forecast/random.ncm",
+        model="results/{forecast}/random.ncm",
         recordings=taught_recordings(),
     output:
-        core="results/forecast/core.ncm",
-        witness="results/forecast/witness.ncm",
-        vitals="results/forecast/vitals.ncm",
-        lstm="results/forecast/lstm.ncm",
-        lstm_vitals="results/forecast/lstm-vitals.ncm",
+        model="results/{forecast}/taught.ncm",
     params:
         options=forecast_options,
-        recordings=lambda wildcards, input: [f"--recording={path}" for path in input.recordings],
+        recordings=recording_options,
+        seed=seed_of_forecast,
     shell:
-        "{PROGRAMS}/train-forecast --go-on {params.options} {params.recordings}"
+        "{PROGRAMS}/train-forecast --go-on --model={input.model} --out={output.model} {params.options}"
+        " {params.recordings} --seed={params.seed}"
+
+
+# The same once more, on other synthetic networks and other variations of the recordings.
+rule further_stage_of_forecast:
+    input:
+        model="results/{forecast}/taught.ncm",
+        recordings=taught_recordings(),
+    output:
+        core="results/{forecast}/core.ncm",
+        witness="results/{forecast}/witness.ncm",
+        vitals="results/{forecast}/vitals.ncm",
+        lstm="results/{forecast}/lstm.ncm",
+        lstm_vitals="results/{forecast}/lstm-vitals.ncm",
+    params:
+        options=forecast_options,
+        recordings=recording_options,
+        seed=lambda wildcards: seed_of_forecast(wildcards) + 1,
+    shell:
+        "{PROGRAMS}/train-forecast --go-on {params.options} {params.recordings} --seed={params.seed}"
         " --model={input.model} --out={output.core} --model=models/witness.ncm --out={output.witness}"
         " --model=models/vitals.ncm --out={output.vitals} --model=models/lstm.ncm --out={output.lstm}"
         " --model=models/lstm-vitals.ncm --out={output.lstm_vitals}"
+
+
+rule forecast:
+    input:
+        "results/forecast/core.ncm",
