@@ -27,7 +27,7 @@ PERMUTATIONS = 5
 HALF_WIDTH = 0.03  # of the interval before crashes without precursor
 CRASHES = 400
 IN_VAIN = 0.1  # of a weak observer's windows: see observers()
-FEATURE_TESTS = 7  # of build/bin/nc-test-neural, at least
+FEATURE_TESTS = 7  # of build/bin/nc-test-features, at least
 
 
 def permuted_labels(features, labels, episodes, learn, random):

@@ -43,7 +43,7 @@ rule audit_features:
     params:
         build=BUILD,
     shell:
-        "build/bin/nc-test-neural --gtest_filter='NeuralFeaturesAudit.*' --gtest_brief=1"
+        "build/bin/nc-test-features --gtest_filter='NeuralFeaturesAudit.*' --gtest_brief=1"
         " --gtest_output=json:{output.report} || [ -s {output.report} ]"
 
 
