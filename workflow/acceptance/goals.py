@@ -43,6 +43,7 @@ MEASURES = [
     Measure("false incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
     Measure("false incidents an hour: worst of those", "recordings", "baseless", FEWER, 10,
             of_worst_case=True),
+    Measure("seconds of false incidents an hour, in those", "recordings", "baseless_s", FEWER),
     Measure("runs without a liar that accuse a server", "listed|lasting", "accused", FEWER, 0.01),
     Measure("healthy runs of Tendermint that accuse a server", "healthy rough|validators", "accused", FEWER,
             0.01, ".*validators"),
@@ -119,8 +120,9 @@ def verdict_of(measure: Measure, scores: pd.DataFrame) -> Verdict:
 
 
 def eased_for_lstm(measure: Measure) -> Measure:
-    """The LSTM may have twice the false incidents, and name three faults in a hundred fewer."""
-    if measure.goal is not None and measure.figures == "baseless":
+    """The LSTM may name three faults in a hundred fewer, and have twice the false incidents, except on
+    recordings."""
+    if measure.goal is not None and measure.figures == "baseless" and measure.groups != "recordings":
         return measure._replace(goal=2 * measure.goal)
     if measure.goal is not None and measure.figures == "faults_named":
         return measure._replace(goal=measure.goal - 0.03)

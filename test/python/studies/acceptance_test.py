@@ -70,11 +70,12 @@ class Verdicts(unittest.TestCase):
             verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
             self.assertEqual((verdict.worst_case, verdict.misses_goal), ("slow-link", misses_goal))
 
-    def test_the_lstm_may_have_twice_the_false_incidents(self):
-        scores = pd.DataFrame([("healthy rough", "lossy", 1, side, "baseless", 2, 1)
-                               for side in ("shipped", "new")], columns=COLUMNS)
-        self.assertEqual([next(verdicts_of(scores, name)).misses_goal for name in ("neural", "lstm")],
-                         [True, False])
+    def test_the_lstm_may_have_twice_the_false_incidents_except_on_recordings(self):
+        for group, count, misses in [("healthy rough", 2, [True, False]), ("recordings", 4, [True, True])]:
+            scores = pd.DataFrame([(group, "lossy", 1, side, "baseless", count, 1)
+                                   for side in ("shipped", "new")], columns=COLUMNS)
+            self.assertEqual([next(verdicts_of(scores, name)).misses_goal for name in ("neural", "lstm")],
+                             misses, group)
 
 
 class ShippedModels(unittest.TestCase):
