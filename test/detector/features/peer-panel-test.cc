@@ -341,6 +341,53 @@ TEST_F(PeerPanelTest, ScoresAHostMetricByItsOwnHealthySpread)
     EXPECT_EQ(At(2, 121s, WRITE_TIME_SCORE), 0);
 }
 
+TEST_F(PeerPanelTest, ASlowDiskDoesNotMakeACalmHostLookNoisy)
+{
+    // The writes of peer 2 vary by 0.3 octaves, and take 50 times as long from 15 s on. Those of
+    // peer 3 vary by 1.5 octaves, its memory by 3 %, and its quota by 7 %.
+    for (int second = 1; second <= 30; ++second)
+    {
+        const int odd = second % 2;
+        const double write = second > 15 ? 0.5 : 0.01;
+        m_panel.OnVitals(0, VitalSigns{write * std::exp2(0.3 * odd), 0, 0, 0, {0.5, 0.5, 1, 1}});
+        m_panel.OnVitals(1,
+                         VitalSigns{0.01 * std::exp2(1.5 * odd),
+                                    0,
+                                    0,
+                                    0,
+                                    {0.5 + 0.03 * odd, 0.5 + 0.07 * odd, 1, 1}});
+        m_panel.Add(0, second * 1s, {});
+        m_panel.Add(1, second * 1s, {});
+        m_panel.Finish();
+    }
+    EXPECT_NEAR(At(2, 30s, WRITE_TIME_NOISE), 2, 0.15);
+    EXPECT_NEAR(At(3, 30s, WRITE_TIME_NOISE), 4, 0.15);
+    EXPECT_NEAR(At(2, 30s, MEMORY_NOISE), 0, 0.15);
+    EXPECT_NEAR(At(3, 30s, MEMORY_NOISE), 2, 0.15);
+    EXPECT_NEAR(At(3, 30s, QUOTA_NOISE), 3, 0.15);
+}
+
+TEST_F(PeerPanelTest, SeesThatItsOwnHeartbeatWasLostToAllPeers)
+{
+    for (uint32_t peer = 2; peer <= 5; ++peer)
+    {
+        for (const int number : {1, 2, 3})
+        {
+            PeerArrival message = Heartbeat(peer, number * 100ms, number);
+            m_panel.OnArrival(peer - 2, message);
+            message.kind = PeerArrival::Kind::REPLY;
+            if (number != 2)
+            {
+                m_panel.OnArrival(peer - 2, message);
+            }
+        }
+        m_panel.Add(peer - 2, 300ms, {});
+    }
+    m_panel.Finish();
+    EXPECT_NEAR(At(2, 300ms, OTHERS_ANSWER_GAPS), 1, 0.01);
+    EXPECT_EQ(At(2, 300ms, OTHERS_HEARTBEAT_GAPS), 0);
+}
+
 TEST_F(PeerPanelTest, TellsRecentGapsFromUsualOnes)
 {
     // Peer 2 loses three heartbeats in the last second. Peer 3 always loses one a second. Peer 4

@@ -94,8 +94,8 @@ class Load(Runs):
         self.addCleanup(tracemalloc.stop)
         windows, _, _ = data.load(*[self.place / "run"] * 3, window=50)
         held, _ = tracemalloc.get_traced_memory()
-        self.assertEqual(windows.shape, (3 * 20 * 150, 50, 135))
-        self.assertLess(held, 1.2 * (3 * 20 * 200) * 135 * 4)
+        self.assertEqual(windows.shape, (3 * 20 * 150, 50, 140))
+        self.assertLess(held, 1.2 * (3 * 20 * 200) * 140 * 4)
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_train_detector_takes_as_many_windows(self):

@@ -175,14 +175,8 @@ PairPast::FillSpreads(Nanos now, float* row) const
     row[HEARTBEAT_GAPS] = m_heartbeatLosses.Recent(now);
     row[USUAL_HEARTBEAT_GAPS] = m_heartbeatLosses.Usual();
     row[ANSWER_GAPS] = m_answerLosses.Recent(now);
-    row[USUAL_ANSWER_GAPS] = UsualAnswerGaps();
+    row[USUAL_ANSWER_GAPS] = m_answerLosses.Usual();
     row[RESPONSE_SPREAD] = ResponseSpread();
-}
-
-float
-PairPast::UsualAnswerGaps() const
-{
-    return m_answerLosses.Usual();
 }
 
 float

@@ -46,8 +46,15 @@ class PairPast
     /** Fills the columns from heartbeat_gaps to response_spread, which only VITALS has. */
     void FillSpreads(Nanos now, float* row) const;
 
-    /** @return the column usual_answer_gaps */
-    float UsualAnswerGaps() const;
+    const LossFrequency& HeartbeatLosses() const
+    {
+        return m_heartbeatLosses;
+    }
+
+    const LossFrequency& AnswerLosses() const
+    {
+        return m_answerLosses;
+    }
 
     /** @return the column response_spread */
     float ResponseSpread() const;

@@ -217,6 +217,9 @@ namespace ns3::neural
  * - response_spread: asinh(ms by which response_time is usually off its median of 5 minutes)
  * - common_answer_gaps, common_response_spread: second smallest usual_answer_gaps and
  *   response_spread of all other peers
+ * - others_heartbeat_gaps, others_answer_gaps: the same of heartbeat_gaps and answer_gaps
+ * - ..._noise: log2(1 + x / k), where x is the median change of a host metric from one reading to
+ *   the next, and k is 0.1 octaves or 1 %. Unlike a deviation, x does not grow while a fault lasts.
  */
 #define NC_SPREAD_COLUMNS(COLUMN)                                                                  \
     COLUMN(WRITE_TIME_SCORE, "write_time_score")                                                   \
@@ -232,7 +235,12 @@ namespace ns3::neural
     COLUMN(USUAL_ANSWER_GAPS, "usual_answer_gaps")                                                 \
     COLUMN(RESPONSE_SPREAD, "response_spread")                                                     \
     COLUMN(COMMON_ANSWER_GAPS, "common_answer_gaps")                                               \
-    COLUMN(COMMON_RESPONSE_SPREAD, "common_response_spread")
+    COLUMN(COMMON_RESPONSE_SPREAD, "common_response_spread")                                       \
+    COLUMN(OTHERS_HEARTBEAT_GAPS, "others_heartbeat_gaps")                                         \
+    COLUMN(OTHERS_ANSWER_GAPS, "others_answer_gaps")                                               \
+    COLUMN(WRITE_TIME_NOISE, "write_time_noise")                                                   \
+    COLUMN(MEMORY_NOISE, "memory_noise")                                                           \
+    COLUMN(QUOTA_NOISE, "quota_noise")
 
 #define NC_PANEL_COLUMNS(COLUMN)                                                                   \
     NC_WITNESS_COLUMNS(COLUMN)                                                                     \

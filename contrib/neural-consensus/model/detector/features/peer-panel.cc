@@ -350,7 +350,9 @@ PeerPanel::Add(std::size_t index, Nanos now, const FeatureRow& core)
     m_nextCommon.silence.Offer(InPeriods(SpanOf(core[TIME_SINCE_LAST]), m_settings.interval),
                                index);
     m_nextCommon.unanswered.Offer(1 - core[RESPONSE_RATE], index);
-    m_nextCommon.answerGaps.Offer(peer.past.UsualAnswerGaps(), index);
+    m_nextCommon.heartbeatGaps.Offer(peer.past.HeartbeatLosses().Recent(now), index);
+    m_nextCommon.answerGaps.Offer(peer.past.AnswerLosses().Recent(now), index);
+    m_nextCommon.usualAnswerGaps.Offer(peer.past.AnswerLosses().Usual(), index);
     m_nextCommon.responseSpread.Offer(peer.past.ResponseSpread(), index);
 }
 
@@ -397,8 +399,10 @@ PeerPanel::Fill(std::size_t index,
         peer.vitals.Fill(row);
         FillSymptoms(index, now, row);
         peer.past.FillSpreads(now, row);
-        row[COMMON_ANSWER_GAPS] = CommonBeside(index, m_common.answerGaps);
+        row[COMMON_ANSWER_GAPS] = CommonBeside(index, m_common.usualAnswerGaps);
         row[COMMON_RESPONSE_SPREAD] = CommonBeside(index, m_common.responseSpread);
+        row[OTHERS_HEARTBEAT_GAPS] = CommonBeside(index, m_common.heartbeatGaps);
+        row[OTHERS_ANSWER_GAPS] = CommonBeside(index, m_common.answerGaps);
     }
 }
 

@@ -154,7 +154,9 @@ class PeerPanel
         LowRanking drop;
         LowRanking silence;
         LowRanking unanswered;
+        LowRanking heartbeatGaps;
         LowRanking answerGaps;
+        LowRanking usualAnswerGaps;
         LowRanking responseSpread;
         PeerSymptoms::Rankings symptoms;
     };

@@ -5,10 +5,27 @@
 #include "panel-scales.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace ns3::neural
 {
+
+void
+PeerVitals::Noise::Add(double reading)
+{
+    if (const std::optional<double> before = std::exchange(m_last, reading))
+    {
+        m_change.Add(std::abs(reading - *before));
+        m_value = static_cast<float>(std::log2(1 + m_change.Get() / m_resolution));
+    }
+}
+
+double
+PeerVitals::ReadingOf(std::size_t column) const
+{
+    return m_signs[(column - WRITE_TIME) / 2].last;
+}
 
 void
 PeerVitals::Take(const detection::VitalSigns& signs)
@@ -47,6 +64,9 @@ PeerVitals::TakeTick(Nanos now)
         sign.usual.Add(sign.last);
         column += 2;
     }
+    m_writeNoise.Add(std::log2(ReadingOf(WRITE_TIME) + SMALLEST_SECONDS));
+    m_memoryNoise.Add(ReadingOf(MEMORY_LEFT));
+    m_quotaNoise.Add(ReadingOf(QUOTA_LEFT));
 }
 
 void
@@ -69,6 +89,9 @@ PeerVitals::Fill(float* row) const
         }
         column += 2;
     }
+    row[WRITE_TIME_NOISE] = m_writeNoise.Get();
+    row[MEMORY_NOISE] = m_memoryNoise.Get();
+    row[QUOTA_NOISE] = m_quotaNoise.Get();
 }
 
 } // namespace ns3::neural

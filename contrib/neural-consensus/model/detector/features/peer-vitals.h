@@ -7,6 +7,7 @@
 
 #include <array>
 #include <chrono>
+#include <optional>
 
 namespace ns3::neural
 {
@@ -22,7 +23,7 @@ class PeerVitals
     /** A tick: once a second what it told last becomes part of what is usual. */
     void TakeTick(Nanos now);
 
-    /** Fills NC_VITAL_COLUMNS. */
+    /** Fills NC_VITAL_COLUMNS, and the columns of the noise. */
     void Fill(float* row) const;
 
   private:
@@ -34,6 +35,36 @@ class PeerVitals
         RunningMedian usual{150}; //!< of five minutes
     };
 
+    /** How much a metric usually changes from one reading to the next. */
+    class Noise
+    {
+      public:
+        /** @param resolution a change of this size gives the value 1 */
+        explicit Noise(double resolution)
+            : m_resolution(resolution)
+        {
+        }
+
+        void Add(double reading);
+
+        float Get() const
+        {
+            return m_value;
+        }
+
+      private:
+        double m_resolution;
+        std::optional<double> m_last;
+        RunningMedian m_change{150}; //!< of five minutes
+        float m_value{0};
+    };
+
+    /** @return the newest reading behind one of NC_VITAL_COLUMNS */
+    double ReadingOf(std::size_t column) const;
+
+    Noise m_writeNoise{0.1}; //!< in octaves
+    Noise m_memoryNoise{0.01};
+    Noise m_quotaNoise{0.01};
     std::array<Sign, 8> m_signs; //!< in the order of the columns, of which each has two
     bool m_isTold{false};        //!< whether anything was
     bool m_isNew{false};         //!< since the last tick
