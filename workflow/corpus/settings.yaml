@@ -108,7 +108,7 @@ corpus_varied:
   first_seed: 40000000
   families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, star, mesh, dumbbell, csma,
              leaf-spine, wifi, bottleneck, thin-links, busy-links, busy-processors, slow-heartbeats, no-protocol,
-             many-servers, light-loss, worn-disks, slow-leaks, three-servers]
+             many-servers, light-loss, worn-disks, slow-leaks, three-servers, slow-disks, idle-disks, liars-in-turn]
   run_s: 240
   thinning: 1
   observers: 2 # of each peer are kept; the others see much the same
@@ -275,6 +275,43 @@ corpus_varied:
         on_two_servers: 0.4
         gaps_s: [40..80]
         lengths_s: [4..40, 4..40, 40..120]
+    # On a noisy host, a healthy disk can be as slow as these.
+    slow-disks:
+      number: 28
+      drawn: true
+      topologies: *wired
+      share: 0.5
+      run_s: 120
+      generator: &slow_disks
+        <<: *few_others
+        servers: [3, 3, 4, 5, 5]
+        warm_ups_s: [0, 0, 10..100, 310]
+        kinds: {slow-disk: 1}
+        fault_keys: {slow-disk: [["node={node}"], ["factor=15..200"]]}
+        on_two_servers: 0.25
+        gaps_s: [20..35]
+        lengths_s: [5..30]
+    idle-disks:
+      number: 29
+      drawn: true
+      topologies: *wired
+      share: 0.4
+      run_s: 120
+      generator: {<<: *slow_disks, protocols: [none], clients: [0]}
+
+    # A server that has lied before must not be blamed for the lies of the next one.
+    liars-in-turn:
+      number: 30
+      drawn: true
+      topologies: [lan, wan, internet, lte, starlink, shifting]
+      share: 0.5
+      generator:
+        <<: *few_others
+        protocols: [raft]
+        servers: [4, 5, 5]
+        kinds: {byzantine-lying: 3, byzantine-term-inflation: 3, byzantine-equivocating: 2, byzantine-twin: 0.5}
+        gaps_s: [18..30]
+        lengths_s: [2..20]
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:
