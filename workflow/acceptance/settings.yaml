@@ -38,6 +38,7 @@ acceptance:
   # The probe. Each line has runs of its own on each topology, every second one after a warm-up.
   topologies: [lan, wan]
   fault_s: 15
+  least_probe_runs: 4 # of a listed fault, whatever `runs` says, since these runs are short
   listed:
     - host-crash:node=2
     - process-crash:node=2
@@ -98,6 +99,7 @@ acceptance_smoke:
   swarm: ""
   etcd: ""
   topologies: [lan]
+  least_probe_runs: 1
   listed: ["host-crash:node=2", "byzantine-lying:node=2"]
   lasting_s: 20
   lasting: ["slow-cpu:node=2"]

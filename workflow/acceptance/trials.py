@@ -40,10 +40,12 @@ def option_of(word: str, length_s: float) -> str:
 
 
 def trials_of_faults(settings: Settings, seeds: range) -> Iterator[Trial]:
-    for group, length_s in (("listed", settings["fault_s"]), ("lasting", settings["lasting_s"])):
+    of_probe = range(seeds.start, max(seeds.stop, seeds.start + settings["least_probe_runs"]))
+    for group, length_s, own_seeds in (("listed", settings["fault_s"], of_probe),
+                                       ("lasting", settings["lasting_s"], seeds)):
         for fault in settings[group]:
             for topology in settings["topologies"]:
-                for seed in seeds:
+                for seed in own_seeds:
                     warm_up_s = SHORT_WARM_UP_S if group == "listed" and seed % 2 else settings["warm_up_s"]
                     options = (f"--topology={topology}", f"--warm-up={warm_up_s}s",
                                f"--duration={BEFORE_FAULT_S + length_s + AFTER_FAULT_S}s",

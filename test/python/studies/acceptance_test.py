@@ -23,6 +23,7 @@ from workflow.shared.shard import sha256_of
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 MODELS = yaml.safe_load((ROOT / "workflow/models/settings.yaml").read_text())["models"]
+ACCEPTANCE = yaml.safe_load((ROOT / "workflow/acceptance/settings.yaml").read_text())["acceptance"]
 
 
 class Recipes(unittest.TestCase):
@@ -54,9 +55,8 @@ class Verdicts(unittest.TestCase):
                              (sum(new) / 4, misses_goal, is_worse), new)
 
     def test_the_worst_healthy_case_may_be_a_standard_one(self):
-        settings = yaml.safe_load((ROOT / "workflow/acceptance/settings.yaml").read_text())["acceptance"]
         rows = [(trial.group, trial.case.name, 1, side, "baseless", 60 * (trial.case.name == "shifting"), 1)
-                for trial in healthy_trials(settings, range(1, 2)) for side in ("shipped", "new")]
+                for trial in healthy_trials(ACCEPTANCE, range(1, 2)) for side in ("shipped", "new")]
         missed = [each for each in verdicts_of(pd.DataFrame(rows, columns=COLUMNS)) if each.misses_goal]
         self.assertEqual([(each.worst_case, each.new) for each in missed], [("", 3), ("shifting", 60)])
 
@@ -69,6 +69,11 @@ class Verdicts(unittest.TestCase):
                     for case, count in counts.items()]
             verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
             self.assertEqual((verdict.worst_case, verdict.misses_goal), ("slow-link", misses_goal))
+
+    def test_a_model_with_one_run_is_still_probed_before_and_after_a_warm_up(self):
+        warm_ups = {option for trial in trials_of_faults(ACCEPTANCE, range(1, 2)) if trial.group == "listed"
+                    for option in trial.case.options if option.startswith("--warm-up")}
+        self.assertEqual(warm_ups, {"--warm-up=15s", "--warm-up=310s"})
 
     def test_the_lstm_may_have_twice_the_false_incidents_except_on_recordings(self):
         for group, count, misses in [("healthy rough", 2, [True, False]), ("recordings", 4, [True, True])]:
@@ -92,7 +97,8 @@ class ShippedModels(unittest.TestCase):
 
     def test_they_tell_loss_in_either_direction_from_a_lie(self):
         listed = ["omission:node=2,loss=0.5", "omission:node=2,direction=in", "byzantine-lying:node=2"]
-        settings = {"listed": listed, "fault_s": 15, "lasting": [], "lasting_s": 0, "topologies": ["lan"]}
+        settings = {"listed": listed, "fault_s": 15, "lasting": [], "lasting_s": 0, "topologies": ["lan"],
+                    "least_probe_runs": 1}
         sums = self.sums_of(trials_of_faults(settings, range(1, 2)))
         self.assertEqual([set(sums[name]) for name in ("named", "accused", "liar_found")], [{3}, {0}, {1}])
 
