@@ -92,7 +92,7 @@ def is_congested(rows: pd.DataFrame, congestion: pd.DataFrame) -> pd.Series:
     found = pd.Series(False, rows.index)
     for queue in congestion.itertuples():
         during = rows[rows["time_ns"].between(queue.start_ns, queue.end_ns + AFTER_CONGESTION_NS)]
-        for place in queue.target.split("/"):
+        for place in filter(None, queue.target.split("/")):  # empty if no server uses the queue
             ends = list(servers_in(place))
             waits = during["observer"].isin(ends).astype(int) + during["target"].isin(ends) == len(ends)
             found[during.index[waits]] = True

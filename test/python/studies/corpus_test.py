@@ -106,6 +106,7 @@ class Packing(unittest.TestCase):
             "start_s,end_s,resource,place,target\n"
             "10.0,12.0,link,the link to server 2,1>2/3>2\n"
             "20.0,22.0,link,the link to server 3,1>3\n"
+            "25.0,26.0,link,a link that no server uses then,\n"
             "30.0,31.0,processor,the processor of server 2,2\n")
         with self.packed() as shard:
             ticks = shard.column("rows/time_ns") // 100_000_000
