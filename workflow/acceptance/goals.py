@@ -50,6 +50,8 @@ MEASURES = [
             0.01, ".*validators"),
     Measure("listed faults named", "listed", "named", MORE, 0.9),
     Measure("listed faults named: worst fault", "listed", "named", MORE, 0.7, of_worst_case=True),
+    Measure("listed faults named: the fault that loses most", "listed", "named", MORE, of_worst_case=True,
+            is_relative=True),
     Measure("mean F1: standard cases", "standard", "f1_.*", MORE, 0.71),
     Measure("wrong reports per observer-hour: internet", "standard", "wrong_reports", FEWER, 20, "internet"),
     Measure("listed liars found", "listed", "liar_found", MORE),
@@ -120,20 +122,28 @@ def verdict_of(measure: Measure, scores: pd.DataFrame) -> Verdict:
                    measure.better * (shipped - new) > margin, scores.groupby(RUN).ngroups, case)
 
 
-def eased_for_lstm(measure: Measure) -> Measure:
-    """The LSTM may name three faults in a hundred fewer, and have twice the false incidents, except on
-    recordings."""
+def scores_of(measure: Measure, scores: pd.DataFrame) -> pd.DataFrame:
+    return scores[scores.group.str.fullmatch(measure.groups) & scores.case.str.fullmatch(measure.cases)
+                  & scores.figure.str.fullmatch(measure.figures)]
+
+
+def eased_for_lstm(measure: Measure, of_gru: pd.DataFrame) -> Measure:
+    """The LSTM may have twice the false incidents, except on recordings. Of a hundred faults, it may name
+    three fewer than the new GRU on the same runs, or else than the GRU's goal."""
     if measure.goal is not None and measure.figures == "baseless" and measure.groups != "recordings":
         return measure._replace(goal=2 * measure.goal)
     if measure.goal is not None and measure.figures == "faults_named":
-        return measure._replace(goal=measure.goal - 0.03)
+        own = scores_of(measure, of_gru[of_gru.side == "new"])
+        return measure._replace(goal=(measure.goal if own.empty else pooled(own)[0]) - 0.03)
     return measure
 
 
 def verdicts_of(scores: pd.DataFrame, detector: str = "neural") -> Iterator[Verdict]:
     """Of one detector, for the measures that have runs."""
-    for measure in map(eased_for_lstm, MEASURES) if detector == "lstm" else MEASURES:
-        own = scores[scores.group.str.fullmatch(measure.groups) & scores.case.str.fullmatch(measure.cases)
-                     & scores.figure.str.fullmatch(measure.figures)]
-        if not own.empty:
-            yield verdict_of(measure, own)
+    own = scores[scores.detector == detector]
+    of_gru = scores[scores.detector == "neural"].merge(own[RUN].drop_duplicates())
+    for measure in MEASURES:
+        if detector == "lstm":
+            measure = eased_for_lstm(measure, of_gru)
+        if not scores_of(measure, own).empty:
+            yield verdict_of(measure, scores_of(measure, own))

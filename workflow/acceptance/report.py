@@ -56,8 +56,8 @@ def draw(by_case: pd.DataFrame, path: Path) -> None:
 def main(snakemake: Any) -> None:
     folder = Path(snakemake.output.tables).parent
     scores = pd.concat(map(pd.read_csv, snakemake.input))
-    verdicts = pd.concat(pd.DataFrame(verdicts_of(own, detector)).assign(detector=detector)
-                         for detector, own in scores.groupby("detector", sort=False))
+    verdicts = pd.concat(pd.DataFrame(verdicts_of(scores, detector)).assign(detector=detector)
+                         for detector in scores.detector.unique())
     by_case = scores.groupby(["detector", "group", "case", "figure", "side"], sort=False, as_index=False)
     sums = by_case[["part", "whole"]].sum()
     presets.write_tables(folder, {"acceptance.csv": verdicts, "cases.csv": sums})

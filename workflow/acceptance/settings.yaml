@@ -3,8 +3,9 @@
 acceptance:
   new: results/models # folders with vitals.ncm and lstm-vitals.ncm
   shipped: models
-  first_seed: 7100 # a recipe is tried on other seeds, and without the recordings, the swarm and etcd
-  runs: {neural: 4, lstm: 1} # of each case and listed fault; a run of lstm takes several times as long
+  first_seed: 7100 # try a recipe on other seeds, and without the cases that training leaves out (doc/corpus.md)
+  # Of each case and listed fault. A run of lstm takes three times as long, and its limits are twice as high.
+  runs: {neural: 4, lstm: 2}
   warm_up_s: 310 # features remember five minutes
   duration_s: 300 # of a run with random faults
   healthy_s: 900
@@ -35,7 +36,7 @@ acceptance:
     --fault=slow-cpu@27s+7s:node=2,factor=100 --fault=partition@39s+7s:cut=1-3 --fault=disk-stall@51s+7s:node=3
     --fault=host-crash@63s+7s:node=2
 
-  # The probe. Each line has runs of its own on each topology, every second one after a warm-up.
+  # The probe. Each line has runs of its own on each topology, unless it names one. Every second run has a warm-up.
   topologies: [lan, wan]
   fault_s: 15
   least_probe_runs: 4 # of a listed fault, whatever `runs` says, since these runs are short
@@ -84,6 +85,15 @@ acceptance:
     - byzantine-twin:node=2
     - byzantine-term-inflation:node=2
     - byzantine-stale-replay:node=2
+    # A model must not buy its calm on noisy hosts and congested links with blindness. On such a host, a
+    # healthy disk is up to 27 times as slow, so the default factor of 50 would be no clear fault.
+    - slow-cpu:node=2 --ns3::HostVitals::Noise=3
+    - slow-disk:node=2,factor=300 --ns3::HostVitals::Noise=3
+    - degrade:node=2 --ns3::HostVitals::Noise=3
+    - slow-link:node=2 --topology=dumbbell --nodes=4 --link-rate=2Mbps --tcp-flows=0.2
+      --queue-disc=ns3::CoDelQueueDisc
+    - omission:node=2 --topology=dumbbell --nodes=4 --link-rate=2Mbps --tcp-flows=0.2
+      --queue-disc=ns3::CoDelQueueDisc
   lasting_s: 200
   lasting: ["slow-cpu:node=2", "slow-disk:node=2", "slow-link:node=2", "omission:node=2",
             "degrade:node=2,outcome=recover"]

@@ -103,7 +103,7 @@ corpus_smoke:
 #
 # These stay out of all training and tuning of the classifiers, so that they can show whether a model carries over:
 # ns-3's ad hoc Wi-Fi (a-swarm) and LTE (a-cell), recordings of networks, logs of JVMs, real servers, protocols
-# that a program adds, and bottlenecks with FqCoDel or RED.
+# that a program adds, and bottlenecks with FqCoDel or RED. But `lte-driving` is fitted to recorded drives.
 corpus_varied:
   first_seed: 40000000
   families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, star, mesh, dumbbell, csma,

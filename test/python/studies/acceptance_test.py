@@ -41,6 +41,10 @@ class Recipes(unittest.TestCase):
                              header_of((ROOT / f"models/{name}.ncm").read_bytes())["report_rules"])
 
 
+def scores_in(rows, detector="neural"):
+    return pd.DataFrame(rows, columns=COLUMNS).assign(detector=detector)
+
+
 class Verdicts(unittest.TestCase):
     def test_a_goal_is_absolute_and_worse_is_beyond_chance(self):
         for shipped, new, misses_goal, is_worse in [([9, 8, 9, 7], [1, 0, 2, 1], False, False),
@@ -50,14 +54,14 @@ class Verdicts(unittest.TestCase):
             rows = [("healthy rough", "lossy", seed, side, "baseless", count, 1)
                     for side, counts in (("shipped", shipped), ("new", new))
                     for seed, count in enumerate(counts)]
-            verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
+            verdict = next(verdicts_of(scores_in(rows)))
             self.assertEqual((verdict.new, verdict.misses_goal, verdict.is_worse),
                              (sum(new) / 4, misses_goal, is_worse), new)
 
     def test_the_worst_healthy_case_may_be_a_standard_one(self):
         rows = [(trial.group, trial.case.name, 1, side, "baseless", 60 * (trial.case.name == "shifting"), 1)
                 for trial in healthy_trials(ACCEPTANCE, range(1, 2)) for side in ("shipped", "new")]
-        missed = [each for each in verdicts_of(pd.DataFrame(rows, columns=COLUMNS)) if each.misses_goal]
+        missed = [each for each in verdicts_of(scores_in(rows)) if each.misses_goal]
         self.assertEqual([(each.worst_case, each.new) for each in missed], [("", 3), ("shifting", 60)])
 
     def test_the_probe_fails_if_one_kind_loses_over_a_tenth_whatever_the_others_gain(self):
@@ -67,7 +71,7 @@ class Verdicts(unittest.TestCase):
             rows = [("listed", case, 1, side, "named", count, 10)
                     for side, counts in (("shipped", shipped), ("new", new))
                     for case, count in counts.items()]
-            verdict = next(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
+            verdict = next(verdicts_of(scores_in(rows)))
             self.assertEqual((verdict.worst_case, verdict.misses_goal), ("slow-link", misses_goal))
 
     def test_a_model_with_one_run_is_still_probed_before_and_after_a_warm_up(self):
@@ -77,10 +81,18 @@ class Verdicts(unittest.TestCase):
 
     def test_the_lstm_may_have_twice_the_false_incidents_except_on_recordings(self):
         for group, count, misses in [("healthy rough", 2, [True, False]), ("recordings", 4, [True, True])]:
-            scores = pd.DataFrame([(group, "lossy", 1, side, "baseless", count, 1)
-                                   for side in ("shipped", "new")], columns=COLUMNS)
-            self.assertEqual([next(verdicts_of(scores, name)).misses_goal for name in ("neural", "lstm")],
-                             misses, group)
+            rows = [(group, "lossy", 1, side, "baseless", count, 1) for side in ("shipped", "new")]
+            self.assertEqual([next(verdicts_of(scores_in(rows, name), name)).misses_goal
+                              for name in ("neural", "lstm")], misses, group)
+
+    def test_the_lstm_stays_within_three_points_of_the_new_gru_on_their_common_runs(self):
+        def rows_of(named_by_seed):
+            return [("standard", "lan", seed, side, "faults_named", named if side == "new" else 50, 100)
+                    for seed, named in enumerate(named_by_seed) for side in ("shipped", "new")]
+
+        for of_gru, of_lstm, misses_goal in [([82, 60], [78], True), ([72, 99], [70], False)]:
+            scores = pd.concat([scores_in(rows_of(of_gru)), scores_in(rows_of(of_lstm), "lstm")])
+            self.assertEqual(next(verdicts_of(scores, "lstm")).misses_goal, misses_goal, of_lstm)
 
 
 class ShippedModels(unittest.TestCase):
