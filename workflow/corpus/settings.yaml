@@ -108,7 +108,8 @@ corpus_varied:
   first_seed: 40000000
   families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, star, mesh, dumbbell, csma,
              leaf-spine, wifi, bottleneck, thin-links, busy-links, busy-processors, slow-heartbeats, no-protocol,
-             many-servers, light-loss, worn-disks, slow-leaks, three-servers, slow-disks, idle-disks, liars-in-turn]
+             many-servers, light-loss, worn-disks, slow-leaks, three-servers, slow-disks, idle-disks, liars-in-turn,
+             twin-leaders]
   run_s: 240
   thinning: 1
   observers: 2 # of each peer are kept; the others see much the same
@@ -312,6 +313,23 @@ corpus_varied:
         kinds: {byzantine-lying: 3, byzantine-term-inflation: 3, byzantine-equivocating: 2, byzantine-twin: 0.5}
         gaps_s: [18..30]
         lengths_s: [2..20]
+    # A leader's twin splits the cluster. The logs of honest servers then differ, as if they lied.
+    twin-leaders:
+      number: 31
+      drawn: true
+      topologies: *wired
+      share: 0.45
+      run_s: 120
+      generator:
+        <<: *few_others
+        protocols: [raft]
+        servers: [3, 4, 5, 5, 5, 5, 7]
+        clients: [1, 1, 1, 2]
+        warm_ups_s: [0, 10..100]
+        kinds: {byzantine-twin: 1}
+        fault_keys: {byzantine-twin: [["node=leader"]]}
+        gaps_s: [35..50]
+        lengths_s: [8..25]
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:
