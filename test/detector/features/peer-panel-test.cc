@@ -1,6 +1,4 @@
-#include "model/detector/features/peer-panel.h"
-
-#include "ns3/neural-features.h"
+#include "peer-panel-fixture.h"
 
 #include <cmath>
 #include <gtest/gtest.h>
@@ -10,70 +8,10 @@ using namespace ns3::neural;
 using namespace std::chrono_literals;
 using ns3::detection::LogCode;
 using ns3::detection::PeerArrival;
-using ns3::detection::PeerStatus;
-using ns3::detection::VitalSigns;
 using ns3::detection::WitnessReport;
 using ns3::detection::WitnessReports;
+using ns3::neural::test::PeerPanelTest;
 using Nanos = std::chrono::nanoseconds;
-
-namespace
-{
-
-/** Server 1 watches 2 to 5, heartbeats each 100 ms. */
-class PeerPanelTest : public testing::Test
-{
-  protected:
-    PeerPanelTest()
-        : m_panel(FeatureSettings(), 1, {2, 3, 4, 5})
-    {
-        m_panel.Start(0ns);
-    }
-
-    PeerArrival Heartbeat(uint32_t peer, Nanos now, uint64_t sequence, PeerStatus status = {})
-    {
-        PeerArrival arrival;
-        arrival.peer = peer;
-        arrival.sequence = sequence;
-        arrival.arrived = now;
-        arrival.peerClock = 100ms * static_cast<int64_t>(sequence);
-        arrival.status = status;
-        return arrival;
-    }
-
-    void Hear(uint32_t peer, Nanos now, uint64_t sequence, PeerStatus status = {})
-    {
-        m_panel.OnArrival(peer - 2, Heartbeat(peer, now, sequence, status));
-    }
-
-    void Answer(uint32_t peer, Nanos now, Nanos roundTrip)
-    {
-        PeerArrival arrival = Heartbeat(peer, now, 0);
-        arrival.kind = PeerArrival::Kind::REPLY;
-        arrival.roundTrip = roundTrip;
-        m_panel.OnArrival(peer - 2, arrival);
-    }
-
-    /** A witness says of a peer how long ago it heard it, and how its log differs from its own. */
-    void Testify(uint32_t witness, uint32_t peer, Nanos now, Nanos heard, int16_t progress = 0)
-    {
-        WitnessReport report;
-        report.peer = peer;
-        report.heard = LogCode::Encode(static_cast<double>(heard.count()) * 1e-9, 1e-3);
-        report.progress = progress;
-        m_panel.OnReports(Heartbeat(witness, now, 1, {3, 1000, 900, false}), {0, {report}});
-    }
-
-    float At(uint32_t peer, Nanos now, std::size_t column, const FeatureRow& core = {}) const
-    {
-        std::vector<float> row(FeatureNames(Profile::VITALS).size(), NAN);
-        m_panel.Fill(peer - 2, now, core, 0, Profile::VITALS, row.data());
-        return row[column];
-    }
-
-    PeerPanel m_panel;
-};
-
-} // namespace
 
 TEST_F(PeerPanelTest, APeerIsSlowByMillisecondsNotByWhatLoadDoes)
 {
@@ -299,72 +237,6 @@ TEST_F(PeerPanelTest, TellsWhatItHears)
     EXPECT_EQ(two.settled, 0);
     EXPECT_TRUE(reports.peers[2].guilty);
     EXPECT_EQ(reports.peers[3].heard, LogCode::NONE) << "never heard";
-}
-
-TEST_F(PeerPanelTest, ComparesVitalsWithWhatIsUsualForTheHost)
-{
-    m_panel.OnVitals(0, VitalSigns{1e-4, 0, 0, 0, {0.5, 1, 1, 0.8}});
-    m_panel.Add(0, 100ms, {});
-    m_panel.Finish();
-    EXPECT_NEAR(At(2, 100ms, WRITE_TIME), 0, 0.1) << "as usual, whatever that is";
-    EXPECT_NEAR(At(2, 100ms, MEMORY_LEFT), 1, 0.1);
-    m_panel.OnVitals(0, VitalSigns{31e-4, 0, 0, 0, {0.2, 1, 1, 0.2}});
-    EXPECT_NEAR(At(2, 200ms, WRITE_TIME), 4, 0.1) << "octaves above";
-    EXPECT_NEAR(At(2, 200ms, MEMORY_LEFT), 0.4, 0.04) << "of what is usual";
-    EXPECT_NEAR(At(2, 200ms, MEMORY_LEFT_CHANGE), -0.6, 0.06);
-    EXPECT_NEAR(At(2, 200ms, LINK_LEFT), 1, 0.1);
-    EXPECT_NEAR(At(2, 200ms, DISK_LEFT), 0.25, 0.03);
-}
-
-TEST_F(PeerPanelTest, ScoresAHostMetricByItsOwnHealthySpread)
-{
-    FeatureRow heard{};
-    heard[MESSAGE_RATE] = 1;
-    const auto tick = [&](Nanos now, double calmLeft, double noisyLeft) {
-        m_panel.OnVitals(0, VitalSigns{1e-3, 0, 0, 0, {calmLeft, 1, 1, 1}});
-        m_panel.OnVitals(1, VitalSigns{1e-3, 0, 0, 0, {noisyLeft, 1, 1, 1}});
-        m_panel.OnVitals(2, VitalSigns{1e-3, 0, 0, 0, {0.6, 1, 1, 1}});
-        for (const std::size_t index : {0, 1, 2})
-        {
-            m_panel.Add(index, now, heard);
-        }
-        m_panel.Finish();
-    };
-    for (int i = 1; i <= 1200; ++i)
-    {
-        tick(i * 100ms, 0.6, i % 2 ? 0.4 : 0.8);
-    }
-    tick(120100ms, 0.4, 0.4);
-    EXPECT_NEAR(At(2, 121s, MEMORY_USED), At(3, 121s, MEMORY_USED), 0.01);
-    EXPECT_NEAR(std::sinh(At(2, 121s, MEMORY_SCORE)), 20, 1) << "deviations, on the calm host";
-    EXPECT_NEAR(std::sinh(At(3, 121s, MEMORY_SCORE)), 1, 0.1) << "and on the noisy one";
-    EXPECT_EQ(At(2, 121s, WRITE_TIME_SCORE), 0);
-}
-
-TEST_F(PeerPanelTest, ASlowDiskDoesNotMakeACalmHostLookNoisy)
-{
-    // The writes of peer 2 vary by 0.3 octaves, and take 50 times as long from 15 s on. Those of
-    // peer 3 vary by 1.5 octaves, its memory by 3 %, and its quota by 7 %.
-    for (int second = 1; second <= 30; ++second)
-    {
-        const int odd = second % 2;
-        const double write = second > 15 ? 0.5 : 0.01;
-        m_panel.OnVitals(0, VitalSigns{write * std::exp2(0.3 * odd), 0, 0, 0, {0.5, 0.5, 1, 1}});
-        m_panel.OnVitals(1,
-                         VitalSigns{0.01 * std::exp2(1.5 * odd),
-                                    0,
-                                    0,
-                                    0,
-                                    {0.5 + 0.03 * odd, 0.5 + 0.07 * odd, 1, 1}});
-        m_panel.Add(0, second * 1s, {});
-        m_panel.Add(1, second * 1s, {});
-        m_panel.Finish();
-    }
-    EXPECT_NEAR(At(2, 30s, WRITE_TIME_NOISE), 2, 0.15);
-    EXPECT_NEAR(At(3, 30s, WRITE_TIME_NOISE), 4, 0.15);
-    EXPECT_NEAR(At(2, 30s, MEMORY_NOISE), 0, 0.15);
-    EXPECT_NEAR(At(3, 30s, MEMORY_NOISE), 2, 0.15);
-    EXPECT_NEAR(At(3, 30s, QUOTA_NOISE), 3, 0.15);
 }
 
 TEST_F(PeerPanelTest, SeesThatItsOwnHeartbeatWasLostToAllPeers)
