@@ -45,9 +45,10 @@ def trials_of_faults(settings: Settings, seeds: range) -> Iterator[Trial]:
                                        ("lasting", settings["lasting_s"], seeds)):
         for fault in settings[group]:
             for topology in [""] if "--topology=" in fault else settings["topologies"]:
+                network = [f"--topology={topology}"] if topology else []
                 for seed in own_seeds:
                     warm_up_s = SHORT_WARM_UP_S if group == "listed" and seed % 2 else settings["warm_up_s"]
-                    options = (*[f"--topology={topology}"] * bool(topology), f"--warm-up={warm_up_s}s",
+                    options = (*network, f"--warm-up={warm_up_s}s",
                                f"--duration={BEFORE_FAULT_S + length_s + AFTER_FAULT_S}s",
                                *(option_of(word, length_s) for word in fault.split()))
                     yield Trial(group, Case(fault, options, seed_key=f"{fault} {topology}"), seed)
