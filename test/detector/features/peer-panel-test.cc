@@ -10,8 +10,8 @@ using ns3::detection::LogCode;
 using ns3::detection::PeerArrival;
 using ns3::detection::WitnessReport;
 using ns3::detection::WitnessReports;
+using ns3::neural::test::Nanos;
 using ns3::neural::test::PeerPanelTest;
-using Nanos = std::chrono::nanoseconds;
 
 TEST_F(PeerPanelTest, APeerIsSlowByMillisecondsNotByWhatLoadDoes)
 {

@@ -6,6 +6,7 @@
 using namespace ns3::neural;
 using namespace std::chrono_literals;
 using ns3::detection::VitalSigns;
+using ns3::neural::test::Nanos;
 using ns3::neural::test::PeerPanelTest;
 
 TEST_F(PeerPanelTest, ComparesVitalsWithWhatIsUsualForTheHost)
