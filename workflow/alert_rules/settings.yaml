@@ -2,7 +2,8 @@
 
 alert_rules:
   corpus: corpus_varied
-  left_out: --error-model|--transport=tcp|--topology=(csma|leaf-spine|wifi) # runs on the IP stack take too long
+  # Runs on the IP stack take too long. Noisy hosts would force thresholds that miss the faults of all others.
+  left_out: --error-model|--transport=tcp|--topology=(csma|leaf-spine|wifi)|HostVitals::Noise=[1-9]
   model: neural # the rules may have as many baseless incidents as this detector
   factors: [0.85, 1.2, 1.7, 2.4] # of a cause's thresholds
   holds_s: [0, 1.2, 4.2]         # hosts take their readings once a second
