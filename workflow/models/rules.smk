@@ -67,7 +67,7 @@ rule older_models:
 
 rule models_smoke:
     input:
-        results_of_models("models_smoke", *MODELS["models_smoke"]["shipped"]),
+        results_of_models("models_smoke", "vitals", "lstm-vitals", "core", "witness", "lstm"),
         "results/models_smoke/lstm.png",
 
 

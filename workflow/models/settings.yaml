@@ -2,9 +2,10 @@
 
 models:
   # Options of train-detector. `training` is for the profiles core and witness.
-  vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
+  vitals: &vitals --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
     --input-noise=0.2 --learning-rate=0.003 --type=streaming --observers=2 --epochs=6 --dropout=0
     --weight-decay=0.1
+  vitals-narrow: *vitals
   lstm-vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
     --input-noise=0.2 --learning-rate=0.003 --type=lstm-autoencoder --forecast-decides=1 --observers=2
     --epochs=16 --windows-per-epoch=200000 --batch-size=128 --cosine=1 --dropout=0.1 --weight-decay=0.15
@@ -21,11 +22,13 @@ models:
 
   # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
   shipped:
-    vitals: {sha256: a6498dd8bd83829ffd098214d0af68239c3606db010ccffbb166609f1cafb34c}
-    lstm-vitals: {sha256: 78495d433a39a3415f2ec2f76e65993dda4556280b2fd1e1d255ae8fa798431f}
+    vitals: {sha256: edc8cb1d7828915907bcb9ae27441d8df99336e3afc5e64b2fc10286983bbd55}
+    lstm-vitals: {sha256: 79ab6b904e4d5e213ce8e6728a1fd653bd37160fa7548293abebd3deb948c82f}
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}
+    # The base of the learning curve, from version 10 of corpus_varied. No target trains it.
+    vitals-narrow: {sha256: a6498dd8bd83829ffd098214d0af68239c3606db010ccffbb166609f1cafb34c}
 
   # All models copy their forecast from this one, whose hash pins it.
   forecast:

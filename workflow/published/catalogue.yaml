@@ -16,7 +16,7 @@ measurements:
     reference: suspicions
     page: results.md
     tables: {speed/compare.md: [compare-speed]}
-    files: {speed/compare.csv: tables/compare.csv}
+    files: {speed/compare.csv: tables/compare.csv, speed/frontier.png: images/frontier.png}
   forecast_seeds:
     command: >-
       scripts/workflow.sh forecast_seeds --config forecast_seeds='{"cases": ["starlink", "lan-pauses"], "runs": 6}'
@@ -48,9 +48,9 @@ measurements:
     page: results.md
     tables: {phones/tables.md: [phones]}
   classes:
-    command: scripts/neural-consensus compare --cases=standard --cases=rough --question=classes
-      --runs=4 --seed=401 --out=results/classes
-    minutes: 118
+    command: scripts/neural-consensus compare --cases=standard --cases=rough --cases=congested
+      --question=classes --runs=4 --seed=401 --out=results/classes
+    minutes: 86
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
     page: results-classes.md
@@ -76,15 +76,31 @@ measurements:
   learning_curve:
     command: scripts/workflow.sh learning_curve
     minutes: 95
-    parts: [vitals.forecast, vitals.classifier]
+    parts: [vitals-narrow.forecast, vitals-narrow.classifier]
     reference: classes
     page: results-transfer.md
     tables: {learning_curve/tables.md: [data-saved]}
-    files: {learning_curve/learning_curve.png: images/learning_curve.png}
+    files: {learning_curve/learning_curve.png: images/learning_curve.png,
+            learning_curve/learning_curve.csv: tables/learning-curve.csv}
   adapted_lstm:
-    command: scripts/neural-consensus adapt --topology=shifting --model=lstm --out=results/lstm-shifting.ncm
-    minutes: 25
+    command: scripts/neural-consensus adapt --model=lstm --host-stalls=examples/zookeeper-pauses.csv.gz
+      --out=results/jvm.ncm
+    minutes: 9
     parts: [vitals.forecast, lstm-vitals.classifier]
+    reference: classes
+    page: guide-adapt.md
+  adapted_swarm:
+    command: scripts/build.sh a-swarm && scripts/neural-consensus adapt --program=build/bin/a-swarm --nodes=5
+      --warm-up=30s --duration=240s --runs=3 --minutes=15 --out=results/swarm.ncm
+    minutes: 30
+    parts: [vitals.forecast, vitals.classifier]
+    reference: classes
+    page: results-transfer.md
+  adapted_gru:
+    command: scripts/workflow.sh results/recordings/5G.csv &&
+      scripts/neural-consensus adapt --topology=results/recordings/5G.csv --out=results/5G.ncm
+    minutes: 4
+    parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results-transfer.md
   unseen_pauses:
@@ -104,7 +120,7 @@ measurements:
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
       --runs=6 --seed=410 --out=results/waits
-    minutes: 69
+    minutes: 37
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: acting
     page: results-end-to-end.md
@@ -210,9 +226,10 @@ measurements:
     page: real-servers.md
     tables: {real_acting/tables.md: [real-acting]}
 
-# The training draws these, so only a new model changes them.
+# The training writes these, so only a new model changes them.
 of_the_training:
-  lstm.png: {lstm-vitals.classifier: 0356ba5302235dc1}
+  acceptance.csv: {vitals.classifier: b951bd9fcf730354, lstm-vitals.classifier: 3a6a485e6ec85092}
+  lstm.png: {lstm-vitals.classifier: 3a6a485e6ec85092}
 
 # Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
 drawn_by_tests: [own-frontier.png, report.png, summary.png, timeline.png]

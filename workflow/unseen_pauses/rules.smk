@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Trains the default classifier without hosts that pause, and adapts it to the pauses of real JVMs. The
-# learning curve takes the same steps with the pretrained classifier, on simulated deployments.
+# learning curve takes the same steps with models/vitals-narrow.ncm, on simulated deployments.
 
 from workflow.models import recipes
 

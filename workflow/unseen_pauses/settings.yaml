@@ -18,13 +18,13 @@ unseen_pauses_smoke:
   options: --nodes=3 --warm-up=5s --duration=30s --runs=2
   recordings: {server1: "", apptio: ""}
 
-# The same for simulated deployments on which the pretrained classifier has many false incidents:
-# scripts/workflow.sh learning_curve
+# The same for simulated deployments that a classifier with narrower training data has not seen, and on which
+# it has many false incidents: scripts/workflow.sh learning_curve
 learning_curve:
   minutes: [4, 15, 60] # of training data
   trainings: 3 # of each point
   longer: 4 # one more model from scratch gets so many times the tuned epochs
-  options: --seed=601 # of the tool adapt
+  options: --seed=601 --model=models/vitals-narrow.ncm # of the tool adapt
   networks: # further options; "" leaves one out
     shifting: --topology=shifting
     thin links: --topology=star --link-rate=256kbps --link-delay=10ms

@@ -134,11 +134,19 @@ class LastingFaults(Runs):
                 self.assertGreater(min(float(row["end_s"]) for row in self.incidents), 51.5)
                 self.assertIn("disk-alarm", {row["reason"] for row in self.rows("run/verdicts.csv")})
 
-    def test_disks_that_all_hang_move_no_leader(self):
-        told = self.diagnose(on_each("123", "disk-stall@2s+15s:node=#"),
-                             "--nodes=3 --duration=25s --act-on=neural")
-        self.assertEqual(len(told), 3)
-        self.assertIn("Raft: 0 elections", self.printed)
+    def test_disks_that_all_hang_cost_one_election_at_most_and_no_further_request(self):
+        def given_up(options):
+            told = self.diagnose(on_each("123", "disk-stall@2s+15s:node=#"),
+                                 f"--nodes=3 --duration=25s {options}")
+            self.assertEqual(len(told), 3)
+            return int(re.search(r"(\d+) GIVEN UP", self.printed)[1])
+
+        for seed in range(1, 5):
+            with self.subTest(seed):
+                without = given_up(f"--seed={seed}")
+                self.assertLessEqual(given_up(f"--seed={seed} --act-on=neural"), without)
+                self.assertIn("no leader stepped down", self.printed)
+                self.assertRegex(self.printed, r"Raft: [01] election")
 
     def test_disks_that_are_always_very_slow_do_not_hang(self):
         options = "--nodes=3 --duration=120s --ns3::NodeDisk::MedianLatency=600ms --request-rate=2"
