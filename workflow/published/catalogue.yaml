@@ -65,6 +65,8 @@ measurements:
     page: results-classes.md
     tables: {warnings/compare.md: [compare-all-warnings]}
     files: {warnings/warnings.csv: tables/warnings.csv}
+  # It is also listed if only incidents have changed. Its figures do not depend on these, so then name the
+  # other measurements, and spare its test runs.
   lockbox:
     command: scripts/workflow.sh lockbox_defaults
     minutes: 80
