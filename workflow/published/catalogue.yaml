@@ -16,7 +16,7 @@ measurements:
     reference: suspicions
     page: results.md
     tables: {speed/compare.md: [compare-speed]}
-    files: {speed/compare.csv: tables/compare.csv, speed/frontier.png: images/frontier.png}
+    files: {speed/compare.csv: tables/compare.csv}
   forecast_seeds:
     command: >-
       scripts/workflow.sh forecast_seeds --config forecast_seeds='{"cases": ["starlink", "lan-pauses"], "runs": 6}'
@@ -82,8 +82,7 @@ measurements:
     reference: classes
     page: results-transfer.md
     tables: {learning_curve/tables.md: [data-saved]}
-    files: {learning_curve/learning_curve.png: images/learning_curve.png,
-            learning_curve/learning_curve.csv: tables/learning-curve.csv}
+    files: {learning_curve/learning_curve.png: images/learning_curve.png}
   adapted_lstm:
     command: scripts/neural-consensus adapt --model=lstm --host-stalls=examples/zookeeper-pauses.csv.gz
       --out=results/jvm.ncm
