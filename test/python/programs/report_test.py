@@ -180,8 +180,9 @@ class Report(unittest.TestCase):
         self.assertIn("2 paused", self.text("#diagnoses"))
         leak = next(row for row in rows(folder / "incident-log.csv") if row["time_left_s"])
         empty = f"4 slow: memory, empty in {float(leak['time_left_s']):.0f} s at this rate"
+        step = 0.06  # of the slider, which rounds to a thousandth of the run
         for time, words in [(5.2, "No incident is open."), (9, "Diagnosis by neural: server 2 crashed."),
-                            (11, "No incident is open."), (float(leak["time_s"]) + 0.001, empty)]:
+                            (11, "No incident is open."), (float(leak["time_s"]) + step, empty)]:
             self.move_slider(time)
             self.assertIn(words, self.text("#networks"))
 
