@@ -82,7 +82,8 @@ measurements:
     reference: classes
     page: results-transfer.md
     tables: {learning_curve/tables.md: [data-saved]}
-    files: {learning_curve/learning_curve.png: images/learning_curve.png}
+    files: {learning_curve/learning_curve.png: images/learning_curve.png,
+            learning_curve/learning_curve.csv: tables/learning-curve.csv}
   adapted_lstm:
     command: scripts/neural-consensus adapt --model=lstm --host-stalls=examples/zookeeper-pauses.csv.gz
       --out=results/jvm.ncm
