@@ -16,7 +16,7 @@ measurements:
     reference: suspicions
     page: results.md
     tables: {speed/compare.md: [compare-speed]}
-    files: {speed/compare.csv: tables/compare.csv}
+    files: {speed/compare.csv: tables/compare.csv, speed/frontier.png: images/frontier.png}
   forecast_seeds:
     command: >-
       scripts/workflow.sh forecast_seeds --config forecast_seeds='{"cases": ["starlink", "lan-pauses"], "runs": 6}'

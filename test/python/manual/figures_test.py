@@ -117,12 +117,14 @@ class Figures(unittest.TestCase):
             self.assertIn(words, block_of("../README.md", "| experiment |"))
 
     def test_of_the_traffic(self):
-        command = "build/bin/consensus-scenario --topology=wan --duration=20s"
-        rates = [self.summary_of(f"{command} --detector={name}")["detectors"][name]["bytes_per_s"] / 1000
-                 for name in ("neural", "fixed-timeout")]
-        stated = re.findall(r"([\d.]+) kB/s", block_of("../README.md", "The price is traffic"))
-        self.assertEqual(len(stated), len(rates))
-        self.assert_figures(stated, rates)
+        figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/compare.csv"))
+        rows = [("neural", "bytes_per_s"), ("best timeout", "bytes_per_s"), ("neural", "protocol_bytes_per_s")]
+        for page, words, count in [("../README.md", "The price is traffic", 2), ("results.md", "kB/s", 3)]:
+            spans = re.findall(r"([\d.]+) to ([\d.]+) kB/s", block_of(page, words))
+            self.assertEqual(len(spans), count)
+            for stated, row in zip(spans, rows):
+                rates = [each.value / 1000 for each in figures.by_case(*row).values()]
+                self.assert_figures(stated, [min(rates), max(rates)])
 
     def test_of_the_time_left(self):
         self.summary_of(block_of("results-classes.md", "--fault-weights=degrade:1000").rstrip())
