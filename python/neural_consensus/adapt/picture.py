@@ -87,5 +87,5 @@ def draw(outcomes: Sequence[Outcome], target: float, subject: str, path: Path, a
     has_bars = not all(is_replayed(outcome.trials[-1].scores) for outcome in outcomes)
     has_probe = not all(probes_of(outcome).empty for outcome in outcomes)
     note = (f"{subject}. " + "Held-out runs, with intervals of 95 %. " * has_bars
-            + "Each kind of fault has its number in brackets." * has_probe)
+            + "The probe also has the runs that chose the model. Brackets count its faults." * has_probe)
     save(figure, path, note, also)
