@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: MIT
-"""Compare's question of speed for several forecasts, each against the timeout that is tuned for it."""
+"""Compare's question of speed for several forecasts, all against the same tuned timeout."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from neural_consensus.compare.baselines import BEST_TIMEOUT, choices_of
+from neural_consensus.compare.baselines import BEST_TIMEOUT, Tuning, choose
 from neural_consensus.compare.cases import of_file
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine, first_runs, runs_with_baselines
@@ -15,6 +15,7 @@ from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report.drawing import error_bar
 from neural_consensus.compare.report.verdicts import verdict_of
 from neural_consensus.compare.report.words import cell, short_cell
+from neural_consensus.compare.settings import TIMEOUT
 from neural_consensus.plot_style import COLOURS, plt, save
 from neural_consensus.sweep.runner import Runner
 from workflow.shared import presets
@@ -34,21 +35,34 @@ class Speed(NamedTuple):
 Speeds = Mapping[str, Mapping[str, Speed]]  # by case, and by the name of the forecast
 
 
-def measure(settings: presets.Settings, forecast: str, runner: Runner) -> Figures:
-    """Of the baselines, only the best timeout has runs. The runner keeps those that forecasts share."""
+def engine_of(settings: presets.Settings, forecast: str, runner: Runner) -> Engine:
     detectors = {NEURAL: f"neural:classes=0,forecast={forecast}"}
     standard = {case.name: case for case in of_file("standard")}
     comparison = Comparison(tuple(standard[name] for name in settings["cases"]), detectors,
                             presets.seeds_of(settings, settings["runs"]), questions=("speed",))
-    engine = Engine(comparison, runner)
-    engine.simulate(f"{forecast} (1 of 2)", [run for sample in engine.samples for run in first_runs(sample)])
-    tunings = engine.tune()
-    lineups = {case: {BEST_TIMEOUT: choices[BEST_TIMEOUT].best.setting.text}
-               for case, choices in choices_of(tunings).items()}
-    engine.simulate(f"{forecast} (2 of 2)", [
-        run for sample in engine.samples
-        for run in runs_with_baselines(sample, lineups[sample.case.name], tunings[sample.case.name])])
-    return engine.pool(lineups)
+    return Engine(comparison, runner)
+
+
+def common_timeout(tunings: Iterable[Tuning]) -> str:
+    """The fastest of the timeouts that are tuned for the forecasts in one case. Against its own timeout, a
+    forecast with fewer false positives could fall on the slow side of a cliff, and seem much faster."""
+    best = (choose(tuning.of_family(TIMEOUT), tuning.limit).best for tuning in tunings)
+    return min(best, key=lambda trial: trial.detection_s).setting.text
+
+
+def measure(engines: Mapping[str, Engine]) -> dict[str, Figures]:
+    """Of the baselines, only the best timeout has runs. The runner keeps those that forecasts share."""
+    for name, engine in engines.items():
+        engine.simulate(f"{name} (1 of 2)", [run for sample in engine.samples for run in first_runs(sample)])
+    tunings = {name: engine.tune() for name, engine in engines.items()}
+    lineups = {case: {BEST_TIMEOUT: common_timeout(each[case] for each in tunings.values())}
+               for case in tunings[PRETRAINED]}
+    for name, engine in engines.items():
+        own = tunings[name]
+        engine.simulate(f"{name} (2 of 2)", [
+            run for sample in engine.samples
+            for run in runs_with_baselines(sample, lineups[sample.case.name], own[sample.case.name])])
+    return {name: engine.pool(lineups) for name, engine in engines.items()}
 
 
 def speeds_in(measured: Mapping[str, Figures]) -> Speeds:
@@ -97,7 +111,7 @@ def main(snakemake: Any) -> None:
     files = {PRETRAINED: snakemake.input.pretrained,
              **{f"seed {seed}": file for seed, file in zip(settings["seeds"], snakemake.input.trained)}}
     runner = presets.runner_of(folder, snakemake.threads)
-    measured = {name: measure(settings, file, runner) for name, file in files.items()}
+    measured = measure({name: engine_of(settings, file, runner) for name, file in files.items()})
     presets.write_tables(folder, {f"{name.replace(' ', '-')}.csv": figures.to_table()
                                   for name, figures in measured.items()})
     speeds = speeds_in(measured)

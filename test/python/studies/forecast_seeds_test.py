@@ -3,8 +3,10 @@
 
 import unittest
 
+from neural_consensus.compare.baselines import Trial, Tuning
 from neural_consensus.compare.figures import Estimate
-from workflow.forecast_seeds.preset import PRETRAINED, Speed, table_of
+from neural_consensus.compare.settings import TIMEOUT, Cluster, grid_of
+from workflow.forecast_seeds.preset import PRETRAINED, Speed, common_timeout, table_of
 
 
 def speed_of(ratio):
@@ -20,6 +22,15 @@ class MedianSeed(unittest.TestCase):
             speeds = {PRETRAINED: speed_of(0.4), **{f"seed {each}": speed_of(each) for each in ratios}}
             _, row = table_of({"lan": speeds})
             self.assertEqual((row[1], row[-1]), ("0.20 (3.0)", verdict))
+
+
+class CommonTimeout(unittest.TestCase):
+    def test_a_forecast_with_few_false_positives_faces_no_slower_timeout_than_the_others(self):
+        cluster = Cluster(servers=5, observers=4, period_s=0.1)
+        fast, slow, *_ = (setting for setting in grid_of(cluster, 0.5) if setting.family == TIMEOUT)
+        cliff = [Trial(fast, false_positives=5.5, detection_s=0.2), Trial(slow, 0, 0.75)]
+        for limits, expected in [((3, 3), slow), ((3, 4), fast), ((4, 3), fast)]:
+            self.assertEqual(common_timeout(Tuning(cluster, limit, cliff) for limit in limits), expected.text)
 
 
 if __name__ == "__main__":
