@@ -18,13 +18,13 @@ measurements:
     tables: {speed/compare.md: [compare-speed]}
     files: {speed/compare.csv: tables/compare.csv, speed/frontier.png: images/frontier.png}
   forecast_seeds:
-    command: >-
-      scripts/workflow.sh forecast_seeds --config forecast_seeds='{"cases": ["starlink", "lan-pauses"], "runs": 6}'
-    minutes: 115
+    command: scripts/workflow.sh forecast_seeds
+    minutes: 140
     parts: [core.forecast]
     reference: suspicions
     page: training.md
     tables: {forecast_seeds/tables.md: [forecast-seeds]}
+    files: {forecast_seeds/forecast_seeds.png: images/forecast_seeds.png}
   first_minutes:
     command: scripts/workflow.sh first_minutes
     minutes: 41

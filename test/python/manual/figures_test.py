@@ -118,7 +118,8 @@ class Figures(unittest.TestCase):
 
     def test_of_the_traffic(self):
         figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/compare.csv"))
-        rows = [("neural", "bytes_per_s"), ("best timeout", "bytes_per_s"), ("neural", "protocol_bytes_per_s")]
+        rows = [("neural", "bytes_per_s"), ("best timeout", "bytes_per_s"),
+                ("neural", "protocol_bytes_per_s")]
         for page, words, count in [("../README.md", "The price is traffic", 2), ("results.md", "kB/s", 3)]:
             spans = re.findall(r"([\d.]+) to ([\d.]+) kB/s", block_of(page, words))
             self.assertEqual(len(spans), count)
