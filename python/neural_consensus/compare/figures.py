@@ -130,11 +130,13 @@ def estimate_from(parts: np.ndarray, wholes: np.ndarray, squares: float, is_capp
 
 
 def ratio_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
-    """Of two times that were measured on the same faults. Two lower bounds have no ratio."""
+    """Of two mean times on the same faults. Either may lack a crash, of a server that it suspected already.
+    Two lower bounds have no ratio."""
     is_ours_capped, is_theirs_capped = ours.is_capped.any(), theirs.is_capped.any()
-    if ours.empty or theirs.part.sum() == 0 or (is_ours_capped and is_theirs_capped):
+    if ours.whole.sum() == 0 or theirs.part.sum() == 0 or (is_ours_capped and is_theirs_capped):
         return None
-    value, low, high = jackknife_interval(by_run(ours, "part"), by_run(theirs, "part"))
+    scale = theirs.whole.sum() / ours.whole.sum()
+    value, low, high = jackknife_interval(scale * by_run(ours, "part"), by_run(theirs, "part"))
     if is_ours_capped:
         return Estimate(value, np.maximum(low, 0), NO_VALUE, theirs.part.sum(), LOWER)
     if is_theirs_capped:

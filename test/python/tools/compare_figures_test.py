@@ -158,6 +158,14 @@ class Intervals(unittest.TestCase):
                  ratio_of(measured, capped), ratio_of(capped, capped)]
         self.assertEqual(list(map(cell, found)), [">8.0", ">10", ">8.0", "<0.12", "-"])
 
+    def test_a_crash_that_was_suspected_beforehand_does_not_shorten_the_other_times(self):
+        measured = runs_of([Score("a", "time", 2)] * 4)
+        one_less = runs_of([Score("b", "time", 1)] * 3 + [Score("b", "time", 0, 0)])
+        none = runs_of([Score("c", "time", 0, 0)] * 4)
+        self.assertAlmostEqual(ratio_of(measured, one_less).value, 2)
+        self.assertAlmostEqual(ratio_of(one_less, measured).value, 0.5)
+        self.assertIsNone(ratio_of(none, measured))
+
     def test_a_capped_time_proves_only_its_own_side_and_only_with_an_interval(self):
         def runs(times):
             return runs_of([Score("a", "time", time, is_capped=time == 10) for time in times])
