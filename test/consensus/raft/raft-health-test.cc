@@ -293,6 +293,20 @@ TEST(RaftHealth, ALeaderThatExpectsAPauseTransfersToAHealthyHeirThatAnswers)
     }
 }
 
+TEST(RaftHealth, BeforePauseStillMakesATransferAnAdviceThatThePolicyMayRefuse)
+{
+    for (const auto& [at, transfers] : {std::pair(2900, false), {3000, true}})
+    {
+        Driver leader = Driver::AsLeader(Minding(3), 1);
+        leader.now = Ms(at);
+        leader.Receive(2, 1, Holds(1));
+        TransferLeadership advice{2};
+        advice.beforePause = true;
+        leader.Step(Event{leader.now, 0, advice});
+        EXPECT_EQ(leader.core.IsTransferring(), transfers) << "at " << at << " ms";
+    }
+}
+
 TEST(RaftHealth, CandidatesSpreadOverTenRoundsWhereTheOpinionTellsThem)
 {
     const auto standsAt = [](Duration round) {

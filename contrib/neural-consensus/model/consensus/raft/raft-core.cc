@@ -139,8 +139,9 @@ RaftCore::Step(const Event& event)
     }
     else if (const auto* transfer = std::get_if<TransferLeadership>(&event.what))
     {
-        transfer->cause == Health::HEALTHY ? OnTransfer(transfer->target)
-                                           : ReviewOwnLead(*transfer);
+        const Health cause = transfer->beforePause ? Health::PRE_FAILURE : transfer->cause;
+        cause == Health::HEALTHY ? OnTransfer(transfer->target)
+                                 : ReviewOwnLead({transfer->target, cause});
     }
     else if (const auto* opinion = std::get_if<Opinion>(&event.what))
     {
