@@ -17,6 +17,10 @@ class PublicNames(unittest.TestCase):
         gone = [" ".join(name) for name in sorted(promised()) if not headers.offers(*name)]
         self.assertFalse(gone, "bring these back, marked as deprecated")
 
+    def test_each_installed_name_is_on_the_list(self) -> None:
+        unlisted = [" ".join(name) for name in sorted(Headers(Path(__file__).parents[3]).names - promised())]
+        self.assertFalse(unlisted, "add these with: python3 test/python/support/public_names.py .")
+
     def test_a_name_may_move_but_not_vanish(self) -> None:
         for own, other, is_offered in [
             ("struct A { void Run(); };", "", True),
