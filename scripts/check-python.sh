@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Checks Python files with flake8, and those outside of test/ also with mypy, which wants every function
-# annotated. The files that .ci/older-python-files lists are left out.
+# annotated. The files that .ci/older-python-files lists are left out, and so are the examples of earlier versions.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 newer() {
-  git ls-files --cached --others --exclude-standard -- "$@" | grep -vxF -f .ci/older-python-files |
+  git ls-files --cached --others --exclude-standard -- "$@" ':!test/compatibility' | grep -vxF -f .ci/older-python-files |
     while read -r file; do [ -L "$file" ] || echo "$file"; done
 }
 mapfile -t files < <(newer '*.py')
