@@ -282,11 +282,10 @@ if(NC_PYTHON)
     # The longest tests begin, so that no core is idle at the end of the first call.
     if(name MATCHES "^(adapt|commands|compare|figures|mutants|pictures|resolved_detectors|timeouts)_test$")
       set_tests_properties(${test} PROPERTIES COST 100)
+    elseif(name MATCHES "^(real_servers|watch_hosts)_test$") # in real time
+      set_tests_properties(${test} PROPERTIES RUN_SERIAL TRUE)
     endif()
   endforeach()
-  if(python_tests)
-    set_tests_properties(programs.real_servers_test programs.watch_hosts_test PROPERTIES RUN_SERIAL TRUE) # in real time
-  endif()
 endif()
 if(NOT COMMAND build_lib)
   include(install.cmake)

@@ -2,8 +2,8 @@
 # The extensive tests, which get the label `all` and run only with scripts/test.sh --all. Every program,
 # tool and folder keeps a test of its main job among the quick ones.
 #
-# A line names a CTest test, or single cases behind its name. These cases then become the CTest test
-# NAME.extensive. Tests in Python that use a study or Snakemake are extensive without a line here.
+# A line names a CTest test, or single cases or a class of Python behind its name. These then become the
+# CTest test NAME.extensive. Tests in Python that use a study or Snakemake are extensive without a line here.
 set(nc_extensive
   # Examples of earlier releases, installations and the builds of consumers
   compatibility.OlderExamples
@@ -51,6 +51,12 @@ set(nc_extensive
   scenario.HealthyClusters
   scenario.LongRuns
   scenario.StallingCluster
+
+  # In real time, so that no other test runs beside them
+  programs.real_servers_test.RealServers.test_each_system_elects_a_leader_and_serves_clients
+  programs.real_servers_test.RealServers.test_etcd_elects_another_leader_when_the_leaders_host_crashes
+  programs.real_servers_test.RealServers.test_vitals_tell_a_hanging_disk_and_hosts_pause_as_recorded
+  programs.watch_hosts_test.UnderTrouble
 
   # Trainings, and models from PyTorch
   neural.NeuralAdaptation

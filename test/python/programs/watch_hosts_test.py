@@ -84,16 +84,20 @@ class Impostor:
                     self.send(message(ANSWER, session, asked, asker))
 
 
-class WatchHosts(unittest.TestCase):
+def setUpModule():
+    enter_network_of_ones_own()
+
+
+class Hosts(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        enter_network_of_ones_own()
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.names = Path(folder.name) / "hosts"
         for name, text in (("hosts", ""), ("nsswitch.conf", "hosts: files\n")):
             (Path(folder.name) / name).write_text(text)
             subprocess.run(["mount", "--bind", Path(folder.name) / name, f"/etc/{name}"], check=True)
+            cls.addClassCleanup(subprocess.run, ["umount", f"/etc/{name}"], check=True)
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -127,6 +131,8 @@ class WatchHosts(unittest.TestCase):
                     return line
         self.fail(f"no {event} of {peer}")
 
+
+class WatchHosts(Hosts):
     def test_count_the_silence_of_a_host_never_heard_from_the_start(self):
         lonely = self.start(HOSTS[0], peers=[HOSTS[1]])
         line = json.loads(lonely.stdout.readline())
@@ -158,6 +164,8 @@ class WatchHosts(unittest.TestCase):
                         "--duration=1s", f"--out={self.folder / 'run'}"],
                        check=True, stdout=subprocess.DEVNULL)
 
+
+class UnderTrouble(Hosts):
     def test_believe_no_host_that_passes_on_what_others_signed(self):
         first, second = self.start(HOSTS[0]), self.start(HOSTS[1])
         relays = [Impostor(HOSTS[2], host) for host in HOSTS[:2]]
@@ -333,6 +341,8 @@ class WatchHosts(unittest.TestCase):
                  if line["event"] == "suspected" and seconds_of(line) > named]
         self.assertEqual(later, [])
 
+
+class Input(Hosts):
     def test_the_example_takes_no_complaint_of_ping_for_a_heartbeat(self):
         example = subprocess.Popen([PROGRAMS / "suspect-silence", "0.1"], stdin=subprocess.PIPE,
                                    stdout=subprocess.PIPE, text=True)
