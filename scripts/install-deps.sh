@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the packages of some parts of the project, as far as the system has them and they are not there yet:
-# scripts/install-deps.sh [PART...]. Without any, that is all but the last three. Of a package that cannot be
+# scripts/install-deps.sh [PART...]. Without any, that is all but the last four. Of a package that cannot be
 # had, one line says what does without it.
 set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
@@ -16,11 +16,12 @@ declare -A parts=(
   [studies]="snakemake python3-h5py python3-sklearn python3-xgboost ca-certificates"
   [tests]="libgtest-dev python3-torch universal-ctags"
   [drawing]="graphviz fonts-liberation"
-  [--dev]="clang clang-format clang-tidy libclang-rt-dev doxygen libbenchmark-dev flake8 mypy time chromium
-           chromium-driver python3-selenium tshark"
+  [linters]="clang-format clang-tidy flake8 mypy"
+  [--dev]="clang libclang-rt-dev doxygen libbenchmark-dev time chromium chromium-driver python3-selenium tshark"
   # Debian starts a service for some of these (doc/real-servers.md), which the project neither needs nor touches.
   [--real]="etcd-server openvswitch-common nats-server zookeeper default-jre-headless"
 )
+parts[--dev]+=" ${parts[linters]}"
 declare -A without=(
   [libns3-dev]="nothing builds unless CMAKE_PREFIX_PATH names ns-3 3.37 or later"
   [libtorch-dev]="neural runs, but lstm does not, and no classifier is trained; conda-forge has LibTorch"
@@ -30,7 +31,7 @@ usual=(simulator pictures tools libtorch training extras studies tests)
 [ $# -gt 0 ] && [[ $1 != --* ]] || set -- "${usual[@]}" "$@"
 packages=()
 for part in "$@"; do
-  [ -n "${parts[$part]:-}" ] || { echo "install-deps.sh: no part '$part', expected ${usual[*]} drawing --dev --real" >&2; exit 2; }
+  [ -n "${parts[$part]:-}" ] || { echo "install-deps.sh: no part '$part', expected ${usual[*]} drawing linters --dev --real" >&2; exit 2; }
   # shellcheck disable=SC2206 # a list of words
   packages+=(${parts[$part]})
 done

@@ -1,7 +1,13 @@
 # SPDX-License-Identifier: MIT
-# Runs all checks of the project on Debian 12, and builds the module in a tree of ns-3, also in forks.
+# Runs the quick checks on Debian 12 for each change, and all checks weekly and for tags. It also builds the
+# module in a tree of ns-3.
 name: CI
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
@@ -13,6 +19,7 @@ jobs:
     timeout-minutes: 150
     env:
       CCACHE_DIR: /tmp/ccache
+      RUNS_ALL: ${{ github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates
       - uses: actions/checkout@v7
@@ -24,7 +31,10 @@ jobs:
           path: /tmp/ccache
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
-      - run: .ci/run
+      - if: env.RUNS_ALL != 'true'
+        run: .ci/run
+      - if: env.RUNS_ALL == 'true'
+        run: .ci/full
   tree:
     runs-on: ubuntu-latest
     container:
