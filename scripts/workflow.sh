@@ -3,21 +3,19 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-targets() { sed -n 's/^include: .*  # /  /p' workflow/Snakefile; }
 case " $* " in
   "  ")
     echo "workflow.sh: expected a target, one of" >&2
-    targets >&2
+    cat workflow/targets.txt >&2
     exit 2
     ;;
   *" -h "* | *" --help "*)
     cat <<END
 Usage: scripts/workflow.sh TARGET... [OPTION...]
 Runs studies on all cores, and writes their tables and pictures to results/TARGET/. An interrupted
-study goes on where it was. doc/reproduce.md says how long each takes.
+study goes on where it was. Most targets have a small version, TARGET_smoke.
 
-Targets:
-$(targets)
+$(cat workflow/targets.txt)
 
 Options:
   --config STUDY='{"KEY": VALUE}'  changes settings of workflow/STUDY/settings.yaml
@@ -62,6 +60,12 @@ if [ ${#nodes[@]} -gt 0 ]; then
   [ "$NC_JOB_CORES" -le "${nodes[-1]}" ] ||
     stop "--job-cores: expected at most ${nodes[-1]}, the cores of the largest node"
 fi
+
+for word in "$@"; do
+  [[ $word =~ ^[a-z_]+$ && -e workflow/targets.txt ]] || continue
+  today=$(sed -n "/^Older studies/,\$ { /^  ${word%_smoke}  / { n; s/^ *today: //p } }" workflow/targets.txt)
+  [ -z "$today" ] || echo "workflow.sh: $word is an older study. For today's result, run: $today" >&2
+done
 
 libraries="h5py matplotlib pandas scipy sklearn xgboost yaml"
 # Prints the first Snakemake on the PATH whose Python has the libraries, or else Debian's.

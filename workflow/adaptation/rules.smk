@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: MIT
+# `adaptation` is an older study: workflow/targets.txt has the command that gives today's result.
 # Shipped, adapted and newly trained models, by the minutes of data from a new network. Both studies are
 # presets of the tool adapt.
 

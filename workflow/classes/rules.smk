@@ -1,3 +1,4 @@
+# An older study: workflow/targets.txt has the command that gives today's result.
 # How well the shipped detectors name what is wrong with a peer: scripts/workflow.sh classification
 # and whether they foresee crashes: scripts/workflow.sh prediction
 # With _smoke each goes through every step on the small corpus, with models that are learnt from it.

@@ -1,3 +1,4 @@
+# An older study: workflow/targets.txt has the command that gives today's result.
 # How soon each profile detects each kind of outage: scripts/workflow.sh detection_speed. It is a preset of compare.
 
 

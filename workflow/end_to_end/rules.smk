@@ -1,3 +1,4 @@
+# An older study: workflow/targets.txt has the command that gives today's result.
 # What clients notice when a leader crashes, by what drives elections: scripts/workflow.sh end_to_end.
 # end_to_end_smoke goes through every step in a minute.
 

@@ -1,3 +1,4 @@
+# `observation` is an older study: workflow/targets.txt has the command that gives today's result.
 # How much can be told from what a detector may see: scripts/workflow.sh observation
 # and whether that hangs on how noisy a host's readings are: scripts/workflow.sh observation_noise
 # With _smoke each goes through every step on the small corpus.

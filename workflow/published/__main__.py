@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: MIT
-"""Lists the manual's measurements that depend on the models, and says which may be outdated. With --measure,
-it repeats these, and puts their tables and pictures into doc/. Call it again after an interruption."""
+"""Names the command behind each result of the manual, and says which of those that depend on the models may
+be outdated. With --measure, it repeats these, and puts their tables and pictures into doc/. Call it again
+after an interruption."""
 
 import argparse
 import subprocess
 import sys
 from pathlib import Path
 
-from workflow.published.catalogue import Measurement, Record, measurements_in
+from workflow.published.catalogue import Measurement, Record, measurements_in, other_commands_in
 from workflow.published.manual import publish
 from workflow.published.reference_runs import digest_of
 from workflow.shared.programs import PROGRAMS
@@ -34,6 +35,12 @@ def measure(root: Path, due: list[Measurement], digests: dict[str, str]) -> None
     print(f"\nThe tables and pictures are new. Now check the sentences of README.md, {', '.join(pages)}.")
 
 
+def print_other_commands(root: Path) -> None:
+    print("\n--measure leaves out these tables and pictures:")
+    for command, files in other_commands_in(root).items():
+        print(f"{', '.join(files)}\n    {command}")
+
+
 def main(root: Path) -> int:
     known = measurements_in(root)
     parser = argparse.ArgumentParser("workflow/published.sh", description=__doc__, epilog=EXIT_STATUS)
@@ -57,8 +64,12 @@ def main(root: Path) -> int:
     for each in chosen:
         doubt = record.doubt_about(each, digests[each.reference])
         print(f"{each.name:17}doc/{each.page:24}{doubt or 'current'}")
+        if not given.measure:
+            print(f"    {each.command}")
         if doubt or given.all:
             due.append(each)
+    if not given.names and not given.measure:
+        print_other_commands(root)
     if due and not given.measure:
         print(f"\n--measure repeats {len(due)} of these, in about {time_of(due)}.")
         return 1

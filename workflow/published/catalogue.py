@@ -12,6 +12,7 @@ from workflow.published.model_parts import shipped_hash
 
 CATALOGUE = "workflow/published/catalogue.yaml"
 RECORD = "doc/measured.json"
+DRAW_BY_TESTS = 'NC_UPDATE_PICTURES=1 scripts/test.sh --all -R "pictures|report_test"'
 
 
 @dataclass(frozen=True)
@@ -32,6 +33,14 @@ class Measurement:
 def measurements_in(root: Path) -> dict[str, Measurement]:
     listed = yaml.safe_load((root / CATALOGUE).read_text())["measurements"]
     return {name: Measurement(name, **fields) for name, fields in listed.items()}
+
+
+def other_commands_in(root: Path) -> dict[str, list[str]]:
+    """By command, the tables and pictures that no measurement writes."""
+    listed = yaml.safe_load((root / CATALOGUE).read_text())
+    commands = {"scripts/workflow.sh models": list(listed.get("of_the_training", [])),
+                DRAW_BY_TESTS: listed.get("drawn_by_tests", []), **listed.get("without_models", {})}
+    return {command: files for command, files in commands.items() if files}
 
 
 class Record:

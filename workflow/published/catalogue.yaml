@@ -236,11 +236,25 @@ of_the_training:
 # Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
 drawn_by_tests: [own-frontier.png, report.png, summary.png, timeline.png]
 
-without_models: [
-  detection_frontier.png, detector.svg, duration-cost.csv, failover.png, fault-cost.csv, frontier-targets.csv,
-  likeness.csv, proofs.csv, random-hosts.png, real-elections.csv, real-systems.csv, real_servers.png,
-  recorded-silences.png, scenario-cloudflare.png, scenario-stalled-disk.png,
-  scenarios.csv, simulation-cost.csv, tendermint.csv, tendermint.png, thesis-lan.csv, thesis-lan.png,
-  thesis-splits.csv, thesis-splits.png, thesis-sweep.csv, thesis-sweep.png, thesis-wan.csv, thesis-wan.png,
-  timeout-elections.csv, timeout-pauses, timeouts.png, topologies.csv, topologies.png, topology-defaults.csv,
-  topology-events.csv, topology-queues.csv, wifi-delays.csv]
+# By command, the tables and pictures that depend on no model.
+without_models:
+  scripts/workflow.sh frontier: [detection_frontier.png, frontier-targets.csv]
+  scripts/workflow.sh scenarios: [scenarios.csv, scenario-cloudflare.png, scenario-stalled-disk.png]
+  scripts/workflow.sh thesis: [thesis-lan.csv, thesis-lan.png, thesis-splits.csv, thesis-splits.png,
+                               thesis-sweep.csv, thesis-sweep.png, thesis-wan.csv, thesis-wan.png]
+  scripts/workflow.sh tendermint: [tendermint.csv, tendermint.png]
+  scripts/workflow.sh evidence: [proofs.csv]
+  scripts/workflow.sh topologies: [topologies.csv, topologies.png]
+  scripts/workflow.sh likeness: [likeness.csv, recorded-silences.png]
+  scripts/workflow.sh stalls: [random-hosts.png]
+  scripts/workflow.sh real_servers: [real-elections.csv, real-systems.csv, real_servers.png]
+  scripts/workflow.sh timeouts: [timeout-elections.csv, timeout-pauses]
+  scripts/neural-consensus recommend-timeouts examples/recordings/server-*.rec --system=etcd --today=election-timeout=500ms:
+    [timeouts.png]
+  scripts/neural-consensus sweep configs/sweeps/failover.yaml: [failover.png]
+  bench/speed.py: [duration-cost.csv, fault-cost.csv]
+  build/bin/nc-bench-cost: [simulation-cost.csv]
+  scripts/draw.sh: [detector.svg]
+
+# The first three describe the networks. The last has delays of single runs on `wifi`.
+without_command: [topology-defaults.csv, topology-events.csv, topology-queues.csv, wifi-delays.csv]

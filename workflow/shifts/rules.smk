@@ -1,3 +1,4 @@
+# An older study: workflow/targets.txt has the command that gives today's result.
 # How well the shipped detectors name what is wrong where something is not as they learnt it:
 # scripts/workflow.sh shifts. shifts_smoke is the same with little of each.
 

@@ -1,3 +1,4 @@
+# An older study: workflow/targets.txt has the command that gives today's result.
 # How soon detectors notice that a peer has become slow, at one false alarm a node-day:
 # scripts/workflow.sh slow_peers. slow_peers_smoke is the same with little of each.
 

@@ -1,3 +1,4 @@
+# An older study: workflow/targets.txt has the command that gives today's result.
 # How good detectors are in networks that they never learnt from, and what recordings of those add:
 # scripts/workflow.sh transfer. With _smoke it goes through every step on the small corpus.
 

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import yaml
 
-from workflow.published.catalogue import CATALOGUE, RECORD, Record, measurements_in
+from workflow.published.catalogue import CATALOGUE, RECORD, Record, measurements_in, other_commands_in
 from workflow.published.model_parts import hashes_of, shipped_hash
 from workflow.published.reference_runs import RUNS, digest_of
 
@@ -40,7 +40,7 @@ class Manual(unittest.TestCase):
             self.assertEqual(parts, {part: shipped_hash(ROOT, part) for part in parts}, picture)
 
     def test_the_catalogue_has_each_table_and_picture(self):
-        listed = [*LISTED["of_the_training"], *LISTED["drawn_by_tests"], *LISTED["without_models"]]
+        listed = sum(other_commands_in(ROOT).values(), LISTED["without_command"])
         for measurement in measurements_in(ROOT).values():
             listed += [Path(file).name for file in measurement.files.values()]
             listed += [name for names in measurement.tables.values() for name in names]
@@ -112,6 +112,13 @@ class Command(unittest.TestCase):
         self.call("--measure")
         (self.root / "behaviour").write_text("second")
         self.assertEqual(self.states(), (1, "the reference run differs", "the reference run differs"))
+
+    def test_it_names_the_command_of_each_result(self):
+        with open(self.root / CATALOGUE, "a") as catalogue:
+            catalogue.write("without_models: {draw it: [a.png, b.csv]}\n")
+        listed = self.call().stdout
+        self.assertRegex(listed, "speed .*\n    cp speed.md results/")
+        self.assertIn("a.png, b.csv\n    draw it\n", listed)
 
     def test_it_resumes_after_a_failure(self):
         (self.root / "classes.md").rename(self.root / "away")

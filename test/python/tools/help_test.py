@@ -20,7 +20,7 @@ class NewClone(unittest.TestCase):
         for name in ("scripts", "python"):
             shutil.copytree(ROOT / name, self.clone / name, symlinks=True)
         (self.clone / "workflow").mkdir()
-        for name in ("pyproject.toml", "workflow/Snakefile"):
+        for name in ("pyproject.toml", "workflow/targets.txt"):
             shutil.copy(ROOT / name, self.clone / name)
         (self.clone / "scripts/install-deps.sh").write_text("#!/bin/sh\ntouch installed\nexit 1\n")
 
