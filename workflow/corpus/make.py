@@ -20,6 +20,7 @@ from workflow.corpus import pack
 from workflow.shared import shard
 
 PROGRAM = "build/bin/consensus-scenario"
+IDLE_WARM_UP = "--load-start=0s"  # as in the runs that the pretrained models were trained on
 
 
 def cache():
@@ -28,7 +29,7 @@ def cache():
 
 
 def simulate(options, folder):
-    subprocess.run([PROGRAM, *IN_BULK, *options, f"--out={folder}"], check=True)
+    subprocess.run([PROGRAM, *IN_BULK, IDLE_WARM_UP, *options, f"--out={folder}"], check=True)
 
 
 def put(path, write):

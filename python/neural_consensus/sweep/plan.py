@@ -312,12 +312,18 @@ def seconds_of(setting: Setting) -> float:
     return time
 
 
+def load_start_in(chosen: dict[str, Value], shipped: Sequence[Path]) -> Setting | None:
+    """None if clients begin with the warm-up."""
+    start = in_force("load-start", chosen, shipped)
+    return None if start and start.text.lower() == "warm-up" else start
+
+
 def check_times(sweep: Sweep, shipped: Sequence[Path]) -> None:
     """The program cannot judge duration and load-start in a run that ends at once."""
     usual = None if sweep.program else Setting("duration", USUAL_DURATION, 1)
     for chosen in sweep.combinations():
         duration = in_force("duration", chosen, shipped) or usual
-        start = in_force("load-start", chosen, shipped)
+        start = load_start_in(chosen, shipped)
         end = seconds_of(duration) if duration else math.inf
         if duration and not end:
             raise Mistake(f"{duration.line}: duration: expected a time above 0")
@@ -332,7 +338,7 @@ def without_times(chosen: dict[str, Value], shipped: Sequence[Path]) -> list[str
     warm_up = in_force("warm-up", chosen, shipped)
     if warm_up and seconds_of(warm_up):
         kept = [*(each for each in kept if not each.startswith("--warm-up=")), "--warm-up=1ns"]
-    start = in_force("load-start", chosen, shipped)
+    start = load_start_in(chosen, shipped)
     return [*kept, f"--load-start={'1ns' if seconds_of(start) else '0s'}"] if start else kept
 
 

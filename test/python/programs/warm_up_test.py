@@ -55,6 +55,17 @@ class WarmUp(Runs):
         subprocess.run([PROGRAMS / "check-history", self.place / "run/history.ndjson"], check=True,
                        capture_output=True)
 
+    def test_clients_run_in_it_unless_their_start_is_given(self):
+        busy = ("--nodes=3", "--topology=star", "--link-rate=10Mbps", "--request-rate=100", "--warm-up=1min",
+                "--ns3::RaftClientApplication::ValueSize=4000", "--duration=30s", "--detector=neural")
+        for options, recorded, is_leader_reported in [([], "warm-up", False), (["--load-start=0s"], "0s", True)]:
+            summary = self.simulate(*busy, *options)
+            self.assertEqual(summary["options"]["load-start"], recorded)
+            self.assertEqual(bool(self.rows("run/incidents.csv")), is_leader_reported)
+            self.assertAlmostEqual(summary["clients"]["operations"], 3000, delta=200)
+            self.assertEqual(self.simulate("--config=run/summary.json", out="again")["clients"],
+                             summary["clients"])
+
     def test_features_remember_it(self):
         def last_row(*times):
             self.simulate("--topology=internet", "--clients=0", "--profile=vitals", "--observations", *times)

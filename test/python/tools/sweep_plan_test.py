@@ -212,7 +212,7 @@ class LoadStart(InFolder):
         if not simulator.exists():
             self.skipTest("the programs are not built here")
         for options in (
-            "{load-start: [0, 5s, 59s]}",
+            "{load-start: [0, 5s, 59s, warm-up]}",
             "{load-start: 1min, duration: [61s, 1h]}",
             "{case: {short: {load-start: 5s, duration: 6s}, long: {load-start: 1h, duration: 2h}}}",
             "{config: s.ini}",

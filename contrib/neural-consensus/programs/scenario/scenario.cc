@@ -233,7 +233,9 @@ Scenario::Run()
                   << std::endl;
     }
     NoteCostOfWatchingAll(m_options, m_topology.Servers().GetN(), std::cerr);
-    SimulateWarmUp(m_options.warmUp, m_options.quiet);
+    SimulateWarmUp(m_options.warmUp,
+                   m_options.quiet,
+                   m_options.loadStart ? std::nullopt : std::optional(m_topology.WarmUp()));
     std::unique_ptr<RunProgress> progress;
     if (!m_options.quiet)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // When a client begins operations, and which ones.
 
+#include "model/environment/host/warm-up-end.h"
 #include "raft-client-application.h"
 
 #include "ns3/simulator.h"
@@ -51,7 +52,10 @@ RaftClientApplication::StartOperation()
     Pending pending;
     ClientOperation& operation = pending.operation;
     operation.put = m_choice->GetValue() < m_writeRatio;
-    operation.key = "k" + std::to_string(m_choice->GetInteger(0, m_keys - 1));
+    // Histories leave the warm-up out, so the run must not read what was written there.
+    const bool usesOtherKeys = m_writeRatio > 0 && Simulator::Now() < WarmUpEnd();
+    operation.key =
+        (usesOtherKeys ? "w" : "k") + std::to_string(m_choice->GetInteger(0, m_keys - 1));
     if (operation.put)
     {
         operation.value =

@@ -32,7 +32,7 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
         {"replication-trace", options.Writes("replication.csv")},
         {"node-spread", options.nodeSpread != 0},
         {"warm-up", !options.warmUp.IsZero()},
-        {"load-start", !options.loadStart.IsZero()},
+        {"load-start", options.loadStart > Time(0)},
         {"load-shift", !options.loadShift.IsZero()},
         {"request-at-faults", options.requestAtFaults},
     };

@@ -121,7 +121,7 @@ ScenarioCluster::InstallClients(const ScenarioOptions& options, const ConsensusT
     raft.SetClientAttribute("Rate", DoubleValue(clients > 0 ? options.requestRate / clients : 0.0));
     raft.SetClientAttribute("ShiftInterval", TimeValue(options.loadShift));
     m_clients = raft.InstallClients(topology.Clients(), topology.Servers());
-    m_clients.Start(Max(topology.WarmUp() - options.warmUp, options.loadStart));
+    m_clients.Start(Max(topology.WarmUp() - options.warmUp, options.loadStart.value_or(Time(0))));
     RaftHelper::AssignStreams(m_clients, LOAD_STREAMS);
 }
 

@@ -5,6 +5,7 @@
 #include "file-options.h"
 #include "model/codec/input-file.h"
 #include "model/codec/missing-file.h"
+#include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
 #include "model/detector/classical/operator-monitors.h"
 #include "model/detector/neural/shipped-file.h"
@@ -340,7 +341,10 @@ ParseScenarioOptions(int argc, char* argv[])
                                           0,
                                           1e6,
                                           "a number of operations per second, 0 to 1000000");
-    options.loadStart = ReadTimeValue("load-start", raw.loadStart);
+    if (codec::LowerCase(raw.loadStart) != "warm-up")
+    {
+        options.loadStart = ReadTimeValue("load-start", raw.loadStart);
+    }
     if (options.loadStart >= options.duration)
     {
         RefuseValue("load-start", raw.loadStart, "a time before the end of the run");

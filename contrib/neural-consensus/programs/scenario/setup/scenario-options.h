@@ -54,7 +54,7 @@ struct ScenarioOptions
     decltype(faults::RandomPlanOptions::weights) faultWeights{faults::RandomPlanOptions().weights};
     double timeCompression{60};       //!< of degradations, against the field
     std::optional<Time> latencyLimit; //!< of requests that are not lost, without it by the network
-    Time loadStart;                   //!< when clients begin
+    std::optional<Time> loadStart;    //!< of clients; nothing if they run during the warm-up
     Time loadShift;                   //!< mean time between shifts of the load, 0 for none
     double nodeSpread{0};             //!< of what servers cost and take, see SpreadNodes()
     std::string errorModel;          //!< of each receiving device, as ns-3 writes objects; or empty

@@ -41,15 +41,10 @@ Postpone(Application& application, const char* attribute, Time by)
     return !time.Get().IsZero();
 }
 
-/** A client that starts at once only reads until the end, so that the history lacks no write. */
+/** Lets a client find the leader before the end of an idle warm-up, by reading. */
 void
-PostponeClient(Ptr<RaftClientApplication> client, Time end)
+LetClientRead(Ptr<RaftClientApplication> client, Time end)
 {
-    Postpone(*client, "StopTime", end);
-    if (Postpone(*client, "StartTime", end))
-    {
-        return;
-    }
     client->SetStartTime(Max(end - Seconds(CLIENT_LEAD_SECONDS), Time(0)));
     DoubleValue writes;
     client->GetAttribute("WriteRatio", writes);
@@ -60,14 +55,24 @@ PostponeClient(Ptr<RaftClientApplication> client, Time end)
 }
 
 void
-PrepareNode(Ptr<Node> node, Time end)
+PrepareClient(Ptr<RaftClientApplication> client, Time end, std::optional<Time> loadStart)
+{
+    Postpone(*client, "StopTime", end);
+    if (!Postpone(*client, "StartTime", end))
+    {
+        loadStart ? client->SetStartTime(*loadStart) : LetClientRead(client, end);
+    }
+}
+
+void
+PrepareNode(Ptr<Node> node, Time end, std::optional<Time> loadStart)
 {
     for (uint32_t i = 0; i < node->GetNApplications(); ++i)
     {
         const Ptr<Application> application = node->GetApplication(i);
         if (const auto client = DynamicCast<RaftClientApplication>(application))
         {
-            PostponeClient(client, end);
+            PrepareClient(client, end, loadStart);
         }
         else if (DynamicCast<ConsensusServer>(application))
         {
@@ -124,7 +129,7 @@ WarnOfUsedUpTraffic(Time end)
 } // namespace
 
 void
-SimulateWarmUp(Time length, bool quiet)
+SimulateWarmUp(Time length, bool quiet, std::optional<Time> loadStart)
 {
     if (length.IsZero())
     {
@@ -140,7 +145,7 @@ SimulateWarmUp(Time length, bool quiet)
     ResumingSynchronizer::InstallIfRealTime();
     for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
     {
-        PrepareNode(*node, length);
+        PrepareNode(*node, length, loadStart);
     }
     const auto progress = quiet ? nullptr : std::make_unique<RunProgress>(length, "warm-up");
     Simulator::Stop(length);
