@@ -94,6 +94,8 @@ TEST_F(DetectorNames, WithABadKeyAreRefusedInOneLine)
     const std::pair<const char*, const char*> cases[] = {
         {"neural:clases=0", "no key 'clases'"},
         {"neural:classes=2", "classes=0 or classes=1"},
+        {"neural:classifier=no", "classifier=0 or classifier=1"},
+        {"neural:classifier=0,threshold=0.5", "classifier=0 takes neither threshold"},
         {"neural:timeout=soon", "a timeout"},
         {"neural:model=alert-rules", "the detector alert-rules in its place"},
         {"neural,phi-gaussian", "expected neural, lstm or alert-rules"},

@@ -5,6 +5,7 @@
 #include "model/detector/diagnosis/alert-rules.h"
 #include "model/detector/neural/decider.h"
 #include "model/detector/neural/detector-choice.h"
+#include "model/detector/neural/healthy-scorer.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "model/detector/observer/doubt-section.h"
 #include "model/detector/observer/heap-section.h"
@@ -283,6 +284,10 @@ NeuralFailureDetectorHelper::InstallChoice(const NodeContainer& nodes,
         return AttachDetectors(nodes,
                                choice,
                                neural::MakeAlertRules(choice.alertRules, ToNanos(tick)));
+    }
+    if (choice.withoutClassifier)
+    {
+        return AttachDetectors(nodes, choice, neural::MakeHealthyScorer(*choice.withoutClassifier));
     }
     const auto load = choice.name == neural::LSTM_DETECTOR ? neural::LoadLstm : neural::LoadScorer;
     return AttachDetectors(nodes, choice, load(choice.model, device));

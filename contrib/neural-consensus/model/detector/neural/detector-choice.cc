@@ -104,7 +104,33 @@ ReadSuspectBy(const detection::DetectorParameters& keys, const KeySource& source
     return isForecast ? Decider::FORECAST : Decider::CLASSIFIER;
 }
 
-/** Reads a key other than `model`, `threshold` and `suspect-by` into the choice. */
+bool
+ReadSwitch(const std::string& key, const std::string& value, const KeySource& source)
+{
+    if (value != "0" && value != "1")
+    {
+        RefuseKey(source, key + "=" + value, key + "=0 or " + key + "=1");
+    }
+    return value == "1";
+}
+
+/** @return the value of `classifier`; refuses keys that need a classifier if there is none */
+bool
+ReadHasClassifier(const detection::DetectorParameters& keys, const KeySource& source)
+{
+    if (keys.count("classifier") == 0 || ReadSwitch("classifier", keys.at("classifier"), source))
+    {
+        return true;
+    }
+    if (keys.count("threshold") > 0 || ReadSuspectBy(keys, source) == Decider::CLASSIFIER)
+    {
+        throw std::invalid_argument(
+            source.name + ": classifier=0 takes neither threshold nor suspect-by=classifier");
+    }
+    return false;
+}
+
+/** Reads a key other than `model`, `threshold`, `classifier` and `suspect-by` into the choice. */
 void
 ReadKey(const std::string& key,
         const std::string& value,
@@ -113,11 +139,7 @@ ReadKey(const std::string& key,
 {
     if (key == "classes")
     {
-        if (value != "0" && value != "1")
-        {
-            RefuseKey(source, "classes=" + value, "classes=0 or classes=1");
-        }
-        choice.classes = value == "1";
+        choice.classes = ReadSwitch(key, value, source);
     }
     else if (key == "false-alarms")
     {
@@ -152,7 +174,7 @@ ReadKey(const std::string& key,
         throw std::invalid_argument(
             source.name + ": " + choice.name + " has no key '" + key +
             "', expected model, suspect-by, forecast, threshold, mistakes, timeout, classes, "
-            "false-alarms" +
+            "classifier, false-alarms" +
             source.furtherKeys + " or an attribute of ns3::NeuralFailureDetector as an option");
     }
 }
@@ -233,7 +255,9 @@ ReadDetectorChoice(const detection::DetectorSpec& spec,
         choice.threshold =
             ReadKeyNumber(source, keys.at("threshold"), 0, 1, "a threshold from 0 to 1");
     }
-    const std::optional<Decider> suspectBy = ReadSuspectBy(keys, source);
+    const bool hasClassifier = ReadHasClassifier(keys, source);
+    const std::optional<Decider> suspectBy =
+        hasClassifier ? ReadSuspectBy(keys, source) : Decider::FORECAST;
     const bool hasThreshold = choice.threshold || defaults.hasThreshold;
     const bool namesModel = keys.count("model") > 0;
     choice.model =
@@ -251,12 +275,18 @@ ReadDetectorChoice(const detection::DetectorSpec& spec,
                                         ": lstm with this model or threshold takes no key " + key +
                                         ", since its classifier decides");
         }
-        if (key != "model" && key != "threshold" && key != "suspect-by")
+        if (key != "model" && key != "threshold" && key != "classifier" && key != "suspect-by")
         {
             ReadKey(key, value, source, choice);
         }
     }
     ChooseDecider(suspectBy, choice);
+    if (!hasClassifier)
+    {
+        choice.withoutClassifier = IsModelFile(choice.model)
+                                       ? ReadModelFile(choice.model).config.profile
+                                       : defaults.profile;
+    }
     // A text that resets the threshold to 0 counts as naming its model.
     choice.tracesAllFeatures = namesModel || (hasThreshold && choice.threshold == 0);
     return choice;

@@ -40,6 +40,9 @@ struct DetectorChoice
     std::string defaultForecast;    //!< applies if neither key nor attribute names a forecast
     bool needsSlownessAlarm{false}; //!< whether to set SlownessAlarm, unless a forecast decides
     bool tracesAllFeatures{true};   //!< whether observers trace the model's profile, or only CORE
+
+    //! With `classifier=0`, the profile of the model, whose classifier is then left out
+    std::optional<Profile> withoutClassifier{};
 };
 
 /** Chooses the model of a detector whose text names none. */

@@ -24,6 +24,7 @@ struct ResolvedDetector
     Decider decider{Decider::CLASSIFIER}; //!< of suspicions
     std::string forecast;                 //!< file or control, even if a threshold overrules it
     std::optional<ForecastOrigin> origin; //!< of the forecast, if it decides
+    bool hasClassifier{true};             //!< false with the key `classifier=0`
 };
 
 /** @return the decider in words, such as "the shipped forecast" */

@@ -39,6 +39,7 @@ NeuralFailureDetector::Configure(const neural::DetectorChoice& choice)
     NS_ABORT_MSG_IF(m_observer, "a neural failure detector is configured before Setup()");
     m_label = choice.name;
     m_modelFile = choice.model;
+    m_hasClassifier = !choice.withoutClassifier;
     m_classes = choice.classes.value_or(m_classes);
     m_falseAlarms = choice.falseAlarms.value_or(m_falseAlarms);
     m_forecast = choice.forecast.value_or(m_forecast.empty() ? choice.defaultForecast : m_forecast);
@@ -57,6 +58,7 @@ NeuralFailureDetector::Describe() const
         return {m_modelFile, profile, neural::Decider::TIMEOUT, "", std::nullopt};
     }
     neural::ResolvedDetector resolved{m_modelFile, profile, GetDecider(), m_forecast, std::nullopt};
+    resolved.hasClassifier = m_hasClassifier;
     if (HasDecidingForecast())
     {
         resolved.origin = neural::OriginOfForecast(m_forecast);

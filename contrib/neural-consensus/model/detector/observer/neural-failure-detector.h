@@ -272,6 +272,7 @@ class NeuralFailureDetector : public Object,
     std::unique_ptr<neural::Unfamiliarity> m_unfamiliarity; //!< in this life
     std::shared_ptr<forecast::ObserverRecord> m_paths;
     std::string m_modelFile;
+    bool m_hasClassifier{true};
     std::string m_forecast;       //!< model file with one, or empty
     std::unique_ptr<Rule> m_rule; //!< decides on suspicions; made at the start
     uint32_t m_firstPeer{0};      //!< number of the first one, for m_service

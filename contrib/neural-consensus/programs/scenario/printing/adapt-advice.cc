@@ -22,7 +22,8 @@ bool
 CanBeAdapted(const neural::ResolvedDetector& detector)
 {
     const std::filesystem::path type = std::filesystem::path(detector.model).extension();
-    return detector.decider == neural::Decider::FORECAST && type == ".ncm";
+    return detector.decider == neural::Decider::FORECAST && detector.hasClassifier &&
+           type == ".ncm";
 }
 
 /** @return the options of `adapt` that stand for a detector's name and keys */

@@ -157,8 +157,10 @@ WordsOfModel(const neural::ResolvedDetector& detector, bool classifies)
                                 : detector.origin == neural::ForecastOrigin::SHIPPED
                                     ? "the pretrained forecast"
                                     : neural::NameDecider(detector);
-    return (classifies ? classifier : "nothing") + " classifies, and " + decider +
-           " raises suspicions";
+    const std::string classes = !classifies              ? "nothing classifies"
+                                : detector.hasClassifier ? classifier + " classifies"
+                                                         : "only fixed rules classify";
+    return classes + ", and " + decider + " raises suspicions";
 }
 
 } // namespace ns3

@@ -184,10 +184,13 @@ ClusterObservation::WarnOfUnfamiliarCluster(std::ostream& out) const
     {
         if (2 * observers.size() > m_servers) // to one slow observer, all others seem slow
         {
+            const bool hasRules = label.rfind(neural::ALERT_RULES, 0) == 0;
             out << "consensus-scenario: " << label
-                << " reports most servers as slow or about to fail, so this cluster is unlike "
-                   "those "
-                   "of its training. Such reports lead to no action; adapt-detector adapts a model."
+                << " reports most servers as slow or about to fail, so "
+                << (hasRules ? "its thresholds do not fit this cluster"
+                             : "this cluster is unlike those of its training")
+                << ". Such reports lead to no action; "
+                << (hasRules ? "its keys change the thresholds." : "adapt-detector adapts a model.")
                 << std::endl;
         }
     }
