@@ -68,7 +68,7 @@ function(nc_install_shipped_files)
   # Programs find the data of the examples as they find models.
   install(DIRECTORY "${repository}/examples" DESTINATION ${data}
           FILES_MATCHING PATTERN "*.csv.gz" PATTERN "*.rec*" PATTERN "a-model-in-python.py"
-          PATTERN __pycache__ EXCLUDE)
+          PATTERN "phone-drives.md" PATTERN __pycache__ EXCLUDE)
   if(NC_D3)
     install(FILES "${NC_D3}" "${NC_D3_LICENCE}" DESTINATION ${data}/d3)
   endif()
