@@ -90,6 +90,34 @@ TEST_F(RecordedNetwork, LetsEachPathBeginAtAnotherMoment)
     EXPECT_TRUE(End(3).arrivals.empty());
 }
 
+TEST_F(RecordedNetwork, SaysWhatItCutsOff)
+{
+    const std::string path = m_folder / "uneven.csv";
+    const auto notesOn = [&](const std::string& prefix, int longer) {
+        std::ofstream file(path);
+        file << "observer,target,sent_s,arrived_s\n";
+        for (int second = 0; second < longer; ++second)
+        {
+            for (int target = second < 100 ? 2 : 3; target <= 3; ++target)
+            {
+                file << "1," << target << ',' << second << ',' << second << ".02\n";
+            }
+        }
+        file.close();
+        testing::internal::CaptureStderr();
+        ReadTopologyFile(prefix + path, 3);
+        return testing::internal::GetCapturedStderr();
+    };
+    for (const char* prefix : {"", "round-trips:"})
+    {
+        EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                            "cut to the 100 s of the shortest, which leaves out 60 %",
+                            notesOn(prefix, 400));
+        EXPECT_EQ(notesOn(prefix, 101), "");
+    }
+    EXPECT_EQ(notesOn("radios:", 400), "");
+}
+
 TEST(RecordingFile, HasAPeriodAndDelaysFromZeroOnOrIsRefused)
 {
     std::istringstream lost("seq,sent_s,arrived_s\n1,0.1,\n2,0.2,\n");

@@ -75,6 +75,12 @@ TopologyDraw::Shuffled(uint32_t count)
     return places;
 }
 
+double
+TopologyDraw::Share()
+{
+    return m_uniform->GetValue(0.0, 1.0);
+}
+
 bool
 TopologyDraw::IsRandom() const
 {

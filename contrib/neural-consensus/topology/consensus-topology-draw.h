@@ -66,6 +66,9 @@ class TopologyDraw
     /** @return the numbers below `count`, always shuffled. */
     std::vector<uint32_t> Shuffled(uint32_t count);
 
+    /** @return a number from 0 to below 1, always drawn. */
+    double Share();
+
     /** @return whether parameters are drawn. */
     bool IsRandom() const;
 

@@ -139,7 +139,8 @@ Check(const TopologyOptions& options, const Family& family)
                 << " s, expected at least 0 s";
         reject(message.str());
     }
-    const bool hasRadios = family.name == "starlink" || family.name.rfind("lte", 0) == 0;
+    const bool hasRadios = family.name == "starlink" || family.name.rfind("lte", 0) == 0 ||
+                           options.name.rfind("radios:", 0) == 0;
     if (options.radios && (!hasRadios || *options.radios > options.servers))
     {
         reject(std::to_string(*options.radios) +

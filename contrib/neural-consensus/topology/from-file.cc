@@ -1,6 +1,7 @@
 // Networks that users describe in files.
 
 #include "core-network.h"
+#include "radios.h"
 #include "topology-file.h"
 
 #include "ns3/ecmp-routing.h"
@@ -383,6 +384,9 @@ BuildFromFile(ConsensusTopologyBuilder& builder)
         break;
     case TopologyFile::Form::RECORDING:
         BuildFromRecording(builder, file);
+        break;
+    case TopologyFile::Form::RADIOS:
+        BuildRecordedRadios(builder, file.radios);
         break;
     case TopologyFile::Form::TRACE:
         BuildFromTrace(builder, file);

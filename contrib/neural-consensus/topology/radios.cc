@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Networks whose hosts have a radio or a dish.
 
+#include "radios.h"
+
 #include "core-network.h"
 #include "model/environment/net/netem-outages.h"
 #include "model/environment/net/netem-slots.h"
@@ -8,6 +10,8 @@
 #include "model/environment/net/netem-wander.h"
 #include "processes.h"
 
+#include <algorithm>
+#include <cmath>
 #include <vector>
 
 namespace ns3
@@ -28,10 +32,16 @@ struct Terminal
     std::vector<Ptr<NetemProcess>> down;
 };
 
+/** @return the terminal of a host on wires, which is near to the core and never stalls */
+Terminal
+Wired()
+{
+    return {MilliSeconds(1), {}, {}};
+}
+
 /**
  * @param make the terminal of a host with a radio
- * @return one for each host; that of a host on wires is near to the core and stands still for
- * nothing
+ * @return one for each host
  */
 template <typename Make>
 std::vector<Terminal>
@@ -41,7 +51,7 @@ TerminalsOf(ConsensusTopologyBuilder& builder, Make make)
     std::vector<Terminal> terminals;
     for (uint32_t host = 1; host <= builder.HostCount(); ++host)
     {
-        terminals.push_back(host <= radios ? make(host) : Terminal{MilliSeconds(1), {}, {}});
+        terminals.push_back(host <= radios ? make(host) : Wired());
     }
     return terminals;
 }
@@ -89,7 +99,59 @@ JoinRadios(ConsensusTopologyBuilder& builder,
     JoinTerminals(builder, core, terminals);
 }
 
+/** @return the terminal that replays a radio from `start` on */
+Terminal
+Replay(ConsensusTopologyBuilder& builder, const RecordedRadio& radio, Time start)
+{
+    const auto isLess = [](const auto& a, const auto& b) { return a.delay < b.delay; };
+    const Time least(
+        std::min(std::min_element(radio.up.begin(), radio.up.end(), isLess)->delay,
+                 std::min_element(radio.down.begin(), radio.down.end(), isLess)->delay));
+    const auto direction = [&](const NetemSamples& samples) -> std::vector<Ptr<NetemProcess>> {
+        const Ptr<NetemProcess> process = Create<NetemSeries>(samples, radio.period, start, least);
+        Register(builder, process);
+        return {process};
+    };
+    return {least, direction(radio.up), direction(radio.down)};
+}
+
 } // namespace
+
+void
+BuildRecordedRadios(ConsensusTopologyBuilder& builder, const std::vector<RecordedRadio>& radios)
+{
+    TopologyDraw& draw = builder.Draw();
+    const DataRate rate = builder.LinkRate({1e9, 1e8, 1e10});
+    const uint32_t servers = builder.Options().radios.value_or(builder.Options().servers);
+    const auto count = static_cast<uint32_t>(radios.size());
+    const std::vector<uint32_t> order = draw.Shuffled(count);
+    const auto record = [&draw](const std::string& name, double value) {
+        draw.Number(name, {value, value, value}, value);
+    };
+    std::vector<Terminal> terminals(builder.HostCount(), Wired());
+    Time shortest;
+    for (uint32_t first = 0; first < std::min(servers, count); ++first)
+    {
+        // Servers take the series in turn. Those that share one are evenly spaced in it.
+        const RecordedRadio& radio = radios[order[first]];
+        const uint32_t sharing = (servers - first + count - 1) / count;
+        const double phase = draw.Share();
+        for (uint32_t i = 0; i < sharing; ++i)
+        {
+            const uint32_t host = first + i * count + 1;
+            const double share = std::fmod(phase + static_cast<double>(i) / sharing, 1.0);
+            const int64_t steps = radio.period.GetTimeStep();
+            const Time start(std::llround(share * static_cast<double>(steps)) % steps);
+            terminals[host - 1] = Replay(builder, radio, start);
+            record(Of("radio_series", host), order[first] + 1);
+            record(Of("radio_start", host) + "_s", start.GetSeconds());
+        }
+        shortest = first == 0 ? radio.period : std::min(shortest, radio.period);
+    }
+    builder.NoteRepetition(shortest);
+    CoreNetwork core(builder, rate, rate);
+    JoinTerminals(builder, core, terminals);
+}
 
 void
 BuildStarlink(ConsensusTopologyBuilder& builder)

@@ -21,11 +21,53 @@ namespace
 const std::string TRACE = "trace:";
 /// Before that of a recording of round trips.
 const std::string ROUND_TRIPS = "round-trips:";
+/// Before that of a recording of round trips whose series are the radios of servers.
+const std::string RADIOS = "radios:";
 
 bool
 BeginsWith(const std::string& name, const std::string& prefix)
 {
     return name.rfind(prefix, 0) == 0;
+}
+
+/** @return the prefix before the path in a name; empty if it has none */
+std::string
+PrefixOf(const std::string& name)
+{
+    for (const std::string& prefix : {TRACE, ROUND_TRIPS, RADIOS})
+    {
+        if (BeginsWith(name, prefix))
+        {
+            return prefix;
+        }
+    }
+    return "";
+}
+
+/**
+ * Cuts a series to the part between two shares of its period.
+ * @return the new period
+ */
+Time
+Cut(NetemSamples& samples, Time period, double from, double to)
+{
+    const auto steps = static_cast<double>(period.GetTimeStep());
+    const auto begin = static_cast<int64_t>(from * steps);
+    const auto end = std::max(static_cast<int64_t>(to * steps), begin + 1);
+    std::vector<NetemSamples::Plain> kept;
+    for (const NetemSamples::Plain& sample : samples)
+    {
+        if (sample.at <= begin || kept.empty()) // the last of these holds at the beginning
+        {
+            kept = {{0, sample.delay, sample.loss}};
+        }
+        else if (sample.at < end)
+        {
+            kept.push_back({sample.at - begin, sample.delay, sample.loss});
+        }
+    }
+    samples = NetemSamples(std::move(kept));
+    return Time(end - begin);
 }
 
 } // namespace
@@ -56,8 +98,13 @@ TopologyFile::NamesHosts() const
 bool
 IsTopologyFile(const std::string& name)
 {
-    return name.find_first_of("./") != std::string::npos || BeginsWith(name, TRACE) ||
-           BeginsWith(name, ROUND_TRIPS);
+    return name.find_first_of("./") != std::string::npos || !PrefixOf(name).empty();
+}
+
+std::string
+PathOfTopologyFile(const std::string& name)
+{
+    return name.substr(PrefixOf(name).size());
 }
 
 TopologyFile
@@ -69,11 +116,8 @@ ParseTopologyFile(std::istream& in, const std::string& name, uint32_t servers)
 TopologyFile
 ReadTopologyFile(const std::string& name, uint32_t servers)
 {
-    const bool isTrace = BeginsWith(name, TRACE);
-    const bool hasRoundTrips = BeginsWith(name, ROUND_TRIPS);
-    const std::string path = name.substr(isTrace         ? TRACE.size()
-                                         : hasRoundTrips ? ROUND_TRIPS.size()
-                                                         : 0);
+    const std::string prefix = PrefixOf(name);
+    const std::string path = PathOfTopologyFile(name);
     codec::InputFile in(path);
     in.AllowGaps();
     if (!in || in.peek() == std::istream::traits_type::eof())
@@ -85,22 +129,25 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     std::error_code isPipe; // which has no size
     const std::uintmax_t size = std::filesystem::file_size(path, isPipe);
     TopologyParser parser(in, path, servers, isPipe ? 0 : size);
+    const bool hasRoundTrips = prefix == ROUND_TRIPS || prefix == RADIOS;
     if (hasRoundTrips)
     {
-        parser.ExpectRoundTrips();
+        parser.ExpectRoundTrips(prefix == RADIOS);
     }
     TopologyFile file = parser.Parse();
-    if (hasRoundTrips && file.form != TopologyFile::Form::RECORDING)
+    const bool isRecording =
+        file.form == TopologyFile::Form::RECORDING || file.form == TopologyFile::Form::RADIOS;
+    if (hasRoundTrips && !isRecording)
     {
         throw std::invalid_argument(path + ": no recording, expected the columns sent_s and "
                                            "arrived_s");
     }
-    if (isTrace && file.form != TopologyFile::Form::TRACE)
+    if (prefix == TRACE && file.form != TopologyFile::Form::TRACE)
     {
         throw std::invalid_argument(path + ": no trace, expected the header "
                                            "time,from,to,delay|rtt,loss");
     }
-    if (!in.Gaps().empty() && file.form != TopologyFile::Form::RECORDING)
+    if (!in.Gaps().empty() && !isRecording)
     {
         throw std::invalid_argument(path +
                                     ": this gzip file is cut off or damaged: expected a whole one");
@@ -127,25 +174,15 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
 TopologyFile
 StretchOf(TopologyFile file, double from, double to)
 {
-    const auto steps = static_cast<double>(file.period.GetTimeStep());
-    const auto begin = static_cast<int64_t>(from * steps);
-    const auto end = std::max(static_cast<int64_t>(to * steps), begin + 1);
+    const Time whole = file.period;
     for (NetemSamples& samples : file.samples)
     {
-        std::vector<NetemSamples::Plain> kept;
-        for (const NetemSamples::Plain& sample : samples)
-        {
-            if (sample.at <= begin || kept.empty()) // the last of these holds at the beginning
-            {
-                kept = {{0, sample.delay, sample.loss}};
-            }
-            else if (sample.at < end)
-            {
-                kept.push_back({sample.at - begin, sample.delay, sample.loss});
-            }
-        }
-        samples = NetemSamples(std::move(kept));
-        file.period = Time(end - begin);
+        file.period = Cut(samples, whole, from, to);
+    }
+    for (RecordedRadio& radio : file.radios)
+    {
+        Cut(radio.up, radio.period, from, to);
+        radio.period = Cut(radio.down, radio.period, from, to);
     }
     return file;
 }

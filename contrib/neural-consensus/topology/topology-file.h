@@ -26,8 +26,16 @@ struct TopologyEdge
     double loss{0.0};             //!< share of packets
 };
 
+/** The delays and losses of one radio, from a series of round trips through it. */
+struct RecordedRadio
+{
+    NetemSamples up;   //!< one way, from its host
+    NetemSamples down; //!< one way, to its host
+    Time period;       //!< length of the series, after which it begins anew
+};
+
 /**
- * A network that a user describes (doc/topologies.md has the four forms). Servers and clients
+ * A network that a user describes (doc/topologies.md has the forms). Servers and clients
  * stand at places, which have names.
  */
 struct TopologyFile
@@ -41,10 +49,11 @@ struct TopologyFile
 
     enum class Form
     {
-        EDGES,    //!< links between places
-        MATRIX,   //!< a latency between any two places
-        TRACE,    //!< what the ways between places were like over time
-        RECORDING //!< heartbeats of pairs of hosts, which stand for all pairs
+        EDGES,     //!< links between places
+        MATRIX,    //!< a latency between any two places
+        TRACE,     //!< what the ways between places were like over time
+        RECORDING, //!< heartbeats of pairs of hosts, which stand for all pairs
+        RADIOS     //!< round trips of pairs of hosts, each of which stands for a server's radio
     };
 
     std::string name;                //!< the file's, for messages
@@ -57,7 +66,8 @@ struct TopologyFile
     /// Of a trace: by from * places + to, in order of time; empty on the diagonal. Of a recording:
     /// pair by pair.
     std::vector<NetemSamples> samples;
-    Time period; //!< of a trace or recording: then it begins anew
+    Time period;                       //!< of a trace or recording: then it begins anew
+    std::vector<RecordedRadio> radios; //!< of the form RADIOS, in the order of observer and target
     /// Of a matrix or a trace: "A > B" where the file has no number and the way back stands in.
     std::vector<std::string> gaps;
     std::string alike;         //!< the first two spellings of one place, as "Rome and ROME"
@@ -77,17 +87,21 @@ struct TopologyFile
  * @param file with any network
  * @param from share of a trace's or recording's time at which the stretch begins, from 0
  * @param to share at which it ends, above `from` and at most 1
- * @return the network that replays only this stretch; other forms stay as they are
+ * @return the network that replays only this stretch, and of each radio this share of its own
+ *         length; other forms stay as they are
  */
 TopologyFile StretchOf(TopologyFile file, double from, double to);
 
 /** @return whether --topology=NAME means a file: no family's name has a dot, a slash or a colon. */
 bool IsTopologyFile(const std::string& name);
 
+/** @return the path in such a name, without a prefix such as trace: */
+std::string PathOfTopologyFile(const std::string& name);
+
 /**
  * Reads and checks a file.
  * @param name the file, or trace:FILE if it must be a trace; round-trips:FILE for a recording whose
- *        times are those of round trips
+ *        times are those of round trips, and radios:FILE to put these on hosts
  * @param servers how many there will be; where the file names hosts it must have all of them
  * @throws std::runtime_error or std::invalid_argument with one line that names file and line, and
  *         what was expected

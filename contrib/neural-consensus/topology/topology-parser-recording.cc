@@ -8,6 +8,7 @@
 #include <iterator>
 #include <list>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -55,6 +56,49 @@ struct Requests
     int64_t roundTrip;
 };
 
+/** @return the length of a series that begins at 0; its last sample holds for the mean time */
+Time
+PeriodOf(const PlainSamples& samples)
+{
+    const int64_t last = samples.back().at;
+    return Time(last + last / static_cast<int64_t>(samples.size() - 1));
+}
+
+/**
+ * Divides lost pings between the two directions of a radio. A ping is lost if either direction
+ * loses it, so the bursts of loss go to the directions in turn. A long burst is an outage, which
+ * also stops the other direction, except at its first and last ping: there it would hit the
+ * requests and answers of pings that arrived.
+ * @param samples with one-way delays, of which at least one arrives
+ */
+RecordedRadio
+RadioOf(const PlainSamples& samples)
+{
+    const auto arrives = [](const NetemSamples::Plain& sample) { return sample.loss == 0.0; };
+    PlainSamples directions[] = {samples, samples};
+    std::size_t bursts = 0;
+    for (auto end = samples.begin();;)
+    {
+        const auto first = std::find_if_not(end, samples.end(), arrives);
+        if (first == samples.end())
+        {
+            break;
+        }
+        end = std::find_if(first, samples.end(), arrives);
+        // A lost ping has no delay. The quicker of its neighbours prolongs no stall.
+        const auto before = first == samples.begin() ? end : std::prev(first);
+        const int64_t delay = std::min(before->delay, (end == samples.end() ? before : end)->delay);
+        PlainSamples& other = directions[bursts++ % 2];
+        for (const auto edge : {first, std::prev(end)})
+        {
+            other[edge - samples.begin()] = {edge->at, delay, 0.0};
+        }
+    }
+    return {NetemSamples(std::move(directions[0])),
+            NetemSamples(std::move(directions[1])),
+            PeriodOf(samples)};
+}
+
 } // namespace
 
 /**
@@ -98,7 +142,7 @@ TopologyParser::HalveRoundTrips(std::vector<Sample>& samples)
 void
 TopologyParser::ParseRecording(const Row& header)
 {
-    m_file.form = TopologyFile::Form::RECORDING;
+    m_file.form = m_hasRadios ? TopologyFile::Form::RADIOS : TopologyFile::Form::RECORDING;
     codec::RecordingTable table(m_lines, m_table, header);
     std::vector<std::vector<Sample>> rows; // by pair of the table
     for (codec::RecordingTable::Heartbeat beat; table.Next(beat);)
@@ -117,6 +161,7 @@ TopologyParser::ParseRecording(const Row& header)
     {
         pairs[{table.Pairs()[i].observer, table.Pairs()[i].target}] = std::move(rows[i]);
     }
+    std::vector<std::vector<Sample>> series;
     for (auto& [pair, samples] : pairs)
     {
         const auto arrives = [](const Sample& sample) { return sample.loss == 0.0; };
@@ -137,11 +182,12 @@ TopologyParser::ParseRecording(const Row& header)
             sample.delay = arrives(sample) ? sample.delay - std::min<int64_t>(least, 0) : -1;
         }
         Order(samples);
+        if (samples.size() < 2 || std::none_of(samples.begin(), samples.end(), arrives))
+        {
+            Reject("heartbeats between " + pair.first + " and " + pair.second +
+                   " were sent at the same time, expected one after another");
+        }
         const int64_t first = samples.front().at;
-        const int64_t last = samples.back().at;
-        const Time period(last - first + (last - first) / static_cast<int64_t>(samples.size() - 1));
-        // All begin anew where the shortest one does.
-        m_file.period = m_file.period.IsZero() ? period : std::min(m_file.period, period);
         for (Sample& sample : samples)
         {
             sample.at -= first;
@@ -151,18 +197,51 @@ TopologyParser::ParseRecording(const Row& header)
         {
             HalveRoundTrips(samples);
         }
+        series.push_back(std::move(samples));
     }
     if (pairs.empty())
     {
         Reject("no heartbeat, expected some");
     }
-    for (auto& [pair, samples] : pairs)
+    if (m_hasRadios)
     {
-        const auto isLater = [this](const Sample& sample) {
-            return sample.at >= m_file.period.GetTimeStep();
-        };
-        samples.erase(std::find_if(samples.begin(), samples.end(), isLater), samples.end());
+        std::transform(series.begin(), series.end(), std::back_inserter(m_file.radios), RadioOf);
+    }
+    else
+    {
+        CutToShortest(series);
+    }
+}
+
+/** Keeps the series for paths, which all begin anew where the shortest one does. */
+void
+TopologyParser::CutToShortest(std::vector<std::vector<Sample>>& series)
+{
+    m_file.period = Time::Max();
+    for (const std::vector<Sample>& samples : series)
+    {
+        m_file.period = std::min(m_file.period, PeriodOf(samples));
+    }
+    const auto isLater = [end = m_file.period.GetTimeStep()](const Sample& sample) {
+        return sample.at >= end;
+    };
+    std::size_t all = 0;
+    std::size_t leftOut = 0;
+    for (std::vector<Sample>& samples : series)
+    {
+        const auto later = std::find_if(samples.begin(), samples.end(), isLater);
+        all += samples.size();
+        leftOut += samples.end() - later;
+        samples.erase(later, samples.end());
         m_file.samples.emplace_back(std::move(samples));
+    }
+    if (100 * leftOut >= all) // pairs that were recorded together differ by less
+    {
+        std::ostringstream note;
+        note << "all pairs are cut to the " << m_file.period.GetSeconds()
+             << " s of the shortest, which leaves out " << (100 * leftOut + all / 2) / all
+             << " % of the heartbeats; for round trips, radios:FILE uses all";
+        m_notes.push_back(note.str());
     }
 }
 

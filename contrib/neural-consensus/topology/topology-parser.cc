@@ -243,9 +243,10 @@ TopologyParser::Loss(const std::string& text)
 }
 
 void
-TopologyParser::ExpectRoundTrips()
+TopologyParser::ExpectRoundTrips(bool areRadios)
 {
     m_hasRoundTrips = true;
+    m_hasRadios = areRadios;
 }
 
 TopologyFile

@@ -23,7 +23,7 @@ std::optional<uint32_t> HostNumber(const std::string& text);
  */
 int64_t StepsIn(std::chrono::nanoseconds time);
 
-/** Reads the four forms of ParseTopologyFile(), which has the parameters. */
+/** Reads the forms of ParseTopologyFile(), which has the parameters. */
 class TopologyParser
 {
   public:
@@ -35,8 +35,11 @@ class TopologyParser
      */
     TopologyParser(std::istream& in, const std::string& name, uint32_t servers, uint64_t size);
 
-    /** Has the times of a recording taken for those of round trips. */
-    void ExpectRoundTrips();
+    /**
+     * Has the times of a recording taken for those of round trips.
+     * @param areRadios whether each series is a host's radio, and not a path
+     */
+    void ExpectRoundTrips(bool areRadios);
 
     /** @return what the user should know of how the file was read */
     const std::vector<std::string>& Notes() const;
@@ -79,6 +82,7 @@ class TopologyParser
     uint32_t RowPlace(const MatrixRow& row) const;
 
     void ParseRecording(const Row& header);
+    void CutToShortest(std::vector<std::vector<Sample>>& series);
     void CheckSize() const;
     void ParseTrace(const codec::TableColumns& columns, int64_t ways);
     int64_t Moment(const std::string& text);
@@ -93,6 +97,7 @@ class TopologyParser
     uint64_t m_size;
     uint64_t m_mostBytes{TopologyFile::MAX_BYTES};
     bool m_hasRoundTrips{false};
+    bool m_hasRadios{false};
     std::vector<std::string> m_notes;
     std::vector<std::size_t> m_mentions; //!< how often each place was named
     TopologyFile m_file;

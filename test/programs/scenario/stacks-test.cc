@@ -80,6 +80,12 @@ TEST(Stacks, AgreeInNetworksFromFiles)
     }
 }
 
+TEST(Stacks, AgreeBehindRecordedRadios)
+{
+    ExpectTheSameOnBothStacks("--topology=radios:examples/phone-drives.csv.gz --duration=20s "
+                              "--random-faults --fault-gap=2s --detector=phi-gaussian");
+}
+
 TEST(Stacks, AgreeUnderEachKindOfFault)
 {
     for (std::size_t kind = 0; kind < ns3::faults::FAULT_KIND_COUNT; ++kind)

@@ -216,7 +216,7 @@ ParseElectionTrialsOptions(int argc, char* argv[])
     ReadStackValue(raw.stack, "", unknown, options.topology);
     ReadCluster(raw, options);
     TakenFiles files;
-    files.Read({raw.config, IsTopologyFile(raw.topology) ? raw.topology : ""});
+    files.Read({raw.config, IsTopologyFile(raw.topology) ? PathOfTopologyFile(raw.topology) : ""});
     files.Write("out", options.out);
     ReadTrials(raw, options);
     return options;

@@ -2,6 +2,7 @@
 #include "topology-value.h"
 
 #include "model/codec/text-values.h"
+#include "model/detector/neural/shipped-file.h"
 #include "option-values.h"
 #include "topology/topology-file.h"
 #include "topology/wan-latencies.h"
@@ -20,8 +21,10 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
     topology.servers = servers > 0 ? servers : 5;
     if (IsTopologyFile(text))
     {
-        topology.file =
-            std::make_shared<const TopologyFile>(ReadTopologyFile(text, topology.servers));
+        const std::string path = PathOfTopologyFile(text);
+        const std::string prefix = text.substr(0, text.size() - path.size());
+        topology.file = std::make_shared<const TopologyFile>(
+            ReadTopologyFile(prefix + neural::OwnOrShippedFile(path), topology.servers));
         return;
     }
     if (text.rfind(regions, 0) == 0)

@@ -161,8 +161,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "one-way delay of every link (default: the topology's)"},
          {"radios",
           Text(raw.radios, "K"),
-          "in lte, lte-driving and starlink: only the first K servers have a radio or dish, the "
-          "other hosts are wired (default: every host has one)"},
+          "in lte, lte-driving, starlink and radios:FILE: only the first K servers have a radio or "
+          "dish, the other hosts are wired (default: every host has one, in radios:FILE every "
+          "server)"},
          {"distance",
           Text(raw.distance, "METRES"),
           "in wifi: distance of the stations from the access point, around which they stand in a "

@@ -377,7 +377,7 @@ ParseScenarioOptions(int argc, char* argv[])
     }
     if (IsTopologyFile(raw.topology))
     {
-        options.inputs.push_back(raw.topology);
+        options.inputs.push_back(PathOfTopologyFile(raw.topology));
     }
     ChooseFiles(options);
     ReadStackValue(raw.stack, WhatNeedsIp(raw, options), forNs3, options.topology);
