@@ -13,7 +13,7 @@ from neural_consensus.importers.options import Options
 from neural_consensus.importers.output import replacing_result, set_aside, spare
 from neural_consensus.importers.program import refusing, stop
 from neural_consensus.programs import program
-from neural_consensus.recording import pairs_of, read_recording
+from neural_consensus.recording import RADIOS, pairs_of, read_recording
 from neural_consensus.silences.detectors import times_to_notice
 from neural_consensus.silences.measures import RATES, silences_of_pair, table_of, together
 from neural_consensus.silences.picture import draw
@@ -41,7 +41,7 @@ def names_of(files: list[str]) -> list[str]:
 def simulate(topology: str, hours: float, period: float, seed: int, folder: str) -> pd.DataFrame:
     """Records the answers to heartbeats that a host with a radio sends to one on wires, where the network has
     radios."""
-    radios = ["--radios=1"] if topology.startswith(("lte", "starlink")) else []
+    radios = ["--radios=1"] if topology.startswith(("lte", "starlink", RADIOS)) else []
     command = [
         program("consensus-scenario"),
         "--stack=auto",
@@ -79,7 +79,8 @@ def main() -> None:
     if options.other == options.file:
         stop(f"{options.file} twice, expected another recording")
     if options.out:
-        spare([options.file, options.other or options.topology], f"{options.out}/silences.csv")
+        spare([options.file, options.other or options.topology.removeprefix(RADIOS)],
+              f"{options.out}/silences.csv")
     with tempfile.TemporaryDirectory() as folder:
         recording = read(options.file)
         recorded = list(pairs_of(recording).values())

@@ -21,6 +21,7 @@ from neural_consensus.importers.text import read_log_or_lines, unpacking
 KINDS = {"observer": "int32", "target": "int32", "seq": "int64", "sent_s": "float64", "arrived_s": "float64"}
 HEADER = ",".join(KINDS).encode() + b"\n"
 PAIR = ["observer", "target"]
+RADIOS = "radios:"  # before a recording in --topology, whose series are then the radios of servers
 NO_OPTIONS = Namespace(**dict.fromkeys(
     "sent arrived seq observer target unit lost lost_status interval".split()))
 ROWS = 200_000  # of a piece

@@ -24,13 +24,14 @@ from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import Refusal, note, stop
-from neural_consensus.programs import shipped_with
-from neural_consensus.recording import read_recording
+from neural_consensus.programs import shipped, shipped_with
+from neural_consensus.recording import RADIOS, read_recording
 from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Runner, has_other_results
 
 MAGIC = b"NCMODEL"
+OF_REPLAYS = {"trace_start_s", "radio_start_1_s"}  # parameters of networks that replay a measurement
 HELP = """\
 Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
 each of them only if held-out runs show a gain: sooner detection for the forecast, and fewer false
@@ -38,6 +39,7 @@ incidents or more correct diagnoses for the classifier. doc/adapt.md has the rul
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
+  neural-consensus adapt --topology=radios:pings.csv --out=phones.ncm
   neural-consensus adapt --host-stalls=pauses.csv --out=jvm.ncm
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm
   neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""
@@ -128,9 +130,9 @@ def model_in(summary: dict[str, Any], simulator: str) -> Path:
 
 def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
     """Of a single network that replays a recording."""
-    name = cases[0].value_of("topology") or ""
+    file = shipped(Path((cases[0].value_of("topology") or "").removeprefix(RADIOS)))
     try:
-        return read_recording(name) if len(cases) == 1 and Path(name).is_file() else None
+        return read_recording(file) if len(cases) == 1 and file.is_file() else None
     except Refusal:  # it is a trace
         return None
 
@@ -168,7 +170,7 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
         return Outcome(FORECAST, False, "a model in Python uses the pretrained one")
     if given.recording:
         beats = read_recordings(given.recording)
-    elif any("trace_start_s" in summary["network"]["parameters"] for summary in summaries.values()):
+    elif any(OF_REPLAYS & set(summary["network"]["parameters"]) for summary in summaries.values()):
         beats = heartbeats_behind(workshop.comparison.cases)
     elif reason := lack_of_pauses(files_of_pauses(summaries.values()), workshop.target):
         return Outcome(FORECAST, False, reason)

@@ -11,6 +11,7 @@ import yaml  # type: ignore
 from neural_consensus.compare.comparison import Case
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import shipped
+from neural_consensus.recording import RADIOS
 from neural_consensus.sweep import plan
 from neural_consensus.sweep.inputs import options_behind
 
@@ -26,9 +27,9 @@ def of_topologies(texts: Sequence[str]) -> list[Case]:
     file follow from its place in the list, so renaming it changes no result."""
     names = []
     for text in texts:
-        parts = re.findall(r"[^,:]*:.*|[^,]+", text)
-        names += parts if parts and not Path(text).is_file() else [text]
-    files = [name for name in names if Path(name).is_file()]
+        parts = re.findall(rf"{RADIOS}[^,]*|[^,:]*:.*|[^,]+", text)
+        names += parts if parts and not Path(text.removeprefix(RADIOS)).is_file() else [text]
+    files = [name for name in names if name.startswith(RADIOS) or Path(name).is_file()]
     cases = []
     for name in dict.fromkeys(names):
         seed_key = f"file {files.index(name)}" if name in files else ""

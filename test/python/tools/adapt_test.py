@@ -131,6 +131,11 @@ class Commands(unittest.TestCase):
         self.assertIn("a recording of 7 pair-hours", self.call("adapt --recording=beats.csv --out=mine.ncm"))
         self.assert_original("mine.ncm")
 
+    def test_the_forecast_takes_recorded_radios_as_heartbeats_and_not_their_repetitions(self):
+        for file in ("beats.csv", "examples/phone-drives.csv.gz"):
+            said = self.call(f"adapt --topology=radios:{file} --nodes=2 --out=mine.ncm")
+            self.assertIn("a recording of 7 pair-hours", said)
+
     def test_all_recordings_count_and_need_enough_heartbeats(self):
         for name in ("monday.csv", "tuesday.csv"):  # ten hours with a ping each minute
             rows = [f"{seq},{60 * seq},{60 * seq}.02" for seq in range(600)]

@@ -30,6 +30,11 @@ class Cases(unittest.TestCase):
         self.assertEqual(detectors.detectors_in(["swim,adr:late=3,window=9,neural:model=a.py", "bertier"]),
                          ["swim", "adr:late=3,window=9", "neural:model=a.py", "bertier"])
 
+    def test_recorded_radios_are_files_like_others(self):
+        radios, lan = cases.of_topologies(["radios:monday.csv,lan"])
+        self.assertEqual((radios.options, lan.name), (("--topology=radios:monday.csv",), "lan"))
+        self.assertEqual(radios.rng_run(1), cases.of_topologies(["radios:renamed.csv"])[0].rng_run(1))
+
     def test_each_has_its_own_faults_whatever_stands_beside_it(self):
         standard = {case.name: case for case in cases.of_file("standard")}
         self.assertEqual(len({case.rng_run(seed) for case in standard.values() for seed in range(20)}), 160)
