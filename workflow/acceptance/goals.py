@@ -44,6 +44,7 @@ MEASURES = [
     Measure("false incidents an hour: worst of those", "recordings", "baseless", FEWER, 10,
             of_worst_case=True),
     Measure("seconds of false incidents an hour, in those", "recordings", "baseless_s", FEWER),
+    Measure("link faults named: recordings", "recorded links", "named", MORE),
     Measure("false incidents in a run with random faults", "faint", "baseless", FEWER),
     Measure("runs without a liar that accuse a server", "listed|lasting", "accused", FEWER, 0.01),
     Measure("healthy runs of Tendermint that accuse a server", "healthy rough|validators", "accused", FEWER,

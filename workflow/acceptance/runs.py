@@ -17,7 +17,8 @@ from neural_consensus.compare.scoring.incidents import false_seconds, faults_in,
 from neural_consensus.compare.scoring.score import ORACLE
 from neural_consensus.sweep.runner import Job, Runner
 from neural_consensus.texts import labels_of
-from workflow.acceptance.trials import Trial, healthy_trials, trials_beside_oracle, trials_of_faults
+from workflow.acceptance.trials import (Trial, healthy_trials, trials_beside_oracle, trials_of_faults,
+                                        trials_on_radios)
 from workflow.shared.presets import Settings, case_of, runner_of, seeds_of
 from workflow.shared.programs import PROGRAMS
 
@@ -95,6 +96,7 @@ def measure(settings: Settings, sides: Sides, seeds: range, folder: Path, cores:
     runner = runner_of(folder, cores)
     tables = [scores_of_trials("Healthy clusters", runner, list(healthy_trials(settings, seeds)), sides),
               scores_of_trials("Listed faults", runner, list(trials_of_faults(settings, seeds)), sides),
+              scores_of_trials("Recorded links", runner, list(trials_on_radios(settings, seeds)), sides),
               scores_of_trials("Faint faults", runner, list(trials_beside_oracle(settings, seeds)), sides),
               *(scores_of_cases(group, runner, settings, seeds, sides) for group in settings["cases"])]
     if settings["etcd"] and shutil.which("etcd"):

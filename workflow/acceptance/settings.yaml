@@ -26,9 +26,16 @@ acceptance:
     server1: --topology=multi-az --nodes=3 --host-stalls={data}/pauses/server1.csv
     apptio: --host-stalls={data}/pauses/apptio.csv
     rightmove: --topology=wan --host-stalls={data}/pauses/rightmove.csv
-    us-drive: --topology=round-trips:{data}/recordings/us-drive.csv.gz
-    china-5g: --topology={data}/recordings/china-5g.csv.gz
-    starlink-lossy: --topology=round-trips:{data}/recordings/starlink-lossy.csv.gz
+    phone-drives: --topology=radios:examples/phone-drives.csv.gz
+    us-drive: --topology=radios:{data}/recordings/us-drive.csv.gz
+    china-5g: --topology=radios:{data}/recordings/china-5g.csv.gz
+    starlink-lossy: --topology=radios:{data}/recordings/starlink-lossy.csv.gz
+  # Each has runs of its own on each of the recordings with radios, after the full warm-up.
+  link_faults:
+    - slow-link:node=2
+    - slow-link:cut=2-1/2-3/2-4/2-5,delay=25ms,jitter=5ms # the same round trips, but symmetric
+    - slow-link:cut=2-3,delay=100ms
+    - omission:node=2
   validators: --topology=wan --servers=tendermint --nodes=7 --jitter=20ms
   swarm: --nodes=5 --warm-up=30s --duration=120s --random-faults # of the program a-swarm; "" leaves it out
   # Only where scripts/install-deps.sh --real has installed it.
@@ -85,9 +92,11 @@ acceptance:
     - byzantine-twin:node=2
     - byzantine-term-inflation:node=2
     - byzantine-stale-replay:node=2
-    # A model must not buy its calm on noisy hosts and congested links with blindness. On such a host, a
-    # healthy disk is up to 27 times as slow, so the default factor of 50 would be no clear fault.
+    # A model must not buy its calm on noisy hosts and congested links with blindness. With a noise of 3, a
+    # healthy disk is up to 27 times as slow, so the default factor of 50 is a faint fault, and 300 a clear one.
     - slow-cpu:node=2 --ns3::HostVitals::Noise=3
+    - slow-disk:node=2 --ns3::HostVitals::Noise=2
+    - slow-disk:node=2 --ns3::HostVitals::Noise=3
     - slow-disk:node=2,factor=300 --ns3::HostVitals::Noise=3
     - degrade:node=2 --ns3::HostVitals::Noise=3
     - slow-link:node=2 --topology=dumbbell --nodes=4 --link-rate=2Mbps --tcp-flows=0.2
@@ -106,6 +115,7 @@ acceptance_smoke:
   healthy_s: 20
   cases: [standard]
   healthy_cases: [standard]
+  link_faults: ["slow-link:node=2"]
   swarm: ""
   etcd: ""
   topologies: [lan]

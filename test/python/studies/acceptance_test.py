@@ -14,7 +14,7 @@ import yaml
 from neural_consensus.sweep.runner import Runner
 from workflow.acceptance.goals import verdicts_of
 from workflow.acceptance.runs import COLUMNS, scores_of_trials
-from workflow.acceptance.trials import Trial, healthy_trials, trials_of_faults
+from workflow.acceptance.trials import Trial, healthy_trials, trials_of_faults, trials_on_radios
 from workflow.models.card import header_of
 from workflow.models.recipes import training_of
 from workflow.shared.presets import case_of
@@ -78,6 +78,24 @@ class Verdicts(unittest.TestCase):
         warm_ups = {option for trial in trials_of_faults(ACCEPTANCE, range(1, 2)) if trial.group == "listed"
                     for option in trial.case.options if option.startswith("--warm-up")}
         self.assertEqual(warm_ups, {"--warm-up=15s", "--warm-up=310s"})
+
+    def test_default_slow_disks_are_probed_on_noisy_hosts(self):
+        probed = [set(trial.case.options) for trial in trials_of_faults(ACCEPTANCE, range(1, 2))]
+        for noise in (2, 3):
+            wanted = {"--fault=slow-disk@3s+15s:node=2", f"--ns3::HostVitals::Noise={noise}"}
+            self.assertTrue(any(wanted <= options for options in probed), noise)
+
+    def test_each_recorded_network_is_laid_on_hosts_and_gets_faults_of_links(self):
+        settings = ACCEPTANCE | {"data": "data"}
+        networks = {trial.case.value_of("topology") for trial in healthy_trials(settings, range(1, 2))
+                    if ".csv" in (trial.case.value_of("topology") or "")}
+        trials = list(trials_on_radios(settings, range(1, 2)))
+        self.assertEqual({trial.case.value_of("topology") for trial in trials}, networks)
+        self.assertEqual([name.partition(":")[0] for name in networks], ["radios"] * 4)
+        rows = [(trial.group, trial.case.name, trial.seed, side, "named", side == "shipped", 1)
+                for trial in trials for side in ("shipped", "new")]
+        self.assertEqual([(each.measure, each.is_worse) for each in verdicts_of(scores_in(rows))],
+                         [("link faults named: recordings", True)])
 
     def test_the_lstm_may_have_twice_the_false_incidents_except_on_recordings(self):
         for group, count, misses in [("healthy rough", 2, [True, False]), ("recordings", 4, [True, True])]:
