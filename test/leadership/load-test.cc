@@ -27,6 +27,7 @@ struct Symptoms
 
 constexpr Symptoms QUICK{};
 constexpr Symptoms BUSY{30ms, FailureCause::LINK};
+constexpr Symptoms HARDLY_BUSY{10ms, FailureCause::LINK};
 
 /** A stretch of time with one leader. */
 struct Stretch
@@ -123,6 +124,9 @@ TEST(Load, KeepsTheLeaderUntilSomethingElseChanges)
         {"a slow disk", {{1, 1s, {20ms, FailureCause::LINK, FailureClass::SLOW, 10ms}}}, true},
         {"a short gap in the load", {{1, 50s, QUICK}, {1, 3s, BUSY}}, false},
         {"the load has ended", {{1, 70s, QUICK}, {1, 3s, BUSY}}, true},
+        {"the processor is blamed", {{1, 3s, {30ms, FailureCause::PROCESSOR}}}, false},
+        {"a long gap, and a short delay", {{1, 9min, QUICK}, {1, 3s, HARDLY_BUSY}}, false},
+        {"the load is forgotten", {{1, 11min, QUICK}, {1, 3s, HARDLY_BUSY}}, true},
     };
 
     for (const auto& each : cases)

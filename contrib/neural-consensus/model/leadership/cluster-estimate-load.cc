@@ -19,8 +19,21 @@ constexpr int SLOW_TERMS_OF_LOAD = 3;
 /** The earlier terms were short, so load explains delays of up to this factor times their worst. */
 constexpr double MARGIN_OF_LOAD = 1.5;
 
-/** Load comes in bursts. It is over when the leader has not been slow for this long. */
+/** Load comes in bursts. After such a gap, it explains only delays that clients hardly notice. */
 constexpr Nanos LONGEST_GAP_IN_LOAD = std::chrono::minutes(1);
+
+/** Detectors get used to a steady load, so it is over only after this long without slowness. */
+constexpr Nanos END_OF_LOAD = std::chrono::minutes(10);
+
+/**
+ * Reports blame now this resource for load, now that one. Only a lack of memory shows in no delay.
+ * @return the cause by which terms count; NONE counts all
+ */
+neural::FailureCause
+CauseOfLoad(neural::FailureCause reported)
+{
+    return reported == neural::FailureCause::MEMORY ? reported : neural::FailureCause::NONE;
+}
 
 } // namespace
 
@@ -36,6 +49,7 @@ ClusterEstimate::ReviewLoad(Nanos now)
 {
     using detection::FailureClass;
     ForgetPastSlowness(now);
+    TakeWordOfLastLeader(now);
     const uint32_t id = m_leader.value_or(OWN);
     ServerRecord& leader = id == OWN ? m_own : Peer(id);
     if (!leader.Leads())
@@ -61,17 +75,19 @@ ClusterEstimate::ReviewLoad(Nanos now)
         // Load leaves a server together with the leadership, and a fault stays.
         if (follower->report == FailureClass::HEALTHY)
         {
-            slowTerms += follower->asLeader.SlowTerms(leader.cause);
+            slowTerms += follower->asLeader.SlowTerms(CauseOfLoad(leader.cause));
             load = std::max(load, follower->asLeader.WorstSlowness() - follower->DelayLoss());
         }
     }
-    if (leader.ReportBesidePauses(now) == FailureClass::SLOW ||
-        IsClearGain({leader.DelayLoss()}, {quickest}))
+    // The timers of a loaded leader are late, which looks like pauses.
+    const FailureClass report =
+        IsLeaderLoaded(now) ? leader.report : leader.ReportBesidePauses(now);
+    if (report == FailureClass::SLOW || IsClearGain({leader.DelayLoss()}, {quickest}))
     {
         m_slowAt = now;
         leader.asLeader.AddSlowness(m_term, leader.cause, leader.DelayLoss());
     }
-    slowTerms += leader.asLeader.SlowTerms(leader.cause);
+    slowTerms += leader.asLeader.SlowTerms(CauseOfLoad(leader.cause));
 
     // Followers write the same entries, so load does not slow down the leader's disk alone.
     if (slowTerms < SLOW_TERMS_OF_LOAD ||
@@ -79,9 +95,25 @@ ClusterEstimate::ReviewLoad(Nanos now)
     {
         m_loadedAt.reset();
     }
-    else if (leader.DelayLoss() - quickest <= MARGIN_OF_LOAD * load)
+    else if (leader.DelayLoss() - quickest <= std::max(MARGIN_OF_LOAD * load, LossOfDelay(NOTICED)))
     {
         m_loadedAt = now;
+    }
+}
+
+/** A leader may leave before this server has found it slow. Its heartbeats then say why it did. */
+void
+ClusterEstimate::TakeWordOfLastLeader(Nanos now)
+{
+    if (!m_lastLeader || m_lastLeader->first == OWN || now - m_termSince >= HORIZON)
+    {
+        return;
+    }
+    ServerRecord& last = Peer(m_lastLeader->first);
+    if (last.fitness.condition != Condition::HEALTHY || last.fitness.motive == Motive::LATENCY)
+    {
+        m_slowAt = now;
+        last.asLeader.AddSlowness(m_lastLeader->second, last.cause, 0);
     }
 }
 
@@ -89,13 +121,21 @@ ClusterEstimate::ReviewLoad(Nanos now)
 void
 ClusterEstimate::ForgetPastSlowness(Nanos now)
 {
-    if (m_slowAt && now - *m_slowAt >= (IsLeaderLoaded(now) ? LONGEST_GAP_IN_LOAD : AFTERMATH))
+    if (m_slowAt && now - *m_slowAt >= (IsLeaderLoaded(now) ? END_OF_LOAD : AFTERMATH))
     {
         m_slowAt.reset();
         m_own.asLeader.ForgetSlowness();
         for (auto& [id, peer] : m_peers)
         {
             peer.asLeader.ForgetSlowness();
+        }
+    }
+    else if (m_slowAt && now - *m_slowAt >= LONGEST_GAP_IN_LOAD)
+    {
+        m_own.asLeader.ForgetWorstSlowness();
+        for (auto& [id, peer] : m_peers)
+        {
+            peer.asLeader.ForgetWorstSlowness();
         }
     }
 }

@@ -154,6 +154,7 @@ ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArr
         if (m_leader && m_leader != id)
         {
             m_changed = message.arrived;
+            m_lastLeader = {*m_leader, m_term};
         }
         m_leader = id;
         m_termSince = message.status.attempt > m_term ? message.arrived : m_termSince;

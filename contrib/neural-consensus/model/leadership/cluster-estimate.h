@@ -154,6 +154,7 @@ class ClusterEstimate
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
     void CountClients(Nanos now, uint16_t known);
     void ReviewLoad(Nanos now);
+    void TakeWordOfLastLeader(Nanos now);
     void ForgetPastSlowness(Nanos now);
     std::vector<const ServerRecord*> VotingPeers() const;
     std::vector<const ServerRecord*> AnsweringPeers(Nanos now) const;
@@ -177,8 +178,9 @@ class ClusterEstimate
     std::optional<uint32_t> m_leader; //!< the latest one that was seen
     uint64_t m_term{0};               //!< of that leader
     Nanos m_termSince{};
-    std::optional<Nanos> m_changed;  //!< when it followed another one
-    std::optional<Nanos> m_slowAt;   //!< when a leader was last slow
+    std::optional<std::pair<uint32_t, uint64_t>> m_lastLeader; //!< before that one, and its term
+    std::optional<Nanos> m_changed;                            //!< when it followed another one
+    std::optional<Nanos> m_slowAt;                             //!< when a leader was last slow
     std::optional<Nanos> m_loadedAt; //!< when load last explained the leader's delays
     uint16_t m_clients{0};           //!< that a leader should hear
 };

@@ -121,6 +121,12 @@ void
 TrackRecord::ForgetSlowness()
 {
     m_slowTerms.clear();
+    ForgetWorstSlowness();
+}
+
+void
+TrackRecord::ForgetWorstSlowness()
+{
     m_worstSlowness = 0;
 }
 

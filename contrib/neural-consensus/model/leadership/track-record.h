@@ -64,6 +64,9 @@ class TrackRecord
     /** Drops what AddSlowness() has taken. */
     void ForgetSlowness();
 
+    /** Drops only the losses, and keeps the terms. */
+    void ForgetWorstSlowness();
+
     /** @return the number of terms in which the server was slow for a cause; NONE for any */
     int SlowTerms(neural::FailureCause cause) const;
 
