@@ -46,7 +46,8 @@ def main(runs, out):
     tables = []
     for run in runs:
         seen = pd.read_csv(Path(run) / "observations.csv")
-        tables.append(seen.merge(pd.read_csv(Path(run) / "labels.csv", usecols=[*keys, "label"]), on=keys).assign(run=run))
+        labels = pd.read_csv(Path(run) / "labels.csv").query("congested == 0")  # a full queue is not healthy
+        tables.append(seen.merge(labels[[*keys, "label"]], on=keys).assign(run=run))
     rows = pd.concat(tables).dropna(subset=["label"]).sort_values(["run", "observer", "target", "time_s"])
     features = [name for name in rows.columns if name not in (*keys, "label", "run")]
     seen = torch.tensor(rows[features].to_numpy(), dtype=torch.float32)

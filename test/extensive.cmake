@@ -45,6 +45,7 @@ set(nc_extensive
   faults.Degradation
   programs.acting_test
   programs.diagnosis_test
+  programs.natural_slowness_test
   programs.warm_up_test
   programs.young_paths_test
   scenario.CheckHistory.WhatClientsSeeOfAClusterUnderFaultsIsLinearizable

@@ -82,6 +82,7 @@ DocumentedSources()
         NC_SOURCE(client, "Operation", RaftClientApplication::OperationCallback),
         NC_SOURCE(client, "Malformed", RaftClientApplication::ComplaintCallback),
         NC_SOURCE(monitor, "Tx", HeartbeatMonitor::TxCallback),
+        NC_SOURCE(monitor, "HeartbeatReceived", HeartbeatMonitor::ReceivedCallback),
         NC_SOURCE(monitor, "Arrival", HeartbeatMonitor::ArrivalCallback),
         NC_SOURCE(monitor, "ProbeReply", HeartbeatMonitor::ProbeReplyCallback),
         NC_SOURCE(swim, "Tx", SwimApplication::TxCallback),

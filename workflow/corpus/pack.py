@@ -14,7 +14,6 @@ TICK_NS = 100_000_000
 WINDOW = 20  # rows of a window
 CONTEXT_TICKS = 100  # kept before and after whatever happens to a server
 BLOCK_TICKS = 60  # a healthy stretch is kept or left out in pieces of this length
-AFTER_CONGESTION_NS = 2_000_000_000  # for which features still show it
 
 
 def nanoseconds(seconds):
@@ -87,18 +86,6 @@ def thin(rows, eventful, kept):
     return rows
 
 
-def is_congested(rows: pd.DataFrame, congestion: pd.DataFrame) -> pd.Series:
-    """Whether the messages of a row's pair wait in a congested queue, in either direction or at either end."""
-    found = pd.Series(False, rows.index)
-    for queue in congestion.itertuples():
-        during = rows[rows["time_ns"].between(queue.start_ns, queue.end_ns + AFTER_CONGESTION_NS)]
-        for place in filter(None, queue.target.split("/")):  # empty if no server uses the queue
-            ends = list(servers_in(place))
-            waits = during["observer"].isin(ends).astype(int) + during["target"].isin(ends) == len(ends)
-            found[during.index[waits]] = True
-    return found
-
-
 def class_codes(names, path):
     codes = names.astype(str).map({name: code for code, name in enumerate(CLASSES)} | {"": NO_LABEL})
     if codes.isna().any():
@@ -148,9 +135,8 @@ def pack_rows(shard, folder, faults, servers, thinning, seed, observers):
     last = int(labels["time_ns"].max()) // TICK_NS
     eventful = eventful_ticks(labels, faults, servers, last)
     rows = thin(rows, eventful, kept_blocks(servers, last, thinning, seed))
-    if (folder / "congestion.csv").exists():  # labels know only faults, so they call these paths healthy
-        congestion = read(folder / "congestion.csv", dtype={"target": str})
-        rows.loc[is_congested(rows, congestion), "weight"] = 0
+    if "congested" in rows:  # labels know only faults, so they call these pairs healthy
+        rows.loc[rows["congested"] == 1, "weight"] = 0
     shard.add("rows/time_ns", rows["time_ns"], np.int64)
     for name in ("observer", "target"):
         shard.add(f"rows/{name}", rows[name], np.uint16)

@@ -1,6 +1,7 @@
 // Networks that users describe in files.
 
 #include "core-network.h"
+#include "place-name.h"
 #include "radios.h"
 #include "topology-file.h"
 
@@ -53,6 +54,10 @@ PlaceHosts(ConsensusTopologyBuilder& builder, const TopologyFile& file)
                                                       : shuffled[(id - 1) % count];
         places.push_back(file.NamesHosts() ? file.PlaceOf(id).value_or(byDefault) : byDefault);
         builder.Describe(id, file.places[places.back()]);
+        if (file.PlaceOf(id) != places.back())
+        {
+            SetPlaceName(builder.Host(id), file.places[places.back()]);
+        }
     }
     return places;
 }
@@ -200,6 +205,7 @@ EdgeNetwork::EdgeNetwork(ConsensusTopologyBuilder& builder, const TopologyFile& 
     for (std::size_t place = 0; place < file.places.size(); ++place)
     {
         m_routers.push_back(builder.AddEcmpRouter());
+        SetPlaceName(m_routers.back(), file.places[place]);
     }
     for (const auto& [ends, edge] : edges)
     {

@@ -15,6 +15,7 @@ from neural_consensus.model_host import CLASSES
 
 NO_LABEL = -1  # the observer is down or paused
 KEYS = ["time_s", "observer", "target"]
+LATER_FLAGS = ("natural_silence", "congested")  # columns of labels.csv that older runs lack
 LINES_AT_ONCE = 2000
 
 
@@ -71,7 +72,7 @@ class RunFolder:
 
     def read(self, rows: Rows) -> Truth:
         columns = [len(KEYS) + column for column in columns_of(rows.features, self.names, self.path)]
-        flags = ["grace", identifiable_column(rows.features, self.names), "natural_silence"]
+        flags = ["grace", identifiable_column(rows.features, self.names), *LATER_FLAGS]
         truth = array.array("q")
         with (self.path / "observations.csv").open() as seen, (self.path / "labels.csv").open() as labelled:
             seen.readline()
@@ -85,16 +86,16 @@ class RunFolder:
             except (ValueError, IndexError) as error:
                 raise ValueError(f"{self.path}: expected observations.csv and labels.csv of one whole run: "
                                  f"{error}") from None
-        table = np.array(truth).reshape(-1, len(Truth._fields) - 1)
-        return Truth._make([*table.T, np.ones(len(table), np.float32)])
+        *known, congested = np.array(truth).reshape(-1, len(Truth._fields)).T
+        return Truth._make([*known, (1 - congested).astype(np.float32)])
 
 
 def labels_in(lines: Iterator[str], flags: Sequence[str]) -> Iterator[list[str]]:
-    """The keys, the label and the flags of each line. Older runs lack natural_silence."""
-    header = [*next(lines, "").strip().split(","), "natural_silence"]
+    """The keys, the label and the flags of each line."""
+    header = [*next(lines, "").strip().split(","), *LATER_FLAGS]
     columns = [header.index(name) for name in (*KEYS, "label", *flags)]
     for line in lines:
-        cells = [*line.strip().split(","), "0"]
+        cells = [*line.strip().split(","), *["0"] * len(LATER_FLAGS)]
         yield [cells[column] for column in columns]
 
 

@@ -88,6 +88,23 @@ TEST(NeuralSplit, DoesNotLearnANaturalSilenceAsHealth)
     EXPECT_EQ(data.validation.size(), 15U);
 }
 
+TEST(NeuralSplit, DoesNotLearnACongestedPairAsHealth)
+{
+    const TestFolder folder;
+    WriteRun(folder.Path("a"), MakePair(1, 2, 0, 20, [](SyntheticRow&, std::size_t) {}));
+    std::istringstream lines(ReadFile(folder.Path("a/labels.csv")));
+    std::string marked;
+    int row = 0;
+    for (std::string line; std::getline(lines, line); ++row)
+    {
+        marked += line + (row == 0   ? ",natural_silence,congested\n"
+                          : row > 15 ? ",0,1\n"
+                                     : ",0,0\n");
+    }
+    WriteFile(folder.Path("a/labels.csv"), marked);
+    EXPECT_EQ(ReadRuns(folder.Path(""), 1).Windows().size(), 15U);
+}
+
 TEST(NeuralSplit, LeavesOutWhatIsNotLearntFrom)
 {
     const TestFolder folder;

@@ -82,7 +82,8 @@ TEST(Congestion, ExplainsOnlyAnIncidentThatNamesItsPlaceResourceAndTime)
         {bottleneck, SlowPaths({5s, 20s}, {1}, {2}), false},
         {bottleneck, SlowPaths({23s, 25s}, {1}, {2}), false},
         {bottleneck, SlowPaths({11s, 35s}, {1}, {2}), false},
-        {bottleneck, SlowServer(3, FailureCause::LINK), false},
+        {bottleneck, SlowServer(3, FailureCause::LINK), true},
+        {BusyLink({3}, {2}), SlowServer(3, FailureCause::LINK), false},
         {bottleneck, cut, false},
         {uplink, SlowServer(2, FailureCause::LINK), true},
         {uplink, SlowServer(2, FailureCause::PROCESSOR), false},
@@ -113,5 +114,23 @@ TEST(Congestion, NeedNotBeReportedAndDiagnosesNoFault)
         ASSERT_EQ(rows.size(), 1 + spells.size());
         EXPECT_EQ(rows[0].truth, "missed: 2 slow: disk");
         EXPECT_TRUE(rows.back().faults.empty() || spells.empty());
+    }
+}
+
+TEST(Congestion, OfAQueueExplainsASilenceOnItsPaths)
+{
+    Incident cut{{12s, 15s}, FailureClass::PARTITIONED, 0, {{1, 2}}};
+    cut.known = cut.span.start;
+    Congestion slowPath = BusyLink({1}, {2});
+    slowPath.cause = Congestion::Cause::NETWORK;
+    const NaturalSilences silences{{{{1, 2}, TimeSet({11s, 15s})}}, {}};
+    for (const auto& [congestion, truth] : {std::pair(BusyLink({1}, {2}), "right: a full queue"),
+                                            {BusyLink({1}, {3}), "right: an outage of the network"},
+                                            {slowPath, "right: an outage of the network"}})
+    {
+        const nctest::FaultyRun run("", silences, {}, {congestion});
+        const JudgedIncident row = JudgeIncidents({cut}, run.truth).rows.at(0);
+        EXPECT_EQ(row.truth, truth);
+        EXPECT_EQ(row.isCongested, row.truth == "right: a full queue");
     }
 }

@@ -127,7 +127,7 @@ TEST(Scenario, TheFilesHaveTheColumnsThatAreDocumented)
         {"suspicions.csv", "time_s,observer,target,detector,suspected,level"},
         {"labels.csv",
          "time_s,observer,target,label,subtype,seconds_to_crash,predictable,identifiable,grace,"
-         "identifiable_core,identifiable_vitals,identifiable_v2,natural_silence"},
+         "identifiable_core,identifiable_vitals,identifiable_v2,natural_silence,congested"},
         {"heartbeats.csv", "observer,target,seq,sent_s,arrived_s"},
         {"silences.csv",
          "time_s,observer,target,hearing,seconds,stands_for,scale_1,scale_2,scale_3,scale_4,scale_"

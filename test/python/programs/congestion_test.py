@@ -15,6 +15,9 @@ HEARTBEATS_ONLY = ("--detector=fixed-timeout", "--incidents", "--nodes=3", "--du
 class Congestion(Runs):
     stack = "auto"
 
+    def queues(self):
+        return [row for row in self.rows("run/congestion.csv") if row["cause"] == "queue"]
+
     def test_downloads_give_one_row_that_names_the_paths(self):
         summary = self.simulate(*DUMBBELL, "--detector=neural", "--duration=5min", "--brief")
         (incident,) = self.rows("run/incidents.csv")
@@ -22,7 +25,7 @@ class Congestion(Runs):
         self.assertEqual((incident["congested"], incident["baseless"]), ("1", "0"))
         self.assertEqual(summary["detectors"]["neural"]["diagnosis"]["congested_incidents"],
                          len(self.rows("run/incident-spells.csv")))
-        self.assertEqual({(row["place"], row["target"]) for row in self.rows("run/congestion.csv")},
+        self.assertEqual({(row["place"], row["target"]) for row in self.queues()},
                          {("the link from router 1 to router 2", "1>2/1>4/3>2/3>4")})
         self.assertIn("congested - paths between", self.printed)
         self.assertIn("Congestion: the link from router 1 to router 2", self.printed)
@@ -31,7 +34,7 @@ class Congestion(Runs):
 
     def test_downloads_move_no_leader_that_is_beside_its_client(self):
         summary = self.simulate(*DUMBBELL, "--act-on=neural", "--duration=150s", "--seed=11")
-        self.assertGreater(len(self.rows("run/congestion.csv")), 3)
+        self.assertGreater(len(self.queues()), 3)
         self.assertEqual(sum(row["role"] == "leader" for row in self.rows("run/roles.csv")), 1)
         self.assertEqual(summary["clients"]["availability"], 1)
 
@@ -44,25 +47,25 @@ class Congestion(Runs):
             found.append(self.rows("run/congestion.csv"))
         self.assertEqual(*found)
         self.simulate(*THIN_STAR, "--ns3::HeartbeatMonitor::Interval=1s", "--request-rate=10")
-        self.assertEqual(self.rows("run/congestion.csv"), [])
+        self.assertEqual(self.queues(), [])
 
     def test_a_processor_is_congested_by_its_load(self):
         self.simulate(*HEARTBEATS_ONLY, "--ns3::NodeCpu::MessageCost=4ms", "--request-rate=60")
         leader = [row["server"] for row in self.rows("run/roles.csv") if row["role"] == "leader"][0]
-        self.assertIn(("processor", leader),
-                      {(row["resource"], row["target"]) for row in self.rows("run/congestion.csv")})
+        self.assertIn(("processor", leader), {(row["resource"], row["target"]) for row in self.queues()})
 
     def test_the_backlog_of_a_pause_is_no_congestion(self):
         self.simulate(*HEARTBEATS_ONLY, "--ns3::NodeCpu::MessageCost=2ms", "--request-rate=60",
                       "--fault=pause@3s+10s:node=leader")
         (pause,) = self.rows("run/faults.csv")
-        self.assertNotIn(pause["target"], [row["target"] for row in self.rows("run/congestion.csv")])
+        later = [row["target"] for row in self.rows("run/congestion.csv") if float(row["start_s"]) > 3]
+        self.assertNotIn(pause["target"], "".join(later))
 
-    def test_a_server_with_an_unwatched_quick_path_has_no_congested_link(self):
+    def test_two_congested_links_explain_the_link_of_a_server_with_few_observers(self):
         self.simulate(*DUMBBELL[:3], "--tcp-flows=0.4", "--watch=1", "--warm-up=1min", "--duration=1min",
                       "--detector=neural")
         blamed = [row for row in self.rows("run/incidents.csv") if row["cause"] == "link"]
-        self.assertEqual({row["baseless"] for row in blamed}, {"1"})
+        self.assertEqual({row["congested"] for row in blamed}, {"1"})
 
     def test_steady_slowness_between_two_groups_blames_no_server(self):
         self.simulate("--nodes=4", "--warm-up=10min", "--duration=70s", "--detector=neural",
@@ -73,7 +76,9 @@ class Congestion(Runs):
     def test_faults_and_distance_are_no_congestion(self):
         for self.stack in "direct", "ip":
             for cause in ("--fault=slow-link@5s+10s:node=2,delay=300ms", "--fault=slow-cpu@5s+10s:node=2",
-                          "--fault=pause@5s+5s:node=2", "--topology=shifting"):
+                          "--fault=pause@5s+5s:node=2", "--topology=wan", "--fault=omission@5s+10s:node=2",
+                          "--fault=host-crash@5s+5s:node=2", "--fault=partition@5s+5s:cut=1>2",
+                          "--fault=degrade@1s+15s:node=2,resource=nic", "--fault=byzantine-selective@5s+9s"):
                 with self.subTest(cause, stack=self.stack):
                     self.simulate(*HEARTBEATS_ONLY, cause)
                     self.assertEqual(self.rows("run/congestion.csv"), [])

@@ -102,18 +102,15 @@ class Packing(unittest.TestCase):
 
     def test_no_window_ends_while_its_messages_wait_in_a_congested_queue(self):
         write_run(self.folder)
-        (self.folder / "congestion.csv").write_text(
-            "start_s,end_s,resource,place,target\n"
-            "10.0,12.0,link,the link to server 2,1>2/3>2\n"
-            "20.0,22.0,link,the link to server 3,1>3\n"
-            "25.0,26.0,link,a link that no server uses then,\n"
-            "30.0,31.0,processor,the processor of server 2,2\n")
+        labels = pd.read_csv(self.folder / "labels.csv", dtype=str, keep_default_na=False)
+        is_congested = labels.time_s.astype(float).between(10, 14)
+        labels.assign(congested=is_congested.astype(int)).to_csv(self.folder / "labels.csv", index=False)
         with self.packed() as shard:
             ticks = shard.column("rows/time_ns") // 100_000_000
             is_left_out = (shard.column("rows/weight") == 0) & (ticks >= WINDOW) & (ticks < 1000)
             for observer in (1, 2):
                 self.assertEqual(ticks[is_left_out & (shard.column("rows/observer") == observer)].tolist(),
-                                 [*range(100, 141), *range(300, 331)])
+                                 [*range(100, 141)])
 
     def test_a_thinned_shard_loads_as_its_run_does_and_keeps_its_split(self):
         write_run(self.folder)

@@ -18,7 +18,8 @@ RunRecorder::Commit(const faults::FaultLog& log,
                     Time ticks,
                     const std::vector<std::pair<uint32_t, uint32_t>>& pairs,
                     Time end,
-                    const judge::NaturalSilences& silences)
+                    const judge::NaturalSilences& silences,
+                    const std::vector<judge::Congestion>& congestion)
 {
     if (m_files.folder.empty())
     {
@@ -28,7 +29,9 @@ RunRecorder::Commit(const faults::FaultLog& log,
     faults::WriteFaults(faultFile.Stream(), log);
 
     WriteTruth("labels.csv",
-               judge::WithSilenceColumn(faults::LabelColumns(labels), silences),
+               judge::WithCongestionColumn(
+                   judge::WithSilenceColumn(faults::LabelColumns(labels), silences),
+                   congestion),
                ticks,
                pairs,
                end);

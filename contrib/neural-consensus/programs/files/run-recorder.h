@@ -4,6 +4,7 @@
 #include "heartbeat-files.h"
 #include "lateness-watch.h"
 #include "neural-files.h"
+#include "programs/judge/congestion.h"
 #include "programs/judge/natural-silences.h"
 #include "programs/truth/fault-labeller.h"
 #include "run-record.h"
@@ -73,7 +74,8 @@ class RunRecorder
                 Time ticks,
                 const std::vector<std::pair<uint32_t, uint32_t>>& pairs,
                 Time end,
-                const judge::NaturalSilences& silences = {});
+                const judge::NaturalSilences& silences = {},
+                const std::vector<judge::Congestion>& congestion = {});
 
     /** @return what happened so far; valid as long as the recorder */
     const RunRecord& GetRecord();

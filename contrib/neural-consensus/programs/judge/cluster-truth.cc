@@ -34,27 +34,16 @@ AddUninjected(Condition condition, const TimeSet& times, std::vector<TrueFact>& 
     }
 }
 
-/** @return the servers at which all paths through a congested link begin or end */
-std::vector<uint32_t>
-OwnersOf(const Congestion& link)
+/** @return whether a queue on the path or at one of its ends was congested for most of a silence */
+bool
+IsOfFullQueue(Path path, TimeSpan silence, const std::vector<Congestion>& congestion)
 {
-    std::vector<uint32_t> owners;
-    if (link.paths.empty())
-    {
-        return owners;
-    }
-    const Path first = link.paths.begin()->first;
-    for (const uint32_t end : {first.from, first.to})
-    {
-        const auto endsThere = [end](const auto& path) {
-            return path.first.from == end || path.first.to == end;
-        };
-        if (std::all_of(link.paths.begin(), link.paths.end(), endsThere))
-        {
-            owners.push_back(end);
-        }
-    }
-    return owners;
+    return std::any_of(congestion.begin(), congestion.end(), [&](const Congestion& queue) {
+        const bool isOnPath =
+            queue.server == path.from || queue.server == path.to || queue.paths.count(path) > 0;
+        return queue.cause == Congestion::Cause::QUEUE && isOnPath &&
+               2 * queue.times.Within(silence).Length() >= silence.Length();
+    });
 }
 
 std::vector<TrueFact>
@@ -62,13 +51,19 @@ AllFacts(const faults::FaultHistory& history,
          const NaturalSilences& silences,
          const RemovedTimes& removed,
          const std::set<Path>& watched,
+         const std::vector<Congestion>& congestion,
          TimeSpan run)
 {
     std::vector<TrueFact> facts =
         FactsOfFaults(history.Log(), removed, watched, history.Options().memory, run);
     for (const auto& [path, times] : silences.outages)
     {
-        AddUninjected({Condition::CUT_PATH, path.from, path.to}, times, facts);
+        for (const TimeSpan silence : times.Spans())
+        {
+            AddUninjected({Condition::CUT_PATH, path.from, path.to}, TimeSet(silence), facts);
+            facts.back().isOfFullQueue =
+                IsOfFullQueue(path, TimeSet(silence).Within(run).Hull(), congestion);
+        }
     }
     for (const auto& [server, times] : silences.pauses)
     {
@@ -109,7 +104,7 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
     : m_labels(labels),
       m_watched(std::move(watched)),
       m_profile(profile),
-      m_facts(AllFacts(labels.History(), silences, removed, m_watched, run)),
+      m_facts(AllFacts(labels.History(), silences, removed, m_watched, congestion, run)),
       m_index(m_facts, [](const TrueFact& fact) {
           return faults::Span{fact.incident.span.start, fact.incident.span.end};
       })
@@ -133,11 +128,7 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
     {
         if (queue.server != 0)
         {
-            m_state[{Condition::CONGESTED_PROCESSOR, queue.server}] = queue.times;
-        }
-        for (const uint32_t owner : OwnersOf(queue))
-        {
-            m_state[{Condition::CONGESTED_LINK, owner}].Add(queue.times);
+            m_state[{Condition::CONGESTED_PROCESSOR, queue.server}].Add(queue.times);
         }
         for (const auto& [path, times] : queue.paths)
         {

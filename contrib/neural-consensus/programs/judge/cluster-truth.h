@@ -20,7 +20,7 @@ class ClusterTruth
      * @param profile of the observers, which decides what is identifiable
      * @param run the time that is judged
      * @param removed when servers were out of the cluster
-     * @param congestion as measured at the queues
+     * @param congestion with the natural slowness of paths
      */
     ClusterTruth(const faults::FaultLabeller& labels,
                  const NaturalSilences& silences,

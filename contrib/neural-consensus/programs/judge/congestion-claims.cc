@@ -11,9 +11,35 @@ namespace ns3::judge
 namespace
 {
 
-/** @return the places that the incident calls slow; none if congestion cannot be what it means */
-std::vector<Condition>
-CongestionMeantBy(const neural::Incident& incident, const ClusterTruth& truth)
+/** A place that an incident calls slow. */
+struct SlowPlace
+{
+    Path ends; //!< the server twice, unless it is a link
+    TimeSet times;
+};
+
+/** @return when two links of a server were slow, or the only one that it has */
+TimeSet
+WhenTwoLinksWereSlow(uint32_t server, TimeSpan span, const ClusterTruth& truth)
+{
+    std::vector<TimeSet> slow;
+    for (uint32_t peer = 1; peer <= truth.Servers(); ++peer)
+    {
+        if (peer != server && !truth.WhenStopped({peer, peer}, span).Contains(span.start))
+        {
+            const auto [low, high] = std::minmax(server, peer);
+            slow.push_back(truth.When({Condition::CONGESTED_LINK, low, high})
+                               .Overlapping(span.Widened(END_TOLERANCE)));
+        }
+    }
+    return TimesWithVotes(slow, {}, [](std::size_t hit, std::size_t all) {
+        return hit >= 2 || hit == all;
+    });
+}
+
+/** @return none if congestion cannot be what the incident means */
+std::vector<SlowPlace>
+PlacesOf(const neural::Incident& incident, TimeSpan span, const ClusterTruth& truth)
 {
     using neural::FailureCause;
     if (incident.failureClass != neural::FailureClass::SLOW ||
@@ -21,29 +47,22 @@ CongestionMeantBy(const neural::Incident& incident, const ClusterTruth& truth)
     {
         return {};
     }
+    const auto near = [&](Condition place) {
+        return truth.When(place).Overlapping(span.Widened(END_TOLERANCE));
+    };
     const uint32_t server = incident.server;
     if (incident.cause == FailureCause::PROCESSOR)
     {
-        return {{Condition::CONGESTED_PROCESSOR, server}};
+        return {{{server, server}, near({Condition::CONGESTED_PROCESSOR, server})}};
     }
-    std::vector<Condition> places;
+    if (incident.cause == FailureCause::LINK && server != 0)
+    {
+        return {{{server, server}, WhenTwoLinksWereSlow(server, span, truth)}};
+    }
+    std::vector<SlowPlace> places;
     for (const auto& [low, high] : LinksOf(incident.paths))
     {
-        places.push_back({Condition::CONGESTED_LINK, low, high});
-    }
-    for (uint32_t peer = 1; incident.cause == FailureCause::LINK && peer <= truth.Servers(); ++peer)
-    {
-        if (peer == server ||
-            truth.WhenStopped({peer, peer}, incident.span).Contains(incident.span.start))
-        {
-            continue;
-        }
-        // A link without heartbeats may carry no packet, so the queue has to be the server's own.
-        const bool isWatched = truth.IsWatched({server, peer}) || truth.IsWatched({peer, server});
-        places.push_back(isWatched ? Condition{Condition::CONGESTED_LINK,
-                                               std::min(server, peer),
-                                               std::max(server, peer)}
-                                   : Condition{Condition::CONGESTED_LINK, server});
+        places.push_back({{low, high}, near({Condition::CONGESTED_LINK, low, high})});
     }
     return places;
 }
@@ -54,17 +73,15 @@ bool
 IsExplainedByCongestion(const neural::Incident& spell, const ClusterTruth& truth)
 {
     const TimeSpan span{spell.span.start, spell.span.end + Nanos(1)};
-    const auto wasCongested = [&](Condition place) {
-        const TimeSet held = truth.When(place).Overlapping(span.Widened(END_TOLERANCE));
-        const Path ends{place.server, place.peer};
-        return held.Widened(EXPLAINS_WITHIN, EXPLAINS_WITHIN).Contains(span.start) &&
+    const auto wasSlow = [&](const SlowPlace& place) {
+        return place.times.Widened(EXPLAINS_WITHIN, EXPLAINS_WITHIN).Contains(span.start) &&
                TimeSet(span)
-                   .Without(held.Widened(EXPLAINS_WITHIN, END_TOLERANCE))
-                   .Without(truth.WhenStopped(ends, span).Widened(REPORT_LAG, REPORT_LAG))
+                   .Without(place.times.Widened(EXPLAINS_WITHIN, END_TOLERANCE))
+                   .Without(truth.WhenStopped(place.ends, span).Widened(REPORT_LAG, REPORT_LAG))
                    .IsEmpty();
     };
-    const std::vector<Condition> places = CongestionMeantBy(spell, truth);
-    return !places.empty() && std::all_of(places.begin(), places.end(), wasCongested);
+    const std::vector<SlowPlace> places = PlacesOf(spell, span, truth);
+    return !places.empty() && std::all_of(places.begin(), places.end(), wasSlow);
 }
 
 } // namespace ns3::judge

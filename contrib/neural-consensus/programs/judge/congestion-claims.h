@@ -8,9 +8,9 @@ namespace ns3::judge
 {
 
 /**
- * Congestion explains a spell only if that names its place and its resource: links that were all
- * congested, the link of a server of which all paths were, or a server's congested processor. The
- * spell has to begin within EXPLAINS_WITHIN of it, and may outlast it by END_TOLERANCE.
+ * Congestion and natural slowness explain a spell only if that names their place and resource:
+ * links that were all slow, the link of a server of which two were, or a server's slow processor.
+ * The spell has to begin within EXPLAINS_WITHIN of that, and may outlast it by END_TOLERANCE.
  */
 bool IsExplainedByCongestion(const neural::Incident& spell, const ClusterTruth& truth);
 

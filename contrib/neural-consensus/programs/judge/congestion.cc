@@ -6,25 +6,100 @@
 namespace ns3::judge
 {
 
-TimeSet
-CongestedTimes(const TimeSet& overdue)
+namespace
 {
-    constexpr TimeSet::Nanos SLOT = std::chrono::milliseconds(250);
-    TimeSet busy;
-    TimeSpan slot;
-    for (const TimeSpan span : overdue.Spans())
+
+constexpr TimeSet::Nanos BUSY_SLOT = std::chrono::milliseconds(250);
+
+/** Features show a queue for so long after it has drained. */
+constexpr std::chrono::seconds AFTER_CONGESTION{2};
+
+/** @return when queues show in the features of each link; a processor is its server's own link */
+std::map<neural::Link, TimeSet>
+WhenQueuesShow(const std::vector<Congestion>& congestion)
+{
+    std::map<neural::Link, TimeSet> shown;
+    for (const Congestion& queue : congestion)
     {
-        while (slot.end < span.end)
+        if (queue.cause != Congestion::Cause::QUEUE)
         {
-            slot.start = std::max(slot.end, span.start / SLOT * SLOT);
-            slot.end = slot.start + SLOT;
-            if (2 * overdue.Within(slot).Length() >= SLOT)
+            continue;
+        }
+        for (const TimeSpan span : queue.times.Spans())
+        {
+            const TimeSpan upToLastTick{span.start,
+                                        span.end + AFTER_CONGESTION + TimeSet::Nanos(1)};
+            if (queue.server != 0)
             {
-                busy.Add(slot);
+                shown[{queue.server, queue.server}].Add(upToLastTick);
+            }
+            for (const auto& [path, times] : queue.paths)
+            {
+                if (times.Overlaps(span))
+                {
+                    shown[std::minmax(path.from, path.to)].Add(upToLastTick);
+                }
             }
         }
     }
-    return busy.Bridged(SLOT).Lasting(4 * SLOT);
+    return shown;
+}
+
+} // namespace
+
+void
+MostOfTheTime::Add(TimeSpan span)
+{
+    while (span.start < span.end)
+    {
+        if (span.start >= m_slot.end)
+        {
+            m_slot.start = span.start / BUSY_SLOT * BUSY_SLOT;
+            m_slot.end = m_slot.start + BUSY_SLOT;
+            m_held = {};
+        }
+        m_held += std::min(span.end, m_slot.end) - span.start;
+        if (2 * m_held >= BUSY_SLOT)
+        {
+            m_slots.Add(m_slot);
+        }
+        span.start = m_slot.end;
+    }
+}
+
+TimeSet
+MostOfTheTime::Times() const
+{
+    return m_slots.Bridged(BUSY_SLOT).Lasting(4 * BUSY_SLOT);
+}
+
+TimeSet
+CongestedTimes(const TimeSet& overdue)
+{
+    MostOfTheTime congested;
+    for (const TimeSpan span : overdue.Spans())
+    {
+        congested.Add(span);
+    }
+    return congested.Times();
+}
+
+faults::TruthColumns
+WithCongestionColumn(const faults::TruthColumns& columns, const std::vector<Congestion>& congestion)
+{
+    return {columns.names + ",congested",
+            [append = columns.append,
+             shown = WhenQueuesShow(congestion)](const faults::LabelKey& key, std::string& line) {
+                append(key, line);
+                const auto shows = [&](uint32_t a, uint32_t b) {
+                    const auto times = shown.find(std::minmax(a, b));
+                    return times != shown.end() && times->second.Contains(key.at);
+                };
+                const bool isCongested = shows(key.observer, key.target) ||
+                                         shows(key.observer, key.observer) ||
+                                         shows(key.target, key.target);
+                line += isCongested ? ",1" : ",0";
+            }};
 }
 
 } // namespace ns3::judge

@@ -2,6 +2,7 @@
 #ifndef CONGESTION_H
 #define CONGESTION_H
 
+#include "programs/truth/truth-table.h"
 #include "time-set.h"
 
 #include <map>
@@ -14,16 +15,39 @@ namespace ns3::judge
 /** A wait in a queue is *too long* if it exceeds both this and the delay without a queue. */
 constexpr std::chrono::milliseconds HARMLESS_WAIT{10};
 
-/** A link in one direction, or a server's processor, whose queue was congested. */
+/** A link or a path in one direction, or a server's processor, that was slow without a fault. */
 struct Congestion
 {
+    enum class Cause : uint8_t
+    {
+        QUEUE,  //!< packets or jobs waited too long in its queue
+        LOAD,   //!< the cluster kept it busy for over half of the time
+        NETWORK //!< a path had more delay or loss than usual (path-slowness.h)
+    };
+
     std::string place;  //!< such as "the link from server 2 to node 6"
-    uint32_t server{0}; //!< whose processor it is; 0 for a link
+    uint32_t server{0}; //!< whose processor it is; 0 for a link or a path
     TimeSet times{};
-    //! Of a link: the parts of these times in which the packets between two servers waited too long
+    //! Of a link or a path: the parts of these times in which it slowed the packets of two servers
     std::map<neural::Path, TimeSet> paths{};
-    std::chrono::nanoseconds longestWait{};
-    double heartbeatShare{0}; //!< of the bytes that waited too long for a link
+    std::chrono::nanoseconds longestWait{}; //!< in a queue
+    double heartbeatShare{0};               //!< of the bytes that waited too long for a link
+    Cause cause{Cause::QUEUE};
+};
+
+/** Finds when something held for at least half of the time, for about a second or more. */
+class MostOfTheTime
+{
+  public:
+    /** @param span in which it held; begins no earlier than the last one has ended */
+    void Add(TimeSpan span);
+
+    TimeSet Times() const;
+
+  private:
+    TimeSpan m_slot;         //!< in which the last span has ended
+    TimeSet::Nanos m_held{}; //!< within that slot
+    TimeSet m_slots;         //!< in which it held for half of the time
 };
 
 /**
@@ -31,6 +55,13 @@ struct Congestion
  * @return when that held for at least half of the time, for about a second or more
  */
 TimeSet CongestedTimes(const TimeSet& overdue);
+
+/**
+ * @return the columns with `congested` behind them. It is 1 while the messages of a pair wait too
+ *         long in a queue, in either direction or at either end, and while features still show it.
+ */
+faults::TruthColumns WithCongestionColumn(const faults::TruthColumns& columns,
+                                          const std::vector<Congestion>& congestion);
 
 } // namespace ns3::judge
 

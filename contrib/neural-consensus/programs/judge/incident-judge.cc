@@ -89,6 +89,11 @@ struct Ruling
         : judged(std::move(spell)),
           facts(std::move(about))
     {
+        const auto isOfFullQueue = [](const TrueFact* fact) { return fact->isOfFullQueue; };
+        if (!facts.empty() && judged.outcome != "wrong")
+        {
+            judged.isCongested = std::all_of(facts.begin(), facts.end(), isOfFullQueue);
+        }
         for (const TrueFact* fact : facts)
         {
             judged.concerns.insert(fact->faults.begin(), fact->faults.end());
@@ -182,8 +187,9 @@ Judge::WordsOf(const TrueFact& fact)
 {
     if (fact.faults.empty())
     {
-        return fact.incident.server == 0 ? "an outage of the network"
-                                         : Describe(fact.incident) + " (not injected)";
+        return fact.isOfFullQueue          ? "a full queue"
+               : fact.incident.server == 0 ? "an outage of the network"
+                                           : Describe(fact.incident) + " (not injected)";
     }
     std::string& words = m_words[&fact];
     if (words.empty())

@@ -17,7 +17,7 @@ struct JudgedIncident
     std::string truth;              //!< the outcome with its details, as "right, after 0.6 s"
     std::set<std::size_t> faults{}; //!< that it accounts for, by their places in the log
     bool isBaseless{false};         //!< nothing explains it, or one of its spells
-    bool isCongested{false};        //!< congestion explains it, and no fault does
+    bool isCongested{false};        //!< congestion or natural slowness explains it, and no fault
     //! As `faults`, and also those that cannot be missed
     std::set<std::size_t> concerns{};
     //! Of a right spell, from each fault that it is the first to name until it was known

@@ -24,7 +24,7 @@ struct Condition
         CUT_PATH,
         LOSING_VOTES,   //!< no part of a fact, but a sign of one that withholds or loses messages
         REMOVED,        //!< by the operator, which is no fault
-        CONGESTED_LINK, //!< to a peer with a higher id; without one: a queue of only its paths
+        CONGESTED_LINK, //!< to a peer with a higher id, by any Congestion::Cause
         CONGESTED_PROCESSOR
     };
 
@@ -62,6 +62,7 @@ struct TrueFact
     std::optional<Nanos> crash{};         //!< in which a resource that runs out has ended
     bool mayStillCrash{false};            //!< such a resource has outlasted the run
     uint32_t losesVotesOf{0};             //!< the server whose messages it withholds or loses
+    bool isOfFullQueue{false};            //!< a natural silence that congestion has caused
 };
 
 /**

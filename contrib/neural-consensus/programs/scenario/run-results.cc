@@ -14,6 +14,7 @@
 #include "programs/scenario/figures/congestion-watch.h"
 #include "programs/scenario/figures/delay-meter.h"
 #include "programs/scenario/figures/heartbeat-gaps.h"
+#include "programs/scenario/figures/path-watch.h"
 #include "programs/scenario/figures/run-diagnosis.h"
 #include "programs/scenario/figures/run-qos.h"
 #include "programs/scenario/figures/run-summary.h"
@@ -92,6 +93,7 @@ class RunResults::Recording
     BusLoad m_buses;
     CongestionWatch m_congestion;
     RunDiagnosis m_diagnosis;
+    std::unique_ptr<PathWatch> m_paths; //!< if there are incidents to judge
     Ptr<FaultInjector> m_injector;
     std::vector<FaultInjectorHelper::Installed> m_relays;
     Ptr<PartitionWatch> m_partitions;    //!< of an adopted network
@@ -122,6 +124,10 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
     if (!topology.HasKnownDelay())
     {
         m_meter = std::make_unique<DelayMeter>(m_observation.Monitors(), m_injector);
+    }
+    if (m_diagnosis.IsWanted())
+    {
+        m_paths = std::make_unique<PathWatch>(m_observation);
     }
     Record();
     Animate();
@@ -311,7 +317,6 @@ RunResults::Recording::Finish()
     {
         setting.notes.push_back(note);
     }
-    m_silences.AddNote(log, span, setting);
     setting.fullBus = m_buses.Describe(HeartbeatsPerSecond());
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     const neural::TimeSpan run{ToNanos(span.begin), ToNanos(span.end)};
@@ -320,7 +325,10 @@ RunResults::Recording::Finish()
                                                                        log,
                                                                        labels.History().Options(),
                                                                        run.end);
-    setting.congestion = m_congestion.Finish(log, setting.stalls, run);
+    const auto slowPaths = m_paths ? m_paths->Finish(labels.History(), setting.stalls, run)
+                                   : std::map<neural::Path, judge::TimeSet>();
+    setting.congestion = m_congestion.Finish(log, setting.stalls, slowPaths, run);
+    m_silences.AddNote(log, span, setting);
     summary.SetIncidents(m_diagnosis.Judge(labels, silences, setting.congestion, run));
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
@@ -330,7 +338,7 @@ RunResults::Recording::Finish()
     }
     std::ostringstream table;
     (PrintsBrief(m_options) ? PrintBrief : PrintVerbose)(table, summary);
-    return {table.str(), AdviceToAdapt(m_options, summary.GetIncidents(), m_observation.Models())};
+    return {table.str(), AdviceToAdapt(m_options, summary)};
 }
 
 void
@@ -346,7 +354,8 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
                        tick.Get(),
                        m_observation.Pairs(),
                        m_options.End(),
-                       silences);
+                       silences,
+                       summary.GetSetting().congestion);
     if (!m_options.detectors.empty())
     {
         qos.Write(m_options.out + "/qos.csv", m_options.detectors);

@@ -65,24 +65,29 @@ WithKey(const std::vector<std::string>& names)
     return columns;
 }
 
-/** Older runs lack `natural_silence`. As an optional column, it would forbid a user's own ones. */
+/**
+ * Older runs lack `congested`, or also `natural_silence`. As optional columns, these would forbid a
+ * user's own ones.
+ * @param later takes how many of the two the file has
+ */
 CsvTable
-OpenLabels(const std::string& path, bool& hasSilences)
+OpenLabels(const std::string& path, int& later)
 {
     std::vector<std::string> names{"label", "subtype", "seconds_to_crash", "predictable", "grace"};
     names.insert(names.end(), IDENTIFIABLE_COLUMNS.begin(), IDENTIFIABLE_COLUMNS.end());
-    names.emplace_back("natural_silence");
-    try
+    names.insert(names.end(), {"natural_silence", "congested"});
+    for (later = 2; later > 0; --later)
     {
-        hasSilences = true;
-        return {path, WithKey(names)};
+        try
+        {
+            return {path, WithKey(names)};
+        }
+        catch (const std::runtime_error&)
+        {
+            names.pop_back();
+        }
     }
-    catch (const std::runtime_error&)
-    {
-        hasSilences = false;
-        names.pop_back();
-        return {path, WithKey(names)};
-    }
+    return {path, WithKey(names)};
 }
 
 /** Walks labels.csv along with the observations. */
@@ -91,7 +96,7 @@ class LabelReader
   public:
     /** @param subtypes takes the names of those that occur */
     LabelReader(const std::string& path, std::vector<std::string>& subtypes)
-        : m_table(OpenLabels(path, m_hasSilences)),
+        : m_table(OpenLabels(path, m_laterColumns)),
           m_subtypes(subtypes)
     {
         m_more = Advance();
@@ -126,7 +131,9 @@ class LabelReader
                                      : m_table.Number<float>(5, 0, MAX_TIME_SECONDS);
             row.predictable = Flag(6);
             row.grace = Flag(7);
-            row.naturalSilence = m_hasSilences && Flag(8 + row.identifiable.size());
+            row.naturalSilence = m_laterColumns > 0 && Flag(8 + row.identifiable.size());
+            // Labels know only faults, so they call a pair behind a congested queue healthy.
+            row.weight = m_laterColumns > 1 && Flag(9 + row.identifiable.size()) ? 0 : 1;
             for (std::size_t i = 0; i < row.identifiable.size(); ++i)
             {
                 row.identifiable[i] = Flag(8 + i);
@@ -154,7 +161,7 @@ class LabelReader
         return m_table.Number<int>(column, 0, 1) == 1;
     }
 
-    bool m_hasSilences{false};
+    int m_laterColumns{0};
     CsvTable m_table;
     std::vector<std::string>& m_subtypes;
     bool m_more{false};
@@ -228,7 +235,6 @@ ReadRows(const std::string& folder, std::size_t maxRows, bool labelled, CorpusRu
                                      "observer and target in " +
                                      labelPath);
         }
-        row.weight = row.label ? 1 : 0;
         if (run.rows.size() >= maxRows)
         {
             throw std::runtime_error(table.Where() + ": expected at most " +

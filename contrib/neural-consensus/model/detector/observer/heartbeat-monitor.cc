@@ -45,6 +45,10 @@ HeartbeatMonitor::GetTypeId()
                             "A heartbeat was sent",
                             MakeTraceSourceAccessor(&HeartbeatMonitor::m_txTrace),
                             "ns3::HeartbeatMonitor::TxCallback")
+            .AddTraceSource("HeartbeatReceived",
+                            "A heartbeat of any peer was handled",
+                            MakeTraceSourceAccessor(&HeartbeatMonitor::m_receivedTrace),
+                            "ns3::HeartbeatMonitor::ReceivedCallback")
             .AddTraceSource("Arrival",
                             "A message from a watched peer was handled",
                             MakeTraceSourceAccessor(&HeartbeatMonitor::m_arrivalTrace),
@@ -354,6 +358,7 @@ HeartbeatMonitor::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
     }
     if (header->GetType() == HeartbeatHeader::HEARTBEAT)
     {
+        m_receivedTrace(host, m_network->GetHostId(), arrival.sequence, m_waited);
         Answer(*header, source);
         ReadSections(*header, arrival);
     }

@@ -40,7 +40,8 @@ namespace ns3
  * What cannot wait for the next heartbeat is told at once (TellNow()), which is no sign of life for
  * detectors and is not answered. A Probe() is answered, but neither message is an Arrival.
  *
- * Attributes: Port, Interval, IntervalJitter. Traces: Tx, Arrival, ProbeReply, Malformed, Liveness.
+ * Attributes: Port, Interval, IntervalJitter. Traces: Tx, HeartbeatReceived, Arrival, ProbeReply,
+ * Malformed, Liveness.
  */
 class HeartbeatMonitor : public DatagramProcess
 {
@@ -97,6 +98,15 @@ class HeartbeatMonitor : public DatagramProcess
      * @param sequence its number for that peer
      */
     typedef void (*TxCallback)(uint32_t from, uint32_t to, uint64_t sequence);
+
+    /**
+     * A heartbeat was handled, also one of a peer that is not watched.
+     * @param from the peer
+     * @param to this host
+     * @param sequence its number for this host
+     * @param waited how long it has waited for the processor, in simulated time
+     */
+    typedef void (*ReceivedCallback)(uint32_t from, uint32_t to, uint64_t sequence, Time waited);
 
     /** A message from a watched peer was handled. */
     typedef void (*ArrivalCallback)(const detection::PeerArrival& arrival);
@@ -156,8 +166,9 @@ class HeartbeatMonitor : public DatagramProcess
     InterceptorChain<HeartbeatInterceptor> m_interceptors;     //!< may be empty
     std::vector<Peer> m_peers;                                 //!< watched and audience, by id
     TracedCallback<uint32_t, uint32_t, uint64_t> m_txTrace;    //!< Tx
-    TracedCallback<const detection::PeerArrival&> m_arrivalTrace; //!< Arrival
-    TracedCallback<uint32_t> m_probeReplyTrace;                   //!< ProbeReply
+    TracedCallback<const detection::PeerArrival&> m_arrivalTrace;       //!< Arrival
+    TracedCallback<uint32_t> m_probeReplyTrace;                         //!< ProbeReply
+    TracedCallback<uint32_t, uint32_t, uint64_t, Time> m_receivedTrace; //!< HeartbeatReceived
 };
 
 } // namespace ns3

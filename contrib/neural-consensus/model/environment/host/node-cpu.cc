@@ -49,6 +49,7 @@ NodeCpu::Spend(Time span)
     NS_ABORT_MSG_IF(span.IsStrictlyNegative(), "work takes at least 0 s, not " << span);
     if (!span.IsZero() && !m_halted)
     {
+        m_load += span;
         m_queue.Submit(Time(0), Seconds(span.GetSeconds() * m_factor), []() {});
     }
 }
@@ -133,6 +134,12 @@ NodeCpu::GetQueue() const
     return m_queue;
 }
 
+Time
+NodeCpu::GetLoad() const
+{
+    return m_load;
+}
+
 int64_t
 NodeCpu::AssignStreams(int64_t stream)
 {
@@ -163,6 +170,7 @@ NodeCpu::Enqueue(std::function<void()> work)
     {
         DrawTurn();
     }
+    m_load += m_messageCost;
     m_queue.Submit(m_turn - Simulator::Now(),
                    Seconds(m_messageCost.GetSeconds() * m_factor),
                    std::move(work));

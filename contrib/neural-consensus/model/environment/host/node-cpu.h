@@ -113,6 +113,9 @@ class NodeCpu : public Object
     /** @return the pieces of work that waited or took time, as counted by the host */
     const NodeServiceQueue& GetQueue() const;
 
+    /** @return what all work that was submitted so far takes on an undegraded processor */
+    Time GetLoad() const;
+
     /** @return streams used, 1 */
     int64_t AssignStreams(int64_t stream);
 
@@ -127,6 +130,7 @@ class NodeCpu : public Object
     virtual void Enqueue(std::function<void()> work);
 
     Time m_messageCost;                        //!< attribute MessageCost
+    Time m_load;                               //!< for GetLoad()
     double m_factor{1};                        //!< multiplies the cost
     Time m_latencyMean;                        //!< mean wait for the next turn
     Time m_turn{NanoSeconds(-1)};              //!< the last turn that was drawn, before 0 for none

@@ -167,8 +167,7 @@ DirectLink::TransmitNext()
     const Time now = Simulator::Now();
     if (!m_queue.empty() && m_free <= now)
     {
-        m_queue.front()->NoteWait(*this, now - m_queue.front()->queued);
-        Transmit(m_queue.front(), now);
+        Transmit(m_queue.front(), now, now - m_queue.front()->queued);
         m_queue.pop_front();
     }
     m_isCalled = !m_queue.empty();
@@ -178,8 +177,14 @@ DirectLink::TransmitNext()
     }
 }
 
+bool
+DirectLink::IsLoaded() const
+{
+    return m_load.IsLoaded();
+}
+
 void
-DirectLink::Transmit(const Ptr<DirectFrame>& frame, Time now)
+DirectLink::Transmit(const Ptr<DirectFrame>& frame, Time now, Time wait)
 {
     Time& time = (*m_times)[frame->bytes];
     if (time.IsZero())
@@ -187,6 +192,11 @@ DirectLink::Transmit(const Ptr<DirectFrame>& frame, Time now)
         time = m_rate.CalculateBytesTxTime(frame->bytes + m_framing);
     }
     m_free = now + time;
+    m_load.Add(now, time);
+    if (m_load.IsLoaded() || wait.IsStrictlyPositive())
+    {
+        frame->NoteWait(*this, wait);
+    }
     Simulator::ScheduleWithContext(m_farNode,
                                    time + m_delay,
                                    static_cast<EventImpl*>(GetPointer(frame)));

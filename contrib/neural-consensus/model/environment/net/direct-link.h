@@ -3,6 +3,7 @@
 #define DIRECT_LINK_H
 
 #include "host-network.h"
+#include "link-load.h"
 
 #include "ns3/data-rate.h"
 #include "ns3/error-model.h"
@@ -29,7 +30,7 @@ struct DirectFrame : EventImpl
     Time queued;       //!< when it came to the queue of its present link
 
     virtual Ptr<DirectFrame> Copy() const = 0;
-    /** Is called when the frame leaves the queue of a link that was busy. */
+    /** Is called when the frame begins on a link that is loaded, or for which it has waited. */
     virtual void NoteWait(const DirectLink& busy, Time wait) const = 0;
 };
 
@@ -57,6 +58,9 @@ class DirectLink : public Object
     /** @return whether the error model of the far end loses a frame that arrives now */
     bool Corrupts(const DirectFrame& frame);
 
+    /** @return see LinkLoad */
+    bool IsLoaded() const;
+
     Time knownUntil; //!< of a switch's port: when the switch forgets the host behind it
 
   protected:
@@ -66,7 +70,7 @@ class DirectLink : public Object
     std::size_t CountInDisc() const;
     bool Hold(const Ptr<DirectFrame>& frame, Time due);
     void ReleaseDue();
-    void Transmit(const Ptr<DirectFrame>& frame, Time now);
+    void Transmit(const Ptr<DirectFrame>& frame, Time now, Time wait = Time());
     void TransmitNext();
     void OnHostDown(bool down);
     void ReportLoss(const DirectFrame& frame, const char* reason);
@@ -86,6 +90,7 @@ class DirectLink : public Object
     std::deque<Ptr<DirectFrame>> m_queue; //!< for the wire; beyond m_capacity still in the disc
     Time m_free;                          //!< when the wire is
     bool m_isCalled{false};               //!< whether TransmitNext() is scheduled
+    LinkLoad m_load;
 };
 
 } // namespace ns3

@@ -2,9 +2,11 @@
 #include "queue-waits.h"
 
 #include "direct-stack.h"
+#include "link-load.h"
 #include "node-addresses.h"
 #include "path-delay-tag.h"
 
+#include "ns3/channel.h"
 #include "ns3/csma-net-device.h"
 #include "ns3/ipv4-header.h"
 #include "ns3/ipv6-header.h"
@@ -84,6 +86,7 @@ class DeviceQueues
     DeviceQueues(Ptr<NetDevice> device, uint32_t waiting, Time shortest, WaitListener listener)
         : m_device(PeekPointer(device)),
           m_linkHeader(LinkHeaderBytes(device)),
+          m_rate(RateOfDevice(*device)),
           m_shortest(shortest),
           m_listener(std::move(listener)),
           m_arrivals(waiting, Simulator::Now())
@@ -117,7 +120,12 @@ class DeviceQueues
         wait.device = m_device;
         wait.wait = Simulator::Now() - m_arrivals.front();
         m_arrivals.pop_front();
-        if (wait.wait > m_shortest && frame.GetSize() > m_linkHeader)
+        if (m_rate.GetBitRate() > 0)
+        {
+            const int64_t bits = 8 * int64_t{frame.GetSize()};
+            m_load.Add(Simulator::Now(), NanoSeconds(bits * 1'000'000'000 / m_rate.GetBitRate()));
+        }
+        if ((wait.wait > m_shortest || m_load.IsLoaded()) && frame.GetSize() > m_linkHeader)
         {
             const Ptr<Packet> packet = frame.Copy();
             packet->RemoveAtStart(m_linkHeader);
@@ -140,6 +148,8 @@ class DeviceQueues
 
     const NetDevice* m_device; //!< whose queues own this
     uint32_t m_linkHeader;
+    DataRate m_rate;
+    LinkLoad m_load;
     Time m_shortest;
     WaitListener m_listener;
     std::deque<Time> m_arrivals; //!< of the frames in the device's queue
@@ -189,7 +199,7 @@ void
 WatchDirectStack(DirectStack& stack, Time shortest, const WaitListener& listener)
 {
     const auto tell = [shortest, listener](const DirectStack::QueuedFrame& frame) {
-        if (frame.wait > shortest)
+        if (frame.wait > shortest || frame.link.IsLoaded())
         {
             listener({PeekPointer(frame.link.GetObject<NetDevice>()),
                       frame.wait,
@@ -203,6 +213,18 @@ WatchDirectStack(DirectStack& stack, Time shortest, const WaitListener& listener
 }
 
 } // namespace
+
+DataRate
+RateOfDevice(const NetDevice& device)
+{
+    DataRateValue rate(0);
+    if (const Ptr<Channel> channel = device.GetChannel())
+    {
+        channel->GetAttributeFailSafe("DataRate", rate); // of a bus
+    }
+    device.GetAttributeFailSafe("DataRate", rate);
+    return rate.Get();
+}
 
 void
 WatchQueueWaits(Time shortest, const WaitListener& listener)

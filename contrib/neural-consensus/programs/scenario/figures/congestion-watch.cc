@@ -6,6 +6,7 @@
 #include "model/environment/net/node-addresses.h"
 #include "model/environment/net/queue-waits.h"
 #include "programs/judge/natural-silences.h"
+#include "topology/place-name.h"
 
 #include "ns3/channel.h"
 #include "ns3/names.h"
@@ -22,6 +23,7 @@ namespace
 {
 
 using faults::Nanos;
+using judge::Congestion;
 using judge::TimeSet;
 
 /** A path takes part in a congestion while its slow packets are at most so far apart. */
@@ -34,12 +36,12 @@ ExcessOf(Nanos wait, Time delayWithoutQueue)
     return wait - std::max<Nanos>(judge::HARMLESS_WAIT, ToNanos(delayWithoutQueue));
 }
 
-/** @return the congested times of a processor, but not the backlog that a hindrance has left */
+/** @return the busy times of a processor, but not the backlog that a hindrance has left */
 TimeSet
-CongestedByLoad(const TimeSet& overdue, const TimeSet& hindered)
+WithoutBacklog(const TimeSet& busy, const TimeSet& hindered)
 {
     const TimeSet aftermath = hindered.Widened({}, LONGEST_LULL);
-    const TimeSet congested = judge::CongestedTimes(overdue).Without(hindered);
+    const TimeSet congested = busy.Without(hindered);
     TimeSet byLoad;
     for (const neural::TimeSpan span : congested.Spans())
     {
@@ -109,6 +111,35 @@ struct LongWaits
     }
 };
 
+/** When the packets of each path met some trouble on a link, from the first to the last in a row.
+ */
+struct PathsOfLink
+{
+    std::map<neural::Path, TimeSet> rows;
+
+    void Add(neural::Path path, neural::TimeSpan packet)
+    {
+        TimeSet& times = rows[path];
+        const bool goesOn = !times.IsEmpty() && packet.start - times.Hull().end <= LONGEST_LULL;
+        times.Add({goesOn ? std::min(packet.start, times.Hull().end) : packet.start, packet.end});
+    }
+
+    /** Under fair queueing, one late packet of a path does not show that the others wait. */
+    std::map<neural::Path, TimeSet> During(const TimeSet& trouble) const
+    {
+        std::map<neural::Path, TimeSet> paths;
+        for (const auto& [path, times] : rows)
+        {
+            TimeSet shared = judge::CommonTimes({trouble, times.Lasting(Nanos(LONGEST_LULL) / 2)});
+            if (!shared.IsEmpty())
+            {
+                paths[path] = std::move(shared);
+            }
+        }
+        return paths;
+    }
+};
+
 /** What is known of the queue of one device. */
 struct LinkQueue
 {
@@ -116,21 +147,32 @@ struct LinkQueue
     DataRate rate; //!< 0 if it is unknown
     Time delay;
     LongWaits waits;
-    std::map<neural::Path, TimeSet> paths; //!< from the first to the last of a row of long waits
-    uint64_t bytes{0};
+    PathsOfLink waitingPaths;
+    uint64_t bytes{0}; //!< that waited too long
     uint64_t heartbeatBytes{0};
+    judge::MostOfTheTime load; //!< of the packets between the cluster's hosts
+    PathsOfLink loadedPaths;
+};
+
+/** What is known of the processor of one server. */
+struct ProcessorQueue
+{
+    LongWaits waits;
+    judge::MostOfTheTime load;
 };
 
 class CongestionWatch::Waits
 {
   public:
+    void Name(const ConsensusTopology& topology);
     void TakeOfLink(const QueueWait& packet);
 
     std::map<uint32_t, std::string> nodeNames; //!< by the node's id
-    std::map<Address, uint32_t> servers;
+    std::vector<std::string> serverNames;      //!< by the server's id less 1
+    std::map<Address, uint32_t> hosts;         //!< servers, and with higher ids clients
     std::set<uint16_t> heartbeatPorts;
     std::map<std::pair<uint32_t, uint32_t>, LinkQueue> links; //!< by node and device
-    std::map<uint32_t, LongWaits> processors;                 //!< by server
+    std::map<uint32_t, ProcessorQueue> processors;            //!< by server
 
   private:
     LinkQueue& QueueOf(const NetDevice& device);
@@ -155,11 +197,9 @@ CongestionWatch::Waits::QueueOf(const NetDevice& device)
         return queue;
     }
     queue.place = "the link from " + NameOf(device.GetNode());
-    DataRateValue rate(0);
     TimeValue delay;
     if (const Ptr<Channel> channel = device.GetChannel())
     {
-        channel->GetAttributeFailSafe("DataRate", rate); // of a bus
         channel->GetAttributeFailSafe("Delay", delay);
         if (channel->GetNDevices() == 2)
         {
@@ -167,8 +207,7 @@ CongestionWatch::Waits::QueueOf(const NetDevice& device)
             queue.place += " to " + NameOf(channel->GetDevice(peer)->GetNode());
         }
     }
-    device.GetAttributeFailSafe("DataRate", rate);
-    queue.rate = rate.Get();
+    queue.rate = RateOfDevice(device);
     queue.delay = delay.Get();
     return queue;
 }
@@ -179,51 +218,72 @@ CongestionWatch::Waits::TakeOfLink(const QueueWait& packet)
     LinkQueue& queue = QueueOf(*packet.device);
     const Time sending =
         queue.rate.GetBitRate() > 0 ? queue.rate.CalculateBytesTxTime(packet.bytes) : Time(0);
+    const Nanos now = ToNanos(Simulator::Now());
+    const auto from = hosts.find(packet.source);
+    const auto to = hosts.find(packet.destination);
+    const bool isOfCluster = from != hosts.end() && to != hosts.end();
+    const bool isOfServers =
+        isOfCluster && std::max(from->second, to->second) <= serverNames.size();
+    if (isOfCluster)
+    {
+        queue.load.Add({now, now + ToNanos(sending)});
+    }
+    if (isOfServers)
+    {
+        queue.loadedPaths.Add({from->second, to->second}, {now, now + ToNanos(sending)});
+    }
     const Nanos excess = ExcessOf(ToNanos(packet.wait), queue.delay + sending);
     if (excess <= Nanos{})
     {
         return;
     }
-    const Nanos now = ToNanos(Simulator::Now());
     queue.waits.Add({now - excess, now}, ToNanos(packet.wait));
     queue.bytes += packet.bytes;
-    const auto from = servers.find(packet.source);
-    const auto to = servers.find(packet.destination);
-    if (from == servers.end() || to == servers.end())
+    if (isOfServers)
     {
-        return;
+        queue.heartbeatBytes += heartbeatPorts.count(packet.port) > 0 ? packet.bytes : 0;
+        queue.waitingPaths.Add({from->second, to->second}, {now - ToNanos(packet.wait), now});
     }
-    queue.heartbeatBytes += heartbeatPorts.count(packet.port) > 0 ? packet.bytes : 0;
-    TimeSet& slow = queue.paths[{from->second, to->second}];
-    const Nanos arrival = now - ToNanos(packet.wait);
-    const bool goesOn = !slow.IsEmpty() && arrival - slow.Hull().end <= LONGEST_LULL;
-    slow.Add({goesOn ? std::min(arrival, slow.Hull().end) : arrival, now});
+}
+
+/** Takes the names of the user's file where it has some. */
+void
+CongestionWatch::Waits::Name(const ConsensusTopology& topology)
+{
+    for (uint32_t host = 1; host <= topology.HostCount(); ++host)
+    {
+        const Ptr<Node> node = topology.Host(host);
+        const bool isServer = host <= topology.Servers().GetN();
+        const std::string place = PlaceNameOf(node);
+        const std::string name = (isServer ? "server " : "client ") + std::to_string(host) +
+                                 (place.empty() ? "" : " (" + place + ")");
+        nodeNames.try_emplace(node->GetId(), name); // a client may share the node of a server
+        if (isServer)
+        {
+            serverNames.push_back(name);
+        }
+        for (const NodeAddress& own : AddressesOf(node))
+        {
+            hosts.try_emplace(own.address, host);
+        }
+    }
+    const NodeContainer& relays = topology.Infrastructure();
+    for (uint32_t i = 0; i < relays.GetN(); ++i)
+    {
+        const std::string place = PlaceNameOf(relays.Get(i));
+        const std::string kind = relays.Get(i)->GetObject<Ipv4>() ? "router" : "switch";
+        nodeNames[relays.Get(i)->GetId()] = !place.empty() ? place
+                                            : relays.GetN() == 1
+                                                ? "the " + kind
+                                                : kind + " " + std::to_string(i + 1);
+    }
 }
 
 CongestionWatch::CongestionWatch(const ConsensusTopology& topology,
                                  const ClusterObservation& observation)
     : m_waits(std::make_shared<Waits>())
 {
-    for (uint32_t host = 1; host <= topology.HostCount(); ++host)
-    {
-        const bool isServer = host <= topology.Servers().GetN();
-        m_waits->nodeNames[topology.Host(host)->GetId()] =
-            (isServer ? "server " : "client ") + std::to_string(host);
-        for (const NodeAddress& own : AddressesOf(topology.Host(host)))
-        {
-            if (isServer)
-            {
-                m_waits->servers[own.address] = host;
-            }
-        }
-    }
-    const NodeContainer& relays = topology.Infrastructure();
-    for (uint32_t i = 0; i < relays.GetN(); ++i)
-    {
-        const std::string kind = relays.Get(i)->GetObject<Ipv4>() ? "router" : "switch";
-        m_waits->nodeNames[relays.Get(i)->GetId()] =
-            relays.GetN() == 1 ? "the " + kind : kind + " " + std::to_string(i + 1);
-    }
+    m_waits->Name(topology);
     for (const auto& [attribute, port] : observation.Ports())
     {
         m_waits->heartbeatPorts.insert(port);
@@ -232,65 +292,93 @@ CongestionWatch::CongestionWatch(const ConsensusTopology& topology,
                     [waits = m_waits](const QueueWait& packet) { waits->TakeOfLink(packet); });
     for (const Ptr<HeartbeatMonitor>& monitor : observation.Monitors())
     {
+        const NodeCpu* cpu = PeekPointer(NodeCpu::Of(monitor->GetNode()));
         TimeValue cost;
-        NodeCpu::Of(monitor->GetNode())->GetAttribute("MessageCost", cost);
+        cpu->GetAttribute("MessageCost", cost);
         // Heartbeats are samples of the queue, and each stands for the time since the last one.
         const auto take = [waits = m_waits,
-                           server = HostIdOf(monitor->GetNode()),
+                           &queue = m_waits->processors[HostIdOf(monitor->GetNode())],
+                           cpu,
                            cost = cost.Get(),
-                           last = Nanos{}](const detection::PeerArrival& arrival) mutable {
+                           last = Nanos{},
+                           load = Nanos{},
+                           idleAt = Nanos{}](const detection::PeerArrival& arrival) mutable {
             const Nanos now = ToNanos(Simulator::Now());
             const Nanos since = std::max<Nanos>(std::exchange(last, now), now - LONGEST_LULL);
             if (const Nanos wait = arrival.waited - ToNanos(cost); ExcessOf(wait, cost) > Nanos{})
             {
-                waits->processors[server].Add({since, now}, wait);
+                queue.waits.Add({since, now}, wait);
             }
+            // An undegraded processor would do the work since the last sample in this time.
+            const Nanos work = ToNanos(cpu->GetLoad()) - load;
+            const Nanos start = std::max(idleAt, since);
+            load += work;
+            idleAt = start + work;
+            queue.load.Add({start, idleAt});
         };
         monitor->TraceConnectWithoutContext("Arrival",
                                             Callback<void, const detection::PeerArrival&>(take));
     }
 }
 
-std::vector<judge::Congestion>
+std::vector<Congestion>
 CongestionWatch::Finish(const faults::FaultLog& log,
                         const std::vector<faults::PauseSpan>& stalls,
+                        const std::map<neural::Path, TimeSet>& slowPaths,
                         neural::TimeSpan run) const
 {
-    std::vector<judge::Congestion> found;
+    std::vector<Congestion> found;
+    const auto add = [&found](Congestion::Cause cause, Congestion each) {
+        each.cause = cause;
+        if (each.server != 0 ? !each.times.IsEmpty() : !each.paths.empty())
+        {
+            found.push_back(std::move(each));
+        }
+    };
+    std::map<neural::Path, TimeSet> queued;
     for (const auto& [device, queue] : m_waits->links)
     {
-        judge::Congestion link{queue.place};
-        link.times = judge::CongestedTimes(queue.waits.overdue).Within(run);
-        for (const auto& [path, slow] : queue.paths)
+        const TimeSet times = judge::CongestedTimes(queue.waits.overdue).Within(run);
+        const std::map<neural::Path, TimeSet> paths = queue.waitingPaths.During(times);
+        const double share = static_cast<double>(queue.heartbeatBytes) /
+                             static_cast<double>(std::max<uint64_t>(queue.bytes, 1));
+        add(Congestion::Cause::QUEUE,
+            {queue.place, 0, times, paths, queue.waits.LongestIn(times), share});
+        for (const auto& [path, waited] : paths)
         {
-            // Under fair queueing, one late packet of a path does not show that the others wait.
-            const TimeSet shared =
-                judge::CommonTimes({link.times, slow.Lasting(Nanos(LONGEST_LULL) / 2)});
-            if (!shared.IsEmpty())
-            {
-                link.paths[path] = shared;
-            }
+            queued[path].Add(waited);
         }
-        if (!link.paths.empty())
-        {
-            link.longestWait = queue.waits.LongestIn(link.times);
-            link.heartbeatShare =
-                static_cast<double>(queue.heartbeatBytes) / static_cast<double>(queue.bytes);
-            found.push_back(std::move(link));
-        }
+        const TimeSet busy = queue.load.Times().Within(run).Without(times).Lasting(LONGEST_LULL);
+        add(Congestion::Cause::LOAD, {queue.place, 0, busy, queue.loadedPaths.During(busy)});
     }
-    for (const auto& [server, waits] : m_waits->processors)
+    for (const auto& [server, queue] : m_waits->processors)
     {
+        const std::string place = "the processor of " + m_waits->serverNames.at(server - 1);
         const TimeSet hindered = WhenHindered(server, log, stalls, run.end);
-        const TimeSet times = CongestedByLoad(waits.overdue, hindered).Within(run);
+        const TimeSet times =
+            WithoutBacklog(judge::CongestedTimes(queue.waits.overdue), hindered).Within(run);
+        add(Congestion::Cause::QUEUE, {place, server, times, {}, queue.waits.LongestIn(times)});
+        const TimeSet busy = WithoutBacklog(queue.load.Times(), hindered)
+                                 .Within(run)
+                                 .Without(times)
+                                 .Lasting(LONGEST_LULL);
+        add(Congestion::Cause::LOAD, {place, server, busy});
+    }
+    for (const auto& [path, slow] : slowPaths)
+    {
+        const TimeSet times = slow.Without(queued[path]).Lasting(LONGEST_LULL);
         if (!times.IsEmpty())
         {
-            const std::string place = "the processor of server " + std::to_string(server);
-            found.push_back({place, server, times, {}, waits.LongestIn(times)});
+            const std::vector<std::string>& names = m_waits->serverNames;
+            add(Congestion::Cause::NETWORK,
+                {"the path from " + names.at(path.from - 1) + " to " + names.at(path.to - 1),
+                 0,
+                 times,
+                 {{path, times}}});
         }
     }
     std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) {
-        return a.times.Length() > b.times.Length();
+        return std::pair(a.cause, -a.times.Length()) < std::pair(b.cause, -b.times.Length());
     });
     return found;
 }

@@ -13,7 +13,10 @@
 namespace ns3
 {
 
-/** Measures for the truth when packets wait too long for a link, or heartbeats for a processor. */
+/**
+ * Measures for the truth when packets wait too long for a link or heartbeats for a processor, and
+ * when the cluster keeps one of these busy.
+ */
 class CongestionWatch
 {
   public:
@@ -23,11 +26,14 @@ class CongestionWatch
     /**
      * @param log of the faults. What these cost a processor is no congestion.
      * @param stalls of healthy hosts, which are none either
+     * @param slowPaths when each path was naturally slow; what a queue explains is left out
      * @param run the time that is judged
-     * @return the congested links between servers, and the processors; the longest first
+     * @return the links between servers, the processors and the paths, by cause and then the
+     * longest first
      */
     std::vector<judge::Congestion> Finish(const faults::FaultLog& log,
                                           const std::vector<faults::PauseSpan>& stalls,
+                                          const std::map<neural::Path, judge::TimeSet>& slowPaths,
                                           neural::TimeSpan run) const;
 
   private:

@@ -114,6 +114,12 @@ RunDiagnosis::~RunDiagnosis()
     }
 }
 
+bool
+RunDiagnosis::IsWanted() const
+{
+    return !m_detectors.empty() || m_hasOracle;
+}
+
 /** Plays the run again to the same merge, with the oracle in the place of a detector. */
 std::vector<IncidentEvent>
 RunDiagnosis::EventsOfOracle(const faults::FaultLabeller& labels, neural::TimeSpan run) const
@@ -146,7 +152,7 @@ RunDiagnosis::Judge(const faults::FaultLabeller& labels,
                     neural::TimeSpan run) const
 {
     std::vector<IncidentTable> tables;
-    if (m_detectors.empty() && !m_hasOracle)
+    if (!IsWanted())
     {
         return tables;
     }

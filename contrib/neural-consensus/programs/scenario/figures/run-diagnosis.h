@@ -27,6 +27,9 @@ class RunDiagnosis
     RunDiagnosis& operator=(const RunDiagnosis&) = delete;
     ~RunDiagnosis();
 
+    /** @return whether any detector's incidents are judged */
+    bool IsWanted() const;
+
     /** @return a table for each detector that reports classes, and with --incidents for all */
     std::vector<IncidentTable> Judge(const faults::FaultLabeller& labels,
                                      const judge::NaturalSilences& silences,

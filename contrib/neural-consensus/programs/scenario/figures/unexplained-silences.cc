@@ -20,7 +20,8 @@ namespace
 /// A long silence loses this many messages, and lasts as many heartbeat periods and at least 2 s.
 constexpr uint32_t LEAST_LOST = 10;
 
-/** @return the length of a time, less each fault, partition and stall of the pair in it */
+/** @return the length of a time, less each fault, partition, stall and full queue of the pair in it
+ */
 faults::Nanos
 TimeUnexplained(ObserverPair pair,
                 faults::Nanos from,
@@ -42,6 +43,14 @@ TimeUnexplained(ObserverPair pair,
     }
     std::for_each(log.downs.begin(), log.downs.end(), explain);
     std::for_each(setting.stalls.begin(), setting.stalls.end(), explain);
+    for (const judge::Congestion& queue : setting.congestion)
+    {
+        if (queue.cause == judge::Congestion::Cause::QUEUE &&
+            (isEnd(queue.server) || queue.paths.count({pair.second, pair.first}) > 0))
+        {
+            left -= queue.times.Within({from, until}).Length();
+        }
+    }
     return left;
 }
 

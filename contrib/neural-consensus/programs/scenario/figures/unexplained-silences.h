@@ -22,7 +22,8 @@ class UnexplainedSilences
     /** Begins to listen. It has to stay in place until the run has ended. */
     UnexplainedSilences(const ApplicationContainer& servers, const ClusterObservation& observation);
 
-    /** Adds a note to the setting if no fault, known partition or stall explains a silence. */
+    /** Adds a note to the setting if no fault, partition, stall or full queue explains a silence.
+     */
     void AddNote(const faults::FaultLog& log, const RunSpan& span, RunSetting& setting);
 
   private:

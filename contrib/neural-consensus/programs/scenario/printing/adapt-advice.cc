@@ -3,6 +3,7 @@
 
 #include "model/detector/neural/detector-choice.h"
 #include "model/detector/neural/shipped-file.h"
+#include "programs/scenario/figures/cluster-figures.h"
 #include "programs/scenario/setup/scenario-record.h"
 
 #include <algorithm>
@@ -24,6 +25,21 @@ CanBeAdapted(const neural::ResolvedDetector& detector)
     const std::filesystem::path type = std::filesystem::path(detector.model).extension();
     return detector.decider == neural::Decider::FORECAST && detector.hasClassifier &&
            type == ".ncm";
+}
+
+/** @return whether the cluster made progress for half of the run, and answered half of the requests
+ */
+bool
+HasWorked(const RunSummary& summary)
+{
+    const RunSpan& span = summary.GetQos().GetSpan();
+    const std::optional<ClusterOutages> outages = summary.GetOutagesOfLeaders();
+    const bool isChain = summary.GetSetting().protocol.kind == ProtocolTraits::Kind::CHAIN;
+    const Time halted = isChain   ? MeasureCluster(summary.GetRecord(), span).longestPause
+                        : outages ? outages->downtime
+                                  : Time(0);
+    const ClientFigures clients = summary.GetClients();
+    return 2 * halted <= span.end - span.begin && 2 * clients.answered >= clients.operations;
 }
 
 /** @return the options of `adapt` that stand for a detector's name and keys */
@@ -73,9 +89,7 @@ UnusedModelFile()
 } // namespace
 
 std::string
-AdviceToAdapt(const ScenarioOptions& options,
-              const std::vector<IncidentTable>& incidents,
-              const std::map<std::string, ModelInUse>& models)
+AdviceToAdapt(const ScenarioOptions& options, const RunSummary& summary)
 {
     constexpr uint32_t SERVERS_OF_RANDOM_FAULTS = 3;
     if (!options.deployment || options.areReal ||
@@ -85,18 +99,17 @@ AdviceToAdapt(const ScenarioOptions& options,
     }
     for (const DetectorRequest& detector : options.detectors)
     {
-        const auto model = models.find(detector.label);
-        const auto table = std::find_if(incidents.begin(), incidents.end(), [&](const auto& each) {
-            return each.detector == detector.label;
-        });
-        if (!ReportsClasses(detector) || table == incidents.end() || model == models.end() ||
+        const auto model = summary.GetModels().find(detector.label);
+        const IncidentTable* table = summary.DiagnosisOf(detector.label);
+        if (!ReportsClasses(detector) || table == nullptr || model == summary.GetModels().end() ||
             !CanBeAdapted(model->second.detector))
         {
             continue;
         }
         const std::size_t count = CountsOf(*table).falseIncidents;
         if (count < MANY_IN_A_RUN ||
-            static_cast<double>(count) < MANY_IN_AN_HOUR * options.duration.GetHours())
+            static_cast<double>(count) < MANY_IN_AN_HOUR * options.duration.GetHours() ||
+            !HasWorked(summary))
         {
             continue;
         }

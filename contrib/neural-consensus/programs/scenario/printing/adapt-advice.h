@@ -2,25 +2,19 @@
 #ifndef ADAPT_ADVICE_H
 #define ADAPT_ADVICE_H
 
-#include "programs/files/run-record.h"
-#include "programs/scenario/figures/incident-table.h"
+#include "programs/scenario/figures/run-summary.h"
 #include "programs/scenario/setup/scenario-options.h"
 
-#include <map>
 #include <string>
-#include <vector>
 
 namespace ns3
 {
 
 /**
- * `models` has the model of each neural detector, by the detector's label.
- * @return the lines with the `adapt` command for the first detector that had many false incidents,
- *         or nothing if no detector had many or `adapt` cannot help
+ * @return the lines with the `adapt` command for the first detector that had many false incidents.
+ *         Nothing if no detector had many, `adapt` cannot help, or the cluster did not work.
  */
-std::string AdviceToAdapt(const ScenarioOptions& options,
-                          const std::vector<IncidentTable>& incidents,
-                          const std::map<std::string, ModelInUse>& models);
+std::string AdviceToAdapt(const ScenarioOptions& options, const RunSummary& summary);
 
 } // namespace ns3
 

@@ -6,6 +6,8 @@
 #include "plain-words.h"
 #include "programs/files/row-writer.h"
 
+#include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace ns3
@@ -58,38 +60,76 @@ ServersBehind(const judge::Congestion& link)
     return ", on the paths from " + list(senders) + " to " + list(receivers) + ",";
 }
 
-} // namespace
-
+/** @param others further places with this cause */
 std::string
-NoteOnCongestion(const std::vector<judge::Congestion>& congestion)
+NoteOn(const judge::Congestion& longest, std::size_t others)
 {
-    constexpr double LARGE_SHARE = 1.0 / 3;
-    if (congestion.empty())
+    using Cause = judge::Congestion::Cause;
+    const std::string place = longest.place + ServersBehind(longest);
+    const std::string length = RoundedSeconds(ToTime(longest.times.Length()));
+    if (longest.cause == Cause::NETWORK)
     {
-        return "";
+        return "Natural slowness: " + place +
+               " had more delay or loss than usual. In this run: for " + length +
+               (others > 0
+                    ? ". " + Counted(others, "other path was", "other paths were") + " slow, too"
+                    : "");
     }
-    const judge::Congestion& busiest = congestion.front();
-    std::string note = "Congestion: " + busiest.place + ServersBehind(busiest) +
-                       " was busy. In this run: for " +
-                       RoundedSeconds(ToTime(busiest.times.Length())) + ", with waits of up to " +
-                       RoundedSeconds(ToTime(busiest.longestWait));
-    if (busiest.heartbeatShare >= LARGE_SHARE)
+    if (longest.cause == Cause::LOAD)
+    {
+        return "Load: the cluster kept " + place +
+               " busy for over half of the time. In this run: for " + length +
+               (others > 0 ? ". " +
+                                 Counted(others,
+                                         "other link or processor was",
+                                         "other links or processors were") +
+                                 " as busy"
+                           : "");
+    }
+    constexpr double LARGE_SHARE = 1.0 / 3;
+    std::string note = "Congestion: " + place + " was busy. In this run: for " + length +
+                       ", with waits of up to " + RoundedSeconds(ToTime(longest.longestWait));
+    if (longest.heartbeatShare >= LARGE_SHARE)
     {
         note += ". The detectors' heartbeats were " +
-                std::to_string(std::lround(100 * busiest.heartbeatShare)) +
+                std::to_string(std::lround(100 * longest.heartbeatShare)) +
                 " % of the bytes that waited: a longer --ns3::HeartbeatMonitor::Interval helps";
     }
-    if (congestion.size() > 1)
+    if (others > 0)
     {
-        note += ". " + Counted(congestion.size() - 1, "other queue was", "other queues were") +
-                " congested, too";
+        note += ". " + Counted(others, "other queue was", "other queues were") + " congested, too";
     }
     return note;
+}
+
+} // namespace
+
+std::vector<std::string>
+NotesOnCongestion(const std::vector<judge::Congestion>& congestion, bool explainsIncidents)
+{
+    std::vector<std::string> notes;
+    faults::Nanos longestNoted{};
+    for (auto first = congestion.begin(); first != congestion.end();)
+    {
+        const auto next = std::find_if(first, congestion.end(), [&](const judge::Congestion& each) {
+            return each.cause != first->cause;
+        });
+        // A congested queue also keeps links busy, and slows paths down.
+        if (first->cause == judge::Congestion::Cause::QUEUE ||
+            (explainsIncidents && first->times.Length() > longestNoted))
+        {
+            longestNoted = first->times.Length();
+            notes.push_back(NoteOn(*first, next - first - 1));
+        }
+        first = next;
+    }
+    return notes;
 }
 
 void
 WriteCongestion(std::ostream& out, const std::vector<judge::Congestion>& congestion)
 {
+    constexpr std::array CAUSES{"queue", "load", "network"};
     std::multimap<faults::Nanos, std::string> rows;
     for (const judge::Congestion& queue : congestion)
     {
@@ -98,10 +138,11 @@ WriteCongestion(std::ostream& out, const std::vector<judge::Congestion>& congest
             rows.emplace(span.start,
                          faults::FormatSeconds(span.end) +
                              (queue.server != 0 ? ",processor," : ",link,") +
-                             FormatFileText(queue.place) + ',' + TargetOf(queue, span));
+                             FormatFileText(queue.place) + ',' + TargetOf(queue, span) + ',' +
+                             CAUSES.at(static_cast<std::size_t>(queue.cause)));
         }
     }
-    out << "start_s,end_s,resource,place,target\n";
+    out << "start_s,end_s,resource,place,target,cause\n";
     for (const auto& [start, rest] : rows)
     {
         out << faults::FormatSeconds(start) << ',' << rest << '\n';

@@ -10,10 +10,12 @@ namespace ns3
 {
 
 /**
- * @param congestion of a run, the longest first
- * @return a note that names the busiest place, and what helps; empty without congestion
+ * @param congestion of a run, by cause and then the longest first
+ * @param explainsIncidents whether it does so for any detector. Otherwise, only queues get a note.
+ * @return notes that name the place which each cause has slowed for longest
  */
-std::string NoteOnCongestion(const std::vector<judge::Congestion>& congestion);
+std::vector<std::string> NotesOnCongestion(const std::vector<judge::Congestion>& congestion,
+                                           bool explainsIncidents);
 
 /** Writes congestion.csv. */
 void WriteCongestion(std::ostream& out, const std::vector<judge::Congestion>& congestion);

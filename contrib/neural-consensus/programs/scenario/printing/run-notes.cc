@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "run-notes.h"
 
-#include "congestion-text.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 
@@ -155,14 +154,6 @@ NotesOn(const RunRecord& record,
         const ClusterOutages* outages)
 {
     std::vector<std::string> notes;
-    if (!setting.fullBus.empty())
-    {
-        notes.push_back(setting.fullBus);
-    }
-    else if (!setting.congestion.empty())
-    {
-        notes.push_back(NoteOnCongestion(setting.congestion));
-    }
     if (setting.protocol.kind == ProtocolTraits::Kind::NONE)
     {
         return notes;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "run-remarks.h"
 
+#include "congestion-text.h"
 #include "model/detector/forecast/false-positive-cost.h"
 #include "plain-words.h"
 #include "real-time-summary.h"
@@ -10,6 +11,27 @@
 
 namespace ns3
 {
+
+namespace
+{
+
+std::vector<std::string>
+NotesOnSlowness(const RunSummary& summary)
+{
+    const RunSetting& setting = summary.GetSetting();
+    if (!setting.fullBus.empty())
+    {
+        return {setting.fullBus};
+    }
+    const std::vector<IncidentTable>& tables = summary.GetIncidents();
+    const auto hasCongested = [](const IncidentTable& each) {
+        return CountsOf(each).congested > 0;
+    };
+    return NotesOnCongestion(setting.congestion,
+                             std::any_of(tables.begin(), tables.end(), hasCongested));
+}
+
+} // namespace
 
 std::vector<std::string>
 Notes(const RunSummary& summary,
@@ -23,6 +45,8 @@ Notes(const RunSummary& summary,
                                              summary.GetSetting(),
                                              clients,
                                              outages);
+    const std::vector<std::string> ofNetwork = NotesOnSlowness(summary);
+    notes.insert(notes.begin(), ofNetwork.begin(), ofNetwork.end());
     notes.insert(notes.begin(),
                  summary.GetSetting().notes.begin(),
                  summary.GetSetting().notes.end());
