@@ -65,7 +65,9 @@ ExpectTruths(const std::vector<JudgeCase>& cases, const NaturalSilences& silence
         for (const JudgedIncident& row : Judged(c.incidents, FaultyRun(c.plan, silences).truth))
         {
             truth += (truth.empty() ? "" : "; ") + row.truth;
-            EXPECT_EQ(row.isBaseless, row.truth.find("no fault") != std::string::npos);
+            const bool isWrongWhenHealthy = c.plan.empty() && row.outcome == "wrong";
+            EXPECT_EQ(row.isBaseless,
+                      isWrongWhenHealthy || row.truth.find("no fault") != std::string::npos);
         }
         EXPECT_EQ(truth, c.truth) << c.plan;
     }
@@ -304,4 +306,34 @@ TEST(NaturalSilences, LastASecondAndFivePeriodsAndHaveNoOtherCause)
         EXPECT_EQ(found.outages.at({1, 2}).Length(), length);
         EXPECT_EQ(found.pauses.at(2).Length(), 4s);
     }
+}
+
+TEST(IncidentJudge, CountsTheTimeByWhichAnIncidentOutlastsItsCauses)
+{
+    const std::vector<std::tuple<const char*, Nanos, Nanos>> cases{
+        {"slow-disk@5s+5s:node=2", 20s, 0s},
+        {"slow-disk@5s+5s:node=2", 60s, 40s},
+        {"slow-cpu@5s+5s:node=2", 60s, 40s},
+        {"slow-disk@5s+5s:node=2 slow-disk@40s+15s:node=2", 60s, 18s},
+        {"slow-disk@5s+5s:node=2 slow-disk@40s+15s:node=3", 60s, 40s},
+    };
+    for (const auto& [plan, end, overstay] : cases)
+    {
+        const Incident open{{6s, end}, Class::SLOW, 2, {}, Cause::DISK};
+        const JudgedIncident spell = JudgeIncidents({open}, FaultyRun(plan).truth).spells.at(0);
+        EXPECT_FALSE(spell.isBaseless) << plan;
+        EXPECT_EQ(spell.overstay, overstay) << plan;
+    }
+}
+
+TEST(IncidentJudge, LetsANaturalPauseExcuseOnlyItsClassAndTime)
+{
+    const NaturalSilences pause{{}, {{2, TimeSet({10s, 12s})}}};
+    const auto judge = [&pause](const char* plan, const Incident& incident) {
+        return JudgeIncidents({incident}, FaultyRun(plan, pause).truth).spells.at(0);
+    };
+    EXPECT_EQ(judge("", {{11s, 60s}, Class::SLOW, 2, {}, Cause::DISK}).overstay, 38s);
+    const Incident cut = CutOff({11s, 13s}, 2, {1, 3, 4, 5});
+    EXPECT_TRUE(judge("", cut).isBaseless);
+    EXPECT_FALSE(judge("slow-cpu@5s+10s:node=2", cut).isBaseless);
 }

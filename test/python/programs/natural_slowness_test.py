@@ -56,6 +56,16 @@ class NaturalSlowness(Runs):
             self.diagnose(*FULL_QUEUES, f"--block-size={size}")
             self.assertNotIn("did not hear each other", self.printed)
 
+    def test_an_incident_that_never_closes_costs_false_seconds(self):
+        summary = self.simulate("--warm-up=30s", "--duration=120s", "--detector=alert-rules:disk-keep-firing=1h",
+                                "--fault=slow-disk@5s+5s:node=2,factor=500", "--brief")
+        diagnosis = summary["detectors"]["alert-rules"]["diagnosis"]
+        self.assertEqual((diagnosis["false_incidents"], diagnosis["all_incidents"]), (0, 1))
+        self.assertAlmostEqual(diagnosis["false_s"], 100, delta=0.2)
+        self.assertEqual([float(row["false_s"]) for row in self.rows("run/incident-spells.csv")],
+                         [diagnosis["false_s"]])
+        self.assertIn("OUTLASTED their causes, and were then false for 100 s", self.printed)
+
     def test_a_cluster_that_does_not_work_gets_no_advice_to_adapt(self):
         noisy = ("--detector=neural:model=models/vitals-narrow.ncm", "--ns3::HostVitals::Noise=4", "--duration=2min")
         for options, is_advised in [([], True), (["--ns3::RaftApplication::ElectionTimeoutMin=1h",

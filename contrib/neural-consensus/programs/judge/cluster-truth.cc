@@ -220,6 +220,14 @@ ClusterTruth::FactsIn(TimeSpan window) const
 }
 
 bool
+ClusterTruth::IsInjected(const TrueFact& fact) const
+{
+    return std::any_of(fact.faults.begin(), fact.faults.end(), [this](std::size_t place) {
+        return !m_labels.History().Log().faults.at(place).ofNetwork;
+    });
+}
+
+bool
 ClusterTruth::IsEssential(const TrueFact& fact, Condition part) const
 {
     const TimeSet& held = fact.parts.at(part);

@@ -45,6 +45,9 @@ class ClusterTruth
     /** @return those that overlap the window, by their start */
     std::vector<const TrueFact*> FactsIn(TimeSpan window) const;
 
+    /** @return whether it is a fault, and no natural silence or partition that the network has made
+     */
+    bool IsInjected(const TrueFact& fact) const;
     /** @return whether a diagnosis of the fact is incomplete without this part of it */
     bool IsEssential(const TrueFact& fact, Condition part) const;
     /** @return whether the labels call the fact identifiable for any observer at any tick */

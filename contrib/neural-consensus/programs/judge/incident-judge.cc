@@ -2,7 +2,7 @@
 #include "incident-judge.h"
 
 #include "congestion-claims.h"
-#include "incident-claims.h"
+#include "incident-causes.h"
 
 #include <algorithm>
 
@@ -15,60 +15,6 @@ namespace
 using neural::FailureClass;
 using neural::Incident;
 using Facts = std::vector<const TrueFact*>;
-
-bool
-Involves(const Incident& incident, uint32_t server)
-{
-    const auto endsThere = [server](Path path) { return path.from == server || path.to == server; };
-    return server != 0 &&
-           (incident.server == server || incident.detail == Incident::Detail::ALL_DOWN ||
-            std::any_of(incident.paths.begin(), incident.paths.end(), endsThere));
-}
-
-/** @return whether a fact is about the server, and not about one of its peers */
-bool
-CentresOn(const Incident& truth, uint32_t server)
-{
-    const std::set<neural::Link> links = LinksOf(truth.paths);
-    const auto own = std::count_if(links.begin(), links.end(), [server](const neural::Link& link) {
-        return link.first == server || link.second == server;
-    });
-    return own > 1 || (own == 1 && links.size() == 1);
-}
-
-bool
-Explains(const TrueFact& fact, const Incident& incident)
-{
-    const Incident& truth = fact.incident;
-    const Nanos start = incident.span.start;
-    if (!truth.span.Widened(EXPLAINS_WITHIN).Covers({start, start}) ||
-        (fact.faults.empty() && incident.failureClass == FailureClass::BYZANTINE))
-    {
-        return false;
-    }
-    if (truth.cause == neural::FailureCause::DISK) // which delays no heartbeat
-    {
-        return incident.server == truth.server;
-    }
-    const auto isShared = [&](Path path) {
-        return incident.paths.count(path) + incident.paths.count(path.Reversed()) > 0;
-    };
-    return Involves(incident, truth.server) || CentresOn(truth, incident.server) ||
-           std::any_of(truth.paths.begin(), truth.paths.end(), isShared);
-}
-
-bool
-HasClassOf(const Incident& incident, const Incident& truth)
-{
-    // Most faults of a running validator can cost it its votes.
-    const bool looksAlike = (truth.detail == Incident::Detail::PAUSED &&
-                             incident.failureClass == FailureClass::CRASHED) ||
-                            (incident.detail == Incident::Detail::VOTES_MISSING &&
-                             truth.failureClass != FailureClass::CRASHED);
-    return looksAlike ||
-           truth.failureClass == (neural::HasCause(incident.failureClass) ? FailureClass::SLOW
-                                                                          : incident.failureClass);
-}
 
 /** @return why a warning is wrong; nothing if it is none, or the crash has followed it */
 std::string
@@ -141,6 +87,7 @@ class Judge
     };
 
     Facts FactsAround(const Incident& incident) const;
+    bool HasInjectedCause(const Incident& incident, const IncidentClaims& claims) const;
     bool IsToldInFull(const TrueFact& fact);
     std::string WordsOf(const TrueFact& fact);
     JudgedIncident Accept(const Incident& incident, const Facts& facts);
@@ -218,7 +165,30 @@ Judge::Take(const Incident& incident)
             }
         }
     }
-    return named.empty() ? Reject(incident, claims) : Ruling{Accept(incident, named), named};
+    if (!named.empty())
+    {
+        return {Accept(incident, named), named};
+    }
+    Ruling ruling = Reject(incident, claims);
+    JudgedIncident& judged = ruling.judged;
+    if (judged.outcome == "wrong" && !HasInjectedCause(incident, claims))
+    {
+        judged.isBaseless = true;
+    }
+    else if (judged.outcome != "right")
+    {
+        judged.overstay = OverstayOf(incident, m_truth);
+    }
+    return ruling;
+}
+
+bool
+Judge::HasInjectedCause(const Incident& incident, const IncidentClaims& claims) const
+{
+    const Facts facts = FactsAround(incident);
+    return std::any_of(facts.begin(), facts.end(), [&](const TrueFact* fact) {
+        return m_truth.IsInjected(*fact) && (claims.TellsOf(*fact) || Explains(*fact, incident));
+    });
 }
 
 JudgedIncident

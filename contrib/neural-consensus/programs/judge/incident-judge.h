@@ -16,13 +16,14 @@ struct JudgedIncident
     std::string outcome;            //!< right, partly right, repeated, wrong or missed
     std::string truth;              //!< the outcome with its details, as "right, after 0.6 s"
     std::set<std::size_t> faults{}; //!< that it accounts for, by their places in the log
-    bool isBaseless{false};         //!< nothing explains it, or one of its spells
-    bool isCongested{false};        //!< congestion or natural slowness explains it, and no fault
+    bool isBaseless{false};  //!< it, or one of its spells, is wrong without an injected cause
+    bool isCongested{false}; //!< congestion or natural slowness explains it, and no fault
     //! As `faults`, and also those that cannot be missed
     std::set<std::size_t> concerns{};
     //! Of a right spell, from each fault that it is the first to name until it was known
     std::map<std::size_t, Nanos> delays{};
     std::optional<Nanos> lead{}; //!< of a right warning, from then until the crash
+    Nanos overstay{};            //!< of a spell with a cause, beyond that and END_TOLERANCE
 
     bool IsMissed() const
     {

@@ -30,9 +30,16 @@ def diagnosed(detector: str, figure: str, faults: list[Row]) -> Score:
     return Score(detector, figure, sum(fault["outcome"] == "right" for fault in faults), len(faults))
 
 
-def open_seconds(detector: str, minutes: list[list[Row]], start_s: float, minute_s: float) -> Iterator[Score]:
-    spans = [(float(row["opened_s"]), float(row["closed_s"])) for rows in minutes for row in rows]
-    for minute in range(len(minutes)):
+def false_span(spell: Row) -> tuple[float, float]:
+    """A spell is false from its opening, or once it has outlasted its cause. Older programs lack false_s."""
+    opened_s, closed_s = float(spell["opened_s"]), float(spell["closed_s"])
+    return opened_s if spell["baseless"] == "1" else closed_s - float(spell.get("false_s", 0)), closed_s
+
+
+def false_seconds(detector: str, spells: list[Row], start_s: float, minute_s: float,
+                  minutes: int) -> Iterator[Score]:
+    spans = [false_span(spell) for spell in spells]
+    for minute in range(minutes):
         begin = start_s + minute * minute_s
         overlaps = [max(min(end, begin + minute_s) - max(start, begin), 0) for start, end in spans]
         yield Score(detector, FALSE_SECONDS, sum(overlaps), minute_s / HOUR_S)
@@ -48,7 +55,7 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
         false = by_minute((row for row in told if row["baseless"] == "1"), start_s, duration_s)
         if kind == HEALTHY:
             yield from rates(text, FALSE_WHEN_HEALTHY, false, duration_s / HOUR_S)
-            yield from open_seconds(text, false, start_s, duration_s / len(false))
+            yield from false_seconds(text, told, start_s, duration_s / len(false), len(false))
             congested = by_minute((row for row in told if row.get("congested") == "1"), start_s, duration_s)
             yield from rates(text, CONGESTED, congested, duration_s / HOUR_S)
         elif kind == FAULTS:

@@ -27,7 +27,9 @@ def spells_of(run: Path, label: str) -> pd.DataFrame:
 
 
 def false_seconds(spells: pd.DataFrame) -> float:
-    """For how long false incidents were open, summed up."""
+    """For how long incidents were false, summed up. Older programs know only those that were so at once."""
+    if "false_s" in spells:
+        return float(spells.false_s.sum())
     return float((spells.closed_s - spells.opened_s)[spells.baseless == 1].sum())
 
 

@@ -68,7 +68,8 @@ class Timeline {
     const queues = this.#busiestQueues();
     for (const [place, spans] of queues.slice(0, MOST_QUEUES)) {
       const others = place === queues[MOST_QUEUES - 1]?.[0] ? queues.length - MOST_QUEUES : 0;
-      const title = `Congestion of ${place}${others > 0 ? ` (congestion.csv has ${others} more)` : ""}`;
+      const trouble = place.startsWith("the path ") ? "Natural slowness" : "Congestion";
+      const title = `${trouble} of ${place}${others > 0 ? ` (congestion.csv has ${others} more)` : ""}`;
       rows.push({ title, height: 12, spans, draw: this.#drawCongestion });
     }
     const height = run.count * this.lane;

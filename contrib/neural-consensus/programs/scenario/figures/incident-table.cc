@@ -26,11 +26,10 @@ CountsOf(const IncidentTable& table)
     for (const JudgedSpell& spell : table.spells)
     {
         counts.congested += spell.isCongested ? 1 : 0;
-        if (spell.isBaseless)
-        {
-            ++counts.falseIncidents;
-            counts.falseTime += spell.open.Length();
-        }
+        counts.falseIncidents += spell.isBaseless ? 1 : 0;
+        counts.falseTime += spell.FalseTime();
+        counts.overstay += spell.isBaseless ? faults::Nanos{} : spell.FalseTime();
+        ++counts.openings;
     }
     return counts;
 }

@@ -14,6 +14,12 @@ struct JudgedSpell : judge::JudgedIncident
 {
     neural::TimeSpan open;  //!< as in IncidentSpell
     uint32_t addedTimes{0}; //!< likewise
+
+    /** @return for how long it was open as a false incident, or has outlasted its cause */
+    faults::Nanos FalseTime() const
+    {
+        return isBaseless ? open.Length() : std::min(overstay, open.Length());
+    }
 };
 
 /** The diagnosis of one detector, beside the truth. */
@@ -31,8 +37,10 @@ struct DiagnosisCounts
     std::size_t faults{0};
     std::size_t correct{0};
     std::size_t falseIncidents{0}; //!< openings that nothing explains
-    faults::Nanos falseTime{};     //!< for which these were open, summed up
-    std::size_t congested{0};      //!< openings that congestion explains
+    faults::Nanos falseTime{};     //!< of all openings, summed up
+    std::size_t congested{0};      //!< openings that congestion or natural slowness explains
+    std::size_t openings{0};
+    faults::Nanos overstay{}; //!< the part of `falseTime` in which incidents outlasted their causes
 };
 
 DiagnosisCounts CountsOf(const IncidentTable& table);

@@ -115,7 +115,9 @@ AdviceToAdapt(const ScenarioOptions& options, const RunSummary& summary)
         }
         const std::string& file = model->second.detector.model;
         return "\n" + detector.label + " had " + std::to_string(count) +
-               " incidents that no fault explains. If this deployment is healthy, adapt the "
+               " incidents that no fault explains, of " +
+               std::to_string(CountsOf(*table).openings) +
+               " in all. If this deployment is healthy, adapt the "
                "model:\n    " +
                ToolCommand() + " adapt" + *options.deployment + OptionsOf(detector.spec, file) +
                ShellOption("out", UnusedModelFile()) + "\n";

@@ -93,7 +93,6 @@ void
 PrintIncidents(std::ostream& out, const IncidentTable& table)
 {
     constexpr std::size_t MOST_ROWS = 15;
-    // The truth knows no change of a route, so such an incident need not be wrong.
     const std::string notInjected = "no injected fault";
     out << "\nDiagnosis by " << table.detector
         << (table.rows.empty() ? ": no incident\n" : ":\n\n");
@@ -128,10 +127,11 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
     {
         out << "Openings that congestion explains: " << counts.congested << '\n';
     }
-    if (counts.falseIncidents > 0)
+    if (counts.falseTime > faults::Nanos{} || counts.falseIncidents > 0)
     {
-        out << "Openings that nothing explains: " << counts.falseIncidents << ", for "
-            << judge::InTenths(counts.falseTime) << " s in all\n";
+        out << "Openings that nothing explains: " << counts.falseIncidents << " of "
+            << counts.openings << ". False time: " << judge::InTenths(counts.falseTime)
+            << " s in all\n";
     }
     PrintTimesLeft(out, table);
 }
@@ -153,14 +153,15 @@ WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
 void
 WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables)
 {
-    out << COLUMNS_OF_INCIDENTS << ",opened_s,closed_s,congested\n";
+    out << COLUMNS_OF_INCIDENTS << ",opened_s,closed_s,congested,false_s\n";
     for (const IncidentTable& table : tables)
     {
         for (const JudgedSpell& spell : table.spells)
         {
             WriteJudged(out, table.detector, spell);
             out << ',' << faults::FormatSeconds(spell.open.start) << ','
-                << faults::FormatSeconds(spell.open.end) << ',' << spell.isCongested << '\n';
+                << faults::FormatSeconds(spell.open.end) << ',' << spell.isCongested << ','
+                << faults::FormatSeconds(spell.FalseTime()) << '\n';
         }
     }
 }

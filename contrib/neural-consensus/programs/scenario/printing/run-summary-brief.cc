@@ -193,22 +193,40 @@ PrintModels(std::ostream& out, const RunSummary& summary)
     out << (summary.GetModels().empty() ? "" : "\n");
 }
 
+/** An operator gets all incidents, so their number stands beside that of the false ones. */
+std::string
+TellDiagnosis(const DiagnosisCounts& counts)
+{
+    std::string text = "Diagnosis: ";
+    if (counts.faults > 0)
+    {
+        text += "right for " + OutOf(counts.correct, counts.faults) + " faults, with ";
+    }
+    text += Counted(counts.falseIncidents, "false incident", "false incidents");
+    if (counts.falseIncidents > 0)
+    {
+        text += ", open for " + RoundedSeconds(ToTime(counts.falseTime - counts.overstay));
+    }
+    text += ". It opened " + Counted(counts.openings, "incident", "incidents") + " in all.";
+    if (counts.congested > 0)
+    {
+        text += " Congestion or natural slowness explains " +
+                Counted(counts.congested, "incident", "incidents") + ".";
+    }
+    if (counts.overstay > faults::Nanos{})
+    {
+        text += " Incidents OUTLASTED their causes, and were then false for " +
+                RoundedSeconds(ToTime(counts.overstay)) + ".";
+    }
+    return text;
+}
+
 void
 PrintErrorsOf(std::ostream& out, const RunSummary& summary, const std::string& detector)
 {
     if (const IncidentTable* diagnosis = summary.DiagnosisOf(detector))
     {
-        const auto [faults, correct, falseIncidents, falseTime, congested] = CountsOf(*diagnosis);
-        PrintWrapped(
-            out,
-            "Diagnosis: " +
-                (faults > 0 ? "right for " + OutOf(correct, faults) + " faults, with " : "") +
-                Counted(falseIncidents, "false incident", "false incidents") +
-                (falseIncidents > 0 ? ", open for " + RoundedSeconds(ToTime(falseTime)) : "") +
-                (congested > 0
-                     ? ". Congestion explains " + Counted(congested, "incident", "incidents")
-                     : "") +
-                ".");
+        PrintWrapped(out, TellDiagnosis(CountsOf(*diagnosis)));
     }
     const DetectorOutcome& outcome = summary.GetDetectors().at(detector);
     out << "False positives: "
@@ -232,7 +250,8 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
                      "of slow or byzantine ones"}};
     if (!summary.GetIncidents().empty())
     {
-        table.front().insert(table.front().end(), {"faults diagnosed", "false incidents"});
+        table.front().insert(table.front().end(),
+                             {"faults diagnosed", "false incidents", "all incidents"});
     }
     const auto hasCongested = [](const IncidentTable& each) {
         return CountsOf(each).congested > 0;
@@ -253,12 +272,13 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
                std::to_string(outcome.mistakesOfImpaired)};
         if (const IncidentTable* diagnosis = summary.DiagnosisOf(label))
         {
-            const auto [faults, correct, falseIncidents, falseTime, congested] =
-                CountsOf(*diagnosis);
-            const std::string time = " (" + RoundedSeconds(ToTime(falseTime)) + ")";
-            row.push_back(OutOf(correct, faults));
-            row.push_back(std::to_string(falseIncidents) + (falseIncidents > 0 ? time : ""));
-            row.push_back(std::to_string(congested));
+            const DiagnosisCounts counts = CountsOf(*diagnosis);
+            const std::string time = " (" + RoundedSeconds(ToTime(counts.falseTime)) + ")";
+            row.push_back(OutOf(counts.correct, counts.faults));
+            row.push_back(std::to_string(counts.falseIncidents) +
+                          (counts.falseTime > faults::Nanos{} ? time : ""));
+            row.push_back(std::to_string(counts.openings));
+            row.push_back(std::to_string(counts.congested));
         }
         row.resize(table.front().size(), "-");
     }

@@ -369,6 +369,7 @@ WriteSummaryJson(std::ostream& out,
             figures["diagnosis"] = {{"faults", counts.faults},
                                     {"correct", counts.correct},
                                     {"false_incidents", counts.falseIncidents},
+                                    {"all_incidents", counts.openings},
                                     {"false_s", SecondsOf(std::optional(counts.falseTime))},
                                     {"congested_incidents", counts.congested}};
         }
