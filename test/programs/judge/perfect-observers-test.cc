@@ -206,6 +206,8 @@ TEST(PerfectObservers, TellIncidentsAsAnOperatorWould)
         {"partition@10s+10s:cut=2>1/3>1", "10-20 1 does not hear 2, 3. "},
         {"partition@10s+10s:cut=1>2/1>3", "10-20 2, 3 do not hear 1. "},
         {"partition@10s+10s:cut=1-2/4>3", "10-20 links 1-2, 4>3 cut. "},
+        {"partition@10s+1.8s:cut=1>3 partition@10.3s+10s:node=5",
+         "10-11 links 1>3, 1-5, 2-5, 3-5, 4-5 cut. 12-20 5 cut off from 1, 2, 3, 4. "},
         {"flapping@10s+10s:cut=1-2", "10-19 1 cut off from 2 (5 times). "},
         {"process-crash@10s+4s:node=3 process-crash@15s+4s:node=3", "10-19 3 crashed, 2 times. "},
         {"process-crash@10s+50ms:node=3", "10-10 3 restarted. "},

@@ -144,7 +144,8 @@ SilentPaths::FollowHealing(const ClusterView& view, Cut& cut)
     {
         return;
     }
-    if (length < LONGEST_BREAK && healed.size() <= remaining) // they had only lost a few heartbeats
+    const Nanos shortestCut = std::min<Nanos>(LONGEST_BREAK, view.GetContacts().SettlingTime());
+    if (length < shortestCut && healed.size() <= remaining) // they had only lost a few heartbeats
     {
         for (const Path path : healed)
         {
