@@ -8,7 +8,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 set(folder ../contrib/neural-consensus/model/detector/neural)
 add_library(heartbeat-detector SHARED
   heartbeat-detector.cc built-in-model.S
-  ${folder}/forecast-factory.cc ${folder}/model-config.cc ${folder}/model-file.cc
+  ${folder}/forecast-factory.cc ${folder}/holds.cc ${folder}/model-config.cc ${folder}/model-file.cc
   ${folder}/../features/neural-types.cc ${folder}/normaliser.cc ${folder}/shipped-file.cc
   $<TARGET_OBJECTS:nc-codec> $<TARGET_OBJECTS:nc-detection> $<TARGET_OBJECTS:nc-forecast>)
 set_source_files_properties(built-in-model.S PROPERTIES

@@ -1,7 +1,6 @@
 // Adapts a trained detector to another deployment, from recordings of it, and writes a model file.
 //
-//   adapt-detector --model=models/witness.ncm --known=healthy --data=results/quiet
-//   --out=adapted.ncm
+//   adapt-detector --model=neural --data=results/runs --out=adapted.ncm
 
 #include "model/codec/text-values.h"
 #include "model/detector/learning/adaptation.h"
@@ -48,6 +47,7 @@ struct Options
     std::string known{"auto"};
     std::string forecast;
     std::string averageWith;
+    std::vector<std::string> holds;
     std::string split{"train"};
     std::string out;
     std::string card;
@@ -88,6 +88,10 @@ Describe(Options& options)
     add("average-with",
         po::value(&options.averageWith)->value_name("FILE"),
         "the model from which --model was fine-tuned: the classifier's weights go halfway back");
+    add("hold",
+        po::value(&options.holds)->value_name("[CAUSE=]TIME"),
+        "how long slowness has to last until it is an incident, for all causes or for processor, "
+        "memory, disk, link or other; any number. New weights drop the holds of --model");
     add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
@@ -99,10 +103,11 @@ Describe(Options& options)
         "--heartbeats");
     add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
-        "what is known about the data. healthy: it has no faults, and ten minutes are enough; "
-        "calibrates false alarms and the anomaly score, and an lstm-autoencoder learns to "
-        "reconstruct it. nothing: estimates the frequency of each class. labels: fine-tunes the "
-        "model on labels.csv. auto: labels if these show a fault, otherwise healthy");
+        "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "
+        "no faults; calibrates the anomaly score, and the false alarms of a model without report "
+        "rules. The default models have such rules, so their reports stay as they are. nothing: "
+        "estimates the frequency of each class. auto: labels if these show a fault, otherwise "
+        "healthy");
     add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
     add("card",
         po::value(&options.card)->value_name("FILE"),
@@ -294,6 +299,13 @@ AdaptToRuns(const Options& options,
         const std::string option = options.fromScratch ? "--from-scratch" : "--weights-only";
         throw std::invalid_argument(option + ": expected runs with faults and their labels");
     }
+    if (known == Known::HEALTHY && model.calibration.reportRules)
+    {
+        std::cerr
+            << "adapt-detector: healthy runs do not calibrate the reports of a model with report "
+               "rules, such as this one; neural-consensus adapt or --hold can make it quieter"
+            << std::endl;
+    }
     const WindowDataset dataset = ReadData(options, model.config, known == Known::LABELS);
     TrainingData data = WindowsToAdaptTo(dataset, options.allWindows);
     if (known == Known::LABELS && options.episodes.value > 0)
@@ -350,9 +362,15 @@ AdaptDetector(int argc, char* argv[])
     }
     RequireOption(!options.model.empty(), "model");
     RequireOption(!options.data.empty() || !options.heartbeats.empty() ||
-                      !options.forecast.empty() || !options.averageWith.empty(),
+                      !options.forecast.empty() || !options.averageWith.empty() ||
+                      !options.holds.empty(),
                   "data");
     RequireOption(!options.out.empty(), "out");
+    if (!options.holds.empty() && !options.data.empty())
+    {
+        throw std::invalid_argument(
+            "--hold: expected no --data beside it, since holds belong to trained weights");
+    }
     CheckOutputs(options);
     TrainingConfig training;
     training.epochs = options.epochs.value;
@@ -388,6 +406,19 @@ AdaptDetector(int argc, char* argv[])
     if (!options.heartbeats.empty())
     {
         done.push_back(AdaptToHeartbeats(options, model));
+    }
+    if (!options.data.empty() || !options.averageWith.empty())
+    {
+        model.calibration.holds = {};
+    }
+    for (const std::string& hold : options.holds)
+    {
+        const std::size_t equals = hold.find('=');
+        const bool namesCause = equals != std::string::npos;
+        SetHold(model.calibration.holds,
+                namesCause ? hold.substr(0, equals) : "",
+                hold.substr(namesCause ? equals + 1 : 0));
+        done.push_back("set the hold " + hold);
     }
     if (options.data.empty())
     {

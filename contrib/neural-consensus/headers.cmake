@@ -85,6 +85,7 @@ set(nc_headers
   model/detector/neural/calibration.h
   model/detector/neural/class-decision.h
   model/detector/neural/class-offsets.h
+  model/detector/neural/holds.h
   model/detector/neural/model-config.h
   model/detector/features/neural-features.h
   model/detector/features/neural-peer-history.h

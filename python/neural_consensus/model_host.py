@@ -3,8 +3,8 @@
 
 It needs only the standard library, since it runs in the user's own Python. python-scorer.cc is the other
 side. Messages go through descriptor 3, each after its length. An answer begins with + or, for an error, -.
-The first answer is "TIMEOUT WINDOW FEATURE...". Then each request has the features of a batch as floats, and
-its answer the probabilities.
+The first answer is "TIMEOUT WINDOW FEATURE... CAUSE=HOLD...". Then each request has the features of a batch as
+floats, and its answer the probabilities.
 """
 
 import array
@@ -106,7 +106,11 @@ def describe(model: Any) -> str:
         raise Refusal(f"window is {window!r}: expected a whole number of ticks, 1 to 1000")
     if not isinstance(timeout, numbers.Real) or not 0 < float(timeout) <= 1e6:
         raise Refusal(f"timeout is {timeout!r}: expected seconds, above 0 and up to 1000000")
-    return " ".join([str(timeout), str(window), *map(str, features)])
+    holds = getattr(model, "holds_s", {})
+    if not isinstance(holds, dict):
+        raise Refusal(f"holds_s is {holds!r}: expected seconds by cause, such as {{'link': 4}}")
+    return " ".join([str(timeout), str(window), *map(str, features),
+                     *(f"{cause}={hold_s}" for cause, hold_s in holds.items())])
 
 
 def in_order_of_classes(frame: Any) -> Any:

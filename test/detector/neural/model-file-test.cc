@@ -162,7 +162,7 @@ TEST(NeuralModelFile, SaysWhichVersionItExpects)
 {
     std::string bytes = EncodeModelFile(Example());
     bytes[11] = '\x01';
-    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 8"), std::string::npos);
+    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 9"), std::string::npos);
 }
 
 TEST(NeuralModelFile, SaysThatAForeignFileIsNoModel)

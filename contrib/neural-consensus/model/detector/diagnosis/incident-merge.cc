@@ -53,6 +53,15 @@ IncidentMerge::IncidentMerge(const Contacts& contacts)
     }
 }
 
+void
+IncidentMerge::SetHolds(const Holds& holds)
+{
+    if (holds != Holds{} && !m_held)
+    {
+        m_held.emplace(holds);
+    }
+}
+
 Reports&
 IncidentMerge::GetReports()
 {
@@ -88,13 +97,13 @@ IncidentMerge::Step(TimeSpan run)
         incidents.Step(view, m_book);
     }
     m_votes.Step(view, m_book);
-    return m_book.TakeEvents();
+    return m_held ? m_held->Step(run.end, m_book) : m_book.TakeEvents();
 }
 
 std::vector<Incident>
 IncidentMerge::OpenIncidents() const
 {
-    return m_book.OpenIncidents();
+    return m_held ? m_held->OpenIncidents() : m_book.OpenIncidents();
 }
 
 } // namespace ns3::neural

@@ -4,6 +4,7 @@
 
 #include "bottleneck-incidents.h"
 #include "cut-incidents.h"
+#include "held-incidents.h"
 #include "lie-incidents.h"
 #include "outage-incidents.h"
 #include "slow-link-incidents.h"
@@ -23,6 +24,9 @@ class IncidentMerge
     /** @param contacts of the observers; have to live as long as this */
     explicit IncidentMerge(const Contacts& contacts);
 
+    /** Call it before the first step. The first call with any hold counts. */
+    void SetHolds(const Holds& holds);
+
     /** @return where the caller keeps the detector's reports up to date */
     Reports& GetReports();
 
@@ -40,6 +44,7 @@ class IncidentMerge
     const Contacts& m_contacts;
     Reports m_reports;
     IncidentBook m_book;
+    std::optional<HeldIncidents> m_held; //!< tells the incidents of the book, if there is any hold
     OutageIncidents m_outages;
     CutIncidents m_cuts;
     std::map<uint32_t, SlowServerIncidents> m_slowServers;

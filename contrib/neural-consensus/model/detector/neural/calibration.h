@@ -3,6 +3,7 @@
 
 #include "class-decision.h"
 #include "class-offsets.h"
+#include "holds.h"
 
 #include <array>
 #include <optional>
@@ -33,6 +34,7 @@ struct Calibration
     double anomalyThreshold{0};   //!< 99th percentile of the anomaly of healthy peers
     //! Tuned for the default of FalseAlarms; without them, the rules follow from `alarmRates`
     std::optional<ReportRules> reportRules;
+    Holds holds{}; //!< that `adapt` has chosen
 };
 
 } // namespace ns3::neural

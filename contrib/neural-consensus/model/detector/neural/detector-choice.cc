@@ -130,6 +130,25 @@ ReadHasClassifier(const detection::DetectorParameters& keys, const KeySource& so
     return false;
 }
 
+void
+ReadHold(const std::string& cause,
+         const std::string& time,
+         const KeySource& source,
+         DetectorChoice& choice)
+{
+    try
+    {
+        Holds checked{};
+        SetHold(checked, cause, time);
+    }
+    catch (const std::invalid_argument& error)
+    {
+        throw std::invalid_argument(source.name + ": " + error.what());
+    }
+    // The hold of one cause overrides that of all.
+    choice.holds.emplace(cause.empty() ? choice.holds.begin() : choice.holds.end(), cause, time);
+}
+
 /** Reads a key other than `model`, `threshold`, `classifier` and `suspect-by` into the choice. */
 void
 ReadKey(const std::string& key,
@@ -140,6 +159,10 @@ ReadKey(const std::string& key,
     if (key == "classes")
     {
         choice.classes = ReadSwitch(key, value, source);
+    }
+    else if (const std::optional<std::string> cause = CauseOfHoldKey(key))
+    {
+        ReadHold(*cause, value, source, choice);
     }
     else if (key == "false-alarms")
     {
@@ -174,7 +197,7 @@ ReadKey(const std::string& key,
         throw std::invalid_argument(
             source.name + ": " + choice.name + " has no key '" + key +
             "', expected model, suspect-by, forecast, threshold, mistakes, timeout, classes, "
-            "classifier, false-alarms" +
+            "classifier, hold, CAUSE-hold, false-alarms" +
             source.furtherKeys + " or an attribute of ns3::NeuralFailureDetector as an option");
     }
 }

@@ -8,6 +8,8 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 /**
  * @file
@@ -41,6 +43,8 @@ struct DetectorChoice
     bool needsSlownessAlarm{false}; //!< whether to set SlownessAlarm, unless a forecast decides
     bool tracesAllFeatures{true};   //!< whether observers trace the model's profile, or only CORE
 
+    //! Causes and times for SetHold(), which override those of the model in this order
+    std::vector<std::pair<std::string, std::string>> holds{};
     //! With `classifier=0`, the profile of the model, whose classifier is then left out
     std::optional<Profile> withoutClassifier{};
 };

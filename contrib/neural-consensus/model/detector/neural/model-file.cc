@@ -27,6 +27,7 @@ constexpr std::string_view MAGIC{"NCMODEL\r\n\x1a\n", 11};
 constexpr std::size_t WORD = sizeof(uint32_t);
 constexpr std::size_t PREFIX = MAGIC.size() + 2 * WORD;
 constexpr std::uintmax_t MAX_FILE_BYTES = 256ULL << 20;
+constexpr uint32_t VERSION_WITHOUT_HOLDS = 8;
 constexpr const char* PROJECT = "neural-consensus";
 
 void
@@ -111,6 +112,11 @@ CalibrationOf(const json& header)
     {
         calibration.reportRules = ParseReportRules(header.at("report_rules").dump());
     }
+    const json holds = header.value("holds_s", json::object());
+    for (const auto& [cause, seconds] : holds.items())
+    {
+        SetHold(calibration.holds, cause, seconds.dump());
+    }
     return calibration;
 }
 
@@ -167,6 +173,11 @@ HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
                                                           {"threshold", rule.threshold},
                                                           {"end", rule.end},
                                                           {"memory", rule.memory}};
+    }
+    for (std::size_t i = 0; model.calibration.holds != Holds{} && i < HOLD_CAUSES.size(); ++i)
+    {
+        header["holds_s"][HOLD_CAUSES[i]] =
+            std::chrono::duration<double>(model.calibration.holds[i]).count();
     }
     return header;
 }
@@ -366,7 +377,8 @@ EncodeModelFile(const StoredModel& model)
     const std::vector<StoredTensor> tensors = TensorsOf(model);
     const std::string header = HeaderOf(model, tensors).dump();
     std::string bytes(MAGIC);
-    PutWord(bytes, MODEL_FILE_VERSION);
+    // Earlier programs can read a file without holds.
+    PutWord(bytes, model.calibration.holds == Holds{} ? VERSION_WITHOUT_HOLDS : MODEL_FILE_VERSION);
     PutWord(bytes, static_cast<uint32_t>(header.size()));
     bytes += header;
     for (const StoredTensor& tensor : tensors)

@@ -46,8 +46,8 @@ struct StoredModel
  */
 ReportRules ParseReportRules(const std::string& text);
 
-/** Version of the format written here, and the earliest that is read. */
-constexpr uint32_t MODEL_FILE_VERSION = 8;
+/** The latest version of the format, and the earliest that is read. */
+constexpr uint32_t MODEL_FILE_VERSION = 9;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
 /** @return the bytes of a model file, as doc/training.md describes them; the same for the

@@ -7,7 +7,6 @@
 
 #include <cstdlib>
 #include <cstring>
-#include <iterator>
 #include <sstream>
 
 namespace ns3::neural
@@ -53,12 +52,19 @@ class PythonScorer : public BatchScorer
                  std::unique_ptr<ChildProcess> child,
                  ChildProcess::Seconds limit,
                  const std::vector<std::string>& features,
-                 std::size_t window)
+                 std::size_t window,
+                 const Holds& holds)
         : BatchScorer(features, window),
           m_path(std::move(path)),
           m_child(std::move(child)),
           m_limit(limit)
     {
+        m_calibration.holds = holds;
+    }
+
+    const Calibration& GetCalibration() const override
+    {
+        return m_calibration;
     }
 
     void Score(const std::vector<uint32_t>& peers, Wanted wanted, Scores* scores) override
@@ -84,6 +90,7 @@ class PythonScorer : public BatchScorer
     std::string m_path;
     std::unique_ptr<ChildProcess> m_child;
     ChildProcess::Seconds m_limit; //!< for a batch
+    Calibration m_calibration;
 };
 
 } // namespace
@@ -99,13 +106,21 @@ StartPythonScorer(const std::string& path)
         double limit = 0;
         std::size_t window = 0;
         description >> limit >> window;
-        const std::vector<std::string> features(std::istream_iterator<std::string>(description),
-                                                {});
+        std::vector<std::string> features;
+        Holds holds{};
+        for (std::string word; description >> word;)
+        {
+            const std::size_t equals = word.find('=');
+            equals == std::string::npos
+                ? features.push_back(word)
+                : SetHold(holds, word.substr(0, equals), word.substr(equals + 1));
+        }
         return std::make_unique<PythonScorer>(path,
                                               std::move(child),
                                               ChildProcess::Seconds(limit),
                                               features,
-                                              window);
+                                              window,
+                                              holds);
     });
 }
 

@@ -3,6 +3,7 @@
 #define RESOLVED_DETECTOR_H
 
 #include "decider.h"
+#include "holds.h"
 
 #include "ns3/neural-types.h"
 
@@ -25,6 +26,7 @@ struct ResolvedDetector
     std::string forecast;                 //!< file or control, even if a threshold overrules it
     std::optional<ForecastOrigin> origin; //!< of the forecast, if it decides
     bool hasClassifier{true};             //!< false with the key `classifier=0`
+    Holds holds{};
 };
 
 /** @return the decider in words, such as "the shipped forecast" */

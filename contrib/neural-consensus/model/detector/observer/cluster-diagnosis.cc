@@ -68,11 +68,13 @@ ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& det
             return HostIdOf(each->GetNode()) == observer;
         });
     NS_ABORT_MSG_IF(monitor == m_monitors.end(), "expected a server of Setup()");
-    neural::Reports& reports = ReportsOf(detector.Label());
+    neural::IncidentMerge& merge = MergeOf(detector.Label());
+    neural::Reports& reports = merge.GetReports();
     BooleanValue hasClasses(false);
     if (auto* classifier = dynamic_cast<NeuralFailureDetector*>(&detector))
     {
         classifier->GetAttribute("Classes", hasClasses);
+        merge.SetHolds(classifier->GetHolds());
         ListenToVerdicts(*classifier, reports);
     }
     const auto take = [&reports,
@@ -108,18 +110,18 @@ ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& det
     }
 }
 
-neural::Reports&
-ClusterDiagnosis::ReportsOf(const std::string& detector)
+neural::IncidentMerge&
+ClusterDiagnosis::MergeOf(const std::string& detector)
 {
     for (const auto& [label, merge] : m_merges)
     {
         if (label == detector)
         {
-            return merge->GetReports();
+            return *merge;
         }
     }
     m_merges.emplace_back(detector, std::make_unique<neural::IncidentMerge>(*m_contacts));
-    return m_merges.back().second->GetReports();
+    return *m_merges.back().second;
 }
 
 void

@@ -84,7 +84,7 @@ class ClusterDiagnosis : public Object
     void DoDispose() override;
 
   private:
-    neural::Reports& ReportsOf(const std::string& detector);
+    neural::IncidentMerge& MergeOf(const std::string& detector);
     void ListenToVerdicts(NeuralFailureDetector& detector, neural::Reports& reports);
     void OnSignOfLife(const neural::SignOfLife& sign);
     void ScheduleStep();

@@ -141,6 +141,17 @@ NeuralFailureDetector::GetAnomalyThreshold() const
     return m_service->GetCalibration().anomalyThreshold;
 }
 
+neural::Holds
+NeuralFailureDetector::GetHolds() const
+{
+    neural::Holds holds = m_service->GetCalibration().holds;
+    for (const auto& [cause, time] : m_holds)
+    {
+        neural::SetHold(holds, cause, time);
+    }
+    return holds;
+}
+
 std::optional<NeuralVerdict>
 NeuralFailureDetector::GetVerdict(uint32_t target) const
 {

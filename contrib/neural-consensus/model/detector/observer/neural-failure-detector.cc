@@ -40,6 +40,7 @@ NeuralFailureDetector::Configure(const neural::DetectorChoice& choice)
     m_label = choice.name;
     m_modelFile = choice.model;
     m_hasClassifier = !choice.withoutClassifier;
+    m_holds = choice.holds;
     m_classes = choice.classes.value_or(m_classes);
     m_falseAlarms = choice.falseAlarms.value_or(m_falseAlarms);
     m_forecast = choice.forecast.value_or(m_forecast.empty() ? choice.defaultForecast : m_forecast);
@@ -59,6 +60,7 @@ NeuralFailureDetector::Describe() const
     }
     neural::ResolvedDetector resolved{m_modelFile, profile, GetDecider(), m_forecast, std::nullopt};
     resolved.hasClassifier = m_hasClassifier;
+    resolved.holds = GetHolds();
     if (HasDecidingForecast())
     {
         resolved.origin = neural::OriginOfForecast(m_forecast);

@@ -5,6 +5,7 @@
 #include "neural-inference-service.h"
 
 #include "ns3/event-id.h"
+#include "ns3/holds.h"
 #include "ns3/neural-types.h"
 #include "ns3/nstime.h"
 #include "ns3/object.h"
@@ -162,6 +163,9 @@ class NeuralFailureDetector : public Object,
     /** @return the anomaly score that 1 % of healthy peers exceed; 0 where it was not measured */
     double GetAnomalyThreshold() const;
 
+    /** @return the holds of its incidents: those of the model, unless keys override them */
+    neural::Holds GetHolds() const;
+
     /**
      * The anomaly score of a peer has crossed GetAnomalyThreshold().
      * @param verdict with the score
@@ -273,7 +277,8 @@ class NeuralFailureDetector : public Object,
     std::shared_ptr<forecast::ObserverRecord> m_paths;
     std::string m_modelFile;
     bool m_hasClassifier{true};
-    std::string m_forecast;       //!< model file with one, or empty
+    std::vector<std::pair<std::string, std::string>> m_holds; //!< as in DetectorChoice
+    std::string m_forecast;                                   //!< model file with one, or empty
     std::unique_ptr<Rule> m_rule; //!< decides on suspicions; made at the start
     uint32_t m_firstPeer{0};      //!< number of the first one, for m_service
     uint64_t m_life{0};           //!< work of earlier lives is void

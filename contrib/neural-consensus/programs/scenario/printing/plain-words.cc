@@ -5,6 +5,7 @@
 #include "model/detector/neural/model-file.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "model/detector/neural/shipped-file.h"
+#include "model/environment/host/nanos.h"
 
 #include <iomanip>
 #include <map>
@@ -138,6 +139,21 @@ WordsOfIncident(const neural::Incident& incident)
         return words;
     }
     return (words[afterId] == ',' ? "servers " : "server ") + words;
+}
+
+std::string
+WordsOfHolds(const neural::Holds& holds)
+{
+    std::vector<std::string> held;
+    for (std::size_t i = 0; i < holds.size(); ++i)
+    {
+        if (holds[i].count() > 0)
+        {
+            held.push_back(std::string(neural::HOLD_CAUSES[i]) + " " +
+                           RoundedSeconds(ToTime(holds[i])));
+        }
+    }
+    return held.empty() ? "" : " Holds of slowness: " + codec::Join(held) + ".";
 }
 
 std::string

@@ -42,6 +42,9 @@ std::string WordsOfIncident(const neural::Incident& incident);
  */
 std::string WordsOfModel(const neural::ResolvedDetector& detector, bool classifies);
 
+/** @return a sentence after a space; empty without any hold */
+std::string WordsOfHolds(const neural::Holds& holds);
+
 } // namespace ns3
 
 #endif /* PLAIN_WORDS_H */

@@ -188,6 +188,7 @@ PrintModels(std::ostream& out, const RunSummary& summary)
         PrintWrapped(
             out,
             label + ": " + WordsOfModel(model.detector, classifies) + "." +
+                (classifies ? WordsOfHolds(model.detector.holds) : "") +
                 (hasLimit ? TellLimits(summary.GetRecord().reasons.at(label).suspicions) : ""));
     }
     out << (summary.GetModels().empty() ? "" : "\n");

@@ -376,6 +376,11 @@ WriteSummaryJson(std::ostream& out,
         if (const auto model = run.GetModels().find(name); model != run.GetModels().end())
         {
             figures.update(DescribeResolved(model->second.detector));
+            const neural::Holds& holds = model->second.detector.holds;
+            for (std::size_t i = 0; holds != neural::Holds{} && i < holds.size(); ++i)
+            {
+                figures["holds_s"][neural::HOLD_CAUSES[i]] = SecondsOf(std::optional(holds[i]));
+            }
             figures["decided_by"] = model->second.decider;
             figures["deadlines_by"] = DescribeReasons(run.GetRecord().reasons.at(name).deadlines);
             figures["suspicions_by"] = DescribeReasons(run.GetRecord().reasons.at(name).suspicions);

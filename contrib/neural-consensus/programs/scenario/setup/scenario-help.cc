@@ -71,7 +71,8 @@ HelpOnDetectors()
            "Neural: \tlstm classifies with an LSTM autoencoder in LibTorch, and neural with a GRU "
            "that "
            "simulates faster. The key model=FILE takes your own model, classes=0 only suspects, "
-           "classifier=0 diagnoses by the forecast and fixed rules alone, and "
+           "hold=TIME tells slowness only once it has lasted so long, classifier=0 diagnoses by "
+           "the forecast and fixed rules alone, and "
            "suspect-by=forecast|classifier chooses what raises suspicions.\n"
            "Classical: \t" +
            codec::Join(classical) +
