@@ -35,14 +35,15 @@ FIGURES = {
                 "wrong_reports": Kind.RATE, "healthy_wrong_reports": Kind.RATE,
                 "healthy_called_faulty": Kind.SHARE, "incidents_right": Kind.HITS,
                 "healthy_incidents": Kind.RATE, "healthy_baseless": Kind.RATE,
-                "healthy_baseless_s": Kind.TIME, "healthy_congested": Kind.RATE},
+                "healthy_baseless_s": Kind.TIME, "healthy_congested": Kind.RATE, "healthy_slow": Kind.RATE},
     "warnings": {"warned": Kind.HITS, "precision": Kind.HITS, "lead_s": Kind.TIME,
                  "false_warnings": Kind.RATE},
     "waits": {"crash_wait_s": Kind.TIME, "memory_wait_s": Kind.TIME, "left_in_time": Kind.HITS,
               "lost_s": Kind.TIME, "crash_lost_s": Kind.TIME, "recovery_lost_s": Kind.TIME},
 }
 # These are merged over the observers.
-OF_WHOLE_CLUSTER = ("false_warnings", "healthy_incidents", "healthy_baseless", "healthy_congested")
+OF_WHOLE_CLUSTER = ("false_warnings", "healthy_incidents", "healthy_baseless", "healthy_congested",
+                    "healthy_slow")
 
 
 class Estimate(NamedTuple):

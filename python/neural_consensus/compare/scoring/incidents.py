@@ -69,7 +69,8 @@ def of_healthy_run(detector: str, truth: Truth, run: Path, label: str) -> Iterat
     spells = spells_of(run, label)
     hours = len(truth.times) * truth.tick_hours
     for figure, own in (("healthy_incidents", spells), ("healthy_baseless", spells[spells.baseless == 1]),
-                        ("healthy_congested", spells[spells.congested == 1])):
+                        ("healthy_congested", spells[spells.congested == 1]),
+                        ("healthy_slow", spells[spells["class"].isin(["slow", "pre-failure"])])):
         yield Score(detector, figure, len(own), hours, squares_of(own.start_s))
     yield Score(detector, "healthy_baseless_s", false_seconds(spells), hours)
 
