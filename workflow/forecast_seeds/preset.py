@@ -13,7 +13,7 @@ from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine, first_runs, runs_with_baselines
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report.drawing import error_bar
-from neural_consensus.compare.report.verdicts import verdict_of
+from neural_consensus.compare.report.fairness import verdict_on_speed
 from neural_consensus.compare.report.words import cell, short_cell
 from neural_consensus.compare.settings import TIMEOUT
 from neural_consensus.plot_style import COLOURS, plt, save
@@ -30,6 +30,7 @@ class Speed(NamedTuple):
     detection_s: Estimate
     false_positives: Estimate
     over_timeout: Estimate
+    verdict: str
 
 
 Speeds = Mapping[str, Mapping[str, Speed]]  # by case, and by the name of the forecast
@@ -67,7 +68,8 @@ def measure(engines: Mapping[str, Engine]) -> dict[str, Figures]:
 
 def speeds_in(measured: Mapping[str, Figures]) -> Speeds:
     wanted = ((NEURAL, "detection_s"), (NEURAL, "false_positives"), (BEST_TIMEOUT, "neural_over_this"))
-    return {case: {name: Speed._make(figures.by_case(*figure)[case] for figure in wanted)
+    return {case: {name: Speed._make([*(figures.by_case(*figure)[case] for figure in wanted),
+                                      verdict_on_speed(figures, case, NEURAL, BEST_TIMEOUT)])
                    for name, figures in measured.items()}
             for case in measured[PRETRAINED].cases}
 
@@ -82,10 +84,10 @@ def median_seed(speeds: Mapping[str, Speed]) -> Speed:
 def table_of(speeds: Speeds) -> list[list[str]]:
     rows = [["case", *next(iter(speeds.values())), "median seed over best timeout"]]
     for case, own in speeds.items():
-        ratio = median_seed(own).over_timeout
+        median = median_seed(own)
         cells = [f"{short_cell(each.detection_s)} ({short_cell(each.false_positives)})"
                  for each in own.values()]
-        rows.append([case, *cells, f"{cell(ratio)}, {verdict_of(ratio)}"])
+        rows.append([case, *cells, f"{cell(median.over_timeout)}, {median.verdict}"])
     return rows
 
 

@@ -12,7 +12,7 @@ import pandas as pd
 from neural_consensus.compare import baselines
 from neural_consensus.compare.baselines import BEST_TIMEOUT, SLOW_SIDE, Tuning
 from neural_consensus.compare.comparison import WITH_FEATURES, Comparison
-from neural_consensus.compare.figures import Figure, Figures, estimates_of
+from neural_consensus.compare.figures import NO_VALUE, TARGET, Estimate, Figure, Figures, estimates_of
 from neural_consensus.compare.frontier import Point, points_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of, summary_of
@@ -56,7 +56,9 @@ def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
     lineups: dict[str, dict[str, str]] = {case.name: {} for case in comparison.cases}
     for case, choices in baselines.choices_of(tunings).items():
         tuning = tunings[case]
-        lineups[case][untuned_name(comparison)] = untuned_timeout(tuning.cluster, comparison.timeout_s).text
+        if comparison.timeout_s > tuning.cluster.period_s:
+            untuned = untuned_timeout(tuning.cluster, comparison.timeout_s)
+            lineups[case][untuned_name(comparison)] = untuned.text
         for name, text in comparison.detectors.items():
             if text in tuning.listed:
                 if not tuning.listed[text]:
@@ -112,6 +114,10 @@ def figures_of(comparison: Comparison, case: str, scores: pd.DataFrame,
             for figure, estimate in estimates_of(question, own, against, observers):
                 if estimate:
                     yield Figure(case, name, text, figure, estimate)
+    if comparison.asks("speed") and (reference.figure == "false_positives").any():
+        target = next(each.target for each in comparison.cases if each.name == case)
+        yield Figure(case, comparison.reference, detectors[comparison.reference], TARGET,
+                     Estimate(target, NO_VALUE, NO_VALUE, 1))
 
 
 class Engine:

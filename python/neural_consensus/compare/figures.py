@@ -15,6 +15,7 @@ from neural_consensus.intervals import clustered_rate_interval, jackknife_interv
 
 LOWER, UPPER = "lower", "upper"  # the value is such a bound, since a run has capped it
 NO_VALUE = math.nan
+TARGET = "false_positive_target"  # a figure of the reference, so that compare.csv has all that verdicts need
 
 
 class Kind(Enum):

@@ -62,7 +62,8 @@ def untuned_timeout(cluster: Cluster, timeout_s: float) -> Setting:
 
 
 def grid_of(cluster: Cluster, timeout_s: float) -> list[Setting]:
-    timeouts = [timeout_s, *(cluster.period_s * TIMEOUT_PERIODS)]
+    """A timeout within the period suspects a peer before each heartbeat, so it is no baseline."""
+    timeouts = [timeout_s] * (timeout_s > cluster.period_s) + list(cluster.period_s * TIMEOUT_PERIODS)
     grid = []
     for quorum in cluster.quorums:
         grid += [Setting(TIMEOUT, timeout, quorum) for timeout in timeouts]

@@ -4,14 +4,17 @@
 import unittest
 
 from neural_consensus.compare.baselines import Trial, Tuning
-from neural_consensus.compare.figures import Estimate
+from neural_consensus.compare.figures import Estimate, Figure, Figures
 from neural_consensus.compare.settings import TIMEOUT, Cluster, grid_of
-from workflow.forecast_seeds.preset import PRETRAINED, Speed, common_timeout, table_of
+from workflow.forecast_seeds.preset import PRETRAINED, common_timeout, speeds_in, table_of
 
 
-def speed_of(ratio):
-    return Speed(Estimate(ratio / 2, 0, 1, 40), Estimate(3, 1, 5, 10),
-                 Estimate(ratio, ratio - 0.05, ratio + 0.05, 40))
+def figures_of(ratio, timeouts_rate=3):
+    values = {("neural", "detection_s"): (ratio / 2, 0, 1), ("neural", "false_positives"): (3, 1, 5),
+              ("best timeout", "false_positives"): (timeouts_rate, timeouts_rate - 2, timeouts_rate + 2),
+              ("best timeout", "neural_over_this"): (ratio, ratio - 0.05, ratio + 0.05)}
+    return Figures(Figure("lan", name, name, figure, Estimate(*value, 40))
+                   for (name, figure), value in values.items())
 
 
 class MedianSeed(unittest.TestCase):
@@ -19,9 +22,13 @@ class MedianSeed(unittest.TestCase):
         for ratios, verdict in [((0.6, 1.0, 1.3), "1.00 ±0.05, not clearly different"),
                                 ((1.3, 0.6, 0.7), "0.70 ±0.05, faster"),
                                 ((0.6, 1.3), "1.30 ±0.05, slower")]:
-            speeds = {PRETRAINED: speed_of(0.4), **{f"seed {each}": speed_of(each) for each in ratios}}
-            _, row = table_of({"lan": speeds})
+            measured = {PRETRAINED: figures_of(0.4), **{f"seed {each}": figures_of(each) for each in ratios}}
+            _, row = table_of(speeds_in(measured))
             self.assertEqual((row[1], row[-1]), ("0.20 (3.0)", verdict))
+
+    def test_unequal_rates_have_no_verdict(self):
+        _, row = table_of(speeds_in({PRETRAINED: figures_of(0.4), "seed 1": figures_of(2, timeouts_rate=9)}))
+        self.assertEqual(row[-1], "2.00 ±0.05, no verdict")
 
 
 class CommonTimeout(unittest.TestCase):

@@ -237,8 +237,8 @@ class Conclusion(unittest.TestCase):
     def test_says_what_would_decide_and_where_speed_is_bought_with_false_positives(self):
         for is_recorded, rate, ending in [(False, 3, "About --runs=46 would decide lan."),
                                           (True, 3, "A recording about 5 times as long would decide lan."),
-                                          (False, 9, "On lan, it has more false positives than its target "
-                                                     "and the best timeout.")]:
+                                          (False, 9, "On lan, neural has more false positives than its "
+                                                     "target and the best timeout, but not clearly.")]:
             values = {("neural", "detection_s"): (1.2, 0, 2), ("neural", "false_positives"): (rate, 0, 20),
                       ("best timeout", "false_positives"): (1, 0, 20),
                       ("best timeout", "neural_over_this"): (1.2, 0.72, 1.68)}

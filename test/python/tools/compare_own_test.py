@@ -123,7 +123,7 @@ class Command(InFolder):
         mine = "chen-nfd-e:alpha=0.5/1.5/2.5"
         printed = self.compare("--recording=pings.csv", "--without=neural", f"--detector={mine}",
                                "--format=svg")
-        self.assertIn(f"{mine} loses on pings.csv", printed)
+        self.assertIn(f"{mine} is undecided on pings.csv", printed)
         self.assertIn("pings.csv is too short for a claim: its second half has 0.28 pair-hours", printed)
         self.assertIn("the target is clearly missed by the best timeout", printed)
         rates, times = self.figure("false_positives").loc[mine], self.figure("detection_s").loc[mine]
@@ -135,6 +135,14 @@ class Command(InFolder):
         self.assertEqual(list(points.false_positives.round()), [36, 36, 0])
         self.assertEqual(sorted(path.stem for path in Path("out").glob("*.svg")),
                          ["compare", "frontier", "summary"])
+
+    def test_a_hair_trigger_has_no_verdict_and_a_timeout_below_the_period_no_row(self):
+        self.record("pings.csv", lost=range(7, 4000, 1000), heartbeats=4000)
+        printed = self.compare("--recording=pings.csv", "--without=neural",
+                               "--reference=fixed-timeout:timeout=0.9")
+        self.assertRegex(printed, "has no verdict on pings.csv.* clearly exceeds .*: 3[56].. against")
+        self.assertIn("The timeout of 500 ms is left out on pings.csv", printed)
+        self.assertNotIn("timeout 500 ms", self.figure("detection_s").index)
 
     def test_wrong_input_gets_one_line_and_leaves_no_folder(self):
         self.record("pings.csv")

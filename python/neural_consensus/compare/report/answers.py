@@ -2,11 +2,13 @@
 """Answers each question in words, for the reference detector. Without the figures, the answer is empty."""
 
 import math
+from collections.abc import Mapping
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, WITHOUT_CLASSES, alone_in
 from neural_consensus.compare.figures import Figures
-from neural_consensus.compare.report.verdicts import UNDECIDED, verdict_of, verdict_on_shares
+from neural_consensus.compare.report.fairness import is_clearly_more, unequal_speeds, verdict_on_speed
+from neural_consensus.compare.report.verdicts import NO_VERDICT, UNDECIDED, verdict_on_shares
 from neural_consensus.compare.report.words import listed, number, short_names, span
 from neural_consensus.compare.scoring.score import ORACLE
 
@@ -29,21 +31,33 @@ def percent_of(figures: Figures, detector: str, figure: str) -> str:
     return "none" if math.isnan(share) else f"{100 * share:.{decimals}f}\N{NO-BREAK SPACE}%"
 
 
-def cases_by_verdict(figures: Figures, baseline: str = BEST_TIMEOUT) -> dict[str, str]:
-    """Of the reference against a baseline, such as {"faster": "lan and lte", "slower": "wan"}."""
+def cases_by_words(figures: Figures, words: Mapping[str, str]) -> dict[str, str]:
+    """From the words of each case to a form such as {"faster": "lan and lte", "slower": "wan"}."""
     names = short_names(figures.cases)
-    cases: dict[str, list[str]] = {}
-    for case, ratio in figures.by_case(baseline, "neural_over_this").items():
-        cases.setdefault(verdict_of(ratio), []).append(names[case])
-    return {verdict: listed(cases[verdict]) for verdict in sorted(cases)}
+    return {said: listed([names[case] for case in words if words[case] == said])
+            for said in sorted(set(words.values()) - {""})}
+
+
+def cases_by_verdict(figures: Figures, reference: str, baseline: str = BEST_TIMEOUT) -> dict[str, str]:
+    """On the speed of the reference."""
+    return cases_by_words(figures, {case: verdict_on_speed(figures, case, reference, baseline)
+                                    for case in figures.by_case(baseline, "neural_over_this")})
+
+
+def why_no_verdict(figures: Figures, reference: str, baseline: str = BEST_TIMEOUT) -> str:
+    """Sentences to append."""
+    reasons = {case: unequal_speeds(figures, case, reference, baseline)
+               for case in figures.by_case(baseline, "neural_over_this")}
+    return "".join(f". On {cases}, {reason}" for reason, cases in cases_by_words(figures, reasons).items())
 
 
 def speed(figures: Figures, reference: str) -> str:
     ratios = figures.by_case(BEST_TIMEOUT, "neural_over_this")
     if not ratios:
         return ""
-    verdicts = "; ".join(f"{verdict} on {cases}" for verdict, cases in cases_by_verdict(figures).items())
-    answer = f"{reference} needs {span(list(ratios.values()))} times as long as the best timeout: {verdicts}."
+    verdicts = (f"{verdict} on {cases}" for verdict, cases in cases_by_verdict(figures, reference).items())
+    answer = (f"{reference} needs {span(list(ratios.values()))} times as long as the best timeout: "
+              f"{'; '.join(verdicts)}{why_no_verdict(figures, reference)}.")
     if single := span_of(figures, BEST_SINGLE, "neural_over_this"):
         answer += f" It needs {single} times as long as the best single setting for all cases."
     return answer
@@ -82,6 +96,14 @@ def warnings(figures: Figures, reference: str) -> str:
     return answer
 
 
+def unequal_warnings(warnings: Figures, reference: str) -> str:
+    """Why the warnings get no verdict, or nothing. No setting of the rule may have such a precision."""
+    ours, theirs = (warnings.get(ALL_CASES, name, "precision") for name in (reference, OPERATOR))
+    if ours and theirs and (is_clearly_more(ours, theirs) or is_clearly_more(theirs, ours)):
+        return f"its warnings are clearly {'more' if ours.value > theirs.value else 'less'} precise"
+    return ""
+
+
 def against_rule(warnings: Figures, reference: str) -> str:
     """From the warnings of all cases together."""
     difference = warnings.get(ALL_CASES, OPERATOR, "neural_minus_this")
@@ -90,6 +112,8 @@ def against_rule(warnings: Figures, reference: str) -> str:
         return ""
     if math.isnan(difference.high):
         return "Too few runs had such a crash to say which warns of more."
+    if reason := unequal_warnings(warnings, reference):
+        return f"{reference} has {NO_VERDICT}: {reason} than the rule's."
     value, low, high = (f"{100 * share:+.1f}" for share in difference[:3])
     verdict = verdict_on_shares(difference, rule.value).replace(UNDECIDED, f"is {UNDECIDED}")
     return (f"{reference} {verdict}: its share minus the rule's is {value} percentage points "

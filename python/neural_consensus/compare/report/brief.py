@@ -9,12 +9,14 @@ from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEO
 from neural_consensus.compare.engine import OPERATOR, Result, alone_in, untuned_name
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
-from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of
+from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of, why_no_verdict
+from neural_consensus.compare.report.fairness import (allowed_in, has_more_false_positives, target_of,
+                                                      unequal_speeds, verdict_on_speed)
 from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
-from neural_consensus.compare.report.verdicts import (EQUAL, FASTER, SLOWER, UNDECIDED, runs_to_decide,
-                                                      verdict_of)
-from neural_consensus.compare.report.words import listed, short_cell, short_names
+from neural_consensus.compare.report.verdicts import (ENOUGH_RUNS, EQUAL, FASTER, NO_VERDICT, SLOWER,
+                                                      UNDECIDED, runs_to_decide, verdict_of)
+from neural_consensus.compare.report.words import listed, number, short_cell, short_names
 from neural_consensus.compare.runs import Run
 
 MOST_COLUMNS = 5
@@ -32,7 +34,8 @@ HEADS = {
     "bytes_per_s": "kB/s sent",
 }
 PRICE = "bytes_per_s"  # is shown beside them in any case
-OUTCOMES = {FASTER: "wins", EQUAL: "ties", SLOWER: "loses", UNDECIDED: "is undecided"}
+OUTCOMES = {FASTER: "wins", EQUAL: "ties", SLOWER: "loses", UNDECIDED: "is undecided",
+            NO_VERDICT: f"has {NO_VERDICT}"}
 OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
 
 
@@ -76,48 +79,67 @@ def seconds_of(result: Result, detector: str, figure: str) -> str:
     return span and f"{span}\N{NO-BREAK SPACE}s"
 
 
+def runs_for(figures: Figures, case: str, reference: str, runs: int) -> int | None:
+    """With which the interval decides, and the target allows a false positive."""
+    ratio = figures.by_case(BEST_TIMEOUT, "neural_over_this")[case]
+    for_interval = runs_to_decide(ratio, runs) if verdict_of(ratio) == UNDECIDED else runs
+    allowed = allowed_in(figures, case, reference)
+    return max(for_interval, math.ceil(runs / allowed)) if for_interval and allowed else None
+
+
 def what_would_decide(result: Result) -> str:
     """A sentence to append, for the undecided cases that have an interval."""
-    runs = len(result.comparison.seeds)
-    names = short_names(result.figures.cases)
-    needed = {names[case]: more
-              for case, ratio in result.figures.by_case(BEST_TIMEOUT, "neural_over_this").items()
-              if verdict_of(ratio) == UNDECIDED and (more := runs_to_decide(ratio, runs))}
+    figures, reference, runs = result.figures, result.comparison.reference, len(result.comparison.seeds)
+    names = short_names(figures.cases)
+    needed = {names[case]: more for case in figures.by_case(BEST_TIMEOUT, "neural_over_this")
+              if verdict_on_speed(figures, case, reference, BEST_TIMEOUT) == UNDECIDED
+              and (more := runs_for(figures, case, reference, runs))}
     if not needed:
         return ""
     most, cases = max(needed.values()), listed(list(needed))
     if result.comparison.is_recorded:
         return f". A recording about {math.ceil(most / runs)} times as long would decide {cases}"
-    return f". About --runs={most} would decide {cases}"
+    return f". About --runs={max(most, ENOUGH_RUNS)} would decide {cases}"
 
 
 def excess_of(result: Result) -> str:
-    """A sentence to append, where the reference buys its speed with false positives."""
-    ours = result.figures.by_case(result.comparison.reference, "false_positives")
-    names = short_names(result.figures.cases)
-    cases = [names[case] for case, theirs in result.figures.by_case(BEST_TIMEOUT, "false_positives").items()
-             if case in ours and ours[case].value > ROUNDING * max(theirs.value, result.tunings[case].limit)]
-    return (f". On {listed(cases)}, it has more false positives than its target and the {BEST_TIMEOUT}"
-            if cases else "")
+    """A sentence to append, where the reference may buy its speed with false positives, but not clearly."""
+    figures, reference = result.figures, result.comparison.reference
+    ours, names = figures.by_case(reference, "false_positives"), short_names(figures.cases)
+    cases = [names[case] for case, theirs in figures.by_case(BEST_TIMEOUT, "false_positives").items()
+             if case in ours and not unequal_speeds(figures, case, reference, BEST_TIMEOUT)
+             and ours[case].value > ROUNDING * max(theirs.value, target_of(figures, case, reference))]
+    return (f". On {listed(cases)}, {reference} has more false positives than its target and the "
+            f"{BEST_TIMEOUT}, but not clearly" if cases else "")
 
 
-def outcomes_against(figures: Figures, baseline: str) -> str:
+def outcomes_against(figures: Figures, reference: str, baseline: str) -> str:
     return ", and ".join(f"{OUTCOMES[verdict]} on {cases}"
-                         for verdict, cases in cases_by_verdict(figures, baseline).items())
+                         for verdict, cases in cases_by_verdict(figures, reference, baseline).items())
+
+
+def time_of_untuned(result: Result) -> str:
+    """With its rate, where it has bought its time with false positives."""
+    figures, reference, name = result.figures, result.comparison.reference, untuned_name(result.comparison)
+    if not (time := seconds_of(result, name, "detection_s")):
+        return ""
+    rates = [rate.value for case, rate in figures.by_case(name, "false_positives").items()
+             if has_more_false_positives(figures, case, name, reference, target_of(figures, case, reference))]
+    price = f", but with up to {number(max(rates))} false positives per pair-hour" if rates else ""
+    return f", and a {name.replace(' ', ' of ', 1)} after {time}{price}"
 
 
 def speed(result: Result) -> str:
-    reference, untuned = result.comparison.reference, untuned_name(result.comparison)
+    figures, reference = result.figures, result.comparison.reference
     if not (own := seconds_of(result, reference, "detection_s")):
         return "no crash was timed"
-    outcomes = outcomes_against(result.figures, BEST_TIMEOUT)
-    of_phi = outcomes_against(result.figures, BEST_PHI) if reference != "neural" else ""
-    second = of_phi and f". Against the {BEST_PHI}, it {of_phi}"
+    outcomes = outcomes_against(figures, reference, BEST_TIMEOUT)
+    of_phi = outcomes_against(figures, reference, BEST_PHI) if reference != "neural" else ""
+    second = of_phi and f". Against the {BEST_PHI}, it {of_phi}{why_no_verdict(figures, reference, BEST_PHI)}"
     subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
     return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
-            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}, and a {untuned.replace(' ', ' of ', 1)} "
-            f"after {seconds_of(result, untuned, 'detection_s')}{what_would_decide(result)}{second}"
-            f"{excess_of(result)}")
+            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}{time_of_untuned(result)}"
+            f"{why_no_verdict(figures, reference)}{what_would_decide(result)}{second}{excess_of(result)}")
 
 
 def total_of(figures: Figures, detector: str, figure: str) -> int:
@@ -189,14 +211,14 @@ def conclusion_of(result: Result) -> list[str]:
 
 def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     """Leaves out the warning that the comparison's own random faults provoke."""
-    is_quick = len(result.comparison.seeds) < notes.ENOUGH_RUNS
-    remarks = [f"This is a quick look: a claim needs --runs={notes.ENOUGH_RUNS}."] if is_quick else []
+    is_quick = len(result.comparison.seeds) < ENOUGH_RUNS
+    remarks = [f"This is a quick look: a claim needs --runs={ENOUGH_RUNS}."] if is_quick else []
     if result.comparison.is_recorded:
         remarks = [notes.size_of(result), *notes.of_recordings(result)]
     elif result.tunings:
         remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
                        + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))
-    remarks += notes.of_lists(result)
+    remarks += [*notes.of_untuned(result), *notes.of_lists(result)]
     if result.figures.detectors_with(PRICE):
         remarks += ["The last column is what a server sends for the detector.", *notes.of_protocol(result)]
     if any(row.estimate.bound for row in result.figures.rows):

@@ -9,7 +9,9 @@ from pathlib import Path
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT, SLOW_SIDE
 from neural_consensus.compare.comparison import TARGET_OPTION, WITH_FEATURES
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
-from neural_consensus.compare.report.verdicts import UNDECIDED, runs_to_decide, verdict_on_shares
+from neural_consensus.compare.report.answers import unequal_warnings
+from neural_consensus.compare.report.fairness import allowed_in
+from neural_consensus.compare.report.verdicts import ENOUGH_RUNS, UNDECIDED, runs_to_decide, verdict_on_shares
 from neural_consensus.compare.report.words import listed, number, short_cell, short_names, span
 from neural_consensus.compare.runs import DOWN_S, NO_ANOMALY_SCORES, Run
 from neural_consensus.compare.scoring.score import label_of, summary_of
@@ -17,7 +19,6 @@ from neural_consensus.compare.settings import lists_in
 from neural_consensus.sweep.figures import notes_of as notes_in_summaries
 from neural_consensus.sweep.runner import warnings_of
 
-ENOUGH_RUNS = 20
 UNUSED_TYPE = "has no effect: the run has no"  # only some runs have neural detectors, or act on them
 # These notes are about figures that a comparison does not use or options that it uses itself, or repeat a
 # warning.
@@ -44,11 +45,19 @@ def of_recordings(result: Result) -> Iterator[str]:
         rates = {baseline: rate for baseline in (BEST_TIMEOUT, BEST_PHI)
                  if (rate := result.figures.get(case, baseline, "false_positives"))}
         hours = max((rate.out_of for rate in rates.values()), default=0)
-        if 0 < limit * hours < 1:
+        if allowed_in(result.figures, case, result.comparison.reference) < 1:
             yield (f"{name} is too short for a claim: its second half has {hours:.2g} pair-hours, in which "
                    "the target allows less than one false positive.")
         if over := [f"the {baseline}" for baseline, rate in rates.items() if rate.low > limit]:
             yield f"In the second half of {name}, the target is clearly missed by {listed(over)}."
+
+
+def of_untuned(result: Result) -> Iterator[str]:
+    timeout_s = result.comparison.timeout_s
+    if cases := [name for case, name in short_names(list(result.tunings)).items()
+                 if timeout_s <= result.tunings[case].cluster.period_s]:
+        yield (f"The timeout of {1000 * timeout_s:g} ms is left out on {listed(cases)}, since it would suspect "
+               "a peer before each heartbeat: choose a longer --timeout.")
 
 
 def side_of(result: Result, case: str, name: str) -> str:
@@ -118,8 +127,9 @@ def of_rule(result: Result) -> str:
         verdict = functools.partial(verdict_on_shares, theirs=rule.value)
         runs = len(result.comparison.seeds)
         more = runs_to_decide(difference, runs, verdict, is_student=False)
-        if verdict(difference) == UNDECIDED and more:
-            note += f" About --runs={more} would decide which warns of more."
+        is_fair = not unequal_warnings(result.warnings, result.comparison.reference)
+        if verdict(difference) == UNDECIDED and more and is_fair:
+            note += f" About --runs={max(more, ENOUGH_RUNS)} would decide which warns of more."
     return note
 
 
@@ -150,7 +160,8 @@ def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     if len(result.comparison.cases) > 1:
         faults = "" if result.comparison.is_recorded else "Each case has its own faults. "
         notes[1] = f"{faults}compare.md has the intervals, where (<x) is an upper end."
-    notes += [*of_recordings(result), *of_baselines(result), *of_lists(result), *of_traffic(result)]
+    notes += [*of_recordings(result), *of_untuned(result), *of_baselines(result), *of_lists(result),
+              *of_traffic(result)]
     if result.comparison.asks("warnings"):
         notes.append(of_rule(result))
     if any(row.estimate.bound for row in result.figures.rows) and not result.comparison.is_recorded:

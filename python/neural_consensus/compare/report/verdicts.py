@@ -10,8 +10,10 @@ from neural_consensus.compare.figures import Estimate
 from neural_consensus.sweep.plan import MOST_SEEDS
 
 FASTER, SLOWER, EQUAL, UNDECIDED = "faster", "slower", "not clearly different", "undecided"
+NO_VERDICT = "no verdict"  # between unequal rates of errors
 LEAST_GAIN = 0.05  # ratios that are closer to 1 make no claim
 TIE = 0.1  # an interval has to lie so close to equality
+ENOUGH_RUNS = 20  # for a claim
 
 
 def verdict_of(ratio: Estimate) -> str:

@@ -48,6 +48,10 @@ def listed(names: Sequence[str]) -> str:
     return f"{', '.join(names[:-1])} and {names[-1]}" if len(names) > 1 else "".join(names)
 
 
+def in_sentence(detector: str) -> str:
+    return f"the {detector}" if detector.startswith("best ") else detector
+
+
 def short_names(cases: Sequence[str]) -> dict[str, str]:
     """Of the path of a file, only as much of the end as tells it from the others."""
     shortened = {case: case for case in cases}

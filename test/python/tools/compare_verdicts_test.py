@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: MIT
+"""When compare says that a detector wins, ties or loses, and what it says instead."""
+
+import math
+import unittest
+
+from neural_consensus.compare.comparison import Case, Comparison
+from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
+from neural_consensus.compare.figures import Estimate, Figure, Figures
+from neural_consensus.compare.report.answers import against_rule
+from neural_consensus.compare.report.brief import conclusion_of
+from neural_consensus.compare.report.files import page_of
+
+QUIET = (0, 0, 1)  # a rate with its interval
+FASTER, EQUAL, SLOWER, OPEN = (0.5, 0.4, 0.6), (1, 0.95, 1.05), (2, 1.9, 2.1), (1.2, 0.72, 1.68)
+VERDICTS = "wins|ties|loses|faster|slower|not clearly different"
+
+
+def figures_of(values, out_of=30, case="lan"):
+    return Figures(Figure(case, name, name, figure, Estimate(*value, out_of))
+                   for (name, figure), value in values.items())
+
+
+def said_of(figures, question, runs=10, is_recorded=False):
+    """The conclusion, and compare.md."""
+    comparison = Comparison((Case("lan", (), is_recorded=is_recorded),), {"mine": "mine"}, range(runs),
+                            questions=(question,))
+    conclusion = " ".join(conclusion_of(Result(comparison, {}, {}, figures)))
+    return [" ".join(text.split()) for text in (conclusion, page_of(figures, ["mine"], []))]
+
+
+def speeds(ratio, ours=QUIET, theirs=QUIET, untuned=QUIET, target=3, hours=30, baseline="best timeout"):
+    values = {(name, "detection_s"): (1, 0, 2) for name in ("mine", "best timeout", "timeout 500 ms")}
+    return figures_of({**values, ("mine", "false_positives"): ours, (baseline, "false_positives"): theirs,
+                       ("timeout 500 ms", "false_positives"): untuned, (baseline, "neural_over_this"): ratio,
+                       ("mine", "false_positive_target"): (target, math.nan, math.nan)}, hours)
+
+
+class Speed(unittest.TestCase):
+    def test_has_no_verdict_if_a_side_clearly_exceeds_the_target_and_the_other(self):
+        for ours, theirs, words in [((900, 800, 999), (99, 70, 130), "mine .* best timeout: 900 against 99"),
+                                    ((1, 0, 2), (9, 6, 12), "the best timeout .* mine: 9.0 against 1.00"),
+                                    ((900, 0, 2000), QUIET, "mine .*: 900 against 0")]:  # as of two runs
+            for ratio in (FASTER, EQUAL, SLOWER, OPEN):
+                for said in said_of(speeds(ratio, ours, theirs), "speed"):
+                    with self.subTest(ours=ours, ratio=ratio):
+                        self.assertRegex(said, f"no verdict on lan.* On lan, {words}")
+                        self.assertNotRegex(said, f"{VERDICTS}|would decide")
+
+    def test_has_one_at_other_rates(self):
+        for why, ours, theirs, target in [("within the target", (2.5, 2, 2.9), QUIET, 3),
+                                          ("not clearly over it", (4, 2.5, 6), QUIET, 3),
+                                          ("within the user's target", (25, 20, 29), QUIET, 30),
+                                          ("both over it alike", (36, 30, 45), (33, 27, 40), 3)]:
+            for sides in ((ours, theirs), (theirs, ours)):
+                conclusion, page = said_of(speeds(FASTER, *sides, target=target), "speed")
+                with self.subTest(why):
+                    self.assertIn("mine wins on lan", conclusion)
+                    self.assertIn("faster on lan", page)
+
+    def test_has_no_verdict_if_few_suspicions_last_long(self):
+        for trusted, words in [(0.999, "mine wins"), (0.2, "no verdict.* for 80 against 0.50 % of the time")]:
+            shares = figures_of({("mine", "p_a"): (trusted, 0, 1), ("best timeout", "p_a"): (0.995, 0, 1)})
+            conclusion, _ = said_of(Figures(speeds(FASTER).rows + shares.rows), "speed")
+            self.assertRegex(conclusion, words)
+
+    def test_against_phi_follows_the_same_rule(self):
+        conclusion, _ = said_of(speeds(SLOWER, theirs=(40, 30, 50), baseline="best phi"), "speed")
+        self.assertIn("best phi, it has no verdict on lan. On lan, the best phi clearly", conclusion)
+
+    def test_is_undecided_if_the_target_allows_less_than_one_false_positive(self):
+        for ratio in (FASTER, EQUAL, SLOWER):
+            for is_recorded, advice in [(True, "about 5 times as long"), (False, "About --runs=42 ")]:
+                conclusion, page = said_of(speeds(ratio, hours=0.08), "speed", is_recorded=is_recorded)
+                self.assertRegex(conclusion, f"undecided on lan.*{advice}")
+                self.assertNotRegex(conclusion + page, VERDICTS)
+
+    def test_the_advice_is_never_fewer_runs_than_a_claim_needs(self):
+        conclusion, _ = said_of(speeds((1.5, 0.9, 2.1)), "speed", runs=2)
+        self.assertIn("About --runs=20 would decide lan", conclusion)
+
+    def test_the_untuned_timeout_has_its_rate_beside_a_time_that_it_has_bought(self):
+        for rate, ending in [(QUIET, "1.00 s."), ((900, 800, 999), "1.00 s, but with up to 900 false")]:
+            conclusion, _ = said_of(speeds(FASTER, untuned=rate), "speed")
+            self.assertIn(f"a timeout of 500 ms after {ending}", conclusion)
+
+
+class Warnings(unittest.TestCase):
+    def test_have_no_verdict_at_unequal_precision(self):
+        for ours, words in [((0.4, 0.3, 0.5), "mine wins"),
+                            ((0.02, 0.01, 0.03), "mine has no verdict: its warnings are clearly less"),
+                            ((0.9, 0.8, 1), "mine has no verdict: its warnings are clearly more")]:
+            figures = figures_of({("mine", "precision"): ours, (OPERATOR, "precision"): (0.45, 0.35, 0.55),
+                                  (OPERATOR, "warned"): (0.3, 0.2, 0.4),
+                                  (OPERATOR, "neural_minus_this"): (0.3, 0.2, 0.4)}, case=ALL_CASES)
+            self.assertIn(words, against_rule(figures, "mine"))
+
+
+if __name__ == "__main__":
+    unittest.main()
