@@ -181,7 +181,8 @@ def check(case: Case, given: argparse.Namespace, texts: list[str], faults: Seque
         for name in NOT_IN_CONFIG:
             if case.value_of(name) not in OFF:
                 stop(f"{where}{name}={case.value_of(name)}: expected on the command line")
-    if complaint := complaint_about(case, given, *faults, *observing(texts)):
+    in_order = sorted(texts, key=lambda text: ":" in text)  # a run wants those without keys first
+    if complaint := complaint_about(case, given, *faults, *observing(in_order)):
         stop(where + complaint)
 
 

@@ -58,6 +58,8 @@ class Lists(unittest.TestCase):
         for words, expected in [("--detector=swim", "neural swim"),
                                 ("--reference=swim", "swim neural"),
                                 ("--detector=swim,adr:late=2/3 --reference=adr", "adr:late=2/3 neural swim"),
+                                ("--reference=neural:classes=0", "neural:classes=0 neural"),
+                                ("--detector=adr:late=2,adr", "neural adr:late=2 adr"),
                                 ("--without=neural --detector=swim,adr", "swim adr")]:
             found = comparison_of("--without=lstm,alert-rules", *words.split())
             self.assertEqual(list(found.detectors), expected.split())
