@@ -57,7 +57,7 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
     vary = list(means.columns[: list(means.columns).index("figure")])
     x = wanted.x if wanted.x in vary else ""
     panel = wanted.panels if wanted.panels in vary else ""
-    lines = [name for name in vary if name not in (x, panel)]
+    lines = [name for name in vary if name not in (x, panel) and not follows_from(table, name, x, panel)]
     measured = [name for name in FIGURES if name in table]
     usual = USUAL if {"detection_s", "mistakes_per_hour"} & set(measured) else USUAL_WITHOUT_DETECTOR
     figures = [name for name in wanted.y or usual if name in measured] or measured[:1]
@@ -115,6 +115,13 @@ def draw(table: pd.DataFrame, means: pd.DataFrame, wanted: Plot, title: str, pat
         place = {"loc": "center left", "bbox_to_anchor": (1, 0.5)}
         figure.legend(handles, labels, title=", ".join(lines), alignment="left", **place)
     save(figure, path, note, also)
+
+
+def follows_from(table: pd.DataFrame, name: str, *others: str) -> bool:
+    """Whether a column has a single value wherever the others agree, as the detector does with act-on. Such
+    a column would give one line several colours."""
+    columns = list(filter(None, others))
+    return bool(columns) and table[name].nunique() > 1 and table.groupby(columns)[name].nunique().max() == 1
 
 
 def named(table: pd.DataFrame, lines: list[str]) -> list[str]:

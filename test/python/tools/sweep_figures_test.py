@@ -56,6 +56,16 @@ class Failover(InFolder):
             draw(table, means_of(table), plan.Plot(x, [], ""), "title", Path())
         return save.call_args.args[0].axes
 
+    def test_a_protocol_has_one_colour_although_its_detector_follows_from_the_panel_or_from_x(self) -> None:
+        table = pd.DataFrame([{"protocol": protocol, "act-on": acting, "detector": detector, "seed": 1,
+                               "failover_s": 1} for protocol in ("paxos", "raft")
+                              for acting, detector in (("timeouts", "none"), ("neural", "neural:model=a"))])
+        for x, panels in (("", "act-on"), ("act-on", "")):
+            with self.subTest(x=x), mock.patch("neural_consensus.sweep.plot.save") as save:
+                draw(table, means_of(table), plan.Plot(x, [], panels), "title", Path())
+                (legend,) = save.call_args.args[0].legends
+                self.assertEqual([text.get_text() for text in legend.texts], ["paxos", "raft"])
+
     def test_only_faults_that_removed_a_leader_count(self) -> None:
         faults = [failover(0.75, 0.25), self.NO_LEADER_LOST, failover(2.25, 0.75)]
         row = tidy(self.runs({"faults": faults, "clients": {"lost_s_per_hour": 7}})).iloc[0]
