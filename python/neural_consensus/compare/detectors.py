@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from neural_consensus.compare.comparison import WITH_FEATURES
-from neural_consensus.compare.scoring.score import label_of
+from neural_consensus.compare.scoring.score import ORACLE, label_of
 from neural_consensus.compare.settings import combinations_of, keys_of, lists_in, with_keys
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import program
@@ -21,11 +21,18 @@ UNLIKE_THEIR_REPLAY = (*WITH_FEATURES, "adr")
 MISTAKES = (0.3, 1, 3, 10, 30, 100)  # the curve of a neural detector
 MOST_SETTINGS = 1000  # of a list, before gossip multiplies them
 MOST_VOTES = 256  # that the key gossip takes
+LABEL = re.compile(r"([\w.+-]+)=(?=.)")  # before a detector
 
 
 def detectors_in(texts: list[str]) -> list[str]:
     """A comma begins the next detector, unless a key follows it."""
     return [each for text in texts for each in re.split(r",(?![^,:]*=)", text)]
+
+
+def split_label(text: str) -> tuple[str, str]:
+    """The label, which may be empty, and the detector."""
+    found = LABEL.match(text)
+    return (found[1], text[found.end():]) if found else ("", text)
 
 
 def left_out_by(given: argparse.Namespace) -> list[str]:
@@ -37,12 +44,13 @@ def left_out_by(given: argparse.Namespace) -> list[str]:
 
 
 def reference_among(built_in: Sequence[str], own: Sequence[str], given: argparse.Namespace) -> str:
-    """--reference may be only the name of a detector that has keys, or a further detector."""
-    wanted = given.reference
-    if wanted is None:
+    """--reference may be a label, only the name of a detector that has keys, or a further detector."""
+    if given.reference is None:
         if not (built_in or own):
             stop("--without: no detector is left, so add one with --detector")
         return "neural" if "neural" in built_in else [*own, *built_in][0]
+    labelled = {label: text for label, text in map(split_label, detectors_in(given.detector)) if label}
+    wanted = labelled.get(given.reference) or split_label(given.reference)[1]
     if len(detectors_in([wanted])) > 1:
         stop(f"--reference: expected one detector, not {wanted}; slashes separate the values of a list")
     if wanted in (*built_in, *own):
@@ -55,11 +63,27 @@ def reference_among(built_in: Sequence[str], own: Sequence[str], given: argparse
     return str(named[0] if named else wanted)
 
 
+def own_in(given: argparse.Namespace) -> list[str]:
+    """Those of --detector, without their labels."""
+    return list(dict.fromkeys(split_label(text)[1] for text in detectors_in(given.detector)))
+
+
+def by_name(texts: Sequence[str], given: argparse.Namespace) -> dict[str, str]:
+    """Tables and pictures call a detector by its label, or else by its text."""
+    labelled = map(split_label, detectors_in([*given.detector, given.reference or ""]))
+    labels = {text: label for label, text in labelled if label}
+    names = [labels.get(text, text) for text in texts]
+    for text, label in labels.items():
+        if names.count(label) > 1 or (label in (*BUILT_IN, ORACLE) and label != label_of(text)):
+            stop(f"the label {label} is taken: expected another one for {text}")
+    return dict(zip(names, texts))
+
+
 def texts_of(given: argparse.Namespace, offered: Sequence[str] = BUILT_IN) -> list[str]:
     """The reference comes first. The `offered` ones take part unless they are left out."""
     left_out = left_out_by(given)
     built_in = [name for name in offered if name not in left_out]
-    own = list(dict.fromkeys(detectors_in(given.detector)))
+    own = own_in(given)
     texts = list(dict.fromkeys([reference_among(built_in, own, given), *built_in, *own]))
     for text in texts:
         if (count := math.prod(map(len, lists_in(text).values()))) > MOST_SETTINGS:

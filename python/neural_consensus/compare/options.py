@@ -80,9 +80,10 @@ def parser() -> Options:
     add("--timeout", type=seconds, default=0.5, metavar="TIME", help="one for all networks (default: 500ms)")
     add("--detector", action="append", default=[], metavar="NAMES",
         help="further ones, as neural:model=FILE; one with lists, as mine:margin=20/50/100, is tuned like "
-             "the baselines")
+             "the baselines; LABEL=DETECTOR gives the first one a short name")
     add("--reference", metavar="DETECTOR",
-        help="the one that the answer is about (default: neural, or without it the first of --detector)")
+        help="the one that the answer is about, also as LABEL=DETECTOR (default: neural, or without it the "
+             "first of --detector)")
     add("--without", action="append", default=[], metavar="NAMES",
         help=f"saves time by leaving out any of {', '.join(detectors.BUILT_IN)}")
     add("--frontier", action="store_true",
@@ -201,10 +202,10 @@ def list_of(text: str, case: Case, given: argparse.Namespace) -> SettingList:
     return SettingList(text, detectors.replayer_of(text, given)[0] if is_replayed else (), adds_gossip)
 
 
-def curves_of(texts: list[str], case: Case, given: argparse.Namespace) -> dict[str, SettingList]:
+def curves_of(named: dict[str, str], case: Case, given: argparse.Namespace) -> dict[str, SettingList]:
     """Of the detectors that take a false-positive target."""
-    curves = {text: curve for text in texts if (curve := detectors.curve_of(text, case.target))}
-    return {text: SettingList(curve) for text, curve in curves.items()
+    curves = {name: curve for name, text in named.items() if (curve := detectors.curve_of(text, case.target))}
+    return {name: SettingList(curve) for name, curve in curves.items()
             if not complaint_about(case, given, *observing(combinations_of(curve)[:1]))}
 
 
@@ -216,7 +217,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
     texts = detectors.texts_of(given)
     # A case may rule out lstm or alert-rules, which then gives a note.
     dispensable = [name for name in detectors.BUILT_IN[1:]
-                   if name in texts[1:] and name not in detectors.detectors_in(given.detector)]
+                   if name in texts[1:] and name not in detectors.own_in(given)]
     settings = [setting for text in texts if text not in dispensable for setting in combinations_of(text)]
     faults = faults_of(given) if {"classes", "warnings"} & set(questions) else ()
     for case in found:
@@ -238,9 +239,10 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
         if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):
             note(f"without {name}: {cause}")
             texts.remove(name)
-    return Comparison(cases=tuple(found), detectors={text: text for text in texts},
+    named = detectors.by_name(texts, given)
+    return Comparison(cases=tuple(found), detectors=named,
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
                       faults=faults_of(given),
                       lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)),
-                      curves=curves_of(texts, found[0], given) if given.frontier else {})
+                      curves=curves_of(named, found[0], given) if given.frontier else {})

@@ -58,7 +58,8 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
     paths = dict.fromkeys(given.recording)
     cases = tuple(Case(path, tuple(given.others), is_recorded=True) for path in paths)
     target = target_of(cases[0])
-    texts = {name: aiming_at(target, name) for name in detectors.texts_of(given, offered=["neural"])}
+    named = detectors.by_name(detectors.texts_of(given, offered=["neural"]), given)
+    texts = {name: aiming_at(target, text) for name, text in named.items()}
     lists = {text: list_of(text, given) for text in texts.values()}
     curves = {name: replace(lists[text], text=curve) for name, text in texts.items()
               if (curve := detectors.curve_of(text, target))}

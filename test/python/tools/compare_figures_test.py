@@ -15,7 +15,9 @@ from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, d
                                               percentile_99, ratio_of)
 from neural_consensus.compare.report.answers import against_rule, percent_of
 from neural_consensus.compare.report.brief import conclusion_of
+from neural_consensus.compare.report.drawing import label_of
 from neural_consensus.compare.report.tables import sections_of
+from neural_consensus.compare.report.terminal import table_lines
 from neural_consensus.compare.report.verdicts import runs_to_decide, verdict_of
 from neural_consensus.compare.report.words import cell
 from neural_consensus.compare.scoring.score import CLUSTER, Score, squares_of
@@ -216,6 +218,12 @@ class Tables(unittest.TestCase):
                                for name, value in (("neural", 0.1), ("lstm", time))])
             (section,) = sections_of(figures, ["neural", "lstm"])
             self.assertEqual([row[0] for row in section.rows[1:]], shown)
+
+    def test_a_long_name_breaks_only_between_its_parts(self):
+        name = "neural:model=results/a-long-name-of-a-lossy-model.py,suspect-by=forecast"
+        parts = ["neural:model=results/", "a-long-name-of-a-lossy-model.py,", "suspect-by=forecast"]
+        self.assertEqual([line.strip() for line in table_lines([["detector"], [name]])[1:]], parts)
+        self.assertEqual(label_of(name).split(), parts)
 
 
 class Conclusion(unittest.TestCase):

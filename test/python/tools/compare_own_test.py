@@ -64,6 +64,16 @@ class Lists(unittest.TestCase):
             found = comparison_of("--without=lstm,alert-rules", *words.split())
             self.assertEqual(list(found.detectors), expected.split())
 
+    def test_a_label_names_a_detector(self):
+        mine, neural = ("mine", "adr:late=2/3"), ("neural", "neural")
+        for words, expected in [("--reference=mine=adr:late=2/3", [mine, neural]),
+                                ("--detector=mine=adr:late=2/3,swim", [neural, mine, ("swim", "swim")]),
+                                ("--detector=mine=adr:late=2/3 --reference=mine", [mine, neural]),
+                                ("--detector=mine=adr:late=2/3 --reference=adr", [mine, neural]),
+                                ("--reference=GRU=neural", [("GRU", "neural")])]:
+            found = comparison_of("--without=lstm,alert-rules", *words.split())
+            self.assertEqual(list(found.detectors.items()), expected)
+
 
 class Command(InFolder):
     def compare(self, *words):
@@ -141,8 +151,8 @@ class Command(InFolder):
     def test_a_hair_trigger_has_no_verdict_and_a_timeout_below_the_period_no_row(self):
         self.record("pings.csv", lost=range(7, 4000, 1000), heartbeats=4000)
         printed = self.compare("--recording=pings.csv", "--without=neural",
-                               "--reference=fixed-timeout:timeout=0.9")
-        self.assertRegex(printed, "has no verdict on pings.csv.* clearly exceeds .*: 3[56].. against")
+                               "--reference=keen=fixed-timeout:timeout=0.9")
+        self.assertRegex(printed, "keen has no verdict on pings.csv.* clearly exceeds .*: 3[56].. against")
         self.assertIn("The timeout of 500 ms is left out on pings.csv", printed)
         self.assertNotIn("timeout 500 ms", self.figure("detection_s").index)
 
@@ -156,6 +166,9 @@ class Command(InFolder):
                              ("--without=neural --reference=neural", "leaves neural out"),
                              ("--detector=adr:late=2,adr:late=3 --reference=adr", "adr:late=2 or adr:late=3"),
                              ("--reference=adr,swim", "one detector"),
+                             ("--detector=a=adr --detector=a=swim", "the label a is taken"),
+                             ("--detector=oracle=adr", "the label oracle is taken"),
+                             ("--detector=swim,a=adr", "swim,a=adr"),
                              ("--reference=adr:late=2,3", "slashes separate"),
                              ("--recording=pings.csv --reference=mine", "needs --program"),
                              ("--reference=nothing", "nothing"),

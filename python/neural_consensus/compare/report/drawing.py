@@ -2,7 +2,6 @@
 """What the pictures share: a detector has the same colour and marker everywhere."""
 
 import itertools
-import textwrap
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
@@ -13,6 +12,7 @@ from matplotlib.ticker import LogLocator, NullLocator
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
 from neural_consensus.compare.figures import Estimate
+from neural_consensus.compare.report.words import lines_of
 from neural_consensus.compare.scoring.score import ORACLE
 from neural_consensus.plot_style import drawable, plain
 
@@ -47,7 +47,7 @@ def looks_of(own: Iterable[str], alone: str = RAFT) -> dict[str, Look]:
 
 
 def label_of(name: str, width: int = 22) -> str:
-    return "\n".join(plain(line) for line in textwrap.wrap(drawable(name), width))
+    return "\n".join(plain(line) for line in lines_of(drawable(name), width))
 
 
 def error_bar(estimate: Estimate) -> np.ndarray:

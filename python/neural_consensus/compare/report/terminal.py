@@ -2,9 +2,9 @@
 """Lays out the tables, answers and notes for a terminal."""
 
 import itertools
-import textwrap
 
 from neural_consensus.compare.engine import Result
+from neural_consensus.compare.report import words
 from neural_consensus.compare.report.tables import Rows, sections_of
 from neural_consensus.texts import aligned, width_of
 
@@ -16,7 +16,7 @@ NAME_WIDTH = 26
 def wrapped(text: str, width: int = WIDTH, indent: str = "") -> list[str]:
     """Some letters take two columns."""
     while True:
-        lines = textwrap.wrap(text, width, break_on_hyphens=False, subsequent_indent=indent)
+        lines = words.lines_of(text, width, indent)
         if all(width_of(line) <= WIDTH for line in lines):
             return lines
         width -= 1

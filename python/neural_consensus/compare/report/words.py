@@ -2,12 +2,15 @@
 """Numbers and names, as tables and sentences show them."""
 
 import math
+import re
+import textwrap
 from collections.abc import Sequence
 from pathlib import PurePath
 
 from neural_consensus.compare.figures import LOWER, UPPER, Estimate
 
 SIGNS = {LOWER: ">", UPPER: "<", "": ""}
+PART = re.compile(r" *(?:[^:,/]{0,40}[:,/]|[^:,/]{1,40})")  # of a name; any one fits a terminal
 
 
 def digits_of(value: float) -> int:
@@ -46,6 +49,20 @@ def span(estimates: Sequence[Estimate]) -> str:
 
 def listed(names: Sequence[str]) -> str:
     return f"{', '.join(names[:-1])} and {names[-1]}" if len(names) > 1 else "".join(names)
+
+
+def lines_of(text: str, width: int, indent: str = "") -> list[str]:
+    """A name that is longer than a line breaks only after a colon, comma or slash."""
+    lines = []
+    for line in textwrap.wrap(text, width, subsequent_indent=indent, break_long_words=False,
+                              break_on_hyphens=False):
+        first, *parts = PART.findall(line) if len(line) > width else [line]
+        lines.append(first)
+        for part in parts:
+            if len(lines[-1] + part) > width:
+                lines.append(indent)
+            lines[-1] += part
+    return lines
 
 
 def in_sentence(detector: str) -> str:
