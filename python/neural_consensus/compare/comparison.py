@@ -60,6 +60,7 @@ class Comparison:
     outages: tuple[str, ...] = ("host-crash",)  # kinds of faults whose detection is timed
     lists: tuple[SettingList, ...] = ()  # those of `detectors` that are tuned to each case
     curves: Mapping[str, SettingList] = field(default_factory=dict)  # by name, settings only for the frontier
+    classifier: str = ""  # the name of the detector that also runs without its classifier
 
     @property
     def reference(self) -> str:

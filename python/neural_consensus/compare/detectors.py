@@ -99,6 +99,11 @@ def curve_of(text: str, target: float) -> str:
     return with_keys(text, {"mistakes": "/".join(f"{each:g}" for each in MISTAKES if f"{each:g}" != own)})
 
 
+def has_classifier(text: str) -> bool:
+    is_off = "0" in (keys_of(text).get("classes"), keys_of(text).get("classifier"))
+    return label_of(text) in ("neural", "lstm") and not is_off
+
+
 def tiny_recording(text: str) -> str:
     """With as many observers as the detector's gossip needs."""
     quorums = [int(each) for each in keys_of(text).get("gossip", "").split("/") if each.isdecimal()]

@@ -16,7 +16,7 @@ from neural_consensus.compare.figures import NO_VALUE, TARGET, Estimate, Figure,
 from neural_consensus.compare.frontier import Point, points_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of, summary_of
-from neural_consensus.compare.settings import SettingList, untuned_timeout
+from neural_consensus.compare.settings import NO_CLASSIFIER, SettingList, untuned_timeout, without_classifier
 from neural_consensus.importers.program import stop
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Job, Runner
@@ -71,6 +71,11 @@ def baselines_of(comparison: Comparison, tunings: dict[str, Tuning]) -> Lineups:
     return lineups
 
 
+def classifier_in(comparison: Comparison, lineup: Mapping[str, str]) -> str:
+    """The text of the detector that also runs without its classifier, or its chosen setting."""
+    return {**comparison.detectors, **lineup}[comparison.classifier]
+
+
 def first_runs(sample: Sample) -> Iterator[Run]:
     """These need no baselines, and one of them tunes these."""
     if sample.comparison.asks("speed", "classes", "waits") or sample.comparison.lists:
@@ -86,6 +91,8 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
     classical = [text for text in dict.fromkeys(claimed) if text not in sample.detectors]
     if comparison.asks("classes", "warnings"):
         yield from sample.faults_of(classical)
+    if comparison.classifier:
+        yield from sample.controls_of(classifier_in(comparison, lineup))
     if comparison.asks("speed"):
         yield from sample.healthy_of(lineup.values())
         for kind in comparison.outages:
@@ -110,6 +117,8 @@ def figures_of(comparison: Comparison, case: str, scores: pd.DataFrame,
         against = None if name == comparison.reference else reference
         for question in comparison.questions:
             if question != "speed" and name.endswith(SLOW_SIDE):
+                continue
+            if question != "classes" and name == NO_CLASSIFIER:
                 continue
             for figure, estimate in estimates_of(question, own, against, observers):
                 if estimate:
@@ -202,7 +211,10 @@ class Engine:
             references[WITHOUT_CLASSES] = WITHOUT_CLASSES
         rows: list[Figure] = []
         for case in self.comparison.cases:
-            detectors = {**self.comparison.detectors, **lineups.get(case.name, {}), **references}
+            lineup, detectors = lineups.get(case.name, {}), dict(self.comparison.detectors)
+            if self.comparison.classifier:
+                detectors[NO_CLASSIFIER] = without_classifier(classifier_in(self.comparison, lineup))
+            detectors |= {**lineup, **references}
             rows += figures_of(self.comparison, case.name, scores[scores.network == case.name], detectors)
         return Figures(rows)
 

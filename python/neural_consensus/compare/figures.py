@@ -183,6 +183,9 @@ def estimates_of(question: str, scores: pd.DataFrame, reference: pd.DataFrame | 
             yield figure, estimate_of(own, kind, 0 if figure in OF_WHOLE_CLUSTER else observers)
     if question == "classes":
         yield "mean_f1", mean_f1(scores)
+    if question == "classes" and reference is not None:
+        yield "named_minus_this", difference_of(reference[reference.figure == "faults_named"],
+                                                scores[scores.figure == "faults_named"])
     if question == "warnings" and reference is not None:
         yield "neural_minus_this", difference_of(reference[reference.figure == "warned"],
                                                  scores[scores.figure == "warned"])

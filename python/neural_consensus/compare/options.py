@@ -10,7 +10,8 @@ from neural_consensus.compare import cases, detectors
 from neural_consensus.compare.comparison import QUESTIONS, Case, Comparison
 from neural_consensus.compare.runs import observing
 from neural_consensus.compare.scoring.score import label_of
-from neural_consensus.compare.settings import SettingList, combinations_of, keys_of, lists_in, with_keys
+from neural_consensus.compare.settings import (NO_CLASSIFIER, SettingList, combinations_of, keys_of, lists_in,
+                                               with_keys, without_classifier)
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import program, shipped_with, tree_in_use
@@ -24,7 +25,7 @@ Compares the neural detectors, or your own, with timeouts, phi accrual and alert
 questions:
 
   speed     How soon is a crash detected, and with how many false positives?
-  classes   Is a fault diagnosed correctly, and how many incidents are false?
+  classes   Is a fault diagnosed correctly, how many incidents are false, and what does the classifier add?
   warnings  Is a crash announced when a resource runs out?
   waits     How long do clients wait when their leader crashes, or runs out of a resource?
 
@@ -209,6 +210,17 @@ def curves_of(named: dict[str, str], case: Case, given: argparse.Namespace) -> d
             if not complaint_about(case, given, *observing(combinations_of(curve)[:1]))}
 
 
+def classifier_among(named: dict[str, str], case: Case, given: argparse.Namespace) -> str:
+    """The name of the first detector that has one. A --program may be too old to run it without."""
+    for name, text in named.items():
+        if detectors.has_classifier(text):
+            control = without_classifier(combinations_of(text)[0])
+            if cause := complaint_about(case, given, *observing([control])):
+                note(f'without the row "{NO_CLASSIFIER}": {cause}')
+            return "" if cause else name
+    return ""
+
+
 def comparison_of(given: argparse.Namespace) -> Comparison:
     questions = questions_of(given)
     if given.frontier and "speed" not in questions:
@@ -245,4 +257,5 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
                       faults=faults_of(given),
                       lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)),
-                      curves=curves_of(named, found[0], given) if given.frontier else {})
+                      curves=curves_of(named, found[0], given) if given.frontier else {},
+                      classifier=classifier_among(named, found[0], given) if "classes" in questions else "")

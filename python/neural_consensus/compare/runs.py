@@ -8,7 +8,7 @@ from typing import Any
 from neural_consensus.compare.comparison import WITH_FEATURES, Case, Comparison
 from neural_consensus.compare.scoring.outages import CRASH, RECOVERY_S
 from neural_consensus.compare.scoring.score import label_of
-from neural_consensus.compare.settings import TIMEOUT
+from neural_consensus.compare.settings import TIMEOUT, without_classifier
 
 DOWN_S = 10  # how long a crashed server stays down
 MOST_OUTAGES = 10  # of a run
@@ -68,10 +68,19 @@ class Sample:
         return [text for text in dict.fromkeys(self.comparison.detectors.values()) if text not in lists]
 
     @property
+    def profile(self) -> list[str]:
+        """The option that gives the oracle all features, unless the user has chosen."""
+        return ["--profile=vitals"] if self.case.value_of("profile") is None else []
+
+    @property
     def observations(self) -> list[str]:
         """The options that write the features, and the oracle's output for them."""
-        profile = ["--profile=vitals"] if self.case.value_of("profile") is None else []
-        return ["--oracle", "--observations", *profile]
+        return ["--oracle", "--observations", *self.profile]
+
+    @property
+    def beside_oracle(self) -> list[str]:
+        """The first detector that has features, if there is one."""
+        return [text for text in self.detectors if label_of(text) in WITH_FEATURES][:1]
 
     def tuning(self) -> Run:
         """A healthy run with the plain heartbeats of a classical detector, for the replay of all settings."""
@@ -107,17 +116,25 @@ class Sample:
     def faults(self) -> list[Run]:
         """The run of the first detector that has features also scores the oracle, and the operator's rule on
         the same host metrics. They would add to the traffic of a classical detector."""
-        first = [text for text in self.detectors if label_of(text) in WITH_FEATURES][:1]
+        first = self.beside_oracle
         options = [*self.comparison.faults, "--incidents", *self.observations]
         runs = [self.observed_by(text, options, self.comparison.duration_s, "faults", with_references=True)
                 for text in first]
         return runs + self.faults_of([text for text in self.detectors if text not in first])
 
-    def faults_of(self, detectors: Sequence[str]) -> list[Run]:
+    def faults_of(self, detectors: Sequence[str], *more: str) -> list[Run]:
         """The same faults, without the oracle and the operator's rule."""
-        options = [*self.comparison.faults, "--incidents"]
+        options = [*self.comparison.faults, "--incidents", *more]
         return [self.observed_by(text, options, self.comparison.duration_s, "faults", with_references=False)
                 for text in detectors]
+
+    def controls_of(self, detector: str) -> list[Run]:
+        """Its runs in the question of classes, without its classifier. The profile has to be the same, since
+        it decides on the fixed rules."""
+        control, profile = without_classifier(detector), self.profile * (detector in self.beside_oracle)
+        if control in self.detectors:
+            return []
+        return self.healthy_of([control]) + self.faults_of([control], *profile)
 
     def waits(self, detector: str, acting: Sequence[str]) -> Run:
         """Clients ask often, and at the moment of each crash. They never give up, which would cap a wait."""

@@ -13,6 +13,7 @@ TIMEOUT, PHI = "fixed-timeout", "phi-gaussian"
 TIMEOUT_PERIODS = 0.9 + np.geomspace(0.11, 40, 80)  # from 1.01 on, in steps of 1 to 8 %
 PHI_THRESHOLDS = np.geomspace(0.4, 300, 16)
 ALONE = 0  # the quorum of a detector without gossip
+NO_CLASSIFIER = "no classifier"  # the name of the control in the question of classes
 KEYS_OF_FILES = ("model", "forecast")
 
 
@@ -82,6 +83,11 @@ def with_keys(text: str, keys: Mapping[str, str]) -> str:
     """In the order of Setting.text, so that equal settings share their runs."""
     merged = ",".join(f"{key}={value}" for key, value in sorted({**keys_of(text), **keys}.items()))
     return f"{text.partition(':')[0]}:{merged}" if merged else text
+
+
+def without_classifier(text: str) -> str:
+    """The same forecast and fixed rules, with a classifier that always says healthy."""
+    return with_keys(text, {"classifier": "0"})
 
 
 def lists_in(text: str) -> dict[str, list[str]]:

@@ -85,6 +85,38 @@ class Speed(unittest.TestCase):
             self.assertIn(f"a timeout of 500 ms after {ending}", conclusion)
 
 
+def diagnoses(gain, ours=QUIET, theirs=QUIET, figure="healthy_slow"):
+    values = {("no classifier", "named_minus_this"): gain}
+    for name, share, rate in (("mine", 0.3 + gain[0], ours), ("no classifier", 0.3, theirs)):
+        values |= {(name, "faults_named"): (share, 0, 1), (name, "healthy_baseless"): QUIET,
+                   (name, "healthy_slow"): QUIET, (name, "healthy_incidents"): rate, (name, figure): rate}
+    return figures_of(values, out_of=1)
+
+
+class Diagnoses(unittest.TestCase):
+    def test_are_set_against_no_classifier(self):
+        for gain, ours, theirs, words in [((0.4, 0.3, 0.5), QUIET, QUIET, "wins"),
+                                          ((0.4, 0.3, 0.5), (8, 5, 11), QUIET, "wins"),
+                                          ((0.4, 0.3, 0.5), (40, 30, 50), (35, 25, 45), "wins"),
+                                          ((0, -0.02, 0.02), QUIET, QUIET, "ties"),
+                                          ((-0.2, -0.3, -0.1), QUIET, QUIET, "loses"),
+                                          ((0.1, -0.1, 0.3), QUIET, QUIET, "is undecided")]:
+            for said in said_of(diagnoses(gain, ours, theirs), "classes"):
+                self.assertIn(f'Against "no classifier", mine {words} on lan.', said)
+
+    def test_have_no_verdict_if_a_side_clearly_has_more_incidents_of_slowness_and_over_ten(self):
+        for ours, theirs, words in [((850, 700, 999), QUIET, "mine .*: 850 against 0"),
+                                    ((850, 0, 1900), QUIET, "mine .*: 850 against 0"),
+                                    ((2, 1, 4), (12, 9, 15), '"no classifier" .*: 12 against 2')]:
+            for said in said_of(diagnoses((0.4, 0.3, 0.5), ours, theirs), "classes"):
+                self.assertRegex(said, f"mine has no verdict on lan. On lan, {words}")
+                self.assertNotRegex(said, VERDICTS)
+
+    def test_have_none_either_if_false_incidents_of_another_class_differ_so(self):
+        conclusion, _ = said_of(diagnoses((0.4, 0.3, 0.5), (99, 80, 120), figure="healthy_baseless"), "classes")
+        self.assertIn("no verdict on lan. On lan, mine clearly has more false incidents", conclusion)
+
+
 class Warnings(unittest.TestCase):
     def test_have_no_verdict_at_unequal_precision(self):
         for ours, words in [((0.4, 0.3, 0.5), "mine wins"),

@@ -7,10 +7,12 @@ from collections.abc import Mapping
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, WITHOUT_CLASSES, alone_in
 from neural_consensus.compare.figures import Figures
-from neural_consensus.compare.report.fairness import is_clearly_more, unequal_speeds, verdict_on_speed
-from neural_consensus.compare.report.verdicts import NO_VERDICT, UNDECIDED, verdict_on_shares
-from neural_consensus.compare.report.words import listed, number, short_names, span
+from neural_consensus.compare.report.fairness import (is_clearly_more, unequal_diagnoses, unequal_speeds,
+                                                      verdict_on_diagnoses, verdict_on_speed)
+from neural_consensus.compare.report.verdicts import NO_VERDICT, outcome_of, verdict_on_shares
+from neural_consensus.compare.report.words import in_sentence, listed, number, short_names, span
 from neural_consensus.compare.scoring.score import ORACLE
+from neural_consensus.compare.settings import NO_CLASSIFIER
 
 
 def span_of(figures: Figures, detector: str, figure: str) -> str:
@@ -44,11 +46,19 @@ def cases_by_verdict(figures: Figures, reference: str, baseline: str = BEST_TIME
                                     for case in figures.by_case(baseline, "neural_over_this")})
 
 
-def why_no_verdict(figures: Figures, reference: str, baseline: str = BEST_TIMEOUT) -> str:
-    """Sentences to append."""
-    reasons = {case: unequal_speeds(figures, case, reference, baseline)
-               for case in figures.by_case(baseline, "neural_over_this")}
+def outcomes_of(cases: Mapping[str, str]) -> str:
+    """From the cases of each verdict."""
+    return ", and ".join(f"{outcome_of(verdict)} on {names}" for verdict, names in cases.items())
+
+
+def sentences_of(figures: Figures, reasons: Mapping[str, str]) -> str:
+    """To append, from the reason of each case."""
     return "".join(f". On {cases}, {reason}" for reason, cases in cases_by_words(figures, reasons).items())
+
+
+def why_no_verdict(figures: Figures, reference: str, baseline: str = BEST_TIMEOUT) -> str:
+    return sentences_of(figures, {case: unequal_speeds(figures, case, reference, baseline)
+                                  for case in figures.by_case(baseline, "neural_over_this")})
 
 
 def speed(figures: Figures, reference: str) -> str:
@@ -65,21 +75,34 @@ def speed(figures: Figures, reference: str) -> str:
 
 def classes(figures: Figures, reference: str) -> str:
     if not figures.by_case(reference, "mean_f1"):
-        return "No fault was scored, so there was nothing to name."
-    return (f"{reference} has a mean F1 of {span_of(figures, reference, 'mean_f1')}. It calls healthy "
+        return "No fault was scored, so there was nothing to classify."
+    return (f"{reference} has a macro-F1 of {span_of(figures, reference, 'mean_f1')}. It calls healthy "
             f"servers faulty for {percent_of(figures, reference, 'healthy_called_faulty')} of the time.")
+
+
+def against_control(figures: Figures, reference: str) -> str:
+    """What the classifier adds to the diagnoses, without the last full stop. A reference without healthy
+    incidents has no classifier."""
+    cases = [case for case in figures.by_case(NO_CLASSIFIER, "named_minus_this")
+             if all(figures.get(case, name, "healthy_slow") for name in (reference, NO_CLASSIFIER))]
+    verdicts = {case: verdict_on_diagnoses(figures, case, reference) for case in cases}
+    reasons = sentences_of(figures, {case: unequal_diagnoses(figures, case, reference) for case in cases})
+    outcomes = outcomes_of(cases_by_words(figures, verdicts))
+    return outcomes and f"Against {in_sentence(NO_CLASSIFIER)}, {reference} {outcomes}{reasons}"
 
 
 def incidents(figures: Figures, reference: str) -> str:
     """For each detector that has watched the healthy runs."""
     sentences = []
     for name in figures.detectors_with("healthy_incidents"):
-        every, baseless = (number(pooled_of(figures, name, figure))
-                           for figure in ("healthy_incidents", "healthy_baseless"))
-        sentences.append(f"{name} names {percent_of(figures, name, 'faults_named')} of the faults; in a "
-                         f"healthy hour it has {every} incidents, {baseless} of them baseless.")
+        every, false = (number(pooled_of(figures, name, figure))
+                        for figure in ("healthy_incidents", "healthy_baseless"))
+        sentences.append(f"{in_sentence(name)} diagnoses {percent_of(figures, name, 'faults_named')} of the "
+                         f"faults correctly; in a healthy hour it has {every} incidents, {false} of them false.")
     if figures.by_case(ORACLE, "faults_named"):
-        sentences.append(f"The oracle names {percent_of(figures, ORACLE, 'faults_named')}.")
+        sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}.")
+    if verdict := against_control(figures, reference):
+        sentences.append(f"{verdict}.")
     return " ".join(sentences)
 
 
@@ -115,7 +138,7 @@ def against_rule(warnings: Figures, reference: str) -> str:
     if reason := unequal_warnings(warnings, reference):
         return f"{reference} has {NO_VERDICT}: {reason} than the rule's."
     value, low, high = (f"{100 * share:+.1f}" for share in difference[:3])
-    verdict = verdict_on_shares(difference, rule.value).replace(UNDECIDED, f"is {UNDECIDED}")
+    verdict = outcome_of(verdict_on_shares(difference, rule.value))
     return (f"{reference} {verdict}: its share minus the rule's is {value} percentage points "
             f"({low} to {high}).")
 

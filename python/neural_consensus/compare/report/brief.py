@@ -9,15 +9,16 @@ from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEO
 from neural_consensus.compare.engine import OPERATOR, Result, alone_in, untuned_name
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
-from neural_consensus.compare.report.answers import cases_by_verdict, percent_of, span_of, why_no_verdict
+from neural_consensus.compare.report.answers import (against_control, cases_by_verdict, outcomes_of, percent_of,
+                                                     span_of, why_no_verdict)
 from neural_consensus.compare.report.fairness import (allowed_in, has_more_false_positives, target_of,
                                                       unequal_speeds, verdict_on_speed)
 from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
-from neural_consensus.compare.report.verdicts import (ENOUGH_RUNS, EQUAL, FASTER, NO_VERDICT, SLOWER,
-                                                      UNDECIDED, runs_to_decide, verdict_of)
-from neural_consensus.compare.report.words import listed, number, short_cell, short_names
+from neural_consensus.compare.report.verdicts import ENOUGH_RUNS, UNDECIDED, runs_to_decide, verdict_of
+from neural_consensus.compare.report.words import in_sentence, listed, number, short_cell, short_names
 from neural_consensus.compare.runs import Run
+from neural_consensus.compare.settings import NO_CLASSIFIER
 
 MOST_COLUMNS = 5
 HEAD_WIDTH = 13
@@ -34,8 +35,6 @@ HEADS = {
     "bytes_per_s": "kB/s sent",
 }
 PRICE = "bytes_per_s"  # is shown beside them in any case
-OUTCOMES = {FASTER: "wins", EQUAL: "ties", SLOWER: "loses", UNDECIDED: "is undecided",
-            NO_VERDICT: f"has {NO_VERDICT}"}
 OF_BYZANTINE_FAULT = "committed entries may be lost"  # in the warning of a run
 
 
@@ -55,7 +54,7 @@ def columns_of(figures: Figures) -> list[str]:
 def detectors_of(figures: Figures, own: Iterable[str]) -> list[str]:
     """`own` names the detectors under test."""
     untuned = [row.detector for row in figures.rows if row.detector.startswith("timeout ")]
-    return [*own, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR, alone_in(figures)]
+    return [*own, NO_CLASSIFIER, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR, alone_in(figures)]
 
 
 def table_of(result: Result) -> Rows:
@@ -113,11 +112,6 @@ def excess_of(result: Result) -> str:
             f"{BEST_TIMEOUT}, but not clearly" if cases else "")
 
 
-def outcomes_against(figures: Figures, reference: str, baseline: str) -> str:
-    return ", and ".join(f"{OUTCOMES[verdict]} on {cases}"
-                         for verdict, cases in cases_by_verdict(figures, reference, baseline).items())
-
-
 def time_of_untuned(result: Result) -> str:
     """With its rate, where it has bought its time with false positives."""
     figures, reference, name = result.figures, result.comparison.reference, untuned_name(result.comparison)
@@ -133,8 +127,8 @@ def speed(result: Result) -> str:
     figures, reference = result.figures, result.comparison.reference
     if not (own := seconds_of(result, reference, "detection_s")):
         return "no crash was timed"
-    outcomes = outcomes_against(figures, reference, BEST_TIMEOUT)
-    of_phi = outcomes_against(figures, reference, BEST_PHI) if reference != "neural" else ""
+    outcomes = outcomes_of(cases_by_verdict(figures, reference))
+    of_phi = outcomes_of(cases_by_verdict(figures, reference, BEST_PHI)) if reference != "neural" else ""
     second = of_phi and f". Against the {BEST_PHI}, it {of_phi}{why_no_verdict(figures, reference, BEST_PHI)}"
     subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
     return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
@@ -148,23 +142,23 @@ def total_of(figures: Figures, detector: str, figure: str) -> int:
 
 
 def classes(result: Result) -> str:
-    figures = result.figures
-    own = [name for name in result.comparison.detectors  # classical ones have no healthy incidents
+    figures, names = result.figures, [*result.comparison.detectors, NO_CLASSIFIER]
+    own = [name for name in names  # classical ones have no healthy incidents
            if figures.by_case(name, "faults_named") and figures.by_case(name, "healthy_baseless")]
-    scored = [name for name in result.comparison.detectors if figures.by_case(name, "faults_named")
+    scored = [name for name in names if figures.by_case(name, "faults_named")
               and (name in own or name == result.comparison.reference)]
     if not scored:
         return "no fault was scored"
     first, *others = scored
     shares = [f"{first} diagnoses {percent_of(figures, first, 'faults_named')} of the faults correctly",
-              *(f"{name} {percent_of(figures, name, 'faults_named')}" for name in others)]
+              *(f"{in_sentence(name)} {percent_of(figures, name, 'faults_named')}" for name in others)]
     if not own:
         return listed(shares)
     counts = [total_of(figures, name, "healthy_baseless") for name in own]
     minutes = 60 * sum(rate.out_of for rate in figures.by_case(own[0], "healthy_baseless").values())
     false = listed(list(map(str, counts))) if any(counts) else "no"
     incidents = "incident" if counts == [1] else "incidents"
-    whose = "" if own == scored else f" of {listed(own)}"
+    whose = "" if own == scored else f" of {listed(list(map(in_sentence, own)))}"
     sentence = (f"{listed(shares)}, with {false} false {incidents}{whose} in {round(minutes, 1):g} healthy "
                 "minutes")
     if any(counts) and all(figures.by_case(name, "healthy_baseless_s") for name in own):
@@ -173,7 +167,7 @@ def classes(result: Result) -> str:
     congested = [total_of(figures, name, "healthy_congested") for name in own]
     if any(congested):
         sentence += f". Congestion explains {listed(list(map(str, congested)))} further incidents"
-    return sentence
+    return ". ".join(filter(None, [sentence, against_control(figures, result.comparison.reference)]))
 
 
 def warnings(result: Result) -> str:
@@ -218,7 +212,7 @@ def lines_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
     elif result.tunings:
         remarks.append(f"The {BEST_TIMEOUT} is tuned in hindsight to each network"
                        + (f", and the {BEST_SINGLE} to all." if len(result.tunings) > 1 else "."))
-    remarks += [*notes.of_untuned(result), *notes.of_lists(result)]
+    remarks += [*notes.of_untuned(result), *notes.of_lists(result), *notes.of_control(result)]
     if result.figures.detectors_with(PRICE):
         remarks += ["The last column is what a server sends for the detector.", *notes.of_protocol(result)]
     if any(row.estimate.bound for row in result.figures.rows):

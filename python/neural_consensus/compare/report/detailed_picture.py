@@ -11,8 +11,6 @@ from neural_consensus.compare.report.words import short_cell, short_names
 from neural_consensus.plot_style import CLASSES, plt, save
 
 INCIDENTS = {"crash_wait_s": "leader crashes", "memory_wait_s": "leader out of memory"}
-LABELS = HEADS | {"faults_named": "faults diagnosed correctly",
-                  "healthy_baseless": "false incidents in a healthy hour"}
 
 
 def looks_of(result: Result) -> dict[str, drawing.Look]:
@@ -33,7 +31,7 @@ def draw_points(axes: Any, result: Result, case: str, rate: str, gain: str) -> N
             highest_rate = max(highest_rate, across.value)
     axes.set_xscale("symlog", linthresh=1, linscale=0.5)
     axes.xaxis.set_major_formatter("{x:g}")
-    axes.set(xlim=(-0.2, 2 * highest_rate), xlabel=LABELS[rate], ylabel=LABELS[gain])
+    axes.set(xlim=(-0.2, 2 * highest_rate), xlabel=HEADS[rate], ylabel=HEADS[gain])
 
 
 def draw_bars(axes: Any, result: Result, case: str, groups: dict[str, str], with_values: bool) -> None:

@@ -14,6 +14,7 @@ from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES
 from neural_consensus.compare.figures import Estimate
 from neural_consensus.compare.report.words import lines_of
 from neural_consensus.compare.scoring.score import ORACLE
+from neural_consensus.compare.settings import NO_CLASSIFIER
 from neural_consensus.plot_style import drawable, plain
 
 # None of these colours is one of a run's timeline, where it would mean a class or a suspicion.
@@ -28,6 +29,7 @@ class Look(NamedTuple):
 
 
 BASELINES = {
+    NO_CLASSIFIER: Look("#6d4c5b", ">"),
     BEST_TIMEOUT: Look("#2f5d62", "s"),
     BEST_PHI: Look("#8fb8b5", "s"),
     BEST_SINGLE: Look("#8da000", "D"),

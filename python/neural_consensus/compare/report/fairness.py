@@ -3,14 +3,18 @@
 if it accepts more errors."""
 
 import math
+from itertools import permutations, product
 
 from neural_consensus.compare.comparison import DEFAULT_TARGET
 from neural_consensus.compare.figures import TARGET, Estimate, Figures
-from neural_consensus.compare.report.verdicts import NO_VERDICT, UNDECIDED, verdict_of
+from neural_consensus.compare.report.verdicts import NO_VERDICT, UNDECIDED, verdict_of, verdict_on_shares
 from neural_consensus.compare.report.words import in_sentence, number
+from neural_consensus.compare.settings import NO_CLASSIFIER
 
 FAR = 2  # so many times a limit exceeds it clearly, however wide the interval of two or three runs is
 MOST_SUSPECTED = 0.01  # share of the time in which a healthy peer may be suspected
+MOST_INCIDENTS = 10  # in a healthy hour, with which few diagnoses are right by chance
+INCIDENTS = {"healthy_slow": "incidents of slowness", "healthy_baseless": "false incidents"}
 
 
 def is_clearly_more(ours: Estimate, theirs: Estimate) -> bool:
@@ -43,9 +47,9 @@ def unequal_speeds(figures: Figures, case: str, reference: str, baseline: str) -
     """Why the detection times get no verdict, or nothing. A suspicion that never ends is a single false
     positive, so its time counts, too."""
     target = target_of(figures, case, reference)
-    for pair in ((reference, baseline), (baseline, reference)):
+    for pair in permutations((reference, baseline)):
         one, other = map(in_sentence, pair)
-        if has_more_false_positives(figures, case, *pair, target):
+        if has_more_false_positives(figures, case, pair[0], pair[1], target):
             ours, theirs = (figures.by_case(name, "false_positives")[case].value for name in pair)
             return (f"{one} clearly exceeds both the target and {other}: {number(ours)} against "
                     f"{number(theirs)} false positives per pair-hour")
@@ -64,3 +68,22 @@ def verdict_on_speed(figures: Figures, case: str, reference: str, baseline: str)
     if allowed_in(figures, case, reference) < 1:
         return UNDECIDED
     return verdict_of(figures.by_case(baseline, "neural_over_this")[case])
+
+
+def unequal_diagnoses(figures: Figures, case: str, reference: str) -> str:
+    """Why the diagnoses get no verdict against the control, or nothing. All incidents of slowness count,
+    since real slowness excuses many that were raised at random."""
+    for figure, pair in product(INCIDENTS, permutations((reference, NO_CLASSIFIER))):
+        ours, theirs = (figures.get(case, name, figure) for name in pair)
+        if ours and theirs and ours.value > MOST_INCIDENTS and is_clearly_more(ours, theirs):
+            return (f"{in_sentence(pair[0])} clearly has more {INCIDENTS[figure]} in a healthy hour: "
+                    f"{number(ours.value)} against {number(theirs.value)}")
+    return ""
+
+
+def verdict_on_diagnoses(figures: Figures, case: str, reference: str) -> str:
+    """The control needs the figure named_minus_this."""
+    if unequal_diagnoses(figures, case, reference):
+        return NO_VERDICT
+    gain, theirs = (figures.by_case(NO_CLASSIFIER, name)[case] for name in ("named_minus_this", "faults_named"))
+    return verdict_on_shares(gain, theirs.value)

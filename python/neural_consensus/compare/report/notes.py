@@ -15,7 +15,7 @@ from neural_consensus.compare.report.verdicts import ENOUGH_RUNS, UNDECIDED, run
 from neural_consensus.compare.report.words import listed, number, short_cell, short_names, span
 from neural_consensus.compare.runs import DOWN_S, NO_ANOMALY_SCORES, Run
 from neural_consensus.compare.scoring.score import label_of, summary_of
-from neural_consensus.compare.settings import lists_in
+from neural_consensus.compare.settings import NO_CLASSIFIER, lists_in
 from neural_consensus.sweep.figures import notes_of as notes_in_summaries
 from neural_consensus.sweep.runner import warnings_of
 
@@ -97,6 +97,11 @@ def of_lists(result: Result) -> Iterator[str]:
             yield f"The best setting of {name} is {listed(list(chosen))}."
 
 
+def of_control(result: Result) -> Iterator[str]:
+    if name := result.comparison.classifier:
+        yield f'"{NO_CLASSIFIER}" is {name} with a classifier that always says "healthy".'
+
+
 def kilobytes_of(result: Result, detector: str, figure: str) -> str:
     rates = [rate.times(0.001) for rate in result.figures.by_case(detector, figure).values()]
     return f"{span(rates)}\N{NO-BREAK SPACE}kB/s" if rates else ""
@@ -161,7 +166,7 @@ def notes_of(result: Result, made: list[tuple[Run, Path]]) -> list[str]:
         faults = "" if result.comparison.is_recorded else "Each case has its own faults. "
         notes[1] = f"{faults}compare.md has the intervals, where (<x) is an upper end."
     notes += [*of_recordings(result), *of_untuned(result), *of_baselines(result), *of_lists(result),
-              *of_traffic(result)]
+              *of_control(result), *of_traffic(result)]
     if result.comparison.asks("warnings"):
         notes.append(of_rule(result))
     if any(row.estimate.bound for row in result.figures.rows) and not result.comparison.is_recorded:

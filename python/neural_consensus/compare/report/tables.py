@@ -10,6 +10,7 @@ from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import answers
 from neural_consensus.compare.report.words import cell, short_cell, short_names
 from neural_consensus.compare.scoring.score import ORACLE
+from neural_consensus.compare.settings import NO_CLASSIFIER
 
 Rows = list[list[str]]  # the first is the head
 
@@ -17,15 +18,16 @@ HEADS = {
     "detection_s": "detection time, s",
     "neural_over_this": "time of neural / this time",
     "false_positives": "false positives per pair-hour",
-    "mean_f1": "mean F1 of the classes",
-    "faults_named": "faults named rightly",
+    "mean_f1": "macro-F1 of the classes",
+    "faults_named": "faults diagnosed correctly",
     "wrong_reports": "wrong reports per observer-hour",
     "healthy_called_faulty": "healthy time called faulty",
     "incidents_right": "incidents right",
-    "healthy_incidents": "incidents in a healthy hour",
-    "healthy_baseless": "baseless incidents in a healthy hour",
-    "healthy_baseless_s": "seconds of baseless incidents in a healthy hour",
-    "healthy_congested": "incidents that congestion explains in a healthy hour",
+    "healthy_incidents": "all incidents in a healthy hour",
+    "healthy_baseless": "false incidents in a healthy hour",
+    "healthy_baseless_s": "seconds of false incidents in a healthy hour",
+    "healthy_congested": "incidents that real slowness explains in a healthy hour",
+    "healthy_slow": "incidents of slowness in a healthy hour",
     "warned": "resource crashes warned of",
     "precision": "precision",
     "lead_s": "their lead time, s",
@@ -54,11 +56,11 @@ class Question:
 QUESTIONS = {
     "speed": Question("How soon is a crash detected?", "detection_s", "false_positives",
                       ("neural_over_this",), None, answers.speed),
-    "classes": Question("Is the failure named rightly?", "mean_f1", "wrong_reports",
-                        ("healthy_called_faulty",), (BEST_TIMEOUT, ORACLE), answers.classes),
+    "classes": Question("Is the class right?", "mean_f1", "wrong_reports",
+                        ("healthy_called_faulty",), (NO_CLASSIFIER, BEST_TIMEOUT, ORACLE), answers.classes),
     "incidents": Question("Is the cluster's diagnosis right?", "faults_named", "healthy_baseless",
-                          ("healthy_incidents", "incidents_right", "healthy_baseless_s", "healthy_congested"),
-                          (BEST_TIMEOUT, ORACLE), answers.incidents),
+                          ("healthy_incidents", "incidents_right", "healthy_baseless_s", "healthy_congested",
+                           "healthy_slow"), (NO_CLASSIFIER, BEST_TIMEOUT, ORACLE), answers.incidents),
     "warnings": Question("Is a crash announced?", "warned", "precision", ("lead_s", "false_warnings"),
                          (BEST_TIMEOUT, OPERATOR, ORACLE), answers.warnings),
     "waits": Question("How long do clients wait?", "crash_wait_s", "memory_wait_s", (),

@@ -14,6 +14,8 @@ NO_VERDICT = "no verdict"  # between unequal rates of errors
 LEAST_GAIN = 0.05  # ratios that are closer to 1 make no claim
 TIE = 0.1  # an interval has to lie so close to equality
 ENOUGH_RUNS = 20  # for a claim
+OUTCOMES = {FASTER: "wins", EQUAL: "ties", SLOWER: "loses", UNDECIDED: "is undecided",
+            NO_VERDICT: f"has {NO_VERDICT}"}
 
 
 def verdict_of(ratio: Estimate) -> str:
@@ -32,6 +34,11 @@ def verdict_on_shares(difference: Estimate, theirs: float) -> str:
     if difference.high < 0:
         return "loses"
     return "ties" if max(-difference.low, difference.high) <= TIE * theirs else UNDECIDED
+
+
+def outcome_of(verdict: str) -> str:
+    """As it follows the name of a detector."""
+    return OUTCOMES.get(verdict, verdict)
 
 
 def runs_to_decide(estimate: Estimate, runs: int, verdict: Callable[[Estimate], str] = verdict_of,

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from pathlib import PurePath
 
 from neural_consensus.compare.figures import LOWER, UPPER, Estimate
+from neural_consensus.compare.settings import NO_CLASSIFIER
 
 SIGNS = {LOWER: ">", UPPER: "<", "": ""}
 PART = re.compile(r" *(?:[^:,/]{0,40}[:,/]|[^:,/]{1,40})")  # of a name; any one fits a terminal
@@ -66,6 +67,8 @@ def lines_of(text: str, width: int, indent: str = "") -> list[str]:
 
 
 def in_sentence(detector: str) -> str:
+    if detector == NO_CLASSIFIER:
+        return f'"{detector}"'
     return f"the {detector}" if detector.startswith("best ") else detector
 
 
