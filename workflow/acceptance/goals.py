@@ -28,11 +28,15 @@ class Measure(NamedTuple):
 
 
 OF_COMPARE = "healthy (standard|rough|congested)"
+HARD = ("noisy-hosts", "thin-link", "slow-heartbeats")
 MEASURES = [
     Measure("false incidents an hour: standard, rough and congested cases", OF_COMPARE, "baseless", FEWER, 1),
     Measure("false incidents an hour: worst of these", OF_COMPARE, "baseless", FEWER, 6, of_worst_case=True),
-    *(Measure(f"false incidents an hour: {case}", "healthy .*", "baseless", FEWER, 6, case)
-      for case in ("noisy-hosts", "thin-link", "slow-heartbeats")),
+    *(Measure(f"false incidents an hour: {case}", "healthy .*", "baseless", FEWER, 6, case) for case in HARD),
+    Measure("all incidents an hour: standard, rough and congested cases", OF_COMPARE, "incidents", FEWER),
+    Measure("all incidents an hour: worst of these", OF_COMPARE, "incidents", FEWER, of_worst_case=True),
+    *(Measure(f"all incidents an hour: {case}", "healthy .*", "incidents", FEWER, cases=case)
+      for case in HARD),
     Measure("seconds of false incidents an hour, in all of these", "healthy .*", "baseless_s", FEWER, 0.5,
             is_relative=True),
     Measure("faults named: standard and rough cases", "standard|rough", "faults_named", MORE, 0.77),
@@ -43,6 +47,8 @@ MEASURES = [
     Measure("false incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
     Measure("false incidents an hour: worst of those", "recordings", "baseless", FEWER, 10,
             of_worst_case=True),
+    Measure("all incidents an hour: recordings and JVM logs", "recordings", "incidents", FEWER),
+    Measure("all incidents an hour: worst of those", "recordings", "incidents", FEWER, of_worst_case=True),
     Measure("seconds of false incidents an hour, in those", "recordings", "baseless_s", FEWER),
     Measure("link faults named: recordings", "recorded links", "named", MORE),
     Measure("false incidents in a run with random faults", "faint", "baseless", FEWER),

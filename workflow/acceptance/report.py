@@ -11,6 +11,7 @@ from workflow.acceptance.goals import verdicts_of
 from workflow.shared import presets
 
 FEW_RUNS = 5  # with fewer, even a large loss is within chance
+INCIDENTS = ("baseless", "incidents")  # the false ones, and all
 COLOURS = {"shipped": "#aaaaaa", "new": "#0072b2"}
 
 
@@ -34,19 +35,21 @@ def table_of(verdicts: pd.DataFrame) -> list[list[str]]:
 
 
 def draw(by_case: pd.DataFrame, path: Path) -> None:
-    healthy = by_case[by_case.group.str.fullmatch("healthy .*|recordings") & (by_case.figure == "baseless")]
+    healthy = by_case[by_case.group.str.fullmatch("healthy .*|recordings")]
     detectors = healthy.detector.unique()
     figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 9), sharex=True, sharey=True,
                                      squeeze=False)
     for axes, detector in zip(panels, detectors):
         own = healthy[healthy.detector == detector]
         for shift, (side, colour) in zip((-0.2, 0.2), COLOURS.items()):
-            bars = own[own.side == side]
-            drawn = axes.barh([place + shift for place in range(len(bars))], bars.part / bars.whole, 0.4,
-                              color=colour, label="before" if side == "shipped" else side)
-            axes.bar_label(drawn, fmt="%.0f", padding=2, fontsize=8)
+            bars, every = (own[(own.side == side) & (own.figure == figure)] for figure in INCIDENTS)
+            places = [place + shift for place in range(len(bars))]
+            false, whole = (list(each.part / each.whole) for each in (bars, every))
+            drawn = axes.barh(places, whole, 0.4, color=colour, alpha=0.3)
+            axes.barh(places, false, 0.4, color=colour, label="before" if side == "shipped" else side)
+            axes.bar_label(drawn, [f"{a:.0f} of {b:.0f}" for a, b in zip(false, whole)], padding=2, size=8)
             axes.set_yticks(range(len(bars)), bars.case)
-        axes.set(title=detector, xlabel="false incidents in a healthy hour")
+        axes.set(title=detector, xlabel="false incidents in a healthy hour, of all (pale)")
     panels[0].invert_yaxis()
     panels[0].legend()
     figure.tight_layout()

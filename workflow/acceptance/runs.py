@@ -49,6 +49,7 @@ def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float
     accuses = (incidents["class"] == "byzantine").any()
     yield "liar_found" if is_liar else "accused", int(accuses), 1
     yield "baseless", spells.baseless.sum(), trial.hours or 1
+    yield "incidents", len(spells), trial.hours or 1
     yield "baseless_s", false_seconds(spells), trial.hours or 1
     yield "faults_named", len(named), len(faults_in(rows))
     yield "named", int(is_named), 1

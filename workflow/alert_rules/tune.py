@@ -38,14 +38,14 @@ def counts_of(title: str, runner: Runner, runs: Mapping[str, str], detectors: li
     for name, text in runs.items():
         options = [option for option in text.split() if not option.startswith(OF_CORPUS_ONLY)]
         options += [f"--detector={detector}" for detector in detectors]
-        jobs.append(Job(name, options, runner.place_of(options, "incidents"),
+        jobs.append(Job(name, options, runner.place_of(options, "false and all incidents"),
                         [sys.executable, "-m", "workflow.alert_rules.count"]))
     if runner.complete(title, jobs):
         sys.exit(1)
     rows = pd.concat(pd.read_csv(job.place / "counts.csv") for job in jobs)
     rows["detector"] = rows.detector.map(labels_of(detectors))
     every = pd.MultiIndex.from_product([detectors, CAUSES], names=["detector", "cause"])
-    return rows.groupby(["detector", "cause"])[["named", "baseless"]].sum().reindex(every, fill_value=0)
+    return rows.groupby(["detector", "cause"]).sum().reindex(every, fill_value=0)
 
 
 def undominated(counts: Mapping[Point, tuple[int, ...]]) -> list[Point]:
@@ -77,10 +77,11 @@ def main(snakemake: Any) -> None:
     counts = counts_of("The grid (1 of 2)", runner, runs, [model, *grid.values()])
     counts.to_csv(snakemake.output.grid)
 
-    tried = [{point: tuple(counts.loc[text, cause]) for point, text in grid.items()} for cause in CAUSES]
+    pairs = counts[["named", "baseless"]]
+    tried = [{point: tuple(pairs.loc[text, cause]) for point, text in grid.items()} for cause in CAUSES]
     best = text_of(best_points(tried, counts.baseless[model].sum()))
     totals = counts_of("The best setting (2 of 2)", runner, runs, [model, best]).groupby("detector").sum()
-    table = [["detector", "faults named", "baseless incidents"],
+    table = [["detector", "faults diagnosed correctly", "false incidents", "all incidents"],
              *([f"`{text}`", *map(str, totals.loc[text])] for text in (model, best))]
     presets.write_page(folder, {"alert-rules": table}, [f"On {len(runs)} validation runs."])
 

@@ -12,8 +12,8 @@ from neural_consensus.adapt.runs import diagnosed
 from neural_consensus.compare import cases
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
-from neural_consensus.compare.scoring.diagnoses import FALSE_WHEN_HEALTHY, HEALTHY, OF_KIND, PROBE
-from workflow.protocols.report import draw, kinds_of, rows_of
+from neural_consensus.compare.scoring.diagnoses import HEALTHY, OF_KIND, PROBE
+from workflow.protocols.report import INCIDENTS, draw, kinds_of, rows_of
 from workflow.shared.presets import Settings, runner_of, seeds_of, write_page, write_tables
 
 LIES = ("lying", "selective", "equivocating", "twin", "term-inflation", "stale-replay", "vote-withholding")
@@ -36,7 +36,7 @@ def scores_beside(protocol: str, engine: Engine) -> pd.DataFrame:
                                            for run in (*diagnosed(sample, PROBE, FAULTS, duration_s),
                                                        *diagnosed(sample, HEALTHY, (), 2 * duration_s))])
     scores = engine.scores
-    scores = scores[scores.figure.str.startswith(OF_KIND) | (scores.figure == FALSE_WHEN_HEALTHY)]
+    scores = scores[scores.figure.str.startswith(OF_KIND) | scores.figure.isin(INCIDENTS)]
     parts = scores.figure.str.partition(":")
     return scores.assign(protocol=protocol, figure=parts[0], kind=parts[2],
                          seed=scores.network + " " + scores.seed.astype(str))

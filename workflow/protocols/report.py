@@ -7,8 +7,10 @@ from pathlib import Path
 import pandas as pd
 
 from neural_consensus.compare.figures import Kind, difference_of, estimate_of
-from neural_consensus.compare.scoring.diagnoses import FALSE_WHEN_HEALTHY
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, FALSE_WHEN_HEALTHY
 from neural_consensus.plot_style import COLOURS, plt, save
+
+INCIDENTS = [FALSE_WHEN_HEALTHY, ALL_INCIDENTS]
 
 
 def gain_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> str:
@@ -24,19 +26,20 @@ def gain_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> str:
 def rows_of(scores: pd.DataFrame) -> list[list[str]]:
     first = scores.protocol.iloc[0]
     rows = [["detector", "protocol", "faults diagnosed correctly", f"minus {first}, points",
-             "false incidents in a healthy hour"]]
+             "false incidents in a healthy hour", "all incidents"]]
     for detector, own in scores.groupby("detector", sort=False):
-        is_false = own.figure == FALSE_WHEN_HEALTHY
-        for protocol, faults in own[~is_false].groupby("protocol", sort=False):
-            false = estimate_of(own[is_false & (own.protocol == protocol)], Kind.RATE)
-            gain = gain_of(faults, own[~is_false & (own.protocol == first)]) if protocol != first else ""
+        is_fault = ~own.figure.isin(INCIDENTS)
+        for protocol, faults in own[is_fault].groupby("protocol", sort=False):
+            rates = [estimate_of(own[(own.figure == figure) & (own.protocol == protocol)], Kind.RATE)
+                     for figure in INCIDENTS]
+            gain = gain_of(faults, own[is_fault & (own.protocol == first)]) if protocol != first else ""
             share = f"{100 * faults.part.sum() / faults.whole.sum():.0f} % of {faults.whole.sum():.0f}"
-            rows.append([str(detector), str(protocol), share, gain, f"{false.value:.1f}"])
+            rows.append([str(detector), str(protocol), share, gain, *(f"{rate.value:.1f}" for rate in rates)])
     return rows
 
 
 def kinds_of(scores: pd.DataFrame) -> pd.DataFrame:
-    faults = scores[scores.figure != FALSE_WHEN_HEALTHY]
+    faults = scores[~scores.figure.isin(INCIDENTS)]
     by_kind = faults.groupby(["detector", "protocol", "kind"], sort=False)
     return by_kind.agg(correct=("part", "sum"), faults=("whole", "sum")).reset_index()
 

@@ -12,7 +12,7 @@ import pandas as pd
 from neural_consensus.adapt.parts import Classifier
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH, of_classifier
 from neural_consensus.adapt.workshop import CHOICE
-from neural_consensus.compare.scoring.diagnoses import CONGESTED, DIAGNOSED, FALSE_SECONDS
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_SECONDS
 from workflow.shared.presets import Settings, write_page, write_tables
 from workflow.unseen_pauses.points import LONGER, SHIPPED, Origin, Point, classifier_of, points_of
 from workflow.unseen_pauses.report import draw
@@ -25,7 +25,7 @@ def search(part: Classifier, tuning: Settings) -> pd.DataFrame:
                for length, rate in itertools.product(tuning["lengths"], tuning["rates"][way])]
     files = part.train_with([of_classifier(way, part.workshop.minutes, *rest) for way, *rest in recipes])
     scores = part.scores(CHOICE, {file.stem: file for file in files})
-    scores = scores[~scores.figure.isin([FALSE_SECONDS, CONGESTED])]
+    scores = scores[~scores.figure.isin([FALSE_SECONDS, CONGESTED, ALL_INCIDENTS])]
     errors = scores.part.mask(scores.figure == DIAGNOSED, scores.whole - scores.part)
     table = pd.DataFrame(recipes, columns=["way", "length", "rate"])
     return table.assign(errors=[errors[scores.detector == file.stem].sum() for file in files])

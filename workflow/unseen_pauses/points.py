@@ -9,7 +9,7 @@ from neural_consensus.adapt import options
 from neural_consensus.adapt.parts import Classifier
 from neural_consensus.adapt.workshop import TEST
 from neural_consensus.compare.figures import FIGURES, estimate_of
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DIAGNOSED, FALSE_WHEN_HEALTHY
 
 ORIGINAL, SHIPPED = "trained without pauses", "shipped"
 LONGER = "from scratch, trained longer"
@@ -48,7 +48,7 @@ def points_of(deployment: str, part: Classifier, models: Mapping[Origin, Sequenc
     scores = part.scores(TEST, {str(file): file for files in models.values() for file in files})
     for origin, files in models.items():
         for training, file in enumerate(files, 1):
-            for figure in (FALSE_WHEN_HEALTHY, DIAGNOSED):
+            for figure in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS, DIAGNOSED):
                 own = scores[(scores.detector == str(file)) & (scores.figure == figure)]
                 estimate = estimate_of(own, FIGURES["classes"][figure])
                 yield Point(deployment, *origin, figure, *estimate[:4], training)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Table and picture of false incidents and correct diagnoses, by the minutes of training data."""
+"""Table and picture of incidents and correct diagnoses, by the minutes of training data."""
 
 from pathlib import Path
 from typing import Any
@@ -9,11 +9,12 @@ import pandas as pd
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH
 from neural_consensus.compare.figures import Estimate
 from neural_consensus.compare.report.words import cell
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_WHEN_HEALTHY
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DIAGNOSED, FALSE_WHEN_HEALTHY
 from neural_consensus.plot_style import COLOURS, plain, plt, save
 from workflow.unseen_pauses.points import LONGER, ORIGINAL, SHIPPED
 
 TITLES = {FALSE_WHEN_HEALTHY: "false incidents in a healthy hour",
+          ALL_INCIDENTS: "all incidents in a healthy hour",
           DIAGNOSED: "share of faults diagnosed correctly"}
 LABELS = {ORIGINAL: ORIGINAL, SHIPPED: "pretrained", ADAPTED: "fine-tuned", SCRATCH: SCRATCH}
 
@@ -51,17 +52,19 @@ def draw_panel(axes: Any, points: pd.DataFrame) -> None:
 
 def draw(table: pd.DataFrame, path: Path) -> None:
     recordings = table.groupby("recording", sort=False)
-    figure, panels = plt.subplots(2, len(recordings), figsize=(1 + 3 * len(recordings), 6), squeeze=False,
+    figure, panels = plt.subplots(3, len(recordings), figsize=(1 + 3 * len(recordings), 8), squeeze=False,
                                   sharey="row")
-    panels[0, 0].set_yscale("symlog", linthresh=10)
-    panels[0, 0].yaxis.set_major_formatter("{x:g}")
+    for axes in panels[:-1, 0]:
+        axes.set_yscale("symlog", linthresh=10)
+        axes.yaxis.set_major_formatter("{x:g}")
+        axes.set_ylim(-1, 1.5 * max(table.value.max(), 10))
     for column, (recording, own) in zip(panels.T, recordings):
         for axes, name in zip(column, TITLES):
             draw_panel(axes, own[own.figure == name])
         column[0].set_title(plain(recording))
-        column[1].set_xlabel("simulated minutes of training data")
-    panels[0, 0].set(ylabel=TITLES[FALSE_WHEN_HEALTHY], ylim=(-1, 1.5 * max(table.value.max(), 10)))
-    panels[1, 0].set(ylabel=TITLES[DIAGNOSED])
+        column[-1].set_xlabel("simulated minutes of training data")
+    for axes, title in zip(panels[:, 0], TITLES.values()):
+        axes.set_ylabel(title)
     figure.legend(*panels[0, 0].get_legend_handles_labels(), loc="lower center", ncol=4,
                   bbox_to_anchor=(0.5, 0.99))
     figure.tight_layout()

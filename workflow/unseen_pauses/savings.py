@@ -6,7 +6,7 @@ import pandas as pd
 
 from neural_consensus.adapt.decisions import NAMES
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DIAGNOSED
 from workflow.unseen_pauses.points import LONGER
 
 
@@ -30,6 +30,6 @@ def rows_of(points: pd.DataFrame) -> list[list[str]]:
         means = own.groupby(["model", "minutes"]).value.mean()
         errors = 1 - means if figure == DIAGNOSED else means
         scratch = errors.unstack().reindex([SCRATCH, LONGER]).min().loc[sizes]
-        rows.append([deployment, NAMES[figure],
+        rows.append([deployment, "all incidents" if figure == ALL_INCIDENTS else NAMES[figure],
                      *(factor_of(minutes, errors[ADAPTED][minutes], scratch) for minutes in sizes)])
     return rows

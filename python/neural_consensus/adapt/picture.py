@@ -79,7 +79,7 @@ def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
 
 def draw(outcomes: Sequence[Outcome], target: float, subject: str, path: Path, also: str = "png") -> None:
     """Each outcome has trials. The subject names the model and the networks."""
-    widths = [4.8 if probes_of(outcome).empty else 7.2 for outcome in outcomes]
+    widths = [4.8 if probes_of(outcome).empty else 8.8 for outcome in outcomes]
     figure = plt.figure(figsize=(sum(widths), 3.4), constrained_layout=True)
     parts = figure.subfigures(1, len(outcomes), squeeze=False, wspace=0.1, width_ratios=widths)[0]
     for own, outcome in zip(parts, outcomes):

@@ -13,8 +13,8 @@ from neural_consensus.adapt.changes import AFTER, BEFORE, Measure, figure, poole
 from neural_consensus.adapt.decisions import in_words, probe_of
 from neural_consensus.adapt.paired import paired
 from neural_consensus.adapt.parts import CLASSIFIER
-from neural_consensus.compare.scoring.diagnoses import (CONGESTED, DIAGNOSED, FALSE_AMONG_FAULTS,
-                                                        FALSE_SECONDS, FALSE_WHEN_HEALTHY)
+from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED,
+                                                        FALSE_AMONG_FAULTS, FALSE_SECONDS, FALSE_WHEN_HEALTHY)
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 from neural_consensus.texts import aligned
 
@@ -43,6 +43,7 @@ def is_replayed(scores: pd.DataFrame) -> bool:
 def rows_of(part: str, scores: pd.DataFrame, target: float) -> Iterator[Row]:
     if part == CLASSIFIER:
         yield Row("false incidents in a healthy hour", figure(FALSE_WHEN_HEALTHY), 1)
+        yield Row("all incidents in a healthy hour", figure(ALL_INCIDENTS), 1)
         yield Row("s of false incidents in a healthy hour", figure(FALSE_SECONDS), 0, is_detail=True)
         yield Row("false incidents in an hour of faults", figure(FALSE_AMONG_FAULTS), 1, is_detail=True)
         if scores.part[scores.figure == CONGESTED].any():

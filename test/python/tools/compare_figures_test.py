@@ -2,6 +2,7 @@
 """How compare chooses baselines, and pools scores to figures with intervals."""
 
 import unittest
+from pathlib import Path
 from unittest import mock
 
 import numpy as np
@@ -13,9 +14,11 @@ from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.engine import Engine, Result
 from neural_consensus.compare.figures import (Estimate, Figure, Figures, Kind, difference_of, estimate_of,
                                               percentile_99, ratio_of)
+from neural_consensus.compare.report import detailed_picture, summary_picture
 from neural_consensus.compare.report.answers import against_rule, percent_of
-from neural_consensus.compare.report.brief import conclusion_of
+from neural_consensus.compare.report.brief import conclusion_of, table_of
 from neural_consensus.compare.report.drawing import label_of
+from neural_consensus.compare.report.files import page_of
 from neural_consensus.compare.report.tables import sections_of
 from neural_consensus.compare.report.terminal import table_lines
 from neural_consensus.compare.report.verdicts import runs_to_decide, verdict_of
@@ -228,19 +231,37 @@ class Tables(unittest.TestCase):
 
 class Conclusion(unittest.TestCase):
     def test_counts_the_false_incidents_of_all_healthy_minutes(self):
-        for hourly, ending in [({"neural": (0, 0), "lstm": (0, 0)}, "no false incidents"),
-                               ({"neural": (12, 0)}, "1 false incident"),
-                               ({"neural": (12, 24)}, "3 false incidents"),
-                               ({"neural": (0, 12), "lstm": (0, 0)}, "1 and 0 false incidents")]:
+        for hourly, ending in [({"neural": (0, 0), "lstm": (0, 0)}, "no false incidents, of 4 and 4 in all,"),
+                               ({"neural": (12, 0)}, "1 false incident, of 4 in all,"),
+                               ({"neural": (12, 24)}, "3 false incidents, of 4 in all,"),
+                               ({"neural": (0, 12), "lstm": (0, 0)},
+                                "1 and 0 false incidents, of 4 and 4 in all,")]:
             rows = []
             for name, rates in hourly.items():
                 for case, rate in zip(("lan", "wan"), rates, strict=True):
                     rows += [Figure(case, name, name, "faults_named", Estimate(0.5, 0, 1, 10)),
-                             Figure(case, name, name, "healthy_baseless", Estimate(rate, 0, 99, 5 / 60))]
+                             Figure(case, name, name, "healthy_baseless", Estimate(rate, 0, 99, 5 / 60)),
+                             Figure(case, name, name, "healthy_incidents", Estimate(24, 0, 99, 5 / 60))]
             comparison = Comparison((), {name: name for name in hourly}, range(1), questions=("classes",))
             sentence = " ".join(" ".join(conclusion_of(Result(comparison, {}, {}, Figures(rows)))).split())
             with self.subTest(hourly):
                 self.assertEqual(sentence.partition(", with ")[2], f"{ending} in 10 healthy minutes.")
+
+    def test_all_incidents_stand_beside_the_false_ones_in_each_table_and_picture(self):
+        values = {"faults_named": 0.5, "healthy_baseless": 12, "healthy_incidents": 48}
+        for cases, cells in [(["lan"], "| 12 | 48 |"), (["lan", "wan"], "| 0.50 (12 of 48) |")]:
+            figures = Figures(Figure(case, "a", "a", figure, Estimate(value, value, value, 1))
+                              for case in cases for figure, value in values.items())
+            comparison = Comparison(tuple(Case(case, ()) for case in cases), {"a": "a"}, range(1))
+            result = Result(comparison, {}, {}, figures)
+            self.assertEqual(table_of(result)[-1], ["a", "50", "12 of 48"])
+            self.assertIn(cells, page_of(figures, ["a"], []))
+            for module, what in ((summary_picture, (figures, ["a"])), (detailed_picture, (result,))):
+                with mock.patch.object(module, "save") as save:
+                    module.draw(*what, Path(), "", "png")
+                drawn = {x for axes in save.call_args.args[0].axes for line in axes.lines
+                         for x in line.get_xdata()}
+                self.assertLessEqual({12, 48}, drawn, module.__name__)
 
     def test_says_what_would_decide_and_where_speed_is_bought_with_false_positives(self):
         for is_recorded, rate, ending in [(False, 3, "About --runs=46 would decide lan."),

@@ -13,6 +13,7 @@ from neural_consensus.compare.report.files import page_of
 
 QUIET = (0, 0, 1)  # a rate with its interval
 FASTER, EQUAL, SLOWER, OPEN = (0.5, 0.4, 0.6), (1, 0.95, 1.05), (2, 1.9, 2.1), (1.2, 0.72, 1.68)
+FALSE = "healthy_baseless"
 VERDICTS = "wins|ties|loses|faster|slower|not clearly different"
 
 
@@ -113,7 +114,7 @@ class Diagnoses(unittest.TestCase):
                 self.assertNotRegex(said, VERDICTS)
 
     def test_have_none_either_if_false_incidents_of_another_class_differ_so(self):
-        conclusion, _ = said_of(diagnoses((0.4, 0.3, 0.5), (99, 80, 120), figure="healthy_baseless"), "classes")
+        conclusion, _ = said_of(diagnoses((0.4, 0.3, 0.5), (99, 80, 120), QUIET, FALSE), "classes")
         self.assertIn("no verdict on lan. On lan, mine clearly has more false incidents", conclusion)
 
 

@@ -98,7 +98,8 @@ def incidents(figures: Figures, reference: str) -> str:
         every, false = (number(pooled_of(figures, name, figure))
                         for figure in ("healthy_incidents", "healthy_baseless"))
         sentences.append(f"{in_sentence(name)} diagnoses {percent_of(figures, name, 'faults_named')} of the "
-                         f"faults correctly; in a healthy hour it has {every} incidents, {false} of them false.")
+                         f"faults correctly; in a healthy hour it has {every} incidents, {false} of them "
+                         "false.")
     if figures.by_case(ORACLE, "faults_named"):
         sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}.")
     if verdict := against_control(figures, reference):

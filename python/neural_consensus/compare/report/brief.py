@@ -3,20 +3,22 @@
 
 import math
 from collections.abc import Callable, Iterable
+from functools import partial
 from pathlib import Path
 
 from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.engine import OPERATOR, Result, alone_in, untuned_name
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
-from neural_consensus.compare.report.answers import (against_control, cases_by_verdict, outcomes_of, percent_of,
-                                                     span_of, why_no_verdict)
+from neural_consensus.compare.report.answers import (against_control, cases_by_verdict, outcomes_of,
+                                                     percent_of, span_of, why_no_verdict)
 from neural_consensus.compare.report.fairness import (allowed_in, has_more_false_positives, target_of,
                                                       unequal_speeds, verdict_on_speed)
 from neural_consensus.compare.report.tables import Rows
 from neural_consensus.compare.report.terminal import table_lines, wrapped
 from neural_consensus.compare.report.verdicts import ENOUGH_RUNS, UNDECIDED, runs_to_decide, verdict_of
-from neural_consensus.compare.report.words import in_sentence, listed, number, short_cell, short_names
+from neural_consensus.compare.report.words import (beside_cell, in_sentence, listed, number, short_cell,
+                                                   short_names)
 from neural_consensus.compare.runs import Run
 from neural_consensus.compare.settings import NO_CLASSIFIER
 
@@ -28,7 +30,7 @@ HEADS = {
     "detection_s": "crash detected after, s",
     "false_positives": "false positives per pair-hour",
     "faults_named": "faults diagnosed correctly, %",
-    "healthy_baseless": "false incidents an hour",
+    "healthy_baseless": "false of all incidents an hour",
     "crash_wait_s": "clients' wait after a crash, s",
     "warned": "crashes warned of, %",
     "precision": "true warnings, %",
@@ -54,7 +56,8 @@ def columns_of(figures: Figures) -> list[str]:
 def detectors_of(figures: Figures, own: Iterable[str]) -> list[str]:
     """`own` names the detectors under test."""
     untuned = [row.detector for row in figures.rows if row.detector.startswith("timeout ")]
-    return [*own, NO_CLASSIFIER, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR, alone_in(figures)]
+    return [*own, NO_CLASSIFIER, *untuned[:1], BEST_SINGLE, BEST_TIMEOUT, BEST_PHI, OPERATOR,
+            alone_in(figures)]
 
 
 def table_of(result: Result) -> Rows:
@@ -66,9 +69,10 @@ def table_of(result: Result) -> Rows:
         if len(figures.cases) > 1:
             rows.append([f"On {name}:", *("" for _ in columns)])
         for detector in detectors:
-            estimates = [figures.get(case, detector, figure) for figure in columns]
-            if any(estimates):
-                rows.append([detector, *map(cell_of, estimates, columns)])
+            if any(figures.get(case, detector, figure) for figure in columns):
+                cells = (beside_cell(figures, case, detector, each, partial(cell_of, figure=each))
+                         for each in columns)
+                rows.append([detector, *cells])
     return rows
 
 
@@ -159,14 +163,16 @@ def classes(result: Result) -> str:
     false = listed(list(map(str, counts))) if any(counts) else "no"
     incidents = "incident" if counts == [1] else "incidents"
     whose = "" if own == scored else f" of {listed(list(map(in_sentence, own)))}"
-    sentence = (f"{listed(shares)}, with {false} false {incidents}{whose} in {round(minutes, 1):g} healthy "
-                "minutes")
+    every = [total_of(figures, name, "healthy_incidents") for name in own]
+    found = f"{false} false {incidents}{whose}, of {listed(list(map(str, every)))} in all,"
+    sentence = (f"{listed(shares)}, with {found if any(every) else f'no incident{whose}'} in "
+                f"{round(minutes, 1):g} healthy minutes")
     if any(counts) and all(figures.by_case(name, "healthy_baseless_s") for name in own):
         seconds = [str(total_of(figures, name, "healthy_baseless_s")) for name in own]
-        sentence += f", open for {listed(seconds)}\N{NO-BREAK SPACE}s"
+        sentence += f". The false ones are open for {listed(seconds)}\N{NO-BREAK SPACE}s"
     congested = [total_of(figures, name, "healthy_congested") for name in own]
     if any(congested):
-        sentence += f". Congestion explains {listed(list(map(str, congested)))} further incidents"
+        sentence += f". Congestion or natural slowness explains {listed(list(map(str, congested)))} incidents"
     return ". ".join(filter(None, [sentence, against_control(figures, result.comparison.reference)]))
 
 

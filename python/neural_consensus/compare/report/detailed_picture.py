@@ -29,6 +29,10 @@ def draw_points(axes: Any, result: Result, case: str, rate: str, gain: str) -> N
                           markersize=size, **drawing.style_of(look, up))
             size = max(size - 1.3, 5)
             highest_rate = max(highest_rate, across.value)
+            every = result.figures.get(case, detector, "healthy_incidents")
+            if every and rate == "healthy_baseless":
+                drawing.draw_all_incidents(axes, across, every, up.value, look)
+                highest_rate = max(highest_rate, every.value)
     axes.set_xscale("symlog", linthresh=1, linscale=0.5)
     axes.xaxis.set_major_formatter("{x:g}")
     axes.set(xlim=(-0.2, 2 * highest_rate), xlabel=HEADS[rate], ylabel=HEADS[gain])
@@ -79,7 +83,7 @@ def draw_waits(axes: Any, result: Result, case: str) -> None:
 
 def draw_incidents(axes: Any, result: Result, case: str) -> None:
     draw_points(axes, result, case, "healthy_baseless", "faults_named")
-    axes.set_ylim(-0.08, 1.05)
+    axes.set(ylim=(-0.08, 1.05), xlabel="false incidents in a healthy hour, and all (×)")
 
 
 def draw_foresight(axes: Any, result: Result, case: str) -> None:

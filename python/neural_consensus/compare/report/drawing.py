@@ -61,6 +61,12 @@ def style_of(look: Look, estimate: Estimate) -> dict[str, Any]:
     return {"color": look.colour, "marker": look.marker, "markerfacecolor": fill, "elinewidth": 0.8}
 
 
+def draw_all_incidents(axes: Any, false: Estimate, every: Estimate, height: float, look: Look) -> None:
+    """A cross beside the mark of the false incidents."""
+    axes.plot([false.value, every.value], [height, height], color=look.colour, linestyle=":", linewidth=0.8,
+              marker="x", markevery=[1], markersize=5)
+
+
 def plain_ticks(axis: Any) -> None:
     """For a logarithmic axis: 0.1 in place of a power of ten."""
     least, most = axis.get_view_interval()

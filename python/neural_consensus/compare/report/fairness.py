@@ -40,7 +40,8 @@ def has_more_false_positives(figures: Figures, case: str, one: str, other: str, 
     ours, theirs = (figures.get(case, name, "false_positives") for name in (one, other))
     if not ours or not theirs:
         return False
-    return (ours.low > target or ours.value > FAR * max(target, theirs.high)) and is_clearly_more(ours, theirs)
+    misses_target = ours.low > target or ours.value > FAR * max(target, theirs.high)
+    return misses_target and is_clearly_more(ours, theirs)
 
 
 def unequal_speeds(figures: Figures, case: str, reference: str, baseline: str) -> str:
@@ -85,5 +86,5 @@ def verdict_on_diagnoses(figures: Figures, case: str, reference: str) -> str:
     """The control needs the figure named_minus_this."""
     if unequal_diagnoses(figures, case, reference):
         return NO_VERDICT
-    gain, theirs = (figures.by_case(NO_CLASSIFIER, name)[case] for name in ("named_minus_this", "faults_named"))
-    return verdict_on_shares(gain, theirs.value)
+    theirs = figures.by_case(NO_CLASSIFIER, "faults_named")[case].value
+    return verdict_on_shares(figures.by_case(NO_CLASSIFIER, "named_minus_this")[case], theirs)

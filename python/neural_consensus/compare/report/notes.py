@@ -56,8 +56,8 @@ def of_untuned(result: Result) -> Iterator[str]:
     timeout_s = result.comparison.timeout_s
     if cases := [name for case, name in short_names(list(result.tunings)).items()
                  if timeout_s <= result.tunings[case].cluster.period_s]:
-        yield (f"The timeout of {1000 * timeout_s:g} ms is left out on {listed(cases)}, since it would suspect "
-               "a peer before each heartbeat: choose a longer --timeout.")
+        yield (f"The timeout of {1000 * timeout_s:g} ms is left out on {listed(cases)}, since it would "
+               "suspect a peer before each heartbeat: choose a longer --timeout.")
 
 
 def side_of(result: Result, case: str, name: str) -> str:

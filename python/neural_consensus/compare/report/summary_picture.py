@@ -30,7 +30,7 @@ PANELS = {
     "detection_s": Panel("Time to detect a crash", "seconds; left is better", "log"),
     "false_positives": Panel("False positives", "per pair-hour; left is better", "symlog"),
     "faults_named": Panel("Faults diagnosed correctly", "%; right is better", "share", 100),
-    "healthy_baseless": Panel("False incidents", "per healthy hour; left is better", "symlog"),
+    "healthy_baseless": Panel("False incidents, and all (×)", "per healthy hour; left is better", "symlog"),
     "crash_wait_s": Panel("Clients' wait after a crash", "seconds; left is better", "log"),
     "warned": Panel("Crashes warned of", "%; right is better", "share", 100),
     "precision": Panel("True warnings", "%; right is better", "share", 100),
@@ -44,10 +44,13 @@ def draw_panel(axes: Any, figure: str, figures: Figures, looks: dict[str, drawin
     panel, values = PANELS[figure], []
     for (detector, look), lift in zip(looks.items(), np.linspace(-0.27, 0.27, len(looks))):
         for case, measured in figures.by_case(detector, figure).items():
-            estimate = measured.times(panel.factor)
-            axes.errorbar(estimate.value, figures.cases.index(case) + lift, xerr=drawing.error_bar(estimate),
-                          markersize=6, **drawing.style_of(look, estimate))
+            estimate, height = measured.times(panel.factor), figures.cases.index(case) + lift
+            axes.errorbar(estimate.value, height, xerr=drawing.error_bar(estimate), markersize=6,
+                          **drawing.style_of(look, estimate))
             values.append(estimate.value)
+            if figure == "healthy_baseless" and (every := figures.get(case, detector, "healthy_incidents")):
+                drawing.draw_all_incidents(axes, estimate, every, height, look)
+                values.append(every.value)
     for row in range(0, len(figures.cases), 2):
         axes.axhspan(row - 0.5, row + 0.5, color="#f2f2f2", linewidth=0, zorder=0)
     if panel.scale == "log":

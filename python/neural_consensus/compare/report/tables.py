@@ -8,7 +8,7 @@ from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEO
 from neural_consensus.compare.engine import OPERATOR, RAFT, WITHOUT_CLASSES, alone_in
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.report import answers
-from neural_consensus.compare.report.words import cell, short_cell, short_names
+from neural_consensus.compare.report.words import beside_cell, cell, short_cell, short_names
 from neural_consensus.compare.scoring.score import ORACLE
 from neural_consensus.compare.settings import NO_CLASSIFIER
 
@@ -26,7 +26,7 @@ HEADS = {
     "healthy_incidents": "all incidents in a healthy hour",
     "healthy_baseless": "false incidents in a healthy hour",
     "healthy_baseless_s": "seconds of false incidents in a healthy hour",
-    "healthy_congested": "incidents that real slowness explains in a healthy hour",
+    "healthy_congested": "incidents of congestion or natural slowness in a healthy hour",
     "healthy_slow": "incidents of slowness in a healthy hour",
     "warned": "resource crashes warned of",
     "precision": "precision",
@@ -99,8 +99,7 @@ def of_several_cases(figures: Figures, detectors: list[str], question: Question)
         row = [name]
         for detector in shown:
             gain = short_cell(figures.get(case, detector, question.gain))
-            beside = short_cell(figures.get(case, detector, question.beside))
-            row.append(f"{gain} ({beside})")
+            row.append(f"{gain} ({beside_cell(figures, case, detector, question.beside)})")
         rows.append(row)
     return rows
 
@@ -141,7 +140,8 @@ def sections_of(figures: Figures, own: list[str], warnings: Figures = Figures([]
             legend = ""
             rows = of_one_case(figures, detectors, columns, own[0])
         else:
-            legend = f"{HEADS[question.gain]} ({HEADS[question.beside]})"
+            of_all = ", of all incidents" * (question.beside == "healthy_baseless")
+            legend = f"{HEADS[question.gain]} ({HEADS[question.beside]}{of_all})"
             rows = of_several_cases(figures, detectors, question)
         sections.append(Section(name, question.title, legend, rows, answer))
         if name == "warnings" and len(figures.cases) > 1 and warnings.rows:

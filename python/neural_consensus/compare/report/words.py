@@ -4,10 +4,11 @@
 import math
 import re
 import textwrap
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import PurePath
 
-from neural_consensus.compare.figures import LOWER, UPPER, Estimate
+from neural_consensus.compare.figures import LOWER, UPPER, Estimate, Figures
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, FALSE_WHEN_HEALTHY
 from neural_consensus.compare.settings import NO_CLASSIFIER
 
 SIGNS = {LOWER: ">", UPPER: "<", "": ""}
@@ -28,6 +29,14 @@ def number(value: float) -> str:
 
 def short_cell(estimate: Estimate | None) -> str:
     return SIGNS[estimate.bound] + number(estimate.value) if estimate else "-"
+
+
+def beside_cell(figures: Figures, case: str, detector: str, figure: str,
+                text_of: Callable[[Estimate | None], str] = short_cell) -> str:
+    """False incidents have all incidents beside them, since an operator gets those, too."""
+    text = text_of(figures.get(case, detector, figure))
+    every = figures.get(case, detector, ALL_INCIDENTS) if figure == FALSE_WHEN_HEALTHY else None
+    return f"{text} of {text_of(every)}" if every else text
 
 
 def cell(estimate: Estimate | None) -> str:

@@ -12,6 +12,7 @@ from neural_consensus.texts import labels_of
 
 HEALTHY, FAULTS, PROBE = "healthy", "faults", "probe"  # kinds of runs
 FALSE_WHEN_HEALTHY, FALSE_AMONG_FAULTS = "healthy_baseless", "baseless_among_faults"
+ALL_INCIDENTS = "healthy_incidents"  # of a healthy hour, whatever explains them
 FALSE_SECONDS = "healthy_baseless_s"  # for which false incidents are open in a healthy hour
 CONGESTED = "healthy_congested"  # incidents that congestion explains in a healthy hour
 DIAGNOSED = "faults_named"
@@ -56,6 +57,7 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
         if kind == HEALTHY:
             yield from rates(text, FALSE_WHEN_HEALTHY, false, duration_s / HOUR_S)
             yield from false_seconds(text, told, start_s, duration_s / len(false), len(false))
+            yield from rates(text, ALL_INCIDENTS, by_minute(told, start_s, duration_s), duration_s / HOUR_S)
             congested = by_minute((row for row in told if row.get("congested") == "1"), start_s, duration_s)
             yield from rates(text, CONGESTED, congested, duration_s / HOUR_S)
         elif kind == FAULTS:
