@@ -64,7 +64,7 @@ def style_of(look: Look, estimate: Estimate) -> dict[str, Any]:
 def draw_all_incidents(axes: Any, false: Estimate, every: Estimate, height: float, look: Look) -> None:
     """A cross beside the mark of the false incidents."""
     axes.plot([false.value, every.value], [height, height], color=look.colour, linestyle=":", linewidth=0.8,
-              marker="x", markevery=[1], markersize=5)
+              marker="x", markevery=[1], markersize=8)
 
 
 def plain_ticks(axis: Any) -> None:
