@@ -71,6 +71,7 @@ set(nc_extensive
   tools.adapt_python_test
   tools.adapt_stages_test
   tools.advice_test
+  tools.compare_controls_test
   tools.compare_test.Command.test_a_fault_is_named_if_the_run_says_so
   tools.compare_test.Command.test_a_request_meets_each_crash_and_caps_are_marked
   tools.compare_test.Command.test_names_stay_text_and_notes_come_once

@@ -86,8 +86,10 @@ def with_keys(text: str, keys: Mapping[str, str]) -> str:
 
 
 def without_classifier(text: str) -> str:
-    """The same forecast and fixed rules, with a classifier that always says healthy."""
-    return with_keys(text, {"classifier": "0"})
+    """The same forecast and fixed rules, with a classifier that always says healthy, and so raises no
+    suspicion."""
+    kept = {key: value for key, value in keys_of(text).items() if key not in ("threshold", "suspect-by")}
+    return with_keys(text.partition(":")[0], kept | {"classifier": "0"})
 
 
 def lists_in(text: str) -> dict[str, list[str]]:

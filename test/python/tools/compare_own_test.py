@@ -77,6 +77,7 @@ class Lists(unittest.TestCase):
     def test_the_first_classifier_gets_a_control_in_the_question_of_classes(self):
         for words, expected in [("--question=classes", "neural"),
                                 ("--question=classes --reference=mine=neural:mistakes=1/9", "mine"),
+                                ("--question=classes --reference=mine=neural:threshold=0.9", "mine"),
                                 ("--question=classes --reference=neural:classes=0", "neural"),
                                 ("--question=classes --reference=swim --without=neural", ""),
                                 ("--question=warnings", "")]:

@@ -59,6 +59,13 @@ class Cases(unittest.TestCase):
                   for option in sample.foresight("a", []).options if option.startswith("--fault")}
         self.assertEqual(len(faults), 10)
 
+    def test_no_classifier_meets_the_faults_with_the_heartbeats_of_its_detector(self):
+        (sample,) = samples_of(Comparison(tuple(cases.of_topologies(["lan"])), {"a": "neural"}, range(1)))
+        (own,), (_, control) = sample.faults(), sample.controls_of("neural")
+        self.assertEqual(set(own.options) ^ set(control.options),
+                         {"--detector=neural", "--detector=neural:classifier=0", "--oracle",
+                          "--observations"})
+
     def test_the_command_line_overrides_the_file(self):
         (case,) = cases.parse("mine: {nodes: 7, random-network: yes, loss: 0.1}")
         self.assertEqual(cases.with_options(case, ["--nodes=3"], []).options,

@@ -99,7 +99,7 @@ def of_lists(result: Result) -> Iterator[str]:
 
 def of_control(result: Result) -> Iterator[str]:
     if name := result.comparison.classifier:
-        yield f'"{NO_CLASSIFIER}" is {name} with a classifier that always says "healthy".'
+        yield f'"{NO_CLASSIFIER}" has only the forecast and the fixed rules of {name}.'
 
 
 def kilobytes_of(result: Result, detector: str, figure: str) -> str:
