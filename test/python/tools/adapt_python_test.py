@@ -100,7 +100,8 @@ class PythonModel(Runs):
         said = self.adapt("--model=mine.py --out=new.py")
         for line in [r"The classifier stays as it was: it diagnoses 0 of 3 slow-disk faults instead of 3\.",
                      r"The rejected classifier has a gain, too: false incidents fall significantly\.",
-                     r" false incidents in a healthy hour ([1-9]\S+) \1 0\.0 all incidents in a healthy hour",
+                     r" false incidents in a healthy hour ([1-9]\S+) \1 0\.0",
+                     r" all incidents in a healthy hour ([1-9]\S+) \1 0\.0",
                      r" slow-disk diagnosed, of 3 in the probe 3 3 0"]:
             self.assertRegex(said, f"(?m)^{line}$")
         trade, original = re.findall(r"--detector=\S+", said)

@@ -135,8 +135,9 @@ def speed(result: Result) -> str:
     of_phi = outcomes_of(cases_by_verdict(figures, reference, BEST_PHI)) if reference != "neural" else ""
     second = of_phi and f". Against the {BEST_PHI}, it {of_phi}{why_no_verdict(figures, reference, BEST_PHI)}"
     subject = f"against the {BEST_TIMEOUT}, {reference} {outcomes}: it" if outcomes else reference
-    return (f"{subject} detects a crash after {own}, the {BEST_TIMEOUT} after "
-            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}{time_of_untuned(result)}"
+    untuned = time_of_untuned(result)
+    return (f"{subject} detects a crash after {own}, {'' if untuned else 'and '}the {BEST_TIMEOUT} after "
+            f"{seconds_of(result, BEST_TIMEOUT, 'detection_s')}{untuned}"
             f"{why_no_verdict(figures, reference)}{what_would_decide(result)}{second}{excess_of(result)}")
 
 
