@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Models that see nothing, as controls. A model file derives its class from one of them."""
+"""A model that sees nothing, as a control. Without places, it always says healthy."""
 
 import random
 
@@ -9,12 +9,12 @@ SLOW_TICKS, CALM_TICKS = 40, 30
 HEALTHY, SLOW = [1, 0, 0, 0, 0, 0], [0, 0, 0, 0, 0, 1]
 
 
-class Crier:
+class Blind:
     """Calls each place slow for 4 s at a time, at random moments. A place is a list of pairs."""
 
     features = ["memory_used"]
-    places: list = []
-    chance = 0.0  # that a calm place becomes slow in a tick
+    places = []
+    chance = 0  # that a calm place becomes slow in a tick
 
     def __init__(self):
         self.left = [0] * len(self.places)
@@ -26,17 +26,3 @@ class Crier:
         if len(rows) != len(PAIRS):
             return [HEALTHY] * len(rows)
         return [SLOW if pair in slow else HEALTHY for pair in PAIRS]
-
-
-class Blind(Crier):
-    """Always says healthy."""
-
-
-class OfServers(Crier):
-    places = [[pair for pair in PAIRS if pair[1] == server] for server in range(5)]
-    chance = 1 / 140
-
-
-class OfLinks(Crier):
-    places = [[pair, pair[::-1]] for pair in PAIRS if pair[0] < pair[1]]
-    chance = 1 / 500
