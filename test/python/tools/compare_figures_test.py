@@ -247,6 +247,14 @@ class Conclusion(unittest.TestCase):
             with self.subTest(hourly):
                 self.assertEqual(sentence.partition(", with ")[2], f"{ending} in 10 healthy minutes.")
 
+    def test_tells_the_false_seconds_of_an_incident_that_was_true_at_first(self):
+        values = {"faults_named": 0.5, "healthy_baseless": 0, "healthy_incidents": 1,
+                  "healthy_baseless_s": 100}
+        figures = Figures(Figure("lan", "a", "a", name, Estimate(values[name], 0, 999, 1)) for name in values)
+        comparison = Comparison((), {"a": "a"}, range(1), questions=("classes",))
+        words = " ".join(conclusion_of(Result(comparison, {}, {}, figures))).split()
+        self.assertIn("Incidents are false for 100 s.", " ".join(words))
+
     def test_all_incidents_stand_beside_the_false_ones_in_each_table_and_picture(self):
         values = {"faults_named": 0.5, "healthy_baseless": 12, "healthy_incidents": 48}
         for cases, cells in [(["lan"], "| 12 | 48 |"), (["lan", "wan"], "| 0.50 (12 of 48) |")]:

@@ -168,9 +168,9 @@ def classes(result: Result) -> str:
     found = f"{false} false {incidents}{whose}, of {listed(list(map(str, every)))} in all,"
     sentence = (f"{listed(shares)}, with {found if any(every) else f'no incident{whose}'} in "
                 f"{round(minutes, 1):g} healthy minutes")
-    if any(counts) and all(figures.by_case(name, "healthy_baseless_s") for name in own):
-        seconds = [str(total_of(figures, name, "healthy_baseless_s")) for name in own]
-        sentence += f". The false ones are open for {listed(seconds)}\N{NO-BREAK SPACE}s"
+    seconds = [total_of(figures, name, "healthy_baseless_s") for name in own]
+    if any(seconds):
+        sentence += f". Incidents are false for {listed(list(map(str, seconds)))}\N{NO-BREAK SPACE}s"
     congested = [total_of(figures, name, "healthy_congested") for name in own]
     if any(congested):
         sentence += f". Congestion or natural slowness explains {listed(list(map(str, congested)))} incidents"
