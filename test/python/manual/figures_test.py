@@ -51,7 +51,7 @@ class Figures(unittest.TestCase):
         self.folder = Path(folder.name)
         (self.folder / "build").mkdir()
         (self.folder / "build/bin").symlink_to(PROGRAMS)
-        for name in ("configs", "wireshark"):
+        for name in ("configs", "examples", "test", "wireshark"):
             (self.folder / name).symlink_to(ROOT / name)
 
     def shell(self, commands):
@@ -137,6 +137,15 @@ class Figures(unittest.TestCase):
         shares = 100 * (first.end_s - first.time_s) / first.time_left_s
         stated = re.findall(r"\d+", block_of("results-classes.md", "get a time left"))
         self.assert_figures(stated, [len(crashes), len(first), *shares.quantile([0.5, 0.1, 0.9])])
+
+    def test_of_random_reports_that_natural_slowness_excuses(self):
+        command = block_of("evaluation.md", "random_links.py").rstrip()
+        stated = re.findall(r"about (\d+) % [^`]*`([^`]+)`", block_of("evaluation.md", "of its incidents"))
+        self.assertEqual(len(stated), 2)
+        for share, topology in stated:
+            self.shell(f"{command.replace('=internet', f'={topology}')} --out=run")
+            excused = pd.read_csv(self.folder / "run/incident-spells.csv").congested.mean()
+            self.assertEqual(int(share), round(100 * excused, -1), topology)
 
     def test_of_gossip(self):
         printed = self.shell(block_of("detectors.md", "--out=results/gossip"))
