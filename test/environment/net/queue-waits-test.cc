@@ -59,7 +59,12 @@ WaitsOfABurst(bool isBus, bool isIpv6)
         receiver = InetSocketAddress(addresses.Assign(devices).GetAddress(1), PORT);
     }
     std::vector<QueueWait> waits;
-    WatchQueueWaits(MilliSeconds(15), [&waits](const QueueWait& wait) { waits.push_back(wait); });
+    WatchQueueWaits(MilliSeconds(15), [&waits](const QueueWait& wait) {
+        if (wait.wait > MilliSeconds(15)) // such large packets load the link, so all are told
+        {
+            waits.push_back(wait);
+        }
+    });
     const Ptr<Socket> socket = Socket::CreateSocket(nodes.Get(0), UdpSocketFactory::GetTypeId());
     const Ptr<Socket> sink = Socket::CreateSocket(nodes.Get(1), UdpSocketFactory::GetTypeId());
     // Without it, ICMP errors would take a part of the bus.

@@ -75,7 +75,7 @@ WrongModels(const std::string& good)
     std::string corrupt = good;
     corrupt[corrupt.size() / 2] ^= 0x10;
     std::string later = good;
-    ++later[11]; // the format's version follows 11 bytes of magic
+    later[11] = 99; // the format's version follows 11 bytes of magic
     return {{"", "not a model"},
             {"epoch,loss\n1,0.5\n", "not a model"},
             {good.substr(0, good.size() / 2), "truncated or corrupt"},

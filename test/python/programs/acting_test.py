@@ -150,7 +150,8 @@ class Load(unittest.TestCase):
         def run(*options):
             brief = subprocess.run(
                 [PROGRAM, "--brief", "--stack=auto", "--warm-up=1min", "--duration=60s", "--nodes=3",
-                 *self.LINK, "--request-rate=50", "--fault=omission@20s+40s:node=leader,loss=0.05", *options],
+                 *self.LINK, "--request-rate=50", "--load-start=0s",
+                 "--fault=omission@20s+40s:node=leader,loss=0.05", *options],
                 check=True, capture_output=True, text=True).stdout
             given_up = re.search(r"(\d+) GIVEN UP", brief)
             return int(given_up[1]) if given_up else 0, " ".join(brief.split())

@@ -81,7 +81,8 @@ class BriefForm(Runs):
             "--detector=fixed-timeout:timeout=3s --fault=host-crash@5s+1s:node=2": "server 2 MISSED",
             "--detector=neural --fault=slow-cpu@0s:node=2,delay=1ms": r"server 2 - MISSED",
             "--detector=neural --fault=byzantine-selective@15s:node=2,to=1": "- WRONG: server 1 does not",
-            "--detector=neural --topology=shifting": r"\d none - FALSE: (link|server) \d",
+            "--detector=neural:model=models/vitals-narrow.ncm --ns3::HostVitals::Noise=4":
+                r"\d none - FALSE: server \d",
             "--detector=neural --fault=clock-skew@15s:node=2": "server 2 - none expected",
         }.items():
             with self.subTest(options):
@@ -112,8 +113,8 @@ class BriefForm(Runs):
         lines = self.brief(*CRASH, "--detector=fixed-timeout:timeout=2s,neural,neural:suspect-by=classifier")
         self.assertIn("The faults, as neural saw them:", self.printed)
         by_name = {cells[0]: cells[1:] for cells in lines}
-        self.assertEqual(by_name["fixed-timeout:timeout=2s"], ["1 of 1", "1.9 s", "0", "0", "-", "-"])
-        self.assertEqual(by_name["neural"][-2:], ["1 of 1", "0"])
+        self.assertEqual(by_name["fixed-timeout:timeout=2s"], ["1 of 1", "1.9 s", "0", "0", "-", "-", "-"])
+        self.assertEqual(by_name["neural"][-3:], ["1 of 1", "0", "1"])
 
     def test_one_line_says_what_classifies_and_what_raises_suspicions(self):
         for detector, line in {

@@ -9,9 +9,10 @@ import pandas as pd
 from neural_consensus.compare.scoring import diagnoses
 from simulating import Runs
 
+# These rises are too small for natural slowness.
 SHORT_DELAYS = "time,from,to,rtt\n" + "".join(
-    f"{time_s},1,{peer},{80 if time_s >= 30 and time_s % 12 < 4 else 4}ms\n"
-    for time_s in range(0, 100, 2) for peer in (2, 3)) + "0,2,3,4ms\n98,2,3,4ms\n"
+    f"{time_s},1,{peer},{19 if time_s >= 30 and time_s % 12 < 4 else 1}ms\n"
+    for time_s in range(0, 100, 2) for peer in (2, 3)) + "0,2,3,1ms\n98,2,3,1ms\n"
 
 
 def on_each(servers, fault):

@@ -65,15 +65,15 @@ class LiveDiagnosis(Runs):
         crash_s = float(self.rows("run/faults.csv")[0]["end_s"])
         self.assertTrue(0.5 < float(first["time_left_s"]) / (crash_s - float(first["time_s"])) < 2)
 
-    def test_a_new_route_is_no_injected_fault_and_counts_as_false(self):
+    def test_a_new_route_is_natural_slowness_and_not_false(self):
         trace = self.place / "route.csv"
         trace.write_text("time,from,to,rtt\n0,1,2,4ms\n0,1,3,4ms\n0,2,3,4ms\n70,1,2,80ms\n70,1,3,80ms\n"
                          "200,1,2,80ms\n200,1,3,80ms\n200,2,3,4ms\n")
         self.simulate("--detector=neural", "--nodes=3", f"--topology={trace}", "--duration=80s")
-        self.assertIn("1 slow: link no injected fault", self.printed)
+        self.assertIn("1 slow: link right: congestion (not injected)", self.printed)
         self.assertNotIn("wrong:", self.printed)
         first = self.rows("run/incidents.csv")[0]
-        self.assertEqual((first["outcome"], first["baseless"]), ("wrong", "1"))
+        self.assertEqual((first["congested"], first["baseless"]), ("1", "0"))
 
     @unittest.skipUnless((PROGRAMS / "reacting-to-incidents").exists(), "the examples are not built")
     def test_the_example_takes_the_leadership_from_a_slow_server(self):

@@ -252,7 +252,7 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
     if (!summary.GetIncidents().empty())
     {
         table.front().insert(table.front().end(),
-                             {"faults diagnosed", "false incidents", "all incidents"});
+                             {"faults diagnosed", "false incidents", "all ones"});
     }
     const auto hasCongested = [](const IncidentTable& each) {
         return CountsOf(each).congested > 0;
