@@ -155,7 +155,7 @@ Torment::RunUntil(const std::function<bool()>& done)
 bool
 Torment::SwitchOffRemoved()
 {
-    // Operators do that, as section 4.2.3 has it; with sticky votes nobody has to.
+    // Operators do that, as section 4.2.3 has it; pre-votes and sticky votes spare them that.
     const ServerId leader = m_cluster.FindLeader();
     if (leader == NO_SERVER || m_plan.removedStayUp)
     {

@@ -80,6 +80,7 @@ RaftCluster::Watch()
     for (auto at = m_servers.Begin(); at != m_servers.End(); ++at)
     {
         auto server = DynamicCast<RaftApplication>(*at);
+        m_removed.Watch(server);
         if (m_trace)
         {
             server->SetAttribute("TagMessages", BooleanValue(true));
@@ -111,6 +112,12 @@ std::string
 RaftCluster::ActsOn() const
 {
     return DynamicCast<RaftApplication>(m_servers.Get(0))->GetDetectorLabel();
+}
+
+std::vector<std::string>
+RaftCluster::Notes() const
+{
+    return m_removed.Notes();
 }
 
 ScenarioCluster::Operations

@@ -3,6 +3,7 @@
 
 #include "programs/files/raft-trace.h"
 #include "raft-invariant-watch.h"
+#include "removed-server-watch.h"
 #include "scenario-cluster.h"
 
 #include <memory>
@@ -27,6 +28,7 @@ class RaftCluster : public ScenarioCluster
     void Commit() override;
     void ActOn(uint32_t server, detection::SuspicionSource& detector) override;
     std::string ActsOn() const override;
+    std::vector<std::string> Notes() const override;
     Operations GetOperations() const override;
 
   private:
@@ -34,6 +36,7 @@ class RaftCluster : public ScenarioCluster
     std::unique_ptr<RaftOperator> m_operator;
     std::unique_ptr<RaftInvariantWatch> m_invariants;
     std::unique_ptr<RaftTrace> m_trace;
+    RemovedServerWatch m_removed;
 };
 
 } // namespace ns3
