@@ -40,6 +40,9 @@ using Slot = uint64_t;   //!< from 1 on
  */
 constexpr Slot WINDOW = 64;
 
+/** A longer promise is sent in parts, since a datagram has to carry each one. */
+constexpr std::size_t MAX_PART_BYTES = 65000;
+
 /** A command, and the ballot in which it was accepted. An empty command is a no-op. */
 struct Proposal
 {
@@ -52,7 +55,7 @@ using Log = std::map<Slot, Proposal>;
 enum class Type : uint8_t
 {
     PREPARE,   //!< a candidate asks for promises
-    PROMISE,   //!< the sender takes no lower ballot; `log` has all that the candidate may lack
+    PROMISE,   //!< the sender takes no lower ballot; `log` is a part of `slot` proposals in all
     ACCEPT,    //!< the leader proposes `log`
     ACCEPTED,  //!< the sender has all slots up to `slot` on its disk
     HEARTBEAT, //!< the leader lives, and has proposed all slots up to `slot`
@@ -232,6 +235,7 @@ class Paxos : public ConsensusProtocol
         m_role = Role::CANDIDATE;
         m_promised = m_highestSeen = OwnBallotAbove(m_highestSeen);
         m_promisers.clear();
+        m_reported.clear();
         m_recovered = LogAfter(m_applied);
         // The disk comes first, so that no ballot is used again after a restart.
         Store(Say(Type::PROMISE), [this, ballot = m_promised] {
@@ -252,8 +256,12 @@ class Paxos : public ConsensusProtocol
         for (const auto& [slot, reported] : promise.log)
         {
             Recover(m_recovered[slot], reported);
+            m_reported[from].insert(slot);
         }
-        m_promisers.insert(from);
+        if (m_reported[from].size() == promise.slot)
+        {
+            m_promisers.insert(from);
+        }
         if (m_promisers.size() >= Majority())
         {
             Lead();
@@ -334,9 +342,28 @@ class Paxos : public ConsensusProtocol
         }
         m_promised = prepare.ballot;
         Follow(0);
-        Message promise = Say(Type::PROMISE);
-        promise.log = LogAfter(prepare.applied);
-        Store(Say(Type::PROMISE), [this, from, promise] { m_host.Send(from, Encode(promise)); });
+        Store(Say(Type::PROMISE), [this, from, parts = PromiseOf(LogAfter(prepare.applied))] {
+            for (const Message& part : parts)
+            {
+                m_host.Send(from, Encode(part));
+            }
+        });
+    }
+
+    /** @return the parts of a promise that reports all that the candidate may lack */
+    std::vector<Message> PromiseOf(const Log& log) const
+    {
+        std::vector<Message> parts{Say(Type::PROMISE, log.size())};
+        for (const auto& entry : log)
+        {
+            parts.back().log.insert(entry);
+            if (Encode(parts.back()).size() > MAX_PART_BYTES)
+            {
+                parts.back().log.erase(entry.first);
+                parts.emplace_back(Say(Type::PROMISE, log.size())).log.insert(entry);
+            }
+        }
+        return parts;
     }
 
     void OnAccept(uint32_t from, const Message& accept)
@@ -474,7 +501,8 @@ class Paxos : public ConsensusProtocol
     std::map<uint32_t, bool> m_isSuspected;
 
     // Of a candidate
-    std::set<uint32_t> m_promisers;
+    std::set<uint32_t> m_promisers;                //!< whose promises are complete
+    std::map<uint32_t, std::set<Slot>> m_reported; //!< by server, in the parts so far
     Log m_recovered;
 
     // Of a leader: by server, the last slot of its ACCEPTED

@@ -11,6 +11,7 @@ namespace
 
 const std::string FIRST = NC_OLDER_EXAMPLES "/examples-2026-11-23/";
 const std::string SECOND = NC_OLDER_EXAMPLES "/examples-2026-12-20/";
+const std::string FOURTH = NC_OLDER_EXAMPLES "/examples-2027-01-04/";
 const std::string FILES = NC_OLDER_FILES;
 
 const Example&
@@ -44,6 +45,16 @@ TEST(OlderExamples, PrintWhatTodaysDo)
         SCOPED_TRACE(example.name);
         ExpectOutput(example, OutputOf(SECOND + example.name));
     }
+}
+
+TEST(OlderExamples, RunAProtocolThatStatesNoProperties)
+{
+    const std::string output =
+        OutputOf(FOURTH + "a-protocol-of-your-own --brief --duration=15s "
+                          "--fault=host-crash@8s:node=leader --check-invariants");
+    EXPECT_NE(output.find("paxos: 2 elections"), std::string::npos) << output;
+    EXPECT_NE(output.find("requests answered"), std::string::npos) << output;
+    EXPECT_EQ(output.find("GIVEN UP"), std::string::npos) << output;
 }
 
 #ifdef NC_HAVE_TORCH

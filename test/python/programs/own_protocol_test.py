@@ -40,6 +40,13 @@ class Paxos(Runs):
         applied = [int(row["index"]) for row in self.rows("run/replication.csv") if row["server"] == crashed]
         self.assertGreater(max(applied), summary["cluster"]["commits"] - 10)
 
+    def test_a_promise_with_large_values_is_sent_in_parts(self):
+        summary = self.simulate("--duration=30s", "--ns3::RaftClientApplication::ValueSize=10000",
+                                "--fault=partition@10s+2s:node=follower", "--check-invariants")
+        self.assertGreater(summary["cluster"]["elections_won"], 1)
+        self.assertEqual(summary["clients"]["availability"], 1)
+        self.assertEqual(self.check_history(), 0)
+
     def test_a_detector_shortens_the_failover(self):
         for detector in ("fixed-timeout:timeout=300ms", "neural", "oracle"):
             with self.subTest(detector):
@@ -91,10 +98,11 @@ class Paxos(Runs):
         for protocol, has_lies in [("paxos", False), ("none", False), ("raft", True)]:
             with self.subTest(protocol):
                 summary = self.simulate(f"--protocol={protocol}", "--random-faults", "--fault-gap=1s",
-                                        "--fault-weights=byzantine-lying:100", "--duration=60s")
+                                        "--fault-weights=byzantine-lying:100,byzantine-selective:100",
+                                        "--duration=60s")
                 kinds = {fault["kind"] for fault in summary["faults"]}
                 self.assertTrue(kinds)
-                self.assertEqual("byzantine-lying" in kinds, has_lies)
+                self.assertEqual(any("byzantine" in kind for kind in kinds), has_lies)
 
     def test_raft_in_the_same_program_is_that_of_consensus_scenario(self):
         self.simulate(CRASH, "--duration=12s", "--protocol=raft")
