@@ -17,31 +17,33 @@ Runs(const FaultHistory& history, Nanos t, uint32_t server)
     return !history.DownAt(t, server) && !history.IsPaused(t, server);
 }
 
-const std::vector<uint32_t>&
-VotersAt(Nanos t, const std::vector<Membership>& memberships)
+const Membership&
+MembershipAt(Nanos t, const std::vector<Membership>& memberships)
 {
-    static const std::vector<uint32_t> nobody;
+    static const Membership nobody;
     const auto later = std::partition_point(memberships.begin(),
                                             memberships.end(),
                                             [t](const auto& each) { return each.from <= t; });
-    return later == memberships.begin() ? nobody : std::prev(later)->voters;
+    return later == memberships.begin() ? nobody : *std::prev(later);
 }
 
 /** @param writes says of a server whether its disk works */
 template <typename Writes>
 bool
-HasMajority(const FaultHistory& history,
-            Nanos t,
-            uint32_t leader,
-            const std::vector<uint32_t>& voters,
-            const Writes& writes)
+HasQuorum(const FaultHistory& history,
+          Nanos t,
+          uint32_t leader,
+          const Membership& membership,
+          const Writes& writes)
 {
+    const std::vector<uint32_t>& voters = membership.voters;
+    const std::size_t quorum = membership.quorum > 0 ? membership.quorum : voters.size() / 2 + 1;
     const auto votes = std::count_if(voters.begin(), voters.end(), [&](uint32_t voter) {
         return writes(voter) &&
                (voter == leader || (Runs(history, t, voter) && !history.IsCut(t, leader, voter) &&
                                     !history.IsCut(t, voter, leader)));
     });
-    return voters.empty() || 2 * static_cast<std::size_t>(votes) > voters.size();
+    return voters.empty() || static_cast<std::size_t>(votes) >= quorum;
 }
 
 } // namespace
@@ -53,7 +55,9 @@ CanLead(const FaultHistory& history,
         const std::vector<Membership>& memberships)
 {
     return Runs(history, t, server) &&
-           HasMajority(history, t, server, VotersAt(t, memberships), [](uint32_t) { return true; });
+           HasQuorum(history, t, server, MembershipAt(t, memberships), [](uint32_t) {
+               return true;
+           });
 }
 
 Nanos
@@ -93,7 +97,7 @@ TimeLed(const FaultHistory& history,
         };
         const bool isLed = leaders.Any(t, [&](const Leadership& each) {
             return Runs(history, t, each.server) && (!disks.holdLeader || writes(each.server)) &&
-                   HasMajority(history, t, each.server, VotersAt(t, memberships), writes);
+                   HasQuorum(history, t, each.server, MembershipAt(t, memberships), writes);
         });
         led += isLed ? *std::next(at) - t : Nanos(0);
     }

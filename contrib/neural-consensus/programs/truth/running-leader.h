@@ -22,6 +22,7 @@ struct Membership
 {
     Nanos from{};
     std::vector<uint32_t> voters;
+    uint32_t quorum{0}; //!< how many of them a leader needs; 0 for a majority
 };
 
 /** Disks that finish no write. Their servers acknowledge no entry meanwhile. */
@@ -33,7 +34,7 @@ struct StalledDisks
 
 /**
  * @return whether a server would be a running leader at a time: it is neither down nor paused, and
- *         exchanges messages with so many such servers that they are a majority of the voters
+ *         exchanges messages with so many such servers that they are a quorum of the voters
  */
 bool CanLead(const FaultHistory& history,
              Nanos t,

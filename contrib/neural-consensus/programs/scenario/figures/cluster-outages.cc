@@ -2,6 +2,7 @@
 #include "cluster-outages.h"
 
 #include "model/environment/host/nanos.h"
+#include "unanswered-times.h"
 
 #include <algorithm>
 #include <iterator>
@@ -41,11 +42,11 @@ LeadershipsOf(const std::vector<StandingRecord>& standings)
 
 /** @return who votes, from the first servers on */
 std::vector<faults::Membership>
-MembershipsOf(uint32_t first, const std::vector<RaftOperationOutcome>& operations)
+MembershipsOf(uint32_t first, uint32_t quorum, const std::vector<RaftOperationOutcome>& operations)
 {
     std::vector<uint32_t> voters(first);
     std::iota(voters.begin(), voters.end(), 1);
-    std::vector<faults::Membership> memberships{{faults::Nanos::min(), voters}};
+    std::vector<faults::Membership> memberships{{faults::Nanos::min(), voters, quorum}};
     for (const auto& [operation, done, failure] : operations)
     {
         if (!done || operation.kind == RaftOperation::Kind::TRANSFER)
@@ -61,6 +62,35 @@ MembershipsOf(uint32_t first, const std::vector<RaftOperationOutcome>& operation
         memberships.push_back({ToNanos(*done), voters});
     }
     return memberships;
+}
+
+/**
+ * A server of a user's protocol may restart as the leader of its old term, and catch up meanwhile.
+ * @return the commits of those leaders whose term is the highest that has committed so far
+ */
+std::vector<LeaderCommits>
+WithoutStaleLeaders(const RunRecord& record)
+{
+    std::vector<LeaderCommits> kept;
+    std::map<uint32_t, uint64_t> terms; // in which each server has last led
+    uint64_t highest = 0;
+    auto next = record.standings.begin();
+    for (const LeaderCommits& commits : record.leaders)
+    {
+        for (; next != record.standings.end() && next->time <= commits.first; ++next)
+        {
+            if (next->standing.coordinator)
+            {
+                terms[next->server] = next->standing.attempt;
+            }
+        }
+        if (terms[commits.server] >= highest)
+        {
+            highest = terms[commits.server];
+            kept.push_back(commits);
+        }
+    }
+    return kept;
 }
 
 std::vector<faults::Tenure>
@@ -135,6 +165,25 @@ CommittingOf(const std::vector<faults::Tenure>& tenures,
     return committing;
 }
 
+/** @return the parts of leaderships in which clients were not kept waiting */
+std::vector<faults::Leadership>
+Answering(const std::vector<faults::Leadership>& leaderships,
+          const judge::TimeSet& unanswered,
+          faults::Nanos end)
+{
+    std::vector<faults::Leadership> answering;
+    for (const auto& [span, server] : leaderships)
+    {
+        const judge::TimeSet parts =
+            judge::TimeSet({span.start, span.end.value_or(end)}).Without(unanswered);
+        for (const judge::TimeSpan& part : parts.Spans())
+        {
+            answering.push_back({{part.start, part.end}, server});
+        }
+    }
+    return answering;
+}
+
 /** @return what keeps servers from running or from each other, with the stalls of healthy hosts */
 faults::FaultLog
 WithStalls(const faults::FaultLog& log, const std::vector<faults::PauseSpan>& stalls)
@@ -195,9 +244,11 @@ MeasureOutages(const RunRecord& record,
     faults::LabelOptions cluster;
     cluster.servers = std::max(voters, 1U);
     const std::vector<faults::Leadership> leaderships = LeadershipsOf(record.standings);
-    const faults::Succession succession{TenuresOf(leaderships, record.leaders),
+    const std::vector<LeaderCommits> commits =
+        setting.protocol.isRegistered ? WithoutStaleLeaders(record) : record.leaders;
+    const faults::Succession succession{TenuresOf(leaderships, commits),
                                         CampaignsOf(record.standings),
-                                        MembershipsOf(voters, operations),
+                                        MembershipsOf(voters, setting.quorum, operations),
                                         setting.stalls,
                                         SpansOf(operations)};
     const faults::FaultLog withStalls = WithStalls(log, setting.stalls);
@@ -218,10 +269,23 @@ MeasureOutages(const RunRecord& record,
     outages.failovers =
         faults::FindFailovers(faults::FaultHistory(log, cluster), succession, ToNanos(span.end));
     outages.leaderless = timeNotLed(leaderships, span.begin, {});
-    const Time from = outages.endOfStartUp = EndOfStartUp(record.firstCommit, log, span, setting);
-    outages.downtime = timeNotLed(CommittingOf(succession.tenures, outages.failovers),
-                                  from,
-                                  StalledDisksOf(log, setting));
+    // The other servers of a user's protocol may commit before its leader does.
+    const bool waitsForLeader = setting.protocol.isRegistered && !record.leaders.empty();
+    const auto ready = waitsForLeader ? record.leaders.front().first : record.firstCommit;
+    const Time from = outages.endOfStartUp = EndOfStartUp(ready, log, span, setting);
+    std::vector<faults::Leadership> committing =
+        CommittingOf(succession.tenures, outages.failovers);
+    // What a user's protocol says of its quorum and its leader may be wrong, so its clients count.
+    judge::TimeSet unanswered;
+    if (setting.protocol.isRegistered)
+    {
+        outages.needsLeader = !leaderships.empty() || (setting.hasLog && !record.firstCommit);
+        unanswered = UnansweredTimes(record, setting).Within({ToNanos(from), ToNanos(span.end)});
+        committing = Answering(committing, unanswered, ToNanos(span.end));
+    }
+    outages.downtime = outages.needsLeader
+                           ? timeNotLed(committing, from, StalledDisksOf(log, setting))
+                           : ToTime(unanswered.Length());
     if (from < span.end)
     {
         outages.uptime = 1 - outages.downtime.GetSeconds() / (span.end - from).GetSeconds();

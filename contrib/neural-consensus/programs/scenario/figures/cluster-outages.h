@@ -14,9 +14,10 @@
 namespace ns3
 {
 
-/** How long a cluster with a leader was down (doc/evaluation.md). */
+/** How long a cluster was down (doc/evaluation.md). */
 struct ClusterOutages
 {
+    bool needsLeader{true};       //!< false for a user's protocol that works without one
     Time leaderless;              //!< without a running leader, the start-up included
     Time endOfStartUp;            //!< see EndOfStartUp()
     Time downtime;                //!< after the start-up, in which no entry could be committed

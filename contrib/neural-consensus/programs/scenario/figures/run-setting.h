@@ -25,6 +25,8 @@ struct ScenarioOptions;
 struct RunSetting
 {
     uint32_t servers{1};
+    uint32_t quorum{0};                     //!< of a user's protocol; 0 for a majority
+    bool hasLog{true};                      //!< as a user's protocol has stated it
     Time latencyLimit{MilliSeconds(50)};    //!< a request that waits longer is lost
     Time roundTrip;                         //!< between two hosts, at most
     Time longestStartUp{Seconds(10)};       //!< of a healthy cluster

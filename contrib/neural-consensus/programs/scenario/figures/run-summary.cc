@@ -190,11 +190,7 @@ RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) cons
 std::optional<ClusterOutages>
 RunSummary::GetOutagesOfLeaders() const
 {
-    const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
-    const bool needsNoLeader =
-        m_setting.protocol.isRegistered && m_record.firstCommit &&
-        std::none_of(m_record.standings.begin(), m_record.standings.end(), leads);
-    if (m_setting.protocol.kind != ProtocolTraits::Kind::LOG || needsNoLeader)
+    if (m_setting.protocol.kind != ProtocolTraits::Kind::LOG)
     {
         return std::nullopt;
     }

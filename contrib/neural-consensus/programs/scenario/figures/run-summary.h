@@ -98,7 +98,7 @@ class RunSummary
     /** @param operations that changed who votes */
     ClusterOutages GetOutages(const std::vector<RaftOperationOutcome>& operations) const;
 
-    /** @return the same for this run's operations; nothing if its protocol has no leader */
+    /** @return the same for this run's operations; nothing for a chain of blocks, or no protocol */
     std::optional<ClusterOutages> GetOutagesOfLeaders() const;
 
     ClientFigures GetClients() const;

@@ -159,9 +159,9 @@ NotesOn(const RunRecord& record,
         return notes;
     }
     NoteShortTimeout(setting, clients, notes);
-    if (outages == nullptr)
+    if (outages == nullptr || !outages->needsLeader)
     {
-        if (!record.firstCommit)
+        if (!record.firstCommit && outages == nullptr)
         {
             notes.push_back("No block was ever decided. Likely cause: " +
                             WhyNoLeader(log, span, setting));

@@ -53,7 +53,10 @@ TellCluster(const ProtocolTraits& protocol,
                ", with a longest pause of " + RoundedSeconds(cluster.longestPause) + "." +
                (hasHalted ? " It HALTED without a quorum." : "");
     }
-    return protocol.title + ": " + Counted(cluster.elections, "election", "elections") + " and " +
+    return protocol.title + ": " +
+           (outages->needsLeader ? Counted(cluster.elections, "election", "elections")
+                                 : "no leader") +
+           " and " +
            (record.firstCommit ? RoundedSeconds(outages->downtime) + " of downtime" : "NO COMMIT") +
            " in " + length + ".";
 }
@@ -300,7 +303,7 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     const TextTable faults = TableOfFaults(summary.GetFaults(),
                                            {detector,
                                             summary.DiagnosisOf(detector),
-                                            outages,
+                                            measured && measured->needsLeader ? outages : nullptr,
                                             ToNanos(summary.GetQos().GetSpan().end)});
     if (faults.size() == 1)
     {

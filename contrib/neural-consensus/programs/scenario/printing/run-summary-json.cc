@@ -120,16 +120,18 @@ Json
 DescribeLog(const RunRecord& run, const RunSpan& span, const std::optional<ClusterOutages>& outages)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
-    return {{"elections_won", cluster.elections},
-            {"candidacies", cluster.candidacies},
-            {"highest_term", cluster.highestAttempt},
-            {"commits", cluster.commits},
-            {"messages_per_commit", PerCommit(run.messages, cluster)},
-            {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
-            {"leaderless_s", outages ? SecondsOf(std::optional(outages->leaderless)) : Json()},
-            {"startup_s", SecondsOf(cluster.startUp)},
-            {"downtime_s", outages ? SecondsOf(std::optional(outages->downtime)) : Json()},
-            {"uptime", outages && outages->uptime ? Json(*outages->uptime) : Json(nullptr)}};
+    return {
+        {"elections_won", cluster.elections},
+        {"candidacies", cluster.candidacies},
+        {"highest_term", cluster.highestAttempt},
+        {"commits", cluster.commits},
+        {"messages_per_commit", PerCommit(run.messages, cluster)},
+        {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
+        {"leaderless_s",
+         outages && outages->needsLeader ? SecondsOf(std::optional(outages->leaderless)) : Json()},
+        {"startup_s", SecondsOf(cluster.startUp)},
+        {"downtime_s", outages ? SecondsOf(std::optional(outages->downtime)) : Json()},
+        {"uptime", outages && outages->uptime ? Json(*outages->uptime) : Json(nullptr)}};
 }
 
 Json

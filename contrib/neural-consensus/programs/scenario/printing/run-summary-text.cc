@@ -77,7 +77,7 @@ PrintCluster(std::ostream& out, const RunSummary& summary, const ClusterOutages*
     const RunRecord& record = summary.GetRecord();
     const RunSpan& span = summary.GetQos().GetSpan();
     const ClusterFigures cluster = MeasureCluster(record, span);
-    if (outages != nullptr)
+    if (outages != nullptr && outages->needsLeader)
     {
         out << protocol.title << ": " << Counted(cluster.elections, "election", "elections")
             << " won, highest term " << cluster.highestAttempt << ", "
@@ -280,7 +280,7 @@ PrintVerbose(std::ostream& out, const RunSummary& summary)
 {
     const std::optional<ClusterOutages> measured = summary.GetOutagesOfLeaders();
     const ClusterOutages* outages = measured ? &*measured : nullptr;
-    PrintFaults(out, summary, outages);
+    PrintFaults(out, summary, measured && measured->needsLeader ? outages : nullptr);
     for (const IncidentTable& table : summary.GetIncidents())
     {
         PrintIncidents(out, table);
