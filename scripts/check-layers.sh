@@ -17,7 +17,7 @@ declare -A may=(
   [raft]="codec store"
   [tendermint]="codec"
   [evidence]="codec raft tendermint"
-  [plugin]="codec"
+  [plugin]="codec store"
   [server]="ns3 codec store plugin raft tendermint evidence host net"
   # model/detector
   [classical]="codec"

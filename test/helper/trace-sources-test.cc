@@ -79,6 +79,7 @@ DocumentedSources()
         NC_SOURCE(tendermint, "Round", TracedValueCallback::Uint32),
         NC_SOURCE(plugin, "Apply", ProtocolApplication::ApplyCallback),
         NC_SOURCE(plugin, "Disagreement", ProtocolApplication::DisagreementCallback),
+        NC_SOURCE(plugin, "Accusation", ProtocolApplication::AccusationCallback),
         NC_SOURCE(client, "Operation", RaftClientApplication::OperationCallback),
         NC_SOURCE(client, "Malformed", RaftClientApplication::ComplaintCallback),
         NC_SOURCE(monitor, "Tx", HeartbeatMonitor::TxCallback),

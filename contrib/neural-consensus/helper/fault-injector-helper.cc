@@ -2,6 +2,7 @@
 
 #include "model/environment/net/network-paths.h"
 #include "model/faults/byzantine/byzantine-registry.h"
+#include "model/faults/byzantine/protocol-lies.h"
 #include "model/faults/fault-kind.h"
 
 #include "ns3/fault-plan.h"
@@ -56,6 +57,37 @@ class NodeFaults : public Object
 
 NS_OBJECT_ENSURE_REGISTERED(NodeFaults);
 
+/** @return the same as ExpectedInsteadOf(), as far as the lies of users' protocols go */
+std::string
+ExpectedInsteadOfLie(faults::FaultKind kind, const NodeContainer& servers)
+{
+    using faults::FaultKind;
+    const auto server = servers.GetN() > 0 ? ConsensusServer::Of(servers.Get(0)) : nullptr;
+    const auto plugin = DynamicCast<ProtocolApplication>(server);
+    if (!plugin)
+    {
+        return faults::IsProtocolLie(kind) ? "a protocol that has named this lie" : "";
+    }
+    const bool isBuiltIn = static_cast<std::size_t>(kind) < faults::FAULT_KIND_COUNT;
+    const bool fitsAnyBytes =
+        kind == FaultKind::BYZANTINE_SELECTIVE || kind == FaultKind::BYZANTINE_STALE_REPLAY;
+    const bool isRefused =
+        faults::IsProtocolLie(kind) || (faults::IsByzantine(kind) && isBuiltIn && !fitsAnyBytes);
+    if (!isRefused || faults::NamesLie(server, kind))
+    {
+        return "";
+    }
+    std::string expected;
+    for (const std::string& lie : plugin->GetProperties().lies)
+    {
+        expected += "byzantine-" + lie + ", ";
+    }
+    return expected +
+           "byzantine-selective or byzantine-stale-replay, since this lie does not know the "
+           "messages of " +
+           plugin->GetProtocolName();
+}
+
 /** @return what was expected in place of such a fault, empty if the servers can have it */
 std::string
 ExpectedInsteadOf(faults::FaultKind kind, const NodeContainer& servers)
@@ -67,13 +99,9 @@ ExpectedInsteadOf(faults::FaultKind kind, const NodeContainer& servers)
         return "a byzantine kind that Tendermint has: byzantine-lying, -selective, -equivocating, "
                "-twin or -vote-withholding";
     }
-    const bool isBuiltIn = static_cast<std::size_t>(kind) < faults::FAULT_KIND_COUNT;
-    if (const auto server =
-            servers.GetN() > 0 ? FindApplication<ProtocolApplication>(servers.Get(0)) : nullptr;
-        server && faults::IsByzantine(kind) && isBuiltIn)
+    if (std::string expected = ExpectedInsteadOfLie(kind, servers); !expected.empty())
     {
-        return "a fault of a host, link or disk, since this lie does not know the messages of " +
-               server->GetProtocolName();
+        return expected;
     }
     const bool isOfPaths = kind == FaultKind::PARTITION || kind == FaultKind::FLAPPING ||
                            kind == FaultKind::SLOW_LINK || kind == FaultKind::OMISSION ||

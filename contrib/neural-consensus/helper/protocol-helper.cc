@@ -5,6 +5,7 @@
 #include "model/consensus/plugin/agreement-check.h"
 #include "model/environment/net/host-adoption.h"
 #include "model/environment/net/host-id.h"
+#include "model/faults/byzantine/protocol-lies.h"
 
 #include "ns3/protocol-application.h"
 #include "ns3/simulator.h"
@@ -21,31 +22,44 @@ namespace ns3
 namespace
 {
 
-std::vector<std::pair<std::string, ProtocolFactory>>&
+struct RegisteredProtocol
+{
+    std::string name;
+    ProtocolFactory make;
+    ProtocolProperties properties;
+};
+
+std::vector<RegisteredProtocol>&
 RegisteredProtocols()
 {
-    static std::vector<std::pair<std::string, ProtocolFactory>> protocols;
+    static std::vector<RegisteredProtocol> protocols;
     return protocols;
 }
 
-/** @return an empty function if no protocol has the name */
-ProtocolFactory
-FactoryOfProtocol(const std::string& name)
+/** @return null if no protocol has the name */
+const RegisteredProtocol*
+FindProtocol(const std::string& name)
 {
-    for (const auto& [known, make] : RegisteredProtocols())
+    for (const RegisteredProtocol& protocol : RegisteredProtocols())
     {
-        if (known == name)
+        if (protocol.name == name)
         {
-            return make;
+            return &protocol;
         }
     }
-    return {};
+    return nullptr;
 }
 
 } // namespace
 
 void
 RegisterProtocol(const std::string& name, ProtocolFactory make)
+{
+    RegisterProtocol(name, std::move(make), {});
+}
+
+void
+RegisterProtocol(const std::string& name, ProtocolFactory make, ProtocolProperties properties)
 {
     NS_ABORT_MSG_IF(!make, "protocol " << name << " is registered without a factory");
     const auto isPlain = [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_'; };
@@ -54,30 +68,40 @@ RegisterProtocol(const std::string& name, ProtocolFactory make)
         throw std::invalid_argument("protocol \"" + name +
                                     "\": expected a name of letters, digits, '-' and '_'");
     }
-    if (FactoryOfProtocol(name) || name == "raft" || name == "tendermint" || name == "none")
+    if (FindProtocol(name) || name == "raft" || name == "tendermint" || name == "none")
     {
         throw std::invalid_argument("protocol \"" + name + "\" exists: expected another name");
     }
-    RegisteredProtocols().emplace_back(name, std::move(make));
+    for (const std::string& lie : properties.lies)
+    {
+        if (lie.empty() || lie.rfind("byzantine-", 0) == 0 ||
+            !std::all_of(lie.begin(), lie.end(), isPlain))
+        {
+            throw std::invalid_argument("lie \"" + lie +
+                                        "\": expected a name of letters, digits, '-' and '_', "
+                                        "without byzantine- before it");
+        }
+        faults::AddProtocolLie(lie);
+    }
+    RegisteredProtocols().push_back({name, std::move(make), std::move(properties)});
 }
 
 std::vector<std::string>
 RegisteredProtocolNames()
 {
     std::vector<std::string> names;
-    for (const auto& [name, make] : RegisteredProtocols())
+    for (const RegisteredProtocol& protocol : RegisteredProtocols())
     {
-        names.push_back(name);
+        names.push_back(protocol.name);
     }
     return names;
 }
 
 ProtocolHelper::ProtocolHelper(const std::string& protocol)
     : m_protocol(protocol),
-      m_make(FactoryOfProtocol(protocol)),
       m_factory(ProtocolApplication::GetTypeId().GetName())
 {
-    if (!m_make)
+    if (!FindProtocol(protocol))
     {
         throw std::invalid_argument("protocol \"" + protocol +
                                     "\": expected RegisterProtocol() before ProtocolHelper");
@@ -96,13 +120,18 @@ ProtocolHelper::Install(const NodeContainer& hosts) const
     AdoptHosts(hosts);
     std::vector<uint32_t> ids(hosts.GetN());
     std::transform(hosts.Begin(), hosts.End(), ids.begin(), &HostIdOf);
-    const auto agreement = std::make_shared<AgreementCheck>();
+    const auto& [name, make, properties] = *FindProtocol(m_protocol);
+    const ProtocolApplication::Cluster cluster{name,
+                                               make,
+                                               ids,
+                                               std::make_shared<AgreementCheck>(),
+                                               properties};
     ApplicationContainer servers;
     for (uint32_t i = 0; i < hosts.GetN(); ++i)
     {
         const auto server = m_factory.Create<ProtocolApplication>();
         server->SetAttribute("ServerId", UintegerValue(ids[i]));
-        server->Join({m_protocol, m_make, ids, agreement});
+        server->Join(cluster);
         hosts.Get(i)->AddApplication(server);
         servers.Add(server);
     }

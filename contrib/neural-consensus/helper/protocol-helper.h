@@ -26,12 +26,26 @@ class ProtocolApplication;
  */
 void RegisterProtocol(const std::string& name, ProtocolFactory make);
 
+/** The same for a protocol that differs from Raft in its quorum, replies, log or lies. */
+void RegisterProtocol(const std::string& name, ProtocolFactory make, ProtocolProperties properties);
+
 /** The same for a subclass of ConsensusProtocol whose constructor takes a `ProtocolHost&`. */
 template <typename Protocol>
 void
 RegisterProtocol(const std::string& name)
 {
     RegisterProtocol(name, [](ProtocolHost& host) { return std::make_unique<Protocol>(host); });
+}
+
+/** The same with the protocol's properties. */
+template <typename Protocol>
+void
+RegisterProtocol(const std::string& name, const ProtocolProperties& properties)
+{
+    RegisterProtocol(
+        name,
+        [](ProtocolHost& host) { return std::make_unique<Protocol>(host); },
+        properties);
 }
 
 /** @return the names that RegisterProtocol() was given, in that order */
@@ -66,7 +80,6 @@ class ProtocolHelper
 
   private:
     std::string m_protocol;
-    ProtocolFactory m_make;
     ObjectFactory m_factory;
 };
 

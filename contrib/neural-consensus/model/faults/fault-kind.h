@@ -70,7 +70,7 @@ class KindRegistration
 };
 
 /**
- * Makes a further kind known while a program runs. Random plans have none of it.
+ * Makes a further kind known while a program runs. Random plans have it only if it has a weight.
  * @param description all but `kind`, which it is given here
  * @throws std::invalid_argument where the name is taken
  */

@@ -41,6 +41,8 @@ struct FaultRecord
     std::vector<Cut> links; //!< what it cuts or weakens; empty where it is the host's own
     bool ofNetwork{false};  //!< a partition that the network has made by itself (PartitionWatch)
     Nanos endLag{}; //!< it may have ended this much sooner, where looks at the paths have found it
+    bool isOfProtocol{
+        false}; //!< a lie that a user's protocol tells, and only where it has occasion
 };
 
 /** A server that is down. */

@@ -16,12 +16,21 @@ namespace
 /** The lane of mild faults pauses so many times longer than the others. */
 constexpr int MILD_LANE_GAPS = 2;
 
+std::vector<double>
+AllWeights(const RandomPlanOptions& options)
+{
+    std::vector<double> weights(options.weights.begin(), options.weights.end());
+    weights.insert(weights.end(), options.addedWeights.begin(), options.addedWeights.end());
+    return weights;
+}
+
 /** Draws faults one by one; knows which servers are taken until when. */
 class PlanDrawer
 {
   public:
     PlanDrawer(const RandomPlanOptions& options, const UniformSource& uniform)
         : m_options(options),
+          m_weights(AllWeights(options)),
           m_uniform(uniform),
           m_draw(options, uniform, [this](uint32_t except) { return DrawServer(m_now, except); }),
           m_busyUntil(options.servers + 1)
@@ -94,7 +103,7 @@ class PlanDrawer
     double Weight(bool mild) const
     {
         double sum = 0;
-        for (std::size_t i = 0; i < m_options.weights.size(); ++i)
+        for (std::size_t i = 0; i < m_weights.size(); ++i)
         {
             sum += WeightOf(i, mild);
         }
@@ -103,7 +112,7 @@ class PlanDrawer
 
     double WeightOf(std::size_t kind, bool mild) const
     {
-        return mild && !IsMild(static_cast<FaultKind>(kind)) ? 0 : m_options.weights[kind];
+        return mild && !IsMild(static_cast<FaultKind>(kind)) ? 0 : m_weights[kind];
     }
 
     /** The server that the fault is at; both ends where it is a single link. */
@@ -148,7 +157,7 @@ class PlanDrawer
     {
         double at = m_uniform() * Weight(mild);
         std::size_t last = 0;
-        for (std::size_t i = 0; i < m_options.weights.size(); ++i)
+        for (std::size_t i = 0; i < m_weights.size(); ++i)
         {
             const double weight = WeightOf(i, mild);
             if (weight > 0)
@@ -167,6 +176,7 @@ class PlanDrawer
     FaultSpec DrawFault(const Lane& lane);
 
     const RandomPlanOptions& m_options;
+    std::vector<double> m_weights; //!< by kind
     const UniformSource& m_uniform;
     FaultDraw m_draw;
     std::vector<Nanos> m_busyUntil; //!< by server id
@@ -221,7 +231,7 @@ GenerateRandomPlan(const RandomPlanOptions& options, const UniformSource& unifor
     Check(options.noise >= Nanos{}, "a noise of 0s or more");
     Check(options.loss >= 0 && options.loss <= 1, "a loss of 0..1");
     Check(options.timeCompression > 0, "a time compression above 0");
-    const auto& weights = options.weights;
+    const std::vector<double> weights = AllWeights(options);
     Check(std::all_of(weights.begin(), weights.end(), [](double w) { return w >= 0; }) &&
               std::any_of(weights.begin(), weights.end(), [](double w) { return w > 0; }),
           "weights of 0 or more, one of them above 0,");

@@ -5,6 +5,7 @@
 #include "fault-spec.h"
 
 #include <array>
+#include <vector>
 
 namespace ns3::faults
 {
@@ -31,6 +32,8 @@ struct RandomPlanOptions
     double timeCompression{DEFAULT_TIME_COMPRESSION}; //!< of degradations, above 0
     /** Relative frequency of each kind, in the order of FaultKind, not all 0. */
     std::array<double, FAULT_KIND_COUNT> weights{DefaultWeights()};
+    /** The same for the kinds that follow those of FaultKind: the lies that protocols name. */
+    std::vector<double> addedWeights{};
 };
 
 /**

@@ -196,7 +196,8 @@ Judge::Accept(const Incident& incident, const Facts& facts)
 {
     Incident plain = incident;
     plain.times = 1;
-    plain.detail = plain.detail == Incident::Detail::PROVEN ? Incident::Detail::NONE : plain.detail;
+    plain.detail =
+        plain.failureClass == FailureClass::BYZANTINE ? Incident::Detail::NONE : plain.detail;
     // The delay counts from the latest fault that had begun, until the final words were known.
     const auto rank = [&](const TrueFact* fact) {
         const Nanos start = fact->incident.span.start;

@@ -216,6 +216,18 @@ FaultEpisodes::WhenActive(Condition condition, const faults::FaultRecord& fault)
     {
         return m_cut[{condition.server, condition.peer}].Within(span);
     }
+    if (fault.isOfProtocol) // a primary cannot equivocate once it has been replaced
+    {
+        TimeSet told;
+        for (const faults::Deviation& lie : m_log.deviations)
+        {
+            if (lie.from == fault.node && lie.kind == fault.kind)
+            {
+                told.Add({lie.at, lie.at + Nanos(1)});
+            }
+        }
+        return told.Within(span).Bridged(LONGEST_REST);
+    }
     return fault.kind == FaultKind::SLOW_DISK ? m_slowDisk[fault.node].Within(span) : TimeSet(span);
 }
 

@@ -3,6 +3,7 @@
 #include "model/codec/text-values.h"
 #include "model/environment/net/data-rate-text.h"
 #include "model/faults/fault-keys.h"
+#include "model/faults/fault-kind.h"
 
 #include <algorithm>
 #include <cmath>
@@ -108,10 +109,19 @@ ReadBurstLossValue(const std::string& option, const std::string& text)
 }
 
 FaultWeights
-ReadFaultWeightsValue(const std::string& option, const std::string& text)
+ReadFaultWeightsValue(const std::string& option,
+                      const std::string& text,
+                      std::vector<double>* added)
 {
     const std::vector<std::string>& kinds = faults::FaultKindNames();
-    FaultWeights weights = faults::RandomPlanOptions().weights;
+    const auto usualOf = [](std::size_t kind) {
+        return faults::Describe(static_cast<faults::FaultKind>(kind)).weight;
+    };
+    std::vector<double> weights(kinds.size());
+    for (std::size_t kind = 0; kind < kinds.size(); ++kind)
+    {
+        weights[kind] = usualOf(kind);
+    }
     std::istringstream parts(text);
     for (std::string part; std::getline(parts, part, ',');)
     {
@@ -121,7 +131,9 @@ ReadFaultWeightsValue(const std::string& option, const std::string& text)
             std::string_view(part).substr(colon).substr(colon < part.size() ? 1 : 0));
         // Kinds that are plans of their own choose servers of their own, beside the random plan.
         const auto index = static_cast<std::size_t>(kind - kinds.begin());
-        if (index >= weights.size() || !weight || *weight < 0 || *weight > 1e6 ||
+        const bool canBeDrawn =
+            index < faults::FAULT_KIND_COUNT || (index < kinds.size() && usualOf(index) > 0);
+        if (!canBeDrawn || !weight || *weight < 0 || *weight > 1e6 ||
             (*weight > 0 && faults::IsComposite(static_cast<faults::FaultKind>(index))))
         {
             RefuseValue(option,
@@ -135,7 +147,13 @@ ReadFaultWeightsValue(const std::string& option, const std::string& text)
     {
         RefuseValue(option, text, "a weight above 0 for some kind");
     }
-    return weights;
+    FaultWeights builtIn{};
+    std::copy_n(weights.begin(), builtIn.size(), builtIn.begin());
+    if (added != nullptr)
+    {
+        added->assign(weights.begin() + builtIn.size(), weights.end());
+    }
+    return builtIn;
 }
 
 } // namespace ns3

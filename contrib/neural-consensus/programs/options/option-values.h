@@ -53,9 +53,12 @@ GilbertElliottLoss ReadBurstLossValue(const std::string& option, const std::stri
 
 /**
  * @return the relative frequency of each kind of fault in random plans, from KIND:WEIGHT,...; kinds
- *         that the text does not name keep the usual one
+ *         that the text does not name keep the usual one. `added` gets those of
+ *         RandomPlanOptions::addedWeights.
  */
-FaultWeights ReadFaultWeightsValue(const std::string& option, const std::string& text);
+FaultWeights ReadFaultWeightsValue(const std::string& option,
+                                   const std::string& text,
+                                   std::vector<double>* added = nullptr);
 
 } // namespace ns3
 

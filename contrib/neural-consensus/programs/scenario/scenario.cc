@@ -23,6 +23,7 @@
 #include "ns3/global-value.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/object-factory.h"
+#include "ns3/protocol-application.h"
 #include "ns3/raft-client-application.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
@@ -135,15 +136,23 @@ Scenario::RandomPlanSettings() const
     {
         settings.lanes = std::max(1U, (settings.servers - 1) / 3); // with more it stands still
     }
+    const auto plugin = DynamicCast<ProtocolApplication>(m_cluster->Servers().Get(0));
+    if (plugin && settings.lanes == 0)
+    {
+        settings.lanes = std::max(1U, settings.servers - plugin->GetQuorum());
+    }
     settings.meanGap = ToNanos(m_options.faultGap);
     settings.weights = m_options.faultWeights;
-    for (std::size_t kind = 0; kind < settings.weights.size(); ++kind)
+    settings.addedWeights = m_options.addedFaultWeights;
+    const bool isHonest = plugin && plugin->GetProperties().lies.empty();
+    const std::size_t builtIn = settings.weights.size();
+    for (std::size_t kind = 0; kind < builtIn + settings.addedWeights.size(); ++kind)
     {
         const auto each = static_cast<faults::FaultKind>(kind);
         if (!FaultInjectorHelper::Fits(each, m_topology.Servers()) ||
-            !m_cluster->Refuse(each).empty())
+            !m_cluster->Refuse(each).empty() || (isHonest && faults::IsByzantine(each)))
         {
-            settings.weights[kind] = 0;
+            (kind < builtIn ? settings.weights[kind] : settings.addedWeights[kind - builtIn]) = 0;
         }
     }
     settings.heartbeatPeriod = ToNanos(m_observation->Period());

@@ -6,12 +6,50 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace ns3
 {
+
+/** What a protocol says of itself to RegisterProtocol(). The defaults fit Raft and Paxos. */
+struct ProtocolProperties
+{
+    /** Gives a number from 1 up to that of the servers. */
+    using Count = std::function<uint32_t(uint32_t servers)>;
+
+    /** How many servers a leader needs, with itself; a majority if this is empty. */
+    Count quorum;
+
+    /**
+     * How many servers have to send a client the same reply: f + 1 where f may lie, and 1 if this
+     * is empty. Above 1, clients send each request to all servers. The diagnosis needs as many
+     * calls of ProtocolHost::Accuse().
+     */
+    Count equalReplies;
+
+    /** Whether servers Apply() one sequence of commands. Otherwise they Reply() to requests. */
+    bool hasLog{true};
+
+    /** What ProtocolHost::IsLying() may be asked: "mute" is the fault `byzantine-mute`. */
+    std::set<std::string> lies;
+};
+
+/** A client's read or write of the key-value store. */
+struct KeyValueRequest
+{
+    uint32_t client{0};  //!< its id
+    uint64_t number{0};  //!< among the requests of this client, from 1 on; a retry has the same
+    bool isWrite{false}; //!< otherwise it is a read
+    std::string key;     //!< to read or write
+    std::string value;   //!< of a write; no other write has the same
+};
+
+/** @return what a command asks; nothing for any other, such as one that opens a session */
+std::optional<KeyValueRequest> ReadRequest(std::string_view command);
 
 /**
  * All that a server does for a user's protocol (doc/own-protocol.md). None of these functions calls
@@ -71,6 +109,35 @@ class ProtocolHost
      * @param command as OnRequest() got it on any server; other bytes, such as none, are a no-op
      */
     virtual void Apply(std::string_view command) = 0;
+
+    /**
+     * Answers a request without Apply(), if its client waits for this server. A protocol without a
+     * log does so, and a server that lies to a client.
+     * @param command as OnRequest() got it
+     * @param value that a read has found, which is empty for a missing key; a write ignores it
+     */
+    virtual void Reply(std::string_view command, std::string_view value);
+
+    /**
+     * Asks whether a fault makes this server lie now. Each `true` counts as a lie that was told, so
+     * ask last, where nothing else keeps the server from telling it.
+     * @param lie one of ProtocolProperties::lies
+     * @param to the server that would be lied to; 0 for a lie to clients, or to all
+     * @throws std::invalid_argument if the protocol has not named this lie
+     */
+    virtual bool IsLying([[maybe_unused]] std::string_view lie, [[maybe_unused]] uint32_t to = 0)
+    {
+        return false;
+    }
+
+    /**
+     * Reports a peer that this server has caught lying. The diagnosis calls it byzantine once
+     * ProtocolProperties::equalReplies servers have done so within 5 s. No server learns of it.
+     * @throws std::invalid_argument if `peer` is no server
+     */
+    virtual void Accuse([[maybe_unused]] uint32_t peer)
+    {
+    }
 };
 
 /** Who leads, as far as one server knows. */
@@ -109,8 +176,10 @@ class ConsensusProtocol
 
     /**
      * Handles a client's read or write, which comes again if the client has had no answer in time.
-     * @param command to agree on, and then to give to ProtocolHost::Apply()
-     * @return false to refuse it, which sends the client to the leader, or else to another server
+     * Without a log, a write never comes again.
+     * @param command to agree on, and then to give to ProtocolHost::Apply(); or see ReadRequest()
+     * @return false to refuse it, which sends the client to the leader, or else to another server.
+     * It means nothing to clients that need several equal replies, since they ask all servers.
      */
     virtual bool OnRequest(const std::string& command) = 0;
 

@@ -8,6 +8,7 @@
 #include "numbered-timers.h"
 #include "protocol-application.h"
 #include "protocol-header.h"
+#include "protocol-interceptor.h"
 #include "raft-client-header.h"
 
 #include "ns3/udp-socket-factory.h"
@@ -74,6 +75,11 @@ ProtocolApplication::Send(uint32_t to, std::string message)
         throw std::invalid_argument(GetProtocolName() + " sends a message to " +
                                     std::to_string(to) + ": expected the id of a server");
     }
+    if (!m_interceptors.Pass(
+            [&](ProtocolInterceptor& each) { return each.OnProtocolMessage(message, to); }))
+    {
+        return;
+    }
     const auto packet = Create<Packet>();
     packet->AddHeader(ProtocolHeader(std::move(message)));
     if (packet->GetSize() > m_transport->MaxMessageSize())
@@ -120,7 +126,22 @@ ProtocolApplication::Apply(std::string_view bytes)
         return;
     }
     const uint64_t position = ++m_process->applied;
-    if (const auto other = m_shared.agreement->Add(m_serverId, position, bytes))
+    if (GetProperties().hasLog && !m_process->hasBeenByzantine)
+    {
+        CheckAgreement(position, bytes);
+    }
+    if (const auto command = store::Command::Decode(bytes))
+    {
+        store::CommandResult result = m_store.Apply(position, *command);
+        m_applyTrace(m_serverId, position, *command);
+        Answer(*command, std::move(result));
+    }
+}
+
+void
+ProtocolApplication::CheckAgreement(uint64_t position, std::string_view command)
+{
+    if (const auto other = m_shared.agreement->Add(m_serverId, position, command))
     {
         m_disagreementTrace(m_serverId, *other, position);
         // Without time and ids, so that tools which make many runs show it once.
@@ -128,17 +149,53 @@ ProtocolApplication::Apply(std::string_view bytes)
                   << " is unsafe: servers have applied different commands at the same position"
                   << std::endl;
     }
-    const auto command = store::Command::Decode(bytes);
-    if (!command)
+}
+
+void
+ProtocolApplication::Reply(std::string_view bytes, std::string_view value)
+{
+    if (!m_process)
     {
         return;
     }
-    store::CommandResult result = m_store.Apply(position, *command);
-    m_applyTrace(m_serverId, position, *command);
-    if (m_process->requests.erase({command->client, command->session, command->request}) > 0)
+    const auto command = store::Command::Decode(bytes);
+    if (!command || command->op == store::CommandOp::REGISTER)
     {
-        m_transport->Send(command->client,
-                          PacketOf(ClientReply::Of(command->request, std::move(result))));
+        throw std::invalid_argument(GetProtocolName() +
+                                    " replies to no read or write: expected a command of "
+                                    "OnRequest() that ReadRequest() can read");
+    }
+    Answer(*command, {store::CommandResult::Status::APPLIED, command->op, std::string(value), 0});
+    if (!GetProperties().hasLog)
+    {
+        m_commitTrace(m_serverId, ++*m_shared.replies);
+    }
+}
+
+bool
+ProtocolApplication::IsLying(std::string_view lie, uint32_t to)
+{
+    const std::set<std::string>& named = GetProperties().lies;
+    if (std::none_of(named.begin(), named.end(), [lie](const auto& each) { return each == lie; }))
+    {
+        throw std::invalid_argument(GetProtocolName() + " asks for the lie \"" + std::string(lie) +
+                                    "\": expected one of its ProtocolProperties::lies");
+    }
+    return m_process &&
+           !m_interceptors.Pass([&](ProtocolInterceptor& each) { return !each.IsLying(lie, to); });
+}
+
+void
+ProtocolApplication::Accuse(uint32_t peer)
+{
+    if (!IsServer(peer))
+    {
+        throw std::invalid_argument(GetProtocolName() + " accuses " + std::to_string(peer) +
+                                    ": expected the id of a server");
+    }
+    if (m_process && peer != m_serverId)
+    {
+        m_accusationTrace(m_serverId, peer, m_equalReplies);
     }
 }
 

@@ -5,6 +5,7 @@
 #include "model/consensus/plugin/stored-records.h"
 #include "numbered-timers.h"
 #include "protocol-header.h"
+#include "protocol-interceptor.h"
 
 #include "ns3/simulator.h"
 #include "ns3/udp-socket-factory.h"
@@ -65,7 +66,11 @@ ProtocolApplication::GetTypeId()
                 "Disagreement",
                 "For the first time, two servers have applied different commands at one position.",
                 MakeTraceSourceAccessor(&ProtocolApplication::m_disagreementTrace),
-                "ns3::ProtocolApplication::DisagreementCallback");
+                "ns3::ProtocolApplication::DisagreementCallback")
+            .AddTraceSource("Accusation",
+                            "The protocol has caught a peer lying.",
+                            MakeTraceSourceAccessor(&ProtocolApplication::m_accusationTrace),
+                            "ns3::ProtocolApplication::AccusationCallback");
     return tid;
 }
 
@@ -76,6 +81,20 @@ ProtocolApplication::~ProtocolApplication() = default;
 void
 ProtocolApplication::Join(Cluster cluster)
 {
+    const auto servers = static_cast<uint32_t>(cluster.servers.size());
+    const auto checked = [&](const char* name, uint32_t count) {
+        if (count < 1 || count > servers)
+        {
+            throw std::invalid_argument(cluster.protocol + " says that its " + name + " is " +
+                                        std::to_string(count) + ": expected 1 to " +
+                                        std::to_string(servers) + ", the number of servers");
+        }
+        return count;
+    };
+    const ProtocolProperties& stated = cluster.properties;
+    m_quorum = stated.quorum ? checked("quorum", stated.quorum(servers)) : servers / 2 + 1;
+    m_equalReplies =
+        stated.equalReplies ? checked("number of equal replies", stated.equalReplies(servers)) : 1;
     SetCluster(cluster.servers);
     m_shared = std::move(cluster);
 }
@@ -84,6 +103,24 @@ const std::string&
 ProtocolApplication::GetProtocolName() const
 {
     return m_shared.protocol;
+}
+
+const ProtocolProperties&
+ProtocolApplication::GetProperties() const
+{
+    return m_shared.properties;
+}
+
+uint32_t
+ProtocolApplication::GetQuorum() const
+{
+    return m_quorum;
+}
+
+uint32_t
+ProtocolApplication::GetEqualReplies() const
+{
+    return m_equalReplies;
 }
 
 const std::vector<uint32_t>&
@@ -141,6 +178,18 @@ ProtocolApplication::Progress() const
             m_process->standing.coordinator};
 }
 
+void
+ProtocolApplication::SetInterceptors(
+    const std::vector<std::shared_ptr<MessageInterceptor>>& interceptors)
+{
+    m_interceptors.Set(interceptors);
+    m_isByzantine = !interceptors.empty();
+    if (m_process && m_isByzantine)
+    {
+        m_process->hasBeenByzantine = true;
+    }
+}
+
 bool
 ProtocolApplication::HandOver(uint32_t /* to */)
 {
@@ -181,6 +230,7 @@ ProtocolApplication::DoDispose()
     m_process.reset();
     m_timers.reset();
     m_storage.reset();
+    m_interceptors.Set({}); // which hold this server
     ReplicaApplication::DoDispose();
 }
 
@@ -193,7 +243,12 @@ ProtocolApplication::Restart()
     }
     ++m_life;
     m_process = std::make_unique<Process>();
-    m_process->clients = m_detectorLabel.empty() ? nullptr : std::make_shared<ClientTable>();
+    m_process->hasBeenByzantine = m_isByzantine;
+    // After an announcement, a client sends its waiting requests again, and to that server alone.
+    if (!m_detectorLabel.empty() && m_equalReplies == 1 && GetProperties().hasLog)
+    {
+        m_process->clients = std::make_shared<ClientTable>();
+    }
     ResetStore();
     Listen();
     Run([this, records = m_storage->GetDurable().records] {

@@ -21,6 +21,7 @@ namespace ns3
 class AgreementCheck;
 class ClientTable;
 class NumberedTimers;
+class ProtocolInterceptor;
 struct LocatorMessage;
 
 namespace plugin
@@ -34,7 +35,7 @@ struct StoredRecords;
  * and serves the built-in clients. ProtocolHelper installs it.
  *
  * Attributes: ServerId, Port, SocketFactory, ElectionTimeoutMin, ElectionTimeoutMax,
- * HeartbeatInterval. Traces: Apply, Disagreement, and those of ConsensusServer.
+ * HeartbeatInterval. Traces: Apply, Disagreement, Accusation, and those of ConsensusServer.
  */
 class ProtocolApplication : public ReplicaApplication, private ProtocolHost
 {
@@ -51,13 +52,28 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
         ProtocolFactory make;                      //!< makes it at each start
         std::vector<uint32_t> servers;             //!< their ids
         std::shared_ptr<AgreementCheck> agreement; //!< compares what they apply
+        ProtocolProperties properties{};           //!< as they were registered
+        /** Number of direct replies, which stands for the commits of a protocol without a log. */
+        std::shared_ptr<uint64_t> replies{std::make_shared<uint64_t>(0)};
     };
 
-    /** Makes this a server of a cluster, before its start. */
+    /**
+     * Makes this a server of a cluster, before its start.
+     * @throws std::invalid_argument if the protocol needs no server, or more than the cluster has
+     */
     void Join(Cluster cluster);
 
     /** @return the name that RegisterProtocol() was given */
     const std::string& GetProtocolName() const;
+
+    /** @return what the protocol has said of itself */
+    const ProtocolProperties& GetProperties() const;
+
+    /** @return how many servers a leader needs in this cluster */
+    uint32_t GetQuorum() const;
+
+    /** @return how many equal replies a client needs in this cluster */
+    uint32_t GetEqualReplies() const;
 
     /** @return the ids of all servers of its cluster */
     const std::vector<uint32_t>& GetServers() const;
@@ -78,6 +94,8 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
     void Restart() override;
     bool IsUp() const override;
     ConsensusProgress Progress() const override;
+    void SetInterceptors(
+        const std::vector<std::shared_ptr<MessageInterceptor>>& interceptors) override;
 
     /** @return false, since only the protocol changes its leader */
     bool HandOver(uint32_t to) override;
@@ -93,6 +111,9 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
 
     /** A server has applied another command than `other` did at the same position. */
     typedef void (*DisagreementCallback)(uint32_t server, uint32_t other, uint64_t position);
+
+    /** A server has accused a peer of a lie, which is certain once `needed` servers have. */
+    typedef void (*AccusationCallback)(uint32_t server, uint32_t peer, uint32_t needed);
 
   protected:
     void StartApplication() override;
@@ -114,6 +135,9 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
         uint64_t applied{0};                //!< number of commands
         uint64_t tracedCommit{0};
         bool hasCommittedInRole{false};
+        bool hasBeenByzantine{false};          //!< so that its state may be wrong
+        std::map<uint32_t, uint64_t> sessions; //!< by client, if that needs equal replies
+        std::set<RequestId> takenWrites;       //!< without a log, to tell duplicates
         std::shared_ptr<ClientTable>
             clients; //!< to tell of a new leader; null unless a detector acts
     };
@@ -125,6 +149,8 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
 
     // protocol-application-clients.cc
     void HandleRequest(uint32_t client, Ptr<Packet> packet);
+    bool AnswerAtOnce(const store::Command& command);
+    void Answer(const store::Command& command, store::CommandResult result);
     void HandleProbe(uint32_t client, const LocatorMessage& probe);
     void AnnounceLeadership();
     void Announce(uint32_t client);
@@ -141,6 +167,10 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
     void CancelTimer(uint64_t timer) override;
     void Store(std::string record, std::function<void()> then) override;
     void Apply(std::string_view bytes) override;
+    void Reply(std::string_view bytes, std::string_view value) override;
+    bool IsLying(std::string_view lie, uint32_t to) override;
+    void Accuse(uint32_t peer) override;
+    void CheckAgreement(uint64_t position, std::string_view command);
 
     // Attributes
     Time m_electionTimeoutMin;
@@ -148,6 +178,10 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
     Time m_heartbeatInterval;
 
     Cluster m_shared;
+    uint32_t m_quorum{1};
+    uint32_t m_equalReplies{1};
+    InterceptorChain<ProtocolInterceptor> m_interceptors;
+    bool m_isByzantine{false}; //!< whether a fault has it lie now, if only in heartbeats
     std::string m_detectorLabel;
     std::unique_ptr<Process> m_process; //!< null while it is down
     std::unique_ptr<NumberedTimers> m_timers;
@@ -156,6 +190,7 @@ class ProtocolApplication : public ReplicaApplication, private ProtocolHost
 
     TracedCallback<uint32_t, uint64_t, const store::Command&> m_applyTrace;
     TracedCallback<uint32_t, uint32_t, uint64_t> m_disagreementTrace;
+    TracedCallback<uint32_t, uint32_t, uint32_t> m_accusationTrace;
 };
 
 } // namespace ns3

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The life of a request: its tries, their answers and refusals, and its end.
 
+#include "client-sessions.h"
 #include "leader-finder.h"
 #include "locator-header.h"
 #include "model/environment/host/nanos.h"
@@ -159,6 +160,11 @@ RaftClientApplication::HandleSilence(uint64_t request)
         return;
     }
     m_finder->OnSilence(pending.server, ToNanos(pending.askedAt), ToNanos(Simulator::Now()));
+    if (pending.session == SESSION_WITHOUT_LOG && (pending.operation.put || pending.isProposal))
+    {
+        End(request); // with an unknown outcome
+        return;
+    }
     pending.server = m_finder->Leader();
     Ask(request);
 }

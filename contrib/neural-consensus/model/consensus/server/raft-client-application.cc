@@ -3,11 +3,14 @@
 #include "leader-finder.h"
 #include "model/environment/net/colocated-ids.h"
 #include "model/environment/net/host-id.h"
+#include "protocol-application.h"
 #include "server-probes.h"
+#include "voting-transport.h"
 
 #include "ns3/abort.h"
 #include "ns3/consensus-server.h"
 #include "ns3/log.h"
+#include "ns3/node-list.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -19,6 +22,26 @@ namespace ns3
 {
 
 NS_LOG_COMPONENT_DEFINE("RaftClientApplication");
+
+namespace
+{
+
+/** @return how many equal replies the protocol of a client's servers has asked for */
+uint32_t
+EqualRepliesFor(const RaftClientApplication& client)
+{
+    for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
+    {
+        const auto server = FindApplication<ProtocolApplication>(*node);
+        if (server && server->GetEqualReplies() > 1 && client.IsClientOf(*node))
+        {
+            return server->GetEqualReplies();
+        }
+    }
+    return 1;
+}
+
+} // namespace
 
 RaftClientApplication::RaftClientApplication()
     : m_gap(CreateObject<ExponentialRandomVariable>()),
@@ -139,15 +162,19 @@ RaftClientApplication::StartApplication()
     const uint32_t slot = FindSlot();
     m_clientId = colocated::IdOf(m_network->GetHostId(), slot);
     m_finder = std::make_unique<LeaderFinder>(m_servers, m_followRedirects);
-    m_transport = MessageTransport::Open(
-        {GetNode(),
-         m_socketFactory,
-         m_port,
-         [this](uint32_t from, Ptr<Packet> packet) { HandleReply(from, packet); },
-         [this](const char* reason) { Complain(reason); },
-         0,
-         slot,
-         m_network});
+    const MessageTransport::Setup setup{
+        GetNode(),
+        m_socketFactory,
+        m_port,
+        [this](uint32_t from, Ptr<Packet> packet) { HandleReply(from, packet); },
+        [this](const char* reason) { Complain(reason); },
+        0,
+        slot,
+        m_network};
+    const uint32_t equalReplies = EqualRepliesFor(*this);
+    m_transport = equalReplies > 1
+                      ? std::make_unique<VotingTransport>(setup, m_servers, equalReplies)
+                      : MessageTransport::Open(setup);
     constexpr uint32_t MAX_STREAMED_VALUE = 1000000; // leaves room for headers and signatures
     const bool isStream = m_transport->MaxMessageSize() > MAX_STREAMED_VALUE;
     if (m_valueSize > (isStream ? MAX_STREAMED_VALUE : MAX_COMMAND_BYTES))

@@ -153,6 +153,8 @@ DescribeOnce(const Incident& incident)
         return server + " paused";
     case Incident::Detail::PROVEN:
         return server + " byzantine, with proof";
+    case Incident::Detail::ACCUSED:
+        return server + " byzantine, accused by " + ListServers(incident.accusers);
     case Incident::Detail::WAS_DOWN:
         return server + " was down";
     case Incident::Detail::VOTES_MISSING:

@@ -73,12 +73,13 @@ struct Incident
     enum class Detail : uint8_t
     {
         NONE,
-        RESTARTED,    //!< crashed, and soon ran again
-        ALL_DOWN,     //!< crashed, of every server
-        PAUSED,       //!< slow: it stood still, and went on without a restart
-        PROVEN,       //!< byzantine, with the first proof against this server
-        WAS_DOWN,     //!< crashed for longer than a restart takes, but told only once it ran again
-        VOTES_MISSING //!< slow: a validator runs, but others do not get its votes
+        RESTARTED,     //!< crashed, and soon ran again
+        ALL_DOWN,      //!< crashed, of every server
+        PAUSED,        //!< slow: it stood still, and went on without a restart
+        PROVEN,        //!< byzantine, with the first proof against this server
+        WAS_DOWN,      //!< crashed for longer than a restart takes, but told only once it ran again
+        VOTES_MISSING, //!< slow: a validator runs, but others do not get its votes
+        ACCUSED        //!< byzantine, by the word of the protocol on other servers
     };
 
     TimeSpan span; //!< from the first report, up to the last sign of the fact so far
@@ -94,6 +95,7 @@ struct Incident
     std::chrono::nanoseconds lastStart{}; //!< of a fact that came back; otherwise the span's start
     //! Until the resource of the cause is used up, if its trend goes on as a straight line
     std::optional<std::chrono::nanoseconds> timeLeft{};
+    std::set<uint32_t> accusers{}; //!< the servers whose word it is, with Detail::ACCUSED
 };
 
 /** What can happen to an incident. */

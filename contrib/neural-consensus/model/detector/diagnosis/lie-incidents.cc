@@ -2,6 +2,7 @@
 #include "lie-incidents.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -19,14 +20,18 @@ LieIncidents::Step(const ClusterView& view, IncidentBook& book)
     const bool hasNewProof =
         proof && !m_hasToldProof && *proof >= view.Begin() && !view.IsRemoved(m_server);
     m_hasToldProof = proof.has_value();
+    const Reports::Charge* charge = view.GetReports().ChargeAgainst(m_server);
+    const bool isCharged = charge != nullptr && charge->time >= view.Begin() &&
+                           std::exchange(m_lastCharge, charge->time) < charge->time;
     const bool isReported = m_spell.Holds() && m_spell.IsConfirmed();
     if (!book.IsOpen(m_incident))
     {
-        if (!isReported && !hasNewProof)
+        if (!isReported && !hasNewProof && !isCharged)
         {
             return;
         }
-        const Nanos start = m_spell.Holds() ? m_spell.Span().start : proof.value_or(view.Now());
+        const Nanos caught = isCharged ? charge->time : proof.value_or(view.Now());
+        const Nanos start = m_spell.Holds() ? m_spell.Span().start : caught;
         m_incident = {{start, start}, FailureClass::BYZANTINE, m_server};
         m_incident.lastStart = start;
     }
@@ -34,7 +39,12 @@ LieIncidents::Step(const ClusterView& view, IncidentBook& book)
     {
         m_incident.detail = Incident::Detail::PROVEN;
     }
-    if (m_spell.Holds() || hasNewProof)
+    if (isCharged && m_incident.detail == Incident::Detail::NONE)
+    {
+        m_incident.detail = Incident::Detail::ACCUSED;
+        m_incident.accusers = charge->accusers;
+    }
+    if (m_spell.Holds() || hasNewProof || isCharged)
     {
         m_incident.span.end = view.Now();
         book.Tell(view.Now(), m_incident);

@@ -8,7 +8,9 @@
 namespace ns3::neural
 {
 
-/** Tells when one server lies. The first proof is an incident by itself, or part of the open one.
+/**
+ * Tells when one server lies. The first proof is an incident by itself, or part of the open one,
+ * and so is each charge of the protocol.
  */
 class LieIncidents
 {
@@ -23,6 +25,7 @@ class LieIncidents
     uint32_t m_server;
     Spell m_spell;
     bool m_hasToldProof{false};
+    Nanos m_lastCharge{Nanos::min()}; //!< the time of the last one that was told
     Incident m_incident;
 };
 

@@ -47,6 +47,26 @@ Reports::TakeProof(Nanos time, uint32_t liar)
     m_proofs.try_emplace(liar, time);
 }
 
+void
+Reports::TakeAccusation(Nanos time, uint32_t accuser, uint32_t accused, uint32_t needed)
+{
+    // Accusations expire, since those of servers that lie at different times must not add up.
+    constexpr std::chrono::seconds LIFETIME{5};
+    m_accusations[accused][accuser] = time;
+    Charge charge{time, {}};
+    for (const auto& [server, latest] : m_accusations[accused])
+    {
+        if (time - latest <= LIFETIME)
+        {
+            charge.accusers.insert(server);
+        }
+    }
+    if (charge.accusers.size() >= needed)
+    {
+        m_charges[accused] = charge;
+    }
+}
+
 ResourceTrends&
 Reports::TrendsOf(uint32_t server)
 {
@@ -74,6 +94,13 @@ Reports::ProofAgainst(uint32_t server) const
 {
     const auto found = m_proofs.find(server);
     return found == m_proofs.end() ? std::nullopt : std::optional(found->second);
+}
+
+const Reports::Charge*
+Reports::ChargeAgainst(uint32_t server) const
+{
+    const auto found = m_charges.find(server);
+    return found == m_charges.end() ? nullptr : &found->second;
 }
 
 std::optional<Nanos>

@@ -30,6 +30,13 @@ class Reports
         Nanos slowSince{}; //!< the same, but a warning and slowness of one cause are one report
     };
 
+    /** Enough servers have accused another one of a lie. */
+    struct Charge
+    {
+        Nanos time{}; //!< of the last accusation
+        std::set<uint32_t> accusers;
+    };
+
     using ByObserver = std::map<uint32_t, Report>;
 
     /** The finding stands until the next one. An observer has a vote from its first finding on. */
@@ -39,6 +46,8 @@ class Reports
     /** An observer has begun to suspect the target. */
     void TakeSuspicion(Nanos time, uint32_t target);
     void TakeProof(Nanos time, uint32_t liar);
+    /** The protocol on a server has caught a peer. Of `needed` servers, one tells the truth. */
+    void TakeAccusation(Nanos time, uint32_t accuser, uint32_t accused, uint32_t needed);
     /** @return where the caller keeps the readings of a server up to date */
     ResourceTrends& TrendsOf(uint32_t server);
 
@@ -47,6 +56,8 @@ class Reports
     Nanos FirstSuspicion(uint32_t target, TimeSpan span) const;
     /** @return the time of the first proof against a server */
     std::optional<Nanos> ProofAgainst(uint32_t server) const;
+    /** @return the latest charge against a server; null if there has been none */
+    const Charge* ChargeAgainst(uint32_t server) const;
     /** @return how long the resource of a cause lasts, if it is running out */
     std::optional<Nanos> TimeLeft(Nanos now, uint32_t server, FailureCause cause) const;
 
@@ -54,6 +65,8 @@ class Reports
     std::map<uint32_t, ByObserver> m_reports;          //!< by target
     std::set<std::pair<uint32_t, Nanos>> m_suspicions; //!< target and time
     std::map<uint32_t, Nanos> m_proofs;
+    std::map<uint32_t, std::map<uint32_t, Nanos>> m_accusations; //!< latest, by accused and accuser
+    std::map<uint32_t, Charge> m_charges;
     std::map<uint32_t, ResourceTrends> m_trends;
 };
 

@@ -10,6 +10,7 @@
 #include "signs-of-life.h"
 
 #include "ns3/boolean.h"
+#include "ns3/consensus-server.h"
 #include "ns3/log.h"
 #include "ns3/simulator.h"
 
@@ -54,9 +55,22 @@ ClusterDiagnosis::Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors)
     NS_ABORT_MSG_IF(m_contacts || monitors.empty(), "expected one Setup(), with monitors");
     m_monitors = monitors;
     m_contacts = std::make_unique<neural::Contacts>(ContactsOf(monitors));
+    const auto accuse = [this](uint32_t server, uint32_t peer, uint32_t needed) {
+        for (const auto& [label, merge] : m_merges)
+        {
+            merge->GetReports().TakeAccusation(ToNanos(Simulator::Now()), server, peer, needed);
+        }
+    };
     for (const Ptr<HeartbeatMonitor>& monitor : monitors)
     {
         ListenToSignsOfLife(*monitor, [this](const auto& sign) { OnSignOfLife(sign); });
+        if (const auto server = ConsensusServer::Of(monitor->GetNode()))
+        {
+            // Only the servers of a user's protocol have this trace source.
+            server->TraceConnectWithoutContext(
+                "Accusation",
+                Callback<void, uint32_t, uint32_t, uint32_t>(accuse));
+        }
     }
 }
 

@@ -110,6 +110,15 @@ ByzantineBehaviour::IsDue(uint32_t to) const
     return chosen && (m_aim == Aim::BOTH_HALVES || IsTarget(to));
 }
 
+void
+ByzantineBehaviour::Report(uint32_t to, bool withheld, uint64_t magnitude) const
+{
+    if (m_context.report)
+    {
+        m_context.report(to, withheld, magnitude);
+    }
+}
+
 template <typename Wire, typename Deviate>
 bool
 ByzantineBehaviour::Pass(Wire& wire, uint32_t to, Deviate deviate)
@@ -118,9 +127,9 @@ ByzantineBehaviour::Pass(Wire& wire, uint32_t to, Deviate deviate)
     const Wire honest = wire;
     const bool sent = deviate();
     const uint64_t difference = sent ? Difference(honest, wire) : 0;
-    if (m_context.report && (!sent || difference > 0))
+    if (!sent || difference > 0)
     {
-        m_context.report(to, !sent, difference);
+        Report(to, !sent, difference);
     }
     return sent;
 }

@@ -68,8 +68,12 @@ class ByzantineBehaviour : public RaftInterceptor,
     /** @return a number uniform in [0, 1) */
     double Uniform() const;
 
-  private:
+    /** @return whether the keys of the fault have it deviate in the next message to a server */
     bool IsDue(uint32_t to) const;
+    /** Logs a deviation, as ByzantineContext::Report describes it. */
+    void Report(uint32_t to, bool withheld, uint64_t magnitude) const;
+
+  private:
     template <typename Wire, typename Deviate>
     bool Pass(Wire& wire, uint32_t to, Deviate deviate);
 

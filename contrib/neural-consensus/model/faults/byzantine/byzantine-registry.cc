@@ -1,6 +1,7 @@
 #include "byzantine-registry.h"
 
 #include "model/faults/active-fault.h"
+#include "protocol-lies.h"
 
 #include <algorithm>
 #include <map>
@@ -57,6 +58,8 @@ class ByzantineFault : public ActiveFault
                 {FaultSite::Now(), node, place, kind, withheld, magnitude});
         };
         context.server = Host().GetServer();
+        m_scene.site.Log().faults.at(m_scene.record).isOfProtocol =
+            NamesLie(context.server, spec.kind);
         context.uniform = [random = m_scene.random] { return random->GetValue(0, 1); };
         Host().Intercept(m_scene.key, MakeByzantine(spec, std::move(context)));
     }
@@ -118,7 +121,8 @@ std::shared_ptr<ByzantineBehaviour>
 MakeByzantine(const FaultSpec& fault, ByzantineContext context)
 {
     const auto known = Lies().find(fault.kind);
-    if (known == Lies().end())
+    const bool isOfProtocol = NamesLie(context.server, fault.kind);
+    if (known == Lies().end() && !isOfProtocol)
     {
         throw std::invalid_argument("byzantine behaviour of " + FaultKindName(fault.kind) +
                                     ": a byzantine kind was expected");
@@ -129,7 +133,8 @@ MakeByzantine(const FaultSpec& fault, ByzantineContext context)
             return static_cast<double>(engine() >> 11) * 0x1p-53;
         };
     }
-    return known->second.make(fault.parameters, std::move(context));
+    return isOfProtocol ? MakeProtocolLie(fault, std::move(context))
+                        : known->second.make(fault.parameters, std::move(context));
 }
 
 } // namespace ns3::faults

@@ -1,5 +1,6 @@
 #include "byzantine-behaviour.h"
 #include "byzantine-registry.h"
+#include "model/consensus/server/protocol-interceptor.h"
 #include "model/faults/fault-draw.h"
 
 #include <utility>
@@ -11,12 +12,22 @@ namespace
 {
 
 /** Silent towards some, normal to the others. */
-class SelectiveBehaviour : public ByzantineBehaviour
+class SelectiveBehaviour : public ByzantineBehaviour, public ProtocolInterceptor
 {
   public:
     SelectiveBehaviour(const FaultParameters& parameters, ByzantineContext context)
         : ByzantineBehaviour(parameters, std::move(context), Aim::HALF)
     {
+    }
+
+    bool OnProtocolMessage(std::string& /* message */, uint32_t to) override
+    {
+        const bool withholds = IsDue(to);
+        if (withholds)
+        {
+            Report(to, true, 0);
+        }
+        return !withholds;
     }
 
   protected:

@@ -1,5 +1,6 @@
 #include "byzantine-behaviour.h"
 #include "byzantine-registry.h"
+#include "model/consensus/server/protocol-interceptor.h"
 #include "model/faults/fault-draw.h"
 
 #include "ns3/heartbeat-header.h"
@@ -22,12 +23,31 @@ namespace
  * so long it is honest. What it repeats counts as sent: one that repeats everything goes round and
  * round in its first `delay`.
  */
-class StaleReplayBehaviour : public ByzantineBehaviour
+class StaleReplayBehaviour : public ByzantineBehaviour, public ProtocolInterceptor
 {
   public:
     StaleReplayBehaviour(const FaultParameters& parameters, ByzantineContext context)
         : ByzantineBehaviour(parameters, std::move(context), Aim::ALL)
     {
+    }
+
+    /** The messages of a user's protocol have no known types, so any one may replace another. */
+    bool OnProtocolMessage(std::string& message, uint32_t to) override
+    {
+        if (IsDue(to))
+        {
+            const std::string honest = message;
+            Recall(m_bytes[to], message);
+            if (message != honest)
+            {
+                Report(to, false, BEYOND_NOISE);
+            }
+        }
+        if (IsAimedAt(to))
+        {
+            Add(m_bytes[to], message);
+        }
+        return true;
     }
 
   protected:
@@ -105,6 +125,7 @@ class StaleReplayBehaviour : public ByzantineBehaviour
 
     std::map<Channel, History<raft::Message>> m_messages;
     std::map<Channel, History<HeartbeatHeader>> m_heartbeats;
+    std::map<uint32_t, History<std::string>> m_bytes; //!< by receiver
 };
 
 KindDescription

@@ -8,6 +8,7 @@
 #include "programs/scenario/setup/scenario-stalls.h"
 
 #include "ns3/boolean.h"
+#include "ns3/protocol-application.h"
 
 #include <algorithm>
 #include <cmath>
@@ -59,6 +60,11 @@ SettingOf(const ScenarioOptions& options,
     setting.protocol = TraitsOf(options);
     setting.operations = cluster.GetOperations();
     setting.servers = topology.Servers().GetN();
+    if (const auto plugin = FindApplication<ProtocolApplication>(topology.Servers().Get(0)))
+    {
+        setting.quorum = plugin->GetQuorum();
+        setting.hasLog = plugin->GetProperties().hasLog;
+    }
     setting.errorModel = DescribeErrorModel(options.errorModel);
     setting.roundTrip = 2 * topology.PathLatency();
     setting.healthyWait = DefaultLatencyLimit(options, 2 * topology.UsualLatency(), cluster);

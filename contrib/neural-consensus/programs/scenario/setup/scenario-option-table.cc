@@ -280,7 +280,8 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "mean pause before the next random fault"},
          {"fault-lanes",
           Text(raw.faultLanes, "minority|K", "minority"),
-          "most servers that random faults crash, cut off or make byzantine at one time"},
+          "most servers that random faults crash, cut off or make byzantine at one time; a "
+          "minority is as many as the quorum can spare"},
          {"fault-splits",
           Text(raw.faultSplits, "SHARE", "0"),
           "share of the random partitions that divide the cluster in two, 0 to 1"},

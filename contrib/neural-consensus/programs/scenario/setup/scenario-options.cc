@@ -164,7 +164,8 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
         RefuseValue("fault-gap", raw.faultGap, "above 0");
     }
     options.faultSplits = ReadShareValue("fault-splits", raw.faultSplits);
-    options.faultWeights = ReadFaultWeightsValue("fault-weights", raw.faultWeights);
+    options.faultWeights =
+        ReadFaultWeightsValue("fault-weights", raw.faultWeights, &options.addedFaultWeights);
     options.timeCompression = ReadNumberValue("time-compression",
                                               raw.timeCompression,
                                               1e-3,

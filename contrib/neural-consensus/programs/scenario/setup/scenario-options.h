@@ -52,7 +52,8 @@ struct ScenarioOptions
     Time faultGap{Seconds(15)};  //!< mean pause before the next random fault
     /** How often each kind is among random faults, in the order of FaultKind. */
     decltype(faults::RandomPlanOptions::weights) faultWeights{faults::RandomPlanOptions().weights};
-    double timeCompression{60};       //!< of degradations, against the field
+    std::vector<double> addedFaultWeights; //!< likewise, of the lies that protocols name
+    double timeCompression{60};            //!< of degradations, against the field
     std::optional<Time> latencyLimit; //!< of requests that are not lost, without it by the network
     std::optional<Time> loadStart;    //!< of clients; nothing if they run during the warm-up
     Time loadShift;                   //!< mean time between shifts of the load, 0 for none
