@@ -7,7 +7,7 @@ if(COMMAND build_lib_example OR NOT TARGET neural-consensus-torch)
   list(FILTER sources EXCLUDE REGEX "/a-model-in-libtorch")
 endif()
 if(COMMAND build_lib_example)
-  list(FILTER sources EXCLUDE REGEX "/a-(detector|protocol)-of-your-own") # in-tree.cmake builds them
+  list(FILTER sources EXCLUDE REGEX "/a-((detector|protocol)-of-your-own|byzantine-protocol)") # in-tree.cmake builds them
 endif()
 foreach(source IN LISTS sources)
   get_filename_component(name "${source}" NAME_WE)

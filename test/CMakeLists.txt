@@ -190,6 +190,10 @@ if(TARGET nc-test-neural AND TARGET neural-consensus-hdf5)
   target_include_directories(nc-test-neural SYSTEM PRIVATE "${NC_HDF5_INCLUDE_DIR}")
   target_link_libraries(nc-test-neural PRIVATE "${NC_HDF5_LIBRARY}")
 endif()
+# Protocols without a log, for protocol_properties_test.py.
+add_executable(register-program support/register-program.cc)
+target_link_libraries(register-program PRIVATE ${module_library})
+target_compile_options(register-program PRIVATE ${nc_test_optimisation})
 # Whole programs are tested as a user calls them.
 include(compatibility/programs.cmake)
 foreach(target IN ITEMS nc-test-scenario nc-test-compatibility)
@@ -198,7 +202,7 @@ foreach(target IN ITEMS nc-test-scenario nc-test-compatibility)
     NC_PROGRAM_PREFIX="${nc_program_prefix}" NC_PROGRAM_SUFFIX="${nc_program_suffix}")
   add_dependencies(${target} check-history consensus-scenario election-trials replay-detectors
                    train-detector train-forecast adapt-detector evaluate-detector
-                   a-detector-of-your-own a-protocol-of-your-own)
+                   a-byzantine-protocol a-detector-of-your-own a-protocol-of-your-own)
   if(TARGET neural-consensus-torch)
     add_dependencies(${target} neural-consensus-torch)
   endif()

@@ -82,6 +82,7 @@ macro(nc_finish_in_tree)
   # Without ns-3's own shared libraries, programs are linked with nothing but ns-3.
   if(ENABLE_EXAMPLES OR NOT (NS3_STATIC OR NS3_MONOLIB))
     file(GLOB programs CONFIGURE_DEPENDS "${nc_repository}/scratch/*.cc"
+                                         "${nc_repository}/examples/a-byzantine-protocol.cc"
                                          "${nc_repository}/examples/a-detector-of-your-own.cc"
                                          "${nc_repository}/examples/a-protocol-of-your-own.cc")
     foreach(program IN LISTS programs)
@@ -95,6 +96,7 @@ macro(nc_finish_in_tree)
         install(TARGETS ${name} DESTINATION ${CMAKE_INSTALL_BINDIR})
       endif()
     endforeach()
+    nc_offer_example(a-byzantine-protocol)
     nc_offer_example(a-detector-of-your-own)
     nc_offer_example(a-protocol-of-your-own)
   endif()

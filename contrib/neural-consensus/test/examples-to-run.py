@@ -12,6 +12,7 @@ cpp_examples = [
     ("an-election-policy-of-your-own", "True", "True"),
     ("a-detector-of-your-own --duration=10s", "True", "True"),
     ("a-protocol-of-your-own --duration=10s", "True", "True"),
+    ("a-byzantine-protocol --duration=10s", "True", "True"),
     ("a-wired-network", "True", "True"),
     ("servers-on-lte", "True", "False"),
     ("a-cell --duration=5s", "True", "False"),
