@@ -7,6 +7,7 @@ from typing import Any
 
 import pandas as pd
 
+from neural_consensus.sweep.histories import is_linearizable
 from neural_consensus.traffic import protocol_bytes_per_s
 
 # By column: what a picture calls it. Nothing is below 0, and no share is above 1.
@@ -35,6 +36,7 @@ FIGURES = {
     "bytes_per_commit": "bytes per commit (protocol only, no detector)",
     "throughput_per_s": "answers per second",
     "availability": "operations answered (share)",
+    "linearizable": "histories that are linearizable (share)",
     "lost_s_per_hour": "time that clients lose (s per hour)",
     "latency_p50_s": "median latency (s)",
     "latency_p99_s": "99th percentile of latency (s)",
@@ -67,6 +69,7 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
     latency = clients.get("latency_s") or {}
     servers = summary.get("raft") or summary.get("cluster") or summary.get("tendermint") or {}
     pauses, failovers = of_faults(summary, "no_writes_s"), of_faults(summary, "failover_s")
+    verdict = is_linearizable(folder)
     of_run = {
         "failover_s": mean_of(failovers),
         "failover_max_s": max(failovers, default=None),
@@ -82,6 +85,7 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
         "protocol_bytes_per_s": protocol_bytes_per_s(summary),
         "throughput_per_s": clients.get("throughput_per_s"),
         "availability": clients.get("availability"),
+        "linearizable": None if verdict is None else int(verdict),
         "lost_s_per_hour": clients.get("lost_s_per_hour"),
         **{f"latency_{name}_s": latency.get(name) for name in ("p50", "p99", "max")},
     }

@@ -13,7 +13,7 @@ from typing import Any
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
 from neural_consensus.programs import program, shipped, shipped_with
-from neural_consensus.sweep import job_options, plan
+from neural_consensus.sweep import histories, job_options, plan
 from neural_consensus.sweep.runner import (
     Job, Runner, has_other_results, own_program, warnings_of,
 )
@@ -38,7 +38,8 @@ Simulates all combinations of options and seeds that a file lists, and plots the
     y: [failover_s, uptime]
   program: build/bin/a-swarm    # one of your own with ConsensusScenarioMain(); may be left out
 
-Files that options name are looked up from the folder in which it works."""
+Files that options name are looked up from the folder in which it works. A sweep with `program` or
+the option `protocol` also checks each run's history, for the column `linearizable`."""
 AFTER = """\
 results/NAME/, after the name of the file, gets runs.csv (a row for each run), means.csv and means.md (means
 over the seeds with intervals of 95 %) and means.png. Runs that are complete are kept: call it again after an
@@ -100,10 +101,11 @@ def main() -> int:
         stop(f"{given.file}: {folder} has other results: give the file another name")
     given.program = sweep.program
     runner = Runner(folder, simulator, given)
-    runs = [(run, runner.place_of(run.options)) for run in sweep.runs()]
+    then = histories.check_with(program("check-history")) if sweep.is_of_protocols else []
+    runs = [(run, runner.place_of(run.options, histories.CHECK if then else "")) for run in sweep.runs()]
     failed = runner.complete(path.stem, [
         Job("".join(f"{name}={label} " for name, label in run.labels.items()) + f"seed={run.seed}",
-            run.options, place) for run, place in runs])
+            run.options, place, then) for run, place in runs])
     complete = [(run.labels, run.seed, place) for run, place in runs if (place / "summary.json").exists()]
     if complete:
         write(complete, sweep.plot, folder, given.format)

@@ -82,6 +82,12 @@ class Sweep:
     def varying(self) -> list[str]:
         return [name for name, values in self.options.items() if len(values) > 1]
 
+    @property
+    def is_of_protocols(self) -> bool:
+        """Whether its runs may have another protocol than the default one."""
+        return self.program is not None or any(setting[0] == "protocol" for chosen in self.combinations()
+                                               for setting in settings_of(chosen))
+
     def combinations(self) -> Iterator[dict[str, Value]]:
         return (dict(zip(self.options, values)) for values in itertools.product(*self.options.values()))
 
