@@ -96,6 +96,9 @@ fi
 if [[ " $* " =~ \ ((protocols|paxos_safety)(_smoke)?|all)\  && ! -x build/bin/a-protocol-of-your-own ]]; then
   scripts/progress.py Building scripts/build.sh a-protocol-of-your-own check-history
 fi
+if [[ " $* " =~ \ (pbft_safety(_smoke)?|all)\  && ! -x build/bin/a-byzantine-protocol ]]; then
+  scripts/progress.py Building scripts/build.sh a-byzantine-protocol check-history
+fi
 cores=${NC_JOB_CORES:-$(nproc)} # before the settings below, which it would heed
 snakemake=("$found")
 # On a cluster Snakemake counts the cores of all jobs, and --jobs says how many there may be.

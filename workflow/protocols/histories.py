@@ -8,14 +8,14 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from neural_consensus.sweep.histories import check_with, is_linearizable
 from neural_consensus.sweep.runner import Job
 from workflow.protocols.scenarios import options_of
 from workflow.shared.presets import runner_of, write_page
 from workflow.shared.programs import PROGRAMS
 
 PROTOCOLS = ("paxos", "broken-paxos")
-# Gets the folder of a run, and the one that is kept. Exit status 1 is a violation, and 2 an error.
-CHECK = ["sh", "-c", f'{PROGRAMS}/check-history "$0/history.ndjson" >"$1/verdict.txt" || [ $? = 1 ]']
+CHECK = check_with(f"{PROGRAMS}/check-history")
 
 
 class Verdict(NamedTuple):
@@ -28,15 +28,13 @@ class Verdict(NamedTuple):
 
 
 def verdict_on(protocol: str, scenario: int, run: Path) -> Verdict:
-    verdict = (run / "verdict.txt").read_text()
     summary = json.loads((run / "summary.json").read_text())
     return Verdict(protocol, scenario, summary["cluster"]["elections_won"], summary["cluster"]["commits"],
-                   verdict.rstrip().endswith(": linearizable"),
-                   any("UNSAFE" in note for note in summary["notes"]))
+                   is_linearizable(run) is True, any("UNSAFE" in note for note in summary["notes"]))
 
 
-def rows_of(verdicts: pd.DataFrame) -> list[list[str]]:
-    rows = [["protocol", "scenarios", "elections", "commands", "histories that are not linearizable",
+def rows_of(verdicts: pd.DataFrame, heading: str = "protocol") -> list[list[str]]:
+    rows = [[heading, "scenarios", "elections", "commands", "histories that are not linearizable",
              "runs that warn"]]
     for protocol, own in verdicts.groupby("protocol", sort=False):
         counts = (len(own), own.elections.sum(), own.commits.sum(), (~own.is_linearizable).sum(),
@@ -52,7 +50,7 @@ def main(snakemake: Any) -> None:
     for protocol in PROTOCOLS:
         for number in range(snakemake.params.settings["scenarios"]):
             options = [f"--protocol={protocol}", *options_of(number)]
-            place = runner.place_of(options, CHECK[-1])
+            place = runner.place_of(options, " ".join(CHECK))
             jobs[protocol, number] = Job(f"{protocol}, scenario {number}", options, place, CHECK)
     if runner.complete("Random scenarios", list(jobs.values())):
         sys.exit(1)

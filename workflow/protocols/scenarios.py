@@ -32,3 +32,29 @@ def options_of(number: int) -> list[str]:
     if rng.random() < 0.5:
         options.append(f"--act-on={rng.choice(DETECTORS)}")
     return options
+
+
+def byzantine_options_of(number: int, beyond_tolerated: int = 0) -> list[str]:
+    """As many servers lie as PBFT tolerates, and so many more. Other faults hit any server."""
+    rng = random.Random(number)
+    servers = rng.choice([4, 4, 5, 7])
+    options = [
+        f"--topology={TOPOLOGIES[number % len(TOPOLOGIES)]}",
+        f"--nodes={servers}",
+        f"--loss={rng.choice([0, 0, 0.005, 0.05])}",
+        f"--duplicate={rng.choice([0, 0, 0.02])}",
+        f"--reorder={rng.choice([0, 0, 0.05])}",
+        f"--election-timeout={rng.choice(['300ms', '1s'])}",
+        "--request-rate=20",
+        "--clients=4",
+        "--duration=40s",
+        f"--RngRun={number + 1}",
+    ]
+    options += [fault(rng, kind) for kind in KINDS]
+    # The first servers are the first primaries.
+    for server in range(1, (servers - 1) // 3 + beyond_tolerated + 1):
+        options += [f"--fault=byzantine-{lie}@{rng.uniform(1, 15):.3f}s:node={server},share={share}"
+                    for lie, share in [("equivocating", rng.choice([0.05, 1])), ("false-replies", 0.5)]]
+        options.append(f"--fault=byzantine-{rng.choice(['mute', 'selective', 'stale-replay'])}"
+                       f"@{rng.uniform(1, 24):.3f}s+{rng.uniform(2, 9):.3f}s:node={server}")
+    return options

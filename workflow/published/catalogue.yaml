@@ -188,6 +188,13 @@ measurements:
     reference: suspicions
     page: own-protocol.md
     tables: {paxos_safety/tables.md: [paxos-safety]}
+  pbft_safety:
+    command: scripts/workflow.sh pbft_safety
+    minutes: 3
+    parts: *neural
+    reference: suspicions
+    page: own-protocol.md
+    tables: {pbft_safety/tables.md: [pbft-safety, pbft-equivocation]}
   paxos_failover:
     command: scripts/neural-consensus sweep configs/sweeps/paxos.yaml
     minutes: 2
