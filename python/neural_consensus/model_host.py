@@ -3,8 +3,8 @@
 
 It needs only the standard library, since it runs in the user's own Python. python-scorer.cc is the other
 side. Messages go through descriptor 3, each after its length. An answer begins with + or, for an error, -.
-The first answer is "TIMEOUT WINDOW FEATURE... CAUSE=HOLD...". Then each request has the features of a batch as
-floats, and its answer the probabilities.
+The first answer is "TIMEOUT WINDOW FEATURE... CAUSE=HOLD...". Then each request has the features of a batch
+as floats, and its answer the probabilities.
 """
 
 import array

@@ -11,8 +11,8 @@ LOADED_LINK = ("--nodes=3", "--topology=star", "--link-rate=10Mbps", "--request-
                "--ns3::RaftClientApplication::ValueSize=4000")
 LOADED_PROCESSOR = ("--seed=4", "--request-rate=120", "--ns3::NodeCpu::MessageCost=1ms")
 AFTER_IDLE_MINUTE = ("--warm-up=1min", "--load-start=5s")
-FULL_QUEUES = ("--protocol=tendermint", "--nodes=4", "--topology=star", "--link-delay=20ms", "--link-rate=1Mbps",
-               "--warm-up=1min", "--duration=1min")
+FULL_QUEUES = ("--protocol=tendermint", "--nodes=4", "--topology=star", "--link-delay=20ms",
+               "--link-rate=1Mbps", "--warm-up=1min", "--duration=1min")
 
 
 class NaturalSlowness(Runs):
@@ -42,10 +42,10 @@ class NaturalSlowness(Runs):
 
     def test_the_load_explains_a_slow_leader(self):
         for self.stack in "direct", "ip":
-            for options, place in (LOADED_LINK, "link from server"), (LOADED_PROCESSOR, "processor of server"):
+            for options, place in (LOADED_LINK, "link from"), (LOADED_PROCESSOR, "processor of"):
                 with self.subTest(place, stack=self.stack):
                     self.diagnose(*options, *AFTER_IDLE_MINUTE, "--duration=30s")
-                    self.assertIn(f"Load: the cluster kept the {place}", self.printed)
+                    self.assertIn(f"Load: the cluster kept the {place} server", self.printed)
 
     def test_the_load_moves_leadership_at_most_twice_in_ten_minutes(self):
         summary = self.simulate(*LOADED_PROCESSOR, *AFTER_IDLE_MINUTE, "--duration=10min", "--act-on=neural")
@@ -57,8 +57,9 @@ class NaturalSlowness(Runs):
             self.assertNotIn("did not hear each other", self.printed)
 
     def test_an_incident_that_never_closes_costs_false_seconds(self):
-        summary = self.simulate("--warm-up=30s", "--duration=120s", "--detector=alert-rules:disk-keep-firing=1h",
-                                "--fault=slow-disk@5s+5s:node=2,factor=500", "--brief")
+        summary = self.simulate("--warm-up=30s", "--duration=120s", "--brief",
+                                "--detector=alert-rules:disk-keep-firing=1h",
+                                "--fault=slow-disk@5s+5s:node=2,factor=500")
         diagnosis = summary["detectors"]["alert-rules"]["diagnosis"]
         self.assertEqual((diagnosis["false_incidents"], diagnosis["all_incidents"]), (0, 1))
         self.assertAlmostEqual(diagnosis["false_s"], 100, delta=0.2)
@@ -67,7 +68,8 @@ class NaturalSlowness(Runs):
         self.assertIn("OUTLASTED their causes, and were then false for 100 s", self.printed)
 
     def test_a_cluster_that_does_not_work_gets_no_advice_to_adapt(self):
-        noisy = ("--detector=neural:model=models/vitals-narrow.ncm", "--ns3::HostVitals::Noise=4", "--duration=2min")
+        noisy = ("--detector=neural:model=models/vitals-narrow.ncm", "--ns3::HostVitals::Noise=4",
+                 "--duration=2min")
         for options, is_advised in [([], True), (["--ns3::RaftApplication::ElectionTimeoutMin=1h",
                                                   "--ns3::RaftApplication::ElectionTimeoutMax=2h"], False)]:
             summary = self.simulate(*noisy, *options)
@@ -75,11 +77,12 @@ class NaturalSlowness(Runs):
             self.assertEqual("adapt the model" in self.printed, is_advised)
 
     def test_a_congested_link_has_the_names_of_the_file_and_its_windows_are_left_out(self):
-        links = ["from,to,delay,rate", "1,home,0.1ms,1Gbps", "2,home,0.1ms,1Gbps", "client-4,home,0.1ms,1Gbps",
-                 "home,3,15ms,1Mbps"]
+        links = ["from,to,delay,rate", "1,home,0.1ms,1Gbps", "2,home,0.1ms,1Gbps",
+                 "client-4,home,0.1ms,1Gbps", "home,3,15ms,1Mbps"]
         (self.place / "vpn.csv").write_text("\n".join(links))
-        self.simulate("--topology=vpn.csv", "--nodes=3", "--request-rate=30", "--duration=20s", "--detector=neural",
-                      "--ns3::RaftClientApplication::ValueSize=20000", "--observations", "--load-start=10s")
+        self.simulate("--topology=vpn.csv", "--nodes=3", "--request-rate=30", "--duration=20s",
+                      "--detector=neural", "--ns3::RaftClientApplication::ValueSize=20000", "--observations",
+                      "--load-start=10s")
         queues = [row for row in self.rows("run/congestion.csv") if row["cause"] == "queue"]
         self.assertEqual(queues[0]["place"], "the link from home to 3")
         self.assertIn("Congestion: the link from home to 3", self.printed)

@@ -58,7 +58,8 @@ class WarmUp(Runs):
     def test_clients_run_in_it_unless_their_start_is_given(self):
         busy = ("--nodes=3", "--topology=star", "--link-rate=10Mbps", "--request-rate=100", "--warm-up=1min",
                 "--ns3::RaftClientApplication::ValueSize=4000", "--duration=30s", "--detector=neural")
-        for options, recorded, is_leader_reported in [([], "warm-up", False), (["--load-start=0s"], "0s", True)]:
+        for options, recorded, is_leader_reported in [([], "warm-up", False),
+                                                      (["--load-start=0s"], "0s", True)]:
             summary = self.simulate(*busy, *options)
             self.assertEqual(summary["options"]["load-start"], recorded)
             self.assertEqual(bool(self.rows("run/incidents.csv")), is_leader_reported)

@@ -68,6 +68,7 @@ class RunRecorder
      * @param pairs who watches whom
      * @param end of the run
      * @param silences that no fault has caused
+     * @param congestion what was slow or busy without a fault
      */
     void Commit(const faults::FaultLog& log,
                 const faults::FaultLabeller& labels,
