@@ -10,7 +10,7 @@ import pandas as pd
 from neural_consensus.adapt.changes import AFTER, BEFORE
 from neural_consensus.adapt.decisions import Decision, contradiction
 from neural_consensus.adapt.parts import Part, Trial
-from neural_consensus.adapt.workshop import CHOICE, Workshop
+from neural_consensus.adapt.workshop import TEST, Workshop
 
 
 @dataclass(frozen=True)
@@ -31,15 +31,18 @@ def rejection(part: Part, decision: Decision, trials: Sequence[Trial] = ()) -> O
 def adapt_part(part: Part) -> tuple[Path, Outcome]:
     """Only one candidate gets a test, or the test would be a second choice."""
     candidates = part.candidates()
-    trials = part.judge(CHOICE, candidates)
+    trials = part.judge(part.first_stage, candidates)
     passed = [trial for trial in trials if trial.decision.is_adapted]
     if not passed:
         if not (trades := [trial for trial in trials if trial.decision.has_gain]):
-            return part.workshop.original, rejection(part, trials[-1].decision, trials)
+            shown = [*trials[1:], trials[0]]  # the fine-tuned one comes first
+            return part.workshop.original, rejection(part, trials[0].decision, shown)
         best = part.best_of(trades)
         outcome = rejection(part, best.decision, sorted(trials, key=lambda trial: trial is best))
         return part.workshop.original, replace(outcome, rejected=candidates[best.candidate])
     best = part.best_of(passed)
+    if best.stage is TEST:
+        return candidates[best.candidate], Outcome(part.name, True, best.decision.reason, [best])
     test = part.final_test(best, candidates[best.candidate])
     if objection := contradiction(best.decision, test.decision):
         trade = candidates[best.candidate] if test.decision.forgone else None
@@ -54,9 +57,9 @@ def adapt(workshop: Workshop, parts: Sequence[Part]) -> tuple[Path, list[Outcome
     for part in parts:
         start = model
         model, outcome = adapt_part(replace(part, workshop=replace(workshop, original=start)))
-        stage, _, scores, _ = outcome.trials[-1]
+        stage, scores = outcome.trials[-1].stage, outcome.trials[-1].scores
         final = scores[scores.detector == (AFTER if outcome.is_adapted else BEFORE)].assign(detector=AFTER)
         if start != workshop.original:
-            scores = part.scores(stage, {BEFORE: workshop.original})
+            scores = part.all_scores(stage, {BEFORE: workshop.original})
         outcomes.append(replace(outcome, scores=pd.concat([scores[scores.detector == BEFORE], final])))
     return model, outcomes

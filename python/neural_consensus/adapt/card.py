@@ -4,26 +4,30 @@
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from neural_consensus.adapt import holds
 from neural_consensus.adapt.adaptation import Outcome
-from neural_consensus.adapt.changes import AFTER, BEFORE, SingleFigure, change_of
-from neural_consensus.adapt.decisions import MOST_LOST, probe_of
+from neural_consensus.adapt.changes import AFTER, AS_QUIET, BEFORE, SingleFigure, change_of
+from neural_consensus.adapt.decisions import MOST_LOST, kinds_of
 from neural_consensus.adapt.paired import SIGNIFICANCE, paired
 from neural_consensus.adapt.parts import Trial
 from neural_consensus.adapt.report import Row, is_replayed, rows_of, sentences_of, table_of
+from neural_consensus.compare.scoring.diagnoses import DELAY
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.texts import code, markdown, without_markup
 
 NOTE = ("Elsewhere the model may be worse than the original. Each table below sets a candidate beside the "
         f"model from which it was trained. A change is significant if p is below {SIGNIFICANCE}, or if it "
         "exceeds its 95 % margin. The candidate *halfway back* is the mean of the original and the "
-        "fine-tuned weights. A *probe* injects each kind of fault in turn. It rejects a candidate that "
-        f"loses more than {MOST_LOST} diagnoses of one kind, if these are over a tenth of its faults. The "
-        "test adds the faults and losses of the choice's probe to its own. A fall to zero is rejected, too, "
-        "unless it is a single diagnosis in the test, and the candidate has found that kind in the choice.")
+        "fine-tuned weights. Diagnoses are those of random faults, and of a *probe* that injects each kind "
+        "in turn. The column *as quiet* is the original with the holds that make it as quiet as the "
+        f"candidate. A kind of fault that loses more than {MOST_LOST} diagnoses, and over half of them, is a "
+        "veto.")
 
 
 def evidence_of(row: Row, trial: Trial) -> dict[str, str]:
     """By the title of its column."""
+    if row.measure == SingleFigure(DELAY):  # the models have diagnosed other faults, so nothing pairs
+        return {"hours, faults or crashes": "-", "p": "-"}
     if isinstance(row.measure, SingleFigure) and not is_replayed(trial.scores):
         change = paired(trial.scores, row.measure.name)
         return {"hours, faults or crashes": f"{round(change.out_of, 2):g}", "p": f"{change.p_value:.4f}"}
@@ -37,10 +41,12 @@ def section_of(part: str, trial: Trial, target: float) -> Iterator[str]:
     yield from [f"Result: {without_markup(trial.decision.reason)}.", ""]
     yield from markdown([["", BEFORE, AFTER, *evidence[0]],
                          *([*row.cells(trial.scores), *own.values()] for row, own in zip(rows, evidence))])
-    if not (probe := probe_of(trial.scores)).empty:
-        yield ""
-        yield from markdown([["correct diagnoses in the probe", *probe.columns],
-                             *(list(map(str, kind)) for kind in probe.itertuples())])
+    if not (kinds := kinds_of(trial.scores)).empty:
+        kinds.insert(1, AS_QUIET, kinds_of(trial.scores, AS_QUIET)[BEFORE])
+        yield from ["", f"Holds of the candidate: {holds.in_words(trial.holds) or 'none'}. "
+                        f"Holds of *as quiet*: {holds.in_words(trial.holds_of_original) or 'none'}.", ""]
+        yield from markdown([["correct diagnoses", *kinds.columns],
+                             *(list(map(str, kind)) for kind in kinds.itertuples())])
 
 
 def card_of(model: Path, original: Path, command: str, outcomes: Sequence[Outcome], target: float) -> str:

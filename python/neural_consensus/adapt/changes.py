@@ -14,6 +14,7 @@ from neural_consensus.compare.scoring.truth import CLASSES
 from neural_consensus.intervals import clustered_rate_interval, mean_interval
 
 BEFORE, AFTER = "before", "after"  # in the column `detector` of the scores
+AS_QUIET = "as quiet"  # likewise: the model before, with the holds that make it as quiet as the one after
 RUN = ["network", "seed"]
 RATES = (1, 10 / 3, 10)  # times the false-positive target, at which detection times are compared
 ERROR_RATES = {"lone_false_positives",

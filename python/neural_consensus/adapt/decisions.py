@@ -1,28 +1,31 @@
 # SPDX-License-Identifier: MIT
 """The rule by which each part is kept, on paired runs of the whole cluster."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt.changes import AFTER, BEFORE
-from neural_consensus.adapt.paired import Paired, paired
+from neural_consensus.adapt.changes import AFTER, AS_QUIET, BEFORE
+from neural_consensus.adapt.holds import MORE_NATURAL_SLOWNESS
+from neural_consensus.adapt.paired import SIGNIFICANCE, Paired, paired
 from neural_consensus.compare.figures import Kind, estimate_of
 from neural_consensus.compare.scoring.diagnoses import (DIAGNOSED, FALSE_AMONG_FAULTS, FALSE_SECONDS,
-                                                        FALSE_WHEN_HEALTHY, OF_KIND)
+                                                        FALSE_WHEN_HEALTHY, NOISE, OF_KIND, OF_RANDOM_KIND)
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 
 NAMES = {FALSE_WHEN_HEALTHY: "false incidents", FALSE_AMONG_FAULTS: "false incidents among faults",
-         DIAGNOSED: "correct diagnoses", FALSE_SECONDS: "the seconds of false incidents"}
-OF_CLASSIFIER = (FALSE_WHEN_HEALTHY, DIAGNOSED)
-NO_WORSE = (*OF_CLASSIFIER, FALSE_AMONG_FAULTS, FALSE_SECONDS)
+         DIAGNOSED: "correct diagnoses", FALSE_SECONDS: "the seconds of false incidents",
+         NOISE: "incidents that are false or of natural slowness"}
+OF_QUIET = (FALSE_WHEN_HEALTHY, NOISE)
 OF_FORECAST = (DETECTION, FALSE_POSITIVES)
 LEAST_SEEDS = 3
 LEAST_FAULTS = 100
 LEAST_FALSE_POSITIVES = 5  # that the target allows in the held-out hours
-# The probes have a veto if a kind of fault loses more diagnoses than both of these, or all of them.
-MOST_LOST, MOST_LOST_SHARE = 2, 0.1
+# A kind of fault has a veto if it loses more diagnoses than both of these.
+MOST_LOST, MOST_LOST_SHARE = 2, 0.5
+MORE_FALSE_SECONDS = 360  # in an hour; holds do nothing against incidents that never close
+UNUSABLE_NOISE = 60  # incidents an hour
 
 
 class Decision(NamedTuple):
@@ -72,51 +75,94 @@ def networks_of(scores: pd.DataFrame) -> Iterator[tuple[str, pd.DataFrame]]:
         yield f"on {network} " if scores.network.nunique() > 1 else "", own
 
 
-def probe_of(scores: pd.DataFrame) -> pd.DataFrame:
-    """By kind of fault: the correct diagnoses before and after, and the number of `faults`."""
-    own = scores[scores.figure.str.startswith(OF_KIND)]
-    kinds = own.groupby([own.figure.str.slice(len(OF_KIND)), "detector"])
-    table = kinds.part.sum().unstack(fill_value=0).reindex(columns=[BEFORE, AFTER])
-    return table.assign(faults=kinds.size().groupby(level=0).max()).astype(int)
+def kinds_of(scores: pd.DataFrame, before: str = BEFORE) -> pd.DataFrame:
+    """By kind of fault, in the probe and among the random faults together: the correct diagnoses before and
+    after, and the number of `faults`."""
+    pair = scores[scores.detector.isin([before, AFTER])]
+    own = pair[pair.figure.str.startswith((OF_KIND, OF_RANDOM_KIND))]
+    kinds = own.groupby([own.figure.map(lambda figure: figure.partition(":")[2]), "detector"])
+    table = kinds.part.sum().unstack(fill_value=0).reindex(columns=[before, AFTER])
+    faults = kinds.size().groupby(level=0).max()
+    return table.set_axis([BEFORE, AFTER], axis=1).assign(faults=faults).astype(int)
 
 
-def vetoes_of(probe: pd.DataFrame, of_choice: pd.DataFrame) -> Iterator[str]:
-    """Kinds that models often miss vary by chance, so the final test pools its probe with that of the
-    choice. Gains there offset no loss, since they may be why the candidate was chosen."""
-    earlier = of_choice.reindex(probe.index, fill_value=0)
-    both = probe + earlier
-    lost = probe[BEFORE] - probe[AFTER] + (earlier[BEFORE] - earlier[AFTER]).clip(lower=0)
-    is_weaker = (lost > MOST_LOST) & (lost > MOST_LOST_SHARE * both.faults)
-    is_blind = (probe[AFTER] == 0) & (probe[BEFORE] > 0) & ((earlier[AFTER] == 0) | (probe[BEFORE] > 1))
-    for kind in probe.index[is_weaker | is_blind]:
-        shows_both = not is_blind[kind] and earlier[AFTER][kind] <= earlier[BEFORE][kind]
-        before, after, faults = (both if shows_both else probe).loc[kind]
-        yield f"it diagnoses {after} of {faults} {kind} faults instead of {before}"
+def diagnoses_of(scores: pd.DataFrame, before: str, kinds: Iterable[str] | None = None) -> Paired:
+    """Fault by fault, of all kinds unless some are named."""
+    named = kinds_of(scores).index if kinds is None else kinds
+    return paired(scores, *(prefix + kind for kind in named for prefix in (OF_KIND, OF_RANDOM_KIND)),
+                  before=before)
 
 
-def harms_of_classifier(scores: pd.DataFrame, of_choice: pd.DataFrame) -> Iterator[str]:
+def largest_loss(kinds: pd.DataFrame) -> str:
+    lost = kinds[BEFORE] - kinds[AFTER]
+    if not (lost > 0).any():
+        return ""
+    before, after, faults = kinds.loc[lost.idxmax()]
+    return f"it diagnoses {after} of {faults} {lost.idxmax()} faults instead of {before}"
+
+
+def losses_against(before: str, scores: pd.DataFrame) -> Iterator[str]:
+    """The vetoes and the significant losses of diagnoses, on each network and on all."""
     for where, own in dict([*networks_of(scores), ("", scores)]).items():
-        for figure in NO_WORSE:
+        kinds = kinds_of(own, before)
+        lost = kinds[BEFORE] - kinds[AFTER]
+        if veto := largest_loss(kinds[(lost > MOST_LOST) & (lost > MOST_LOST_SHARE * kinds[BEFORE])]):
+            yield where + veto
+        if lost.sum() > 0 and diagnoses_of(own, before).is_significant:
+            yield f"{where}correct diagnoses fall significantly"
+
+
+def rises_of(figures: Iterable[str], scores: pd.DataFrame, allowed: float = 0) -> Iterator[str]:
+    """The significant ones by more than is `allowed`, on each network and on all."""
+    for where, own in dict([*networks_of(scores), ("", scores)]).items():
+        for figure in figures:
             change = paired(own, figure)
-            if change.is_significant and gain_of(figure, change) < 0:
+            if change.is_significant and change.after > change.before + allowed:
                 yield f"{where}{in_words(figure, change)} significantly"
-        earlier = of_choice[of_choice.network.isin(own.network)]
-        yield from (where + veto for veto in vetoes_of(probe_of(own), probe_of(earlier)))
 
 
-def on_classifier(scores: pd.DataFrame, of_choice: pd.DataFrame | None = None) -> Decision:
-    """The final test also has the scores of the choice."""
-    changes = {figure: paired(scores, figure) for figure in OF_CLASSIFIER}
-    gains, setbacks = gains_in(changes), setbacks_in(changes)
-    if harm := next(harms_of_classifier(scores, scores[:0] if of_choice is None else of_choice), ""):
-        return Decision(harm, is_harmful=True, forgone=frozenset(gains))
-    seeds, faults = scores.seed.nunique(), changes[DIAGNOSED].out_of
+def gain_in_diagnoses(scores: pd.DataFrame) -> str:
+    """At equal quiet, in all or in one kind. Each kind gets an equal share of the significance level."""
+    total, kinds = diagnoses_of(scores, AS_QUIET), kinds_of(scores, AS_QUIET)
+    if not total.after > total.before:
+        return ""
+    gained = (kinds[AFTER] - kinds[BEFORE]).sort_values(ascending=False, kind="stable")
+    for kind in gained.index[gained > 0]:
+        if diagnoses_of(scores, AS_QUIET, [kind]).p_value * len(kinds) < SIGNIFICANCE:
+            return f"correct diagnoses of {kind} faults rise significantly"
+    return "correct diagnoses rise significantly" if total.is_significant else ""
+
+
+def on_classifier(scores: pd.DataFrame, chosen_for: frozenset[str] = frozenset()) -> Decision:
+    """A candidate may gain in diagnoses at equal quiet, or in quiet without a loss against the original as it
+    is. The final test asks only whether it is harmful on the way that it was `chosen_for`."""
+    quiet = {figure: paired(scores, figure) for figure in OF_QUIET}
+    quieter, more_diagnoses = gains_in(quiet), gain_in_diagnoses(scores)
+    setbacks = setbacks_in({**quiet, DIAGNOSED: diagnoses_of(scores, AS_QUIET)})
+    gains = {figure: f"{in_words(figure, quiet[figure])} significantly" for figure in quieter}
+    gains = ({DIAGNOSED: more_diagnoses} if more_diagnoses else {}) | gains
+    at_equal_quiet = [*losses_against(AS_QUIET, scores), *rises_of([NOISE], scores, MORE_NATURAL_SLOWNESS),
+                      *rises_of([FALSE_SECONDS], scores, MORE_FALSE_SECONDS)]
+    as_it_is = [*losses_against(BEFORE, scores),
+                *rises_of([*OF_QUIET, FALSE_AMONG_FAULTS, FALSE_SECONDS], scores)]
+    harms = {figure: at_equal_quiet if figure == DIAGNOSED else as_it_is
+             for figure in [*sorted(chosen_for)] or gains or [DIAGNOSED]}
+    if all(harms.values()):
+        reason = next(iter(harms.values()))[0]
+        return Decision(with_largest_loss(reason, scores), is_harmful=True, forgone=frozenset(gains))
+    seeds, faults = scores.seed.nunique(), kinds_of(scores).faults.sum()
     if (times := max(LEAST_SEEDS / seeds, LEAST_FAULTS / max(faults, 1))) > 1:
         reason = f"{faults:.0f} faults of {seeds} seed{'s' * (seeds > 1)} prove nothing"
         return Decision(reason, setbacks=setbacks, more_data=times, forgone=frozenset(gains))
-    if gains:
-        return Decision(f"{in_words(gains[0], changes[gains[0]])} significantly", frozenset(gains), setbacks)
-    return Decision("no significant gain in false incidents or correct diagnoses", setbacks=setbacks)
+    if kept_for := [figure for figure in gains if figure in harms and not harms[figure]]:
+        return Decision(gains[kept_for[0]], frozenset(kept_for), setbacks)
+    return Decision(with_largest_loss("no significant gain in false incidents or correct diagnoses", scores),
+                    setbacks=setbacks)
+
+
+def with_largest_loss(reason: str, scores: pd.DataFrame) -> str:
+    loss = "" if "it diagnoses" in reason else largest_loss(kinds_of(scores))
+    return f"{reason}. In its largest loss, {loss}" if loss else reason
 
 
 def lack_of_hours(hours: float, target: float) -> Decision | None:

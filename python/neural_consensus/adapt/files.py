@@ -12,7 +12,7 @@ from pathlib import Path
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.card import card_of
 from neural_consensus.adapt.python_file import PythonModel, is_python, weights_of
-from neural_consensus.adapt.report import is_replayed
+from neural_consensus.adapt.report import is_replayed, warning_of
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.compare.report.words import listed, short_names
 from neural_consensus.importers.output import output, set_aside
@@ -76,24 +76,27 @@ def write_rejected(model: Path, out: Path) -> Path:
 
 def write(model: Path, out: Path, workshop: Workshop, outcomes: Sequence[Outcome],
           picture_format: str) -> list[str]:
-    """Returns the lines that say what was written. The last one has the option that adapt advises."""
+    """Returns the lines that say what was written. The last one has the option that adapt advises, or says
+    that it advises none."""
     def option_for(file: Path) -> str:
         return shlex.quote(f"--detector={workshop.text_of(file)}")
 
     is_kept = model == workshop.original and out.is_file()
     has_other = is_kept and out.read_bytes() != content_at(model, out)
     has_card = is_kept and is_own_card(Path(f"{out}.md"))
-    advice = f"Use the model with {option_for(out)}"
+    warning = warning_of(outcomes)
+    advice = warning or f"Use the model with {option_for(out)}"
     if rejected := next((outcome.rejected for outcome in outcomes if outcome.rejected), None):
         file = write_rejected(rejected, out)
         if not has_other:
             copy(model, out)
-        if model == workshop.original:
+        if model == workshop.original and not warning:
             advice = f"Otherwise, keep the original: {option_for(workshop.original if has_other else out)}"
         return [write_card(file if has_other or has_card else out, workshop, outcomes, picture_format),
                 f"To accept this trade, use {option_for(file)}", advice]
     if has_other:
-        return [f"Nothing is written: {out} has another model, which only an adapted one replaces."]
+        return [f"Nothing is written: {out} has another model, which only an adapted one replaces.",
+                *filter(None, [warning])]
     if has_card:
         return [f"Nothing is written: {out} is this model already, and keeps its card.", advice]
     copy(model, out)

@@ -15,9 +15,10 @@ import pandas as pd
 from neural_consensus.adapt import probe
 from neural_consensus.adapt.adaptation import Outcome, rejection
 from neural_consensus.adapt.decisions import LEAST_FALSE_POSITIVES
-from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
+from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part, QuickClassifier
 from neural_consensus.adapt.python_file import is_adapted_file, is_python, weights_of
-from neural_consensus.adapt.python_model import BY_FORECAST, PythonClassifier, PythonWorkshop, check_methods
+from neural_consensus.adapt.python_model import (BY_FORECAST, PythonClassifier, PythonWorkshop,
+                                                 QuickPythonClassifier, check_methods)
 from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
 from neural_consensus.adapt.workshop import CHOICE, STRETCH_OPTIONS, Workshop
 from neural_consensus.compare import options as of_compare
@@ -34,12 +35,13 @@ MAGIC = b"NCMODEL"
 OF_REPLAYS = {"trace_start_s", "radio_start_1_s"}  # parameters of networks that replay a measurement
 HELP = """\
 Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
-each of them only if held-out runs show a gain: sooner detection for the forecast, and fewer false
-incidents or more correct diagnoses for the classifier. doc/adapt.md has the rules. For example:
+each of them only if held-out runs show a gain: sooner detection for the forecast, and for the
+classifier more correct diagnoses at equal quiet, or fewer incidents in a healthy cluster.
+doc/adapt.md has the rules. For example:
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
-  neural-consensus adapt --topology=radios:pings.csv --out=phones.ncm
+  neural-consensus adapt --quick --topology=radios:pings.csv --out=phones.ncm
   neural-consensus adapt --host-stalls=pauses.csv --out=jvm.ncm
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm
   neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""
@@ -47,7 +49,8 @@ AFTER = """\
 A rejected classifier that also has a gain is written beside --out, with -rejected in its name.
 A model in Python needs the methods fit(), save() and load() (doc/own-model.md). Its file stays as it
 is: --out runs it with the weights in the folder FILE.weights.
-Recordings and files of pauses are split by time: half trains, a quarter chooses, a quarter tests.
+Recordings and files of pauses are split by time: half trains, a quarter chooses the
+model and its holds, and a quarter tests.
 Runs with faults always have random ones, beside any of your own. The healthy runs that judge the
 classifier last twice the --duration. With --slurm, fine-tuning and replays stay on this machine.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
@@ -84,10 +87,15 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     add("--minutes", type=float, default=60, metavar="N",
         help="simulated on each network to train each part (default: 60)")
     add("--runs", type=int, default=6, metavar="N", help="seeds to choose, and to test (default: 6)")
+    add("--quick", action="store_true",
+        help="fine-tune only the classifier, and test it once; the defaults are then --minutes=30 --runs=3")
     add("--work", type=Path, default="results/adapt", metavar="DIR", help="for runs (default: results/adapt)")
     of_compare.add_run_options(options)
     options.set_defaults(question=[])
     given = of_compare.parse(options, words)
+    if given.quick:
+        options.set_defaults(minutes=30, runs=3)
+        given = of_compare.parse(options, words)
     given.random_faults = True  # a classifier forgets the classes that its training lacks
     if not 1 <= given.minutes <= 1000:
         options.error("argument --minutes: expected 1 to 1000")
@@ -164,6 +172,8 @@ def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
 def forecast_of(workshop: Workshop, given: argparse.Namespace,
                 summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
+    if given.quick:
+        return Outcome(FORECAST, False, "--quick leaves it out")
     if workshop.other_forecast:
         return Outcome(FORECAST, False, "the attribute Forecast takes its place")
     if is_python(workshop.original):
@@ -198,8 +208,10 @@ def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: boo
         if complaint := of_compare.complaint_about(each, given, *workshop.comparison.faults):
             return Outcome(CLASSIFIER, False,
                            f"it learns from random faults, which {each.name} cannot have ({complaint})")
-    kind = PythonClassifier if is_python(workshop.original) else Classifier
-    if kind is Classifier and of_compare.complaint_about(case, given, "--detector=lstm"):
+    kind: type[Classifier] = QuickClassifier if given.quick else Classifier
+    if is_python(workshop.original):
+        kind = QuickPythonClassifier if given.quick else PythonClassifier
+    elif of_compare.complaint_about(case, given, "--detector=lstm"):
         return Outcome(CLASSIFIER, False, "its training needs LibTorch, which this build lacks")
     return kind(workshop, {each.name: probe_faults(each, given, workshop.servers[each.name])
                            for each in workshop.comparison.cases})

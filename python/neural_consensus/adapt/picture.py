@@ -9,9 +9,11 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from neural_consensus.adapt import classifier_picture
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.changes import AFTER, BEFORE, SingleFigure, curve_of, pooled
-from neural_consensus.adapt.report import REJECTED, Row, is_replayed, probes_of, rows_of
+from neural_consensus.adapt.parts import CLASSIFIER
+from neural_consensus.adapt.report import REJECTED, Row, is_replayed, rows_of
 from neural_consensus.compare.figures import FIGURES, OF_WHOLE_CLUSTER, estimate_of
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.plot_style import COLOURS, plt, save
@@ -51,41 +53,27 @@ def draw_bars(axes: Any, row: Row, scores: pd.DataFrame, names: dict[str, str]) 
     axes.set(ylabel=textwrap.fill(row.title, 36, break_on_hyphens=False), ylim=(0, None))
 
 
-def draw_probe(axes: Any, probe: pd.DataFrame, names: dict[str, str]) -> None:
-    places = np.arange(len(probe))
-    for shift, (model, colour) in zip((-0.2, 0.2), COLOUR.items()):
-        shares = (probe[model] / probe.faults).to_numpy()
-        axes.barh(places + shift, 100 * shares, 0.4, color=colour, label=names[model])
-    axes.set_yticks(places, [f"{kind} ({faults})" for kind, faults in probe.faults.items()], fontsize=8)
-    axes.set(xlabel="diagnosed correctly\nin the probe, %", xlim=(0, 100), ylim=(len(probe) - 0.4, -0.6))
-    axes.legend(loc="lower center", bbox_to_anchor=(0.5, 0.98), ncol=2, fontsize=8)
-
-
 def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
-    scores, probe = outcome.trials[-1].scores, probes_of(outcome)
+    scores = outcome.trials[-1].scores
     figure.suptitle(f"{outcome.part}: {'adapted' if outcome.is_adapted else 'attempt not kept'}")
     names = {BEFORE: BEFORE, AFTER: AFTER if outcome.is_adapted else REJECTED}
-    if is_replayed(scores):
+    if outcome.part == CLASSIFIER:
+        classifier_picture.draw(figure, outcome.trials[-1], names, COLOUR)
+    elif is_replayed(scores):
         draw_curves(figure.subplots(), pooled(scores), target, names)
-        return
-    rows = [row for row in rows_of(outcome.part, scores, target) if not row.is_detail]
-    widths = [1.0] * len(rows) + [1.3] * (not probe.empty)
-    panels = figure.subplots(1, len(widths), gridspec_kw={"width_ratios": widths})
-    for axes, row in zip(panels, rows):
-        draw_bars(axes, row, scores, names)
-    if not probe.empty:
-        draw_probe(panels[-1], probe, names)
+    else:
+        rows = list(rows_of(outcome.part, scores, target))
+        for axes, row in zip(figure.subplots(1, len(rows)), rows):
+            draw_bars(axes, row, scores, names)
 
 
 def draw(outcomes: Sequence[Outcome], target: float, subject: str, path: Path, also: str = "png") -> None:
     """Each outcome has trials. The subject names the model and the networks."""
-    widths = [4.8 if probes_of(outcome).empty else 8.8 for outcome in outcomes]
-    figure = plt.figure(figsize=(sum(widths), 3.4), constrained_layout=True)
-    parts = figure.subfigures(1, len(outcomes), squeeze=False, wspace=0.1, width_ratios=widths)[0]
+    has_classifier = any(outcome.part == CLASSIFIER for outcome in outcomes)
+    heights = [4.6 if outcome.part == CLASSIFIER else 3.2 for outcome in outcomes]
+    figure = plt.figure(figsize=(9.5 if has_classifier else 4.8, sum(heights)), constrained_layout=True)
+    parts = figure.subfigures(len(outcomes), 1, squeeze=False, facecolor="none", height_ratios=heights)[:, 0]
     for own, outcome in zip(parts, outcomes):
         draw_part(own, outcome, target)
     has_bars = not all(is_replayed(outcome.trials[-1].scores) for outcome in outcomes)
-    has_probe = not all(probes_of(outcome).empty for outcome in outcomes)
-    note = (f"{subject}. " + "Held-out runs, with intervals of 95 %. " * has_bars
-            + "The probe also has the runs that chose the model. Brackets count its faults." * has_probe)
-    save(figure, path, note, also)
+    save(figure, path, f"{subject}. " + "Held-out runs, with intervals of 95 %." * has_bars, also)

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: MIT
-"""The file of an adapted model in Python. It runs the user's file, which stays as it is, and loads the
-weights that are in a folder beside it."""
+"""The file of an adapted model in Python. It runs the user's file, which stays as it is, loads the
+weights that are in a folder beside it, and sets the holds."""
 
 import ast
 import hashlib
 import os
 import re
+from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
@@ -27,6 +28,11 @@ class Adapted({name}):
     def __init__(self):
         super().__init__()
         self.load(_adapted + ".weights/weights")  # {digest}
+"""
+HAS_HOLDS = """
+
+class Held({name}):
+    holds_s = {{**getattr({name}, "holds_s", {{}}), **{holds}}}
 """
 
 
@@ -52,8 +58,9 @@ def digest_of_folder(folder: Path) -> str:
 
 class PythonModel(NamedTuple):
     source: Path  # the user's file
-    name: str = ""  # of its class, if there are weights
+    name: str = ""  # of its class, if there are weights or holds
     weights: Path | None = None
+    holds: Mapping[str, float] = {}
 
     @classmethod
     def of(cls, file: Path) -> "PythonModel":
@@ -62,12 +69,16 @@ class PythonModel(NamedTuple):
         if not (source := re.search(r"^_SOURCE = (.*)  #", text, re.MULTILINE)):
             return cls(file.resolve())
         path = (file.resolve().parent / ast.literal_eval(source[1])).resolve()
-        name = re.search(r"^class Adapted\((.*)\):", text, re.MULTILINE)
-        return cls(path, name[1], weights_of(file)) if name else cls(path)
+        name = re.search(r"^class (?:Adapted|Held)\((.*)\):", text, re.MULTILINE)
+        holds = re.search(r"^    holds_s = .*\*\*(\{.*\})\}$", text, re.MULTILINE)
+        return cls(path, name[1] if name else "", weights_of(file) if "\nclass Adapted(" in text else None,
+                   ast.literal_eval(holds[1]) if holds else {})
 
     def content_at(self, file: Path) -> bytes:
         """The digest lets the file, and thus its own SHA-256, stand for the weights."""
         text = RUNS_SOURCE.format(source=os.path.relpath(self.source, file.resolve().parent))
         if self.weights:
             text += LOADS_WEIGHTS.format(name=self.name, digest=digest_of_folder(self.weights))
+        if self.holds:
+            text += HAS_HOLDS.format(name="Adapted" if self.weights else self.name, holds=dict(self.holds))
         return text.encode()

@@ -10,9 +10,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from neural_consensus import model_inputs
+from neural_consensus.adapt.holds import Holds
 from neural_consensus.adapt.parts import FINE_TUNED, Classifier, Models
 from neural_consensus.adapt.python_file import PythonModel, weights_of
-from neural_consensus.adapt.workshop import Workshop
+from neural_consensus.adapt.workshop import TEST, Workshop
 from neural_consensus.importers.program import stop
 from neural_consensus.sweep import used_files
 
@@ -33,10 +34,10 @@ def run_trainer(model: Path, folder: Path, runs: Sequence[str] = (),
     return done.stdout
 
 
-def check_methods(model: Path) -> None:
-    """Ends the program before any run if the model cannot be trained, saved or loaded."""
+def check_methods(model: Path) -> str:
+    """Ends the program if the model cannot be trained, saved or loaded. Returns the name of its class."""
     with tempfile.TemporaryDirectory() as folder:
-        run_trainer(model, Path(folder))
+        return run_trainer(model, Path(folder))
 
 
 class PythonWorkshop(Workshop):
@@ -76,6 +77,14 @@ class PythonWorkshop(Workshop):
         original = PythonModel.of(self.original)
         model.write_bytes(PythonModel(original.source, original.name or name, weights).content_at(model))
 
+    def write_with_holds(self, model: Path, holds: Holds, file: Path) -> None:
+        plain = PythonModel.of(model)
+        if plain.weights:
+            shutil.rmtree(weights_of(file), ignore_errors=True)
+            shutil.copytree(plain.weights, weights_of(file))
+        held = plain._replace(name=plain.name or check_methods(model), holds={**plain.holds, **holds})
+        file.write_bytes(held.content_at(file))
+
     def move(self, model: Path, file: Path) -> None:
         content = PythonModel.of(model).content_at(file)
         shutil.rmtree(weights_of(file), ignore_errors=True)
@@ -85,6 +94,10 @@ class PythonWorkshop(Workshop):
 
 
 class PythonClassifier(Classifier):
-    def candidates(self) -> Models:
+    def trained_candidates(self) -> Models:
         """There is none halfway back, since only the model knows the form of its weights."""
         return {FINE_TUNED: self.train_with([[]])[0]}
+
+
+class QuickPythonClassifier(PythonClassifier):
+    first_stage = TEST

@@ -5,17 +5,17 @@ import math
 
 ADAPTED, SCRATCH = "adapted", "from scratch"
 STARTS = {ADAPTED: "--all-layers", SCRATCH: "--from-scratch"}
-RATES = {ADAPTED: 0.001, SCRATCH: 0.003}  # of the classifier
+RATE = 0.003  # of the classifier
 
 
 def of_classifier(way: str, minutes: float, length: float = 1, rate: float | None = None) -> list[str]:
     """Less data gets more epochs, so that the steps do not become too few. `length` multiplies them.
 
     The report rules stay, since a fit to few runs trades false incidents for diagnoses."""
-    epochs = max(round(length * 3 * math.sqrt(60 / minutes)), 1)
+    epochs = max(round(length * 6 * math.sqrt(30 / minutes)), 1)
     windows = round(50_000 * min(minutes / 60, 4))
     return [STARTS[way], "--known=labels", "--weights-only", "--all-windows", "--input-noise=0.2",
-            f"--epochs={epochs}", f"--windows-per-epoch={windows}", f"--learning-rate={rate or RATES[way]}"]
+            f"--epochs={epochs}", f"--windows-per-epoch={windows}", f"--learning-rate={rate or RATE}"]
 
 
 def of_forecast(way: str) -> list[str]:

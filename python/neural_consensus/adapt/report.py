@@ -7,18 +7,30 @@ from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt import lone_observer
+from neural_consensus.adapt import holds, lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.changes import AFTER, BEFORE, Measure, figure, pooled, time_at_equal_rates
-from neural_consensus.adapt.decisions import in_words, probe_of
-from neural_consensus.adapt.paired import paired
-from neural_consensus.adapt.parts import CLASSIFIER
-from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED,
-                                                        FALSE_AMONG_FAULTS, FALSE_SECONDS, FALSE_WHEN_HEALTHY)
+from neural_consensus.adapt.decisions import NAMES, UNUSABLE_NOISE
+from neural_consensus.adapt.parts import CLASSIFIER, HELD
+from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, DELAY, DIAGNOSED, FALSE_AMONG_FAULTS,
+                                                        FALSE_SECONDS, FALSE_WHEN_HEALTHY, NOISE, OF_KIND,
+                                                        OF_LINKS, OF_RANDOM_KIND, ONE_WAY, SINGLE, SYMMETRIC)
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 from neural_consensus.texts import aligned
 
 REJECTED = "rejected"
+ANY_FAULT = f"(?:{OF_KIND}|{OF_RANDOM_KIND})"
+# The figures of each group of faults, as a pattern. Each fault is in one group.
+GROUPS = {"a server's links slow, one-way": OF_LINKS + ONE_WAY,
+          "a server's links slow, symmetric": OF_LINKS + SYMMETRIC,
+          "a single link slow": OF_LINKS + SINGLE,
+          "slow links at random": f"{OF_RANDOM_KIND}slow-link",
+          "slow processors": f"{ANY_FAULT}slow-cpu",
+          "slow or hanging disks": f"{ANY_FAULT}(?:slow-disk|disk-stall)",
+          "lost packets": f"{ANY_FAULT}omission",
+          "resources that run out": f"{ANY_FAULT}degrade",
+          "byzantine servers": f"{ANY_FAULT}byzantine",
+          "crashes, cuts and pauses": f"{ANY_FAULT}(?!slow-|disk-stall|omission|degrade|byzantine)"}
 
 
 class Row(NamedTuple):
@@ -42,13 +54,14 @@ def is_replayed(scores: pd.DataFrame) -> bool:
 
 def rows_of(part: str, scores: pd.DataFrame, target: float) -> Iterator[Row]:
     if part == CLASSIFIER:
+        yield Row("random faults diagnosed correctly, %", figure(DIAGNOSED), 0, 100)
+        if (scores.figure == DELAY).any():
+            yield Row("s until slowness is diagnosed", figure(DELAY), 1)
         yield Row("false incidents in a healthy hour", figure(FALSE_WHEN_HEALTHY), 1)
+        yield Row("with those of natural slowness", figure(NOISE), 1)
         yield Row("all incidents in a healthy hour", figure(ALL_INCIDENTS), 1)
         yield Row("s of false incidents in a healthy hour", figure(FALSE_SECONDS), 0, is_detail=True)
         yield Row("false incidents in an hour of faults", figure(FALSE_AMONG_FAULTS), 1, is_detail=True)
-        if scores.part[scores.figure == CONGESTED].any():
-            yield Row("incidents of congestion in a healthy hour", figure(CONGESTED), 1)
-        yield Row("faults diagnosed correctly, %", figure(DIAGNOSED), 0, 100)
     elif is_replayed(scores):
         yield Row("lone observer: s at equal false positives", time_at_equal_rates(target), 3)
         yield Row("lone observer: s to detect a crash", figure(lone_observer.TIME), 3)
@@ -58,32 +71,32 @@ def rows_of(part: str, scores: pd.DataFrame, target: float) -> Iterator[Row]:
         yield Row("cluster: false positives per pair-hour", figure(FALSE_POSITIVES), 1)
 
 
-def losses_of(outcome: Outcome) -> Iterator[list[str]]:
-    """The kinds of faults of which the rejected candidate diagnoses fewer, in all its probes together."""
-    for kind, before, after, faults in probes_of(outcome).itertuples():
-        if after < before:
-            yield [f"{kind} diagnosed, of {faults} in the probe", str(before), str(before), str(after)]
-
-
-def probes_of(outcome: Outcome) -> pd.DataFrame:
-    """Of the candidate of the last trial."""
-    last = outcome.trials[-1].candidate
-    return probe_of(pd.concat([trial.scores for trial in outcome.trials if trial.candidate == last]))
+def groups_of(scores: pd.DataFrame) -> pd.DataFrame:
+    """By group of faults that the runs had: the correct diagnoses before and after, and the `faults`."""
+    groups = {}
+    for title, pattern in GROUPS.items():
+        own = scores[scores.figure.str.match(pattern)]
+        if faults := (own.detector == BEFORE).sum():
+            groups[title] = [*(own.part[own.detector == model].sum() for model in (BEFORE, AFTER)), faults]
+    return pd.DataFrame.from_dict(groups, orient="index", columns=[BEFORE, AFTER, "faults"]).astype(int)
 
 
 def lines_of(outcome: Outcome, target: float) -> Iterator[list[str]]:
     """A rejected candidate has a further column, and also the details in which it is worse."""
     if outcome.scores is None:
         return
+    tried = outcome.trials[-1].scores
+    of_rejected = groups_of(tried)[AFTER]
+    for title, before, after, faults in groups_of(outcome.scores).itertuples():
+        cells = [before, after, *([of_rejected.get(title, "-")] if outcome.rejected else [])]
+        yield [f"{title}: diagnosed, of {faults}", *map(str, cells)]
     for row in rows_of(outcome.part, outcome.scores, target):
         if outcome.rejected:
-            tried = row.measure(pooled(outcome.trials[-1].scores))
-            if not row.is_detail or tried[AFTER] > tried[BEFORE]:
-                yield [*row.cells(outcome.scores), row.cell(tried[AFTER])]
+            values = row.measure(pooled(tried))
+            if not row.is_detail or values[AFTER] > values[BEFORE]:
+                yield [*row.cells(outcome.scores), row.cell(values[AFTER])]
         elif not row.is_detail:
             yield row.cells(outcome.scores)
-    if outcome.rejected:
-        yield from losses_of(outcome)
 
 
 def table_of(outcomes: Sequence[Outcome], target: float) -> list[list[str]]:
@@ -98,13 +111,36 @@ def sentence_of(outcome: Outcome) -> str:
     return f"The {outcome.part} {result}: {outcome.reason}."
 
 
+def sentence_on_holds(outcome: Outcome) -> str:
+    """Of the candidate of the last trial; empty if it has got none."""
+    trial = outcome.trials[-1]
+    if not trial.holds:
+        return ""
+    model = ("It keeps its weights, and" if trial.candidate == HELD
+             else "To stay about as quiet as the original, it")
+    return f"{model} tells slowness only once that has lasted for its hold: {holds.in_words(trial.holds)}."
+
+
 def sentences_of(outcomes: Sequence[Outcome]) -> Iterator[str]:
     for outcome in outcomes:
         yield sentence_of(outcome)
         if outcome.rejected:
-            _, _, scores, decision = outcome.trials[-1]
-            gains = " and ".join(in_words(name, paired(scores, name)) for name in sorted(decision.forgone))
+            forgone = outcome.trials[-1].decision.forgone
+            shown = sorted(forgone - {NOISE} if FALSE_WHEN_HEALTHY in forgone else forgone)
+            gains = " and ".join(f"{NAMES[name]} {'rise' if name == DIAGNOSED else 'fall'}" for name in shown)
             yield f"The rejected {outcome.part} has a gain, too: {gains} significantly."
+        if (outcome.is_adapted or outcome.rejected) and (sentence := sentence_on_holds(outcome)):
+            yield sentence
+
+
+def warning_of(outcomes: Sequence[Outcome]) -> str:
+    """Why the classifier that the user gets is of no use, or nothing."""
+    for outcome in outcomes:
+        if outcome.part == CLASSIFIER and not outcome.is_adapted and outcome.scores is not None:
+            if (noise := pooled(outcome.scores)[AFTER][NOISE]) > UNUSABLE_NOISE:
+                return (f"The original classifier is unusable here, with {noise:.0f} {NAMES[NOISE]} in a "
+                        "healthy hour, and no candidate has passed. Try more --minutes.")
+    return ""
 
 
 def terminal_lines(outcomes: Sequence[Outcome], target: float) -> list[str]:

@@ -34,10 +34,14 @@ def diagnosed(sample: Sample, kind: str, faults: Sequence[str], duration_s: floa
     return runs
 
 
-def of_classifiers(sample: Sample) -> list[Run]:
+def of_healthy_cluster(sample: Sample) -> list[Run]:
     """False incidents are rarer than faults, so the healthy run is twice as long."""
+    return diagnosed(sample, HEALTHY, (), 2 * sample.comparison.duration_s)
+
+
+def of_classifiers(sample: Sample) -> list[Run]:
     faults, duration_s = sample.comparison.faults, sample.comparison.duration_s
-    return diagnosed(sample, HEALTHY, (), 2 * duration_s) + diagnosed(sample, FAULTS, faults, duration_s)
+    return of_healthy_cluster(sample) + diagnosed(sample, FAULTS, faults, duration_s)
 
 
 def of_probe(sample: Sample, faults: Sequence[str], servers: int) -> list[Run]:

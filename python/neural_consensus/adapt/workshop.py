@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from neural_consensus.adapt.holds import Holds
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import Run, Sample, samples_of
@@ -24,7 +25,8 @@ from neural_consensus.sweep.runner import Job, Runner
 
 
 class Stage(NamedTuple):
-    """Stages share no seed, with each other or with `compare`, and no time of a recording of any kind."""
+    """Stages share no seed, with each other or with `compare`. Only the holds and the choice share the times
+    of a recording."""
 
     name: str
     first_seed: int
@@ -32,6 +34,7 @@ class Stage(NamedTuple):
 
 
 TRAINING = Stage("training", 700_000, (0, 0.5))
+HOLDS = Stage("holds", 750_000, (0.5, 0.75))
 CHOICE = Stage("choice", 800_000, (0.5, 0.75))
 TEST = Stage("test", 900_000, (0.75, 1))
 STRETCH_OPTIONS = ("stretch", "stalls-stretch")  # cut a recorded network, and files of pauses
@@ -147,6 +150,19 @@ class Workshop:
         adapt_detector(f"--model={tuned}", f"--average-with={self.original}", f"--out={model}")
         return model
 
+    def with_holds(self, model: Path, holds: Holds) -> Path:
+        """The model with these holds in place of its own for their causes."""
+        if not holds:
+            return model
+        key = self.runner.place_of([f"--model={model}"], f"holds {sorted(holds.items())}").name
+        held = self.runner.folder / f"held-{key}{self.suffix}"
+        self.write_with_holds(model, holds, held)
+        return held
+
+    def write_with_holds(self, model: Path, holds: Holds, file: Path) -> None:
+        adapt_detector(f"--model={model}", *(f"--hold={cause}={each:g}" for cause, each in holds.items()),
+                       f"--out={file}")
+
     def scores(self, label: str, stage: Stage, models: Mapping[str, Path],
                runs_of: Callable[[Sample], Iterable[Run]], keys: str = "") -> pd.DataFrame:
         """Of models on the same seeds. `models` has their files by name, and each gets these `keys`."""
@@ -156,7 +172,9 @@ class Workshop:
         engine.simulate(f"{label.capitalize()}, {stage.name}",
                         [run for sample in engine.samples for run in runs_of(sample)])
         scores = engine.scores.assign(observers=max(self.servers.values()) - 1)
-        return scores.replace({"detector": {text: name for name, text in detectors.items()}})
+        # Several names may stand for one file.
+        named = [scores[scores.detector == text].assign(detector=name) for name, text in detectors.items()]
+        return pd.concat([*named, scores[~scores.detector.isin(detectors.values())]], ignore_index=True)
 
 
 def adapt_detector(*options: str, environment: Mapping[str, str] | None = None) -> None:

@@ -15,11 +15,11 @@ ROUTES = ["--nodes=3", "--topology=routes.csv"]
 
 class Advice(Runs):
     def setUp(self):
-        """Every 25 s, the routes of one host get slower for 5 s."""
+        """Every 25 s, the routes of one host get slower for 5 s, but too little for natural slowness."""
         super().setUp()
         self.addCleanup(os.chdir, os.getcwd())
         os.chdir(self.place)
-        rows = [f"{time},{a},{b},{200 if time % 25 == 20 and 'a' in a + b else 10}ms,0"
+        rows = [f"{time},{a},{b},{9.5 if time % 25 == 20 and 'a' in a + b else 0.5}ms,0"
                 for time in range(120) for a, b in itertools.permutations("abc", 2)]
         (self.place / "routes.csv").write_text("\n".join(["time,from,to,delay,loss", *rows, ""]))
 

@@ -14,7 +14,8 @@ from simulating import Runs
 
 from neural_consensus.adapt import decisions, main, options, probe, python_model
 
-# Until it is trained, it takes server 1 for slow in 3 of each 20 seconds. Its training may make it blind.
+# Until it is trained, it takes server 1 for slow in 3 of each 20 seconds. Its training may make it calm,
+# blind to all, blind to slow disks, or a crier that calls one server after the other slow.
 MODEL = """
 import numpy as np
 
@@ -27,9 +28,12 @@ class Mine:
     def score(self, rows):
         self.ticks += 1
         classes = np.where(rows[:, -1, 0] > 0.3, 2, 0)
-        classes[(rows[:, -1, 1] > 4) & (self.state != "blind")] = 5
+        classes[(rows[:, -1, 1] > 4) & (self.state != "forgetful")] = 5
         classes[2::2] = np.maximum(classes[2::2], 5 * (self.state == "jumpy" and self.ticks % 200 > 170))
-        return np.eye(6)[classes]
+        if self.state == "crying" and self.ticks % 40 < 25:
+            turn = self.ticks // 40 % 2
+            classes[turn::2] = np.maximum(classes[turn::2], 5)
+        return np.eye(6)[classes * (self.state != "blind")]
 
     def fit(self, windows, labels, weights):
         assert windows.shape == (len(labels), 2, 2) and len(weights) == len(labels) and labels.any()
@@ -94,21 +98,36 @@ class PythonModel(Runs):
         self.assertEqual(said.split()[-1], "--detector=neural:model=new/adapted.py,suspect-by=forecast")
         self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
 
-    def test_a_blind_model_is_rejected_and_offered_as_a_trade(self):
+    def test_no_model_is_kept_that_is_blind_or_cries_or_has_lost_a_kind(self):
+        for learns, reason in [("blind", "it diagnoses 0 of"), ("crying", ""),
+                               ("forgetful", r"it diagnoses 0 of \d slow-disk faults")]:
+            with self.subTest(learns):
+                Path("mine.py").write_text(MODEL.format(learns=learns).replace('= "jumpy"\n', '= "calm"\n'))
+                self.assertRegex(self.adapt("--model=mine.py --out=new.py"),
+                                 f"The classifier stays as it was: {reason}")
+
+    def test_the_original_with_a_hold_wins_if_training_does_harm(self):
         Path("mine.py").write_text(MODEL.format(learns="blind"))
-        Path("new-rejected.py").write_text("the user's")
         said = self.adapt("--model=mine.py --out=new.py")
+        self.assertRegex(said, r"It keeps its weights, and tells slowness only once .* hold: \w+ [23]\S* s")
+        self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
+
+    def test_a_model_that_has_lost_a_kind_is_offered_as_a_trade_for_an_unusable_one(self):
+        Path("mine.py").write_text(MODEL.format(learns="forgetful"))
+        Path("new-rejected.py").write_text("the user's")
+        said = self.adapt("--quick --model=mine.py --out=new.py")
         for line in [r"The classifier stays as it was: it diagnoses 0 of 3 slow-disk faults instead of 3\.",
                      r"The rejected classifier has a gain, too: false incidents fall significantly\.",
                      r" false incidents in a healthy hour ([1-9]\S+) \1 0\.0",
                      r" all incidents in a healthy hour ([1-9]\S+) \1 0\.0",
-                     r" slow-disk diagnosed, of 3 in the probe 3 3 0"]:
+                     r" slow or hanging disks: diagnosed, of 3 3 3 0",
+                     r"The original classifier is unusable here, with \d+ incidents .*"]:
             self.assertRegex(said, f"(?m)^{line}$")
-        trade, original = re.findall(r"--detector=\S+", said)
+        self.assertNotIn("Use the model", said)
+        (trade,) = re.findall(r"--detector=\S+", said)
         self.assertIn("new-rejected-2.py", trade)
         self.assertEqual(Path("new-rejected.py").read_text(), "the user's")
         self.assertEqual(self.false_incidents_with(trade), 0)
-        self.assertGreater(self.false_incidents_with(original), 0)
 
     def test_what_is_wrong_gets_one_line(self):
         good = MODEL.format(learns="calm")

@@ -2,6 +2,7 @@
 """adapt trains, chooses and tests on different data, and its model has the parts that it has chosen."""
 
 import os
+import re
 import subprocess
 import tempfile
 import unittest
@@ -18,7 +19,7 @@ from neural_consensus.adapt.changes import AFTER
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import FORECAST, Classifier, Part
 from neural_consensus.adapt.recipes import ADAPTED
-from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Workshop
+from neural_consensus.adapt.workshop import CHOICE, HOLDS, TEST, TRAINING, Workshop
 from neural_consensus.compare.comparison import Case
 
 MODELS = Path(__file__).resolve().parents[3] / "models"
@@ -63,7 +64,7 @@ class Stages(unittest.TestCase):
         self.addCleanup(workshop.runner.lock.close)
         return workshop, forecast
 
-    def test_runs_share_no_seed_and_no_stretch_between_stages(self):
+    def test_stages_share_no_seed_and_the_test_has_a_stretch_of_its_own(self):
         workshop, forecast = self.plan()
 
         def asked_for(step, *arguments):
@@ -74,10 +75,12 @@ class Stages(unittest.TestCase):
             return [{word for word in words if word.startswith(name)} for name in ("--RngRun", "--stretch")]
 
         for part in (forecast, Classifier(workshop, {"lan": probe.FAULTS})):
-            held_out = [asked_for(part.scores, stage, {AFTER: workshop.original}) for stage in (CHOICE, TEST)]
+            held_out = [asked_for(part.scores, stage, {AFTER: workshop.original})
+                        for stage in (HOLDS, CHOICE, TEST)]
             seeds, stretches = zip(asked_for(part.train, ADAPTED), *held_out)
             self.assertEqual(len(set.union(*seeds)), sum(map(len, seeds)))
-            self.assertEqual(stretches, ({"--stretch=0:0.5"}, {"--stretch=0.5:0.75"}, {"--stretch=0.75:1"}))
+            self.assertEqual(stretches, tuple({f"--stretch={each}"}
+                                              for each in ("0:0.5", "0.5:0.75", "0.5:0.75", "0.75:1")))
 
     def test_each_recorded_pause_serves_one_stage(self):
         # A pause of n ms begins in second n, and follows a reading of n % of the heap.
@@ -158,15 +161,17 @@ class Stages(unittest.TestCase):
         self.assertEqual(names, ["mine-rejected.ncm", "mine-rejected-2.ncm", "mine-rejected.ncm"])
         self.assertEqual(Path(names[0]).read_bytes(), (MODELS / "core.ncm").read_bytes())
 
-    def test_the_classifier_learns_from_healthy_runs_random_faults_and_the_kinds_that_it_forgets(self):
-        workshop, _ = self.plan()
-        with mock.patch.object(Workshop, "trained") as trained:
-            Classifier(workshop, {"lan": probe.FAULTS}).train(ADAPTED)
-        commands = [" ".join(job.options) for job in trained.call_args.args[2]]
-        self.assertEqual(Counter(("--random-faults" in each, "--fault=" in each) for each in commands),
-                         {(False, False): 4, (True, False): 4, (False, True): 4})
-        for kind in ("slow-disk", "slow-link", "omission"):
-            self.assertGreater(" ".join(commands).count(f"--fault={kind}@"), len(commands) / 3, kind)
+    def test_the_classifier_learns_from_random_faults_and_from_every_kind_in_turn(self):
+        for work, words in enumerate([(), ("--quick",)]):
+            workshop, _ = self.plan(*words, f"--work={work}")
+            with mock.patch.object(Workshop, "trained") as trained:
+                Classifier(workshop, {"lan": probe.FAULTS}).train(ADAPTED)
+            commands = [" ".join(job.options) for job in trained.call_args.args[2]]
+            self.assertEqual(4 * sum("--random-faults" in each for each in commands), len(commands))
+            kinds = Counter(re.findall(r"--fault=([a-z-]+)@", " ".join(commands)))
+            self.assertEqual(set(kinds), {fault.partition(":")[0] for fault in probe.FAULTS})
+            self.assertGreater(kinds["slow-link"], kinds.total() / 3)
+            self.assertGreater(len(set(re.findall(r"delay=(\S+)ms,jitter", " ".join(commands)))), 10)
 
     def test_the_probe_finds_what_a_model_cannot_see(self):
         workshop, _ = self.plan("--runs=3", "--warm-up=20s", "--duration=2s")

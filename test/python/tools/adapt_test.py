@@ -215,7 +215,9 @@ class Commands(unittest.TestCase):
                   "--observations --out=run")
         adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --out=mine.ncm"
         self.assertIn("--known=labels, validated on", self.call(f"{adapt} --model=lstm"))
-        self.assertIn("the labels show faults", self.call(f"{adapt} --model=neural --known=healthy"))
+        said = self.call(f"{adapt} --model=neural --known=healthy")
+        self.assertIn("the labels show faults", said)
+        self.assertIn("healthy runs do not calibrate the reports", said)
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_weights_are_tuned_without_the_rules_and_go_halfway_back(self):

@@ -3,6 +3,7 @@
 
 The sums are those of the scorers `healthy` and `faults`."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -17,6 +18,13 @@ FALSE_SECONDS = "healthy_baseless_s"  # for which false incidents are open in a 
 CONGESTED = "healthy_congested"  # incidents that congestion explains in a healthy hour
 DIAGNOSED = "faults_named"
 OF_KIND = "diagnosed:"  # begins the figure of each kind of fault in a probe
+OF_RANDOM_KIND = "random:"  # the same among random faults
+OF_LINKS = "links:"  # the same for the slow links of a probe, by their shape
+ONE_WAY, SYMMETRIC, SINGLE = "one-way", "symmetric", "single"
+NOISE = "healthy_noise"  # incidents of a healthy hour that are false, or that congestion or slowness explains
+NOISE_LENGTH = "noise_s:"  # begins the figure that has the length of each of these, by the cause of its hold
+FALSE_LENGTH = "false_s:"  # the same for the false ones among them
+DELAY = "slowness_known_s"  # from the start of a fault that makes a server or link slow, to its diagnosis
 
 
 def judged_faults(run: Path, incidents: list[Row]) -> Iterator[Row]:
@@ -29,6 +37,31 @@ def judged_faults(run: Path, incidents: list[Row]) -> Iterator[Row]:
 
 def diagnosed(detector: str, figure: str, faults: list[Row]) -> Score:
     return Score(detector, figure, sum(fault["outcome"] == "right" for fault in faults), len(faults))
+
+
+def shape_of(slow_link: Row) -> str:
+    return ONE_WAY if slow_link["target"].isdecimal() else SYMMETRIC if "/" in slow_link["target"] else SINGLE
+
+
+def is_slowness(spell: Row) -> bool:
+    """Pauses and missing votes have the class slow, too, but no classifier finds them."""
+    return spell["class"] in ("slow", "pre-failure") and not re.search("paused|votes", spell["diagnosis"])
+
+
+def noise_lengths(detector: str, noise: list[Row]) -> Iterator[Score]:
+    for spell in filter(is_slowness, noise):
+        cause = spell["cause"].replace("none", "other") if spell["target"].isdecimal() else "link"
+        for figure in [NOISE_LENGTH, FALSE_LENGTH] if spell["baseless"] == "1" else [NOISE_LENGTH]:
+            yield Score(detector, figure + cause, float(spell["end_s"]) - float(spell["start_s"]))
+
+
+def delays(detector: str, run: Path, spells: list[Row]) -> Iterator[Score]:
+    """A resource that runs out shows only after a while, so it is left out."""
+    for number, fault in enumerate(read_rows(run / "faults.csv"), 1):
+        known_s = [float(spell["known_s"]) for spell in filter(is_slowness, spells)
+                   if spell["outcome"] == "right" and str(number) in spell["faults"].split("/")]
+        if known_s and fault["kind"] != "degrade":
+            yield Score(detector, DELAY, max(min(known_s) - float(fault["start_s"]), 0))
 
 
 def false_span(spell: Row) -> tuple[float, float]:
@@ -51,7 +84,7 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
     rows = read_rows(run / "incidents.csv")
     spells = read_rows(run / "incident-spells.csv")
     for label, text in labels_of(detectors).items():
-        faults = judged_faults(run, [row for row in rows if row["detector"] == label])
+        faults = list(judged_faults(run, [row for row in rows if row["detector"] == label]))
         told = [row for row in spells if row["detector"] == label]
         false = by_minute((row for row in told if row["baseless"] == "1"), start_s, duration_s)
         if kind == HEALTHY:
@@ -60,8 +93,16 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
             yield from rates(text, ALL_INCIDENTS, by_minute(told, start_s, duration_s), duration_s / HOUR_S)
             congested = by_minute((row for row in told if row.get("congested") == "1"), start_s, duration_s)
             yield from rates(text, CONGESTED, congested, duration_s / HOUR_S)
+            noise = [row for row in told if "1" in (row["baseless"], row.get("congested"))]
+            yield from rates(text, NOISE, by_minute(noise, start_s, duration_s), duration_s / HOUR_S)
+            yield from noise_lengths(text, noise)
         elif kind == FAULTS:
             yield from rates(text, FALSE_AMONG_FAULTS, false, duration_s / HOUR_S)
             yield from (diagnosed(text, DIAGNOSED, own) for own in by_minute(faults, start_s, duration_s))
+            yield from (diagnosed(text, OF_RANDOM_KIND + fault["kind"], [fault]) for fault in faults)
         else:
             yield from (diagnosed(text, OF_KIND + fault["kind"], [fault]) for fault in faults)
+            yield from (diagnosed(text, OF_LINKS + shape_of(fault), [fault])
+                        for fault in faults if fault["kind"] == "slow-link")
+        if kind != HEALTHY:
+            yield from delays(text, run, told)
