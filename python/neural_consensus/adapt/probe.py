@@ -87,7 +87,7 @@ def training_options(faults: Sequence[str], servers: int, seed: int,
     weighted = [fault for fault in dict.fromkeys(faults) if fault not in lies
                 for _ in range(TRAINING_WEIGHTS.get(fault.partition(":")[0], 1))]
     next_lies, next_others = shuffled_rounds(lies, draws), shuffled_rounds(weighted, draws)
-    turns = int(duration_s // (FAULT_S + GAP_S))
+    turns = max(int(duration_s // (FAULT_S + GAP_S)), 1)
     for run in itertools.count(seed):
         last = list(itertools.islice(next_lies, turns // TURNS_OF_A_LIE))
         order = [*itertools.islice(next_others, turns - len(last)), *last]

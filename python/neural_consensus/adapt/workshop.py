@@ -156,7 +156,8 @@ class Workshop:
             return model
         key = self.runner.place_of([f"--model={model}"], f"holds {sorted(holds.items())}").name
         held = self.runner.folder / f"held-{key}{self.suffix}"
-        self.write_with_holds(model, holds, held)
+        if not held.exists():  # a new file would outdate the runs that have read it
+            self.write_with_holds(model, holds, held)
         return held
 
     def write_with_holds(self, model: Path, holds: Holds, file: Path) -> None:

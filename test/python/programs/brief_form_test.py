@@ -81,12 +81,12 @@ class BriefForm(Runs):
             "--detector=fixed-timeout:timeout=3s --fault=host-crash@5s+1s:node=2": "server 2 MISSED",
             "--detector=neural --fault=slow-cpu@0s:node=2,delay=1ms": r"server 2 - MISSED",
             "--detector=neural --fault=byzantine-selective@15s:node=2,to=1": "- WRONG: server 1 does not",
-            "--detector=neural:model=models/vitals-narrow.ncm --ns3::HostVitals::Noise=4":
+            "--detector=neural:model=models/vitals-narrow.ncm --ns3::HostVitals::Noise=4 --duration=10s":
                 r"\d none - FALSE: server \d",
             "--detector=neural --fault=clock-skew@15s:node=2": "server 2 - none expected",
         }.items():
             with self.subTest(options):
-                self.brief("--duration=30s", *options.split())
+                self.brief(*["--duration=30s"] * ("--duration" not in options), *options.split())
                 self.assertRegex(self.printed, row)
 
     def test_a_cell_says_what_only_partly_happened(self):
