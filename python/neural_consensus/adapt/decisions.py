@@ -86,11 +86,10 @@ def kinds_of(scores: pd.DataFrame, before: str = BEFORE) -> pd.DataFrame:
     return table.set_axis([BEFORE, AFTER], axis=1).assign(faults=faults).astype(int)
 
 
-def diagnoses_of(scores: pd.DataFrame, before: str, kinds: Iterable[str] | None = None) -> Paired:
-    """Fault by fault, of all kinds unless some are named."""
-    named = kinds_of(scores).index if kinds is None else kinds
-    return paired(scores, *(prefix + kind for kind in named for prefix in (OF_KIND, OF_RANDOM_KIND)),
-                  before=before)
+def diagnoses_of(scores: pd.DataFrame, before: str) -> Paired:
+    """Fault by fault, in the probe and among the random faults together."""
+    figures = [prefix + kind for kind in kinds_of(scores).index for prefix in (OF_KIND, OF_RANDOM_KIND)]
+    return paired(scores, *figures, before=before)
 
 
 def largest_loss(kinds: pd.DataFrame) -> str:
@@ -122,13 +121,15 @@ def rises_of(figures: Iterable[str], scores: pd.DataFrame, allowed: float = 0) -
 
 
 def gain_in_diagnoses(scores: pd.DataFrame) -> str:
-    """At equal quiet, in all or in one kind. Each kind gets an equal share of the significance level."""
+    """At equal quiet, in all or in one kind of the probe, whose faults are alike. Each kind gets an equal
+    share of the significance level."""
     total, kinds = diagnoses_of(scores, AS_QUIET), kinds_of(scores, AS_QUIET)
     if not total.after > total.before:
         return ""
-    gained = (kinds[AFTER] - kinds[BEFORE]).sort_values(ascending=False, kind="stable")
-    for kind in gained.index[gained > 0]:
-        if diagnoses_of(scores, AS_QUIET, [kind]).p_value * len(kinds) < SIGNIFICANCE:
+    probed = kinds_of(scores[scores.figure.str.startswith(OF_KIND)], AS_QUIET)
+    for kind in probed.index[probed[AFTER] > probed[BEFORE]]:
+        is_significant = paired(scores, OF_KIND + kind, before=AS_QUIET).p_value * len(probed) < SIGNIFICANCE
+        if is_significant and kinds[AFTER][kind] > kinds[BEFORE][kind]:
             return f"correct diagnoses of {kind} faults rise significantly"
     return "correct diagnoses rise significantly" if total.is_significant else ""
 

@@ -75,5 +75,6 @@ def draw(outcomes: Sequence[Outcome], target: float, subject: str, path: Path, a
     parts = figure.subfigures(len(outcomes), 1, squeeze=False, facecolor="none", height_ratios=heights)[:, 0]
     for own, outcome in zip(parts, outcomes):
         draw_part(own, outcome, target)
+    figure.canvas.draw()  # settles the layout, below which the note stands
     has_bars = not all(is_replayed(outcome.trials[-1].scores) for outcome in outcomes)
     save(figure, path, f"{subject}. " + "Held-out runs, with intervals of 95 %." * has_bars, also)

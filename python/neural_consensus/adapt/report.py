@@ -81,17 +81,21 @@ def groups_of(scores: pd.DataFrame) -> pd.DataFrame:
     return pd.DataFrame.from_dict(groups, orient="index", columns=[BEFORE, AFTER, "faults"]).astype(int)
 
 
+def has_rejected_classifier(outcome: Outcome) -> bool:
+    return outcome.part == CLASSIFIER and not outcome.is_adapted and bool(outcome.trials)
+
+
 def lines_of(outcome: Outcome, target: float) -> Iterator[list[str]]:
-    """A rejected candidate has a further column, and also the details in which it is worse."""
+    """A rejected classifier has a further column, and also the details in which it is worse."""
     if outcome.scores is None:
         return
-    tried = outcome.trials[-1].scores
+    tried, is_rejected = outcome.trials[-1].scores, has_rejected_classifier(outcome)
     of_rejected = groups_of(tried)[AFTER]
     for title, before, after, faults in groups_of(outcome.scores).itertuples():
-        cells = [before, after, *([of_rejected.get(title, "-")] if outcome.rejected else [])]
+        cells = [before, after, *([of_rejected.get(title, "-")] if is_rejected else [])]
         yield [f"{title}: diagnosed, of {faults}", *map(str, cells)]
     for row in rows_of(outcome.part, outcome.scores, target):
-        if outcome.rejected:
+        if is_rejected:
             values = row.measure(pooled(tried))
             if not row.is_detail or values[AFTER] > values[BEFORE]:
                 yield [*row.cells(outcome.scores), row.cell(values[AFTER])]
@@ -102,7 +106,7 @@ def lines_of(outcome: Outcome, target: float) -> Iterator[list[str]]:
 def table_of(outcomes: Sequence[Outcome], target: float) -> list[list[str]]:
     """Empty if no part was tried."""
     rows = [line for outcome in outcomes for line in lines_of(outcome, target)]
-    head = ["on held-out data", BEFORE, AFTER, *(REJECTED for outcome in outcomes if outcome.rejected)]
+    head = ["on held-out data", BEFORE, AFTER, *[REJECTED] * any(map(has_rejected_classifier, outcomes))]
     return [head, *(row + [""] * (len(head) - len(row)) for row in rows)] if rows else []
 
 
@@ -116,8 +120,9 @@ def sentence_on_holds(outcome: Outcome) -> str:
     trial = outcome.trials[-1]
     if not trial.holds:
         return ""
-    model = ("It keeps its weights, and" if trial.candidate == HELD
-             else "To stay about as quiet as the original, it")
+    name = "it" if outcome.is_adapted else "the rejected one"
+    model = (f"{name.capitalize()} keeps its weights, and" if trial.candidate == HELD
+             else f"To stay about as quiet as the original, {name}")
     return f"{model} tells slowness only once that has lasted for its hold: {holds.in_words(trial.holds)}."
 
 
@@ -129,7 +134,7 @@ def sentences_of(outcomes: Sequence[Outcome]) -> Iterator[str]:
             shown = sorted(forgone - {NOISE} if FALSE_WHEN_HEALTHY in forgone else forgone)
             gains = " and ".join(f"{NAMES[name]} {'rise' if name == DIAGNOSED else 'fall'}" for name in shown)
             yield f"The rejected {outcome.part} has a gain, too: {gains} significantly."
-        if (outcome.is_adapted or outcome.rejected) and (sentence := sentence_on_holds(outcome)):
+        if outcome.trials and (sentence := sentence_on_holds(outcome)):
             yield sentence
 
 

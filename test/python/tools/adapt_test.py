@@ -193,7 +193,7 @@ class Commands(unittest.TestCase):
                 "--out=mine.ncm")
         said = self.call(line)
         self.assertEqual(said.count("prove nothing. To decide, it takes about --runs="), 1 + HAS_LIBTORCH)
-        self.assertEqual(len(self.last_paragraph.splitlines()), 21 if HAS_LIBTORCH else 7)
+        self.assertLessEqual(len(self.last_paragraph.splitlines()), 24 if HAS_LIBTORCH else 7, "one screen")
         self.assertRegex(said, r"s to detect a crash (\S+) \1 ")
         self.assertTrue(said.endswith("--detector=neural:model=mine.ncm"), said)
         self.assert_original("mine.ncm")
