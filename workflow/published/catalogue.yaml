@@ -84,24 +84,18 @@ measurements:
     tables: {learning_curve/tables.md: [data-saved]}
     files: {learning_curve/learning_curve.png: images/learning_curve.png,
             learning_curve/learning_curve.csv: tables/learning-curve.csv}
-  adapted_lstm:
-    command: scripts/neural-consensus adapt --model=lstm --host-stalls=examples/zookeeper-pauses.csv.gz
-      --out=results/jvm.ncm
-    minutes: 9
-    parts: [vitals.forecast, lstm-vitals.classifier]
-    reference: classes
-    page: guide-adapt.md
-  adapted_swarm:
-    command: scripts/build.sh a-swarm && scripts/neural-consensus adapt --program=build/bin/a-swarm --nodes=5
-      --warm-up=30s --duration=240s --runs=3 --minutes=15 --out=results/swarm.ncm
-    minutes: 30
+  adapted_phones:
+    command: scripts/neural-consensus adapt --quick --topology=radios:examples/phone-drives.csv.gz
+      --out=results/phones.ncm
+    minutes: 1
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
-    page: results-transfer.md
-  adapted_gru:
-    command: scripts/workflow.sh results/recordings/5G.csv &&
-      scripts/neural-consensus adapt --topology=results/recordings/5G.csv --out=results/5G.ncm
-    minutes: 4
+    page: guide-adapt.md
+    files: {phones.ncm.png: images/phones.png}
+  adapted_seeds:
+    command: for seed in 61 71 81 91 121; do scripts/neural-consensus adapt --quick
+      --topology=radios:examples/phone-drives.csv.gz --seed=$seed --out=results/phones-$seed.ncm; done
+    minutes: 5
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results-transfer.md
