@@ -13,6 +13,14 @@ LOADED_PROCESSOR = ("--seed=4", "--request-rate=120", "--ns3::NodeCpu::MessageCo
 AFTER_IDLE_MINUTE = ("--warm-up=1min", "--load-start=5s")
 FULL_QUEUES = ("--protocol=tendermint", "--nodes=4", "--topology=star", "--link-delay=20ms",
                "--link-rate=1Mbps", "--warm-up=1min", "--duration=1min")
+# Of the six pairs of three servers, the first and the last have server 2 as their target.
+STUCK = """
+class Stuck:
+    features = ["memory_used"]
+
+    def score(self, rows):
+        return [[0, 0, 0, 0, 0, 1] if pair in (0, 5) else [1, 0, 0, 0, 0, 0] for pair in range(len(rows))]
+"""
 
 
 class NaturalSlowness(Runs):
@@ -66,6 +74,12 @@ class NaturalSlowness(Runs):
         self.assertEqual([float(row["false_s"]) for row in self.rows("run/incident-spells.csv")],
                          [diagnosis["false_s"]])
         self.assertIn("OUTLASTED their causes, and were then false for 100 s", self.printed)
+
+    def test_an_incident_that_opens_long_before_its_cause_costs_false_seconds(self):
+        (self.place / "stuck.py").write_text(STUCK)
+        summary = self.simulate("--nodes=3", "--duration=50s", "--fault=slow-cpu@40s+10s:node=2,exact=1",
+                                "--detector=neural:model=stuck.py,suspect-by=forecast")
+        self.assertAlmostEqual(summary["detectors"]["neural"]["diagnosis"]["false_s"], 30, delta=3)
 
     def test_a_cluster_that_does_not_work_gets_no_advice_to_adapt(self):
         noisy = ("--detector=neural:model=models/vitals-narrow.ncm", "--ns3::HostVitals::Noise=4",

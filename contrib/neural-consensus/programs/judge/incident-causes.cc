@@ -84,11 +84,12 @@ OverstayOf(const Incident& spell, const ClusterTruth& truth)
             excused.Add(fact->incident.span);
         }
     }
-    // What comes before the first cause has been judged with the spell's start.
-    const Nanos from = excused.IsEmpty() ? spell.span.start : excused.Hull().start;
-    return TimeSet({std::max(from, spell.span.start), spell.span.end})
-        .Without(excused.Widened(EXPLAINS_WITHIN, END_TOLERANCE))
-        .Length();
+    // Shortly before its first cause, a spell may have begun with other trouble.
+    const Nanos first = excused.IsEmpty() ? spell.span.start : excused.Hull().start;
+    const Nanos early = std::max(first - END_TOLERANCE - spell.span.start, Nanos{});
+    return early + TimeSet({std::max(first, spell.span.start), spell.span.end})
+                       .Without(excused.Widened(EXPLAINS_WITHIN, END_TOLERANCE))
+                       .Length();
 }
 
 } // namespace ns3::judge

@@ -16,7 +16,7 @@ bool HasClassOf(const neural::Incident& incident, const neural::Incident& truth)
 
 /**
  * A fault excuses any words about its place, but a natural silence only those of its class.
- * @return for how long a spell has lasted over END_TOLERANCE after all that excuses it
+ * @return for how long a spell has lasted over END_TOLERANCE before or after all that excuses it
  */
 Nanos OverstayOf(const neural::Incident& spell, const ClusterTruth& truth);
 

@@ -106,7 +106,7 @@ AddIncidentsWithoutFault(Rows& rows, const std::vector<IncidentCells>& incidents
     {
         const std::size_t more = incidents.size() - MOST_ROWS_WITHOUT_FAULT;
         rows.emplace(faults::Nanos::max(),
-                     Row{"", "not injected", "", "and " + std::to_string(more) + " more", "", ""});
+                     Row{"", "", "", "and " + std::to_string(more) + " more", "", ""});
     }
 }
 
