@@ -81,6 +81,11 @@ RegisterProtocol(const std::string& name, ProtocolFactory make, ProtocolProperti
                                         "\": expected a name of letters, digits, '-' and '_', "
                                         "without byzantine- before it");
         }
+        if (lie == "selective" || lie == "stale-replay")
+        {
+            throw std::invalid_argument("lie \"" + lie +
+                                        "\" works for any protocol: expected another name");
+        }
         faults::AddProtocolLie(lie);
     }
     RegisteredProtocols().push_back({name, std::move(make), std::move(properties)});

@@ -267,6 +267,9 @@ TEST_F(StatedProperties, MisuseIsRefusedWithWhatWasExpected)
     EXPECT_EQ(RefusalOf([&] { RegisterProtocol<Obedient>("verbose", properties); }),
               "lie \"byzantine-mute\": expected a name of letters, digits, '-' and '_', without "
               "byzantine- before it");
+    properties.lies = {"selective"};
+    EXPECT_EQ(RefusalOf([&] { RegisterProtocol<Obedient>("choosy", properties); }),
+              "lie \"selective\" works for any protocol: expected another name");
 }
 
 } // namespace

@@ -30,6 +30,11 @@ class Pbft(OwnProgram):
                 self.assertEqual((summary["cluster"]["elections_won"], summary["cluster"]["uptime"]), (1, 1))
                 self.assertGreater(summary["clients"]["answered"], 150)
 
+    def test_slow_answers_are_no_downtime(self) -> None:
+        summary = self.simulate("--nodes=4", "--duration=40s", "--fault=host-crash@5s:node=3",
+                                "--fault=slow-link@30s:node=4,delay=100ms")
+        self.assertEqual(summary["cluster"]["downtime_s"], 0)
+
     def test_false_replies_fool_clients_only_if_more_servers_give_them_than_are_tolerated(self) -> None:
         for servers, liars, expected in [(4, 1, True), (4, 2, False), (7, 2, True), (7, 3, False)]:
             with self.subTest(servers=servers, liars=liars):

@@ -26,7 +26,8 @@ UnansweredTimes(const RunRecord& record, const RunSetting& setting)
     });
     const Nanos usualWait =
         ToNanos(setting.healthyWait + 2 * latencies.Percentile(0.5).value_or(Time(0)));
-    const Nanos waitForRetry = usualWait + ToNanos(setting.retryTimeout.value_or(Seconds(1)));
+    const Nanos retryTimeout = ToNanos(setting.retryTimeout.value_or(Seconds(1)));
+    const Nanos waitForRetry = usualWait + retryTimeout;
 
     /** The time between two answers. */
     struct Gap
@@ -53,7 +54,7 @@ UnansweredTimes(const RunRecord& record, const RunSetting& setting)
     judge::TimeSet unanswered;
     for (const auto& [answer, gap] : gaps)
     {
-        if (gap.overdue > 1)
+        if (gap.overdue > 1 && gap.waits.Length() > retryTimeout)
         {
             unanswered.Add(gap.waits);
         }

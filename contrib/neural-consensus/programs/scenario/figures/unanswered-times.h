@@ -10,8 +10,8 @@ namespace ns3
 {
 
 /**
- * @return the times in which requests waited and none was answered (doc/evaluation.md). The usual
- * wait for an answer is none of them, and neither is the wait of a single request that was lost.
+ * @return the times in which requests waited and none was answered (doc/evaluation.md). Slow
+ * answers are none of them, and neither is the wait of a single request that was lost.
  */
 judge::TimeSet UnansweredTimes(const RunRecord& record, const RunSetting& setting);
 
