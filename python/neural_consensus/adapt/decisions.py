@@ -97,7 +97,7 @@ def largest_loss(kinds: pd.DataFrame) -> str:
     if not (lost > 0).any():
         return ""
     before, after, faults = kinds.loc[lost.idxmax()]
-    return f"it diagnoses {after} of {faults} {lost.idxmax()} faults instead of {before}"
+    return f"the candidate diagnoses {after} of {faults} {lost.idxmax()} faults instead of {before}"
 
 
 def losses_against(before: str, scores: pd.DataFrame) -> Iterator[str]:
@@ -162,7 +162,7 @@ def on_classifier(scores: pd.DataFrame, chosen_for: frozenset[str] = frozenset()
 
 
 def with_largest_loss(reason: str, scores: pd.DataFrame) -> str:
-    loss = "" if "it diagnoses" in reason else largest_loss(kinds_of(scores))
+    loss = "" if "the candidate diagnoses" in reason else largest_loss(kinds_of(scores))
     return f"{reason}. In its largest loss, {loss}" if loss else reason
 
 

@@ -47,6 +47,9 @@ doc/adapt.md has the rules. For example:
   neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""
 AFTER = """\
 A rejected classifier that also has a gain is written beside --out, with -rejected in its name.
+A hold keeps an incident of slowness back until it has lasted so long. Natural slowness is that of the
+network itself. With radios:, each server is behind one recorded radio; without it, each pair replays the
+file by itself.
 A model in Python needs the methods fit(), save() and load() (doc/own-model.md). Its file stays as it
 is: --out runs it with the weights in the folder FILE.weights.
 Recordings and files of pauses are split by time: half trains, a quarter chooses the
@@ -96,6 +99,9 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     if given.quick:
         options.set_defaults(minutes=30, runs=3)
         given = of_compare.parse(options, words)
+    if given.quick and given.recording:
+        options.error("argument --recording: only the forecast learns from it, which --quick leaves out; for "
+                      "the classifier, give --topology=radios:FILE")
     given.random_faults = True  # a classifier forgets the classes that its training lacks
     if not 1 <= given.minutes <= 1000:
         options.error("argument --minutes: expected 1 to 1000")

@@ -16,7 +16,7 @@ from neural_consensus.adapt.parts import CLASSIFIER
 from neural_consensus.adapt.report import REJECTED, Row, is_replayed, rows_of
 from neural_consensus.compare.figures import FIGURES, OF_WHOLE_CLUSTER, estimate_of
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
-from neural_consensus.plot_style import COLOURS, plt, save
+from neural_consensus.plot_style import COLOURS, plain, plt, save
 
 COLOUR = {BEFORE: COLOURS[7], AFTER: COLOURS[4]}
 KINDS = {name: kind for kinds in FIGURES.values() for name, kind in kinds.items()}
@@ -55,7 +55,8 @@ def draw_bars(axes: Any, row: Row, scores: pd.DataFrame, names: dict[str, str]) 
 
 def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
     scores = outcome.trials[-1].scores
-    figure.suptitle(f"{outcome.part}: {'adapted' if outcome.is_adapted else 'attempt not kept'}")
+    verdict = f"{outcome.part} {'adapted' if outcome.is_adapted else 'not kept'}: {outcome.reason}"
+    figure.suptitle(textwrap.fill(plain(verdict), 100 if outcome.part == CLASSIFIER else 50))
     names = {BEFORE: BEFORE, AFTER: AFTER if outcome.is_adapted else REJECTED}
     if outcome.part == CLASSIFIER:
         classifier_picture.draw(figure, outcome.trials[-1], names, COLOUR)

@@ -24,7 +24,7 @@ ANY_FAULT = f"(?:{OF_KIND}|{OF_RANDOM_KIND})"
 GROUPS = {"a server's links slow, one-way": OF_LINKS + ONE_WAY,
           "a server's links slow, symmetric": OF_LINKS + SYMMETRIC,
           "a single link slow": OF_LINKS + SINGLE,
-          "slow links at random": f"{OF_RANDOM_KIND}slow-link",
+          "slow links of any length": f"{OF_RANDOM_KIND}slow-link",
           "slow processors": f"{ANY_FAULT}slow-cpu",
           "slow or hanging disks": f"{ANY_FAULT}(?:slow-disk|disk-stall)",
           "lost packets": f"{ANY_FAULT}omission",
@@ -120,9 +120,8 @@ def sentence_on_holds(outcome: Outcome) -> str:
     trial = outcome.trials[-1]
     if not trial.holds:
         return ""
-    name = "it" if outcome.is_adapted else "the rejected one"
-    model = (f"{name.capitalize()} keeps its weights, and" if trial.candidate == HELD
-             else f"To stay about as quiet as the original, {name}")
+    model = "It" if outcome.is_adapted else "The rejected one"
+    model += " keeps its weights, but" * (trial.candidate == HELD)
     return f"{model} tells slowness only once that has lasted for its hold: {holds.in_words(trial.holds)}."
 
 
@@ -144,7 +143,7 @@ def warning_of(outcomes: Sequence[Outcome]) -> str:
         if outcome.part == CLASSIFIER and not outcome.is_adapted and outcome.scores is not None:
             if (noise := pooled(outcome.scores)[AFTER][NOISE]) > UNUSABLE_NOISE:
                 return (f"The original classifier is unusable here, with {noise:.0f} {NAMES[NOISE]} in a "
-                        "healthy hour, and no candidate has passed. Try more --minutes.")
+                        "healthy hour, and no candidate has passed. Try twice the --minutes.")
     return ""
 
 

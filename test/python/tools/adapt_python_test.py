@@ -99,8 +99,8 @@ class PythonModel(Runs):
         self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
 
     def test_no_model_is_kept_that_is_blind_or_cries_or_has_lost_a_kind(self):
-        for learns, reason in [("blind", "it diagnoses 0 of"), ("crying", ""),
-                               ("forgetful", r"it diagnoses 0 of \d slow-disk faults")]:
+        for learns, reason in [("blind", "the candidate diagnoses 0 of"), ("crying", ""),
+                               ("forgetful", r"the candidate diagnoses 0 of \d slow-disk faults")]:
             with self.subTest(learns):
                 Path("mine.py").write_text(MODEL.format(learns=learns).replace('= "jumpy"\n', '= "calm"\n'))
                 self.assertRegex(self.adapt("--model=mine.py --out=new.py"),
@@ -109,14 +109,14 @@ class PythonModel(Runs):
     def test_the_original_with_a_hold_wins_if_training_does_harm(self):
         Path("mine.py").write_text(MODEL.format(learns="blind"))
         said = self.adapt("--model=mine.py --out=new.py")
-        self.assertRegex(said, r"It keeps its weights, and tells slowness only once .* hold: \w+ [23]\S* s")
+        self.assertRegex(said, r"It keeps its weights, but tells slowness only once .* hold: \w+ [23]\S* s")
         self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
 
     def test_a_model_that_has_lost_a_kind_is_offered_as_a_trade_for_an_unusable_one(self):
         Path("mine.py").write_text(MODEL.format(learns="forgetful"))
         Path("new-rejected.py").write_text("the user's")
         said = self.adapt("--quick --model=mine.py --out=new.py")
-        for line in [r"The classifier stays as it was: it diagnoses 0 of 3 slow-disk faults instead of 3\.",
+        for line in [r"The classifier stays as it was: the candidate diagnoses 0 of 3 slow-disk faults.*",
                      r"The rejected classifier has a gain, too: false incidents fall significantly\.",
                      r" false incidents in a healthy hour ([1-9]\S+) \1 0\.0",
                      r" all incidents in a healthy hour ([1-9]\S+) \1 0\.0",

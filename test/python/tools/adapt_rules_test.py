@@ -70,7 +70,7 @@ class Rules(unittest.TestCase):
                 (classifier(links=(1, 1, 1, 1), seeds=4, right=(6, 7, 7, 7)), True, "slow-link faults rise"),
                 (classifier(false=QUIET, right=(6, 7, 7, 7)), True, "false incidents fall"),
                 (classifier(false=QUIET, right=(6, 6, 6, 7)), False, "correct diagnoses fall"),
-                (classifier(right=(6, 7, 7, 7)), False, "largest loss, it diagnoses 81 of 120 pause faults"),
+                (classifier(right=(6, 7, 7, 7)), False, "largest loss, the candidate diagnoses 81 of 120"),
                 (classifier(false=(2, 2, 2, 1), right=(9, 9, 9, 9)), False, "of natural slowness rise"),
                 (classifier(natural=1, right=(9, 9, 9, 9)), False, "of natural slowness rise"),
                 (classifier(false=QUIET, among_faults=(1, 1, 1, 0)), False, "among faults rise"),

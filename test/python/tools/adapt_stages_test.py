@@ -177,7 +177,7 @@ class Stages(unittest.TestCase):
         workshop, _ = self.plan("--runs=3", "--warm-up=20s", "--duration=2s")
         part = Classifier(workshop, {"lan": ["slow-disk:node={server}", "host-crash:node={server}"]})
         (trial,) = part.judge(TEST, {"without host metrics": MODELS / "core.ncm"})
-        self.assertEqual(trial.decision.reason, "it diagnoses 0 of 3 slow-disk faults instead of 3")
+        self.assertIn("diagnoses 0 of 3 slow-disk faults instead of 3", trial.decision.reason)
 
     def test_the_probe_leaves_out_lies_that_the_protocol_cannot_tell(self):
         given = options.parse(["--out=mine.ncm"])

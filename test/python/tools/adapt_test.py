@@ -170,6 +170,10 @@ class Commands(unittest.TestCase):
                     self.assertTrue((self.place / name).read_bytes() == content, name)
                 self.assertIn(words, said)
 
+    def test_a_recording_that_quick_would_ignore_is_refused(self):
+        said = self.call("adapt --quick --recording=beats.csv --out=mine.ncm", status=2)
+        self.assertIn("--topology=radios:FILE", said)
+
     def test_the_model_replaces_no_input(self):
         for option in ("recording", "topology"):
             self.assertIn("no model file", self.call(f"adapt --{option}=beats.csv --out=beats.csv", status=2))
