@@ -27,7 +27,8 @@ fi
 mkdir -p build
 # Reports need one file of the package node-d3, and none of the 37 packages that it depends on.
 if [ ! -e /usr/share/nodejs/d3 ] && [ ! -e build/d3/usr ]; then
-  (mkdir -p build/d3 && cd build/d3 && apt-get download -qq node-d3 && dpkg-deb -x ./*.deb .) >/dev/null 2>&1 ||
+  ([[ -z ${CONDA_PREFIX:-} || ${CONDA_DEFAULT_ENV:-} = base ]] &&
+    mkdir -p build/d3 && cd build/d3 && apt-get download -qq node-d3 && dpkg-deb -x ./*.deb .) >/dev/null 2>&1 ||
     [ -e node_modules/d3 ] || echo "build.sh: no D3, so --report does not work until you run: npm install d3@5" >&2
 fi
 cmake --preset "$preset" >build/configure.log 2>&1 || {

@@ -30,7 +30,9 @@ esac
 scripts/install-deps.sh simulator pictures libtorch
 export NC_NS3_TREE= # the tools take the programs of build/, also in a clone inside an ns-3 tree
 export PYTHONPATH=$PWD/python
-for python in /usr/bin/python3 python3 ""; do # Debian's own comes first, whatever the PATH says
+pythons=(python3) # outside an environment, Debian's own comes first
+[[ -n ${VIRTUAL_ENV:-} || (-n ${CONDA_PREFIX:-} && ${CONDA_DEFAULT_ENV:-} != base) ]] || pythons=(/usr/bin/python3 python3)
+for python in "${pythons[@]}" ""; do
   [ -n "$python" ] || { echo "demo.sh: needs Python with matplotlib, pandas, SciPy and YAML: pip install . brings them" >&2; exit 2; }
   if $python -c "import matplotlib, pandas, scipy, yaml" 2>/dev/null; then break; fi
 done

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the packages of some parts of the project, as far as the system has them and they are not there yet:
 # scripts/install-deps.sh [PART...]. Without any, that is all but the last four. Of a package that cannot be
-# had, one line says what does without it.
+# had, one line says what does without it. In an active conda environment other than base, it installs nothing.
 set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 
@@ -35,6 +35,7 @@ for part in "$@"; do
   # shellcheck disable=SC2206 # a list of words
   packages+=(${parts[$part]})
 done
+[[ -z ${CONDA_PREFIX:-} || ${CONDA_DEFAULT_ENV:-} = base ]] || exit 0 # environment.yml has its packages
 say() { echo "install-deps.sh: $* (doc/install.md)" >&2; }
 command -v apt-get >/dev/null || { say "no apt-get here, so install what stands for: ${packages[*]}"; exit 0; }
 

@@ -61,7 +61,7 @@ def listing() -> str:
 
 
 def run_module(module: str) -> None:
-    """In a checkout, a library that is missing is installed first."""
+    """In a checkout, a library that is missing is installed first, unless Python is an environment's."""
     # Parallelism comes from processes: a second pool of threads in each would only get in the way.
     os.environ.update(OPENBLAS_NUM_THREADS="1", OMP_NUM_THREADS="1")
     gc.set_threshold(50_000)  # or it searches the objects of pandas and matplotlib many times while they load
@@ -72,8 +72,10 @@ def run_module(module: str) -> None:
         except MemoryError:
             stop("out of memory: expected a smaller input, or a machine with more memory")
         except ModuleNotFoundError as missing:
+            library = (missing.name or "").partition(".")[0]
+            if sys.prefix != sys.base_prefix or Path(sys.prefix, "conda-meta").exists():
+                stop(f"needs the Python library {library}: install it in the environment {sys.prefix}")
             if is_last or not programs.fetch("install-deps.sh", "tools"):
-                library = (missing.name or "").partition(".")[0]
                 stop(f"needs the Python library {library}: install Debian's python3-{library}, or this "
                      "package with pip")
 

@@ -1,0 +1,27 @@
+# A compiler and all libraries for a machine without root: see doc/install.md. ns-3 is not in conda-forge.
+name: neural-consensus
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # The build
+  - cxx-compiler
+  - cmake
+  - ninja
+  - pkg-config
+  - git
+  - libboost-devel
+  - nlohmann_json
+  - openssl
+  - zlib
+  - libtorch=*=cpu*
+  - nodejs # its npm fetches D3, for reports
+  # The tools
+  - python=3.12
+  - lxml
+  - matplotlib-base
+  - networkx
+  - pandas
+  - pyyaml
+  - scipy
+  - pytorch=*=cpu* # for models of your own

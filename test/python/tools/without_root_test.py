@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: MIT
+"""The tools on a cluster's login node: in an environment, with an old Python, and without flock."""
+
+import os
+import shutil
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+from sweeping import InFolder
+
+ROOT = Path(__file__).resolve().parents[3]
+TOOL = "scripts/neural-consensus"
+SWEEP = (TOOL, "sweep", "a.yaml")
+UNSET = ("NC_PROGRAMS", "PYTHONPATH", "CONDA_PREFIX", "CONDA_DEFAULT_ENV", "VIRTUAL_ENV")
+
+
+class Clone(InFolder):
+    def setUp(self) -> None:
+        super().setUp()
+        for name in ("scripts", "python"):
+            shutil.copytree(ROOT / name, name, symlinks=True)
+        shutil.copy(ROOT / "pyproject.toml", ".")
+        self.own = os.path.abspath("my env")
+        self.write("a.yaml", "{options: {duration: 1s, nodes: 3}, seeds: 1}")
+        for name in ("apt-get", "apt-cache", "sudo", "dpkg-query"):
+            self.program(f"my env/bin/{name}", f"echo {name} >>'{os.getcwd()}/called'; exit 1")
+
+    def program(self, name: str, text: str) -> None:
+        self.write(name, f"#!/bin/sh\n{text}\n")
+        Path(name).chmod(0o755)
+
+    def start(self, *command: str, **variables: str) -> subprocess.CompletedProcess[str]:
+        kept = {name: value for name, value in os.environ.items() if name not in UNSET}
+        return subprocess.run(command, env=kept | {"PATH": f"{self.own}/bin:{kept['PATH']}"} | variables,
+                              capture_output=True, text=True)
+
+
+class Environment(Clone):
+    def test_the_tools_take_its_python(self) -> None:
+        self.program("my env/bin/python3", 'echo "own $2"')
+        for variable in ("CONDA_PREFIX", "VIRTUAL_ENV"):
+            for script in (TOOL, "scripts/timeline.sh", "scripts/import-network.py"):
+                self.assertEqual(self.start(script, "a b", **{variable: self.own}).stdout, "own a b\n")
+
+    @unittest.skipUnless(Path("/usr/bin/python3").exists(), "the system has no Python")
+    def test_another_python_on_the_path_and_condas_base_do_not_count(self) -> None:
+        self.program("my env/bin/python3", "exit 1")
+        for variables in ({}, {"CONDA_PREFIX": self.own, "CONDA_DEFAULT_ENV": "base"}):
+            self.assertEqual(self.start(TOOL, "--version", **variables).returncode, 0)
+
+    def test_a_missing_library_is_not_sought_with_apt(self) -> None:
+        subprocess.run([sys.executable, "-m", "venv", "--without-pip", self.own], check=True)
+        done = self.start(*SWEEP, VIRTUAL_ENV=self.own)
+        self.assertFalse(Path("called").exists())
+        self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+        self.assertIn(f"install it in the environment {self.own}", done.stderr)
+
+    def test_a_build_calls_neither_apt_nor_sudo(self) -> None:
+        for name in ("cmake", "ninja"):
+            self.program(f"my env/bin/{name}", "")
+        self.assertEqual(self.start("scripts/build.sh", "programs", CONDA_PREFIX=self.own).returncode, 0)
+        self.assertFalse(Path("called").exists())
+
+    def test_an_old_python_gets_one_line(self) -> None:
+        self.write("old/sitecustomize.py", "import sys\nsys.version_info = (3, 9, 18)\n")
+        done = self.start(TOOL, "--help", PYTHONPATH="old")
+        self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+        self.assertRegex(done.stderr, r"needs Python 3\.10 or later, and .* is 3\.9")
+        done = self.start("scripts/progress.py", "Building", "true", PYTHONPATH="old")
+        self.assertRegex(done.stderr, r"^progress.py: needs Python 3\.10 .*\n$")
+
+
+if __name__ == "__main__":
+    unittest.main()
