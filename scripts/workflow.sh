@@ -120,7 +120,8 @@ export NC_NS3_TREE= # the tools take the programs of build/, also in a clone ins
 # One run at a time. Snakemake's own lock would outlive a run that was killed.
 mkdir -p results
 exec 9>results/.lock
-flock --nonblock 9 || stop "another run is under way in this folder"
+# Any other failure means that the file system has no locks.
+flock --nonblock --conflict-exit-code 9 9 2>/dev/null || [ $? != 9 ] || stop "another run is under way in this folder"
 common=(--snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
 if [[ "$1" = models && ! " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   # The corpus has hundreds of like steps. The later steps are few and long, and show their own progress.

@@ -31,6 +31,7 @@ def run(label: str, jobs: Sequence[Commands], at_once: int, folder: Path, log: I
     """Whether the jobs came to their end. If told to stop, it first stops them."""
     listing = folder / "commands/list"
     listing.write_bytes(b"\0".join(map(bytes, write_scripts(listing.parent, jobs, "echo done"))))
+    at_once = min(at_once, len(jobs))  # xargs refuses a huge number
     command = ["xargs", "--null", f"--arg-file={listing}", "-P", str(at_once), "-n", "1", "sh"]
 
     def logged(lines: IO[str]) -> Iterator[str]:

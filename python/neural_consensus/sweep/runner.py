@@ -116,8 +116,10 @@ class Runner:
         self.lock = (folder / ".lock").open("w")
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except OSError:
+        except BlockingIOError:
             stop(f"{folder}: another call is under way")
+        except OSError:
+            pass  # the file system has no locks, like some mounts of Lustre
         self.build = f"{os.path.realpath(simulator)} {plan.digest_of(simulator)}"
         self._made: set[Path] = set()  # by this call
         self._resources = resources_in(getattr(given, "resource", []))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The tools on a cluster's login node: in an environment, with an old Python, and without flock."""
 
+import fcntl
 import os
 import shutil
 import subprocess
@@ -70,6 +71,31 @@ class Environment(Clone):
         self.assertRegex(done.stderr, r"needs Python 3\.10 or later, and .* is 3\.9")
         done = self.start("scripts/progress.py", "Building", "true", PYTHONPATH="old")
         self.assertRegex(done.stderr, r"^progress.py: needs Python 3\.10 .*\n$")
+
+
+class Jobs(Clone):
+    def setUp(self) -> None:
+        super().setUp()
+        self.program("build/bin/consensus-scenario",
+                     'for word; do case $word in --out=*) echo \'{"clients": {"throughput_per_s": 5}}\' '
+                     '>"${word#--out=}/summary.json" ;; esac; done')
+        self.program("build/bin/train-detector", "")
+        self.program("my env/bin/snakemake", "")
+
+    def test_only_a_held_lock_stops_a_call(self) -> None:
+        self.write("noflock.c", "#include <errno.h>\nint flock(int a, int b) { errno = ENOSYS; return -1; }")
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", "noflock.so", "noflock.c"], check=True)
+        for command, lock in [(SWEEP, "results/a/.lock"), (("scripts/workflow.sh", "demo"), "results/.lock")]:
+            with self.subTest(command):
+                done = self.start(*command, LD_PRELOAD=os.path.abspath("noflock.so"))
+                self.assertEqual(done.returncode, 0, done.stderr)
+                with open(lock) as held:
+                    fcntl.flock(held, fcntl.LOCK_EX)
+                    self.assertIn("is under way", self.start(*command).stderr)
+
+    def test_any_number_of_jobs_at_a_time(self) -> None:
+        done = self.start(*SWEEP, "--jobs=99999999999")
+        self.assertEqual(done.returncode, 0, done.stderr)
 
 
 if __name__ == "__main__":
