@@ -37,6 +37,7 @@ ip link set lo up
 ip address add 192.0.2.1/32 dev lo # for documentation only; without any beside 127.0.0.1, Slurm opens no port
 hostname localhost
 export SLURM_CONF=$folder/slurm.conf
+export NC_SLURM_WAIT_S=10 # for jobs that fit no node
 chmod 755 "$folder"
 
 # Waits until a command succeeds.

@@ -4,12 +4,14 @@
 import os
 import re
 import subprocess
+import time
 from collections.abc import Container, Mapping, Sequence
 from typing import NamedTuple
 
 ENDED = ("BOOT_FAIL", "CANCELLED", "COMPLETED", "DEADLINE", "FAILED", "NODE_FAIL", "OUT_OF_MEMORY",
          "PREEMPTED", "TIMEOUT")
-# The reasons of a pending job that no waiting removes.
+# The reasons of a pending job that waiting seldom removes. Slurm also gives them for a while to jobs that
+# then run, as with drained nodes or without accounting.
 HOPELESS = re.compile(r"Partition(Config|TimeLimit|NodeLimit)|BadConstraints|MaxMemPerLimit|"
                       r"Invalid(Account|QOS)|(Account|QOS)NotAllowed|(Assoc|QOS)Max\w+Per(Job|Node)\w*")
 # The resources that a refusal or such a reason may be about. The first pattern that fits counts.
@@ -20,6 +22,7 @@ ABOUT = {
     "node configuration": "cpus_per_task mem_mb_per_cpu mem_mb", "qos|option": "slurm_extra",
 }
 PATIENCE_S = 30  # after which a user hears why no job runs
+HOPELESS_S = 300  # for which a hopeless reason has to last, unless NC_SLURM_WAIT_S says otherwise
 
 
 class SlurmError(Exception):
@@ -41,9 +44,28 @@ class Entry(NamedTuple):
         return self.state in ENDED
 
     @property
-    def can_never_start(self) -> bool:
+    def seems_hopeless(self) -> bool:
         """With several partitions, the reason is that of only one."""
         return self.state == "PENDING" and "," not in self.partition and bool(HOPELESS.fullmatch(self.reason))
+
+
+class Wait:
+    """Measures how long jobs have seemed hopeless without a break."""
+
+    def __init__(self) -> None:
+        given = os.environ.get("NC_SLURM_WAIT_S", "")
+        self._limit_s = int(given) if given.isdecimal() else HOPELESS_S
+        self._since: float | None = None
+
+    def is_over(self, seems_hopeless: bool) -> bool:
+        """Call it after each look at the jobs."""
+        now = time.monotonic()
+        self._since = None if not seems_hopeless else now if self._since is None else self._since
+        return self._since is not None and now - self._since >= self._limit_s
+
+    def note_for(self, reason: str) -> str:
+        return (f"the jobs wait in Slurm's queue, for the reason {reason}; they are cancelled if it lasts "
+                f"{self._limit_s} s")
 
 
 def in_one_line(program: str, errors: str) -> str:
@@ -74,9 +96,9 @@ def queue(*filters: str) -> list[Entry]:
     return [Entry(*row) for row in rows if len(row) == len(Entry._fields)]
 
 
-def cancel(entries: Sequence[Entry]) -> None:
+def cancel(entries: Sequence[Entry], *filters: str) -> None:
     if entries:
-        call("scancel", "--quiet", *(entry.id for entry in entries))
+        call("scancel", "--quiet", *filters, *(entry.id for entry in entries))
 
 
 def resources_behind(refusal: str, asked: Container[str]) -> list[str]:

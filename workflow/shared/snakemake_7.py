@@ -91,6 +91,7 @@ class Executor(SlurmExecutor):  # type: ignore[misc]
             stop(f"Slurm does not answer: {error}")
         self._entries: dict[str, slurm.Entry] = {}  # by id
         self._refused: dict[str, str] = {}  # by id, Slurm's reason
+        self._waits: dict[str, slurm.Wait] = {}  # by id
         self._looked = self._ran = time.monotonic()
         super().__init__(*arguments, **named)
         # It stands in the command for sbatch as it is, whatever the shell makes of blanks and quotes.
@@ -125,7 +126,10 @@ class Executor(SlurmExecutor):  # type: ignore[misc]
         if not entry:
             # One word: Snakemake knows CANCELLED, and waits for ever for a job that is CANCELLED by 1000.
             return str(await super().job_status(jobid)).split()[0]
-        if not entry.can_never_start:
+        wait = self._waits.setdefault(jobid, slurm.Wait())
+        if not wait.is_over(entry.seems_hopeless):
+            if entry.seems_hopeless:
+                note(wait.note_for(entry.reason))
             return entry.state
         with contextlib.suppress(slurm.SlurmError):  # then the next call cancels it
             slurm.cancel([entry])

@@ -18,9 +18,10 @@ from pathlib import Path
 from neural_consensus import slurm
 from neural_consensus.programs import with_package
 from neural_consensus.sweep.local_jobs import write_scripts
-from neural_consensus.sweep.resources import sbatch_options
+from neural_consensus.sweep.resources import clusters_in, sbatch_options
 
 RECORD = "array.json"
+UNSEEN = "unseen"  # this file exists from the submission until squeue lists the jobs
 # What Slurm writes into a job's log. This outlasts the job's entry in the queue.
 IN_LOG = {"DUE TO TIME LIMIT": "TIMEOUT", r"oom.kill|[Ee]xceeded (job )?memory limit": "OUT_OF_MEMORY"}
 
@@ -37,17 +38,28 @@ class JobArray:
     name: str
     resources: dict[str, str]
     runs: list[list[str]]  # for each job, the names of the folders of its runs
+    clusters: str = ""  # unless it is on the default one
     states: dict[int, str] = field(default_factory=dict)  # by job, as last seen
 
     @classmethod
     def write(cls, results: Path, jobs: Sequence[Runs], resources: dict[str, str]) -> "JobArray":
         token = secrets.token_hex(4)
         name = re.sub(r"[^\w.-]", "_", results.absolute().name[:40], flags=re.ASCII) + f"-{token}"
-        array = cls(results / f"slurm-{token}", name, resources, [[run.name for run in job] for job in jobs])
+        array = cls(results / f"slurm-{token}", name, resources, [[run.name for run in job] for job in jobs],
+                    clusters_in(resources))
         write_scripts(array.folder, [list(job.values()) for job in jobs])
-        (array.folder / "array.part").write_text(json.dumps([name, resources, array.runs]))
-        (array.folder / "array.part").rename(array.folder / RECORD)
+        array._record()
         return array
+
+    def _record(self) -> None:
+        part = self.folder / "array.part"
+        part.write_text(json.dumps([self.name, self.resources, self.runs, self.clusters]))
+        part.rename(self.folder / RECORD)
+
+    @property
+    def where(self) -> list[str]:
+        """The option with which squeue and scancel reach its cluster."""
+        return [f"--clusters={self.clusters}"] if self.clusters else []
 
     @classmethod
     def left_in(cls, results: Path) -> Iterator["JobArray"]:
@@ -64,17 +76,29 @@ class JobArray:
                             f"--job-name={self.name}", f"--array=0-{len(self.runs) - 1}%{at_once}",
                             f"--chdir={os.getcwd()}", f"--output={folder.replace('%', '%%')}/%a.log",
                             script=script, environment=with_package() | temporary)
-        return answer.strip().rpartition("\n")[2].partition(";")[0]
+        (self.folder / UNSEEN).touch()
+        number, _, cluster = answer.strip().rpartition("\n")[2].partition(";")
+        if cluster:
+            self.clusters = cluster
+            self._record()
+        return number
 
     def alive(self) -> list[slurm.Entry]:
         """Asks Slurm for the jobs that have not ended."""
-        entries = slurm.queue(f"--name={self.name}")
+        entries = slurm.queue(f"--name={self.name}", *self.where)
+        if (self.folder / UNSEEN).exists():
+            if not entries and any(self.log_of(job) is None for job in range(len(self.runs))):
+                raise slurm.SlurmError(f"squeue does not list the jobs {self.name} (if they are gone, remove "
+                                       f"{self.folder})")
+            (self.folder / UNSEEN).unlink()
         # Slurm may list a cancelled range of jobs as one.
         self.states |= {number_of(entry): entry.state for entry in entries if entry.id[-1].isdigit()}
         return [entry for entry in entries if not entry.has_ended]
 
-    def cancel(self) -> None:
-        slurm.call("scancel", "--quiet", f"--user={os.getuid()}", f"--name={self.name}")
+    def cancel(self, *filters: str) -> None:
+        slurm.call("scancel", "--quiet", f"--user={os.getuid()}", f"--name={self.name}", *self.where,
+                   *filters)
+        (self.folder / UNSEEN).unlink(missing_ok=True)
 
     def log_of(self, job: int) -> str | None:
         """None if the job has not begun, or cannot write to the folder."""

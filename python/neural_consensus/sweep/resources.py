@@ -2,6 +2,7 @@
 """Turns the values of --resource into options of sbatch. The names are those of Snakemake."""
 
 import math
+import os
 import re
 import shlex
 from collections.abc import Mapping, Sequence
@@ -60,6 +61,13 @@ def resources_in(texts: Sequence[str]) -> dict[str, str]:
         del resources["mem_mb"]  # Slurm takes only one of them
     # With 0, the cluster's default applies. To Slurm it would mean no limit.
     return {name: value for name, value in resources.items() if name not in AMOUNTS or value != "0"}
+
+
+def clusters_in(resources: Mapping[str, str]) -> str:
+    """Those to which sbatch sends the jobs, or nothing for the default one."""
+    words = " ".join(shlex.split(resources.get("slurm_extra", "")))
+    named = re.findall(r"(?:^| )(?:--clusters?[= ]|-M ?)(\S+)", words)
+    return named[-1] if named else os.environ.get("SBATCH_CLUSTERS") or os.environ.get("SLURM_CLUSTERS", "")
 
 
 def sbatch_options(resources: Mapping[str, str]) -> list[str]:

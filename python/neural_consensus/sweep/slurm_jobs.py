@@ -17,14 +17,18 @@ from neural_consensus.sweep.job_array import JobArray, Runs, number_of
 from neural_consensus.sweep.resources import is_in_extra
 
 LARGEST_ARRAY = 1000  # Slurm's default limit
-TOO_MANY = re.compile("Invalid job array specification|MaxSubmit|GrpSubmit")  # a smaller array may be taken
+# After these refusals, a smaller array may be taken.
+TOO_LARGE = re.compile("Invalid job array specification")
+NO_ROOM = re.compile("MaxSubmit|GrpSubmit")  # until other jobs end
 SILENCE_S = 600  # for which Slurm may fail to answer
 FILE_DELAY_S = 60  # after which a shared file system shows what a node has written
 
 
 def advice_for(reason: str, resources: dict[str, str]) -> str:
     """The option that helps, or nothing."""
-    if TOO_MANY.search(reason):
+    if TOO_LARGE.search(reason):
+        return "this cluster takes no job arrays, so call the tool without --slurm in a job of your own"
+    if NO_ROOM.search(reason):
         return "call again when your other jobs have ended"
     if not (names := slurm.resources_behind(reason, resources)):
         return ""
@@ -58,8 +62,10 @@ def cause_of(array: JobArray, job: int) -> str:
 
 
 def watch(array: JobArray, interruption: Interruption) -> Iterator[list[slurm.Entry]]:
-    """The jobs that are alive, from time to time, until there is none. An interruption cancels them."""
+    """The jobs that are alive, from time to time, until there is none. An interruption cancels them, and
+    so does a hopeless reason that all of them have for minutes."""
     began = answered = ran = time.monotonic()
+    wait = slurm.Wait()
     while not interruption.has_come:
         now = time.monotonic()
         try:
@@ -73,8 +79,15 @@ def watch(array: JobArray, interruption: Interruption) -> Iterator[list[slurm.En
             yield alive
             if not alive:
                 return
+            seems_hopeless = all(entry.seems_hopeless for entry in alive)
+            if wait.is_over(seems_hopeless):
+                with contextlib.suppress(slurm.SlurmError):  # then the next call finds them
+                    array.cancel("--state=PENDING")
+                refuse(alive[0].reason, array.resources)
             if not (reason := slurm.why_none_runs(alive)):
                 ran = now
+            elif seems_hopeless:
+                note(wait.note_for(reason))
             elif now - ran >= slurm.PATIENCE_S:
                 note(f"the jobs wait in Slurm's queue, for the reason {reason}")
         interruption.sleep(slurm.pause_after(now - began))
@@ -84,6 +97,14 @@ def watch(array: JobArray, interruption: Interruption) -> Iterator[list[slurm.En
         note(f"the jobs may still run, and `scancel --name={array.name}` ends them: {error}")
 
 
+def has_other_jobs(array: JobArray) -> bool:
+    """Whether the user is known to have jobs on the array's cluster, whose end makes room."""
+    try:
+        return not all(entry.has_ended for entry in slurm.queue(*array.where))
+    except slurm.SlurmError:
+        return False
+
+
 def take_over(label: str, results: Path, wanted: Collection[str], resources: dict[str, str] | None) -> bool:
     """Waits for the jobs of a killed call that make any of the wanted runs, and cancels its others. A job
     that has not begun stays only if it has these resources. Returns whether no interruption came."""
@@ -91,10 +112,10 @@ def take_over(label: str, results: Path, wanted: Collection[str], resources: dic
         for array in JobArray.left_in(results):
             try:
                 alive = array.alive() if shutil.which("squeue") else []  # or the folder has left the cluster
-                useful = [entry for entry in alive if not entry.can_never_start
-                          and any(run in wanted for run in array.runs[number_of(entry)])
+                useful = [entry for entry in alive
+                          if any(run in wanted for run in array.runs[number_of(entry)])
                           and (entry.state != "PENDING" or array.resources == resources)]
-                slurm.cancel([entry for entry in alive if entry not in useful])
+                slurm.cancel([entry for entry in alive if entry not in useful], *array.where)
             except slurm.SlurmError as error:
                 stop(f"{array.folder} has jobs of an earlier call, and Slurm does not answer: {error}")
             if alive:
@@ -126,36 +147,41 @@ class SlurmJobs:
         """Their number, from time to time."""
         done = 0
         while done < len(jobs) and not interruption.has_come:
-            array = self._submit(label, jobs[done:])
+            if not (array := self._submit(label, jobs[done:], interruption)):
+                return
             own = jobs[done:][:len(array.runs)]
             done += len(own)
             for alive in watch(array, interruption):
-                if hopeless := next((entry for entry in alive if entry.can_never_start), None):
-                    with contextlib.suppress(slurm.SlurmError):  # then the next call cancels them
-                        array.cancel()
-                    refuse(hopeless.reason, self.resources)
                 if done > len(alive):
                     yield done - len(alive)
             if not interruption.has_come:
                 self._close(array, own, interruption)
 
-    def _submit(self, label: str, jobs: Sequence[Runs]) -> JobArray:
-        """As many of the first jobs as Slurm takes in one array."""
-        while True:
-            array = JobArray.write(self.results, jobs[:self._size], self.resources)
+    def _submit(self, label: str, jobs: Sequence[Runs], interruption: Interruption) -> JobArray | None:
+        """As many of the first jobs as Slurm takes in one array. None if an interruption comes first."""
+        size, began, wait = self._size, time.monotonic(), slurm.Wait()
+        while not interruption.has_come:
+            array = JobArray.write(self.results, jobs[:size], self.resources)
             count = len(array.runs)
             try:
-                number = array.submit(self.at_once)
+                number = array.submit(min(self.at_once, LARGEST_ARRAY))
             except slurm.SlurmError as error:
-                if "timed out" in str(error):  # Slurm may have taken the jobs all the same
-                    stop(f"Slurm does not answer: {error}; the next call looks for the jobs")
-                array.remove()
-                if count == 1 or not TOO_MANY.search(str(error)):
-                    refuse(str(error), self.resources)
-                self._size = (count + 1) // 2
+                reason = str(error)
             else:
                 say(f"{label}: {count} job{'s' * (count > 1)} in Slurm's array {number}")
                 return array
+            if "timed out" in reason:  # Slurm may have taken the jobs all the same
+                stop(f"Slurm does not answer: {reason}; the next call looks for the jobs")
+            array.remove()
+            size = (count + 1) // 2
+            if count > 1 and TOO_LARGE.search(reason):
+                self._size = size
+            elif not NO_ROOM.search(reason) or (count == 1 and wait.is_over(not has_other_jobs(array))):
+                refuse(reason, self.resources)
+            elif count == 1:
+                note(f"waiting until Slurm has room for more jobs: {reason}")
+                interruption.sleep(slurm.pause_after(time.monotonic() - began))
+        return None
 
     def _close(self, array: JobArray, jobs: Sequence[Runs], interruption: Interruption) -> None:
         """Keeps what the ended jobs have said."""

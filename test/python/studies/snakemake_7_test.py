@@ -142,10 +142,16 @@ class Jobs(InCheckout):
             self.assertEqual(self.call(*ON_SLURM), 1)
             self.assertIn(f"a job of large {said}\n", self.said)
 
-    def test_a_job_that_fits_no_node_of_its_partition_does_not_wait(self):
+    def test_a_job_that_fits_no_node_of_its_partition_is_given_up(self):
+        self.environment["NC_SLURM_WAIT_S"] = "0"
         self.cluster.set(reason="PartitionConfig")
         self.assertEqual((self.call(*ON_SLURM), self.states()), (1, ["CANCELLED"]))
         self.assertIn("refused the job of large: PartitionConfig; change --job-cores=4\n", self.said)
+
+    def test_a_hopeless_reason_may_pass(self):
+        self.cluster.set(reason="InvalidAccount", lasts=3, fates={0: ["FAILED", None]})
+        self.assertEqual((self.call(*ON_SLURM), self.states()), (1, ["FAILED"]))
+        self.assertIn("for the reason InvalidAccount", self.said)
 
     def test_a_refusal_names_the_option(self):
         self.cluster.set(refusal="Invalid partition name specified")

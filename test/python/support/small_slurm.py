@@ -5,12 +5,17 @@ A test steers it by these keys of its state:
 
   refusal   what sbatch says instead of taking jobs
   largest   the most jobs of an array
+  room      the most jobs that the user may submit, for each further array; the last number stays
   fates     by the number of a job in its array, [STATE, LOG]: it ends so, and runs nothing
   reason    for which all jobs stay pending
+  lasts     for how many calls of squeue the reason stays, if not for all
   held      how many calls of squeue run nothing
   silent    how many calls of squeue fail
   cores     of each node
   forgets   whether squeue leaves out the jobs that have ended
+  hides     whether squeue lists nothing
+
+A job is seen and cancelled only on the cluster that it was submitted to.
 """
 
 import json
@@ -21,7 +26,7 @@ import sys
 from pathlib import Path
 
 # Options whose value is the next word, as Snakemake gives them.
-APART = {"-J": "job-name", "-o": "output", "-D": "chdir", "-j": "jobs", "--mem": "mem"}
+APART = {"-J": "job-name", "-o": "output", "-D": "chdir", "-j": "jobs", "--mem": "mem", "-M": "clusters"}
 
 
 class SmallSlurm:
@@ -52,6 +57,10 @@ def sbatch(state, options, _):
     count = int(re.fullmatch(r"0-(\d+)%\d+", options.get("array", "0-0%1"))[1]) + 1
     refusal = state.get("refusal") if count <= state.get("largest", 1000) else (
         "Invalid job array specification")
+    room = state.get("room", [1000])
+    if count > room[min(len(state["calls"]), len(room) - 1)]:
+        refusal = "QOSMaxSubmitJobPerUserLimit"
+    cluster = options.get("clusters") or os.environ.get("SBATCH_CLUSTERS")
     if refusal:
         sys.exit(f"sbatch: error: Batch job submission failed: {refusal}")
     state["calls"].append(options)
@@ -61,9 +70,14 @@ def sbatch(state, options, _):
                      options["output"])
         state["jobs"].append({"id": f"{call}_{number}" if "array" in options else str(call), "log": log,
                               "name": options["job-name"], "state": "PENDING", "script": script,
-                              "folder": options["chdir"],
+                              "folder": options["chdir"], "cluster": cluster,
                               "environment": dict(os.environ, SLURM_ARRAY_TASK_ID=str(number))})
-    print(f"{call};cluster" if "parsable" in options else f"Submitted batch job {call}")
+    answer = f"{call};{cluster}" if cluster else call
+    print(answer if "parsable" in options else f"Submitted batch job {call}")
+
+
+def jobs_of(state, options):
+    return [job for job in state["jobs"] if job.get("cluster") == options.get("clusters")]
 
 
 def run(job, fates):
@@ -80,9 +94,12 @@ def run(job, fates):
 def squeue(state, options, _):
     for key in ("silent", "held"):
         state[key] = state.get(key, 0) - 1
+    if "lasts" in state:
+        state["lasts"] -= 1
+        state["reason"] *= state["lasts"] >= 0
     if state["silent"] >= 0:
         return "slurm_load_jobs error: Unable to contact slurm controller"
-    for job in state["jobs"]:
+    for job in [] if state.get("hides") else jobs_of(state, options):
         if job["state"] == "PENDING" and state["held"] < 0 and not state.get("reason"):
             run(job, state.get("fates", {}))
         is_listed = job["state"] in ("PENDING", "RUNNING") or not state.get("forgets")
@@ -92,7 +109,7 @@ def squeue(state, options, _):
 
 
 def scancel(state, options, ids):
-    for job in state["jobs"]:
+    for job in jobs_of(state, options):
         is_meant = job["id"] in ids or job["name"] == options.get("name")
         if is_meant and job["state"] in ("PENDING", "RUNNING"):
             job["state"] = "CANCELLED"

@@ -122,6 +122,71 @@ class Arrays(OnSlurm):
         self.assertIn("wait in Slurm's queue, for the reason Priority", self.said)
 
 
+class Sites(OnSlurm):
+    def arrays(self):
+        return [call["array"] for call in self.cluster.state["calls"]]
+
+    def test_a_hopeless_reason_is_shown_and_may_pass(self):
+        self.cluster.set(reason="InvalidAccount")
+        self.sleep.side_effect = lambda _: self.cluster.set(reason="")
+        self.assertEqual((self.call(), self.states()), (0, ["COMPLETED"] * 3))
+        self.assertIn("for the reason InvalidAccount", self.said)
+
+    def test_a_hopeless_reason_ends_the_call_after_five_minutes(self):
+        self.cluster.set(reason="InvalidAccount")
+        self.patch(mock.patch("time.monotonic", lambda: 100 * self.sleep.call_count))
+        self.assertEqual((self.call(), self.states(), self.sleep.call_count), (2, ["CANCELLED"] * 3, 3))
+
+    def test_no_reason_is_hopeless_while_a_job_runs(self):
+        def step(_):
+            jobs = self.cluster.state["jobs"]
+            is_late = self.sleep.call_count > 5
+            jobs[0]["state"] = "PENDING" if is_late else "RUNNING"
+            self.cluster.set(jobs=jobs, reason="" if is_late else "PartitionNodeLimit")
+
+        self.cluster.set(held=1)
+        self.sleep.side_effect = step
+        self.patch(mock.patch("time.monotonic", lambda: 100 * self.sleep.call_count))
+        self.assertEqual((self.call(), self.states()), (0, ["COMPLETED"] * 3))
+
+    def test_jobs_are_followed_and_cancelled_on_another_cluster(self):
+        for seed, (extra, variables) in enumerate([("--clusters=serial", {}), ("-M serial", {}),
+                                                   ("--qos=a", {"SBATCH_CLUSTERS": "serial"})]):
+            with self.subTest(extra), mock.patch.dict(os.environ, variables):
+                resource = [f"slurm_extra={extra}"]
+                self.cluster.set(jobs=[], held=2)
+                self.sleep.side_effect = Killed
+                self.assertRaises(Killed, self.call, [seed], resource=resource)
+                self.sleep.side_effect = None
+                self.assertEqual((self.call([seed], resource=resource), self.states()), (0, ["COMPLETED"]))
+        self.cluster.set(jobs=[], held=1)
+        self.sleep.side_effect = lambda _: signal.raise_signal(signal.SIGTERM)
+        self.assertEqual((self.call([9], resource=["slurm_extra=-M b"]), self.states()), (130, ["CANCELLED"]))
+
+    def test_jobs_that_were_never_listed_are_neither_cancelled_nor_submitted_again(self):
+        self.cluster.set(hides=True)
+        with mock.patch.object(slurm_jobs, "SILENCE_S", 0):
+            for _ in range(2):
+                self.assertEqual(self.call(), 2)
+                self.assertIn("squeue does not list", self.said)
+        self.cluster.set(hides=False)
+        self.assertEqual((self.call(), self.made(), len(self.arrays())), (0, [1, 2, 3], 1))
+
+    def test_arrays_grow_again_when_there_is_room(self):
+        self.cluster.set(room=[1, 1000])
+        self.assertEqual((self.call(range(6)), self.arrays()), (0, ["0-0%100", "0-4%100"]))
+
+    def test_a_call_waits_for_room_while_the_user_has_other_jobs(self):
+        self.cluster.set(room=[0], jobs=[{"id": "9", "state": "RUNNING", "name": "other", "folder": "/"}])
+        self.sleep.side_effect = lambda _: self.cluster.set(room=[1000])
+        with mock.patch.dict(os.environ, NC_SLURM_WAIT_S="0"):
+            self.assertEqual((self.call(), self.made()), (0, [1, 2, 3]))
+        self.assertIn("QOSMaxSubmitJobPerUserLimit", self.said)
+
+    def test_any_number_of_jobs_at_a_time(self):
+        self.assertEqual((self.call(jobs=99999999999), self.arrays()), (0, ["0-2%1000"]))
+
+
 class Failures(OnSlurm):
     def test_a_job_says_why_it_ended_and_what_helps(self):
         late = "ran out of time: raise --resource runtime=1, or lower --per-job"
@@ -136,7 +201,7 @@ class Failures(OnSlurm):
                 (["FAILED", None], False,
                  f"failed without a log: the nodes have to share {self.results.absolute()}")]:
             with self.subTest(fate):
-                self.cluster.set(fates={0: fate}, forgets=forgets)
+                self.cluster.set(fates={0: fate}, forgets=forgets, held=1)
                 self.assertEqual(self.call([1, 2], per_job=2, resource=["runtime=1"]), 1)
                 self.assertEqual(self.said.splitlines()[1:], [f"  2 runs whose job {cause}"])
 
@@ -159,6 +224,7 @@ class Failures(OnSlurm):
                 self.assertEqual(self.call([1], [f"--end={status}"]), 1)
                 self.assertIn(line, self.said)
 
+    @mock.patch.dict(os.environ, NC_SLURM_WAIT_S="0")
     def test_a_refusal_is_one_line_with_the_option(self):
         for how, advice in [
                 ({"refusal": "Invalid partition name specified"}, "change --resource slurm_partition=x"),
@@ -166,6 +232,8 @@ class Failures(OnSlurm):
                  "set --resource slurm_account=VALUE"),
                 ({"refusal": "Memory specification can not be satisfied"}, "change --resource mem_mb=1000"),
                 ({"refusal": "QOSMaxSubmitJobPerUserLimit"}, "call again when your other jobs have ended"),
+                ({"refusal": "Invalid job array specification"},
+                 "this cluster takes no job arrays, so call the tool without --slurm in a job of your own"),
                 ({"refusal": "", "reason": "PartitionTimeLimit"}, "change --resource runtime=60"),
                 ({"reason": "PartitionConfig"}, "change --resource runtime=60 or slurm_partition=x")]:
             with self.subTest(how):
@@ -190,6 +258,12 @@ class SecondCall(OnSlurm):
         self.assertEqual(self.states(), ["COMPLETED"] * 4)
         self.assertIn("an earlier call has left 3 jobs on Slurm; waiting for 3\n", self.out)
         self.assertFalse(list(self.results.glob("slurm-*")))
+
+    def test_it_keeps_those_whose_reason_may_pass(self):
+        self.kill_a_call()
+        self.cluster.set(reason="InvalidAccount")
+        self.sleep.side_effect = lambda _: self.cluster.set(reason="")
+        self.assertEqual((self.call(), self.states()), (0, ["COMPLETED"] * 3))
 
     def test_it_cancels_those_that_it_does_not_need(self):
         self.kill_a_call()
