@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from .program import Refusal, note
 from .table import Row
-from .values import UNITS, is_missing, kind_in, rate_unit_in, unit_in, words_of
+from .values import UNITS, is_no_latency, kind_in, rate_unit_in, unit_in, words_of
 
 FROM = ["from", "source", "src", "sending", "sender", "origin"]
 TO = ["to", "destination", "dest", "dst", "target", "receiving", "receiver"]
@@ -31,7 +31,8 @@ def names_latency(name: str) -> bool:
 
 def is_other_measure(name: str) -> bool:
     """Whether a column is named after something else that is measured on a path than its latency."""
-    return bool({*LOSS, *RATE, "jitter"} & set(words_of(name)) or "ps" in (rate_unit_in(name) or ""))
+    unit = (rate_unit_in(name) or "").lower()
+    return bool({*LOSS, *RATE, "jitter"} & set(words_of(name)) or "ps" in unit)
 
 
 def note_traffic(name: str, options: Namespace) -> None:
@@ -84,7 +85,7 @@ def column_of(header: list[str], words: list[str], chosen: str | None, option: s
 def first_latency(rows: list[Row], columns: slice) -> tuple[str, int]:
     """Returns the first cell of these columns that has a value, and its line."""
     cells = ((cell, line) for line, row in rows for cell in row[columns])
-    return next((found for found in cells if not is_missing(found[0])), ("", 0))
+    return next((found for found in cells if not is_no_latency(found[0])), ("", 0))
 
 
 def unit_and_kind(name: str, example: str, line: int, options: Namespace,

@@ -9,6 +9,7 @@ from .graph import Graph
 from .latencies import Latencies
 from .matrix import read_matrix
 from .names import source_in
+from .packet_counts import counts_packets
 from .pair_list import PairList
 from .program import Refusal, note
 from .statuses import STATUS, is_failure
@@ -121,7 +122,8 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
     words = {word for name in header if name not in latencies for word in words_of(name)}
     if time is None or words & {*FROM, *HOST} or options.start or options.end in header:
         return None
-    is_told = options.latency or (words & set(LOSS) and (latencies or words & set(LATENCY)))
+    has_loss = words & set(LOSS) or sum(map(counts_packets, header)) > 1
+    is_told = options.latency or (has_loss and (latencies or words & set(LATENCY)))
     if is_told and (options.time or _is_series(rows)):
         return time
     # Columns such as rtt_paris and rtt_oslo are hosts.
@@ -162,7 +164,8 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
     header = rows[0][1]
     unknown = [name for column, name in enumerate(header)
                if LIKE_A_LATENCY.fullmatch(first_latency(rows[1:], slice(column, column + 1))[0])
-               and not ({*TIME, *DELAY, "timestamp"} & set(words_of(name)) or is_other_measure(name))]
+               and not ({*TIME, *DELAY, "timestamp"} & set(words_of(name)) or is_other_measure(name)
+                        or counts_packets(name))]
     if unknown and not (options.latency or options.end):
         note(f"the table is taken for one path, without {listed(unknown[:5])}: if each column is a host, "
              "rename the one that sounds like a latency")

@@ -9,7 +9,7 @@ from .latencies import Latencies, Pair
 from .names import Spellings
 from .program import Refusal, at_line
 from .table import Row
-from .values import LIKE_A_LATENCY, MS_PER, Numbers, is_missing, kind_in, latency
+from .values import LIKE_A_LATENCY, MS_PER, Numbers, is_no_latency, kind_in, latency
 
 
 def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latencies:
@@ -48,7 +48,7 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
         lines[start] = line
         with at_line(line):
             found |= {(start, end): latency(cell, unit, numbers)
-                      for end, cell in zip(places, cells) if not is_missing(cell)}
+                      for end, cell in zip(places, cells) if not is_no_latency(cell)}
     for (start, end), delay in found.items():
         if start != end and not delay and found.get((end, start)):
             raise Refusal(f"0 from {start} to {end}, but not back, expected an empty cell for what was not "

@@ -74,6 +74,26 @@ def read_counts(names: list[str], rows: list[Row], loss: int, answered: list[boo
     return counts
 
 
+def read_differences(names: list[str], rows: list[Row]) -> dict[int, Count]:
+    """As read_counts(), for a table that only says how many packets were sent and received."""
+    sent, received = (_column_of(words, names, rows) for words in (SENT, RECEIVED))
+    if sent is None or received is None:
+        return {}
+    known = {place: (line, cells) for place, (line, cells) in enumerate(rows)
+             if not is_missing(cells[sent]) and not is_missing(cells[received])}
+    # Duplicates are rare, but a time of arrival is always the greater number.
+    more = sum((_number(cells[received]) or 0) > (_number(cells[sent]) or 0) for _, cells in known.values())
+    if not known or more > len(known) / 2:
+        return {}
+    note(f"the loss is the share of {names[sent]!r} that {names[received]!r} lacks")
+    counts = {}
+    for place, (line, cells) in known.items():
+        with at_line(line):
+            total, arrived = (_packets(names[column], cells[column]) for column in (sent, received))
+        counts[place] = Count(max(total - arrived, Decimal(0)), total)
+    return counts
+
+
 def counts_packets(name: str, words: set[str] = SENT | RECEIVED) -> bool:
     """As tx and rxPackets do, but not txBytes or sent_s."""
     found = set(words_of(name))

@@ -10,13 +10,13 @@ from .graph import Graph, Place
 from .latencies import Latencies, Pair, link_between
 from .misspellings import name_misspelt
 from .names import Spellings
-from .packet_counts import Count, counts_packets, read_counts
+from .packet_counts import Count, counts_packets, read_counts, read_differences
 from .program import Refusal, at_line, note
 from .statuses import Statuses
 from .table import Row
 from .times import Times
 from .trace import Sample, Trace
-from .values import Numbers, is_missing, latency, loss, plain, rate, rate_unit_in, words_of
+from .values import MINUS_ONE, Numbers, is_missing, latency, loss, plain, rate, rate_unit_in, words_of
 
 OWN_HEADERS = (["from", "to", "delay", "rate", "loss"], ["time", "from", "to", "rtt", "loss"],
                ["time", "from", "to", "delay", "loss"])
@@ -49,7 +49,8 @@ class PairList:
             note(f"latencies are read from {names[found]!r}; --latency of import-network names the column")
         with at_line(line):
             statuses = Statuses(self._without(names, found), options.lost_status)
-        self._failed = [statuses.has_failed(cells) for _, cells in self._rows]
+        self._failed = [statuses.has_failed(cells) or bool(MINUS_ONE.fullmatch(cells[found]))
+                        for _, cells in self._rows]
         statuses.note_answered()
         if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
             note("min, avg, max and mdev are those of ping: round trips in ms")
@@ -67,13 +68,15 @@ class PairList:
         return ["" if column in columns else name for column, name in enumerate(names)]
 
     def _read_counts(self) -> dict[int, Count]:
-        if self._loss is None or self._loss_unit:
+        names = self._without(self._header, self._start, self._end, self._time)
+        if self._loss is None:
+            return read_differences(names, self._rows)
+        if self._loss_unit:
             return {}
         answered = [not has_failed and any(digit in "123456789" for digit in self._cell(cells, self._latency))
                     for (_, cells), has_failed in zip(self._rows, self._failed)]
         pairs = {(cells[self._start], cells[self._end]) for _, cells in self._rows}
-        return read_counts(self._without(self._header, self._start, self._end, self._time), self._rows,
-                           self._loss, answered, are_samples=len(pairs) < len(self._rows))
+        return read_counts(names, self._rows, self._loss, answered, are_samples=len(pairs) < len(self._rows))
 
     def read(self) -> Graph | Latencies | Trace:
         """Returns a trace if pairs were measured several times, and links if they have rates."""

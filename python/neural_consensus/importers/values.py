@@ -27,12 +27,13 @@ LOSS_UNITS = {**dict.fromkeys(["percent", "percentage", "pct", "perc", "prozent"
 LIKE_A_LATENCY = re.compile(r"(\d+([.,' \u202f]\d{3})*([.,]\d*)?|[.,]\d+)(e[+-]?\d+)?\s*"
                             f"({'|'.join(UNITS)})?", re.IGNORECASE)
 MISSING = re.compile(r"|[-–—*?]+|[xX]+|#?n/?a|nan|null|none|nil|lost|timeout", re.IGNORECASE)
+MINUS_ONE = re.compile(r"-1([.,]0*)? ?([mun]?s)?", re.IGNORECASE)  # a lost ping, as RIPE Atlas writes it
 NUMBER = re.compile(r"[+-]?(\d[\d.,]*|[.,]\d+)([eE][+-]?\d\d?)?")
 GROUPED = re.compile(r"[+-]?[1-9]\d{0,2}([.,]\d{3})+")
 RATE = re.compile(r"(?P<number>(?:[eE]-|[\d.,eE+])+)\s*(?P<prefix>[kKmMgGtT]?)(?P<binary>i?)"
                   r"(?P<unit>[Bb]ytes?|[Bb]its?|[Bb]?)(ps|/s|/sec)?")
 RATE_UNIT = re.compile(r"(?<![^\W_])[kKmMgGtT]?i?(?:[Bb](?:ps|/s|/sec)|(?:[Bb]its?|[Bb]ytes?)(?:ps|/s|/sec)?)"
-                       r"(?![^\W_])")
+                       r"(?![^\W_])", re.IGNORECASE)
 DATE = re.compile(r"(?P<day>\d{4}([-/])\d\d?\2\d\d?)(?:(?:\s+|T)(?P<time>\d\d?:\d\d(?::\d\d)?)"
                   r"(?:[.,](?P<rest>\d+))?\s*(?P<zone>Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?", re.IGNORECASE)
 LONGEST = 60_000  # ms, which is what a topology file may have
@@ -71,6 +72,10 @@ def loss_unit_in(name: str) -> str | None:
 
 def is_missing(text: str) -> bool:
     return MISSING.fullmatch(text) is not None
+
+
+def is_no_latency(text: str) -> bool:
+    return is_missing(text) or MINUS_ONE.fullmatch(text) is not None
 
 
 class Numbers:
@@ -120,14 +125,23 @@ def latency(text: str, unit: str | None, numbers: Numbers) -> Decimal:
     return round(number * MS_PER[own], 6)
 
 
+def _without_capitals(text: str) -> str:
+    """In capitals, the B of a rate no longer tells bits from bytes."""
+    if re.search("B/S(EC)?$", text):
+        raise Refusal(f"{text!r} may be bits or bytes, expected a unit such as Mbit/s or MB/s")
+    if text.endswith("BPS"):
+        note("BPS is taken for bits per second, as in {}; bytes need a unit such as MBps", text)
+    return text.lower() if re.search("BPS|BIT|BYTE", text) else re.sub("(?i)(ps|/s|/sec)$", "ps", text)
+
+
 def rate(text: str, unit: str | None) -> int | None:
     """Returns a rate such as "10 Mbit/s" in bit/s. A bare number has the given unit, such as Mbps."""
-    found = RATE.fullmatch(text)
+    found = RATE.fullmatch(_without_capitals(text))
     if found and not found["prefix"] and not found["unit"]:
         if not unit:
             note("rates such as {} have no unit and are left out; --rate-unit=Mbps takes them", text)
             return None
-        found = RATE.fullmatch(text + unit)
+        found = RATE.fullmatch(text + _without_capitals(unit))
     number = Numbers().read(found["number"]) if found else None
     if not found or number is None:
         raise Refusal(f"rate {text!r}, expected a rate such as 100Mbps")

@@ -35,6 +35,46 @@ class Counts(Importing):
                 self.assertIn("is taken for a count", done.said)
                 self.assertNotIn("percent", done.said)
 
+    def test_loss_follows_from_sent_and_received_packets(self):
+        for names, cells, share in [("sent,received", "1000,800", "0.2"), ("RCVD,SENT", "800,1000", "0.2"),
+                                    ("txBytes,txPackets,rxPackets", "64000,500,499", "0.002")]:
+            with self.subTest(names):
+                done = run(self.program, flow(names, cells))
+                self.assertEqual(done.lines, [TRACE, f"0,a,b,4ms,{share}"], done.said)
+                self.assertIn("the loss is the share of", done.said)
+
+    def test_one_path_has_such_counts_too(self):
+        text = "time_s,avg,sent,rcvd\n0,4,4,3\n1,4,4,5\n2,4,,\n3,4,0,0\n"  # with a duplicate
+        self.check(text, "--unit=ms --kind=one-way --source=a --to=b",
+                   [TRACE, "0,a,b,4ms,0.25", "1,a,b,4ms,", "2,a,b,4ms,", "3,a,b,4ms,"], ["the loss is"])
+
+    def test_times_of_sending_and_receiving_are_no_counts(self):
+        for cells in ("10,14", "1750000001,1750000000"):
+            with self.subTest(cells):
+                self.check(flow("sent,received", cells), "", ["ms,one-way,a,b", "a,,4", "b,,"],
+                           ["left out: sent, received"])
+
+    def test_a_latency_of_minus_one_is_a_lost_ping(self):
+        for text in ("time_s,from,to,delay_ms\n0,a,b,{}\n1,a,b,4\n", "time_s,delay_ms,seq\n0,{},1\n1,4,2\n",
+                     "time_s,b\n0,{}\n1,4\n"):
+            for mark in ("-1", "-1.000", "-1 ms"):
+                with self.subTest(text=text, mark=mark):
+                    done = run(self.program, text.format(mark), "--source=a", "--unit=ms", "--kind=one-way")
+                    self.assertEqual([line.replace("there", "b") for line in done.lines],
+                                     [TRACE, "0,a,b,,1", "1,a,b,4ms,"], done.said)
+        done = run(self.program, "from,to,delay_ms\na,b,-1\na,b,4\n")
+        self.assertEqual(done.lines, [TRACE, "0,a,b,4ms,0.5"], done.said)
+        self.check("delay_ms,a,b\na,-1,4\nb,-1,0\n", "", ["ms,one-way,a,b", "a,,4", "b,,0"])
+        self.assertEqual(run(self.program, "from,to,delay_ms\na,b,-1.5\n").status, 2)
+
+    def test_a_rate_may_have_its_unit_in_capitals(self):
+        for name, cell in [("BANDWIDTH_MBPS", "8"), ("RATE (MBIT/S)", "8"), ("RATE_MBYTES", "1"),
+                           ("rate_MBps", "1"), ("RATE", "8MBPS")]:
+            with self.subTest(name):
+                done = run(self.program, flow(name, cell))
+                self.assertEqual(done.lines, [EDGES, "a,b,4ms,8Mbps,"], done.said)
+        self.assertIn("may be bits or bytes", run(self.program, flow("RATE (MB/S)", "8")).said)
+
     def test_flows_of_one_pair_weigh_by_their_packets(self):
         done = run(self.program, flow("tx,lost", "2,1") + "a,b,4,998,0\n")
         self.assertEqual(done.lines, [TRACE, "0,a,b,4ms,0.001"])
