@@ -17,6 +17,7 @@ from neural_consensus.sweep import histories, job_options, plan
 from neural_consensus.sweep.runner import (
     Job, Runner, has_other_results, own_program, warnings_of,
 )
+from neural_consensus.texts import without_markup
 
 HELP = """\
 Simulates all combinations of options and seeds that a file lists, and plots the results.
@@ -133,7 +134,7 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
     means = means_of(table)
     save(table, folder / "runs.csv")
     save(means, folder / "means.csv")
-    paragraphs = ["\n".join(page_of(means)), *notes, deciders]
+    paragraphs = ["\n".join(page_of(means)), *map(without_markup, [*notes, deciders])]
     (folder / "means.md").write_text("\n\n".join(paragraphs).rstrip() + "\n")
     seeds = table.seed.nunique()
     shown = f": means of {seeds} runs with 95 % intervals, and the runs" if seeds > 1 else ""

@@ -8,7 +8,7 @@ import pandas as pd
 from neural_consensus.importers.cells import as_text
 from neural_consensus.intervals import mean_interval
 from neural_consensus.sweep.figures import FIGURES, is_share
-from neural_consensus.texts import markdown
+from neural_consensus.texts import markdown, without_markup
 
 
 def means_of(table: pd.DataFrame) -> pd.DataFrame:
@@ -28,7 +28,7 @@ def means_of(table: pd.DataFrame) -> pd.DataFrame:
 def save(table: pd.DataFrame, path: Path) -> None:
     """Writes a table that people open in spreadsheets; without_mark() gives back what as_text() marked."""
     names = {name: table[name].map(as_text) for name in table.select_dtypes(exclude=["number", "bool"])}
-    table.assign(**names).to_csv(path, index=False)
+    table.assign(**names).rename(columns=as_text).to_csv(path, index=False)
 
 
 def page_of(means: pd.DataFrame) -> list[str]:
@@ -41,4 +41,5 @@ def page_of(means: pd.DataFrame) -> list[str]:
         if not pd.isna(row.low):
             cell += f" ({row.low:.3g} to {row.high:.3g})"
         rows.setdefault(tuple(row[: len(vary)]), []).append(cell)
-    return markdown([[*vary, *figures], *([*labels, *cells] for labels, cells in rows.items())], len(vary))
+    return markdown([[*map(without_markup, map(str, labels)), *cells]
+                     for labels, cells in [(vary, figures), *rows.items()]], len(vary))

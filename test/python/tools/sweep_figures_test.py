@@ -204,6 +204,13 @@ class Names(unittest.TestCase):
             self.assertEqual(list(cells), ["$10 or $20", "_own", "'=1+1", "a|b"])
             self.assertEqual(list(map(without_mark, cells)), self.NAMES)
 
+    def test_stay_text_in_headers_and_on_the_page(self):
+        means = means_of(self.table.replace({"_own": "<script>"}).rename(columns={"fault": "=[a](b)"}))
+        save(means, self.folder / "table.csv")
+        self.assertIn("'=[a](b)", pd.read_csv(self.folder / "table.csv").columns)
+        for text in (r"| =\[a\](b) |", r"| \<script> |", r"| a\|b |", "| throughput_per_s |"):
+            self.assertIn(text, "\n".join(page_of(means)))
+
     def test_stay_text_in_the_picture(self):
         for x in ("fault", "loss"):
             with self.subTest(x), mock.patch("neural_consensus.sweep.plot.save") as save:
