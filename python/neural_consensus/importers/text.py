@@ -7,11 +7,12 @@ import io
 import re
 import unicodedata
 import zlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, BinaryIO
 
-from .packed import HELD, MAGIC, check_growth, peeled, texts_of
+from .packed import MAGIC, check_growth, peeled, texts_of
 from .program import Refusal, note
 
 MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
@@ -24,15 +25,23 @@ PACKED = {
     b"\x89HDF": "an HDF5 file, expected text",
 }
 START = 4096  # bytes that tell an encoding
+MIB = 1 << 20
+LONGEST_LINE = MIB  # as in model/codec/text-lines.h
+LONGEST_DOCUMENT = 200 * MIB  # a line of JSON, XML or EDN, which may be the whole file
+DOCUMENT = re.compile(rb"[\s\0\xef\xbb\xbf\xfe\xff]*[\[{<(]")
+
+
+def _refuse_packed(start: bytes) -> None:
+    for magic, what in PACKED.items():
+        if start.startswith(magic):
+            raise Refusal(what)
 
 
 def encoding_of(start: bytes) -> str:
     """Tells the encoding by the first bytes of a file, and refuses what is no text."""
     if not start.strip():
         raise Refusal("the file is empty, expected a file with data")
-    for magic, what in PACKED.items():
-        if start.startswith(magic):
-            raise Refusal(what)
+    _refuse_packed(start)
     for mark, encoding in MARKS.items():
         if start.startswith(mark):
             return encoding
@@ -77,17 +86,45 @@ class _Pieces(io.RawIOBase):
         return size
 
 
-def _whole(path: str) -> bytes:
+def _too_long(limit: int, line: int) -> Refusal:
+    return Refusal(f"this line is too long, expected {limit // MIB} MiB at most", line)
+
+
+def _gathered(pieces: Iterable[bytes]) -> bytes:
+    """Joins pieces that are no longer than a line may be, and stops at a line that is."""
+    data, length = bytearray(), 0  # of the last line so far
+    for piece in pieces:
+        if not data:
+            _refuse_packed(piece)
+            limit = LONGEST_DOCUMENT if DOCUMENT.match(piece) else LONGEST_LINE
+        ends = [end for end in map(piece.find, b"\r\n") if end >= 0]
+        length += min(ends, default=len(piece))
+        if length > limit:
+            raise _too_long(limit, max(map(data.count, b"\r\n")) + 1)
+        if ends:
+            length = len(piece) - max(map(piece.rfind, b"\r\n")) - 1
+        data += piece
+    return bytes(data)
+
+
+def _unpacked(file: BinaryIO) -> Iterator[bytes]:
+    """Unlike texts_of(), for gzip data that has to be whole."""
+    file = file if file.seekable() else io.BytesIO(file.read())
+    packed = gzip.GzipFile(fileobj=file)
+    while piece := packed.read(LONGEST_LINE):
+        check_growth(file.tell(), packed.tell())
+        yield piece
+
+
+def _whole(path: str, may_have_hole: bool = False) -> bytes:
     """The content of a file that has to be whole."""
     with _reading(), open(path, "rb") as file:
-        data = file.read()
-        if not data.startswith(MAGIC[:2]):
-            return data
-        packed, text = gzip.GzipFile(fileobj=io.BytesIO(data)), bytearray()
-        while piece := packed.read(HELD):
-            text += piece
-            check_growth(len(data), len(text))
-        return bytes(text)
+        is_packed = file.peek(2).startswith(MAGIC[:2])
+        pieces = _unpacked(file) if is_packed else iter(lambda: file.read(LONGEST_LINE), b"")
+        first = next(pieces, b"")
+        if may_have_hole and first.startswith(b"\0\0"):
+            first = next(filter(None, (piece.lstrip(b"\0") for piece in chain([first], pieces))), b"")
+        return _gathered(chain([first], pieces))
 
 
 def _decoded(data: bytes) -> str:
@@ -116,8 +153,7 @@ def read_text(path: str) -> str:
 def read_rotated(path: str) -> str:
     """As read_text(), for a file that may be empty. It may also begin with a hole of zeros, which logrotate's
     copytruncate leaves where a program writes on at its old place."""
-    data = _whole(path)
-    data = data.lstrip(b"\0") if data.startswith(b"\0\0") else data
+    data = _whole(path, may_have_hole=True)
     return _cleaned(_decoded(data)) if data.strip() else ""
 
 
@@ -133,7 +169,7 @@ def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> str | Iterato
         file = stack.enter_context(unpacking(path))
         start = file.peek(START)
         if is_log(_cleaned(start.decode(encoding_of(start), errors="replace"))):
-            return _cleaned(_decoded(file.read()))
+            return _cleaned(_decoded(_gathered(iter(lambda: file.read(LONGEST_LINE), b""))))
         closing = stack.pop_all()
     return _lines(file, closing)
 
@@ -148,4 +184,7 @@ def _lines(file: io.BufferedReader, closing: contextlib.ExitStack) -> Iterator[s
         except UnicodeDecodeError:
             encoding = "cp1252"
         with io.TextIOWrapper(file, encoding, errors="surrogateescape") as lines:
-            yield from lines
+            for number, line in enumerate(iter(lambda: lines.readline(LONGEST_LINE + 1), ""), 1):
+                if len(line) > LONGEST_LINE and not line.endswith("\n"):
+                    raise _too_long(LONGEST_LINE, number)
+                yield line
