@@ -13,6 +13,7 @@ from neural_consensus.importers.ping import is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal, prepare_output, refusing
 from neural_consensus.importers.text import read_log_or_lines, read_text
+from neural_consensus.importers.values import MS_PER_TIME
 
 DESCRIPTION = """\
 Reads a recording of heartbeats or probes, a table with a row for each, and prints it as a
@@ -26,6 +27,7 @@ in one log or in several, follow one another without the time between them."""
 EXAMPLES = """\
 examples, each after neural-consensus:
   columns with usual names, such as tx and rx   import-recording probes.csv > heartbeats.csv
+  times and round trips, such as time, rtt_ms   import-recording pings.csv > heartbeats.csv
   other names                                   import-recording --sent=t0 --arrived=t1 --unit=us \\
                                                   probes.csv > heartbeats.csv
   probes of several hosts from server 1         import-recording --target=host --observer=1 \\
@@ -37,8 +39,10 @@ A heartbeat was lost where its arrival is empty, or a text such as -, X, NA, nan
 are numbers, or dates such as 2020-09-13T12:26:40.000100Z. Without a column for the number of a heartbeat,
 heartbeats are counted from 0. Names of servers become numbers, which a note on stderr lists.
 A row is also lost where a column such as status says Timeout. A note names the columns that are left out.
+In a table of round trips, the time is that of sending. Columns such as lost or received also mark a loss
+there, and columns such as from, to or host name the pair.
 
-Exit status: 0, or 2 after an error; standard output then ends before that row
+Exit status: 0, or 2 after an error; standard output is then of no use
 """
 
 
@@ -47,10 +51,12 @@ def parsed_options() -> Namespace:
     add = parser.add_argument
     add("--sent", metavar="COLUMN", help="time at which the heartbeat was sent")
     add("--arrived", metavar="COLUMN", help="time at which it arrived")
+    add("--latency", metavar="COLUMN", help="round trip or delay, in place of --arrived")
     add("--seq", metavar="COLUMN", help="number of the heartbeat")
     add("--observer", metavar="COLUMN", help="server that received it; or the number of one for all rows")
     add("--target", metavar="COLUMN", help="server that sent it; or the number of one for all rows")
-    add("--unit", choices=SHIFTS, help="unit of times, where neither the columns nor the times tell it")
+    add("--unit", choices=SHIFTS, help="unit of latencies, or without them of times, where the file has none")
+    add("--time-unit", choices=MS_PER_TIME, help="unit of times in a table with latencies")
     add("--lost", metavar="TEXT", help="what stands for the arrival of a lost heartbeat, such as 0")
     add("--lost-status", action="append", metavar="TEXT", help=statuses.HELP)
     add("--interval", metavar="SECONDS", type=float,

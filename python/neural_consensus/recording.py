@@ -15,6 +15,7 @@ from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.ping import is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal
+from neural_consensus.importers.round_trips import check_spans
 from neural_consensus.importers.servers import Servers
 from neural_consensus.importers.text import read_log_or_lines, unpacking
 
@@ -23,7 +24,7 @@ HEADER = ",".join(KINDS).encode() + b"\n"
 PAIR = ["observer", "target"]
 RADIOS = "radios:"  # before a recording in --topology, whose series are then the radios of servers
 NO_OPTIONS = Namespace(**dict.fromkeys(
-    "sent arrived seq observer target unit lost lost_status interval".split()))
+    "sent arrived latency seq observer target unit time_unit lost lost_status interval".split()))
 ROWS = 200_000  # of a piece
 BYTES = 50 * ROWS
 
@@ -31,7 +32,17 @@ BYTES = 50 * ROWS
 def read_recording(path: Path | str, servers: Servers | None = None) -> pd.DataFrame:
     """The rows of a table or a log of ping, each pair's in the order of sending. Observer and target are 0
     where the file has none. `servers` gives names the same numbers in several files."""
-    return _ordered(pd.concat(pieces_of(path, servers), ignore_index=True))
+    try:
+        table = _ordered(pd.concat(pieces_of(path, servers), ignore_index=True))
+        pairs = table.dropna().groupby(PAIR)[["sent_s", "arrived_s"]]
+        spans = pairs.max() - pairs.min()
+        check_spans(zip(pairs.size(), spans.sent_s, spans.arrived_s))
+    except Refusal as refusal:
+        if " --" not in str(refusal):
+            raise
+        raise Refusal(f"{refusal}; convert the file with import-recording, which has such options",
+                      refusal.line) from None
+    return table
 
 
 def pieces_of(path: Path | str, servers: Servers | None = None) -> Iterator[pd.DataFrame]:

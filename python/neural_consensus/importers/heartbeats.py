@@ -6,14 +6,17 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import chain, islice
 
 from .clock import Clock
-from .columns import chosen_unit, column_of, listed
+from .columns import DELAY, chosen_unit, column_of, listed
 from .program import Refusal, at_line, note
+from .round_trips import (HEAD, RoundTrips, check_spans, columns_of_pings, may_be_latency, may_be_time,
+                          without_counts)
 from .servers import Servers
 from .statuses import Statuses, is_failure
-from .table import read_rows
-from .values import is_missing, unit_in
+from .table import Row, read_rows
+from .values import is_missing, unit_in, words_of
 
 WORDS = {
     "seq": ["seq", "sequence", "seqno", "seqnr", "seqnum"],
@@ -42,6 +45,15 @@ class _Past:
     arrived: Decimal | None = None  # of the last row that has an arrival
     digits: int = 0  # of that arrival
     least: Decimal = Decimal("Infinity")  # of the delays
+    arrivals: int = 0
+    first: tuple[Decimal, Decimal] | None = None  # sending and arrival of the first of them
+    spans: tuple[Decimal, Decimal] = Decimal(0), Decimal(0)  # how far later ones were from these
+
+    def add(self, sent: Decimal, arrived: Decimal, digits: int) -> None:
+        self.arrived, self.digits, self.least = arrived, digits, min(self.least, arrived - sent)
+        self.arrivals, self.first = self.arrivals + 1, self.first or (sent, arrived)
+        self.spans = (max(self.spans[0], abs(sent - self.first[0])),
+                      max(self.spans[1], abs(arrived - self.first[1])))
 
 
 class _Lines:
@@ -61,22 +73,27 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     """Yields the lines of a heartbeats.csv, one for each row that it reads."""
     text = _Lines(lines)
     usual = [name for role, words in WORDS.items() for name in (*words, getattr(options, role) or "")]
-    separator, rows = read_rows(text, [*usual, *HOSTS, "time"])
+    separator, rows = read_rows(text, [*usual, *HOSTS, *DELAY, "time", "timestamp", options.latency or ""])
     line, header = next(rows)
+    head = list(islice(rows, HEAD)) if options.latency or any(map(may_be_latency, header)) else []
     with at_line(line):
-        columns, given = _columns(header, options)
+        columns, given = _columns(header, head, options)
+    trips = RoundTrips(header, columns, head, separator, options) if "latency" in columns else None
     units = {name: chosen_unit(header[columns[name]], unit_in(header[columns[name]]), options.unit)
-             for name in ("sent", "arrived")}
+             for name in ("sent", "arrived") if not trips}
     clock = Clock(units, separator)
     known = servers or Servers(next(iter(given.values()), None))
     has_pairs = "target" in columns or "target" in given
     yield "observer,target,seq,sent_s,arrived_s" if has_pairs else "seq,sent_s,arrived_s"
 
     pasts: defaultdict[Pair, _Past] = defaultdict(_Past)
-    hosts = {column: "" for column, name in enumerate(header)
-             if not has_pairs and name.lower() in HOSTS and column not in columns.values()}
+    has_observer = "observer" in columns or "observer" in given
+    others = [column for column, name in enumerate(header)
+              if not has_observer and name.lower() in HOSTS and column not in columns.values()]
+    hosts: defaultdict[Pair, dict[int, str]] = defaultdict(lambda: dict.fromkeys(others, ""))
     with at_line(line):
-        unused = ["" if column in columns.values() else name for column, name in enumerate(header)]
+        used = {*columns.values(), *(trips.used if trips else ())}
+        unused = ["" if column in used else name for column, name in enumerate(header)]
         statuses = Statuses(unused, options.lost_status)
 
     lost_marks: set[str] = set()  # "arrival" and "status", once the text of --lost has marked one
@@ -96,19 +113,20 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     def read(cells: list[str], may_be_cut: bool) -> str:
         if len(cells) <= max(columns.values()) or any(cells[len(header):]):
             raise Refusal(f"{len(cells)} cells, expected {len(header)} as in the header")
-        _check_hosts(header, cells, hosts)
-        named = {name: cells[column] for name, column in columns.items()}
+        named = {"observer": "here"} | {name: cells[column] for name, column in columns.items()}
         pair = tuple(given.get(name) or known.number(name, named[name])
                      for name in ("observer", "target") if has_pairs)
-        past = pasts[pair]
-        sent = clock.read("sent", named["sent"])
+        _check_hosts(header, cells, hosts[pair], has_pairs)
+        past, arrival = pasts[pair], named["latency" if trips else "arrived"]
+        sent = trips.sent(named["sent"]) if trips else clock.read("sent", named["sent"])
         number = _whole(named["seq"]) if "seq" in named else past.count
         if past.sent is not None and sent < past.sent and number >= past.number:
             raise Refusal(f"sent at {sent} after {past.sent}, expected rows in the order of sending, or seq "
                           "in that order")
-        is_lost = has_failed(cells, named["arrived"])
-        arrived = None if is_lost else clock.read("arrived", named["arrived"])
-        is_short = may_be_cut and len(named["arrived"]) < past.digits
+        arrived = None
+        if not has_failed(cells, arrival):
+            arrived = trips.arrived(sent, cells) if trips else clock.read("arrived", arrival)
+        is_short = may_be_cut and len(arrival) < past.digits
         if is_short and arrived is not None and arrived - sent < past.least:
             raise Refusal("an arrival that lacks digits")
         if arrived is not None and arrived in (0, -1) and arrived < sent and (past.arrived or 0) >= 0:
@@ -116,12 +134,11 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
             arrived = None
         past.count, past.number, past.sent = past.count + 1, number, sent
         if arrived is not None:
-            past.arrived, past.digits = arrived, len(named["arrived"])
-            past.least = min(past.least, arrived - sent)
+            past.add(sent, arrived, len(arrival))
         times = [f"{sent:f}", "" if arrived is None else f"{arrived:f}"]
         return ",".join([*map(str, pair), str(number), *times])
 
-    for line, cells in rows:
+    for line, cells in chain(head, rows):
         if cells == header:
             continue  # of a further file behind the first
         may_be_cut = line == text.open and any(past.count for past in pasts.values())
@@ -136,7 +153,11 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         raise Refusal("no heartbeats, expected a row for each below the header")
     if "status" in lost_marks and all(past.arrived is None for past in pasts.values()):
         raise _ambiguous(options.lost)
-    if names_unused:
+    if trips:
+        trips.judge()
+    else:
+        check_spans((past.arrivals, float(past.spans[0]), float(past.spans[1])) for past in pasts.values())
+    if names_unused or trips:
         statuses.note_answered()
         if statuses.left_out():
             note(f"columns that are left out: {listed(statuses.left_out())}")
@@ -163,30 +184,53 @@ def _take_as_status(lost: str, chosen: list[str] | None, statuses: Statuses) -> 
     return True
 
 
-def _columns(header: list[str], options: Namespace) -> tuple[dict[str, int], dict[str, int]]:
+def _columns(header: list[str], head: list[Row], options: Namespace) -> tuple[dict[str, int], dict[str, int]]:
     """Returns the columns that there are, and the servers whose number the user gave for all rows."""
     chosen = {name: getattr(options, name) for name in WORDS}
     given = {name: int(chosen.pop(name)) for name in ("observer", "target")
              if chosen[name] and chosen[name].isdecimal() and chosen[name] not in header}
     # A column with the project's own name is meant, also beside one such as sent_bytes.
     own = {name.removesuffix("_s"): name for name in map(str.lower, header) if name in OWN_NAMES}
-    found = {name: column_of(header, WORDS[name], choice or own.get(name), f"--{name}", chosen.values())
-             for name, choice in chosen.items()}
+    has_time = bool(options.sent) or any(map(may_be_time, header))
+    names = without_counts(header, head, has_time) if head and not options.arrived else header
+    taken = [*chosen.values(), options.latency]
+    found = {name: column_of(header if choice else names, WORDS[name], choice or own.get(name), f"--{name}",
+                             taken) for name, choice in chosen.items()}
     columns = {name: column for name, column in found.items() if column is not None}
-    needed = ["sent", "arrived"]
-    if given or "target" in columns or "observer" in columns:
+    _check_arrived(options)
+    if options.latency or not (options.arrived or {"sent", "arrived"} <= columns.keys()):
+        of_pings = columns_of_pings(header, options, {name: column for name, column in columns.items()
+                                                      if name != "arrived"})
+        columns = of_pings if "latency" in of_pings else columns
+    has_latency = "latency" in columns
+    needed = ["sent", "latency" if has_latency else "arrived"]
+    if (given or "target" in columns or "observer" in columns) and not (has_latency and "target" in columns):
         needed += [name for name in ("observer", "target") if name not in given]
     for name in needed:
         if name not in columns:
-            raise Refusal(f"no column for {name} among {listed(header)}, expected --{name}=COLUMN")
+            other = " for times of arrival, or --latency=COLUMN for round trips" * (name == "arrived")
+            raise Refusal(f"no column for {name} among {listed(header)}, expected --{name}=COLUMN{other}")
+    if options.time_unit and not has_latency:
+        raise Refusal("times of arrival, expected --unit in place of --time-unit")
     return columns, given
 
 
-def _check_hosts(header: list[str], cells: list[str], hosts: dict[int, str]) -> None:
+def _check_arrived(options: Namespace) -> None:
+    if options.arrived and options.latency:
+        raise Refusal("--arrived and --latency, expected one of them")
+    words = set(words_of(options.arrived or ""))
+    if words & {"rtt", "latency", "delay"} and not words & set(WORDS["arrived"]):
+        raise Refusal(f"{options.arrived!r} is no time of arrival, expected --latency={options.arrived}")
+
+
+def _check_hosts(header: list[str], cells: list[str], hosts: dict[int, str], has_target: bool) -> None:
     """Refuses heartbeats of several hosts, which would become those of one."""
     for column, first in hosts.items():
         name, host = header[column], cells[column] if column < len(cells) else ""
         if first and host and host != first:
+            if has_target:
+                raise Refusal(f"{name} {host!r} after {first!r}, expected --observer={name} if these sent "
+                              f"the pings, --target={name} if they answered, or else --observer=1")
             raise Refusal(f"{name} {host!r} after {first!r}, expected --target={name} --observer=1 if these "
                           "are several servers, or --target=2 --observer=1 if they are one")
         hosts[column] = first or host

@@ -14,13 +14,12 @@ from .packet_counts import Count, counts_packets, read_counts, read_differences
 from .program import Refusal, at_line, note
 from .statuses import Statuses
 from .table import Row
-from .times import Times
+from .times import Times, refuse_days
 from .trace import Sample, Trace
-from .values import MINUS_ONE, Numbers, is_missing, latency, loss, plain, rate, rate_unit_in, words_of
+from .values import MINUS_ONE, Numbers, is_missing, latency, loss, rate, rate_unit_in, words_of, zero_is_lost
 
 OWN_HEADERS = (["from", "to", "delay", "rate", "loss"], ["time", "from", "to", "rtt", "loss"],
                ["time", "from", "to", "delay", "loss"])
-YEAR_2000, YEAR_2100 = 36526, 73051  # days since 1900
 PING_SUMMARY = {"min", "avg", "max", "mdev"}
 
 
@@ -105,7 +104,7 @@ class PairList:
                 note(f"a trace has no rates, so it leaves out {self._header[self._rate]}")
             if not self._is_own:
                 _lose_zeros(samples)
-            _refuse_days([sample.time for measured in samples.values() for sample in measured])
+            refuse_days([sample.time for measured in samples.values() for sample in measured])
             return Trace(self._kind, samples, self._is_own)
         latencies, losses = _typical(samples, weights)
         places = list({place: None for pair in samples for place in pair})
@@ -133,24 +132,12 @@ class PairList:
 
 
 def _lose_zeros(samples: dict[Pair, list[Sample]]) -> None:
-    """Monitoring systems write a lost ping as 0. It is a rounded latency only beside others that are hardly
-    more."""
     for pair, measured in samples.items():
-        others = [sample.latency for sample in measured if sample.latency]
-        digits = [len(plain(latency).partition(".")[2]) for latency in others]
-        if pair[0] != pair[1] and (not others or min(others).scaleb(max(digits)) > 2):
+        if pair[0] != pair[1] and zero_is_lost([sample.latency for sample in measured if sample.latency]):
             for sample in measured:
                 if sample.latency == 0:
                     note("latencies of 0 count as lost, such as those from {} to {}", *pair)
                     sample.latency, sample.loss = None, Decimal(1)
-
-
-def _refuse_days(times: list[Decimal]) -> None:
-    """Spreadsheets may save a date as the days since 1900, which would be seconds here."""
-    first, last = min(times), max(times)
-    if YEAR_2000 < first < last < first + 1 and last < YEAR_2100:
-        raise Refusal(f"times from {first} to {last}, which look like the days of a spreadsheet, expected "
-                      "seconds or dates")
 
 
 def _typical(samples: dict[Pair, list[Sample]],

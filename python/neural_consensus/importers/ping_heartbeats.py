@@ -16,7 +16,7 @@ from .program import Refusal, note
 Heartbeat = tuple[float, float | None]  # when it was sent and when it arrived, in seconds
 UNKNOWN = float("nan")
 LONG_BREAK = 60  # seconds without a ping that the user should know of
-COLUMNS = ("sent", "arrived", "seq", "unit", "lost", "lost_status")
+COLUMNS = ("sent", "arrived", "latency", "seq", "unit", "time_unit", "lost", "lost_status")
 
 
 class PingRecording:

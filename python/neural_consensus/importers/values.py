@@ -125,6 +125,13 @@ def latency(text: str, unit: str | None, numbers: Numbers) -> Decimal:
     return round(number * MS_PER[own], 6)
 
 
+def zero_is_lost(latencies: list[Decimal]) -> bool:
+    """Monitoring systems write a lost ping as 0. It is a rounded latency only beside others that are hardly
+    more."""
+    others = list(filter(None, latencies))
+    return not others or min(others).scaleb(max(len(plain(one).partition(".")[2]) for one in others)) > 2
+
+
 def _without_capitals(text: str) -> str:
     """In capitals, the B of a rate no longer tells bits from bytes."""
     if re.search("B/S(EC)?$", text):
