@@ -70,9 +70,11 @@ def draw(figure: Any, trial: Trial, names: Mapping[str, str], colours: Mapping[s
     panels["diagnoses"].set_xlim(0, 100)
     incidents = {title: {model: bar_of(scores, model, name, Kind.RATE) for model in models}
                  for title, name in INCIDENTS.items()}
-    draw_rows(panels["incidents"], incidents, "Incidents in a healthy hour", names, colours)
+    hours = scores.whole[(scores.figure == NOISE) & (scores.detector == models[0])].sum()
+    draw_rows(panels["incidents"], incidents, f"Incidents an hour, in {60 * hours:.0f} healthy minutes",
+              names, colours)
     panels["incidents"].legend(loc="upper right")
     held = "\n".join(holds.in_words(trial.holds).split(", "))
-    delay = {f"with holds:\n{held}" if held else "no holds": {model: bar_of(scores, model, DELAY, Kind.TIME)
-                                                              for model in models}}
+    title = f"any cause; the\nnew holds are\n{held}" if held else "any cause"
+    delay = {title: {model: bar_of(scores, model, DELAY, Kind.TIME) for model in models}}
     draw_rows(panels["delay"], delay, "Seconds until slowness is diagnosed", names, colours)
