@@ -18,7 +18,6 @@
 #include "ns3/simulator.h"
 #include "ns3/traffic-control-layer.h"
 #include "ns3/udp-header.h"
-#include "ns3/udp-l4-protocol.h"
 
 #include <deque>
 #include <memory>
@@ -29,6 +28,9 @@ namespace ns3
 
 namespace
 {
+
+// ns-3 has renamed its own constant for this number of the IP header.
+constexpr uint8_t UDP_PROTOCOL = 17;
 
 using WaitListener = std::function<void(const QueueWait&)>;
 
@@ -61,7 +63,7 @@ ReadIpHeaders(Packet& packet, QueueWait& wait)
         wait.bytes += ipv4.GetPayloadSize();
         wait.source = ipv4.GetSource();
         wait.destination = ipv4.GetDestination();
-        isUdp = ipv4.GetProtocol() == UdpL4Protocol::PROT_NUMBER && ipv4.GetFragmentOffset() == 0;
+        isUdp = ipv4.GetProtocol() == UDP_PROTOCOL && ipv4.GetFragmentOffset() == 0;
     }
     else if (first >> 4 == 6 && packet.GetSize() >= ipv6.GetSerializedSize())
     {
@@ -69,7 +71,7 @@ ReadIpHeaders(Packet& packet, QueueWait& wait)
         wait.bytes += ipv6.GetPayloadLength();
         wait.source = ipv6.GetSource();
         wait.destination = ipv6.GetDestination();
-        isUdp = ipv6.GetNextHeader() == UdpL4Protocol::PROT_NUMBER;
+        isUdp = ipv6.GetNextHeader() == UDP_PROTOCOL;
     }
     if (UdpHeader udp; isUdp && packet.GetSize() >= udp.GetSerializedSize())
     {
