@@ -1,4 +1,4 @@
-# A compiler and all libraries for a machine without root: see doc/install.md. ns-3 is not in conda-forge.
+# A compiler and all libraries for a machine without root: see doc/how-to/install.md. ns-3 is not in conda-forge.
 name: neural-consensus
 channels:
   - conda-forge

@@ -81,5 +81,5 @@ include(FindPackageHandleStandardArgs)
 find_package_handle_standard_args(ns3
   REQUIRED_VARS ns3_INCLUDE_DIR ${_ns3_required_libraries}
   VERSION_VAR ns3_VERSION HANDLE_COMPONENTS
-  REASON_FAILURE_MESSAGE "Expected ns-3 3.37 or later: see doc/install.md")
+  REASON_FAILURE_MESSAGE "Expected ns-3 3.37 or later: see doc/how-to/install.md")
 mark_as_advanced(ns3_INCLUDE_DIR ns3_VERSION_FILE)

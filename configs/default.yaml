@@ -1,4 +1,4 @@
-# The settings of the research plan (doc/plan.md):
+# The settings of the research plan (doc/results/plan.md):
 #
 #   scripts/workflow.sh plan                            with this file
 #   scripts/workflow.sh plan --configfile larger.yaml   with a changed copy, or with some of its keys

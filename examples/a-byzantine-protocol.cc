@@ -2,8 +2,8 @@
 /**
  * @file
  * A byzantine protocol of one's own: PBFT (Castro and Liskov, "Practical Byzantine Fault
- * Tolerance", 1999). The program is consensus-scenario with --protocol=pbft; doc/own-protocol.md
- * explains it.
+ * Tolerance", 1999). The program is consensus-scenario with --protocol=pbft;
+ * doc/how-to/own-protocol.md explains it.
  *
  *     a-byzantine-protocol --nodes=4 --detector=neural
  * --fault=byzantine-equivocating@20s:node=leader a-byzantine-protocol --nodes=7 --random-faults

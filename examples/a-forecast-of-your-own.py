@@ -4,7 +4,7 @@
 
     /usr/bin/python3 examples/a-forecast-of-your-own.py TRAINING.csv... TEST.csv FORECAST.pt
 
-doc/training.md, "A forecast from PyTorch", has commands that make such recordings.
+doc/how-to/training.md, "A forecast from PyTorch", has commands that make such recordings.
 """
 
 import os

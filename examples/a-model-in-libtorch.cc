@@ -2,8 +2,8 @@
 /**
  * @file
  * A torch::nn::Module as the failure detector of three servers, one of which crashes. Its weights
- * are set by hand here; torch::load() would read trained ones. doc/own-model.md has the lines of
- * CMake that build it against an installation.
+ * are set by hand here; torch::load() would read trained ones. doc/how-to/own-model.md has the
+ * lines of CMake that build it against an installation.
  *
  *     build/bin/a-model-in-libtorch
  */

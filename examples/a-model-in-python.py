@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A detector of your own in PyTorch. As a script, this file trains it on recorded runs. As a model, it takes
-part in live runs, and adapt trains it further (doc/own-model.md):
+part in live runs, and adapt trains it further (doc/how-to/own-model.md):
 
     python3 examples/a-model-in-python.py results/recorded/*
     build/bin/consensus-scenario --detector=neural:model=examples/a-model-in-python.py --fault=host-crash@20s

@@ -1,7 +1,7 @@
 /**
  * @file
  * A protocol of one's own: Multi-Paxos (Lamport, "Paxos Made Simple", 2001). The program is
- * consensus-scenario with two further values of --protocol; doc/own-protocol.md explains it.
+ * consensus-scenario with two further values of --protocol; doc/how-to/own-protocol.md explains it.
  *
  *     a-protocol-of-your-own --fault=host-crash:node=leader,at=20s --act-on=neural
  *     a-protocol-of-your-own --protocol=broken-paxos --random-faults --duration=300s

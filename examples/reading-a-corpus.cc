@@ -1,4 +1,4 @@
-// Reads shards of the corpus (doc/corpus.md) and says what is in them:
+// Reads shards of the corpus (doc/design/corpus.md) and says what is in them:
 //
 //   reading-a-corpus results/corpus/faults/lan-100001.h5
 //

@@ -98,7 +98,8 @@ Describe(Options& options)
         "shards; any number");
     add("recording,heartbeats",
         po::value(&options.heartbeats)->value_name("FILE"),
-        "a recording of heartbeats of healthy servers (doc/files.md), any number: adapts the "
+        "a recording of heartbeats of healthy servers (doc/reference/files.md), any number: adapts "
+        "the "
         "forecast, which decides on suspicions; an hour works better than ten minutes; also "
         "--heartbeats");
     add("known",

@@ -1,7 +1,7 @@
 /**
  * @file
  * Runs one scenario: a Raft cluster on a simulated network, under faults, watched by failure
- * detectors. `consensus-scenario --help` shows every option, doc/files.md every file.
+ * detectors. `consensus-scenario --help` shows every option, doc/reference/files.md every file.
  */
 
 #include "ns3/consensus-programs.h"

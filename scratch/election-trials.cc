@@ -1,7 +1,7 @@
 /**
  * @file
  * Crashes the leader of a Raft cluster again and again and measures how long the cluster is without
- * one. `election-trials --help` shows every option, doc/verification.md what it is for.
+ * one. `election-trials --help` shows every option, doc/design/verification.md what it is for.
  */
 
 #include "programs/elections/election-trials.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Writes a page for the browser that shows a run, two runs side by side, or a study
-// (doc/report.md).
+// (doc/reference/report.md).
 //
 //   run-report results/first
 

@@ -169,7 +169,8 @@ Describe(Options& options)
         po::value<std::string>()
             ->value_name("NAME,NAME,...")
             ->notifier([&model](const std::string& text) { model.features = ParseNames(text); }),
-        "which features of the profile it sees (doc/neural-detector.md); by default all that every "
+        "which features of the profile it sees (doc/design/neural-detector.md); by default all "
+        "that every "
         "run has");
     addNetwork("window", Count(model.window), "ticks of a window, 1 to 1000");
     addNetwork("hidden", Count(model.hidden), "units of an LSTM layer, 1 to 1024");

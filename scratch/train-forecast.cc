@@ -68,7 +68,7 @@ Describe(Options& options)
         "the model file to write, one for each --model")(
         "recording",
         po::value(&options.recordings)->value_name("FILE"),
-        "heartbeats of healthy servers in a real network, any number (doc/files.md)")(
+        "heartbeats of healthy servers in a real network, any number (doc/reference/files.md)")(
         "random-networks",
         po::value(&options.random)->value_name("N")->default_value(options.random),
         "synthetic networks, half of them with hosts that stall, with 2 or 4 hours of heartbeats "

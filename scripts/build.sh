@@ -18,7 +18,7 @@ for target in "$@"; do
 done
 scripts/install-deps.sh "${parts[@]}"
 for program in cmake ninja; do
-  command -v $program >/dev/null || { echo "build.sh: needs the program $program (doc/install.md)" >&2; exit 2; }
+  command -v $program >/dev/null || { echo "build.sh: needs the program $program (doc/how-to/install.md)" >&2; exit 2; }
 done
 preset=release
 if [ "${CI:-}" = true ]; then

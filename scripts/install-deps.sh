@@ -18,7 +18,7 @@ declare -A parts=(
   [drawing]="graphviz fonts-liberation"
   [linters]="clang-format clang-tidy flake8 mypy"
   [--dev]="clang libclang-rt-dev doxygen libbenchmark-dev time chromium chromium-driver python3-selenium tshark"
-  # Debian starts a service for some of these (doc/real-servers.md), which the project neither needs nor touches.
+  # Debian starts a service for some of these (doc/real-systems/real-servers.md), which the project neither needs nor touches.
   [--real]="etcd-server openvswitch-common nats-server zookeeper default-jre-headless"
 )
 parts[--dev]+=" ${parts[linters]}"
@@ -36,7 +36,7 @@ for part in "$@"; do
   packages+=(${parts[$part]})
 done
 [[ -z ${CONDA_PREFIX:-} || ${CONDA_DEFAULT_ENV:-} = base ]] || exit 0 # environment.yml has its packages
-say() { echo "install-deps.sh: $* (doc/install.md)" >&2; }
+say() { echo "install-deps.sh: $* (doc/how-to/install.md)" >&2; }
 command -v apt-get >/dev/null || { say "no apt-get here, so install what stands for: ${packages[*]}"; exit 0; }
 
 # Reads apt's status lines, KIND:PACKAGE[:ARCHITECTURE]:PERCENT:TEXT.

@@ -27,7 +27,7 @@ Usage: scripts/test-matrix.sh NAME...
                 this system's packages and LibTorch: the README's C++ lines, ./ns3 install, the tools,
                 error models and ./test.py work, and the scenario writes the same bytes. The variable
                 NS3_OPTIONS may have further options for ./ns3 configure.
-  oldest        with the oldest CMake, Python and Python libraries that doc/install.md names, it
+  oldest        with the oldest CMake, Python and Python libraries that doc/how-to/install.md names, it
                 builds, lstm and a program with LibTorch run, and the tests of the tools pass
   newest        the same with the latest ones of conda-forge, and with its LibTorch
 

@@ -1,7 +1,7 @@
 -- SPDX-License-Identifier: MIT
 --
 -- Wireshark dissector for the messages of neural-consensus: Raft, Tendermint, users' protocols, clients,
--- heartbeats and SWIM. doc/wire-formats.md leads to their bytes, doc/captures.md shows how to use this file:
+-- heartbeats and SWIM. doc/design/wire-formats.md leads to their bytes, doc/how-to/captures.md shows how to use this file:
 --
 --     tshark -X lua_script:neural-consensus.lua -r server-1-0.pcap
 --

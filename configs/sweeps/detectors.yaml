@@ -3,7 +3,7 @@
 #
 #   scripts/neural-consensus sweep configs/sweeps/detectors.yaml
 #
-# The results are in results/detectors/. doc/sweeps.md explains the file.
+# The results are in results/detectors/. doc/how-to/sweeps.md explains the file.
 options:
   loss: [0, 0.02, 0.1]
   detector: fixed-timeout:timeout=250ms,phi-gaussian,chen-nfd-e # all watch the same runs

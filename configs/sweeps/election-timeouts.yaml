@@ -3,7 +3,7 @@
 #
 #   scripts/neural-consensus sweep configs/sweeps/election-timeouts.yaml
 #
-# The results are in results/election-timeouts/. doc/sweeps.md explains the file.
+# The results are in results/election-timeouts/. doc/how-to/sweeps.md explains the file.
 options:
   election-timeout: # a name of your own, for attributes that change together
     500ms: {ns3::RaftApplication::ElectionTimeoutMin: 500ms, ns3::RaftApplication::ElectionTimeoutMax: 1s}

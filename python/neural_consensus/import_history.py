@@ -10,7 +10,7 @@ from neural_consensus.importers.text import read_text
 
 DESCRIPTION = """\
 Reads a history of Jepsen with reads and writes of registers, and prints it as a history.ndjson
-for check-history (doc/files.md). Other operations, such as cas, append and txn, are refused."""
+for check-history (doc/reference/files.md). Other operations, such as cas, append and txn, are refused."""
 
 EXAMPLES = """\
 examples, each after neural-consensus:

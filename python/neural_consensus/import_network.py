@@ -22,7 +22,7 @@ from neural_consensus.importers.values import MS_PER, MS_PER_TIME, Numbers, late
 
 DESCRIPTION = """\
 Reads a network in another form and prints it for consensus-scenario --topology=FILE: as an
-edge list, a latency matrix or a trace (doc/topologies.md). The content of FILE tells its
+edge list, a latency matrix or a trace (doc/reference/topologies.md). The content of FILE tells its
 form. Notes on stderr say what was chosen where FILE leaves something open."""
 
 EXAMPLES = """\

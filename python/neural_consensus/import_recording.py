@@ -17,7 +17,7 @@ from neural_consensus.importers.values import MS_PER_TIME
 
 DESCRIPTION = """\
 Reads a recording of heartbeats or probes, a table with a row for each, and prints it as a
-heartbeats.csv for replay-detectors --recording=FILE (doc/files.md). Times keep all their digits,
+heartbeats.csv for replay-detectors --recording=FILE (doc/reference/files.md). Times keep all their digits,
 and memory use does not grow with the file.
 
 It also reads logs of ping, of any system and of ns-3, and of fping. Each ping becomes a heartbeat

@@ -9,7 +9,7 @@ heartbeat, which arrives when its answer does. Server 1 is this host; the first 
 
 A ping every 0.2 s to each host, for 10 minutes by default. With more than one other host, run it on
 each of them at the same time with the same names, which must be those that `hostname` prints; the
-files one behind the other are one trace (doc/topologies.md). Needs ping of iputils (package
+files one behind the other are one trace (doc/reference/topologies.md). Needs ping of iputils (package
 iputils-ping). The file of this tool, measure_network.py, also runs alone on such a host.
 """
 import contextlib

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Runs a user's model (doc/own-model.md) for a simulation: python3 model_host.py FILE.
+"""Runs a user's model (doc/how-to/own-model.md) for a simulation: python3 model_host.py FILE.
 
 It needs only the standard library, since it runs in the user's own Python. python-scorer.cc is the other
 side. Messages go through descriptor 3, each after its length. An answer begins with + or, for an error, -.

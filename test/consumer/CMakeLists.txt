@@ -26,11 +26,11 @@ target_precompile_headers(consumer PRIVATE <ns3/neural-consensus-module.h>) # al
 if(NOT NC_SOURCE) # which would compile the programs once more
   add_executable(own-detector ../../examples/a-detector-of-your-own.cc)
   target_link_libraries(own-detector PRIVATE neural-consensus-study) # the name of earlier versions
-  add_executable(own-protocol ../../examples/a-protocol-of-your-own.cc) # as doc/own-protocol.md has it
+  add_executable(own-protocol ../../examples/a-protocol-of-your-own.cc) # as doc/how-to/own-protocol.md has it
   target_link_libraries(own-protocol PRIVATE neural-consensus::neural-consensus-study)
   add_dependencies(consumer own-detector own-protocol)
   find_package(neural-consensus QUIET COMPONENTS study libtorch)
-  if(neural-consensus_FOUND) # as doc/own-model.md has it
+  if(neural-consensus_FOUND) # as doc/how-to/own-model.md has it
     add_executable(own-model ../../examples/a-model-in-libtorch.cc)
     target_link_libraries(own-model PRIVATE neural-consensus::neural-consensus-study neural-consensus::libtorch)
     add_dependencies(consumer own-model)

@@ -3,7 +3,7 @@
 acceptance:
   new: results/models # folders with vitals.ncm and lstm-vitals.ncm
   shipped: models
-  first_seed: 7100 # try a recipe on other seeds, and without the cases that training leaves out (doc/corpus.md)
+  first_seed: 7100 # try a recipe on other seeds, and without the cases that training leaves out (doc/design/corpus.md)
   # Of each case and listed fault. A run of lstm takes three times as long, and its limits are twice as high.
   runs: {neural: 4, lstm: 2}
   warm_up_s: 310 # features remember five minutes

@@ -7,7 +7,7 @@ from workflow.shared.shard import CLASSES
 from workflow.shared.windows import PROFILES
 
 HEALTHY = CLASSES.index("healthy")
-TICK_S, MERGE_S, HEALTHY_S = 0.1, 5, 60  # as episodes are formed in doc/evaluation.md
+TICK_S, MERGE_S, HEALTHY_S = 0.1, 5, 60  # as episodes are formed in doc/results/method.md
 
 
 class Scored:

@@ -112,7 +112,7 @@ def write_markdown(path, sheet, index, counts):
         f"Made by neural-consensus {sheet['program']['version']} on ns-3 {sheet['program']['ns3_version']}"
         f" (build {sheet['program']['build'][:16]}) from the configuration"
         f" `{sheet['configuration']['sha256'][:16]}`. All in full, and what each family is, in `datasheet.json`;"
-        " a line and a checksum for every shard in `index.csv`. The format is described in `doc/corpus.md`.",
+        " a line and a checksum for every shard in `index.csv`. The format is described in `doc/design/corpus.md`.",
         "",
         f"{len(index)} runs, {index['bytes'].sum() / 2**20:,.1f} MiB. One of {sheet['thinning']:g} healthy stretches in"
         f" which nothing happens to a server was kept: {kept:,} windows of {whole:,}. The fault-free part is whole.",

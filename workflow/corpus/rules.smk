@@ -109,7 +109,7 @@ rule plot_corpus:
         "plot.py"
 
 
-# What the corpus is told by, once it is to stay as it is; doc/corpus.md says when to use these two.
+# What the corpus is told by, once it is to stay as it is; doc/design/corpus.md says when to use these two.
 FROZEN = "workflow/corpus/frozen.json"
 FREEZE = "{sys.executable} -m workflow.corpus.freeze {params.frozen} {params.build} {threads} {params.settings:q}"
 

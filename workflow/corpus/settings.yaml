@@ -1,5 +1,5 @@
 # What the target `corpus` makes: runs of many networks, with faults and without, packed into one
-# file each. doc/corpus.md explains it. Options on the command line, for example:
+# file each. doc/design/corpus.md explains it. Options on the command line, for example:
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:

@@ -112,7 +112,7 @@ end_to_end:
       it lies: byzantine-lying@{start}s+10s:node=3
       another server claims later terms: byzantine-term-inflation@{start}s+10s:node=2
 
-  # The scenarios of doc/scenarios.md as their files say, but for what drives elections and how long the
+  # The scenarios of doc/reference/scenarios.md as their files say, but for what drives elections and how long the
   # client waits.
   named:
     policies: [etcd, silent, classical, core, actions, oracle]

@@ -1,4 +1,4 @@
-"""Writes the table of doc/evidence.md: what was proven with each protocol.
+"""Writes the table of doc/design/evidence.md: what was proven with each protocol.
 
 python3 -m workflow.evidence.beside TABLES RAFT TENDERMINT
 

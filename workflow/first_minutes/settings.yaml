@@ -1,5 +1,5 @@
 # False positives and detection time of a new observer: scripts/workflow.sh first_minutes.
-# doc/results.md has what came out.
+# doc/results/speed.md has what came out.
 
 first_minutes:
   first_seed: 0 # added to all seeds

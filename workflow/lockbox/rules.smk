@@ -1,5 +1,5 @@
 # The only door to the runs for tests: scripts/workflow.sh lockbox
-# Each evaluation leaves a line in openings.csv; see doc/corpus.md. With lockbox_smoke, on the small
+# Each evaluation leaves a line in openings.csv; see doc/design/corpus.md. With lockbox_smoke, on the small
 # corpus, the line is among the results.
 
 from workflow.shared.shard import sha256_of

@@ -1,4 +1,4 @@
-# The research plan from data to pictures: scripts/workflow.sh plan (doc/plan.md). It trains, adapts and scores by
+# The research plan from data to pictures: scripts/workflow.sh plan (doc/results/plan.md). It trains, adapts and scores by
 # the rules of `models` and `transfer`. Its live experiments are presets of compare.
 
 PLAN_EXPERIMENTS = ["detection_speed", "false_positives", "end_to_end"]

@@ -63,7 +63,7 @@ def main(root: Path) -> int:
     record, due = Record(root), []
     for each in chosen:
         doubt = record.doubt_about(each, digests[each.reference])
-        print(f"{each.name:17}doc/{each.page:24}{doubt or 'current'}")
+        print(f"{each.name:17}doc/{each.page:30}{doubt or 'current'}")
         if not given.measure:
             print(f"    {each.command}")
         if doubt or given.all:

@@ -14,7 +14,7 @@ measurements:
     minutes: 143
     parts: [vitals.forecast]
     reference: suspicions
-    page: results.md
+    page: results/speed.md
     tables: {speed/compare.md: [compare-speed]}
     files: {speed/compare.csv: tables/compare.csv, speed/frontier.png: images/frontier.png}
   forecast_seeds:
@@ -22,7 +22,7 @@ measurements:
     minutes: 140
     parts: [core.forecast]
     reference: suspicions
-    page: training.md
+    page: how-to/training.md
     tables: {forecast_seeds/tables.md: [forecast-seeds]}
     files: {forecast_seeds/forecast_seeds.png: images/forecast_seeds.png}
   first_minutes:
@@ -30,7 +30,7 @@ measurements:
     minutes: 41
     parts: [vitals.forecast]
     reference: suspicions
-    page: results.md
+    page: results/speed.md
     tables: {first_minutes/tables.md: [first-minutes]}
     files: {first_minutes/first_minutes.png: images/first_minutes.png}
   false_positives:
@@ -38,14 +38,14 @@ measurements:
     minutes: 14
     parts: [vitals.forecast]
     reference: suspicions
-    page: results.md
+    page: results/speed.md
     tables: {false_positives/tables.md: [false-positives]}
   phones:
     command: scripts/workflow.sh phones
     minutes: 2
     parts: [core.forecast]
     reference: suspicions
-    page: results.md
+    page: results/speed.md
     tables: {phones/tables.md: [phones]}
   classes:
     command: scripts/neural-consensus compare --cases=standard --cases=rough --cases=congested
@@ -53,7 +53,7 @@ measurements:
     minutes: 86
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
-    page: results-classes.md
+    page: results/classes.md
     tables: {classes/compare.md: [compare-incidents]}
     files: {classes/compare.csv: tables/diagnosis.csv}
   warnings:
@@ -62,7 +62,7 @@ measurements:
     minutes: 18
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
-    page: results-classes.md
+    page: results/classes.md
     tables: {warnings/compare.md: [compare-all-warnings]}
     files: {warnings/warnings.csv: tables/warnings.csv}
   # It is also listed if only incidents have changed. Its figures do not depend on these, so then name the
@@ -72,7 +72,7 @@ measurements:
     minutes: 80
     parts: [vitals.classifier, lstm-vitals.classifier]
     reference: classes
-    page: results-classes.md
+    page: results/classes.md
     tables: {lockbox/defaults/tables.md: [lockbox]}
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
   learning_curve:
@@ -80,7 +80,7 @@ measurements:
     minutes: 95
     parts: [vitals-narrow.forecast, vitals-narrow.classifier]
     reference: classes
-    page: results-transfer.md
+    page: results/transfer.md
     tables: {learning_curve/tables.md: [data-saved]}
     files: {learning_curve/learning_curve.png: images/learning_curve.png,
             learning_curve/learning_curve.csv: tables/learning-curve.csv}
@@ -90,7 +90,7 @@ measurements:
     minutes: 1
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
-    page: guide-adapt.md
+    page: guide/adapt.md
     files: {phones.ncm.png: images/phones.png}
   adapted_seeds:
     command: for seed in 61 71 81 91 121; do scripts/neural-consensus adapt --quick
@@ -98,20 +98,20 @@ measurements:
     minutes: 5
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
-    page: results-transfer.md
+    page: results/transfer.md
   unseen_pauses:
     command: scripts/workflow.sh unseen_pauses
     minutes: 31
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
-    page: results-transfer.md
+    page: results/transfer.md
     tables: {unseen_pauses/tables.md: [unseen_pauses]}
   radios:
     command: scripts/workflow.sh radios
     minutes: 55
     parts: [vitals.forecast]
     reference: suspicions
-    page: results-transfer.md
+    page: results/transfer.md
     files: {radios/forecasts.csv: tables/radios.csv}
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
@@ -119,7 +119,7 @@ measurements:
     minutes: 37
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: acting
-    page: results-end-to-end.md
+    page: results/clients-wait.md
     tables: {waits/compare.md: [compare-waits, compare-foresight]}
     files: {waits/compare.csv: tables/standard-waits.csv}
   harm:
@@ -127,7 +127,7 @@ measurements:
     minutes: 135
     parts: [vitals.forecast, vitals.classifier, core.classifier, witness.classifier]
     reference: acting
-    page: leader-choice.md
+    page: design/leader-choice.md
     tables: {harm/tables.md: [harm-summary, harm-means, harm-worst]}
     files: {harm/harm.png: images/harm.png}
   acting_healthy:
@@ -135,14 +135,14 @@ measurements:
     minutes: 9
     parts: &neural [vitals.forecast, vitals.classifier]
     reference: acting
-    page: leader-choice.md
+    page: design/leader-choice.md
     files: {acting-healthy/means.csv: tables/acting-healthy.csv}
   many_servers:
     command: scripts/workflow.sh many_servers
     minutes: 22
     parts: *neural
     reference: acting
-    page: leader-choice.md
+    page: design/leader-choice.md
     files: {many_servers/many_servers.csv: tables/many-servers.csv,
             many_servers/many_servers.png: images/many-servers.png}
   queue_discs:
@@ -150,14 +150,14 @@ measurements:
     minutes: 10
     parts: [vitals.forecast]
     reference: suspicions
-    page: congestion.md
+    page: results/congestion.md
     files: {queue-discs/means.csv: tables/queue-discs.csv, queue-discs/means.png: images/queue-discs.png}
   plan:
     command: scripts/workflow.sh plan
     minutes: 24
     parts: &core [core.forecast, core.classifier]
     reference: classes
-    page: plan.md
+    page: results/plan.md
     tables: {plan/tables.md: [plan-speed, plan-false, plan-wrong-classes, plan-classes, plan-transfer, plan-end]}
     files: {plan/transfer_performance.png: images/plan-transfer.png}
   safety:
@@ -165,14 +165,14 @@ measurements:
     minutes: 35
     parts: *core
     reference: acting
-    page: verification.md
+    page: design/verification.md
     files: {safety/scenarios.csv: tables/safety-scenarios.csv, safety/safety.png: images/safety.png}
   protocols:
     command: scripts/workflow.sh protocols
     minutes: 50
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
-    page: own-protocol.md
+    page: how-to/own-protocol.md
     tables: {protocols/tables.md: [protocols]}
     files: {protocols/protocols.png: images/protocols.png}
   paxos_safety:
@@ -180,21 +180,21 @@ measurements:
     minutes: 7
     parts: [vitals.forecast]
     reference: suspicions
-    page: own-protocol.md
+    page: how-to/own-protocol.md
     tables: {paxos_safety/tables.md: [paxos-safety]}
   pbft_safety:
     command: scripts/workflow.sh pbft_safety
     minutes: 3
     parts: *neural
     reference: suspicions
-    page: own-protocol.md
+    page: how-to/own-protocol.md
     tables: {pbft_safety/tables.md: [pbft-safety, pbft-equivocation]}
   paxos_failover:
     command: scripts/neural-consensus sweep configs/sweeps/paxos.yaml
     minutes: 2
     parts: *neural
     reference: acting
-    page: own-protocol.md
+    page: how-to/own-protocol.md
     files: {paxos/means.png: images/paxos-failover.png}
   stalls:
     command: >-
@@ -202,7 +202,7 @@ measurements:
     minutes: 90
     parts: [vitals.forecast, vitals.classifier, core.classifier]
     reference: acting
-    page: host-stalls.md
+    page: results/host-stalls.md
     tables: {stalls/tables.md: [stalls-summary, stalls-hosts, stalls-detectors, stalls-clients]}
     files: {stalls/stalls.png: images/stalls.png}
   zookeeper_pauses:
@@ -210,7 +210,7 @@ measurements:
     minutes: 2
     parts: [core.forecast]
     reference: suspicions
-    page: host-stalls.md
+    page: results/host-stalls.md
     tables: {zookeeper_pauses/tables.md: [stalls-zookeeper]}
   real_classes:
     command: scripts/workflow.sh real_classes
@@ -218,7 +218,7 @@ measurements:
     in_real_time: true
     parts: *neural
     reference: classes
-    page: real-servers.md
+    page: real-systems/real-servers.md
     tables: {real_classes/tables.md: [real-classes]}
   real_acting:
     command: scripts/workflow.sh real_acting
@@ -226,7 +226,7 @@ measurements:
     in_real_time: true
     parts: *core
     reference: acting
-    page: real-servers.md
+    page: real-systems/real-servers.md
     tables: {real_acting/tables.md: [real-acting]}
 
 # The training writes these, so only a new model changes them.

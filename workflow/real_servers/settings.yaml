@@ -1,5 +1,5 @@
 # What the target `real_servers` measures: unchanged programs on the simulated networks, beside simulated
-# servers. doc/real-servers.md has what came out.
+# servers. doc/real-systems/real-servers.md has what came out.
 
 real_servers:
   first_seed: 23000000

@@ -3,7 +3,7 @@
 python3 -m workflow.shared.page PAGE TABLES
 
 TABLES has lines `<!-- NAME -->`, each followed by a table and any other paragraphs; in the page a table stands between
-`<!-- NAME -->` and `<!-- /NAME -->`. One that the page only links to, as tables/NAME.csv, is written
+`<!-- NAME -->` and `<!-- /NAME -->`. One that the page only links to, as ../tables/NAME.csv, is written
 there.
 """
 
@@ -21,7 +21,7 @@ def tables_in(text):
 
 def put_into(page, tables):
     """The page with those tables that it has a place for."""
-    if not any(f"<!-- {name} -->" in page or f"(tables/{name}.csv)" in page for name in tables):
+    if not any(f"<!-- {name} -->" in page or f"tables/{name}.csv)" in page for name in tables):
         raise ValueError(f"page: expected a place for the table {' or '.join(tables)}")
     for name, table in tables.items():
         place = rf"(?<=<!-- {name} -->\n).*?(?=<!-- /{name} -->)"
@@ -38,7 +38,7 @@ def rows_of(table):
 def write_linked(page, tables, folder):
     """The tables that the page links to."""
     for name, table in tables.items():
-        if f"(tables/{name}.csv)" in page:
+        if f"tables/{name}.csv)" in page:
             with (folder / f"{name}.csv").open("w", newline="") as file:
                 csv.writer(file, lineterminator="\n").writerows(rows_of(table))
 
@@ -48,4 +48,4 @@ if __name__ == "__main__":
     found = tables_in(source.read_text())
     text = put_into(path.read_text(), found)
     path.write_text(text)
-    write_linked(text, found, path.parent / "tables")
+    write_linked(text, found, path.parent / ("../tables" if "(../tables/" in text else "tables"))

@@ -7,7 +7,7 @@ from typing import Any
 
 from workflow.shared.settings import overlaid
 
-BY_COMPARE = "the method of compare has taken their place (doc/evaluation.md#the-comparison)"
+BY_COMPARE = "the method of compare has taken their place (doc/results/method.md#the-comparison)"
 BY_ADAPT = "the study is a preset of adapt, with the settings in workflow/adaptation/settings.yaml"
 BY_GENERATOR = "the runs are drawn as workflow/generator says"
 # These families of `corpus_varied` are now part of that of their network.

@@ -1,4 +1,4 @@
-"""The shards of a corpus: one run each, in HDF5. doc/corpus.md describes what is in them."""
+"""The shards of a corpus: one run each, in HDF5. doc/design/corpus.md describes what is in them."""
 
 import hashlib
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The table of doc/silences.md, which has recorded silences beside simulated ones.
+"""The table of doc/design/silences.md, which has recorded silences beside simulated ones.
 
 python3 -m workflow.silences.likeness join RECORDING RECORDING...   the first gets the others, a pair each
 python3 -m workflow.silences.likeness table TABLES COMPARISON...    of the tool compare-silences

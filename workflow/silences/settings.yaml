@@ -9,7 +9,7 @@ silences:
   runs: 1 # of each network
   networks: [lan, wan, internet, starlink, lte, lte-driving, shifting]
 
-  # Public measurements, which the study clones (doc/silences.md has their credits and flaws).
+  # Public measurements, which the study clones (doc/design/silences.md has their credits and flaws).
   sources:
     drives-2022:
       url: https://github.com/NUWiNS/imc2023-cellular-network-performance-on-wheels-data

@@ -1,4 +1,4 @@
-# Detectors and elections on hosts that stall: scripts/workflow.sh stalls. doc/host-stalls.md has what came out.
+# Detectors and elections on hosts that stall: scripts/workflow.sh stalls. doc/results/host-stalls.md has what came out.
 
 stalls:
   models: {core: models/core.ncm, vitals: models/vitals.ncm}

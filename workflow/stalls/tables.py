@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The ratios of the study of stalling hosts, and the tables of doc/host-stalls.md."""
+"""The ratios of the study of stalling hosts, and the tables of doc/results/host-stalls.md."""
 
 from collections.abc import Callable
 from pathlib import Path

@@ -1,5 +1,5 @@
 # What the target `thesis` runs: chapter 9 of Ongaro's dissertation. Options are those of
-# election-trials; doc/verification.md says where each number comes from.
+# election-trials; doc/design/verification.md says where each number comes from.
 
 thesis:
   # The dissertation's measurements are of Raft as it is in chapter 3, without later additions.

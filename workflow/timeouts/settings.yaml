@@ -1,4 +1,4 @@
-# How right recommend-timeouts is: scripts/workflow.sh timeouts. The page doc/timeouts.md has what came out.
+# How right recommend-timeouts is: scripts/workflow.sh timeouts. The page doc/real-systems/timeouts.md has what came out.
 
 timeouts:
   first_seed: 70000100
@@ -10,7 +10,7 @@ timeouts:
     lte-driving: {etcd-3.4: 1000, etcd: 1000}
     lte: {etcd-3.4: 500, etcd: 250}
     starlink: {etcd-3.4: 300, etcd: 300}
-  # The same by recordings of real networks; doc/silences.md has the commands that make them.
+  # The same by recordings of real networks; doc/design/silences.md has the commands that make them.
   recordings: {}
   election_times: [0.5, 1, 2, 4]
   # Time without writes: real etcd with the recommended setting on a copy of each network.

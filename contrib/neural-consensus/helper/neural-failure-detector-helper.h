@@ -62,11 +62,11 @@ class NeuralFailureDetectorHelper
     /**
      * Attaches observers and detectors.
      * @param nodes as above
-     * @param model what --detector takes for these detectors (doc/options.md): "neural", "lstm" for
-     *        the LSTM autoencoder in LibTorch, or "alert-rules" for the baseline without a network.
-     *        Each may have keys, as in "neural:mistakes=1,classes=0" or "lstm:model=FILE", and
+     * @param model what --detector takes for these detectors (doc/reference/options.md): "neural",
+     * "lstm" for the LSTM autoencoder in LibTorch, or "alert-rules" for the baseline without a
+     * network. Each may have keys, as in "neural:mistakes=1,classes=0" or "lstm:model=FILE", and
      *        commas join several detectors. Empty means "neural". Any other text is a model file or
-     *        a Python file (doc/own-model.md), and so is a file with one of these names.
+     *        a Python file (doc/how-to/own-model.md), and so is a file with one of these names.
      *        Pretrained models are those of the profile, which is VITALS unless one was named or
      *        the nodes watch others than themselves.
      * @param device "cpu" or "cuda"

@@ -18,8 +18,9 @@ namespace ns3
 class ProtocolApplication;
 
 /**
- * Makes a protocol a value of `--protocol` and known to ProtocolHelper (doc/own-protocol.md). Call
- * it in main(), before ConsensusScenarioMain(). The first protocol becomes the program's default.
+ * Makes a protocol a value of `--protocol` and known to ProtocolHelper
+ * (doc/how-to/own-protocol.md). Call it in main(), before ConsensusScenarioMain(). The first
+ * protocol becomes the program's default.
  * @param name has letters, digits, - and _
  * @param make makes the protocol of one server, at each start of its process
  * @throws std::invalid_argument if the name is none, or taken

@@ -20,7 +20,7 @@ class RaftApplication;
 
 /**
  * Installs Raft servers and clients on any nodes that have IP addresses. Nodes that no topology has
- * built are adopted: the servers become hosts 1 to n, in their order (doc/your-network.md).
+ * built are adopted: the servers become hosts 1 to n, in their order (doc/how-to/your-network.md).
  */
 class RaftHelper
 {
@@ -43,12 +43,12 @@ class RaftHelper
 
     /**
      * Has the servers to be installed sign what they send and look for proofs against each other
-     * (doc/evidence.md).
+     * (doc/design/evidence.md).
      */
     void EnableEvidence();
 
     /**
-     * Has the servers to be installed act on what is thought of servers (doc/raft.md).
+     * Has the servers to be installed act on what is thought of servers (doc/reference/raft.md).
      * @param policy on what and how
      */
     void SetPolicy(std::shared_ptr<const raft::ElectionPolicy> policy);
@@ -60,7 +60,7 @@ class RaftHelper
     static raft::Health HealthIn(const detection::Opinion& opinion);
 
     /**
-     * Has servers act on their detectors (doc/leader-choice.md). Call it before the start.
+     * Has servers act on their detectors (doc/design/leader-choice.md). Call it before the start.
      * @param servers hosts that have a server and detectors
      * @param detector its label, such as "neural" or "phi-gaussian"; empty for a host's only one
      * @throws std::invalid_argument if a host has no server, or no such detector

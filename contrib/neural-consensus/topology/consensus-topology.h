@@ -48,7 +48,7 @@ struct TopologyOptions
     /// wires.
     std::optional<uint32_t> radios{};
 
-    /** What carries the hosts' messages (doc/topologies.md). */
+    /** What carries the hosts' messages (doc/reference/topologies.md). */
     enum class Stack : uint8_t
     {
         IP,    ///< ns-3's own protocols, queue discs and devices
@@ -72,7 +72,7 @@ class ConsensusTopology
 {
   public:
     /**
-     * Takes nodes that the program has built, as they are (doc/your-network.md).
+     * Takes nodes that the program has built, as they are (doc/how-to/your-network.md).
      * @param servers nodes with IPv4 or IPv6 addresses
      * @param clients likewise; they may be among the servers
      * @throws std::invalid_argument with the remedy, if a node has no address, or if a helper has
@@ -206,8 +206,8 @@ class ConsensusTopology
  * Builds a network. In dumbbell rate and delay are the bottleneck's, behind access links of
  * 1 Gbit/s and 0.1 ms each.
  *
- * The families, their defaults and the ranges of random networks stand in doc/topologies.md; a name
- * with a dot or a slash is a file with a network.
+ * The families, their defaults and the ranges of random networks stand in
+ * doc/reference/topologies.md; a name with a dot or a slash is a file with a network.
  *
  * @throws std::invalid_argument naming an unknown family or a value out of range, and what was
  *         expected

@@ -35,7 +35,7 @@ struct RecordedRadio
 };
 
 /**
- * A network that a user describes (doc/topologies.md has the forms). Servers and clients
+ * A network that a user describes (doc/reference/topologies.md has the forms). Servers and clients
  * stand at places, which have names.
  */
 struct TopologyFile

@@ -37,7 +37,7 @@ HELP = """\
 Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
 each of them only if held-out runs show a gain: sooner detection for the forecast, and for the
 classifier more correct diagnoses at equal quiet, or fewer incidents in a healthy cluster.
-doc/adapt.md has the rules. For example:
+doc/how-to/adapt.md has the rules. For example:
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
@@ -50,7 +50,7 @@ A rejected classifier that also has a gain is written beside --out, with -reject
 A hold keeps an incident of slowness back until it has lasted so long. Natural slowness is that of the
 network itself. With radios:, each server is behind one recorded radio; without it, each pair replays the
 file by itself.
-A model in Python needs the methods fit(), save() and load() (doc/own-model.md). Its file stays as it
+A model in Python needs the methods fit(), save() and load() (doc/how-to/own-model.md). Its file stays as it
 is: --out runs it with the weights in the folder FILE.weights.
 Recordings and files of pauses are split by time: half trains, a quarter chooses the
 model and its holds, and a quarter tests.

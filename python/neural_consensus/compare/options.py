@@ -29,7 +29,7 @@ questions:
   warnings  Is a crash announced when a resource runs out?
   waits     How long do clients wait when their leader crashes, or runs out of a resource?
 
-doc/evaluation.md has the method. For example:
+doc/results/method.md has the method. For example:
 
   neural-consensus compare --topology=lan,internet --nodes=7 --loss=0.01
   neural-consensus compare --cases=standard --question=speed

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Labelled windows for the training of your own model (doc/own-model.md):
+"""Labelled windows for the training of your own model (doc/how-to/own-model.md):
 
     windows, labels, weights = neural_consensus.data.load("results/recorded", features=[...], window=10)
 

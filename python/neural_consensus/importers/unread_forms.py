@@ -16,4 +16,4 @@ def refuse_unread(text: str) -> None:
     for name, pattern in FORMS.items():
         if pattern.search(text):
             raise Refusal(f"a topology of {name}, expected its links as an edge list: a line "
-                          "from,to,delay,rate and rows such as a,b,2ms,1Gbps (doc/topologies.md)")
+                          "from,to,delay,rate and rows such as a,b,2ms,1Gbps (doc/reference/topologies.md)")

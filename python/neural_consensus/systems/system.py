@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
 """What an adapter tells of a consensus system, so that it can run on simulated networks.
 
-An adapter is one Python file with a subclass of System; doc/real-servers.md explains it, etcd.py is
-a short example. Hosts are numbered: servers 1 to `servers`, then the clients.
+An adapter is one Python file with a subclass of System; doc/real-systems/real-servers.md explains it,
+etcd.py is a short example. Hosts are numbered: servers 1 to `servers`, then the clients.
 """
 
 from __future__ import annotations

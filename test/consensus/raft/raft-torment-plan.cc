@@ -152,7 +152,7 @@ DrawPlan(Dice& dice)
         DrawPolicy(dice, config);
         plan.world.wrongOrder = dice.Pick({0.0, 0.1, 1.0});
     }
-    // Without pre-votes, a removed server can depose leaders for ever (doc/raft.md).
+    // Without pre-votes, a removed server can depose leaders for ever (doc/reference/raft.md).
     plan.removedStayUp = config.leaderStickiness && dice.OnceIn(2) && config.preVote;
     const auto joining = static_cast<ServerId>(plan.membership ? 1 + dice.Below(2) : 0);
     plan.mixed = dice.OnceIn(2);

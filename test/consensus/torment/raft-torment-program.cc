@@ -1,4 +1,4 @@
-// Runs the randomised safety test of Raft over many seeds. See doc/verification.md.
+// Runs the randomised safety test of Raft over many seeds. See doc/design/verification.md.
 
 #include "raft-torment.h"
 #include "torment-program.h"

@@ -1,4 +1,4 @@
-// Runs the randomised test of Tendermint over many seeds. See doc/tendermint.md.
+// Runs the randomised test of Tendermint over many seeds. See doc/real-systems/tendermint.md.
 
 #include "tendermint-torment.h"
 #include "torment-program.h"

@@ -1,4 +1,4 @@
-// Runs random scenarios of Twins over many seeds. See doc/tendermint.md.
+// Runs random scenarios of Twins over many seeds. See doc/real-systems/tendermint.md.
 
 #include "tendermint-twins.h"
 #include "torment-program.h"

@@ -78,7 +78,7 @@ TEST(ChainIncidents, ValidSignaturesGiveNothingAway)
 
 TEST(ChainIncidents, ExplainThemselvesAndAreInTheDocumentation)
 {
-    const std::string page = ReadAll(CONFIGS + "/../doc/validators.md");
+    const std::string page = ReadAll(CONFIGS + "/../doc/real-systems/validators.md");
     for (const auto& file : std::filesystem::directory_iterator(CONFIGS + "/chains"))
     {
         const std::string text = ReadAll(file.path());
@@ -112,7 +112,7 @@ TEST(ChainMonitors, AValidatorThatWasAwayDoesNotBlameOthersForIt)
 
 TEST(Presets, RunAndGiveWayToOwnOptions)
 {
-    const std::string page = ReadAll(CONFIGS + "/../doc/validators.md");
+    const std::string page = ReadAll(CONFIGS + "/../doc/real-systems/validators.md");
     for (const auto& file : std::filesystem::directory_iterator(CONFIGS + "/presets"))
     {
         const std::string name = file.path().stem();

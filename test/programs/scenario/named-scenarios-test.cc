@@ -91,7 +91,7 @@ TEST(NamedScenarios, EveryFileOfTheFolderHasAnExpectationAndIsInTheDocumentation
         expected.insert(scenario.name);
     }
     std::set<std::string> found;
-    const std::string page = ReadAll(NC_SCENARIOS "/../../doc/scenarios.md");
+    const std::string page = ReadAll(NC_SCENARIOS "/../../doc/reference/scenarios.md");
     for (const auto& file : std::filesystem::directory_iterator(NC_SCENARIOS))
     {
         const std::string name = file.path().stem();

@@ -92,7 +92,7 @@ TEST(ScenarioOutput, AReportReadsAHistoryAsItsCheckDoes)
 
 TEST(ScenarioOutput, EachFileThatARunCanLeaveIsDescribed)
 {
-    const std::string page = ReadAll(NC_SCENARIOS "/../../doc/files.md");
+    const std::string page = ReadAll(NC_SCENARIOS "/../../doc/reference/files.md");
     for (const ns3::RunFile& file : ns3::RunFiles())
     {
         EXPECT_NE(page.find(file.name), std::string::npos) << file.name;

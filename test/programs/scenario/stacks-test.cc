@@ -105,7 +105,7 @@ TEST(Stacks, AgreeOnLostDuplicatedAndReorderedFragmentsOfBlocks)
 }
 
 // Here packets of two hosts reach the switch in the same nanosecond, and the stacks order them
-// differently (doc/topologies.md#two-stacks).
+// differently (doc/reference/topologies.md#two-stacks).
 TEST(Stacks, AgreeInRatesAndTimesWhereFullFramesKeepASwitchInStep)
 {
     for (const std::string seed : {"1", "2"})

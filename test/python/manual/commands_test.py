@@ -9,8 +9,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
-PAGES = ["doc/getting-started.md", "doc/guide-faults.md", "doc/guide-captures.md", "doc/guide-program.md",
-         "doc/guide-adapt.md", "doc/diagnosis.md", "doc/host-stalls.md"]
+PAGES = ["doc/guide/first-run.md", "doc/guide/faults.md", "doc/guide/captures.md", "doc/guide/own-program.md",
+         "doc/guide/adapt.md", "doc/reference/diagnosis.md", "doc/results/host-stalls.md"]
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 # These need what an earlier command of the guide has built or trained, which takes minutes.
 LEFT_OUT = ("build/bin/my-program", "model=results/")

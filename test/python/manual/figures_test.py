@@ -67,10 +67,10 @@ class Figures(unittest.TestCase):
         return json.loads((self.folder / "run/summary.json").read_text())
 
     def test_of_the_comparison_are_those_of_its_file(self):
-        for question, page, file in [("speed", "doc/results.md", "compare"),
-                                     ("incidents", "doc/results-classes.md", "diagnosis"),
-                                     ("foresight", "doc/results-end-to-end.md", "standard-waits"),
-                                     ("waits", "doc/results-end-to-end.md", "standard-waits")]:
+        for question, page, file in [("speed", "doc/results/speed.md", "compare"),
+                                     ("incidents", "doc/results/classes.md", "diagnosis"),
+                                     ("foresight", "doc/results/clients-wait.md", "standard-waits"),
+                                     ("waits", "doc/results/clients-wait.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
             own = ["neural", "lstm", "alert-rules"]
             tables = tables_in(page_of(figures, own, notes=[]))
@@ -80,13 +80,13 @@ class Figures(unittest.TestCase):
         figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/warnings.csv"))
         section = of_all_cases(figures, "neural")
         self.assertIn(marked_table("compare-all-warnings", section.rows),
-                      (ROOT / "doc/results-classes.md").read_text())
+                      (ROOT / "doc/results/classes.md").read_text())
         ours = figures.get(ALL_CASES, "neural", "warned")
         difference = figures.get(ALL_CASES, OPERATOR, "neural_minus_this")
         verdict = re.match(r"neural ([\w ]+):", section.answer)[1]
         for words in (f"`neural` {verdict}", f"{100 * ours.value:.0f} % of {ours.out_of:.0f} crashes",
                       *(f"{100 * share:+.1f}" for share in difference[:3])):
-            self.assertIn(words, block_of("results-classes.md", "minus that of the rule"))
+            self.assertIn(words, block_of("results/classes.md", "minus that of the rule"))
 
     def test_of_the_readme_are_those_of_their_files(self):
         speed, classes, waits = (ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{name}.csv"))
@@ -120,7 +120,7 @@ class Figures(unittest.TestCase):
         figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/compare.csv"))
         rows = [("neural", "bytes_per_s"), ("best timeout", "bytes_per_s"),
                 ("neural", "protocol_bytes_per_s")]
-        for page, words, count in [("../README.md", "The price is traffic", 2), ("results.md", "kB/s", 3)]:
+        for page, words, count in [("../README.md", "The price is traffic", 2), ("results/speed.md", "kB/s", 3)]:
             spans = re.findall(r"([\d.]+) to ([\d.]+) kB/s", block_of(page, words))
             self.assertEqual(len(spans), count)
             for stated, row in zip(spans, rows):
@@ -128,19 +128,20 @@ class Figures(unittest.TestCase):
                 self.assert_figures(stated, [min(rates), max(rates)])
 
     def test_of_the_time_left(self):
-        self.summary_of(block_of("results-classes.md", "--fault-weights=degrade:1000").rstrip())
+        self.summary_of(block_of("results/classes.md", "--fault-weights=degrade:1000").rstrip())
         faults = pd.read_csv(self.folder / "run/faults.csv", dtype={"target": str})
         log = pd.read_csv(self.folder / "run/incident-log.csv", dtype={"target": str})
         crashes = faults[faults.detail.str.contains("ended=crash", na=False)]
         told = crashes.merge(log.dropna(subset="time_left_s"), on="target")
         first = told.query("start_s <= time_s <= end_s").groupby(["target", "start_s"]).first()
         shares = 100 * (first.end_s - first.time_s) / first.time_left_s
-        stated = re.findall(r"\d+", block_of("results-classes.md", "get a time left"))
+        stated = re.findall(r"\d+", block_of("results/classes.md", "get a time left"))
         self.assert_figures(stated, [len(crashes), len(first), *shares.quantile([0.5, 0.1, 0.9])])
 
     def test_of_random_reports_that_natural_slowness_excuses(self):
-        command = block_of("evaluation.md", "random_links.py").rstrip()
-        stated = re.findall(r"about (\d+) % [^`]*`([^`]+)`", block_of("evaluation.md", "of its incidents"))
+        command = block_of("results/method.md", "random_links.py").rstrip()
+        sentence = block_of("results/method.md", "of its incidents")
+        stated = re.findall(r"about (\d+) % [^`]*`([^`]+)`", sentence)
         self.assertEqual(len(stated), 2)
         for share, topology in stated:
             self.shell(f"{command.replace('=internet', f'={topology}')} --out=run")
@@ -148,9 +149,9 @@ class Figures(unittest.TestCase):
             self.assertEqual(int(share), round(100 * excused, -1), topology)
 
     def test_of_gossip(self):
-        printed = self.shell(block_of("detectors.md", "--out=results/gossip"))
+        printed = self.shell(block_of("reference/detectors.md", "--out=results/gossip"))
         lines = {tuple(cells[:2]): cells for cells in map(str.split, printed.splitlines())}
-        for detector, agree, *stated in table_of("detectors.md", "observers that must agree"):
+        for detector, agree, *stated in table_of("reference/detectors.md", "observers that must agree"):
             name, setting = detector.split(", ")
             keys = setting.replace(" ", "=") if "threshold" in setting else f"timeout={setting.split()[0]}ms"
             line = lines[name, keys if agree == "no gossip" else f"gossip={agree},{keys}"]
@@ -158,7 +159,7 @@ class Figures(unittest.TestCase):
                 self.assert_figures(stated, [line[4], line[8], line[10]])
 
     def test_of_the_named_scenarios(self):
-        for name, *_, stated in table_of("scenarios.md", "| file | what fails"):
+        for name, *_, stated in table_of("reference/scenarios.md", "| file | what fails"):
             if stated:
                 self.shell(f"build/bin/consensus-scenario --config=configs/scenarios/{name}.ini --out=run")
                 history = map(json.loads, (self.folder / "run/history.ndjson").read_text().splitlines())
@@ -168,14 +169,14 @@ class Figures(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("tshark"), "tshark is not installed")
     def test_of_a_capture(self):
-        self.shell(block_of("guide-captures.md", "--pcap --out"))
-        printed = self.shell(block_of("guide-captures.md", "tshark -X"))
+        self.shell(block_of("guide/captures.md", "--pcap --out"))
+        printed = self.shell(block_of("guide/captures.md", "tshark -X"))
         if "asks" not in printed and os.getuid() == 0:
             self.skipTest("this Wireshark runs no plugins for root")
-        self.assertEqual(printed.split(), block_of("guide-captures.md", "asks 1 for").split())
+        self.assertEqual(printed.split(), block_of("guide/captures.md", "asks 1 for").split())
 
     def test_of_lost_packets(self):
-        lines, lost = self.shell(block_of("captures.md", "lostPackets=")).split()
+        lines, lost = self.shell(block_of("how-to/captures.md", "lostPackets=")).split()
         self.assertEqual(lines, lost)
         self.assertGreater(int(lost), 100)
 
@@ -185,13 +186,13 @@ class Excerpts(unittest.TestCase):
 
     def test_of_random_scenarios(self):
         scenarios = pd.read_csv(ROOT / "doc/tables/safety-scenarios.csv")
-        self.assertIn(f"[all {len(scenarios)}]", block_of("verification.md", "safety-scenarios.csv"))
+        self.assertIn(f"[all {len(scenarios)}]", block_of("design/verification.md", "safety-scenarios.csv"))
 
     def test_of_elections_on_a_lan(self):
         with open(ROOT / "doc/tables/thesis-lan.csv") as file:
             rows = {(row["reading"], row["range_ms"]): row for row in csv.DictReader(file)}
         columns = {"median": "median_ms", "mean": "mean_ms", "longest of 1000": "max_ms"}
-        for timeout, figure, _, *cells in table_of("verification.md", "| simulated: network 15 ms"):
+        for timeout, figure, _, *cells in table_of("design/verification.md", "| simulated: network 15 ms"):
             for reading, cell in zip(("network", "disk", "fast-disk"), cells):
                 row = rows[reading, timeout.split()[0].replace("–", "-")]
                 if figure:
@@ -203,12 +204,12 @@ class Excerpts(unittest.TestCase):
         equal = pd.read_csv(ROOT / "doc/tables/thesis-wan.csv").query("logs == 'equal'")
         shorter = [1 - equal[column] / equal[f"published_{column}"] for column in ("mean_ms", "p99_9_ms")]
         self.assertIn(f"up to {100 * pd.concat(shorter).max():.0f} % shorter",
-                      block_of("verification.md", "thesis-wan.csv"))
+                      block_of("design/verification.md", "thesis-wan.csv"))
 
     def test_of_tendermint(self):
         figures = pd.read_csv(ROOT / "doc/tables/tendermint.csv")
         calculated = figures[~figures.what.str.contains("undisturbed|silent")]
-        self.assertIn("within 0.01 %", block_of("tendermint.md", "tendermint.csv"))
+        self.assertIn("within 0.01 %", block_of("real-systems/tendermint.md", "tendermint.csv"))
         self.assertLessEqual(calculated.difference_percent.abs().max(), 0.01)
 
 

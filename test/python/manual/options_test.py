@@ -1,4 +1,4 @@
-"""doc/options.md beside the programs: its options and keys exist, and the keys have their defaults."""
+"""doc/reference/options.md beside the programs: its options and keys exist, with their defaults."""
 
 import csv
 import functools
@@ -15,7 +15,7 @@ from workflow.silences.judge import DEFAULT_PROMISE
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_BIN", os.environ.get("NC_PROGRAMS", "build/bin"))
-PAGE = (ROOT / "doc/options.md").read_text()
+PAGE = (ROOT / "doc/reference/options.md").read_text()
 NAMES = re.findall(r"^## ([a-z]+-[a-z]+)$", PAGE, re.MULTILINE)
 BUILT = [name for name in NAMES if (PROGRAMS / name).exists()]
 NEURAL_ATTRIBUTES = {

@@ -7,7 +7,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[3]
 PAGES = [ROOT / name for name in ("README.md", "CHANGES.md", "CONTRIBUTING.md", "SECURITY.md")]
-PAGES += [*sorted(ROOT.glob("doc/*.md")), *sorted(ROOT.glob("models/*.md"))]
+PAGES += [*sorted(ROOT.glob("doc/**/*.md")), *sorted(ROOT.glob("models/*.md"))]
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 
 
@@ -51,7 +51,7 @@ class Links(unittest.TestCase):
 
     def test_of_the_contents_lead_to_every_page(self):
         contents = ROOT / "doc/README.md"
-        pages = {page.name for page in ROOT.glob("doc/*.md") if page != contents}
+        pages = {str(page.relative_to(ROOT / "doc")) for page in ROOT.glob("doc/**/*.md") if page != contents}
         self.assertEqual(pages - set(LINK.findall(text_of(contents))), set())
 
     def test_doxygens_group_for_users_has_the_helpers_and_the_headers_of_the_examples(self):
@@ -64,17 +64,17 @@ class Links(unittest.TestCase):
     def test_a_missing_page_and_a_missing_heading_are_found(self):
         page = ROOT / "README.md"
         self.assertTrue(is_missing(page, "doc/no-page.md"))
-        self.assertTrue(is_missing(page, "doc/options.md#no-heading"))
-        self.assertFalse(is_missing(page, "doc/options.md#consensus-scenario"))
+        self.assertTrue(is_missing(page, "doc/reference/options.md#no-heading"))
+        self.assertFalse(is_missing(page, "doc/reference/options.md#consensus-scenario"))
 
     def test_sources_name_pages_that_are_there(self):
         if not (ROOT / ".git").exists():
             self.skipTest("not a checkout")
         # What a page was called at the time belongs to the examples of that time.
-        files = ["*.cc", "*.h", "*.py", "*.smk", "*.yaml", "*.sh", "*.txt", "*.cmake", "*.ini"]
+        files = ["*.cc", "*.h", "*.py", "*.smk", "*.yaml", "*.sh", "*.txt", "*.cmake", "*.ini", "*.rst"]
         files += [":!test/compatibility", ":!test/python"]
         found = subprocess.run(
-            ["git", "grep", "-noE", r"doc/[a-z0-9-]+\.md(#[a-z0-9-]+)?", "--", *files],
+            ["git", "grep", "-noE", r"doc/[a-z0-9/-]+\.md(#[a-z0-9-]+)?", "--", *files],
             cwd=ROOT, capture_output=True, text=True, check=True,
         ).stdout
         page = ROOT / "README.md"

@@ -70,14 +70,14 @@ class Pictures(unittest.TestCase):
 
     @unittest.skipUnless((PROGRAMS / "a-detector-of-your-own").exists(), "the example is not built")
     def test_and_table_of_a_detector_of_ones_own(self):
-        page = (ROOT / "doc/own-detector.md").read_text()
+        page = (ROOT / "doc/how-to/own-detector.md").read_text()
         (command,) = [block for block in page.split("\n\n") if "--recording=" in block]
         self.call("sh", "-c", f"{sys.executable} {command.strip()} > printed")
         self.assertIn(page.split("```")[1], (self.folder / "printed").read_text())
         self.assert_published("own-frontier.png", "results/compare/frontier.png")
 
     def test_of_the_guide(self):
-        (run,) = (each for each in commands_in("doc/guide-faults.md") if "--out=results/kinds" in each)
+        (run,) = (each for each in commands_in("doc/guide/faults.md") if "--out=results/kinds" in each)
         self.call("sh", "-c", run)
         self.call(sys.executable, "scripts/neural-consensus", "timeline", "results/kinds")
         self.assert_published("timeline.png", "results/kinds/timeline.png", differing=BY_ROUNDING)

@@ -45,7 +45,7 @@ class Manual(unittest.TestCase):
             listed += [Path(file).name for file in measurement.files.values()]
             listed += [name for names in measurement.tables.values() for name in names]
         published = [file.name for kind in ("tables", "images") for file in (ROOT / "doc" / kind).iterdir()]
-        for page in ROOT.glob("doc/*.md"):
+        for page in ROOT.glob("doc/**/*.md"):
             published += re.findall(r"^<!-- /(\S+) -->", page.read_text(), re.MULTILINE)
         self.assertEqual(*({name.removesuffix(".csv") for name in names} for names in (listed, published)))
 

@@ -113,7 +113,7 @@ class PythonModel(unittest.TestCase):
 
     @unittest.skipUnless(importlib.util.find_spec("sklearn"), "needs scikit-learn")
     def test_the_manuals_recipe_for_scikit_learn_works(self):
-        (recipe,) = re.findall("`(return pandas.*?)`", (ROOT / "doc/own-model.md").read_text())
+        (recipe,) = re.findall("`(return pandas.*?)`", (ROOT / "doc/how-to/own-model.md").read_text())
         head = ("import pandas\nfrom sklearn.tree import DecisionTreeClassifier\n"
                 "model = DecisionTreeClassifier().fit([[0.1], [0.5]], ['healthy', 'crashed'])")
         self.assert_names_a_crash(model(recipe, head=head))

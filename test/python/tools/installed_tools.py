@@ -72,7 +72,7 @@ class Installation(unittest.TestCase):
                              r"\A.*needs the program election-trials.*\n\Z")
 
     def test_the_links_of_the_manual_lead_somewhere(self):
-        pages = [MANUAL / "README.md", *MANUAL.glob("doc/*.md")]
+        pages = [MANUAL / "README.md", *MANUAL.glob("doc/**/*.md")]
         self.assertGreater(len(pages), 10)
         self.assertEqual([f"{page.name}: {link}" for page in pages for link in LINK.findall(text_of(page))
                           if is_missing(page, link)], [])

@@ -185,7 +185,7 @@ class Answers(unittest.TestCase):
             self.assertTrue((self.folder / "out" / name).stat().st_size)
 
     def test_the_example_of_the_page_is_right(self):
-        shown = (ROOT / "doc/timeouts.md").read_text().split("```")[1].strip()
+        shown = (ROOT / "doc/real-systems/timeouts.md").read_text().split("```")[1].strip()
         said = self.answer(*sorted((ROOT / "examples/recordings").glob("server-*.rec")), "--system=etcd",
                            "--today=election-timeout=500ms")
         pause = r"\d\.\d s \(95 %: \d\.\d s\)"  # of simulated crashes

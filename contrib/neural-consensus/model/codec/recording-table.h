@@ -19,8 +19,8 @@ namespace ns3::codec
 {
 
 /**
- * The rows of a recording of heartbeats (doc/files.md), for replays and for networks alike.
- * python/neural_consensus/recording.py reads by the same rules:
+ * The rows of a recording of heartbeats (doc/reference/files.md), for replays and for networks
+ * alike. python/neural_consensus/recording.py reads by the same rules:
  *
  * - A heartbeat is lost where its arrival is empty, or 0 or -1 and before its sending. The latter
  *   is a time only after an arrival before 0.

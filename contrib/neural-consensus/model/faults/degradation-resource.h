@@ -46,7 +46,7 @@ struct SymptomSource
     const UniformSource& uniform;
 };
 
-/** One resource; doc/faults.md, "Degradations", has these as a table. */
+/** One resource; doc/reference/faults.md, "Degradations", has these as a table. */
 struct ResourceModel
 {
     double onset;        //!< the consumed share from which on symptoms may show

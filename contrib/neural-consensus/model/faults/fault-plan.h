@@ -17,8 +17,8 @@ namespace ns3::faults
  * Reads one fault: `KIND@START[+DURATION][:key=value,...]`.
  *
  * Times are as ns-3 writes them (20s, 150ms; a bare number is seconds). Every kind has its own keys
- * (doc/faults.md); those left out have the kind's defaults. A cut is 1>2 (one way) or 1-2 (both),
- * several are joined by a slash: cut=1>2/3-4.
+ * (doc/reference/faults.md); those left out have the kind's defaults. A cut is 1>2 (one way) or 1-2
+ * (both), several are joined by a slash: cut=1>2/3-4.
  *
  * @param text the fault
  * @param servers number of servers, which have the ids 1..servers

@@ -10,8 +10,8 @@
 
 /**
  * @file
- * Vocabulary of faults: what may break, for how long and how badly. Pure; doc/faults.md says what
- * each kind does in the simulator.
+ * Vocabulary of faults: what may break, for how long and how badly. Pure; doc/reference/faults.md
+ * says what each kind does in the simulator.
  */
 namespace ns3::faults
 {

@@ -23,7 +23,7 @@ namespace ns3
 
 /**
  * A recording of heartbeats, or of the answers to them: when each left, and when it arrived
- * (doc/files.md).
+ * (doc/reference/files.md).
  */
 class ArrivalLog
 {

@@ -11,11 +11,11 @@ namespace ns3
 {
 
 /**
- * Reads what clients saw, as a run writes it (`history.ndjson`, doc/files.md): one JSON object a
- * line with `client`, `op`, `key`, `value`, `call` and `ret`, and fields besides these ignored; or
- * a table with these columns. Times are seconds or moments, rounded to nanoseconds, or to a quarter
- * of a microsecond for seconds since 1970; `ret` is -1, null or an empty cell where the outcome is
- * unknown.
+ * Reads what clients saw, as a run writes it (`history.ndjson`, doc/reference/files.md): one JSON
+ * object a line with `client`, `op`, `key`, `value`, `call` and `ret`, and fields besides these
+ * ignored; or a table with these columns. Times are seconds or moments, rounded to nanoseconds, or
+ * to a quarter of a microsecond for seconds since 1970; `ret` is -1, null or an empty cell where
+ * the outcome is unknown.
  *
  * @param path of the file
  * @param lines where not null, gets the line of each operation

@@ -19,8 +19,8 @@ std::string ServerField(uint32_t id);
 std::string ToText(const detection::DetectorParameters& parameters);
 
 /**
- * Writes quality of service as a table (`qos.csv`, doc/files.md), one row for each observer,
- * target and detector.
+ * Writes quality of service as a table (`qos.csv`, doc/reference/files.md), one row for each
+ * observer, target and detector.
  */
 class QosFile
 {

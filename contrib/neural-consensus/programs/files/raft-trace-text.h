@@ -8,8 +8,8 @@
 
 /**
  * @file
- * How raft-trace.ndjson writes things down (doc/files.md): pieces of JSON, each with a comma in
- * front where it is a field.
+ * How raft-trace.ndjson writes things down (doc/reference/files.md): pieces of JSON, each with a
+ * comma in front where it is a field.
  */
 namespace ns3::raft_trace
 {

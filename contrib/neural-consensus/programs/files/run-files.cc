@@ -4,7 +4,7 @@
 namespace ns3
 {
 
-// A new file needs a line here, in doc/files.md, and in a list of looking_test.py and of
+// A new file needs a line here, in doc/reference/files.md, and in a list of looking_test.py and of
 // results-test.cc. A member of RunRecorder writes it from a trace source, as NeuralFiles does.
 const std::vector<RunFile>&
 RunFiles()
@@ -34,7 +34,7 @@ RunFiles()
         {"timeline.png", "", ""}, // of scripts/timeline.sh
         {"report.html",
          "report",
-         "report.html: an interactive view of the run for the browser (doc/report.md)"},
+         "report.html: an interactive view of the run for the browser (doc/reference/report.md)"},
         {"observations.csv",
          "observations",
          "observations.csv: the neural detector's features of --profile, for every pair every 100 "

@@ -27,7 +27,8 @@ struct RunFile
     Needs needs{Needs::NOTHING};
 };
 
-/** @return all of them. Options, checks of the folder and a test of doc/files.md follow from it. */
+/** @return all of them. Options, checks of the folder and a test of doc/reference/files.md follow
+ * from it. */
 const std::vector<RunFile>& RunFiles();
 
 /** @return the first of the named files that has this need, null if none has */

@@ -23,8 +23,8 @@ namespace ns3
 {
 
 /**
- * Listens to a run through trace sources, writes its files (doc/files.md) and keeps what the
- * summary is made of. Nothing that it does feeds back into the run.
+ * Listens to a run through trace sources, writes its files (doc/reference/files.md) and keeps what
+ * the summary is made of. Nothing that it does feeds back into the run.
  */
 class RunRecorder
 {

@@ -13,8 +13,9 @@ namespace ns3
 {
 
 /**
- * Writes tendermint-trace.ndjson (doc/tendermint.md): where every validator was when, what it
- * decided, and what it sent and received, one event a line in the order in which it happened.
+ * Writes tendermint-trace.ndjson (doc/real-systems/tendermint.md): where every validator was when,
+ * what it decided, and what it sent and received, one event a line in the order in which it
+ * happened.
  */
 class TendermintTrace
 {

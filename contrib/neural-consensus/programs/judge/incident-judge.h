@@ -39,7 +39,7 @@ struct Judgement
 };
 
 /**
- * Judges each spell by what was true at its time (doc/diagnosis.md).
+ * Judges each spell by what was true at its time (doc/reference/diagnosis.md).
  * @param spells of one detector, by their start. Those with one number share a row.
  * @param truth of the run
  */

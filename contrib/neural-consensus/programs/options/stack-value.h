@@ -14,7 +14,7 @@ namespace ns3
 inline constexpr const char* STACK_HELP =
     "what carries the messages: ip, ns-3's own protocols and devices; direct, several times as "
     "fast, but only for UDP without captures; or auto, direct wherever it applies "
-    "(doc/topologies.md#two-stacks)";
+    "(doc/reference/topologies.md#two-stacks)";
 
 /** @return whether an argument sets an attribute of ns-3's sockets, protocols, queues or devices */
 bool TunesIpStack(const std::string& argument);

@@ -15,7 +15,7 @@ inline constexpr const char* TOPOLOGY_HELP =
     "lan, star, mesh, dumbbell, wan, multi-az, internet, starlink, lte, lte-driving, anything, "
     "shifting, leaf-spine, wifi, csma; wan:REGION,... as wan:frankfurt,dublin,virginia; a file "
     "with a network; or radios:FILE, which puts each server behind a radio from a recording of "
-    "round trips (doc/topologies.md)";
+    "round trips (doc/reference/topologies.md)";
 
 /**
  * Reads --topology, and the file that it may name, so that errors come before any result.

@@ -12,8 +12,8 @@ namespace ns3
 {
 
 /**
- * A consensus system as its adapter describes it, a Python file (doc/real-servers.md): the commands
- * that run its parts.
+ * A consensus system as its adapter describes it, a Python file (doc/real-systems/real-servers.md):
+ * the commands that run its parts.
  */
 class RealSystem
 {

@@ -34,7 +34,7 @@ struct RecordedHeartbeat
 };
 
 /**
- * Reads a recording of heartbeats (`heartbeats.csv`, doc/files.md) row by row: a
+ * Reads a recording of heartbeats (`heartbeats.csv`, doc/reference/files.md) row by row: a
  * codec::RecordingTable with `seq`, and with both servers or neither. Servers with names get
  * numbers in the order in which they appear.
  */

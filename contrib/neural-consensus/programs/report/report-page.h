@@ -12,7 +12,8 @@ namespace ns3
 void CheckReportParts();
 
 /**
- * Writes a page that shows runs in a browser and needs nothing but itself (doc/report.md).
+ * Writes a page that shows runs in a browser and needs nothing but itself
+ * (doc/reference/report.md).
  *
  * @param folders of one run, or of two to compare, as consensus-scenario left them
  * @param file to write

@@ -402,7 +402,7 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     if (!exists("faults.csv"))
     {
         throw std::runtime_error(folder + " has only the summary of its run, as sweeps keep it: "
-                                          "expected all files, see doc/report.md");
+                                          "expected all files, see doc/reference/report.md");
     }
     const auto watch = [quiet](const char* file) {
         return WatchPass(quiet, std::string("report: reading ") + file);

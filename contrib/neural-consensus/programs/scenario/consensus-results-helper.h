@@ -12,7 +12,8 @@ namespace ns3
 
 /**
  * Gives a program with a main() of its own the results of `consensus-scenario`: labels, scores, the
- * closing table and all other files (doc/files.md). It is in the library neural-consensus-study.
+ * closing table and all other files (doc/reference/files.md). It is in the library
+ * neural-consensus-study.
  *
  * @code
  * ConsensusResultsHelper("results/mine").Enable("report").Enable("pcap").Install(topology);

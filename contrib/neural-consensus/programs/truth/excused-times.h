@@ -11,7 +11,7 @@
 /**
  * @file
  * When a suspicion is right and when it is a mistake, by what was really broken
- * (doc/evaluation.md). Pure; for the judgement after a run, never for a detector.
+ * (doc/results/method.md). Pure; for the judgement after a run, never for a detector.
  */
 namespace ns3::faults
 {

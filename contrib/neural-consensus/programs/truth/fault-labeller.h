@@ -30,7 +30,7 @@ struct FaultLabel
 
 /**
  * The truth about a run: what every observer should say of every peer at every tick, from what was
- * broken. The rules are those of doc/labels.md.
+ * broken. The rules are those of doc/design/labels.md.
  */
 class FaultLabeller
 {
@@ -68,7 +68,7 @@ class FaultLabeller
     std::vector<bool> m_predictable; //!< by degradation
 };
 
-/** @return the columns of labels.csv (doc/files.md); the labeller has to outlive them */
+/** @return the columns of labels.csv (doc/reference/files.md); the labeller has to outlive them */
 TruthColumns LabelColumns(const FaultLabeller& labels);
 
 /**

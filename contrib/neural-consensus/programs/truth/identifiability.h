@@ -17,8 +17,8 @@ struct Identifiable
 };
 
 /**
- * What could be told of a fault with how much to go by (doc/labels.md, "Identifiable"). Of classes
- * that look alike the one that is more frequent by itself is asked for, the others are not.
+ * What could be told of a fault with how much to go by (doc/design/labels.md, "Identifiable"). Of
+ * classes that look alike the one that is more frequent by itself is asked for, the others are not.
  */
 class Identifiability
 {

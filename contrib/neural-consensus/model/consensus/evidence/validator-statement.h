@@ -11,7 +11,7 @@
 /**
  * @file
  * What validators of Tendermint sign: votes and proposals. At each position in the chain a correct
- * one signs one thing of a kind, whatever crashes (doc/evidence.md).
+ * one signs one thing of a kind, whatever crashes (doc/design/evidence.md).
  */
 namespace ns3::evidence
 {

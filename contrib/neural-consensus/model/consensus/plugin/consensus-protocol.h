@@ -52,8 +52,8 @@ struct KeyValueRequest
 std::optional<KeyValueRequest> ReadRequest(std::string_view command);
 
 /**
- * All that a server does for a user's protocol (doc/own-protocol.md). None of these functions calls
- * the protocol before its present handler has returned.
+ * All that a server does for a user's protocol (doc/how-to/own-protocol.md). None of these
+ * functions calls the protocol before its present handler has returned.
  */
 class ProtocolHost
 {

@@ -10,7 +10,7 @@ namespace ns3
 
 /**
  * A server that looks for proofs against its peers, and exchanges with them what it heard signed,
- * over whatever carries digests (doc/evidence.md).
+ * over whatever carries digests (doc/design/evidence.md).
  */
 class EvidenceExchange
 {

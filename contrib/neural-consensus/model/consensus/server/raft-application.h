@@ -88,7 +88,7 @@ class RaftApplication : public ReplicaApplication
     void SendPastInterceptor(const raft::Message& message);
 
     /**
-     * From its next start the server acts on what is thought of servers (doc/raft.md).
+     * From its next start the server acts on what is thought of servers (doc/reference/raft.md).
      * @param policy on what and how; shared, null for not at all
      */
     void SetPolicy(std::shared_ptr<const raft::ElectionPolicy> policy);

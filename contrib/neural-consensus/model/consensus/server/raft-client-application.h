@@ -36,7 +36,7 @@ class ServerProbes;
  * answer took), follows redirects, and ends with an unknown outcome after Timeout.
  *
  * Servers that act on a detector announce a new leader. The client then sends all waiting requests
- * there at once, and from then on reports its round trips to all servers (doc/raft.md).
+ * there at once, and from then on reports its round trips to all servers (doc/reference/raft.md).
  *
  * A client that shares its node with a server or an earlier client has the id of its host plus
  * 100000, a further one plus 200000, and so on.

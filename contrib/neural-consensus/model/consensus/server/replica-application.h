@@ -41,7 +41,7 @@ class ReplicaApplication : public ConsensusServer, public EvidenceExchange
 
     /**
      * From its next start the server signs what it sends, after any interceptor, and looks for
-     * proofs against its peers (doc/evidence.md).
+     * proofs against its peers (doc/design/evidence.md).
      * @param signer its own
      * @param keys everybody's, for verification
      */

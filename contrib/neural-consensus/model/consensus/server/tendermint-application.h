@@ -37,7 +37,7 @@ namespace ns3
  * validator takes a command, tells it to the others, and answers once it is in a decided block.
  *
  * Whatever is signed and arrives, from whomever, is compared with what its signer said before and
- * elsewhere (doc/evidence.md).
+ * elsewhere (doc/design/evidence.md).
  */
 class TendermintApplication : public ReplicaApplication
 {

@@ -9,8 +9,8 @@
 
 /**
  * @file
- * Proposals, votes and commits as bytes, in network byte order (doc/tendermint.md). What is read is
- * good only if the reader's Ok() says so afterwards; then its fields are in range.
+ * Proposals, votes and commits as bytes, in network byte order (doc/real-systems/tendermint.md).
+ * What is read is good only if the reader's Ok() says so afterwards; then its fields are in range.
  *
  * - Proposal: proposer (4 bytes), height (8), round (4), value (8), valid round (4; -1 for none),
  *   signature (8).

@@ -68,7 +68,7 @@ class FailureDetector
     }
 };
 
-/** Parameters by key, as written in NAME:key=value,... (doc/options.md). */
+/** Parameters by key, as written in NAME:key=value,... (doc/reference/options.md). */
 using DetectorParameters = std::map<std::string, std::string>;
 
 /** Period of heartbeats where nobody says otherwise: the heartbeat monitor's default. */

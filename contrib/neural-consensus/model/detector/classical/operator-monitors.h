@@ -9,8 +9,8 @@ namespace ns3::detection
 
 /**
  * Makes the rules by which operators of chains watch validators, sequencers and signers known as
- * detectors (doc/validators.md): tenderduty, cosmos-sdk, cosmos-hub, ethereum, solana, bnb,
- * op-conductor, arbitrum and wormhole. Names that are taken stay as they are.
+ * detectors (doc/real-systems/validators.md): tenderduty, cosmos-sdk, cosmos-hub, ethereum, solana,
+ * bnb, op-conductor, arbitrum and wormhole. Names that are taken stay as they are.
  */
 void RegisterOperatorMonitors();
 

@@ -41,7 +41,7 @@ struct SwimUpdate
  * Membership Protocol", DSN 2002, with the suspicion, round-robin probes and piggybacked updates of
  * its section 4; Dadgar, Phillips & Currey, "Lifeguard: Local Health Awareness for More Accurate
  * Failure Detection", DSN 2018: local health aware probes and suspicion, buddy system.
- * doc/detectors.md has the rules, and where they are not the papers' or memberlist's.
+ * doc/reference/detectors.md has the rules, and where they are not the papers' or memberlist's.
  *
  * The host brings time and messages and does what the update says; an update is valid until the
  * next call. It calls Tick() at Deadline(). Before a message is taken, whatever was due by then has

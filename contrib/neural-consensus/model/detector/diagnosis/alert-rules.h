@@ -17,7 +17,7 @@ constexpr const char* ALERT_RULES = "alert-rules";
 /**
  * The baseline of the classifiers: the alerts that an operator would write on the same features.
  * They are a timeout, the proofs of lies, the rule on trends, and thresholds with hold times.
- * @param keys as doc/diagnosis.md lists them
+ * @param keys as doc/reference/diagnosis.md lists them
  * @param tick time between two rows of a peer
  * @throws std::invalid_argument naming a wrong key or value
  */

@@ -16,7 +16,7 @@ namespace ns3::neural
 
 /**
  * Merges what all observers of one detector know into the incidents of their cluster, step by step
- * (doc/diagnosis.md).
+ * (doc/reference/diagnosis.md).
  */
 class IncidentMerge
 {

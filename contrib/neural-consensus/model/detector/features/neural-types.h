@@ -43,8 +43,8 @@ Profile ParseProfile(const std::string& name);
 const std::vector<std::string>& FeatureNames(Profile profile = Profile::CORE);
 
 /**
- * Rules by which a class counts as one that could be told (doc/labels.md), as columns in files:
- * those of each profile, then those of version 2 of the corpus.
+ * Rules by which a class counts as one that could be told (doc/design/labels.md), as columns in
+ * files: those of each profile, then those of version 2 of the corpus.
  */
 constexpr std::array<const char*, 4> IDENTIFIABLE_COLUMNS{"identifiable_core",
                                                           "identifiable",

@@ -15,7 +15,7 @@
 
 /**
  * @file
- * Scores of a classifier, by window and by episode, as doc/evaluation.md defines them.
+ * Scores of a classifier, by window and by episode, as doc/results/method.md defines them.
  */
 namespace ns3::neural
 {

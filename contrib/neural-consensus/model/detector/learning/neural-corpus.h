@@ -13,7 +13,7 @@
 
 /**
  * @file
- * Reading the corpus (doc/corpus.md). What is declared here is in a library of its own,
+ * Reading the corpus (doc/design/corpus.md). What is declared here is in a library of its own,
  * neural-consensus-hdf5, which is built where HDF5 is found.
  */
 namespace ns3::neural

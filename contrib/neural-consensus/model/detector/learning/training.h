@@ -64,7 +64,7 @@ struct TrainingData
  * Splits by run, never by window: windows of one run overlap and share its faults. A corpus has
  * runs for validation; where there are none, runs are taken in an order drawn from the seed, and at
  * least one is left on each side. Of a run's windows, those in
- * grace, past the cap of a stretch, or not identifiable are left out (doc/evaluation.md).
+ * grace, past the cap of a stretch, or not identifiable are left out (doc/results/method.md).
  * @param dataset outlives the result
  * @param share of the runs for validation
  * @param seed of the draw

@@ -15,7 +15,7 @@
 namespace ns3::neural
 {
 
-/** How windows are made of rows, and which of them count (doc/evaluation.md). */
+/** How windows are made of rows, and which of them count (doc/results/method.md). */
 struct DatasetOptions
 {
     Profile profile{Profile::CORE}; //!< of the features; data may have more

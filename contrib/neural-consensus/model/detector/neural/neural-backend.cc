@@ -80,7 +80,7 @@ OpenLibrary()
 #else
             "scripts/build.sh programs builds with LibTorch, or says how to get it "
 #endif
-            "(doc/install.md); --detector=neural works without";
+            "(doc/how-to/install.md); --detector=neural works without";
         throw std::runtime_error(file.has_parent_path()
                                      ? "LibTorch cannot be loaded (" +
                                            std::string(reason ? reason : file.c_str()) +

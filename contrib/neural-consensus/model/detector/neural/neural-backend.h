@@ -80,7 +80,7 @@ class Backend
                                         const std::string& device) = 0;
 
     /**
-     * @param path of a TorchScript module that was made elsewhere (doc/training.md)
+     * @param path of a TorchScript module that was made elsewhere (doc/how-to/training.md)
      * @throws std::runtime_error in one line that names the file and what was expected
      */
     virtual std::unique_ptr<PeerScorer> LoadScript(const std::string& path) = 0;
@@ -89,7 +89,7 @@ class Backend
     virtual std::unique_ptr<forecast::Forecaster> LoadForecast(const std::string& path) = 0;
 
     /**
-     * Trains a model and writes it as a model file (doc/training.md).
+     * Trains a model and writes it as a model file (doc/how-to/training.md).
      * @param model sizes of the network
      * @param training how to train
      * @param data split by run

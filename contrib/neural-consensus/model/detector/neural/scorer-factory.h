@@ -26,7 +26,7 @@ bool IsModelFile(const std::string& path);
 /**
  * LibTorch, which takes most of a second to load, is needed only for models of the type
  * LSTM_AUTOENCODER and for TorchScript modules.
- * @param path a model file, a Python file or a TorchScript module (doc/own-model.md)
+ * @param path a model file, a Python file or a TorchScript module (doc/how-to/own-model.md)
  * @param device "cpu" or "cuda"
  * @throws std::runtime_error in one line that names the file and what was expected, where it is
  *         missing, corrupt, not a model of this project or of another version, and as

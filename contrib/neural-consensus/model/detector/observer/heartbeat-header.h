@@ -38,7 +38,7 @@ class Packet;
  * bytes, by id |
  *
  * These are the whole whitelist of what a failure detector may learn of a peer from the peer's own
- * words; what sections hold stands in doc/wire-formats.md.
+ * words; what sections hold stands in doc/design/wire-formats.md.
  */
 class HeartbeatHeader : public Header
 {

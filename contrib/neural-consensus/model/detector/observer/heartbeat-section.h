@@ -14,7 +14,7 @@ namespace ns3
  * Something that peers tell each other with their heartbeats, behind the fields that every
  * heartbeat has: a HeartbeatMonitor carries any number of them and understands none. A section that
  * a receiver doesn't know is passed over. What each of them holds is on the whitelist in
- * doc/wire-formats.md.
+ * doc/design/wire-formats.md.
  */
 class HeartbeatSection
 {

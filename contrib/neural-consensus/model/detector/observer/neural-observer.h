@@ -47,8 +47,8 @@ class NodeClock;
  * A peer's status (detection::PeerStatus) is compared with the observer's own and the second best
  * of its other peers, so that one peer that claims too much does not make all others look stale.
  *
- * A row has the features of its profile (doc/neural-detector.md). Beyond CORE it also takes what
- * peers tell with their heartbeats: WitnessSection and VitalsSection bring it here.
+ * A row has the features of its profile (doc/design/neural-detector.md). Beyond CORE it also takes
+ * what peers tell with their heartbeats: WitnessSection and VitalsSection bring it here.
  *
  * Beside the rows it follows how long peers give no sign of life (neural::SilenceWatch): to itself,
  * and beyond CORE to those who tell it of them.

@@ -18,7 +18,7 @@ NS_OBJECT_ENSURE_REGISTERED(HostVitals);
 namespace
 {
 
-// Where these are from is in doc/neural-detector.md.
+// Where these are from is in doc/design/neural-detector.md.
 
 /** What a gauge is like on a healthy host; shares of what there is. */
 struct GaugeKind

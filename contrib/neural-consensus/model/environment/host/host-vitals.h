@@ -42,8 +42,8 @@ struct HostReading
  * The instruments of a host. What they show is what NodeCpu and NodeDisk really did in the last
  * whole second, its gauges and the NIC as faults leave them, and the life of a healthy host on top:
  * other programs write and compute, the live part of the heap wanders, links have errors. The
- * source has the figures, doc/neural-detector.md says where they are from. Nothing here knows of a
- * fault, how strong it is, or what comes of it.
+ * source has the figures, doc/design/neural-detector.md says where they are from. Nothing here
+ * knows of a fault, how strong it is, or what comes of it.
  *
  * Looking at them costs no event: the seconds that passed are made up for.
  *

@@ -30,7 +30,7 @@ class IpGate;
  *
  * BuildTopology() gives each host one, whose faults act in the queue discs of its devices. The
  * helpers give one to any other node with an IP address. Such an *adopted* host keeps its devices,
- * queue discs and routing, and its faults act at the IP layer (doc/your-network.md).
+ * queue discs and routing, and its faults act at the IP layer (doc/how-to/your-network.md).
  *
  * Trace sources: Lost, a packet that this host sent was lost by a rule, a cut or by being down; and
  * Down.

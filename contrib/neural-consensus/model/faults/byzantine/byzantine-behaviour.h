@@ -97,8 +97,8 @@ MakeLie(const FaultParameters& parameters, ByzantineContext context)
 
 /**
  * Makes a lie of one's own a kind of fault, so that fault plans can name it and files tell of it.
- * It has the keys that all lies have (doc/faults.md), and random plans have none of it. Call it in
- * main(), before anything else.
+ * It has the keys that all lies have (doc/reference/faults.md), and random plans have none of it.
+ * Call it in main(), before anything else.
  *
  * @param name begins with `byzantine-` and has letters, digits, - and _; no other kind's
  * @param make makes the behaviour of one server when the fault starts

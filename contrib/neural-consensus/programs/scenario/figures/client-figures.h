@@ -13,7 +13,7 @@
 namespace ns3
 {
 
-/** How clients fared (doc/evaluation.md). Only the counts include the start-up. */
+/** How clients fared (doc/results/method.md). Only the counts include the start-up. */
 struct ClientFigures
 {
     uint64_t operations{0};

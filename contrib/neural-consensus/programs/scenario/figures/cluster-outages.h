@@ -14,7 +14,7 @@
 namespace ns3
 {
 
-/** How long a cluster was down (doc/evaluation.md). */
+/** How long a cluster was down (doc/results/method.md). */
 struct ClusterOutages
 {
     bool needsLeader{true};       //!< false for a user's protocol that works without one

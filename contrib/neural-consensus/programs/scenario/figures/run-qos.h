@@ -23,7 +23,8 @@ struct RunSpan
 };
 
 /**
- * The quality of service of each detector of a run for each pair under watch, by doc/evaluation.md.
+ * The quality of service of each detector of a run for each pair under watch, by
+ * doc/results/method.md.
  */
 class RunQos
 {

@@ -56,7 +56,7 @@ struct DetectorOutcome
 };
 
 /**
- * Judges a run by doc/evaluation.md: detection times from the start of a fault to the suspicion
+ * Judges a run by doc/results/method.md: detection times from the start of a fault to the suspicion
  * that stays (crash, partition) or the first one (others), times from its end to trust, mistakes
  * and exposure.
  */

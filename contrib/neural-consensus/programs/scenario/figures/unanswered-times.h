@@ -10,7 +10,7 @@ namespace ns3
 {
 
 /**
- * @return the times in which requests waited and none was answered (doc/evaluation.md). Slow
+ * @return the times in which requests waited and none was answered (doc/results/method.md). Slow
  * answers are none of them, and neither is the wait of a single request that was lost.
  */
 judge::TimeSet UnansweredTimes(const RunRecord& record, const RunSetting& setting);

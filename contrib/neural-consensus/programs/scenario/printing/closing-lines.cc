@@ -29,7 +29,7 @@ PrintPaths(const std::string& folder, bool hasReport, bool hasCaptures)
     if (hasCaptures)
     {
         std::cout << "Captures: " << folder
-                  << "/pcap, for Wireshark with the plugin of doc/captures.md\n";
+                  << "/pcap, for Wireshark with the plugin of doc/how-to/captures.md\n";
     }
 }
 

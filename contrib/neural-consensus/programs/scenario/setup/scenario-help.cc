@@ -33,7 +33,7 @@ Most runs need only these options:
     --loss=0.01               share of the packets that are lost
     --duration=60s            simulated time; a bare number is seconds
     --warm-up=10min           healthy time before that, in which detectors learn
-    --fault=host-crash@20s+5s kind, start and length of a fault (doc/faults.md)
+    --fault=host-crash@20s+5s kind, start and length of a fault (doc/reference/faults.md)
     --detector=lstm,neural    detectors that only watch; classical ones are listed below
     --act-on=neural           the detector that starts elections
     --seed=1                  the same seed gives the same results
@@ -67,7 +67,7 @@ HelpOnDetectors()
         }
     }
     // In a paragraph, a tab sets the indent of the further lines.
-    return "NAME[:key=value,...][,NAME...], with keys as in doc/options.md.\n"
+    return "NAME[:key=value,...][,NAME...], with keys as in doc/reference/options.md.\n"
            "Neural: \tlstm classifies with an LSTM autoencoder in LibTorch, and neural with a GRU "
            "that "
            "simulates faster. The key model=FILE takes your own model, classes=0 only suspects, "

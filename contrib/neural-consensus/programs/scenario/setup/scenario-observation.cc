@@ -142,7 +142,7 @@ NoteCostOfWatchingAll(const ScenarioOptions& options, uint32_t servers, std::ost
     {
         out << "consensus-scenario: each of the " << servers
             << " servers watches all others; --watch=4 needs less traffic and time "
-               "(doc/leader-choice.md)"
+               "(doc/design/leader-choice.md)"
             << std::endl;
     }
 }

@@ -98,14 +98,14 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     const std::string protocols = "simulated protocol: " + ProtocolNames() +
                                   " (default: " + Protocols().front().traits.name +
                                   "). With none, the hosts run only detectors, and clients stay "
-                                  "idle. A program can add protocols (doc/own-protocol.md)";
+                                  "idle. A program can add protocols (doc/how-to/own-protocol.md)";
 #ifdef NC_REAL_SERVERS
     for (const std::string& name : RealSystem::Names())
     {
         servers += name + ", ";
     }
 #endif
-    servers += "or the file of an adapter (doc/real-servers.md)";
+    servers += "or the file of an adapter (doc/real-systems/real-servers.md)";
 
     const std::vector<std::string> own = RegisteredTopologyNames();
     const std::string topologies = (own.empty() ? "" : codec::Join(own) + ", ") + TOPOLOGY_HELP;
@@ -120,7 +120,8 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "INI file with these options, one NAME=VALUE a line; the command line overrides it"},
          {"preset",
           Text(raw.preset, "NAME"),
-          "options of a kind of blockchain, such as cosmos-hub (doc/validators.md); your own "
+          "options of a kind of blockchain, such as cosmos-hub (doc/real-systems/validators.md); "
+          "your own "
           "options override them"},
          {"write-config",
           Switch(raw.writeConfig),
@@ -234,7 +235,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"host-stalls",
           List(raw.hostStalls, "[ID=]FILE|random"),
           "pauses of healthy hosts, recorded or synthetic: for all servers, each from another "
-          "offset, or for server ID from the beginning (doc/host-stalls.md)"},
+          "offset, or for server ID from the beginning (doc/results/host-stalls.md)"},
          {"stalls-stretch",
           Text(raw.stallsStretch, "FROM:TO"),
           "the part of each file of --host-stalls that is replayed, as 0.5:1 for its second half; "
@@ -262,7 +263,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"evidence",
           po::value<bool>(&options.evidence)->default_value(true, "true")->value_name("0|1"),
           "whether servers sign their messages and look for proofs of byzantine behaviour "
-          "(doc/evidence.md)"},
+          "(doc/design/evidence.md)"},
          {"check-invariants",
           Switch(options.checkInvariants),
           "check the protocol's safety properties after every step and end with an error on a "
@@ -272,7 +273,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
         "Faults",
         {{"fault",
           List(raw.faults, "FAULT"),
-          "KIND@START[+DURATION][:key=value,...], any number (doc/faults.md)"},
+          "KIND@START[+DURATION][:key=value,...], any number (doc/reference/faults.md)"},
          {"fault-file", Text(raw.faultFile, "FILE"), "file with one such fault a line"},
          {"random-faults", Switch(options.randomFaults), "faults at random over the whole run"},
          {"fault-gap",
@@ -287,7 +288,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "share of the random partitions that divide the cluster in two, 0 to 1"},
          {"fault-weights",
           Text(raw.faultWeights, "KIND:WEIGHT,..."),
-          "relative frequency of each kind among random faults (default: doc/faults.md)"},
+          "relative frequency of each kind among random faults (default: doc/reference/faults.md)"},
          {"time-compression",
           Text(raw.timeCompression, "FACTOR", "60"),
           "how many times faster than in reality a resource runs out, 0.001 to 1000000"}});
@@ -308,7 +309,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.profile, "NAME", "auto"),
           "inputs of the neural detector: core, a peer's own messages; witness, also what "
           "other servers report of it; vitals, also its resources. auto is what the models need, "
-          "vitals for neural, but core in observations.csv (doc/neural-detector.md)"}});
+          "vitals for neural, but core in observations.csv (doc/design/neural-detector.md)"}});
     std::vector<Line> results;
     std::vector<Line> ofHeartbeats;
     for (const RunFile& file : RunFiles())

@@ -22,7 +22,7 @@
 namespace ns3
 {
 
-/** Everything that `consensus-scenario` can be asked for (doc/options.md). */
+/** Everything that `consensus-scenario` can be asked for (doc/reference/options.md). */
 struct ScenarioOptions
 {
     TopologyOptions topology;       //!< network, servers and clients

@@ -41,7 +41,7 @@ void InstallStalls(const std::vector<StallSource>& sources, const NodeContainer&
 /** @return the pauses of the servers' hosts that begin before a time, in that order */
 std::vector<faults::PauseSpan> PausesOf(const NodeContainer& servers, Time end);
 
-/** Writes pauses.csv (doc/files.md). */
+/** Writes pauses.csv (doc/reference/files.md). */
 void WritePauses(const std::string& path, const NodeContainer& servers, Time end);
 
 } // namespace ns3
