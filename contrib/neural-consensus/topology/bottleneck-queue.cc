@@ -3,6 +3,7 @@
 
 #include "consensus-topology-draw.h"
 
+#include "ns3/boolean.h"
 #include "ns3/cobalt-queue-disc.h"
 #include "ns3/node.h"
 #include "ns3/pie-queue-disc.h"
@@ -48,6 +49,13 @@ CheckQueueDisc(const QueueDisc& disc)
     if (bucket && bucket->GetRate().GetBitRate() == 0)
     {
         throw std::invalid_argument(name + ": expected Rate above 0");
+    }
+    BooleanValue usesL4s;
+    TimeValue threshold;
+    if (disc.GetAttributeFailSafe("UseL4s", usesL4s) && usesL4s.Get() &&
+        disc.GetAttributeFailSafe("CeThreshold", threshold) && threshold.Get() == Time::Max())
+    {
+        throw std::invalid_argument(name + ": with UseL4s, expected CeThreshold, as 1ms");
     }
     for (const std::string attribute : {"MaxSize", "Flows", "SetWays", "Tupdate"})
     {

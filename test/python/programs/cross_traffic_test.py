@@ -106,6 +106,8 @@ class CrossTraffic(Runs):
             (f"{disc}FqCoDelQueueDisc[Target=5msec]", "Target"),
             (f"{disc}PrioQueueDisc[Priomap=1]", "Priomap"),
             (f"{disc}TbfQueueDisc[Rate=0bps]", "Rate above 0"),
+            *((f"{disc}Fq{kind}QueueDisc[UseL4s=true]", "expected CeThreshold")
+              for kind in ("CoDel", "Cobalt", "Pie")),
         ]:
             with self.subTest(options):
                 run = self.call(*options.split())
