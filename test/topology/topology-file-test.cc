@@ -286,6 +286,20 @@ TEST(TopologyFiles, HaveANoteIfAServerIsWrittenWithADecimalPoint)
         std::vector<std::string>{"1.0 is taken for the name of a place: write 1 for server 1"});
 }
 
+TEST(TopologyFiles, HaveANoteIfServersShareThePlacesOfATrace)
+{
+    const auto notesWith = [](uint32_t servers) {
+        std::istringstream in("time,from,to,delay,loss\n0,a,b,5ms,\n1,a,b,6ms,\n");
+        TopologyParser parser(in, "trace.csv", servers, 0);
+        parser.Parse();
+        return parser.Notes();
+    };
+    EXPECT_EQ(notesWith(2), std::vector<std::string>{});
+    EXPECT_EQ(notesWith(3),
+              std::vector<std::string>{
+                  "3 servers share 2 places, and get a steady 0.1 ms within a place"});
+}
+
 TEST(TopologyFiles, HaveNoPlaceForTheAveragesOfASpreadsheet)
 {
     const auto file = Parse("ms,one-way,a,b,Average\na,,5,5\nb,7,,7\nAverage,7,5,6\n");

@@ -314,6 +314,13 @@ TopologyParser::Parse()
     {
         m_notes.emplace_back("1.0 is taken for the name of a place: write 1 for server 1");
     }
+    if (m_file.form == TopologyFile::Form::TRACE && m_file.places.size() < m_servers)
+    {
+        // A matrix has the delay within a place on its diagonal, but a trace has none.
+        m_notes.push_back(std::to_string(m_servers) + " servers share " +
+                          std::to_string(m_file.places.size()) +
+                          " places, and get a steady 0.1 ms within a place");
+    }
     m_file.isWindows1252 = m_lines.IsWindows1252();
     return std::move(m_file);
 }
