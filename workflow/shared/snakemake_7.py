@@ -19,6 +19,7 @@ from snakemake.exceptions import WorkflowError
 
 from neural_consensus import slurm
 from neural_consensus.importers.program import note, stop
+from neural_consensus.sweep.resources import clusters_in
 
 try:
     from snakemake.executors.slurm.slurm_submit import SlurmExecutor
@@ -101,6 +102,10 @@ class Executor(SlurmExecutor):  # type: ignore[misc]
             self.workflow = QuotedWorkflow(self.workflow)
 
     def run(self, job: Any, *arguments: Any, **named: Any) -> None:
+        # Snakemake takes the last word of sbatch's answer for the job's id, which is then the cluster's name.
+        if cluster := clusters_in({"slurm_extra": job.resources.get("slurm_extra", "")}):
+            raise WorkflowError(f"Snakemake 7 cannot follow jobs on the cluster {cluster}: start the study "
+                                "on a host of that cluster, without --clusters")
         try:
             super().run(job, *arguments, **named)
         except WorkflowError as error:

@@ -158,6 +158,11 @@ class Jobs(InCheckout):
         self.assertEqual(self.call(*ON_SLURM), 1)
         self.assertIn("name specified; set --default-resources slurm_partition=VALUE\n", self.said)
 
+    def test_nothing_is_submitted_to_a_cluster_where_it_would_be_lost(self):
+        self.cluster.set(jobs=[])
+        self.assertEqual((self.call(*ON_SLURM, SBATCH_CLUSTERS="serial"), self.states()), (1, []))
+        self.assertIn("cannot follow jobs on the cluster serial", self.said)
+
     def test_the_jobs_of_a_killed_call_are_cancelled_and_no_others(self):
         others = [("snakejob_large_0", self.checkout), ("snakejob_large_0", "/"), ("mine", self.checkout)]
         self.cluster.set(fates={0: ["FAILED", None]}, jobs=[
