@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
 import http.client
 import json
@@ -109,7 +110,8 @@ class Nats(System):
     def count_leaders(self, latest: str) -> int:
         """How many there were, by a list that all servers of the run keep together."""
         with open(self.folder / "leaders", "a+") as file:
-            fcntl.flock(file, fcntl.LOCK_EX)
+            with contextlib.suppress(OSError):  # without locks, a leader may be counted twice
+                fcntl.flock(file, fcntl.LOCK_EX)
             file.seek(0)
             leaders = file.read().split()
             if not leaders or leaders[-1] != latest:
