@@ -67,7 +67,7 @@ Describe(Options& options)
         "delete all but the newest N of those earlier files (default: keep all)")(
         "detector",
         po::value(&options.detector)->value_name("NAME")->default_value("neural"),
-        "the detector, as NAME[:key=value,...]; neural:mistakes=0.1 is wrong once in ten hours")(
+        "the detector, as NAME[:key=value,...]; neural:false-positives=0.1 errs once in ten hours")(
         "period",
         po::value(&options.period)->value_name("TIME")->default_value("100ms"),
         "time between two heartbeats, best the same on all hosts")(

@@ -81,7 +81,7 @@ Describe(Options& options)
         "INI file with any of these options; the command line overrides it");
     add("model",
         po::value(&options.model)->value_name("FILE"),
-        "a model file, or neural or lstm for the shipped ones");
+        "a model file, or neural or lstm for the pretrained ones");
     add("forecast",
         po::value(&options.forecast)->value_name("FILE"),
         "a model file whose forecast replaces that of --model");

@@ -88,7 +88,7 @@ def parser() -> Options:
     add("--without", action="append", default=[], metavar="NAMES",
         help=f"saves time by leaving out any of {', '.join(detectors.BUILT_IN)}")
     add("--frontier", action="store_true",
-        help="draw neural and lstm as curves over their key mistakes, with runs for each of five values")
+        help="draw neural and lstm as curves over false-positives, with runs for five values of that key")
     options.add_format()
     add("--brief", action="store_true", help="print one table and the answers (default on a terminal)")
     add("--verbose", action="store_true", help="print all tables and notes (default in a pipe or file)")

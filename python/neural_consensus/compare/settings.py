@@ -15,6 +15,7 @@ PHI_THRESHOLDS = np.geomspace(0.4, 300, 16)
 ALONE = 0  # the quorum of a detector without gossip
 NO_CLASSIFIER = "no classifier"  # the name of the control in the question of classes
 KEYS_OF_FILES = ("model", "forecast")
+STORED_KEYS = {"false-positives": "mistakes", "wrong-reports": "false-alarms"}  # by the names in the manual
 
 
 @dataclass(frozen=True)
@@ -74,9 +75,11 @@ def grid_of(cluster: Cluster, timeout_s: float) -> list[Setting]:
 
 
 def keys_of(text: str) -> dict[str, str]:
-    """Of a detector, as --detector takes it."""
-    keys = text.partition(":")[2]
-    return dict(key.partition("=")[::2] for key in keys.split(",")) if keys else {}
+    """Of a detector, as --detector takes it. A key with two names gets the one that files have."""
+    name, _, keys = text.partition(":")
+    stored = STORED_KEYS if name in ("neural", "lstm") else {}
+    pairs = (key.partition("=")[::2] for key in keys.split(",") if keys)
+    return {stored.get(key, key): value for key, value in pairs}
 
 
 def with_keys(text: str, keys: Mapping[str, str]) -> str:

@@ -46,13 +46,23 @@ class Deciders(unittest.TestCase):
         }.items():
             self.assertEqual(deciders.decider_of(f"neural:{keys}"), decider)
 
+    def test_the_manuals_names_of_two_keys_are_those_of_the_files(self):
+        def files_with(keys):
+            run("consensus-scenario", "--topology=internet", "--duration=20s", "--fault=slow-cpu@8s:node=1",
+                f"--detector=neural:{keys}", f"--out={self.place}/keys")
+            return [(self.place / "keys" / name).read_text() for name in ("suspicions.csv", "verdicts.csv")]
+
+        by_older_names = files_with("mistakes=3000,false-alarms=1000")
+        self.assertEqual(files_with("false-positives=3000,wrong-reports=1000"), by_older_names)
+        self.assertNotEqual(files_with("false-positives=3,wrong-reports=1000"), by_older_names)
+
     def test_the_programs_say_it_too(self):
         self.assertIn(f"--detector=lstm:model={self.lstm}", self.trained.stdout)
         simulated = run("consensus-scenario", "--duration=1s", "--detector=neural", f"--model={self.lstm}")
         self.assertIn("% by the shipped forecast", simulated.stdout)
         replayed = run("replay-detectors", "--quiet", f"--trace={self.place}/runs/1/heartbeats.csv",
                        f"--detector=neural:model={self.lstm},mistakes=3/30,neural")
-        self.assertEqual((replayed.returncode, replayed.stderr.count("which is a shipped one")), (0, 1))
+        self.assertEqual((replayed.returncode, replayed.stderr.count("which is a pretrained one")), (0, 1))
 
     def test_a_model_that_no_detector_uses_gets_a_warning(self):
         for options, warnings in {"--detector=phi-gaussian": 1, "--detector=neural:model=models/core.ncm": 1,

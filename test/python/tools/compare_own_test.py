@@ -32,6 +32,8 @@ class Lists(unittest.TestCase):
         for text, settings in [("a", ["a"]),
                                ("a:y=1,x=2", ["a:y=1,x=2"]),
                                ("a:y=1/2,x=3/4/3", ["a:x=3,y=1", "a:x=4,y=1", "a:x=3,y=2", "a:x=4,y=2"]),
+                               ("neural:false-positives=1/2", ["neural:mistakes=1", "neural:mistakes=2"]),
+                               ("a:false-positives=1/2", ["a:false-positives=1", "a:false-positives=2"]),
                                ("a:log=/tmp/x", ["a:log=/tmp/x"]),
                                ("a:model=b/c,x=1/2", ["a:model=b/c,x=1", "a:model=b/c,x=2"])]:
             self.assertEqual(combinations_of(text), settings)

@@ -70,9 +70,8 @@ CheckAlertRules(const DetectorRequest& request, neural::Profile profile, const s
 {
     if (profile != neural::Profile::VITALS)
     {
-        throw std::invalid_argument(
-            "option --" + option +
-            ": alert-rules needs the readings of hosts: expected --profile=vitals");
+        throw std::invalid_argument("option --" + option +
+                                    ": alert-rules needs host metrics: expected --profile=vitals");
     }
     neural::MakeAlertRules(request.spec.parameters, std::chrono::milliseconds(100));
 }

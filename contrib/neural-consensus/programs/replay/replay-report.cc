@@ -102,7 +102,7 @@ WarnOfBorrowedForecasts(const std::vector<detection::DetectorSpec>& detectors)
         if (seen.insert(file).second && neural::BorrowsForecast(file))
         {
             std::cerr << "replay-detectors: a replay evaluates only the forecast of " << file
-                      << ", which is a shipped one; train-forecast trains another" << std::endl;
+                      << ", which is a pretrained one; train-forecast trains another" << std::endl;
         }
     }
 }

@@ -124,7 +124,7 @@ def of_rule(result: Result) -> str:
                for text in result.comparison.detectors.values()):
         return f"The {OPERATOR} and the oracle are left out, since they need the runs of a neural detector."
     if OPERATOR not in result.figures.detectors_with("false_warnings"):
-        return f"The {OPERATOR} is left out, since it needs the readings of --profile=vitals."
+        return f"The {OPERATOR} is left out, since it needs the host metrics of --profile=vitals."
     where = "on the other seeds" if len(result.comparison.seeds) > 1 else "in hindsight, for lack of seeds"
     note = f"The {OPERATOR} is tuned for the precision of {result.comparison.reference} {where}."
     difference = result.warnings.get(ALL_CASES, OPERATOR, "neural_minus_this")

@@ -195,6 +195,22 @@ AllDetectors()
     return known;
 }
 
+/**
+ * Two keys of the neural detectors have the manual's name and an older one, which files keep.
+ * python/neural_consensus/compare/settings.py has the same pairs.
+ *
+ * @return the name of a key in files
+ */
+std::string
+StoredKey(const std::string& detector, const std::string& key)
+{
+    if (detector != "neural" && detector != "lstm")
+    {
+        return key;
+    }
+    return key == "false-positives" ? "mistakes" : key == "wrong-reports" ? "false-alarms" : key;
+}
+
 } // namespace
 
 std::unique_ptr<FailureDetector>
@@ -274,7 +290,8 @@ ParseDetectorSpec(const std::string& text)
             throw std::invalid_argument("detector " + spec.name + ": \"" + part +
                                         "\", expected key=value");
         }
-        if (!spec.parameters.emplace(part.substr(0, equals), part.substr(equals + 1)).second)
+        const std::string key = StoredKey(spec.name, part.substr(0, equals));
+        if (!spec.parameters.emplace(key, part.substr(equals + 1)).second)
         {
             throw std::invalid_argument("detector " + spec.name + ": parameter \"" +
                                         part.substr(0, equals) + "\" is given twice");

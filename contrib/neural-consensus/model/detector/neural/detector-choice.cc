@@ -166,12 +166,16 @@ ReadKey(const std::string& key,
     }
     else if (key == "false-alarms")
     {
-        choice.falseAlarms =
-            ReadKeyNumber(source, value, 1e-6, 1e6, "false-alarms from 1e-6 to 1e6");
+        choice.falseAlarms = ReadKeyNumber(source,
+                                           value,
+                                           1e-6,
+                                           1e6,
+                                           "wrong-reports (or false-alarms) from 1e-6 to 1e6");
     }
     else if (key == "mistakes")
     {
-        choice.mistakes = ReadKeyNumber(source, value, 0, 1e6, "mistakes from 0 to 1e6");
+        choice.mistakes =
+            ReadKeyNumber(source, value, 0, 1e6, "false-positives (or mistakes) from 0 to 1e6");
     }
     else if (key == "timeout")
     {
@@ -196,8 +200,8 @@ ReadKey(const std::string& key,
     {
         throw std::invalid_argument(
             source.name + ": " + choice.name + " has no key '" + key +
-            "', expected model, suspect-by, forecast, threshold, mistakes, timeout, classes, "
-            "classifier, hold, CAUSE-hold, false-alarms" +
+            "', expected model, suspect-by, forecast, threshold, false-positives (or mistakes), "
+            "timeout, classes, classifier, hold, CAUSE-hold, wrong-reports (or false-alarms)" +
             source.furtherKeys + " or an attribute of ns3::NeuralFailureDetector as an option");
     }
 }

@@ -61,7 +61,7 @@ NeuralFailureDetector::GetTypeId()
                 MakeBooleanAccessor(&NeuralFailureDetector::m_slownessAlarm),
                 MakeBooleanChecker())
             .AddAttribute("Mistakes",
-                          "False-positive target: wrong suspicions per hour and peer. 0 means 3 if "
+                          "Target for the false positives per hour and peer. 0 means 3 if "
                           "the model has a forecast; otherwise SuspicionThreshold alone decides",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NeuralFailureDetector::m_mistakes),

@@ -69,12 +69,11 @@ HostVitals::GetTypeId()
             .SetParent<Object>()
             .SetGroupName("NeuralConsensus")
             .AddConstructor<HostVitals>()
-            .AddAttribute(
-                "Noise",
-                "Factor for the random variation in a healthy host's readings; 0 for none",
-                DoubleValue(1),
-                MakeDoubleAccessor(&HostVitals::m_noise),
-                MakeDoubleChecker<double>(0, 100));
+            .AddAttribute("Noise",
+                          "Factor for the random variation in a healthy host's metrics; 0 for none",
+                          DoubleValue(1),
+                          MakeDoubleAccessor(&HostVitals::m_noise),
+                          MakeDoubleChecker<double>(0, 100));
     return tid;
 }
 
