@@ -2,6 +2,9 @@
 //
 //   train-detector --data=results/runs --out=results/model.ncm --history=results/history.csv
 
+#include "model/codec/input-file.h"
+#include "model/codec/json-text.h"
+#include "model/codec/text-lines.h"
 #include "model/detector/learning/run-reader.h"
 #include "model/detector/learning/training.h"
 #include "model/detector/learning/window-dataset.h"
@@ -278,12 +281,13 @@ ReadRules(const std::string& path)
     {
         return std::nullopt;
     }
-    std::ostringstream text;
-    if (!(text << std::ifstream(OwnOrShippedFile(path)).rdbuf()))
+    codec::InputFile file(OwnOrShippedFile(path));
+    if (!file)
     {
         throw std::invalid_argument("option --report-rules: cannot read " + path);
     }
-    return ParseReportRules(text.str());
+    codec::TextLines lines(file, path);
+    return ParseReportRules(codec::ReadJsonText(lines));
 }
 
 WindowDataset

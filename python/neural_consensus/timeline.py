@@ -7,7 +7,7 @@ from pathlib import Path
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.output import set_aside
-from neural_consensus.importers.program import stop
+from neural_consensus.importers.program import TOO_DEEP, stop
 
 if __name__ == "__main__":
     parser = Options("Draws a run of consensus-scenario, server by server, as DIR/timeline.png.")
@@ -23,4 +23,6 @@ if __name__ == "__main__":
         runpy.run_module("neural_consensus.plot_timeline")
     except (OSError, KeyError, ValueError) as error:  # a full disk, or files of something else
         stop(f"{folder}: {error}")
+    except RecursionError:
+        stop(f"{folder / 'summary.json'}: {TOO_DEEP}")
     print(folder / f"timeline.{given.format}")

@@ -55,14 +55,15 @@ def name_longest(what: str, pauses: list[Pause]) -> None:
 
 def _lines_of(file: str, text: str) -> Iterator[Line]:
     for row, line in enumerate(text.split("\n"), 1):
-        for part in _message_in(line).rstrip("\n").split("\n") if line.startswith('{"') else [line]:
+        for part in _message_in(file, line).rstrip("\n").split("\n") if line.startswith('{"') else [line]:
             yield Line(file, row, part)
 
 
-def _message_in(line: str) -> str:
+def _message_in(file: str, line: str) -> str:
     try:
-        entry = json.loads(line)
-    except (ValueError, RecursionError):
+        with refusing(file):
+            entry = json.loads(line)
+    except ValueError:
         return line
     return next((entry[key] for key in MESSAGE_KEYS if isinstance(entry.get(key), str)), line)
 

@@ -35,7 +35,7 @@ def tables_in(value: Any, path: str = "") -> dict[str, Any]:
 def is_nested(text: str) -> bool:
     try:
         return text.lstrip().startswith("{") and bool(tables_in(DECODER.decode(text)))
-    except (json.JSONDecodeError, RecursionError):
+    except json.JSONDecodeError:
         return False
 
 

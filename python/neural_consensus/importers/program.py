@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NoReturn
 
+TOO_DEEP = "too many levels of nesting, expected 100 at most"
+
 
 class Refusal(Exception):
     """Says what is wrong with a file and what was expected instead, and in which line."""
@@ -73,6 +75,8 @@ def refusing(path: str) -> Iterator[None]:
         yield
     except Refusal as refusal:
         stop(f"{path}{f':{refusal.line}' if refusal.line else ''}: {refusal}")
+    except RecursionError:  # Python ends its parsers after some hundred levels
+        stop(f"{path}: {TOO_DEEP}")
 
 
 def prepare_output() -> None:

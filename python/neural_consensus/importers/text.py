@@ -116,7 +116,7 @@ def _unpacked(file: BinaryIO) -> Iterator[bytes]:
         yield piece
 
 
-def _whole(path: str, may_have_hole: bool = False) -> bytes:
+def read_bytes(path: str, may_have_hole: bool = False) -> bytes:
     """The content of a file that has to be whole."""
     with _reading(), open(path, "rb") as file:
         is_packed = file.peek(2).startswith(MAGIC[:2])
@@ -147,13 +147,13 @@ def _decoded(data: bytes) -> str:
 
 def read_text(path: str) -> str:
     """Returns a whole file with one kind of line end and of blank, and accents as parts of their letters."""
-    return _cleaned(_decoded(_whole(path)))
+    return _cleaned(_decoded(read_bytes(path)))
 
 
 def read_rotated(path: str) -> str:
     """As read_text(), for a file that may be empty. It may also begin with a hole of zeros, which logrotate's
     copytruncate leaves where a program writes on at its old place."""
-    data = _whole(path, may_have_hole=True)
+    data = read_bytes(path, may_have_hole=True)
     return _cleaned(_decoded(data)) if data.strip() else ""
 
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from neural_consensus.importers.program import Refusal
-from neural_consensus.importers.text import START, encoding_of, unpacking
+from neural_consensus.importers.text import START, encoding_of, read_bytes
 
 Option = tuple[str, str]  # name and value
 
@@ -24,8 +24,7 @@ def located(name: str, shipped: Sequence[Path]) -> str:
 
 
 def text_in(path: str) -> str:
-    with unpacking(path) as file:
-        data = file.read()
+    data = read_bytes(path)
     try:
         return data.decode(encoding_of(data[:START]))
     except UnicodeDecodeError:
@@ -52,7 +51,7 @@ def options_in(path: str) -> tuple[Option, ...]:
     try:
         text = text_in(path)
         return tuple(options_of_summary(text) if text.lstrip().startswith("{") else options_of_ini(text))
-    except (Refusal, ValueError, KeyError, AttributeError):
+    except (Refusal, ValueError, KeyError, AttributeError, RecursionError):
         return ()
 
 

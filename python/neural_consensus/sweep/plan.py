@@ -17,6 +17,8 @@ from typing import NamedTuple
 
 import yaml  # type: ignore
 
+from neural_consensus.importers.program import TOO_DEEP, refusing
+from neural_consensus.importers.text import read_bytes
 from neural_consensus.progress import say
 from neural_consensus.sweep.figures import FIGURES
 from neural_consensus.sweep.inputs import options_behind
@@ -264,7 +266,8 @@ def plot_of(node: yaml.Node | None, options: dict[str, list[Value]]) -> Plot:
 
 def text_of_file(path: Path) -> str:
     """YAML is in UTF-8 or UTF-16."""
-    data = path.read_bytes()
+    with refusing(str(path)):
+        data = read_bytes(str(path))
     is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     return data.decode("utf-16" if is_utf16 else "utf-8")
 
@@ -278,7 +281,7 @@ def root_of(text: str, expected: str) -> yaml.Node:
     except yaml.YAMLError as error:
         raise Mistake(f"1: {str(error).splitlines()[0]}") from None
     except RecursionError:
-        raise Mistake("1: too many levels of lists or keys within each other") from None
+        raise Mistake(f"1: {TOO_DEEP}") from None
     if root is None:
         raise Mistake(f"1: the file is empty, expected {expected}")
     return root

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Files past any sensible size."""
+"""What counts as a line for the import tools. programs/input_limits_test.py tries all limits."""
 
 import gzip
 import json
@@ -32,11 +32,6 @@ class Limits(unittest.TestCase):
     def test_old_line_ends_count(self) -> None:
         text = ("#" * 999 + "\r") * 2000 + "from,to,rtt_ms\ra,b,4\r"
         self.assertEqual(run("import-network", text).lines[1], "a,,4")
-
-    def test_gzip_grows_200_times_at_most(self) -> None:
-        content = gzip.compress(b"sent_s,arrived_s\n" + b"\n" * (20 * MIB))
-        for tool in TOOLS:
-            self.refused(tool, content, "FILE: gzip data that grows to over 200 times its size")
 
 
 if __name__ == "__main__":

@@ -138,6 +138,12 @@ GzipParts::WorstFlaw() const
 }
 
 uint64_t
+GzipParts::TakenBytes() const
+{
+    return m_before + m_used;
+}
+
+uint64_t
 GzipParts::WholeBytes() const
 {
     return m_whole;

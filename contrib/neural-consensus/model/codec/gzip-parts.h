@@ -48,6 +48,9 @@ class GzipParts
     /** @return the worst one so far */
     Flaw WorstFlaw() const;
 
+    /** @return the packed bytes that were unpacked or skipped so far */
+    uint64_t TakenBytes() const;
+
     /** @return the bytes up to the end of the last whole part so far */
     uint64_t WholeBytes() const;
 

@@ -82,7 +82,7 @@ class InputFile::Buffer : public std::streambuf
         }
         if (m_parts)
         {
-            m_parts->Next(m_text);
+            Unpack();
         }
         if (m_file.bad())
         {
@@ -98,10 +98,38 @@ class InputFile::Buffer : public std::streambuf
         return m_text.empty() ? traits_type::eof() : traits_type::to_int_type(m_text[0]);
     }
 
+    /**
+     * Sets the text to the next piece. While the data has grown too much, it unpacks further and
+     * gives out nothing, so a file is refused before its rows fill the memory. The limits are those
+     * of python/neural_consensus/importers/packed.py.
+     */
+    void Unpack()
+    {
+        constexpr uint64_t MOST_GROWTH = 200;
+        constexpr uint64_t ALWAYS_ALLOWED = 1U << 24U; // bytes
+        m_parts->Next(m_text);
+        m_unpacked += m_text.size();
+        for (std::string piece; m_unpacked > MOST_GROWTH * m_parts->TakenBytes();)
+        {
+            if (m_unpacked > ALWAYS_ALLOWED)
+            {
+                throw std::runtime_error(m_path + ": this gzip data grows too much: expected " +
+                                         std::to_string(MOST_GROWTH) + " times its size at most");
+            }
+            if (!m_parts->Next(piece))
+            {
+                break;
+            }
+            m_unpacked += piece.size();
+            m_text += piece;
+        }
+    }
+
     std::string m_path;
     std::ifstream m_file;
     std::optional<GzipParts> m_parts;
     std::string m_text;
+    uint64_t m_unpacked{0}; //!< bytes so far
 };
 
 InputFile::InputFile(const std::string& path)

@@ -1,6 +1,7 @@
 #include "history-reader.h"
 
 #include "line-reader.h"
+#include "model/codec/json-text.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-values.h"
 
@@ -117,6 +118,7 @@ ReadTime(const Json& field)
 Json
 ParseLine(std::string_view text)
 {
+    codec::CheckNesting(text);
     Json line = Json::parse(text, nullptr, false);
     if (!line.is_object())
     {

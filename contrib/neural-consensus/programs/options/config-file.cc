@@ -2,6 +2,7 @@
 #include "config-file.h"
 
 #include "model/codec/input-file.h"
+#include "model/codec/json-text.h"
 #include "model/codec/missing-file.h"
 #include "model/codec/text-table.h"
 
@@ -93,12 +94,7 @@ std::vector<po::option>
 ReadSummary(codec::TextLines& lines, const std::string& path, const po::options_description& known)
 {
     using Json = nlohmann::ordered_json;
-    std::string text;
-    for (std::string_view line; lines.Next(line);)
-    {
-        text.append(line) += '\n';
-    }
-    Json summary = Json::parse(text, nullptr, false);
+    Json summary = Json::parse(codec::ReadJsonText(lines), nullptr, false);
     if (!summary.is_object() || !summary.contains("options") || !summary.contains("seed"))
     {
         throw std::runtime_error("configuration " + path +

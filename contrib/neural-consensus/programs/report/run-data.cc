@@ -2,8 +2,10 @@
 #include "run-data.h"
 
 #include "json-lists.h"
+#include "model/codec/json-text.h"
 #include "model/codec/text-values.h"
 #include "programs/files/history-reader.h"
+#include "programs/files/line-reader.h"
 #include "run-heartbeats.h"
 
 #include "ns3/neural-types.h"
@@ -13,7 +15,6 @@
 #include <chrono>
 #include <cmath>
 #include <filesystem>
-#include <fstream>
 #include <functional>
 #include <map>
 #include <optional>
@@ -378,8 +379,8 @@ ReadReplication(const std::string& path, const Calls& calls, const PassListener&
 Json
 ReadSummary(const std::string& path)
 {
-    std::ifstream file(path);
-    Json summary = Json::parse(file, nullptr, false);
+    LineReader file(path, "the summary of a run of consensus-scenario");
+    Json summary = Json::parse(codec::ReadJsonText(file.Lines()), nullptr, false);
     if (!summary.is_object() || !summary.contains("options") || !summary.contains("seed") ||
         !(summary.contains("clients") || summary.contains("system")))
     {

@@ -1,5 +1,6 @@
 #include "model-file.h"
 
+#include "model/codec/json-text.h"
 #include "model/codec/missing-file.h"
 #include "shipped-file.h"
 
@@ -428,9 +429,9 @@ DecodeModelFile(const std::string& bytes, const std::string& name)
     }
     try
     {
-        const json header =
-            json::parse(bytes.begin() + PREFIX,
-                        bytes.begin() + static_cast<std::ptrdiff_t>(PREFIX + headerSize));
+        const std::string_view text = std::string_view(bytes).substr(PREFIX, headerSize);
+        codec::CheckNesting(text);
+        const json header = json::parse(text);
         StoredModel model = ModelOf(header);
         ReadValues(bytes, PREFIX + headerSize, end, model);
         if (version == 3)
