@@ -75,15 +75,16 @@ measurements:
     page: results/classes.md
     tables: {lockbox/defaults/tables.md: [lockbox]}
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
-  learning_curve:
-    command: scripts/workflow.sh learning_curve
-    minutes: 95
-    parts: [vitals-narrow.forecast, vitals-narrow.classifier]
+  real_networks:
+    command: scripts/workflow.sh real_networks
+    minutes: 60
+    parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results/transfer.md
-    tables: {learning_curve/tables.md: [data-saved]}
-    files: {learning_curve/learning_curve.png: images/learning_curve.png,
-            learning_curve/learning_curve.csv: tables/learning-curve.csv}
+    tables: {real_networks/tables.md: [real-networks]}
+    files: {real_networks/real_networks.png: images/real_networks.png,
+            real_networks/real_networks.csv: tables/transfer.csv,
+            real_networks/lengths.csv: tables/transfer-epochs.csv}
   adapted_phones:
     command: scripts/neural-consensus adapt --quick --topology=radios:examples/phone-drives.csv.gz
       --out=results/phones.ncm
@@ -99,19 +100,12 @@ measurements:
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results/transfer.md
-  unseen_pauses:
-    command: scripts/workflow.sh unseen_pauses
-    minutes: 31
-    parts: [vitals.forecast, vitals.classifier]
-    reference: classes
-    page: results/transfer.md
-    tables: {unseen_pauses/tables.md: [unseen_pauses]}
   radios:
     command: scripts/workflow.sh radios
     minutes: 55
     parts: [vitals.forecast]
     reference: suspicions
-    page: results/transfer.md
+    page: results/speed.md
     files: {radios/forecasts.csv: tables/radios.csv}
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s

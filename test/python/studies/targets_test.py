@@ -45,7 +45,7 @@ class Targets(unittest.TestCase):
             for name in ("train-detector", "snakemake"):
                 Path(folder, "build/bin", name).symlink_to(shutil.which("true"))
             path = {"PATH": f"{folder}/build/bin:{os.environ['PATH']}"}
-            for target, said in [("transfer", r"transfer is an older study.*workflow.sh learning_curve\n"),
+            for target, said in [("transfer", r"transfer is an older study.*workflow.sh real_networks\n"),
                                  ("shifts_smoke", r"shifts_smoke is an older study.*--question=classes"),
                                  ("observation_noise", r"\A\Z"), ("harm", r"\A\Z")]:
                 done = subprocess.run([f"{folder}/scripts/workflow.sh", target], env=os.environ | path,
