@@ -1,5 +1,5 @@
 # How much of the pretrained forecast's speed its recipe gives again: scripts/workflow.sh forecast_seeds.
-# doc/how-to/training.md has what came out.
+# doc/design/models.md has what came out.
 
 forecast_seeds:
   seeds: [10, 20, 30] # of the trainings, which were named before any of them was judged

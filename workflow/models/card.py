@@ -11,7 +11,7 @@ FIXED = struct.Struct("<11sII")  # magic, version, length of the header
 
 
 def header_of(model):
-    """The JSON at the beginning of a model file (doc/how-to/training.md)."""
+    """The JSON at the beginning of a model file (doc/design/models.md)."""
     _, _, length = FIXED.unpack_from(model)
     return json.loads(model[FIXED.size : FIXED.size + length])
 

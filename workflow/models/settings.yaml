@@ -1,4 +1,4 @@
-# The recipe, hash and credits of each model in models/. doc/how-to/training.md says how to make and ship them.
+# The recipe, hash and credits of each model in models/. doc/design/models.md says how to make and ship them.
 
 models:
   # Options of train-detector. `training` is for the profiles core and witness.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # The classifiers beside other protocols than Raft: scripts/workflow.sh protocols.
-# doc/how-to/own-protocol.md has what came out.
+# doc/results/protocols.md has what came out.
 
 protocols:
   first_seed: 700 # added to all seeds

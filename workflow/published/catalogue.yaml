@@ -22,7 +22,7 @@ measurements:
     minutes: 140
     parts: [core.forecast]
     reference: suspicions
-    page: how-to/training.md
+    page: design/models.md
     tables: {forecast_seeds/tables.md: [forecast-seeds]}
     files: {forecast_seeds/forecast_seeds.png: images/forecast_seeds.png}
   first_minutes:
@@ -166,7 +166,7 @@ measurements:
     minutes: 50
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
-    page: how-to/own-protocol.md
+    page: results/protocols.md
     tables: {protocols/tables.md: [protocols]}
     files: {protocols/protocols.png: images/protocols.png}
   paxos_safety:
@@ -174,21 +174,21 @@ measurements:
     minutes: 7
     parts: [vitals.forecast]
     reference: suspicions
-    page: how-to/own-protocol.md
+    page: results/protocols.md
     tables: {paxos_safety/tables.md: [paxos-safety]}
   pbft_safety:
     command: scripts/workflow.sh pbft_safety
     minutes: 3
     parts: *neural
     reference: suspicions
-    page: how-to/own-protocol.md
+    page: results/protocols.md
     tables: {pbft_safety/tables.md: [pbft-safety, pbft-equivocation]}
   paxos_failover:
     command: scripts/neural-consensus sweep configs/sweeps/paxos.yaml
     minutes: 2
     parts: *neural
     reference: acting
-    page: how-to/own-protocol.md
+    page: results/protocols.md
     files: {paxos/means.png: images/paxos-failover.png}
   stalls:
     command: >-

@@ -14,7 +14,7 @@
 /**
  * @file
  * Parses the text of a neural detector, such as `neural:mistakes=1,classes=0`, for the option
- * --detector and for NeuralFailureDetectorHelper. doc/how-to/training.md has the rules.
+ * --detector and for NeuralFailureDetectorHelper. doc/design/models.md has the rules.
  */
 namespace ns3::neural
 {

@@ -50,7 +50,7 @@ ReportRules ParseReportRules(const std::string& text);
 constexpr uint32_t MODEL_FILE_VERSION = 9;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
-/** @return the bytes of a model file, as doc/how-to/training.md describes them; the same for the
+/** @return the bytes of a model file, as doc/design/models.md describes them; the same for the
  * same model. */
 std::string EncodeModelFile(const StoredModel& model);
 
