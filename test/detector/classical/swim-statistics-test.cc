@@ -16,7 +16,7 @@ namespace ns3::detection
 namespace
 {
 
-/** @return whether a table of doc/reference/detectors.md has this row */
+/** @return whether a table of doc/results/baselines.md has this row */
 testing::AssertionResult
 ManualHasRow(const std::vector<std::string>& cells)
 {
@@ -25,7 +25,7 @@ ManualHasRow(const std::vector<std::string>& cells)
     {
         row += " " + cell + " |";
     }
-    std::ifstream page(NC_MANUAL "/reference/detectors.md");
+    std::ifstream page(NC_MANUAL "/results/baselines.md");
     for (std::string line; std::getline(page, line);)
     {
         if (line == row)
