@@ -20,9 +20,9 @@ NAMES = re.findall(r"^## ([a-z]+-[a-z]+)$", PAGE, re.MULTILINE)
 BUILT = [name for name in NAMES if (PROGRAMS / name).exists()]
 NEURAL_ATTRIBUTES = {
     "threshold": "SuspicionThreshold",
-    "mistakes": "Mistakes",
+    "false-positives": "Mistakes",
     "timeout": "HardTimeout",
-    "false-alarms": "FalseAlarms",
+    "wrong-reports": "FalseAlarms",
 }
 
 
