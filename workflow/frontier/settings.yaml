@@ -1,5 +1,5 @@
 # What the target `frontier` measures: every classical detector on the arrivals of the same
-# fault-free runs, and on live runs with faults. doc/reference/detectors.md explains it. Options on the command
+# fault-free runs, and on live runs with faults. doc/results/baselines.md explains it. Options on the command
 # line, for example:
 #   scripts/workflow.sh frontier --config frontier='{"runs": {"validation": 8, "test": 30}}'
 

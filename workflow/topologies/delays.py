@@ -6,7 +6,7 @@ import pandas as pd
 
 from neural_consensus.plot_style import COLOURS, plt, save
 
-# Round trips in ms as published (doc/reference/topologies.md has the sources); a range where one is given.
+# Round trips in ms as published (doc/design/networks.md has the sources); a range where one is given.
 PUBLISHED = {
     "lan": ("0.15-0.25", "", "0.24-0.39"),
     "multi-az": ("0.6-2.2", "", ""),

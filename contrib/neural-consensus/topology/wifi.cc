@@ -91,7 +91,7 @@ void
 NoteDelays(ConsensusTopologyBuilder& builder, double load, Time burst)
 {
     // As in a queue, with a service of 10 ms at most and the bursts of others to wait for: fitted
-    // so that it is above the 99th percentiles measured (doc/reference/topologies.md).
+    // so that it is above the 99th percentiles measured (doc/design/networks.md).
     const double servers = builder.Options().servers;
     const double used = servers * (servers - 1.0) / PAIRS_AT_MOST + NEIGHBOURS_SHARE * load;
     const double least = 0.01 + load * burst.GetSeconds();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What a removed server can do to a cluster with sticky votes, as doc/reference/raft.md says it.
+// What a removed server can do to a cluster with sticky votes, as doc/design/raft.md says it.
 #include "ns3/raft-core.h"
 
 #include <gtest/gtest.h>

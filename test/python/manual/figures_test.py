@@ -149,9 +149,9 @@ class Figures(unittest.TestCase):
             self.assertEqual(int(share), round(100 * excused, -1), topology)
 
     def test_of_gossip(self):
-        printed = self.shell(block_of("reference/detectors.md", "--out=results/gossip"))
+        printed = self.shell(block_of("results/baselines.md", "--out=results/gossip"))
         lines = {tuple(cells[:2]): cells for cells in map(str.split, printed.splitlines())}
-        for detector, agree, *stated in table_of("reference/detectors.md", "observers that must agree"):
+        for detector, agree, *stated in table_of("results/baselines.md", "observers that must agree"):
             name, setting = detector.split(", ")
             keys = setting.replace(" ", "=") if "threshold" in setting else f"timeout={setting.split()[0]}ms"
             line = lines[name, keys if agree == "no gossip" else f"gossip={agree},{keys}"]

@@ -50,9 +50,10 @@ class Links(unittest.TestCase):
         self.assertEqual("\n".join(missing), "")
 
     def test_of_the_contents_lead_to_every_page(self):
-        contents = ROOT / "doc/README.md"
-        pages = {str(page.relative_to(ROOT / "doc")) for page in ROOT.glob("doc/**/*.md") if page != contents}
-        self.assertEqual(pages - set(LINK.findall(text_of(contents))), set())
+        listed = {(contents.parent / link).resolve() for contents in ROOT.glob("doc/**/README.md")
+                  for link in LINK.findall(text_of(contents))}
+        self.assertEqual({page.resolve() for page in ROOT.glob("doc/**/*.md")} - listed,
+                         {(ROOT / "doc/README.md").resolve()})
 
     def test_doxygens_group_for_users_has_the_helpers_and_the_headers_of_the_examples(self):
         headers = {path.name for path in ROOT.glob("contrib/neural-consensus/**/*.h")}

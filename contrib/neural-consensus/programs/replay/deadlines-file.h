@@ -19,8 +19,8 @@ namespace ns3
 
 /**
  * How long to wait after each heartbeat of a recording, as another program has decided
- * (doc/reference/files.md). Each column of waits is a detector `deadlines`, with the key `column`.
- * Its key `factor` multiplies the waits.
+ * (doc/design/more-files.md). Each column of waits is a detector `deadlines`, with the key
+ * `column`. Its key `factor` multiplies the waits.
  */
 class DeadlinesFile
 {

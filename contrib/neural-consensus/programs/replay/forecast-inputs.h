@@ -23,7 +23,7 @@ const std::vector<std::string>& ForecastInputNames();
 
 /**
  * Writes what a forecast knows after each new heartbeat of a replay, and how late the next one was
- * (doc/reference/files.md). A row is written when that next one arrives.
+ * (doc/design/more-files.md). A row is written when that next one arrives.
  */
 class ForecastInputsFile
 {

@@ -7,7 +7,7 @@
 
 /**
  * @file
- * An evaluation as files and as a table; doc/reference/files.md describes the columns.
+ * An evaluation as files and as a table; doc/design/more-files.md describes the columns.
  */
 namespace ns3::neural
 {
