@@ -122,9 +122,8 @@ HelpText(const po::options_description& described)
            "clock.\n"
            "period, and first of phi, are by default the pair's median time between two sendings;\n"
            "floor is 1.1 times that.\n"
-           "Times have a unit (500ms, 2s) or are seconds. doc/reference/detectors.md has formulas, "
-           "sources\n"
-           "and defaults, doc/reference/files.md the files.\n\n"
+           "Times have a unit (500ms, 2s) or are seconds. In doc/reference, detectors.md\n"
+           "describes the detectors, options.md has their defaults, and files.md the files.\n\n"
         << described
         << "\n"
            "Exit status: 0, or 2 after an error\n";
