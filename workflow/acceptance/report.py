@@ -66,8 +66,8 @@ def main(snakemake: Any) -> None:
     presets.write_tables(folder, {"acceptance.csv": verdicts, "cases.csv": sums})
     recordings = ", ".join(scores.case[scores.group == "recordings"].unique())
     presets.write_page(folder, {"acceptance": table_of(verdicts)}, [
-        "A cell leads from the shipped model to the new one. *Worse* means beyond chance on the same runs. "
-        f"The recordings and JVM logs are: {recordings}."])
+        "A cell leads from the pretrained model to the new one. *Worse* means beyond chance on the same "
+        f"runs. The recordings and JVM logs are: {recordings}."])
     draw(sums, folder / "acceptance.png")
 
 

@@ -24,12 +24,12 @@ class Point(NamedTuple):
 
 
 def rows_of(points: list[Point]) -> list[list[str]]:
-    return [list(Point._fields),
+    return [["pretrained" if name == "shipped" else name for name in Point._fields],
             *([cell if isinstance(cell, str) else f"{cell:.3g}" for cell in point] for point in points)]
 
 
 def draw_panel(axes: Any, points: pd.DataFrame) -> None:
-    axes.axhline(points.shipped.iloc[0], color=COLOURS[7], linewidth=2, label="shipped")
+    axes.axhline(points.shipped.iloc[0], color=COLOURS[7], linewidth=2, label="pretrained")
     for value in points.value[points.model == TIMEOUT]:
         axes.axhline(value, color=COLOURS[0], linestyle=":", label=TIMEOUT)
     for way, colour, shift in ((ADAPTED, COLOURS[4], 0.97), (SCRATCH, COLOURS[1], 1.03)):
@@ -54,8 +54,8 @@ def draw(table: pd.DataFrame, path: Path) -> None:
         above.set_title(plain(network))
         below.set_xlabel("simulated minutes of training data")
     slowest = (table.value / table.shipped)[table.measure == TIME].max()
-    panels[0, 0].set_ylabel("mean F1\n(higher is better)")
-    panels[1, 0].set(ylabel="detection time / shipped model's\n(lower is better)", ylim=(0, 0.5 + slowest))
+    panels[0, 0].set_ylabel("macro-F1\n(higher is better)")
+    panels[1, 0].set(ylabel="detection time / pretrained model's\n(lower is better)", ylim=(0, 0.5 + slowest))
     figure.legend(*panels[1, 0].get_legend_handles_labels(), loc="lower center", ncol=4,
                   bbox_to_anchor=(0.5, 0.99))
     figure.tight_layout()

@@ -5,7 +5,7 @@ from typing import Any
 
 # What is known of a chain by the shipped detectors.
 WAYS = {
-    "home": "on Raft", "shipped": "on Tendermint, as shipped", "healthy": "after ten healthy minutes",
+    "home": "on Raft", "shipped": "on Tendermint, pretrained", "healthy": "after ten healthy minutes",
     "episodes": "after 20 labelled failures of each kind", "trained": "trained on Tendermint alone",
 }
 SPLITS = ["train", "test", "healthy"]

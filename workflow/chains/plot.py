@@ -24,8 +24,8 @@ def scores(axis: Any, table: pd.DataFrame) -> None:
         axis.plot(range(len(WAYS)), values, "o-", color=COLOURS[place + 1], label=f"{model}, {network}")
     axis.set_xticks(range(len(WAYS)), [textwrap.fill(way, 20) for way in WAYS.values()], fontsize=7.5)
     axis.set_ylim(0, 1)
-    axis.set_ylabel("mean F1 of the classes")
-    axis.set_title("Do the shipped detectors work on Tendermint?")
+    axis.set_ylabel("macro-F1")
+    axis.set_title("Do the pretrained detectors work on Tendermint?")
     axis.legend(loc="lower right")
 
 
@@ -38,12 +38,12 @@ def times(axis: Any, table: pd.DataFrame) -> None:
             axis.plot(after, [height] * len(after), "o", color=COLOURS[place + 4], alpha=0.6, mec="none",
                       label=preset if row == len(DETECTORS) - 1 else None)
             if after.empty:
-                axis.text(1, height, f"{preset}: not noticed", va="center", fontsize=7.5)
+                axis.text(1, height, f"{preset}: not detected", va="center", fontsize=7.5)
     axis.set_xscale("log")
     axis.set_yticks(range(len(DETECTORS)), DETECTORS.values())
     axis.set_ylim(-0.5, len(DETECTORS) - 0.5)
     axis.set_xlabel("seconds from a validator's crash to its detection, median observer")
-    axis.set_title("When is a crashed validator noticed?")
+    axis.set_title("When is a crashed validator detected?")
     axis.grid(axis="x", color="#ececec", linewidth=0.6)
     axis.legend(loc="upper right")
 

@@ -47,7 +47,7 @@ def classes(table: pd.DataFrame) -> str:
 def watched(paths: list[str]) -> tuple[pd.DataFrame, str]:
     """How soon each detector noticed crashed validators, a row for each crash; and how often it was wrong."""
     found = []
-    rows = [["chain", "detector", "crashes noticed", "after, s", "wrong suspicions a day"]]
+    rows = [["chain", "detector", "crashes detected", "after, s", "false positives a day"]]
     for path in map(Path, paths):
         summary = read_json(path)
         faults = summary["faults"]

@@ -13,7 +13,7 @@ from workflow.end_to_end.plan import deciders_in
 from workflow.end_to_end.slow import BIN_S
 
 PARTS = {
-    "suspected_s": ("until the silence is noticed", "#0072b2"),
+    "suspected_s": ("until the silence is detected", "#0072b2"),
     "stood_s": ("until a server asks for votes", "#56b4e9"),
     "elected_s": ("until the new leader commits", "#e69f00"),
     "answered_s": ("until the client is answered", "#bbbbbb"),

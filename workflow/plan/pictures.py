@@ -40,7 +40,7 @@ def draw_history(measured: Measured, path: str) -> None:
             axes.set_title(f"{NAMES[model]}: {part} loss")
         scores.plot(history.epoch, history.validation_accuracy, color="#009e73", label="accuracy")
         scores.plot(history.epoch, history.validation_macro_f1, color="#cc79a7",
-                    label="raw F1, mean of six classes")
+                    label="macro-F1 of the raw output")
         scores.set_ylim(0, 1)
         scores.set_title(f"{NAMES[model]}: validation")
         for axes in (classes, errors, scores):
@@ -59,8 +59,9 @@ def draw_confusion(measured: Measured, path: str) -> None:
     figure, panels = plt.subplots(1, len(measured.scores), figsize=(13, 4.7))
     for axes, (model, scores) in zip(panels, measured.scores.items()):
         draw_matrix(axes, scores["home"]["all"]["window"]["confusion"], names_rows=axes is panels[0])
-        axes.set_title(f"{NAMES[model]}\nraw F1 {interval(*f1_of(scores['home']))}")
-    figure.suptitle(f"Unseen runs of {measured.settings['networks']['training']}, all moments", y=1.05)
+        axes.set_title(f"{NAMES[model]}\nmacro-F1 {interval(*f1_of(scores['home']))}")
+    network = measured.settings["networks"]["training"]
+    figure.suptitle(f"The raw output in held-out runs of {network}, all moments", y=1.05)
     figure.tight_layout()
     save(figure, path, f"Trained with {sizes_of(measured.settings)}.")
 
@@ -82,7 +83,7 @@ def draw_transfer(measured: Measured, path: str) -> None:
         colours = ["#555555", *(COLOURS[model] if way != "scratch" else "#bbbbbb" for way in ways)]
         bars(axes, [*found, shipped], [*colours, COLOURS["core"]], ".2f")
         axes.set_xlim(0, 1.05)
-        axes.set_xlabel("raw F1")
+        axes.set_xlabel("macro-F1 of the raw output")
         axes.set_title(NAMES[model], fontweight="bold")
     panels[0].set_yticks(range(len(names)), names)
     figure.tight_layout()

@@ -21,7 +21,7 @@ ADAPTED = {
     "fine-tuned": "--known=labels",
 }
 WAYS = ("unchanged", *ADAPTED, "scratch")
-NAMES = {"lstm": "LSTM autoencoder", "streaming": "streaming network", "core": "shipped core"}
+NAMES = {"lstm": "LSTM autoencoder", "streaming": "GRU", "core": "pretrained core"}
 NETWORKS = ("lan", "multi-az", "wan", "internet", "starlink", "lte", "shifting")
 
 
@@ -123,7 +123,7 @@ def adaptation_of(plan: Settings, model: str, way: str) -> str:
 
 
 def detectors_of(name: str, plan: Settings) -> dict[str, str]:
-    """Of the live experiments. The shipped detector comes first, since the baselines are tuned for it."""
+    """Of the live experiments. The pretrained one comes first, since the baselines are tuned for it."""
     threshold = plan["neural_detector"]["threshold"]
     trained = {NAMES[model]: f"neural:model=results/{name}/models/{model}.ncm,threshold={threshold}"
                for model in MODELS}

@@ -36,7 +36,7 @@ def interval(value: float, low: float, high: float, form: str = ".2f") -> str:
 
 def speed(measured: Measured) -> Rows:
     heads = {"detection_s": "crash, s", of_kind("detection_s", "partition"): "partition, s",
-             "detected": "crashes noticed", "false_positives": "false positives per pair-hour"}
+             "detected": "crashes detected", "false_positives": "false positives per pair-hour"}
     rows = [["network", "detector", *heads.values()]]
     for network, detector in dict.fromkeys((row.network, row.detector) for row in measured.speed.rows):
         cells = [cell(measured.speed.get(network, detector, figure)) for figure in heads]
@@ -53,7 +53,7 @@ def false_positives(measured: Measured) -> Rows:
 
 
 def classification(measured: Measured) -> Rows:
-    rows = [["model", "raw F1", *CLASSES]]
+    rows = [["model", "macro-F1 of the raw output", *CLASSES]]
     for model, scores in measured.scores.items():
         home = scores["home"]
         each = [home["all"]["window"]["classes"][name]["f1"] for name in CLASSES]
@@ -86,8 +86,8 @@ def page_of(measured: Measured) -> str:
         return "\n".join([f"<!-- plan-{name} -->", *markdown(rows, numbers_from)])
 
     return "\n\n".join([
-        "# Results of the research plan",
-        f"Both networks learned from {plan['runs']['train']} runs of {plan['run_s']} s in "
+        "# Results of the five experiments",
+        f"Both models were trained on {plan['runs']['train']} runs of {plan['run_s']} s in "
         f"`{plan['networks']['training']}`, with {sizes_of(plan)}. Intervals are of 95 %.",
         "![Loss and scores by epoch](training_history.png)",
         "## 1. Detection speed",
@@ -103,14 +103,14 @@ def page_of(measured: Measured) -> str:
         "once, even if it never ends.",
         table("wrong-classes", cases_by_detectors(measured.false_positives, "healthy_wrong_reports")),
         "## 3. Classification",
-        f"The raw F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. It is the "
-        "mean of the six classes over all moments, for the raw output of each classifier.",
+        f"The macro-F1 in {plan['runs']['test']} other runs of `{plan['networks']['training']}`. It is the "
+        "mean F1 of the six classes over all moments, for the raw output of each classifier.",
         table("classes", classification(measured)),
         "![Confusion matrices](confusion_matrix.png)",
         "## 4. Transfer",
-        "The same raw F1. The shipped detector has learned from both kinds of networks.",
+        "The same macro-F1. The pretrained model was trained on both kinds of networks.",
         table("transfer", transfer(measured)),
-        "![The raw F1 in the other network](transfer_performance.png)",
+        "![The macro-F1 in the other network](transfer_performance.png)",
         "## 5. End to end",
         "The seconds that a request at the worst moment waits when the leader crashes. The classical "
         f"detectors are tuned for each network. {deciders}",

@@ -106,7 +106,7 @@ def mistakes(series: list[Any], paths: list[str], names: dict[str, str]) -> str:
                     sums = counts.setdefault((each.system, name), [0, 0])
                     sums[0] += found["mistakes"]
                     sums[1] += found["hours"]
-    rows = [["servers", "detector", "observed hours, summed over pairs", "wrong suspicions an hour"]]
+    rows = [["servers", "detector", "observed hours, summed over pairs", "false positives an hour"]]
     for (system, name), (wrong, hours) in counts.items():
         low, high = rate_interval(wrong, hours)
         rate = f"{wrong / hours:.1f} ({low:.1f}-{high:.1f})"

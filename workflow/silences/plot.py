@@ -52,7 +52,7 @@ def draw_ratios(axes: plt.Axes, ratios: pd.DataFrame) -> None:
         if len(mine):
             axes.text(0.02, mine[0] + 0.8, name, fontweight="bold", va="center")
     axes.set(xlim=(0, max(1.2, 1.05 * means.max().max())), ylim=(places[-1] - 0.7, places[0] + 1.4))
-    axes.set(title="Each network, at 3 to 30 wrong suspicions an hour")
+    axes.set(title="Each network, at 3 to 30 false positives an hour")
     axes.set_xlabel("detection time; 1 is the best constant timeout")
 
 
@@ -60,7 +60,7 @@ def at_a_glance(curves: pd.DataFrame, ratios: pd.DataFrame) -> plt.Figure:
     figure, (left, right) = plt.subplots(1, 2, figsize=(10.5, 4.4), width_ratios=[1, 1.1])
     phones = curves[curves.kind == "phones"]
     shown, name = (curves, "All networks") if phones.empty else (phones, "Real phones in cars")
-    draw_curves(left, shown, f"{name}: {shown.groupby('network').hours.first().sum():.0f} hours, never seen")
+    draw_curves(left, shown, f"{name}: {shown.groupby('network').hours.first().sum():.0f} hours, held out")
     left.set(xlabel="false positives per pair-hour", ylabel="detection time, s")
     left.legend()
     draw_ratios(right, ratios)

@@ -29,7 +29,7 @@ for network, panel in zip(networks, panels[0]):
     panel.set_title(network)
     panel.set_xlabel("added delay in ms")
 panels[0][0].set_ylim(0, 5)
-panels[0][0].set_ylabel("median time until it is noticed, in s")
+panels[0][0].set_ylabel("median time until it is detected, in s")
 figure.legend(*panels[0][0].get_legend_handles_labels(), loc="lower center", ncol=4, bbox_to_anchor=(0.5, -0.07))
 figure.tight_layout()
 save(figure, snakemake.output.picture)  # noqa: F821

@@ -48,7 +48,7 @@ def tables_of(table):
 
 def promises_of(healthy):
     """For each detector and promised rate what was measured, as shipped and after ten healthy minutes."""
-    rows = [["condition", "detector", "promised", "as shipped", "after ten healthy minutes"]]
+    rows = [["condition", "detector", "target", "pretrained", "after ten healthy minutes"]]
     for (condition, profile, promised), mine in healthy.groupby(["condition", "profile", "promised"], sort=False):
         measured = mine.set_index("adapted")
         shown = (f"{measured['count'][way] / measured.node_hours[way]:.1f}" for way in (0, 1))

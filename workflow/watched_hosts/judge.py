@@ -133,8 +133,8 @@ if "snakemake" in globals():
     inputs = snakemake.input
     quiet = [quiet_row(name, Path(folder)) for name, folder in zip(snakemake.params.quiet, inputs.quiet)]
     crashes = [crash_row(name, Path(folder)) for name, folder in zip(snakemake.params.crashes, inputs.real)]
-    of_crashes = ["network", "`watch-hosts`, s", "simulated observers, s", "ratio", "noticed", "valid"]
-    of_mistakes = ["network", "hours of pairs", "wrong suspicions", "an hour (95 % interval)",
+    of_crashes = ["network", "`watch-hosts`, s", "simulated observers, s", "ratio", "detected", "valid"]
+    of_mistakes = ["network", "hours of pairs", "false positives", "an hour (95 % interval)",
                    "the same in a replay", "valid"]
     lines = ["<!-- watched-crashes -->", *markdown([of_crashes, *crashes]),
              "<!-- watched-quiet -->", *markdown([of_mistakes, *quiet])]
