@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: MIT
 """Measures the processor time and memory of whole runs of consensus-scenario, and prints the tables of
-doc/results/reproduce.md. It takes about 20 minutes."""
+doc/results/cost.md. It takes about 20 minutes."""
 
 import argparse
 import subprocess

@@ -14,7 +14,7 @@ from neural_consensus.importers.text import read_text
 
 DESCRIPTION = """\
 Converts the GC log of a JVM into a table of pauses for consensus-scenario --host-stalls=FILE
-(doc/results/host-stalls.md). It reads HotSpot's logs: -Xlog:gc* from Java 9 on, and
+(doc/how-to/host-pauses.md). It reads HotSpot's logs: -Xlog:gc* from Java 9 on, and
 -XX:+PrintGCDetails -XX:+PrintGCTimeStamps up to Java 8. They may be compressed with gzip, or
 wrapped in the JSON lines of Docker or journalctl."""
 

@@ -24,7 +24,7 @@ struct LifeStretch
 };
 
 /**
- * Reads a table of pauses, or a file `.host` of watch-hosts (doc/results/host-stalls.md).
+ * Reads a table of pauses, or a file `.host` of watch-hosts (doc/how-to/host-pauses.md).
  * @param path of the file
  * @param calm what becomes of a long time before the first row
  * @param stretch the life has only the rows that start in this part, which may be none

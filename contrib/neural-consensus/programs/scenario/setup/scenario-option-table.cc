@@ -235,7 +235,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"host-stalls",
           List(raw.hostStalls, "[ID=]FILE|random"),
           "pauses of healthy hosts, recorded or synthetic: for all servers, each from another "
-          "offset, or for server ID from the beginning (doc/results/host-stalls.md)"},
+          "offset, or for server ID from the beginning (doc/how-to/host-pauses.md)"},
          {"stalls-stretch",
           Text(raw.stallsStretch, "FROM:TO"),
           "the part of each file of --host-stalls that is replayed, as 0.5:1 for its second half; "
