@@ -18,8 +18,8 @@ namespace ns3
 {
 
 /**
- * Writes replication.csv (doc/reference/files.md): when each server had each operation of a client
- * in its log, on its disk, and knew it committed.
+ * Writes replication.csv (doc/design/more-files.md): when each server had each operation of a
+ * client in its log, on its disk, and knew it committed.
  */
 class ReplicationTrace
 {

@@ -19,7 +19,7 @@ namespace ns3
 
 /**
  * How much of a chain's voting power takes part, height by height, and how much more may fail
- * before nothing is decided: votes.csv (doc/reference/files.md).
+ * before nothing is decided: votes.csv (doc/design/more-files.md).
  */
 class VotingPower
 {
