@@ -18,6 +18,7 @@ set(nc_extensive
   manual.options_test
   manual.pages_test
   manual.pictures_test
+  manual.tour_test
   programs.mutants_test
 
   # The same check on many networks, sizes or faults

@@ -15,7 +15,7 @@ from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.ping import is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal
-from neural_consensus.importers.round_trips import check_spans
+from neural_consensus.importers.round_trips import Arrivals, check_spans
 from neural_consensus.importers.servers import Servers
 from neural_consensus.importers.text import read_log_or_lines, unpacking
 
@@ -34,9 +34,10 @@ def read_recording(path: Path | str, servers: Servers | None = None) -> pd.DataF
     where the file has none. `servers` gives names the same numbers in several files."""
     try:
         table = _ordered(pd.concat(pieces_of(path, servers), ignore_index=True))
-        pairs = table.dropna().groupby(PAIR)[["sent_s", "arrived_s"]]
-        spans = pairs.max() - pairs.min()
-        check_spans(zip(pairs.size(), spans.sent_s, spans.arrived_s))
+        pairs = table.dropna().assign(delay_s=lambda rows: rows.arrived_s - rows.sent_s).groupby(PAIR)
+        least, most = pairs.min(), pairs.max()
+        spans = most - least
+        check_spans(map(Arrivals, pairs.size(), spans.sent_s, spans.arrived_s, least.delay_s, most.delay_s))
     except Refusal as refusal:
         if " --" not in str(refusal):
             raise

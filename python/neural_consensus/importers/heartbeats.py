@@ -11,8 +11,8 @@ from itertools import chain, islice
 from .clock import Clock
 from .columns import DELAY, chosen_unit, column_of, listed
 from .program import Refusal, at_line, note
-from .round_trips import (HEAD, RoundTrips, check_spans, columns_of_pings, may_be_latency, may_be_time,
-                          without_counts)
+from .round_trips import (HEAD, Arrivals, RoundTrips, check_spans, columns_of_pings, may_be_latency,
+                          may_be_time, without_counts)
 from .servers import Servers
 from .statuses import Statuses, is_failure
 from .table import Row, read_rows
@@ -45,12 +45,15 @@ class _Past:
     arrived: Decimal | None = None  # of the last row that has an arrival
     digits: int = 0  # of that arrival
     least: Decimal = Decimal("Infinity")  # of the delays
+    greatest: Decimal = Decimal("-Infinity")
+    repeats: int = 0  # rows that were sent at the time of the one before
     arrivals: int = 0
     first: tuple[Decimal, Decimal] | None = None  # sending and arrival of the first of them
     spans: tuple[Decimal, Decimal] = Decimal(0), Decimal(0)  # how far later ones were from these
 
     def add(self, sent: Decimal, arrived: Decimal, digits: int) -> None:
         self.arrived, self.digits, self.least = arrived, digits, min(self.least, arrived - sent)
+        self.greatest = max(self.greatest, arrived - sent)
         self.arrivals, self.first = self.arrivals + 1, self.first or (sent, arrived)
         self.spans = (max(self.spans[0], abs(sent - self.first[0])),
                       max(self.spans[1], abs(arrived - self.first[1])))
@@ -132,6 +135,7 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         if arrived is not None and arrived in (0, -1) and arrived < sent and (past.arrived or 0) >= 0:
             note("arrivals at 0 or -1 count as lost")
             arrived = None
+        past.repeats += sent == past.sent
         past.count, past.number, past.sent = past.count + 1, number, sent
         if arrived is not None:
             past.add(sent, arrived, len(arrival))
@@ -155,8 +159,12 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         raise _ambiguous(options.lost)
     if trips:
         trips.judge()
+        if any(3 * past.repeats > past.count for past in pasts.values()):
+            raise Refusal("many pings have the time of the one before, expected finer times, or "
+                          "--target=COLUMN if they went to several hosts")
     else:
-        check_spans((past.arrivals, float(past.spans[0]), float(past.spans[1])) for past in pasts.values())
+        check_spans(Arrivals(past.arrivals, *map(float, (*past.spans, past.least, past.greatest)))
+                    for past in pasts.values())
     if names_unused or trips:
         statuses.note_answered()
         if statuses.left_out():
@@ -208,7 +216,8 @@ def _columns(header: list[str], head: list[Row], options: Namespace) -> tuple[di
         needed += [name for name in ("observer", "target") if name not in given]
     for name in needed:
         if name not in columns:
-            other = " for times of arrival, or --latency=COLUMN for round trips" * (name == "arrived")
+            other = {"arrived": " for times of arrival, or --latency=COLUMN for round trips",
+                     "sent": ", or --latency=COLUMN for round trips" * (not has_latency)}.get(name, "")
             raise Refusal(f"no column for {name} among {listed(header)}, expected --{name}=COLUMN{other}")
     if options.time_unit and not has_latency:
         raise Refusal("times of arrival, expected --unit in place of --time-unit")

@@ -21,7 +21,8 @@ COMMENT = rb"\x1f\x8b\x08\x10.{6}%b ([^\0]*)\0"  # of a part, after its first wo
 def check_growth(packed: int, unpacked: int) -> None:
     """Refuses a file that would fill the memory."""
     if unpacked > max(MOST_GROWTH * packed, HELD):
-        raise Refusal(f"gzip data that grows to over {MOST_GROWTH} times its size, expected measurements")
+        raise Refusal(f"gzip data that grows to over {MOST_GROWTH} times its size, expected less, or the "
+                      "unpacked file")
 
 
 def peeled(file: BinaryIO) -> BinaryIO:

@@ -5,6 +5,7 @@ import contextlib
 from argparse import Namespace
 from collections.abc import Iterable
 from decimal import Decimal
+from typing import NamedTuple
 
 from .columns import DELAY, FROM, HOST, LOSS, TIME, chosen_unit, column_of, is_other_measure
 from .packet_counts import LOST, RECEIVED, SENT, counts_packets
@@ -24,7 +25,8 @@ LEAST_ARRIVALS = 10  # of a pair, whose span tells something
 def may_be_latency(name: str) -> bool:
     words = set(words_of(name))
     is_unit = len(words) == 1 and words <= {"ms", "us", "msec"}
-    return is_unit or bool(words & set(LATENCY) and not words & {*SENT, *RECEIVED, "seq", "id", "timestamp"}
+    names_it = words & set(LATENCY) or words >= {"response", "time"}
+    return is_unit or bool(names_it and not words & {*SENT, *RECEIVED, "seq", "id", "timestamp"}
                            and not is_other_measure(name))
 
 
@@ -52,7 +54,7 @@ def without_counts(header: list[str], head: list[Row], has_time: bool) -> list[s
 def columns_of_pings(names: list[str], options: Namespace, found: dict[str, int]) -> dict[str, int]:
     """The columns of the latency, the time and the hosts, other than those that were `found`."""
     columns = dict(found)
-    wanted = [("latency", [*LATENCY, "ms", "us", "msec"], options.latency, may_be_latency),
+    wanted = [("latency", [*LATENCY, "response", "ms", "us", "msec"], options.latency, may_be_latency),
               ("sent", MOMENT, None, may_be_time),
               ("observer", FROM, None, _names_host), ("target", HOST, None, _names_host)]
     for role, words, chosen, fits in wanted:
@@ -73,7 +75,8 @@ class RoundTrips:
                  options: Namespace) -> None:
         self._header, self._columns, self._numbers = header, columns, Numbers(separator)
         time, name = header[columns["sent"]], header[columns["latency"]]
-        self._times = Times(time, options.time_unit, self._numbers, False, "import-recording")
+        self._of_times = Numbers(separator)  # or their point would make 12,436 ms twelve seconds
+        self._times = Times(time, options.time_unit, self._of_times, False, "import-recording")
         self._first = self._last = Decimal(0)
         self._unit = chosen_unit(name, unit_in(name), options.unit)
         if not options.latency:
@@ -81,6 +84,8 @@ class RoundTrips:
         free = ["" if column in columns.values() else name for column, name in enumerate(header)]
         self._sent, self._received = (_count_column(free, words) for words in (SENT, RECEIVED))
         self._losses = [column for column, name in enumerate(free) if set(words_of(name)) & set(LOSS)]
+        self._in_percent = {column for column in self._losses
+                            if any((_number(cells, column) or 0) > 1 for _, cells in head)}
         self.used = {self._sent, self._received, *self._losses}
         seen: dict[tuple[str, ...], list[Decimal]] = {}
         for _, cells in head:
@@ -106,6 +111,8 @@ class RoundTrips:
 
     def judge(self) -> None:
         """After the last row."""
+        if {self._of_times.mark, self._numbers.mark} == {".", ","}:
+            raise Refusal("times and latencies have different decimal marks, expected one mark")
         self._times.judge()
         refuse_days([self._first, self._last])
 
@@ -120,6 +127,7 @@ class RoundTrips:
             name, cell = self._header[column], _cell(cells, column)
             is_percent = cell.endswith("%") or loss_unit_in(name) == "percent"
             is_count = not is_percent and counts_packets(name, LOST)
+            is_percent |= not is_count and column in self._in_percent
             all_of_them = (100,) if is_percent else (sent,) if is_count else (1, 100)
             if cell.lower() in ("true", "yes") or _number(cells, column) in all_of_them:
                 note("rows with {} in {!r} count as lost", cell, name)
@@ -127,13 +135,30 @@ class RoundTrips:
         return _number(cells, self._received) == 0
 
 
-def check_spans(pairs: Iterable[tuple[int, float, float]]) -> None:
-    """Takes of each pair how many heartbeats arrived, and the seconds that their sendings and their arrivals
-    span. Clocks may differ, but they run at about the same speed. A single pair may have stalled."""
-    spans = [(sent, arrived) for count, sent, arrived in pairs if count >= LEAST_ARRIVALS and sent > 0]
-    if spans and not any(sent / 10 <= arrived <= sent * 100 for sent, arrived in spans):
-        raise Refusal(f"arrivals span {spans[0][1]:g} s and their sendings {spans[0][0]:g} s, expected times "
-                      "of arrival in the right unit, or --latency=COLUMN for round trips")
+class Arrivals(NamedTuple):
+    """Of one pair, in seconds."""
+
+    heartbeats: int
+    sent_span: float
+    arrived_span: float
+    least_delay: float
+    greatest_delay: float
+
+    def are_impossible(self) -> bool:
+        """Clocks may differ, but they run at about the same speed. So an arrival may seem to precede its
+        sending, but not by more and more. programs/replay/heartbeat-survey.cc has that rule, too."""
+        drifts = self.least_delay < 0 and self.greatest_delay - self.least_delay > self.sent_span / 2
+        has_other_speed = not self.sent_span / 10 <= self.arrived_span <= self.sent_span * 100
+        return drifts or (has_other_speed and self.heartbeats >= LEAST_ARRIVALS)
+
+
+def check_spans(pairs: Iterable[Arrivals]) -> None:
+    """A single pair may have stalled, so it takes all of them to refuse a file."""
+    judged = [pair for pair in pairs if pair.heartbeats > 2 and pair.sent_span > 0]
+    if judged and all(pair.are_impossible() for pair in judged):
+        raise Refusal(f"arrivals span {judged[0].arrived_span:g} s and their sendings "
+                      f"{judged[0].sent_span:g} s, expected times of arrival in the right unit, or "
+                      "--latency=COLUMN for round trips")
 
 
 def _names_host(name: str) -> bool:

@@ -11,7 +11,9 @@ from .program import Refusal, note
 STATUS = re.compile("status|state|result|outcome|response|reply|error", re.IGNORECASE)
 FAILED = {"timeout", "timedout", "requesttimeout", "requesttimedout", "deadlineexceeded", "lost", "dropped",
           "noreply", "noresponse", "unreachable", "hostunreachable", "destinationhostunreachable", "fail",
-          "failed", "failure", "error"}
+          "failed", "failure", "error", "down"}
+SUCCESS = re.compile("(probe.?)?(success|ok|alive|reachable)", re.IGNORECASE)  # a column of truth values
+FALSE = {"false", "no", "0", "0.0"}
 HELP = "value of a column such as status or error that marks a lost row; any number"
 
 
@@ -25,8 +27,8 @@ class Statuses:
 
     def __init__(self, names: list[str], chosen: Collection[str] | None) -> None:
         self._names, self._chosen = names, set(chosen or ())
-        self._answered: dict[int, set[str]] = {
-            column: set() for column, name in enumerate(names) if STATUS.search(name)}
+        self._answered: dict[int, set[str]] = {column: set() for column, name in enumerate(names)
+                                               if STATUS.search(name) or SUCCESS.fullmatch(name)}
         self._used: set[int] = set()  # the columns that have marked a row as lost
         if chosen and not self._answered:
             raise Refusal("no column such as status, result or error, expected one for --lost-status")
@@ -40,7 +42,8 @@ class Statuses:
 
     def has_failed(self, cells: list[str]) -> bool:
         for column, cell in self.of(cells).items():
-            if is_failure(cell, self._chosen):
+            is_denied = SUCCESS.fullmatch(self._names[column]) and cell.lower() in FALSE
+            if is_denied or is_failure(cell, self._chosen):
                 note("rows with a {} such as {!r} count as lost", self._names[column], cell)
                 self._used.add(column)
                 return True

@@ -84,7 +84,7 @@ class Numbers:
     def __init__(self, separator: str = ",") -> None:
         # Spreadsheets separate cells by semicolons where the comma is the decimal mark.
         self._may_be_grouped = separator != ";"
-        self._mark = ""
+        self.mark = ""  # until a number has one
 
     def read(self, text: str) -> Decimal | None:
         """Returns nothing for what is no number, and refuses what may be one of two."""
@@ -99,15 +99,15 @@ class Numbers:
             return Decimal(text)
         mark = text[last]
         other = "." if mark == "," else ","
-        if text.count(mark) > 1 or (self._mark == other and GROUPED.fullmatch(text)):
+        if text.count(mark) > 1 or (self.mark == other and GROUPED.fullmatch(text)):
             return Decimal(text.replace(mark, "")) if GROUPED.fullmatch(text) else None
-        is_open = mark == "," and other not in text and not self._mark and self._may_be_grouped
+        is_open = mark == "," and other not in text and not self.mark and self._may_be_grouped
         if is_open and GROUPED.fullmatch(text):
             raise Refusal(f"{text!r} may be {text.replace(',', '.')} or {text.replace(',', '')}, "
                           "expected a decimal point or no comma")
-        if self._mark == other:
+        if self.mark == other:
             raise Refusal(f"{text!r} after numbers with {other!r} as the decimal mark, expected one mark")
-        self._mark = mark
+        self.mark = mark
         return Decimal(text.replace(other, "").replace(mark, "."))
 
 
@@ -119,7 +119,7 @@ def latency(text: str, unit: str | None, numbers: Numbers) -> Decimal:
     if number is None or number < 0 or (found and found[2] and not own):
         raise Refusal(f"latency {text!r}, expected a number such as 5 or 5ms")
     if not own:
-        raise Refusal(f"latency {text!r} has no unit, expected --unit=ms, or another of {', '.join(MS_PER)}")
+        raise Refusal(f"latency {text!r} has no unit, expected --unit=ms, or another of s, ms, us, ns")
     if number * MS_PER[own] > LONGEST:
         raise Refusal(f"latency {text!r} in {own}, expected at most 60 s; --unit sets the unit")
     return round(number * MS_PER[own], 6)

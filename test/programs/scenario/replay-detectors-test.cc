@@ -357,6 +357,9 @@ TEST_F(ReplayDetectors, NamesWhatIsWrongAndWritesNothing)
     const std::string qos = " --qos=" + (m_folder / "q.csv");
     ExpectRefused("--trace=" + bad + fixed + qos,
                   bad + ":12: arrived_s is \"x\": expected a time in seconds");
+    const std::string roundTrips = "seq,sent_s,arrived_s\n0,100,0.02\n1,101,0.01\n2,102,0.03\n";
+    ExpectRefused("--trace=" + Write("round-trips.csv", roundTrips) + fixed + qos,
+                  "arrived_s does not follow sent_s");
     ExpectRefused("--trace=" + (m_folder / "none") + fixed + qos, "expected a heartbeats.csv");
     ExpectRefused("--trace=" + Write("empty", "") + fixed + qos,
                   "empty:1: the file is empty: expected the header");

@@ -19,8 +19,8 @@ from small_slurm import SmallSlurm
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 # scripts/test-matrix.sh and the tests install.* follow the page on installing.
-PAGES = sorted({*ROOT.glob("doc/guide/*.md"), *ROOT.glob("doc/how-to/*.md"), ROOT / "doc/reference/diagnosis.md",
-                ROOT / "doc/results/host-stalls.md"} - {ROOT / "doc/how-to/install.md"})
+PAGES = sorted({*ROOT.glob("doc/guide/*.md"), *ROOT.glob("doc/how-to/*.md")} - {ROOT / "doc/how-to/install.md"})
+PAGES += [ROOT / "doc/reference/diagnosis.md", ROOT / "doc/results/host-stalls.md"]
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 COMMAND = re.compile(r"(?:NS_LOG=\S+ )?(?:build/bin|scripts)/|(?:/usr/bin/)?python3 |"
                      r"(?:cat|cp|for|git|grep|mkdir|ping|printf|sed|tshark) ")
@@ -41,7 +41,6 @@ SMALLER = {
     # .ci/run and .ci/full run the demo and the studies at a small size. A new example needs a new build.
     r"^(scripts/demo.sh|scripts/workflow.sh|scripts/build.sh my-program|build/bin/my-program).*": ":",
 }
-MISSING = [name for name in ("ping", "tshark") if not shutil.which(name)]
 
 
 def blocks_in(page):
@@ -61,10 +60,8 @@ def output_in(page):
 
 
 def script_of(page):
-    commands = commands_in(page)
-    if "ping" in MISSING:
-        commands = [each for each in commands if not re.search(r"ping\.log|measure-network", each)]
-    script = "\n".join(each for each in commands if not ("tshark" in MISSING and each.startswith("tshark")))
+    script = "\n".join(each for each in commands_in(page)
+                       if shutil.which("tshark") or not each.startswith("tshark"))
     for pattern, replacement in SMALLER.items():
         script = re.sub(pattern, replacement, script, flags=re.MULTILINE)
     return script

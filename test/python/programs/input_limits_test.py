@@ -101,6 +101,9 @@ class Limits(Runs):
         (self.place / "small.ini").write_bytes(gzip.compress(b"\n" * MIB + b"nodes=4\n"))
         self.assertEqual(self.simulate("--config=small.ini", "--duration=1s")["options"]["nodes"], "4")
 
+    def test_a_file_has_100000_faults_at_most(self) -> None:
+        self.assert_refused("consensus-scenario --fault-file=FILE", FAULTS * 100_001, "too many faults")
+
     def test_nesting_ends_at_100_levels(self) -> None:
         for command, content in NESTED:
             self.assert_refused(command, content, "too many levels of nesting")

@@ -38,7 +38,8 @@ class RoundTrips(Importing):
             return list(read_recording(path).eval("arrived_s - sent_s").round(4).fillna(-1))
 
     def test_need_no_options(self) -> None:
-        for header in ("timestamp,rtt_ms", "TIME,LATENCY (MS)", "sent,pingMs", "date,avg_ms", "time,ms"):
+        for header in ("timestamp,rtt_ms", "TIME,LATENCY (MS)", "sent,pingMs", "date,avg_ms", "time,ms",
+                       "timestamp,response_time_ms"):
             self.gives(table(header), EXPECTED)
             self.assertEqual(self.read(table(header)), [0.0125, -1, 0.02])
         self.gives(table("time,rtt", "12.5 ms", "", "0.02s"), EXPECTED)
@@ -57,10 +58,15 @@ class RoundTrips(Importing):
                                       ("lost", "FALSE", "TRUE"), ("sent,rcvd", "3,2", "3,0"),
                                       ("sent,rcvd", "3.0,2.0", "3.0,0.0"), ("tx,rx", "2.5,2", "2.5,0"),
                                       ("sent,lost", "3,1", "3,3"), ("received", "1", "0"),
+                                      ("status", "up", "down"), ("success", "True", "False"),
+                                      ("probe_success", "1", "0"),
                                       ("tx_bytes,rx_bytes,state", "64,84,ok", "64,0,lost")]:
             self.gives(table(f"time,rtt_ms,{names}", f"12.5,{answered}", f"999,{lost}", f"20,{answered}"),
                        EXPECTED)
         self.gives("time,rtt_ms\n0,0\n1,1\n", [HEAD, "0,0,0", "1,1,1.001"])  # rounded
+
+    def test_a_loss_of_1_is_one_percent_beside_greater_ones(self) -> None:
+        self.gives(table("time,rtt_ms,packet_loss", "12.5,1", "999,100", "20,2"), EXPECTED)
 
     def test_hosts_become_pairs(self) -> None:
         for names, one, other in [("from,to", "a,b", "a,c"), ("host", "b", "c"), ("target", "1", "2")]:
@@ -75,7 +81,12 @@ class RoundTrips(Importing):
                 (table("timestamp,rtt_ms"), "--sent=timestamp --arrived=rtt_ms", "expected --latency=rtt_ms"),
                 (long_table("a,b"), "--sent=a", "or --latency=COLUMN"),
                 (long_table("a,b_ms"), "--sent=a --arrived=b_ms", "arrivals span 0.006 s and their sendings"),
-                (table("time,rtt"), "", "has no unit, expected --unit=ms"),
+                (table("a,b", "12", "60", "15"), "--sent=a --arrived=b", "or --latency=COLUMN"),
+                (table("timestamp,time_ms"), "", "or --latency=COLUMN"),
+                (table("time,rtt"), "", "has no unit, expected --unit=ms, or another of s, ms, us, ns"),
+                ("time;rtt_ms\n0.000;12,436\n0.500;12,674\n", "", "expected one mark"),
+                ("time,site,rtt_ms\n0,a,2\n0,b,9\n1,a,2\n1,b,9\n", "", "or --target=COLUMN"),
+                ("time,rtt_ms\n" + "2025-06-15 12:00,5\n" * 3, "", "expected finer times"),
                 (table("time,rtt_ms"), "--arrived=time --latency=rtt_ms", "expected one of them"),
                 ("rtt_ms,sent,received\n4,9,8\n5,9,9\n", "--unit=ms", "counts of packets and no times"),
                 ("time,rtt_a,rtt_b\n1,2,3\n", "", "expected --latency=COLUMN"),

@@ -114,7 +114,8 @@ class InputFile::Buffer : public std::streambuf
             if (m_unpacked > ALWAYS_ALLOWED)
             {
                 throw std::runtime_error(m_path + ": this gzip data grows too much: expected " +
-                                         std::to_string(MOST_GROWTH) + " times its size at most");
+                                         std::to_string(MOST_GROWTH) +
+                                         " times its size at most, or the unpacked file");
             }
             if (!m_parts->Next(piece))
             {

@@ -183,6 +183,7 @@ ParseFault(const std::string& text, uint32_t servers)
 FaultPlan
 ParseFaultFile(std::istream& in, const std::string& name, uint32_t servers)
 {
+    constexpr std::size_t MOST_FAULTS = 100000; // each takes some kilobytes in a run
     FaultPlan plan;
     codec::TextLines lines(in, name);
     for (std::string_view line; lines.Next(line);)
@@ -191,6 +192,10 @@ ParseFaultFile(std::istream& in, const std::string& name, uint32_t servers)
         if (line.empty())
         {
             continue;
+        }
+        if (plan.size() == MOST_FAULTS)
+        {
+            lines.Refuse("too many faults: expected " + std::to_string(MOST_FAULTS) + " at most");
         }
         try
         {

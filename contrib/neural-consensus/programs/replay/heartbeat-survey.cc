@@ -35,10 +35,13 @@ TimeInWords(Nanos time)
 struct PairState
 {
     bool any{false};              //!< whether there was a row
-    bool arrivedAny{false};       //!< whether one arrived
     uint64_t sequence{0};         //!< of the last row
     Nanos sent{};                 //!< of the last row
     detection::PassMedian median; //!< of the times between
+    uint64_t arrivals{0};
+    Nanos firstSent{}; //!< of those that arrived
+    Nanos span{};      //!< of their sendings
+    Nanos greatest{};  //!< of their delays
 };
 
 class Surveyor
@@ -60,6 +63,7 @@ class Surveyor
             m_survey.needsSorting = true;
             ReadOnce(true);
         }
+        CheckDrift();
         while (EndPass())
         {
             ReadOnce(false);
@@ -123,6 +127,34 @@ class Surveyor
         return true;
     }
 
+    /**
+     * Clocks may differ, so an arrival may seem to precede its sending, but not by more and more.
+     * That happens on all pairs where a file has round trips in place of arrivals.
+     */
+    void CheckDrift() const
+    {
+        bool anyDrifts = false;
+        for (std::size_t i = 0; i < m_states.size(); ++i)
+        {
+            const PairState& state = m_states[i];
+            const Nanos least = m_survey.pairs[i].least;
+            if (state.arrivals > 2 && state.span > Nanos(0))
+            {
+                if (least >= Nanos(0) || state.greatest - least <= state.span / 2)
+                {
+                    return;
+                }
+                anyDrifts = true;
+            }
+        }
+        if (anyDrifts)
+        {
+            throw std::runtime_error(
+                m_path + ": arrived_s does not follow sent_s: expected times of "
+                         "arrival; neural-consensus import-recording reads round trips");
+        }
+    }
+
     /** @return whether some median needs another pass */
     bool EndPass()
     {
@@ -166,9 +198,12 @@ class Surveyor
         if (beat.arrived)
         {
             const Nanos delay = *beat.arrived - beat.sent;
-            pair.least = state.arrivedAny ? std::min(pair.least, delay) : delay;
+            const bool isFirst = state.arrivals++ == 0;
+            pair.least = isFirst ? delay : std::min(pair.least, delay);
+            state.greatest = isFirst ? delay : std::max(state.greatest, delay);
+            state.firstSent = isFirst ? beat.sent : state.firstSent;
+            state.span = beat.sent - state.firstSent;
             m_survey.least = m_arrivedAny ? std::min(m_survey.least, delay) : delay;
-            state.arrivedAny = true;
             m_arrivedAny = true;
         }
     }
