@@ -151,7 +151,7 @@ TEST_F(CheckHistory, RefusesALineThatIsNoOperationNamingFileLineAndWhatWasExpect
         {PUT_B.substr(0, 30), object},
         {PUT_B.substr(0, PUT_B.size() - 1) + PUT_B, object},
         {With("\"k\"", std::string("\"\0\"", 3)), object},
-        {std::string(100000, '[') + "\n", object},
+        {std::string(100000, '[') + "\n", "too many levels of nesting: expected 100 at most"},
         {"{}\n", "client is missing" + client},
         {With("2", "-1"), "client is -1" + client},
         {With("2", "1.5"), "client is 1.5" + client},

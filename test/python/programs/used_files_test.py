@@ -15,7 +15,6 @@ EXEMPT = {
     "model/codec/input-file.cc": "its parts read for InputFile, which notes the file",
     "model/detector/learning/neural-hdf5-file.cc": "only training reads a corpus",
     "programs/files/run-folder.cc": "it reads the folder of results",
-    "programs/report/run-data.cc": "it reads results",
     "programs/report/study-data.cc": "it reads results",
     "programs/real/": "it opens devices and namespaces",
 }
