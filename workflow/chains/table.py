@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""The tables of doc/real-systems/validators.md (tables.md), and the scores by class behind the picture (classes.csv)."""
+"""The tables of doc/real-systems/validators.md (tables.md),
+and the scores by class behind the picture (classes.csv)."""
 
 import json
 from itertools import permutations, product

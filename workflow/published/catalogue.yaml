@@ -77,7 +77,7 @@ measurements:
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
   real_networks:
     command: scripts/workflow.sh real_networks
-    minutes: 60
+    minutes: 50
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results/transfer.md

@@ -6,7 +6,7 @@ import json
 import struct
 from pathlib import Path
 
-PREFIX = struct.Struct("<11sII")  # magic, version and length of the header; doc/design/models.md has the format
+PREFIX = struct.Struct("<11sII")  # magic, version and length of the header, as in doc/design/models.md
 WORD = 4  # bytes of a weight, and of the checksum at the end
 
 

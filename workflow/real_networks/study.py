@@ -44,7 +44,7 @@ def trials_of(part: Classifier, stage: Stage, models: Models) -> list[Trial]:
 
 
 def attempts_from_scratch(part: Classifier, longer: Settings) -> Iterator[Attempt]:
-    """Ends with the first one that diagnoses no more faults than the one before, which had half the epochs."""
+    """Ends with the first one that diagnoses no more faults than the one with half its epochs."""
     minutes, length, before = part.workshop.minutes, longer["first"], -1.0
     while length <= longer["last"]:
         (file,) = part.train_with([of_classifier(SCRATCH, minutes, length)])

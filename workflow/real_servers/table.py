@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""From all runs a row for each fault (faults.csv), and the tables of doc/real-systems/real-servers.md (tables.md)."""
+"""From all runs a row for each fault (faults.csv),
+and the tables of doc/real-systems/real-servers.md (tables.md)."""
 
 import json
 from pathlib import Path

@@ -19,7 +19,8 @@ from small_slurm import SmallSlurm
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 # scripts/test-matrix.sh and the tests install.* follow the page on installing.
-PAGES = sorted({*ROOT.glob("doc/guide/*.md"), *ROOT.glob("doc/how-to/*.md")} - {ROOT / "doc/how-to/install.md"})
+PAGES = [page for folder in ("guide", "how-to") for page in sorted(ROOT.glob(f"doc/{folder}/*.md"))
+         if page.name != "install.md"]
 PAGES += [ROOT / "doc/reference/diagnosis.md", ROOT / "doc/results/host-stalls.md"]
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 COMMAND = re.compile(r"(?:NS_LOG=\S+ )?(?:build/bin|scripts)/|(?:/usr/bin/)?python3 |"

@@ -43,6 +43,26 @@ def agrees(cell, value):
     return abs(float(cell) - float(value)) <= 0.5001 * 10 ** -len(cell.partition(".")[2])
 
 
+def published(name):
+    return ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{name}.csv"))
+
+
+def span(figures, detector, figure, digits):
+    values = [estimate.value for estimate in figures.by_case(detector, figure).values()]
+    return f"{min(values):.{digits if min(values) else 0}f} to {max(values):.{digits}f}"
+
+
+def diagnosed(detector):
+    return f"{100 * pooled_of(published('diagnosis'), detector, 'faults_named'):.0f} %"
+
+
+def on_us_drive(model, faults):
+    """The share that is diagnosed, of the faults whose figure begins with this word."""
+    table = pd.read_csv(ROOT / "doc/tables/transfer.csv")
+    own = table[(table.network == "us-drive") & (table.model == model) & table.figure.str.startswith(faults)]
+    return f"{own.value.item():.0f} %"
+
+
 @unittest.skipUnless((PROGRAMS / "consensus-scenario").exists(), "the programs are not built")
 class Figures(unittest.TestCase):
     def setUp(self):
@@ -88,21 +108,14 @@ class Figures(unittest.TestCase):
                       *(f"{100 * share:+.1f}" for share in difference[:3])):
             self.assertIn(words, block_of("results/classes.md", "minus that of the rule"))
 
-    def test_of_the_readme_are_those_of_their_files(self):
-        speed, classes, waits = (ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{name}.csv"))
-                                 for name in ("compare", "diagnosis", "standard-waits"))
-
-        def span(figures, detector, figure, digits):
-            values = [estimate.value for estimate in figures.by_case(detector, figure).values()]
-            return f"{min(values):.{digits if min(values) else 0}f} to {max(values):.{digits}f}"
-
-        def diagnosed(detector):
-            return f"{100 * pooled_of(classes, detector, 'faults_named'):.0f} %"
-
-        def false_incidents(detector):
-            return f"{pooled_of(classes, detector, 'healthy_baseless'):.1f}"
-
+    def test_of_the_overview_are_those_of_their_files(self):
+        speed, classes, waits = map(published, ("compare", "diagnosis", "standard-waits"))
         quiet = sum(rate.value == 0 for rate in speed.by_case("timeout 500 ms", "false_positives").values())
+
+        def incidents(detector):
+            every, false = (pooled_of(classes, detector, f"healthy_{of}") for of in ("incidents", "baseless"))
+            return f"{every:.0f}, of which {false:.1f} are false"
+
         for words in (f"| {span(speed, 'neural', 'detection_s', 2)} s |",
                       f"a 500 ms timeout needs {span(speed, 'timeout 500 ms', 'detection_s', 2)} s",
                       f"best timeout needs {span(speed, 'best timeout', 'detection_s', 2)} s",
@@ -110,22 +123,43 @@ class Figures(unittest.TestCase):
                       f"have {span(speed, 'best timeout', 'false_positives', 1)}.",
                       f"| {diagnosed('neural')} |", f"gets {diagnosed('timeout 500 ms')}",
                       f"rules get {diagnosed('alert-rules')}",
-                      f"| {false_incidents('neural')} |", f"rules have {false_incidents('alert-rules')}.",
+                      f"| {incidents('neural')} |", f"rules have {incidents('alert-rules')}.",
+                      f"| {on_us_drive('adapted', 'random')} |",
+                      f"gets {on_us_drive('pretrained', 'random')}",
+                      f"scratch gets {on_us_drive('from scratch', 'random')}",
                       f"| {span(waits, 'neural', 'crash_wait_s', 2)} s |",
                       f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
                       f"give {span(waits, 'best timeout', 'crash_wait_s', 2)} s"):
-            self.assertIn(words, block_of("../README.md", "| experiment |"))
+            self.assertIn(words, block_of("results/README.md", "| experiment |"))
+
+    def test_of_the_readme_are_those_of_their_files(self):
+        speed, classes = published("compare"), published("diagnosis")
+        ours, theirs = (speed.by_case(detector, "bytes_per_s") for detector in ("neural", "best timeout"))
+        more = [100 * (ours[case].value / theirs[case].value - 1) for case in ours]
+        for words in (f"takes {span(speed, 'neural', 'detection_s', 2)} s",
+                      f"500 ms takes {span(speed, 'timeout 500 ms', 'detection_s', 2)} s",
+                      f"{min(more):.0f} to {max(more):.0f} % more traffic",
+                      f"diagnoses {diagnosed('neural')}", f"rules get {diagnosed('alert-rules')}",
+                      f"{pooled_of(classes, 'neural', 'healthy_incidents'):.0f} incidents in a healthy hour",
+                      f"rules have {pooled_of(classes, 'alert-rules', 'healthy_incidents'):.0f}.",
+                      f"from {on_us_drive('pretrained', 'slow')} to {on_us_drive('adapted', 'slow')}"):
+            self.assertIn(words, (ROOT / "README.md").read_text())
+
+    def test_of_the_summary_of_the_diagnosis(self):
+        figures = published("diagnosis")
+        for detector, *stated in table_of("results/classes.md", "| on 20 simulated networks"):
+            measured = [factor * pooled_of(figures, detector, figure) for figure, factor in
+                        [("faults_named", 100), ("healthy_incidents", 1), ("healthy_baseless", 1)]]
+            self.assert_figures([cell for cell in stated if cell != "-"], measured)
 
     def test_of_the_traffic(self):
-        figures = ComparedFigures.from_table(pd.read_csv(ROOT / "doc/tables/compare.csv"))
+        figures = published("compare")
         rows = [("neural", "bytes_per_s"), ("best timeout", "bytes_per_s"),
                 ("neural", "protocol_bytes_per_s")]
-        for page, words, count in [("../README.md", "The price is traffic", 2), ("results/speed.md", "kB/s", 3)]:
-            spans = re.findall(r"([\d.]+) to ([\d.]+) kB/s", block_of(page, words))
-            self.assertEqual(len(spans), count)
-            for stated, row in zip(spans, rows):
-                rates = [each.value / 1000 for each in figures.by_case(*row).values()]
-                self.assert_figures(stated, [min(rates), max(rates)])
+        spans = re.findall(r"([\d.]+) to ([\d.]+) kB/s", block_of("results/speed.md", "kB/s"))
+        for stated, row in zip(spans, rows, strict=True):
+            rates = [each.value / 1000 for each in figures.by_case(*row).values()]
+            self.assert_figures(stated, [min(rates), max(rates)])
 
     def test_of_the_time_left(self):
         self.summary_of(block_of("results/classes.md", "--fault-weights=degrade:1000").rstrip())

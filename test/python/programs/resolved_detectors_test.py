@@ -214,7 +214,8 @@ class ResolvedDetectors(unittest.TestCase):
                 self.assertEqual(Record(*(detector[field] for field in Record._fields)), record)
 
     def test_the_table_of_the_manual_is_true(self):
-        section = (ROOT / "doc/design/models.md").read_text().split("# Which network decides")[1].split("\n#")[0]
+        page = (ROOT / "doc/design/models.md").read_text()
+        section = page.split("# Which network decides")[1].split("\n#")[0]
         rows = re.findall(r"^\| `(--.*)` \| `(\w+)` \|$", section, re.MULTILINE)
         self.assertEqual(len({decider for _, decider in rows}), 3)
         for options, decider in rows:
