@@ -257,7 +257,8 @@ def plot_of(node: yaml.Node | None, options: dict[str, list[Value]]) -> Plot:
         places["x"] = free.pop(0) if free else ""
     if "panels" not in places:
         places["panels"] = free[1] if len(free) > 1 else ""
-    figures = texts_of(given["y"], "y") if "y" in given else []
+    typed = texts_of(given["y"], "y") if "y" in given else []
+    figures = ["mistakes_per_hour" if name == "false_positives_per_hour" else name for name in typed]
     for figure in figures:
         if figure not in FIGURES:
             raise mistake(given["y"], f"plot: unknown figure '{figure}', expected {', '.join(FIGURES)}")

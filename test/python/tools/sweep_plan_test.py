@@ -82,6 +82,8 @@ class File(unittest.TestCase):
         options = "options: {loss: [0, 1], nodes: [3, 5], clients: [1, 2]}\n"
         self.assertEqual(plan.read(options).plot, plan.Plot("loss", [], "clients"))
         self.assertEqual(plan.read(options + "plot: {x: nodes, y: detection_s}").plot.y, ["detection_s"])
+        self.assertEqual(plan.read(options + "plot: {y: false_positives_per_hour}").plot.y,
+                         ["mistakes_per_hour"])
 
     def test_merges_may_be_nested(self):
         self.assertEqual([run.options for run in plan.read(nested_merges(30)).runs()],
