@@ -150,6 +150,7 @@ def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
         for note in [*warnings_of(place), *notes_in_summaries([summary_of(place)])]:
             if UNUSED_TYPE in note and note not in in_all_runs[run.case.name]:
                 continue
+            note = note.removeprefix(f"{run.case.name}: ")  # a note on the network's file begins with it
             if not note.startswith(NEEDLESS):
                 first_of_shape.setdefault((run.case.name, re.sub(r"[\d.]+", "", note)), note)
     cases_of_note: dict[str, list[str]] = {}
