@@ -27,7 +27,6 @@ declare -A may=(
   [diagnosis]="codec classical features neural"
   [learning]="codec classical forecast neural stalls features diagnosis"
   [observer]="ns3 codec classical forecast neural host net features diagnosis"
-  [legacy]="ns3 neural host observer features"
   # model/faults and model/leadership
   [leadership]="ns3 codec classical features forecast neural host server observer"
   [faults]="ns3 codec classical host net"

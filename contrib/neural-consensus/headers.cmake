@@ -89,9 +89,9 @@ set(nc_headers
   model/detector/neural/model-config.h
   model/detector/features/neural-features.h
   model/detector/features/neural-peer-history.h
-  model/detector/features/neural-silence.h
   model/detector/features/neural-types.h
   model/detector/neural/peer-scorer.h
+  model/detector/neural/resolved-detector.h
   model/detector/neural/window-scorer.h
   model/detector/classical/detector-parameter-reader.h
   model/detector/classical/failure-class.h

@@ -16,7 +16,7 @@ set(nc_old_headers
   byzantine-vote-withholding.h model/faults/byzantine/byzantine-registry.h
   cassandra-detector.h model/detector/classical/cassandra-detector.h
   chen-detector.h model/detector/classical/chen-detector.h
-  consensus-detector-options.h programs/options/detector-options.h
+  consensus-detector-options.h model/detector/neural/detector-request.h
   consensus-election-cluster.h programs/elections/election-cluster.h
   consensus-election-trials-options.h programs/elections/election-trials-options.h
   consensus-election-trials-report.h programs/elections/election-trials-report.h

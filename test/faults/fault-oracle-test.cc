@@ -175,25 +175,3 @@ TEST(FaultOracle, IsWrittenByTimeObserverAndTarget)
     EXPECT_EQ(keys.at(2), "1.000000000,3,2");
     EXPECT_EQ(keys.at(3), "2.000000000,1,2");
 }
-
-TEST(StateLabels, KnowUpDownAndCutAndNothingElse)
-{
-    FaultLog log = Degraded(1, Resource::HEAP, 1, Outcome::CRASH);
-    const Nanos crash = log.downs.at(0).span.start;
-    log.downs[0].span.end = crash + 5s;
-    log.cuts.push_back({{100s, 110s}, {1, 2}});
-    log.deviations.push_back({120s, 2, 1, FaultKind::BYZANTINE_LYING, false, 300});
-    const FaultLabeller labels(log, OptionsOfOracle());
-    const FaultOracle oracle(labels);
-    EXPECT_STREQ(oracle.StateAt(crash - 1ms, 1, 2), "healthy") << "whatever its heap is like";
-    EXPECT_STREQ(oracle.StateAt(crash, 1, 2), "crashed");
-    EXPECT_STREQ(oracle.StateAt(crash, 2, 1), "") << "the dead see nothing";
-    EXPECT_STREQ(oracle.StateAt(105s, 1, 2), "partitioned");
-    EXPECT_STREQ(oracle.StateAt(105s, 2, 1), "partitioned");
-    EXPECT_STREQ(oracle.StateAt(121s, 1, 2), "healthy") << "whatever it says";
-    std::ostringstream out;
-    WriteStateLabels(out, oracle, {{105s, 2, 1}, {105s, 1, 2}});
-    EXPECT_EQ(out.str(),
-              "time_s,observer,target,label\n105.000000000,1,2,partitioned\n"
-              "105.000000000,2,1,partitioned\n");
-}

@@ -6,6 +6,7 @@
 #include "support/temporary-folder.h"
 
 #include <filesystem>
+#include <set>
 #include <sstream>
 
 namespace nctest
@@ -23,14 +24,13 @@ class DetectorNames : public AdoptedTest
         std::ostringstream text;
         for (const auto& detector : NeuralFailureDetectorHelper::DetectorsOf(node))
         {
-            text << detector->Label() << ' ' << detector->GetModelFile();
+            text << detector->Label() << ' ' << detector->Describe().model;
             for (const char* name : {"Classes",
                                      "FalseAlarms",
                                      "Forecast",
                                      "Mistakes",
                                      "SuspicionThreshold",
-                                     "HardTimeout",
-                                     "SlownessAlarm"})
+                                     "HardTimeout"})
             {
                 StringValue value;
                 detector->GetAttribute(name, value);
@@ -95,15 +95,54 @@ TEST_F(DetectorNames, WithABadKeyAreRefusedInOneLine)
         {"neural:clases=0", "no key 'clases'"},
         {"neural:classes=2", "classes=0 or classes=1"},
         {"neural:classifier=no", "classifier=0 or classifier=1"},
-        {"neural:classifier=0,threshold=0.5", "classifier=0 takes neither threshold"},
+        {"neural:classifier=0,threshold=0.5", "expected only one of them"},
         {"neural:timeout=soon", "a timeout"},
         {"neural:model=alert-rules", "the detector alert-rules in its place"},
-        {"neural,phi-gaussian", "expected neural, lstm or alert-rules"},
+        {"neural:false-positives=3,threshold=0.5", "expected only one of them"},
+        {"neural,phi-gausian", "unknown detector 'phi-gausian'"},
     };
     for (const auto& [text, cause] : cases)
     {
         const std::string refusal = RefusalOf([text = text] { OfHelper(text); });
         EXPECT_NE(refusal.find(cause), std::string::npos) << refusal;
+        Simulator::Destroy();
+    }
+}
+
+TEST_F(DetectorNames, OfAllKindsWatchAllServersAlsoFromOnlySomeOfThem)
+{
+    for (const uint32_t equipped : {5, 2, 1})
+    {
+        SCOPED_TRACE(equipped);
+        const NodeContainer servers = BuildTopology({}).Servers();
+        RaftHelper().InstallServers(servers);
+        NodeContainer some;
+        for (uint32_t i = 0; i < equipped; ++i)
+        {
+            some.Add(servers.Get(i));
+        }
+        const auto neural = NeuralFailureDetectorHelper().Install(some, "neural,phi-gaussian");
+        NeuralFailureDetectorHelper().Install(some, "fixed-timeout,swim");
+        FaultInjectorHelper().InstallFault(servers, "host-crash@10s:node=5");
+        RunUntil(Seconds(25));
+
+        ASSERT_EQ(neural.size(), equipped);
+        EXPECT_EQ(neural[0]->Describe().model, neural::ShippedFile("models/vitals.ncm"));
+        EXPECT_EQ(neural[0]->OpinionOf(5).failureClass, neural::FailureClass::CRASHED);
+        auto detectors = servers.Get(0)->GetObject<FailureDetectorBank>()->GetSources();
+        detectors.push_back(PeekPointer(neural[0]));
+        detectors.push_back(PeekPointer(FindApplication<SwimApplication>(servers.Get(0))));
+        std::set<std::string> right;
+        for (const detection::SuspicionSource* detector : detectors)
+        {
+            if (detector->OpinionOf(5).suspected && !detector->OpinionOf(4).suspected)
+            {
+                right.insert(detector->Label());
+            }
+        }
+        EXPECT_EQ(right,
+                  (std::set<std::string>{"fixed-timeout", "neural", "phi-gaussian", "swim"}));
+        EXPECT_EQ(NeuralFailureDetectorHelper::DetectorsOf(servers.Get(4)).size(), equipped / 5);
         Simulator::Destroy();
     }
 }

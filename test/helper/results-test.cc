@@ -281,8 +281,7 @@ TEST_F(Results, OnlyFilesOfHeartbeatsChangeTheRun)
     const std::set<std::string> needHeartbeats{"observations",
                                                "incidents",
                                                "heartbeat-trace",
-                                               "round-trip-trace",
-                                               "silence-trace"};
+                                               "round-trip-trace"};
     const auto historyWith = [this](const std::string& option) {
         TopologyOptions lossy;
         lossy.impairment.loss = 0.05;

@@ -97,7 +97,6 @@ DocumentedSources()
         NC_SOURCE(further, "Verdict", NeuralFailureDetector::VerdictCallback),
         NC_SOURCE(observer, "Observation", NeuralObserver::ObservationCallback),
         NC_SOURCE(observer, "Arrival", NeuralObserver::ArrivalCallback),
-        NC_SOURCE(observer, "Silence", NeuralObserver::SilenceCallback),
         NC_SOURCE(observer, "Liveness", NeuralObserver::LivenessCallback),
         NC_SOURCE(service, "Batch", NeuralInferenceService::BatchCallback),
         NC_SOURCE("/NodeList/*/$ns3::ClusterDiagnosis",

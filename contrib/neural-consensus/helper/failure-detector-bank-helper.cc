@@ -25,6 +25,33 @@ ForwardLiveness(Ptr<FailureDetectorBank> bank, uint32_t, bool up)
     bank->SetUp(up);
 }
 
+/** @return the bank of a node with heartbeats; an empty one if it had none */
+Ptr<FailureDetectorBank>
+BankOf(Ptr<Node> node)
+{
+    if (const auto bank = node->GetObject<FailureDetectorBank>())
+    {
+        return bank;
+    }
+    Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
+    Ptr<FailureDetectorBank> bank = CreateObject<FailureDetectorBank>();
+    bank->Setup(HostIdOf(node),
+                NodeClock::Of(node),
+                NodeCpu::Of(node),
+                monitor->GetWatched(),
+                ToNanos(monitor->GetInterval()));
+    monitor->TraceConnectWithoutContext("Arrival",
+                                        MakeCallback(&FailureDetectorBank::OnArrival, bank));
+    monitor->TraceConnectWithoutContext("Liveness", MakeBoundCallback(&ForwardLiveness, bank));
+    if (Ptr<ConsensusServer> server = ConsensusServer::Of(node))
+    {
+        server->TraceConnectWithoutContext("Votes",
+                                           MakeCallback(&FailureDetectorBank::OnVotes, bank));
+    }
+    node->AggregateObject(bank);
+    return bank;
+}
+
 } // namespace
 
 std::string
@@ -55,32 +82,17 @@ FailureDetectorBankHelper::Install(const NodeContainer& nodes) const
     std::vector<Ptr<FailureDetectorBank>> banks;
     for (auto it = nodes.Begin(); it != nodes.End(); ++it)
     {
-        Ptr<Node> node = *it;
-        Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
-        Ptr<FailureDetectorBank> bank = CreateObject<FailureDetectorBank>();
-        bank->Setup(HostIdOf(node),
-                    NodeClock::Of(node),
-                    NodeCpu::Of(node),
-                    monitor->GetWatched(),
-                    ToNanos(monitor->GetInterval()));
+        Ptr<FailureDetectorBank> bank = BankOf(*it);
         for (const Entry& entry : m_entries)
         {
             bank->AddDetector(entry.label, entry.spec);
         }
-        monitor->TraceConnectWithoutContext("Arrival",
-                                            MakeCallback(&FailureDetectorBank::OnArrival, bank));
-        monitor->TraceConnectWithoutContext("Liveness", MakeBoundCallback(&ForwardLiveness, bank));
-        if (Ptr<ConsensusServer> server = ConsensusServer::Of(node))
-        {
-            server->TraceConnectWithoutContext("Votes",
-                                               MakeCallback(&FailureDetectorBank::OnVotes, bank));
-        }
-        if (bank->Gossips())
+        Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(*it);
+        if (bank->Gossips() && !monitor->HasSection(HeartbeatSection::SUSPICIONS))
         {
             monitor->AddSection(std::make_shared<SuspicionSection>(bank));
             bank->SetNewsListener([monitor] { monitor->TellNow(HeartbeatSection::SUSPICIONS); });
         }
-        node->AggregateObject(bank);
         bank->SetUp(monitor->IsUp());
         banks.push_back(bank);
     }

@@ -25,8 +25,8 @@ class FailureDetectorBankHelper
     std::string Add(const std::string& specification);
 
     /**
-     * Aggregates a bank to each node.
-     * @param nodes servers, before the start
+     * Adds the detectors to the bank of each node, which is aggregated to it.
+     * @param nodes some or all servers of a cluster, before the start; they watch all of them
      * @throws std::invalid_argument if a detector that gossips wants more suspicions of a peer than
      *         it has watchers
      */

@@ -5,6 +5,7 @@
 #include "model/environment/net/host-adoption.h"
 #include "model/environment/net/host-id.h"
 #include "model/environment/net/node-addresses.h"
+#include "whole-cluster.h"
 
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/random-variable-stream.h"
@@ -173,12 +174,13 @@ HeartbeatMonitorHelper::InstallIfMissing(const NodeContainer& servers)
     {
         return;
     }
-    if (!std::all_of(servers.Begin(), servers.End(), hasNone))
+    const NodeContainer cluster = WholeClusterOf(servers);
+    if (!std::all_of(cluster.Begin(), cluster.End(), hasNone))
     {
         throw std::invalid_argument("node " + std::to_string((*missing)->GetId()) +
                                     " has no HeartbeatMonitor: expected one on all nodes or none");
     }
-    HeartbeatMonitorHelper().Install(servers);
+    HeartbeatMonitorHelper().Install(cluster);
 }
 
 Ptr<HeartbeatMonitor>

@@ -47,7 +47,7 @@ class HeartbeatMonitorHelper
     ApplicationContainer Install(const NodeContainer& servers) const;
 
     /**
-     * Installs monitors with their defaults, unless the servers have some.
+     * Installs monitors with their defaults on all servers of the cluster, unless these have some.
      * @throws std::invalid_argument if only some of them have one
      */
     static void InstallIfMissing(const NodeContainer& servers);

@@ -1,10 +1,9 @@
 #include "neural-failure-detector-helper.h"
 
+#include "failure-detector-bank-helper.h"
 #include "heartbeat-monitor-helper.h"
-#include "model/detector/classical/detector-list.h"
 #include "model/detector/diagnosis/alert-rules.h"
-#include "model/detector/neural/decider.h"
-#include "model/detector/neural/detector-choice.h"
+#include "model/detector/neural/detector-request.h"
 #include "model/detector/neural/healthy-scorer.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "model/detector/observer/doubt-section.h"
@@ -12,9 +11,10 @@
 #include "model/detector/observer/observer-sections.h"
 #include "model/environment/host/nanos.h"
 #include "model/environment/net/host-id.h"
+#include "swim-helper.h"
+#include "whole-cluster.h"
 
 #include "ns3/consensus-server.h"
-#include "ns3/double.h"
 #include "ns3/evidence-statement.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/node-clock.h"
@@ -22,7 +22,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
 #include <stdexcept>
 
 namespace ns3
@@ -31,25 +30,13 @@ namespace ns3
 namespace
 {
 
-/** @return the detector of a text that only chooses a model; the name of a file may have commas */
-std::optional<detection::DetectorSpec>
-SpecOfModelFile(const std::string& text)
+/** @return whether the text is the name of a file, and no list of detectors */
+bool
+NamesModelFile(const std::string& text)
 {
-    if (text.empty())
-    {
-        return {{"neural", {}}};
-    }
-    if (!neural::NamesDetector(text))
-    {
-        return {{"neural", {{"model", text}}}};
-    }
-    const std::string lstm = "lstm:model=";
     std::error_code error;
-    if (text.rfind(lstm, 0) == 0 && std::filesystem::exists(text.substr(lstm.size()), error))
-    {
-        return {{neural::LSTM_DETECTOR, {{"model", text.substr(lstm.size())}}}};
-    }
-    return std::nullopt;
+    return text.find_first_of("./") < text.find_first_of(":,") ||
+           std::filesystem::is_regular_file(text, error);
 }
 
 void
@@ -87,96 +74,13 @@ AttachWitnessSections(Ptr<Node> node, HeartbeatMonitor& monitor, Ptr<NeuralObser
     }
 }
 
-/** Lets an observer see at least this profile, and has its heartbeats carry what that needs. */
-void
-GrowTo(neural::Profile profile, Ptr<Node> node, Ptr<NeuralObserver> observer)
-{
-    if (profile > observer->GetProfile())
-    {
-        observer->Extend(profile);
-    }
-    HeartbeatMonitor& monitor = *HeartbeatMonitorHelper::MonitorOf(node);
-    if (profile >= neural::Profile::WITNESS && !observer->GetDoubtSection())
-    {
-        AttachWitnessSections(node, monitor, observer);
-    }
-    if (profile == neural::Profile::VITALS && !monitor.HasSection(HeartbeatSection::VITALS))
-    {
-        monitor.AddSection(std::make_shared<VitalsSection>(observer, HostVitals::Of(node)));
-        monitor.AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
-    }
-}
-
 std::string
 NameOf(neural::Profile profile)
 {
     return neural::ProfileNames()[static_cast<std::size_t>(profile)];
 }
 
-/** @return the profile that the user has named for the observer of a node, if there is one */
-std::optional<neural::Profile>
-FixedProfileOf(Ptr<Node> node)
-{
-    const auto observer = node->GetObject<NeuralObserver>();
-    return observer && observer->HasFixedProfile() ? std::optional(observer->GetProfile())
-                                                   : std::nullopt;
-}
-
-/** @return whether nodes with heartbeats watch nobody but each other */
-bool
-WatchOnlyEachOther(const NodeContainer& nodes)
-{
-    std::set<uint32_t> hosts;
-    std::set<uint32_t> watched;
-    for (auto node = nodes.Begin(); node != nodes.End(); ++node)
-    {
-        if (const auto monitor = HeartbeatMonitorHelper::MonitorOf(*node))
-        {
-            hosts.insert(HostIdOf(*node));
-            watched.insert(monitor->GetWatched().begin(), monitor->GetWatched().end());
-        }
-    }
-    return std::includes(hosts.begin(), hosts.end(), watched.begin(), watched.end());
-}
-
 } // namespace
-
-Ptr<NeuralObserver>
-NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node,
-                                            neural::Profile traced,
-                                            bool features) const
-{
-    Ptr<NeuralObserver> observer = node->GetObject<NeuralObserver>();
-    if (!observer)
-    {
-        Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
-        ObjectFactory withInterval = m_observerFactory;
-        withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
-        observer = withInterval.Create<NeuralObserver>();
-        observer->SetProfile(m_profile.value_or(traced));
-        observer->SetFeatures(features);
-        observer->Setup(HostIdOf(node), NodeClock::Of(node), monitor->GetWatched());
-        observer->SetStatusSource([monitor]() { return monitor->GetStatus(); });
-        GrowTo(observer->GetProfile(), node, observer);
-        monitor->TraceConnectWithoutContext("Tx", MakeBoundCallback(&ForwardSent, observer));
-        monitor->TraceConnectWithoutContext("Arrival",
-                                            MakeCallback(&NeuralObserver::OnArrival, observer));
-        monitor->TraceConnectWithoutContext("Liveness",
-                                            MakeBoundCallback(&ForwardLiveness, observer));
-        node->AggregateObject(observer);
-        observer->SetUp(monitor->IsUp());
-    }
-    if (features)
-    {
-        observer->SetFeatures(true);
-    }
-    if (m_profile && !observer->HasFixedProfile())
-    {
-        GrowTo(*m_profile, node, observer);
-        observer->FixProfile(*m_profile);
-    }
-    return observer;
-}
 
 NeuralFailureDetectorHelper::NeuralFailureDetectorHelper()
 {
@@ -215,44 +119,65 @@ NeuralFailureDetectorHelper::SetServiceAttribute(const std::string& name,
 std::vector<Ptr<NeuralObserver>>
 NeuralFailureDetectorHelper::InstallObservers(const NodeContainer& nodes, bool features) const
 {
-    HeartbeatMonitorHelper::InstallIfMissing(nodes);
-    std::vector<Ptr<NeuralObserver>> observers;
-    for (auto node = nodes.Begin(); node != nodes.End(); ++node)
+    auto observers = AttachObservers(nodes, m_profile.value_or(neural::Profile::CORE));
+    for (const Ptr<NeuralObserver>& observer : observers)
     {
-        observers.push_back(AttachObserver(*node, neural::Profile::CORE, features));
+        if (features)
+        {
+            observer->StartFeatures();
+        }
     }
     return observers;
 }
 
-neural::Profile
-NeuralFailureDetectorHelper::DefaultProfile(const NodeContainer& nodes) const
+std::vector<Ptr<NeuralFailureDetector>>
+NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
+                                     const std::string& detectors,
+                                     const std::string& device) const
 {
-    const auto named = m_profile || nodes.GetN() == 0 ? m_profile : FixedProfileOf(nodes.Get(0));
-    // Peers without an observer would tell nothing of what lies beyond CORE.
-    return named.value_or(WatchOnlyEachOther(nodes) ? neural::Profile::VITALS
-                                                    : neural::Profile::CORE);
+    neural::DetectorContext context = Context();
+    context.model = NamesModelFile(detectors) ? detectors : "";
+    const bool hasNames = !detectors.empty() && context.model.empty();
+    std::vector<DetectorRequest> requests;
+    for (const std::string& text : SplitDetectors({hasNames ? detectors : "neural"}))
+    {
+        AddDetector(requests, text, context);
+    }
+    return InstallRequests(nodes, requests, device);
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
-NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
-                                     const std::string& model,
-                                     const std::string& device) const
+NeuralFailureDetectorHelper::InstallRequests(const NodeContainer& nodes,
+                                             const std::vector<DetectorRequest>& requests,
+                                             const std::string& device) const
 {
-    if (const auto spec = SpecOfModelFile(model))
+    if (WantsDetector(requests, DetectorKind::CLASSICAL))
     {
-        return InstallDetector(nodes, *spec, device);
-    }
-    std::vector<std::string> texts;
-    detection::AppendDetectors(model, texts);
-    std::set<std::string> names;
-    std::vector<Ptr<NeuralFailureDetector>> detectors;
-    for (const std::string& text : texts)
-    {
-        const detection::DetectorSpec spec = detection::ParseDetectorSpec(text);
-        const bool isFirstOfName = names.insert(spec.name).second;
-        for (const auto& detector : InstallDetector(nodes, spec, device))
+        FailureDetectorBankHelper bank;
+        for (const DetectorRequest& request : requests)
         {
-            detector->SetLabel(isFirstOfName ? spec.name : text);
+            if (request.kind == DetectorKind::CLASSICAL)
+            {
+                bank.Add(request.text);
+            }
+        }
+        bank.Install(nodes);
+    }
+    if (WantsDetector(requests, DetectorKind::SWIM))
+    {
+        SwimHelper().Install(WholeClusterOf(nodes));
+    }
+    std::vector<Ptr<NeuralFailureDetector>> detectors;
+    for (const DetectorRequest& request : requests)
+    {
+        if (request.kind != DetectorKind::NEURAL)
+        {
+            continue;
+        }
+        for (const auto& detector :
+             AttachDetectors(nodes, request.resolved, LoadClassifier(request.resolved, device)))
+        {
+            detector->SetLabel(request.label);
             detectors.push_back(detector);
         }
     }
@@ -260,90 +185,133 @@ NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
-NeuralFailureDetectorHelper::InstallDetector(const NodeContainer& nodes,
-                                             const detection::DetectorSpec& spec,
-                                             const std::string& device) const
-{
-    DoubleValue threshold;
-    m_detectorFactory.Create()->GetAttribute("SuspicionThreshold", threshold);
-    const neural::DefaultModels defaults{"", DefaultProfile(nodes), threshold.Get() > 0};
-    return InstallChoice(
-        nodes,
-        neural::ReadDetectorChoice(spec, defaults, {"NeuralFailureDetectorHelper"}),
-        device);
-}
-
-std::vector<Ptr<NeuralFailureDetector>>
-NeuralFailureDetectorHelper::InstallChoice(const NodeContainer& nodes,
-                                           const neural::DetectorChoice& choice,
-                                           const std::string& device) const
-{
-    if (choice.name == neural::ALERT_RULES)
-    {
-        const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
-        return AttachDetectors(nodes,
-                               choice,
-                               neural::MakeAlertRules(choice.alertRules, ToNanos(tick)));
-    }
-    if (choice.withoutClassifier)
-    {
-        return AttachDetectors(nodes, choice, neural::MakeHealthyScorer(*choice.withoutClassifier));
-    }
-    const auto load = choice.name == neural::LSTM_DETECTOR ? neural::LoadLstm : neural::LoadScorer;
-    return AttachDetectors(nodes, choice, load(choice.model, device));
-}
-
-std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::Install(const NodeContainer& nodes,
                                      std::unique_ptr<neural::PeerScorer> scorer) const
 {
     NS_ABORT_MSG_IF(!scorer, "a neural failure detector needs a model");
-    return AttachDetectors(nodes, neural::DetectorChoice(), std::move(scorer));
+    neural::DetectorContext context = Context();
+    context.hasOwnScorer = true;
+    return AttachDetectors(nodes,
+                           neural::ResolveDetector({"neural", {}}, context),
+                           std::move(scorer));
+}
+
+neural::DetectorContext
+NeuralFailureDetectorHelper::Context() const
+{
+    neural::DetectorContext context{"NeuralFailureDetectorHelper"};
+    context.attributes = m_detectorFactory.Create<NeuralFailureDetector>()->GetSettings();
+    context.profile = m_profile;
+    return context;
+}
+
+std::unique_ptr<neural::PeerScorer>
+NeuralFailureDetectorHelper::LoadClassifier(const neural::ResolvedDetector& resolved,
+                                            const std::string& device) const
+{
+    if (resolved.classifier == neural::Classifier::RULES)
+    {
+        const Time tick = m_observerFactory.Create<NeuralObserver>()->GetTickInterval();
+        return neural::MakeAlertRules(resolved.alertRules, ToNanos(tick));
+    }
+    if (resolved.classifier == neural::Classifier::NONE)
+    {
+        return neural::MakeHealthyScorer(resolved.profile);
+    }
+    const auto load =
+        resolved.name == neural::LSTM_DETECTOR ? neural::LoadLstm : neural::LoadScorer;
+    return load(resolved.model, device);
 }
 
 std::vector<Ptr<NeuralFailureDetector>>
 NeuralFailureDetectorHelper::AttachDetectors(const NodeContainer& nodes,
-                                             const neural::DetectorChoice& choice,
+                                             neural::ResolvedDetector resolved,
                                              std::unique_ptr<neural::PeerScorer> scorer) const
 {
-    const neural::Profile wanted = scorer->Config().profile;
-    const neural::Profile traced = choice.tracesAllFeatures ? wanted : neural::Profile::CORE;
-    for (auto node = nodes.Begin(); node != nodes.End(); ++node)
+    resolved.profile = scorer->Config().profile;
+    const neural::Profile seen = resolved.namedProfile.value_or(resolved.profile);
+    if (resolved.profile > seen)
     {
-        const neural::Profile most = FixedProfileOf(*node).value_or(m_profile.value_or(wanted));
-        if (wanted > most)
-        {
-            throw std::invalid_argument("the model sees the profile " + NameOf(wanted) +
-                                        ", the observers " + NameOf(most) +
-                                        ": expected at least as much of them");
-        }
+        throw std::invalid_argument("the model sees the profile " + NameOf(resolved.profile) +
+                                    ", the observers " + NameOf(seen) +
+                                    ": expected at least as much of them");
     }
-    HeartbeatMonitorHelper::InstallIfMissing(nodes);
+    const std::vector<Ptr<NeuralObserver>> observers = AttachObservers(nodes, seen);
     Ptr<NeuralInferenceService> service = m_serviceFactory.Create<NeuralInferenceService>();
     service->SetScorer(std::move(scorer));
     std::vector<Ptr<NeuralFailureDetector>> detectors;
-    for (auto node = nodes.Begin(); node != nodes.End(); ++node)
+    for (uint32_t i = 0; i < nodes.GetN(); ++i)
     {
+        const Ptr<Node> node = nodes.Get(i);
         Ptr<NeuralFailureDetector> detector = m_detectorFactory.Create<NeuralFailureDetector>();
-        detector->Configure(choice);
-        if (detectors.empty() && !detector->GetForecast().empty())
+        detector->Setup(resolved, observers[i], NodeCpu::Of(node), service);
+        if (node->GetObject<NeuralFailureDetector>())
         {
-            neural::OriginOfForecast(detector->GetForecast()); // throws now, and not at the start
-        }
-        Ptr<NeuralObserver> observer = AttachObserver(*node, traced, detector->NeedsFeatures());
-        GrowTo(wanted, *node, observer);
-        detector->Setup(observer, NodeCpu::Of(*node), service);
-        if ((*node)->GetObject<NeuralFailureDetector>())
-        {
-            observer->Adopt(detector); // ns-3 aggregates one object of a type
+            observers[i]->Adopt(detector); // ns-3 aggregates one object of a type
         }
         else
         {
-            (*node)->AggregateObject(detector);
+            node->AggregateObject(detector);
         }
         detectors.push_back(detector);
     }
     return detectors;
+}
+
+std::vector<Ptr<NeuralObserver>>
+NeuralFailureDetectorHelper::AttachObservers(const NodeContainer& nodes,
+                                             neural::Profile profile) const
+{
+    HeartbeatMonitorHelper::InstallIfMissing(nodes);
+    std::vector<Ptr<NeuralObserver>> observers;
+    for (auto node = nodes.Begin(); node != nodes.End(); ++node)
+    {
+        observers.push_back(AttachObserver(*node, profile));
+    }
+    // Beyond CORE, the observers need what the other servers tell of themselves and their peers.
+    const NodeContainer cluster = WholeClusterOf(nodes);
+    for (auto node = cluster.Begin(); node != cluster.End(); ++node)
+    {
+        if (profile != neural::Profile::CORE && HeartbeatMonitorHelper::MonitorOf(*node))
+        {
+            AttachObserver(*node, profile);
+        }
+    }
+    return observers;
+}
+
+/** @return the node's observer, which sees at least this profile; a new one computes no features */
+Ptr<NeuralObserver>
+NeuralFailureDetectorHelper::AttachObserver(Ptr<Node> node, neural::Profile profile) const
+{
+    const Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(node);
+    Ptr<NeuralObserver> observer = node->GetObject<NeuralObserver>();
+    if (!observer)
+    {
+        ObjectFactory withInterval = m_observerFactory;
+        withInterval.Set("HeartbeatInterval", TimeValue(monitor->GetInterval()));
+        observer = withInterval.Create<NeuralObserver>();
+        observer->Setup(HostIdOf(node), NodeClock::Of(node), monitor->GetWatched());
+        observer->SetStatusSource([monitor]() { return monitor->GetStatus(); });
+        monitor->TraceConnectWithoutContext("Tx", MakeBoundCallback(&ForwardSent, observer));
+        monitor->TraceConnectWithoutContext("Arrival",
+                                            MakeCallback(&NeuralObserver::OnArrival, observer));
+        monitor->TraceConnectWithoutContext("Liveness",
+                                            MakeBoundCallback(&ForwardLiveness, observer));
+        node->AggregateObject(observer);
+        observer->SetUp(monitor->IsUp());
+    }
+    observer->Extend(profile);
+    if (profile >= neural::Profile::WITNESS && !observer->GetDoubtSection())
+    {
+        AttachWitnessSections(node, *monitor, observer);
+    }
+    if (profile == neural::Profile::VITALS && !monitor->HasSection(HeartbeatSection::VITALS))
+    {
+        monitor->AddSection(std::make_shared<VitalsSection>(observer, HostVitals::Of(node)));
+        monitor->AddSection(std::make_shared<HeapSection>(node->GetObject<HostStalls>()));
+    }
+    return observer;
 }
 
 std::vector<Ptr<NeuralFailureDetector>>

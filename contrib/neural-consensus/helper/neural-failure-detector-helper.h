@@ -1,7 +1,6 @@
 #ifndef NEURAL_FAILURE_DETECTOR_HELPER_H
 #define NEURAL_FAILURE_DETECTOR_HELPER_H
 
-#include "ns3/failure-detector.h"
 #include "ns3/neural-failure-detector.h"
 #include "ns3/neural-inference-service.h"
 #include "ns3/neural-observer.h"
@@ -20,16 +19,16 @@ namespace ns3
 
 class AttributeValue;
 
-namespace neural
-{
-struct DetectorChoice;
-}
+struct DetectorRequest;
 
 /**
  * Attaches the neural detector to nodes, and heartbeats if they have none. The observer and the
  * first detector of a node are aggregated to it, so that a path such as
  * `/NodeList/0/$ns3::NeuralFailureDetector/Suspicion` finds them. The inference service is shared
  * by all nodes of one Install().
+ *
+ * The nodes may be only some servers of a cluster. They still watch all of them, so the others also
+ * get heartbeats, and observers that tell what the profile needs.
  */
 class NeuralFailureDetectorHelper
 {
@@ -37,10 +36,8 @@ class NeuralFailureDetectorHelper
     NeuralFailureDetectorHelper();
 
     /**
-     * @param profile how much observers see and trace. What goes beyond CORE, peers tell each
-     *        other, so it has to be the same on all nodes. Without a profile, observers grow to
-     * what any installed model needs. They then trace the features of CORE, or those of the model
-     * file or scorer that they were installed with.
+     * @param profile how much the observers of this helper see and record, which also chooses the
+     *        pretrained model. Without one, they see what the installed models need.
      */
     void SetProfile(neural::Profile profile);
 
@@ -62,35 +59,27 @@ class NeuralFailureDetectorHelper
     /**
      * Attaches observers and detectors.
      * @param nodes as above
-     * @param model what --detector takes for these detectors (doc/reference/options.md): "neural",
-     * "lstm" for the LSTM autoencoder in LibTorch, or "alert-rules" for the baseline without a
-     * network. Each may have keys, as in "neural:mistakes=1,classes=0" or "lstm:model=FILE", and
-     *        commas join several detectors. Empty means "neural". Any other text is a model file or
-     *        a Python file (doc/how-to/own-model.md), and so is a file with one of these names.
-     *        Pretrained models are those of the profile, which is VITALS unless one was named or
-     *        the nodes watch others than themselves.
+     * @param detectors what --detector takes (doc/reference/options.md), such as "lstm" or
+     *        "neural:false-positives=1,phi-gaussian". Empty means "neural". The name of a model
+     *        file or a Python file (doc/how-to/own-model.md) stands for "neural:model=FILE". SWIM
+     *        is a protocol of the whole group, and so runs on all servers of the cluster.
      * @param device "cpu" or "cuda"
-     * @return a detector for each node; of several, those of the first name come first
-     * @throws std::runtime_error in one line where the model cannot be loaded
-     * @throws std::invalid_argument for a bad key, or where it sees more than the profile that was
-     * named
+     * @return the neural detectors, one for each node; of several, those of the first name first
+     * @throws std::runtime_error in one line where a model cannot be loaded
+     * @throws std::invalid_argument for a bad name or key, or where a model sees more than the
+     *         profile that was named
      */
     std::vector<Ptr<NeuralFailureDetector>> Install(const NodeContainer& nodes,
-                                                    const std::string& model = "",
+                                                    const std::string& detectors = "",
                                                     const std::string& device = "cpu") const;
 
-    /** As above, for one detector whose name and keys are already apart. */
-    std::vector<Ptr<NeuralFailureDetector>> InstallDetector(
+    /** As above, for detectors that AddDetector() of detector-request.h has read. */
+    std::vector<Ptr<NeuralFailureDetector>> InstallRequests(
         const NodeContainer& nodes,
-        const detection::DetectorSpec& spec,
-        const std::string& device = "cpu") const;
+        const std::vector<DetectorRequest>& requests,
+        const std::string& device) const;
 
-    /** As above, for one detector that neural::ReadDetectorChoice() has parsed. */
-    std::vector<Ptr<NeuralFailureDetector>> InstallChoice(const NodeContainer& nodes,
-                                                          const neural::DetectorChoice& choice,
-                                                          const std::string& device) const;
-
-    /** As above, with a model of one's own that decides on suspicions: see neural::BatchScorer. */
+    /** As above, with a model of one's own: see neural::BatchScorer. */
     std::vector<Ptr<NeuralFailureDetector>> Install(
         const NodeContainer& nodes,
         std::unique_ptr<neural::PeerScorer> scorer) const;
@@ -99,12 +88,16 @@ class NeuralFailureDetectorHelper
     static std::vector<Ptr<NeuralFailureDetector>> DetectorsOf(Ptr<Node> node);
 
   private:
+    neural::DetectorContext Context() const;
+    std::unique_ptr<neural::PeerScorer> LoadClassifier(const neural::ResolvedDetector& resolved,
+                                                       const std::string& device) const;
     std::vector<Ptr<NeuralFailureDetector>> AttachDetectors(
         const NodeContainer& nodes,
-        const neural::DetectorChoice& choice,
+        neural::ResolvedDetector resolved,
         std::unique_ptr<neural::PeerScorer> scorer) const;
-    neural::Profile DefaultProfile(const NodeContainer& nodes) const;
-    Ptr<NeuralObserver> AttachObserver(Ptr<Node> node, neural::Profile traced, bool features) const;
+    std::vector<Ptr<NeuralObserver>> AttachObservers(const NodeContainer& nodes,
+                                                     neural::Profile profile) const;
+    Ptr<NeuralObserver> AttachObserver(Ptr<Node> node, neural::Profile profile) const;
 
     std::optional<neural::Profile> m_profile; //!< that the user has named
     ObjectFactory m_observerFactory;          //!< makes observers

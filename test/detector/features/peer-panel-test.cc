@@ -13,22 +13,6 @@ using ns3::detection::WitnessReports;
 using ns3::neural::test::Nanos;
 using ns3::neural::test::PeerPanelTest;
 
-TEST_F(PeerPanelTest, APeerIsSlowByMillisecondsNotByWhatLoadDoes)
-{
-    Nanos now = 0s;
-    for (; now < 10min; now += 100ms)
-    {
-        for (const uint32_t peer : {2, 3, 4, 5})
-        {
-            Answer(peer, now + peer * 1ms, 200us + Nanos(now / 100ms % 7));
-        }
-    }
-    Answer(2, now, 250us);
-    Answer(3, now, 2ms);
-    EXPECT_FALSE(m_panel.IsSlow(0, now, 0)) << "50 us more";
-    EXPECT_TRUE(m_panel.IsSlow(1, now, 0)) << "1.8 ms more";
-}
-
 TEST_F(PeerPanelTest, TellsHowManyPeersFellSilentAtTheSameMoment)
 {
     Hear(5, 0s, 1);
@@ -367,32 +351,4 @@ TEST_F(PeerPanelTest, TheFirstAnswerAndHeartbeatThatAreLateShowAtOnce)
     EXPECT_GT(At(2, 61s, HEARTBEAT_EXCESS), 2);
     EXPECT_NEAR(At(2, 61s, ANSWER_CUSUM), 3, 0.5) << "where one counts for four at most";
     EXPECT_EQ(At(2, 61s, ANSWERS_LATE_IN_A_ROW), 1);
-}
-
-TEST_F(PeerPanelTest, OthersKeepAPeerAliveWhereTwoOfThreeHeardIt)
-{
-    EXPECT_FALSE(m_panel.HeardByOthers(0));
-    Testify(3, 2, 10s, 50ms); // lies
-    Testify(4, 2, 10s, 4s);
-    Testify(5, 2, 10s, 5s);
-    ASSERT_TRUE(m_panel.HeardByOthers(0));
-    EXPECT_NEAR(std::chrono::duration<double>(*m_panel.HeardByOthers(0)).count(), 6, 0.2);
-}
-
-TEST_F(PeerPanelTest, AReportThatComesLateTellsOfNoNewSignOfLife)
-{
-    const auto report = [this](Nanos sent, Nanos arrived, Nanos heard) {
-        PeerArrival heartbeat = Heartbeat(3, arrived, 1);
-        heartbeat.peerClock = sent;
-        const double ago = std::chrono::duration<double>(heard).count();
-        m_panel.OnReports(heartbeat, {0, {{2, LogCode::Encode(ago, 1e-3)}}});
-        return *m_panel.HeardByOthers(0);
-    };
-    const Nanos last = report(1s, 1010ms, 50ms); // server 2 spoke last at 0.95 s
-    for (int i = 1; i <= 20; ++i)
-    {
-        const Nanos sent = 1s + i * 100ms;
-        EXPECT_EQ(report(sent, sent + 10ms + (i % 4) * 5ms, sent - 950ms), last) << i;
-    }
-    EXPECT_GT(report(3100ms, 3110ms, 40ms), last + 2s) << "it speaks again";
 }

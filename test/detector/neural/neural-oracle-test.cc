@@ -1,4 +1,3 @@
-#include "model/detector/features/symptom-label.h"
 #include "model/detector/learning/evaluation-report.h"
 #include "model/detector/learning/evaluation.h"
 #include "synthetic-runs.h"
@@ -35,19 +34,6 @@ constexpr const char* ROWS = "1.000000000,1,2,healthy,0.000000\n"
                              "1.100000000,1,2,slow,0.200000\n"
                              "1.200000000,1,2,slow,0.400000\n"
                              "1.300000000,1,2,pre-failure,0.600000\n";
-
-/** An observation of a peer that is well. */
-FeatureRow
-Well()
-{
-    FeatureRow row{};
-    row[LATENCY_MEAN] = 0.001F;
-    row[MESSAGE_RATE] = 1;
-    row[HEARTBEAT_REGULARITY] = 1;
-    row[RESPONSE_RATE] = 1;
-    row[TIME_SINCE_LAST] = 0.05F;
-    return row;
-}
 
 } // namespace
 
@@ -100,21 +86,4 @@ TEST(NeuralOracle, IsRefusedWhereItSaysNothingOrNonsense)
     unknown.replace(unknown.find("pre-failure"), 11, "doomed");
     EXPECT_NE(complaint(unknown).find("oracle.csv"), std::string::npos);
     EXPECT_NE(complaint(unknown).find("doomed"), std::string::npos);
-}
-
-TEST(NeuralSymptomLabel, PutsThresholdsOnWhatTheObserverSaw)
-{
-    EXPECT_EQ(LabelBySymptoms(Well()), FailureClass::HEALTHY);
-    FeatureRow row = Well();
-    row[LATENCY_MEAN] = 0.06F;
-    EXPECT_EQ(LabelBySymptoms(row), FailureClass::SLOW);
-    row = Well();
-    row[DROP_RATE] = 0.2F;
-    EXPECT_EQ(LabelBySymptoms(row), FailureClass::SLOW);
-    row[LOG_PROGRESS] = 0.9F;
-    EXPECT_EQ(LabelBySymptoms(row), FailureClass::BYZANTINE) << "before slow";
-    row[RESPONSE_RATE] = 0.1F;
-    EXPECT_EQ(LabelBySymptoms(row), FailureClass::PARTITIONED) << "before byzantine";
-    row[TIME_SINCE_LAST] = 0.6F;
-    EXPECT_EQ(LabelBySymptoms(row), FailureClass::CRASHED) << "before all else";
 }

@@ -147,17 +147,7 @@ TEST_F(NeuralDetectorHelperTest, ObserversSeeWhatTheModelNeedsUnlessToldOtherwis
     EXPECT_THROW(install(Profile::CORE, Profile::WITNESS), std::invalid_argument);
 }
 
-TEST_F(NeuralDetectorHelperTest, RefusesAModelThatNeedsMoreThanTheProfileThatWasNamed)
-{
-    NeuralFailureDetectorHelper earlier;
-    earlier.SetProfile(neural::Profile::CORE);
-    earlier.InstallObservers(m_topology.Servers());
-    auto model = std::make_unique<neural::FakeModel>(5, m_record);
-    model->See(neural::Profile::WITNESS);
-    EXPECT_THROW(m_helper.Install(m_topology.Servers(), std::move(model)), std::invalid_argument);
-}
-
-TEST_F(NeuralDetectorHelperTest, TheDefaultIsVitalsAndObservationsKeepTheirFeaturesInAnyOrder)
+TEST_F(NeuralDetectorHelperTest, TheDefaultIsVitalsAndObserversTraceWhatTheySeeInAnyOrder)
 {
     // o: observers alone, c: the model of core, n: the default, r: a second of the run
     for (const std::string order : {"n", "on", "no", "cn", "nc", "orn"})
@@ -192,7 +182,7 @@ TEST_F(NeuralDetectorHelperTest, TheDefaultIsVitalsAndObservationsKeepTheirFeatu
         // Only the reports of others tell a partition from a crash.
         FaultInjectorHelper().InstallFault(servers, "partition@6s:groups=1.2|3.4");
         RunUntil(Seconds(10));
-        EXPECT_EQ(features, 16U) << order;
+        EXPECT_EQ(features, 140U) << order;
         EXPECT_EQ(m_detectors[0]->GetObserver()->GetProfile(), neural::Profile::VITALS) << order;
         EXPECT_EQ(m_detectors[0]->OpinionOf(2).failureClass, neural::FailureClass::HEALTHY)
             << order;
@@ -201,10 +191,14 @@ TEST_F(NeuralDetectorHelperTest, TheDefaultIsVitalsAndObservationsKeepTheirFeatu
     }
 }
 
-TEST_F(NeuralDetectorHelperTest, ADetectorWhosePeersHaveNoneStaysWithCore)
+TEST_F(NeuralDetectorHelperTest, ADetectorWhosePeersHaveNoneStillGetsTheirReports)
 {
-    const auto alone = m_helper.Install(m_topology.Servers().Get(0));
-    EXPECT_EQ(alone.at(0)->GetObserver()->GetProfile(), neural::Profile::CORE);
+    const auto alone = m_helper.Install(m_topology.Servers().Get(0)).at(0);
+    FaultInjectorHelper().InstallFault(m_topology.Servers(), "partition@6s:cut=1-3");
+    RunUntil(Seconds(10));
+    EXPECT_EQ(alone->GetObserver()->GetProfile(), neural::Profile::VITALS);
+    EXPECT_EQ(alone->OpinionOf(2).failureClass, neural::FailureClass::HEALTHY);
+    EXPECT_EQ(alone->OpinionOf(3).failureClass, neural::FailureClass::PARTITIONED);
 }
 
 TEST_F(NeuralDetectorHelperTest, TellsWhenTheAnomalyScoreCrossesItsThreshold)

@@ -46,7 +46,12 @@ class NeuralFailureDetectorTest : public SimulationTest
         m_service = CreateObject<NeuralInferenceService>();
         m_service->SetScorer(std::make_unique<neural::FakeModel>(3, m_record));
         m_detector = CreateObject<NeuralFailureDetector>();
-        m_detector->Setup(m_observer, m_cpu, m_service);
+        neural::DetectorContext context{"test"};
+        context.hasOwnScorer = true;
+        m_detector->Setup(neural::ResolveDetector({"neural", {}}, context),
+                          m_observer,
+                          m_cpu,
+                          m_service);
         m_detector->TraceConnectWithoutContext(
             "Verdict",
             MakeCallback(&NeuralFailureDetectorTest::OnVerdict, this));
@@ -273,78 +278,10 @@ TEST_F(NeuralFailureDetectorTest, CountsTheNamedClassesAgainstTheThreshold)
     EXPECT_EQ(m_changes, (Changes{{MilliSeconds(1252), 2, true}}));
 }
 
-TEST_F(NeuralFailureDetectorTest, APromisedRateOfMistakesLimitsSilenceToALittleMoreThanItMet)
+TEST_F(NeuralFailureDetectorTest, RefusesAnotherDeciderAfterItsSetup)
 {
     m_detector->SetAttribute("Mistakes", DoubleValue(1));
-    Start();
-    for (int i = 0; i < 300; ++i) // each third of a second ends with a silence of 150 ms
-    {
-        At(MilliSeconds(333 * i), [this]() { Receive(2); });
-        At(MilliSeconds(333 * i + 90), [this]() { Receive(2); });
-        At(MilliSeconds(333 * i + 183), [this]() { Receive(2); });
-    }
-    Beat(3, MilliSeconds(50), Seconds(110));
-    RunUntil(Seconds(110));
-    ASSERT_EQ(m_changes.size(), 1U) << "200 ms alone make no suspicion, whatever the model says";
-    EXPECT_EQ(m_changes[0].target, 2U);
-    EXPECT_GT(m_changes[0].time, MilliSeconds(333 * 299 + 183 + 150));
-    EXPECT_LT(m_changes[0].time, MilliSeconds(333 * 299 + 183 + 450)) << "three times the longest";
-}
-
-TEST_F(NeuralFailureDetectorTest, InItsFirstMinuteAPromiseLetsItSuspectWhomItCallsCrashed)
-{
-    m_detector->SetAttribute("Mistakes", DoubleValue(1));
-    Start();
-    Beat(2, MilliSeconds(50), Seconds(30)); // the last one at 29.95 s
-    Beat(2, MilliSeconds(33050), Seconds(40));
-    Beat(3, MilliSeconds(50), Seconds(40));
-    RunUntil(Seconds(40));
-    ASSERT_EQ(m_changes.size(), 2U);
-    const auto named = std::find_if(m_verdicts.begin(), m_verdicts.end(), [](const auto& verdict) {
-        return verdict.second.failureClass == neural::FailureClass::CRASHED;
-    });
-    ASSERT_NE(named, m_verdicts.end());
-    EXPECT_EQ(m_changes[0], (Change{named->first, 2, true}));
-    EXPECT_LT(m_changes[0].time, MilliSeconds(31950)) << "before the hard timeout";
-    EXPECT_EQ(m_changes[1], (Change{MilliSeconds(33050), 2, false}));
-}
-
-TEST_F(NeuralFailureDetectorTest, InItsFirstMinuteAPromiseLeavesItTheHardTimeoutIfItNamesNothing)
-{
-    m_detector->SetAttribute("Mistakes", DoubleValue(1));
-    m_detector->SetAttribute("SuspectClasses", StringValue("partitioned"));
-    Start();
-    Beat(2, MilliSeconds(50), Seconds(30)); // the last one at 29.95 s
-    Beat(3, MilliSeconds(50), Seconds(40));
-    RunUntil(Seconds(40));
-    EXPECT_EQ(m_changes, (Changes{{MilliSeconds(31950), 2, true}}));
-}
-
-TEST_F(NeuralFailureDetectorTest, WaitsForLongerWhileItKnowsLittleOfTheNetwork)
-{
-    m_detector->SetAttribute("Mistakes", DoubleValue(1));
-    Start();
-    Beat(2, MilliSeconds(50), Seconds(90));
-    Beat(2, MilliSeconds(93050), Seconds(900));
-    Beat(3, MilliSeconds(50), Seconds(902));
-    RunUntil(Seconds(902));
-    ASSERT_EQ(m_changes.size(), 3U) << "suspected, trusted again, suspected";
-    const Time young = m_changes[0].time - MilliSeconds(89950);
-    const Time old = m_changes[2].time - MilliSeconds(899950);
-    EXPECT_GT(young, old * 1.05);
-    EXPECT_LT(young, old * 2);
-}
-
-TEST_F(NeuralFailureDetectorTest, WithAPromiseAMessageIsEnoughToTrustAgain)
-{
-    m_detector->SetAttribute("Mistakes", DoubleValue(1));
-    Start();
-    Beat(2, MilliSeconds(50), Seconds(100));
-    At(MilliSeconds(101234), [this]() { Receive(2); });
-    Beat(3, MilliSeconds(50), Seconds(102));
-    RunUntil(MilliSeconds(101240));
-    ASSERT_EQ(m_changes.size(), 2U);
-    EXPECT_EQ(m_changes[1], (Change{MilliSeconds(101234), 2, false}));
+    EXPECT_THROW(Start(), std::invalid_argument);
 }
 
 TEST_F(NeuralFailureDetectorTest, KeepsTheProcessorBusyForEachPeerThatItScores)

@@ -31,6 +31,7 @@ class NeuralObserverTest : public SimulationTest
         m_clock = CreateObject<NodeClock>();
         m_observer = CreateObject<NeuralObserver>();
         m_observer->Setup(1, m_clock, {5, 4, 3, 2});
+        m_observer->StartFeatures();
         m_observer->TraceConnectWithoutContext("Observation",
                                                MakeCallback(&NeuralObserverTest::OnRow, this));
     }

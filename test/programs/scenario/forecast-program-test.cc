@@ -87,26 +87,6 @@ TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
     EXPECT_TRUE(EncodeModelFile(model) == EncodeModelFile(shipped));
 }
 
-TEST_F(ForecastPrograms, OnlyOnRequestDoesARuleByHandReportSlowPeers)
-{
-    const auto firstSlow = [&](const std::string& alarm) {
-        RunWell("consensus-scenario --quiet --nodes=3 --clients=0 --duration=133s --profile=witness"
-                " --detector=neural --fault=slow-link@130s:node=2,delay=30ms,exact=1"
-                " --ns3::NeuralFailureDetector::SlownessAlarm=" +
-                alarm + " --out=" + (m_folder / "slow"));
-        std::istringstream rows(ReadAll(m_folder / "slow/verdicts.csv"));
-        std::string row;
-        while (std::getline(rows, row) && row.find(",1,2,slow,") == std::string::npos)
-        {
-        }
-        return rows ? std::stod(row) - 130 : HUGE_VAL;
-    };
-    const double byRule = firstSlow("true");
-    EXPECT_GT(byRule, 0);
-    EXPECT_LT(byRule, 0.2);
-    EXPECT_GT(firstSlow("false"), byRule + 0.2);
-}
-
 TEST_F(ForecastPrograms, SayWhatIsMissing)
 {
     for (const auto& [command, expected] : std::vector<std::pair<std::string, std::string>>{

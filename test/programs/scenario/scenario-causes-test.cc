@@ -120,19 +120,12 @@ TEST(ScenarioCauses, TheOracleSaysWhatIsSoAndForeseesSomeCrashesWithoutKnowingTh
     const TemporaryFolder folder;
     const std::string run =
         "consensus-scenario --quiet --stack=auto --duration=300s --random-faults"
-        " --fault-gap=4s --oracle --label-strategy=plan,state,symptom"
-        " --observations --out=";
+        " --fault-gap=4s --oracle --out=";
     ASSERT_EQ(RunProgramLine(run + (folder / "r")).status, 0);
     const auto labels = ReadCsv(ReadAll(folder / "r/labels.csv"));
     const auto oracle = ReadCsv(ReadAll(folder / "r/oracle.csv"));
-    const auto states = ReadCsv(ReadAll(folder / "r/labels-state.csv"));
-    const auto symptoms = ReadCsv(ReadAll(folder / "r/labels-symptom.csv"));
-    EXPECT_EQ(symptoms.size(), ReadCsv(ReadAll(folder / "r/observations.csv")).size());
     EXPECT_EQ(oracle.front(), (Row{"time_s", "observer", "target", "class", "p_crash"}));
-    EXPECT_EQ(states.front(), (Row{"time_s", "observer", "target", "label"}));
-    EXPECT_EQ(symptoms.front(), states.front());
     ASSERT_EQ(labels.size(), oracle.size());
-    ASSERT_EQ(labels.size(), states.size());
     std::map<std::string, int> said;
     int early = 0;
     int agree = 0;
@@ -152,14 +145,6 @@ TEST(ScenarioCauses, TheOracleSaysWhatIsSoAndForeseesSomeCrashesWithoutKnowingTh
         {
             ASSERT_GE(std::stod(oracle[i][4]), 0.5);
             early += truth == "slow";
-        }
-        if (truth == "crashed" || truth == "partitioned")
-        {
-            ASSERT_EQ(states[i][3], truth);
-        }
-        else if (!truth.empty())
-        {
-            ASSERT_EQ(states[i][3], "healthy");
         }
     }
     EXPECT_GT(said["pre-failure"], 20);
@@ -189,9 +174,6 @@ TEST(ScenarioCauses, OptionsOutOfRangeAreRefusedInOneLine)
         {"--load-start=1h", "before the end of the run"},
         {"--load-shift=-1s", "load-shift"},
         {"--node-spread=9", "node-spread"},
-        {"--label-strategy=guess", "plan, state or symptom"},
-        {"--label-strategy=state", "plan among them"},
-        {"--label-strategy=plan,symptom", "needs --observations"},
         {"--oracle", "--out"},
         {"--ns3::FaultInjector::TimeCompression=3", "use --time-compression"},
     };

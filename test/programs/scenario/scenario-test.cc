@@ -20,7 +20,7 @@ SummaryOf(const std::string& folder)
 }
 
 const char* const EVERYTHING =
-    " --quiet --duration=12s --observations --heartbeat-trace --silence-trace --pcap --ascii "
+    " --quiet --duration=12s --observations --heartbeat-trace --pcap --ascii "
     "--flowmon"
     " --detector=fixed-timeout,phi-gaussian --fault=host-crash@5s+3s:node=leader"
     " --fault=byzantine-lying@9s+2s:node=follower ";
@@ -129,11 +129,6 @@ TEST(Scenario, TheFilesHaveTheColumnsThatAreDocumented)
          "time_s,observer,target,label,subtype,seconds_to_crash,predictable,identifiable,grace,"
          "identifiable_core,identifiable_vitals,identifiable_v2,natural_silence,congested"},
         {"heartbeats.csv", "observer,target,seq,sent_s,arrived_s"},
-        {"silences.csv",
-         "time_s,observer,target,hearing,seconds,stands_for,scale_1,scale_2,scale_3,scale_4,scale_"
-         "5,"
-         "scale_6,scale_7,scale_8,scale_9,scale_10,scale_11,scale_12,scale_13,scale_14,scale_15,"
-         "scale_16"},
         {"proofs.csv", "time_s,observer,accused,rule,term,index,witness"},
         {"roles.csv", "time_s,server,role,term"}};
     for (const auto& [name, header] : headers)
@@ -392,35 +387,13 @@ TEST(Scenario, HelpNamesEveryOption)
 {
     const auto result = RunProgramLine("consensus-scenario --help");
     EXPECT_EQ(result.status, 0);
-    for (const char* option : {"config",
-                               "topology",
-                               "nodes",
-                               "link-rate",
-                               "link-delay",
-                               "jitter",
-                               "loss",
-                               "burst-loss",
-                               "duplicate",
-                               "reorder",
-                               "duration",
-                               "clients",
-                               "request-rate",
-                               "detector",
-                               "model",
-                               "watch",
-                               "fault",
-                               "fault-file",
-                               "out",
-                               "random-faults",
-                               "pcap",
-                               "ascii",
-                               "flowmon",
-                               "transport",
-                               "heartbeat-trace",
-                               "silence-trace",
-                               "observations",
-                               "device",
-                               "check-invariants"})
+    for (const char* option :
+         {"config",       "topology", "nodes",           "link-rate", "link-delay",
+          "jitter",       "loss",     "burst-loss",      "duplicate", "reorder",
+          "duration",     "clients",  "request-rate",    "detector",  "model",
+          "watch",        "fault",    "fault-file",      "out",       "random-faults",
+          "pcap",         "ascii",    "flowmon",         "transport", "heartbeat-trace",
+          "observations", "device",   "check-invariants"})
     {
         EXPECT_NE(result.output.find(std::string("--") + option), std::string::npos) << option;
     }

@@ -38,11 +38,9 @@ class Deciders(unittest.TestCase):
             "threshold=0.5": "the classifier of models/vitals.ncm (streaming)",
             f"model={self.lstm}": "the shipped forecast",
             f"model={self.lstm},threshold=0.5": f"the classifier of {self.lstm} (lstm-autoencoder)",
-            f"model={self.lstm},threshold=0.5,mistakes=3": "a record of silences, and no network",
             f"model={self.forecast}": f"the forecast of {self.forecast}",
             f"model={self.lstm},forecast={self.forecast}": f"the forecast of {self.forecast}",
             "model=models/witness.ncm": "the shipped forecast",
-            "model=test/compatibility/files-2026-12-26/model.ncm": "an earlier shipped forecast",
         }.items():
             self.assertEqual(deciders.decider_of(f"neural:{keys}"), decider)
 

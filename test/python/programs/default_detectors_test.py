@@ -96,7 +96,7 @@ class Lstm(Runs):
             self.assertRegex((self.place / "detection.txt").read_text(),
                              rf"diagnosis by {name} +truth\n.* 1, 2 cut off from 3, 4, 5 +right")
 
-    def test_it_follows_the_profile_and_keeps_the_16_observations(self):
+    def test_it_follows_the_profile_and_records_what_it_sees(self):
         alone = "the classifier of models/lstm.ncm (lstm-autoencoder)"
         for options, decider in {"--detector=lstm": "the shipped forecast",
                                  "--detector=lstm:mistakes=30": "the shipped forecast",
@@ -105,7 +105,7 @@ class Lstm(Runs):
                                  "--detector=lstm:model=models/lstm.ncm": alone}.items():
             summary = self.simulate(*options.split(), "--observations", "--duration=3s")
             self.assertEqual(summary["detectors"]["lstm"]["decided_by"], decider, options)
-            self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + 16, options)
+            self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + (16 if decider == alone else 140), options)
 
     def test_with_a_threshold_its_own_outputs_decide_and_a_crash_is_an_anomaly(self):
         summary = self.simulate("--detector=lstm:threshold=0.5,neural", "--duration=20s",

@@ -6,9 +6,8 @@ import re
 from simulating import Runs
 
 LEAVE_THE_RUN = ["--report", "--oracle", "--replication-trace", "--raft-trace", "--pcap", "--ascii",
-                 "--flowmon", "--netanim", "--label-strategy=plan,state"]
-NEED_HEARTBEATS = ["--observations", "--incidents", "--heartbeat-trace", "--round-trip-trace",
-                   "--silence-trace"]
+                 "--flowmon", "--netanim"]
+NEED_HEARTBEATS = ["--observations", "--incidents", "--heartbeat-trace", "--round-trip-trace"]
 CRASH = ["--nodes=4", "--loss=0.05", "--duration=8s", "--fault=host-crash@4s+2s:node=leader"]
 
 

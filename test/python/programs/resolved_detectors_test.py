@@ -67,10 +67,8 @@ RECORDS = {
     "--detector=neural:threshold=0": by_forecast(VITALS, "vitals"),
     "--detector=neural:threshold=0.5": Record(VITALS, "vitals", "classifier"),
     "--detector=neural:threshold=0.5,classes=0": Record(VITALS, "vitals", "classifier"),
-    "--detector=neural:threshold=0.5,mistakes=3": Record(VITALS, "vitals", "silences"),
     f"--detector=neural {SET}SuspicionThreshold=0.5": Record(VITALS, "vitals", "classifier"),
     f"--detector=neural:threshold=0 {SET}SuspicionThreshold=0.5": by_forecast(VITALS, "vitals"),
-    f"--detector=neural:threshold=0.5 {SET}Mistakes=3": Record(VITALS, "vitals", "silences"),
 
     "--detector=neural --model=copy.ncm": by_forecast("copy.ncm", "witness"),
     "--detector=neural --model=copy.ncm --profile=vitals": by_forecast("copy.ncm", "vitals"),
@@ -78,10 +76,13 @@ RECORDS = {
     f"--detector=neural,neural:model={CORE}": by_forecast(CORE, "vitals"),
     f"--detector=neural:model={LSTM}": by_forecast(LSTM, "core"),
     "--detector=neural:model=own.ncm": by_forecast("own.ncm", "core", "own"),
-    "--detector=neural:model=version-5.ncm": by_forecast("version-5.ncm", "core", "earlier"),
-    "--detector=neural:model=version-6.ncm": by_forecast("version-6.ncm", "core", "earlier"),
+    "--detector=neural:model=version-5.ncm": by_forecast("version-5.ncm", "core", "own"),
+    "--detector=neural:model=version-6.ncm": by_forecast("version-6.ncm", "core", "own"),
     "--detector=neural:model=no-forecast.ncm": Record("no-forecast.ncm", "core", "classifier"),
-    "--detector=neural:model=no-forecast.ncm,mistakes=3": Record("no-forecast.ncm", "core", "silences"),
+    "--detector=neural:model=no-forecast.ncm,mistakes=3": by_forecast("no-forecast.ncm", "core", "shipped", CORE),
+    "--detector=neural:model=mine.py,false-positives=3": by_forecast("mine.py", "core", "shipped", CORE),
+    f"--detector=neural:model=mine.py {SET}Mistakes=3": by_forecast("mine.py", "core", "shipped", CORE),
+    f"--detector=neural:threshold=0.5,false-positives=0 {SET}Mistakes=3": Record(VITALS, "vitals", "classifier"),
     "--detector=neural:model=mine.py": Record("mine.py", "core", "classifier"),
     "--detector=neural:model=mine.pt": Record("mine.pt", "core", "classifier"),
 
@@ -100,13 +101,12 @@ RECORDS = {
     "--detector=lstm:threshold=0": Record(LSTM, "core", "classifier"),
     f"--detector=lstm {SET}SuspicionThreshold=0.5": Record(LSTM, "core", "classifier"),
     f"--detector=lstm:model={LSTM}": Record(LSTM, "core", "classifier"),
-    f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm {SET}Mistakes=3": Record(LSTM, "core", "classifier"),
+    f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm": Record(LSTM, "core", "classifier"),
+    f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm {SET}Mistakes=3": by_forecast(LSTM, "core", "own", "own.ncm"),
+    "--detector=lstm:mistakes=3 --profile=core": by_forecast(LSTM, "core"),
     f"--detector=lstm:model={LSTM_VITALS},threshold=0.5": Record(LSTM_VITALS, "vitals", "classifier"),
-    f"--detector=lstm:model={LSTM_VITALS},mistakes=3 {SET}SuspicionThreshold=0.5":
-        Record(LSTM_VITALS, "vitals", "silences"),
 
     "--detector=neural:suspect-by=classifier": Record(VITALS, "vitals", "classifier"),
-    f"--detector=neural:suspect-by=classifier {SET}Mistakes=3": Record(VITALS, "vitals", "classifier"),
     f"--detector=neural:suspect-by=forecast {SET}SuspicionThreshold=0.5": by_forecast(VITALS, "vitals"),
     "--detector=neural:suspect-by=forecast,model=own.ncm": by_forecast("own.ncm", "core", "own"),
     "--detector=neural:suspect-by=forecast,model=mine.py": by_forecast("mine.py", "core", "shipped", CORE),
@@ -125,20 +125,26 @@ RECORDS = {
     "--act-on=neural --detector=neural:threshold=0.5": Record(VITALS, "vitals", "classifier"),
     "--act-on=lstm --profile=core": Record(LSTM, "core", "classifier"),
 }
+BOTH = "its classifier: expected only one of them"
 REFUSALS = {
+    "--detector=neural:threshold=0.5,false-positives=3": BOTH,
+    f"--detector=neural:threshold=0.5 {SET}Mistakes=3": BOTH,
+    f"--detector=neural:suspect-by=classifier {SET}Mistakes=3": BOTH,
+    f"--detector=lstm:mistakes=3 {SET}SuspicionThreshold=0.5": BOTH,
+    "--act-on=neural:threshold=0.5,mistakes=3": BOTH,
+    "--config=target.ini --detector=neural:threshold=0.5": BOTH,
     "--detector=neural:model=": "has an empty model",
     "--detector=neural:model=nowhere.ncm": "cannot read model file nowhere.ncm",
     "--detector=neural --model=lstm": "the detector lstm in its place",
     "--detector=neural --model=copy.ncm --profile=core": "the model sees the profile witness",
     "--detector=neural:forecast=no-forecast.ncm": "has no forecast",
-    "--detector=neural:forecast=own.ncm,threshold=0.5": "either a forecast, or a threshold",
+    "--detector=neural:forecast=own.ncm,threshold=0.5": BOTH,
     "--detector=lstm:model=copy.ncm": "expected the type lstm-autoencoder",
     "--detector=lstm:model=mine.py": "expected the type lstm-autoencoder",
-    "--detector=lstm:mistakes=3 --profile=core": "no key mistakes, since its classifier decides",
-    "--detector=lstm:forecast=own.ncm,threshold=0.5": "no key forecast, since its classifier decides",
+    "--detector=lstm:forecast=own.ncm,threshold=0.5": BOTH,
     "--detector=lstm:suspect-by=timeout": "is not suspect-by=forecast or suspect-by=classifier",
-    "--detector=neural:suspect-by=forecast,threshold=0.5": "threshold, which belongs to the classifier",
-    "--detector=neural:suspect-by=classifier,mistakes=3": "no key mistakes, which belongs to the forecast",
+    "--detector=neural:suspect-by=forecast,threshold=0.5": BOTH,
+    "--detector=neural:suspect-by=classifier,mistakes=3": BOTH,
     "--detector=alert-rules --profile=core": "expected --profile=vitals",
 }
 
@@ -147,11 +153,9 @@ def sentence_of(record):
     kind = {"mine.py": "Python", "mine.pt": "TorchScript", LSTM: "lstm-autoencoder",
             LSTM_VITALS: "lstm-autoencoder"}.get(record.model, "streaming")
     return {"shipped": "the shipped forecast",
-            "earlier": "an earlier shipped forecast",
             "own": f"the forecast of {record.forecast}",
             "control": f"a {record.forecast} in place of the forecast",
             "classifier": f"the classifier of {record.model} ({kind})",
-            "silences": "a record of silences, and no network",
             "timeout": "a timeout, and no network"}[record.forecast_origin or record.decider]
 
 
@@ -165,6 +169,7 @@ class ResolvedDetectors(unittest.TestCase):
             shutil.copy(ROOT / original, cls.place / name)
         run("train-forecast", "--zero", f"--model={CORE}", f"--out={cls.place}/own.ncm").check_returncode()
         (cls.place / "mine.py").write_text(IN_PYTHON)
+        (cls.place / "target.ini").write_text(f"{SET}Mistakes = 3\n")
         if HAS_TORCHSCRIPT:
             (cls.place / "script.py").write_text(IN_TORCHSCRIPT)
             subprocess.run([sys.executable, "script.py"], cwd=cls.place, check=True)
@@ -200,6 +205,30 @@ class ResolvedDetectors(unittest.TestCase):
             with self.subTest(options):
                 self.assertIn(cause, self.simulate(options))
 
+    def test_a_stored_contradiction_runs_with_the_forecast_and_says_so(self):
+        for lines in ("detector = neural:threshold=0.5,mistakes=3",
+                      "act-on = neural:threshold=0.5,mistakes=3",
+                      f"detector = neural:suspect-by=classifier\n{SET}Mistakes = 3"):
+            (self.place / "stored.ini").write_text(lines)
+            for stored, typed in (("stored.ini", "bertier"), ("stored/summary.json", "cassandra")):
+                done = run("consensus-scenario", "--quiet", "--duration=1s", f"--detector={typed}",
+                           f"--config={self.place / stored}", f"--out={self.place}/next")
+                self.assertEqual(done.returncode, 0, done.stderr)
+                self.assertIn("this stored run gets the forecast", done.stderr)
+                shutil.rmtree(self.place / "stored", ignore_errors=True)
+                (self.place / "next").rename(self.place / "stored")
+                summary = json.loads((self.place / "stored/summary.json").read_text())
+                self.assertEqual(summary["detectors"]["neural"]["decider"], "forecast")
+
+    def test_the_default_detector_is_evaluated_on_its_own_run(self):
+        run("consensus-scenario", "--quiet", "--duration=20s", "--detector=neural", "--observations",
+            "--fault=host-crash@10s:node=2", f"--out={self.place}/own-run").check_returncode()
+        done = run("evaluate-detector", "--model=neural", "--replicates=0", f"--data={self.place}/own-run",
+                   f"--out={self.place}/evaluated")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        with open(self.place / "own-run/observations.csv") as rows:
+            self.assertEqual(len(next(rows).split(",")), 3 + 140)
+
     def test_a_users_file_with_a_shipped_name_is_not_the_shipped_forecast(self):
         (self.place / "user/models").mkdir(parents=True)
         shutil.copy(self.place / "own.ncm", self.place / "user" / CORE)
@@ -217,7 +246,7 @@ class ResolvedDetectors(unittest.TestCase):
         page = (ROOT / "doc/design/models.md").read_text()
         section = page.split("# Which network decides")[1].split("\n#")[0]
         rows = re.findall(r"^\| `(--.*)` \| `(\w+)` \|$", section, re.MULTILINE)
-        self.assertEqual(len({decider for _, decider in rows}), 3)
+        self.assertEqual(len({decider for _, decider in rows}), 2)
         for options, decider in rows:
             self.assertEqual(decider, RECORDS[options].decider, options)
 

@@ -186,7 +186,7 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
     }
     if (!m_estimate)
     {
-        const std::string model = m_detector ? m_detector->GetForecast() : "";
+        const std::string model = m_detector ? m_detector->GetSettings().forecast : "";
         m_estimate.emplace(MakeSettings(),
                            model.empty() ? nullptr : neural::ForecasterOf(model),
                            model.empty() ? nullptr : m_detector->GetPaths());

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "neural-files.h"
 
-#include "model/detector/features/silence-watch.h"
-#include "model/detector/features/symptom-label.h"
-
-#include "ns3/simulator.h"
-
 #include <algorithm>
 
 namespace ns3
@@ -37,24 +32,12 @@ VerdictHeader()
     return header + ",detector,tick_class,cause,reason,proven_liar";
 }
 
-std::string
-SilenceHeader()
-{
-    std::string header = "time_s,observer,target,hearing,seconds,stands_for";
-    for (std::size_t i = 1; i <= std::tuple_size_v<neural::SilenceScales>; ++i)
-    {
-        header += ",scale_" + std::to_string(i);
-    }
-    return header;
-}
-
 } // namespace
 
 NeuralFiles::NeuralFiles(const ChosenFiles& files)
     : m_verdictFile(files.Open("verdicts.csv", VerdictHeader())),
       m_observationFile(files.Open("observations.csv", ObservationHeader(files.profile))),
-      m_symptomFile(files.Open("labels-symptom.csv", "time_s,observer,target,label")),
-      m_silenceFile(files.Open("silences.csv", SilenceHeader()))
+      m_columns(neural::FeatureNames(files.profile).size())
 {
 }
 
@@ -65,11 +48,6 @@ NeuralFiles::Watch(Ptr<NeuralObserver> observer)
     {
         observer->TraceConnectWithoutContext("Observation",
                                              MakeCallback(&NeuralFiles::OnObservation, this));
-    }
-    if (m_silenceFile)
-    {
-        observer->TraceConnectWithoutContext("Silence",
-                                             MakeCallback(&NeuralFiles::OnSilence, this));
     }
 }
 
@@ -109,51 +87,21 @@ NeuralFiles::OnObservation(Time time,
                            const std::vector<float>& row)
 {
     m_row.clear();
-    for (const float feature : row)
+    for (std::size_t i = 0; i < m_columns; ++i) // a later detector may extend the row
     {
         if (!m_row.empty())
         {
             m_row += ',';
         }
-        m_row += FormatFileNumber(feature);
+        m_row += FormatFileNumber(row[i]);
     }
     m_observationFile->Add(time, observer, target, m_row);
-    if (m_symptomFile)
-    {
-        neural::FeatureRow core;
-        std::copy_n(row.begin(), core.size(), core.begin());
-        const auto label = static_cast<std::size_t>(neural::LabelBySymptoms(core));
-        m_symptomFile->Add(time, observer, target, neural::FailureClassNames()[label]);
-    }
-}
-
-void
-NeuralFiles::OnSilence(uint32_t observer,
-                       uint32_t target,
-                       NeuralObserver::SilenceScope scope,
-                       const neural::Silence& silence)
-{
-    // Of the short ones, of which there are most, one in so many is written.
-    constexpr uint64_t THINNING = 500;
-    constexpr std::size_t EIGHTH = 3; // scale that eight silences exceeded
-    const bool isLong = silence.seconds > silence.scales[EIGHTH];
-    if (!isLong && ++m_shortSilences % THINNING != 0)
-    {
-        return;
-    }
-    m_row = scope == NeuralObserver::SilenceScope::ALONE ? "alone" : "together";
-    m_row += ',' + FormatFileNumber(silence.seconds) + ',' + std::to_string(isLong ? 1 : THINNING);
-    for (const double scale : silence.scales)
-    {
-        m_row += ',' + FormatFileNumber(scale);
-    }
-    m_silenceFile->Add(Simulator::Now(), observer, target, m_row);
 }
 
 void
 NeuralFiles::Commit()
 {
-    for (auto* file : {&m_verdictFile, &m_observationFile, &m_symptomFile, &m_silenceFile})
+    for (auto* file : {&m_verdictFile, &m_observationFile})
     {
         if (*file)
         {

@@ -14,10 +14,7 @@
 namespace ns3
 {
 
-/**
- * What neural detectors see and say: observations.csv, labels-symptom.csv, silences.csv and
- * verdicts.csv, as far as they are chosen.
- */
+/** What neural detectors see and say: observations.csv and verdicts.csv, if they are chosen. */
 class NeuralFiles
 {
   public:
@@ -35,17 +32,11 @@ class NeuralFiles
                        uint32_t observer,
                        uint32_t target,
                        const std::vector<float>& row);
-    void OnSilence(uint32_t observer,
-                   uint32_t target,
-                   NeuralObserver::SilenceScope scope,
-                   const neural::Silence& silence);
 
     std::unique_ptr<RowWriter> m_verdictFile;
     std::unique_ptr<RowWriter> m_observationFile;
-    std::unique_ptr<RowWriter> m_symptomFile;
-    std::unique_ptr<RowWriter> m_silenceFile;
-    uint64_t m_shortSilences{0}; //!< so far
-    std::string m_row;           //!< reused
+    std::size_t m_columns; //!< of features in observations.csv
+    std::string m_row;     //!< reused
 };
 
 } // namespace ns3

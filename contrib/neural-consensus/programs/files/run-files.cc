@@ -15,8 +15,6 @@ RunFiles()
         {"faults.csv", "", ""},
         {"pauses.csv", "", ""},
         {"labels.csv", "", ""},
-        {"labels-state.csv", "", ""},
-        {"labels-symptom.csv", "", ""},
         {"suspicions.csv", "", ""},
         {"roles.csv", "", ""},
         {"history.ndjson", "", ""},
@@ -31,7 +29,10 @@ RunFiles()
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},
-        {"timeline.png", "", ""}, // of scripts/timeline.sh
+        {"timeline.png", "", ""},     // of neural-consensus timeline
+        {"labels-state.csv", "", ""}, // only in stored folders, like the next two
+        {"labels-symptom.csv", "", ""},
+        {"silences.csv", "", ""},
         {"report.html",
          "report",
          "report.html: an interactive view of the run for the browser (doc/reference/report.md)"},
@@ -59,10 +60,6 @@ RunFiles()
         {"replication.csv",
          "replication-trace",
          "replication.csv: when each server logged, stored and committed each operation"},
-        {"silences.csv",
-         "silence-trace",
-         "silences.csv: the gaps between a peer's messages, beside the longest recent ones",
-         Needs::HEARTBEATS},
         {"raft-trace.ndjson",
          "raft-trace",
          "raft-trace.ndjson, or tendermint-trace.ndjson: every step of every server, large"},

@@ -2,7 +2,8 @@
 #define RUN_RECORD_H
 
 #include "model/detector/classical/qos-metrics.h"
-#include "model/detector/neural/resolved-detector.h"
+#include "model/detector/neural/decider.h"
+#include "model/detector/neural/holds.h"
 #include "spool.h"
 
 #include "ns3/client-operation.h"
@@ -49,8 +50,10 @@ struct ReasonCounts
 struct ModelInUse
 {
     neural::ResolvedDetector detector;
-    std::string decider;        //!< of its suspicions, in words
-    double anomalyThreshold{0}; //!< 0 where none was measured
+    std::optional<neural::ForecastOrigin> origin; //!< of the forecast, if it decides
+    std::string decider;                          //!< of its suspicions, in words
+    neural::Holds holds{};                        //!< of its incidents
+    double anomalyThreshold{0};                   //!< 0 where none was measured
 };
 
 /** A server took another role, or its process another life. */

@@ -40,10 +40,6 @@ RunRecorder::Commit(const faults::FaultLog& log,
     {
         WriteTruth("oracle.csv", faults::OracleColumns(oracle), ticks, pairs, end);
     }
-    if (m_files.Writes("labels-state.csv"))
-    {
-        WriteTruth("labels-state.csv", faults::StateColumns(oracle), ticks, pairs, end);
-    }
 
     WriteRoles();
     if (m_power)

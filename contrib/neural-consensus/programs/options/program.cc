@@ -6,6 +6,7 @@
 #include "nearest-option.h"
 #include "ns3-command-line.h"
 #include "repeated-settings.h"
+#include "retired-options.h"
 
 #include "ns3/simulator.h"
 
@@ -39,6 +40,7 @@ ParseConfigFile(const std::string& path, const po::options_description& options,
 {
     po::parsed_options parsed(&options);
     parsed.options = ReadConfigFile(neural::OwnOrShippedFile(path), options);
+    MigrateRetiredOptions(parsed.options, path);
     for (const po::option& option : parsed.options)
     {
         if (option.unregistered && !allowUnknown)
@@ -164,7 +166,8 @@ po::variables_map
 ParseAndStore(int argc,
               char* argv[],
               const po::options_description& options,
-              std::vector<std::string>* unknown)
+              std::vector<std::string>* unknown,
+              TypedOptions* typed)
 {
     namespace style = po::command_line_style;
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
@@ -195,6 +198,12 @@ ParseAndStore(int argc,
     po::parsed_options commandLine = parser.run();
     commandLine.options.insert(commandLine.options.end(), switches.begin(), switches.end());
     po::store(commandLine, values);
+    for (std::size_t i = 0; typed && i < commandLine.options.size(); ++i)
+    {
+        const po::option& option = commandLine.options[i];
+        std::vector<std::string>& texts = (*typed)[option.string_key];
+        texts.insert(texts.end(), option.value.begin(), option.value.end());
+    }
     const auto take = [&](const po::parsed_options& file) {
         po::store(file, values); // what is there already wins, and lists grow
         if (unknown)
@@ -236,11 +245,12 @@ po::variables_map
 ParseOptions(int argc,
              char* argv[],
              const po::options_description& options,
-             std::vector<std::string>* unknown)
+             std::vector<std::string>* unknown,
+             TypedOptions* typed)
 {
     try
     {
-        po::variables_map values = ParseAndStore(argc, argv, options, unknown);
+        po::variables_map values = ParseAndStore(argc, argv, options, unknown, typed);
         po::notify(values);
         return values;
     }

@@ -5,6 +5,7 @@
 #include <exception>
 #include <functional>
 #include <iosfwd>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,9 @@ const char* CauseOf(const std::exception& error);
  */
 int RunProgram(const char* name, const std::function<int()>& body, const char* memoryHint = "");
 
+/** The values that the command line itself gives to each option or attribute, by its name. */
+using TypedOptions = std::map<std::string, std::vector<std::string>>;
+
 /**
  * Reads options from the command line and, where `--config=FILE` is given and an option of that
  * name is described, from an INI file with the same names. FILE may also be one that came with the
@@ -61,6 +65,8 @@ int RunProgram(const char* name, const std::function<int()>& body, const char* m
  * @param options described by the program; notifiers have run on return
  * @param unknown where given, takes what is not described, as `--name=value` or as it stood, from
  *        a preset, the file and the command line in turn; where null, such a thing is an error
+ * @param typed where given, takes what stands on the command line. A stored file has to keep
+ *        running, so some settings are refused only there.
  * @return the values
  * @throws std::runtime_error in one line; what a notifier throws goes through
  */
@@ -68,7 +74,8 @@ boost::program_options::variables_map ParseOptions(
     int argc,
     char* argv[],
     const boost::program_options::options_description& options,
-    std::vector<std::string>* unknown = nullptr);
+    std::vector<std::string>* unknown = nullptr,
+    TypedOptions* typed = nullptr);
 
 /**
  * @param name of the program

@@ -74,7 +74,6 @@ WithoutKnob(DetectorSpec spec)
     else
     {
         spec.parameters.erase(knob->key);
-        spec.parameters.erase("worth"); // the other name of the neural detector's
     }
     return spec;
 }
@@ -103,7 +102,7 @@ class Search
         // The neural detector has two more ways to set its knob.
         const auto& given = m_spec.parameters;
         if (m_knob != nullptr &&
-            given.count(m_knob->key) + given.count("mistakes") + given.count("worth") > 0)
+            given.count(m_knob->key) + given.count("mistakes") > 0)
         {
             m_knob = nullptr;
         }

@@ -77,7 +77,7 @@ FindClients(const ConsensusTopology& topology)
 void
 ProvideObservation(const ScenarioOptions& options, const NodeContainer& servers)
 {
-    if (options.Writes("observations.csv") || options.Writes("silences.csv"))
+    if (options.Writes("observations.csv"))
     {
         NeuralFailureDetectorHelper().InstallObservers(servers);
     }
@@ -104,8 +104,8 @@ RecordCluster(const ConsensusTopology& topology,
     options.record = {{"clients", std::to_string(clients.GetN())},
                       {"nodes", std::to_string(topology.Servers().GetN())},
                       {"profile",
-                       options.hasNamedProfile
-                           ? neural::ProfileNames()[static_cast<std::size_t>(options.profile)]
+                       options.profile
+                           ? neural::ProfileNames()[static_cast<std::size_t>(*options.profile)]
                            : "auto"},
                       {"protocol", options.protocol},
                       {"request-rate", FormatFileNumber(requestRate)},
@@ -193,13 +193,12 @@ ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
     options.topology.clients = clients.GetN();
     DescribeServers(servers.Get(0), options);
     ProvideObservation(options, topology.Servers());
-    if (const auto observer = topology.Host(1)->GetObject<NeuralObserver>())
+    const ClusterObservation observation(topology.Servers());
+    if (observation.Profile() != neural::Profile::CORE)
     {
-        options.profile = observer->GetTracedProfile();
-        options.hasNamedProfile =
-            observer->HasFixedProfile() || options.profile != neural::Profile::CORE;
+        options.profile = observation.Profile();
     }
-    options.detectors = ClusterObservation(topology.Servers()).Detectors();
+    options.detectors = observation.Detectors();
     RecordCluster(topology, clients, options);
     ChooseFiles(options);
     auto results = std::make_shared<RunResults>(options);

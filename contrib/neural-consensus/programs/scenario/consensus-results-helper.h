@@ -27,7 +27,7 @@ class ConsensusResultsHelper
 
     /**
      * Asks for a further result. This leaves the run as it is, with one exception: observations,
-     * incidents, heartbeat-trace, round-trip-trace and silence-trace install missing heartbeats.
+     * incidents, heartbeat-trace and round-trip-trace install missing heartbeats.
      * @param option of `consensus-scenario`, without dashes: report, pcap, observations and the
      *        others that name a file; or brief, verbose or quiet, which choose what is printed
      * @throws std::invalid_argument listing the options, if it is none of them

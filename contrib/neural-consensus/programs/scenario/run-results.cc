@@ -150,7 +150,7 @@ RunResults::Recording::Record()
     RunRecorder::Files files;
     files.folder = m_options.out;
     files.names.insert(m_options.files.begin(), m_options.files.end());
-    files.profile = m_options.profile;
+    files.profile = m_observation.Profile();
     files.keepsOperations = m_options.Writes("history.ndjson");
     files.keepsTermZero = protocol.isRegistered || protocol.kind == ProtocolTraits::Kind::NONE;
     files.watch = [quiet = m_options.quiet](const char* name) {

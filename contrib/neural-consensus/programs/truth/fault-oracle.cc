@@ -60,21 +60,6 @@ FaultOracle::At(Nanos t, uint32_t observer, uint32_t target) const
     return truth.label;
 }
 
-const char*
-FaultOracle::StateAt(Nanos t, uint32_t observer, uint32_t target) const
-{
-    if (m_labels.History().DownAt(t, observer))
-    {
-        return "";
-    }
-    if (m_labels.History().IsCut(t, observer, target) ||
-        m_labels.History().IsCut(t, target, observer))
-    {
-        return "partitioned";
-    }
-    return m_labels.History().DownAt(t, target) ? "crashed" : "healthy";
-}
-
 TruthColumns
 OracleColumns(const FaultOracle& oracle)
 {
@@ -90,24 +75,10 @@ OracleColumns(const FaultOracle& oracle)
             }};
 }
 
-TruthColumns
-StateColumns(const FaultOracle& oracle)
-{
-    return {"label", [&oracle](const LabelKey& key, std::string& line) {
-                line += oracle.StateAt(key.at, key.observer, key.target);
-            }};
-}
-
 void
 WriteOracle(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows)
 {
     TruthTable(out, OracleColumns(oracle)).AddAll(std::move(rows));
-}
-
-void
-WriteStateLabels(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows)
-{
-    TruthTable(out, StateColumns(oracle)).AddAll(std::move(rows));
 }
 
 } // namespace ns3::faults

@@ -28,12 +28,6 @@ class FaultOracle
      */
     const char* At(Nanos t, uint32_t observer, uint32_t target) const;
 
-    /**
-     * The label by up, down and cut alone, for comparison; not for scores.
-     * @return partitioned, crashed or healthy; empty where the observer is down
-     */
-    const char* StateAt(Nanos t, uint32_t observer, uint32_t target) const;
-
     /** @return the chance that a degradation crashes the server in (t, t + horizon] */
     double CrashProbability(Nanos t, uint32_t server, Nanos horizon) const;
 
@@ -46,14 +40,8 @@ class FaultOracle
 /** @return the columns of oracle.csv: class,p_crash (within 5 s); the oracle has to outlive them */
 TruthColumns OracleColumns(const FaultOracle& oracle);
 
-/** @return the column of labels-state.csv, likewise */
-TruthColumns StateColumns(const FaultOracle& oracle);
-
 /** Writes oracle.csv, as WriteLabels() does. */
 void WriteOracle(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows);
-
-/** Writes labels-state.csv, likewise. */
-void WriteStateLabels(std::ostream& out, const FaultOracle& oracle, std::vector<LabelKey> rows);
 
 } // namespace ns3::faults
 

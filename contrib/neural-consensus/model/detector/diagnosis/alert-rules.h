@@ -2,6 +2,8 @@
 #ifndef ALERT_RULES_H
 #define ALERT_RULES_H
 
+#include "model/detector/neural/resolved-detector.h"
+
 #include "ns3/failure-detector.h"
 #include "ns3/peer-scorer.h"
 
@@ -10,9 +12,6 @@
 
 namespace ns3::neural
 {
-
-/** The name of the alert rules, in place of a model. */
-constexpr const char* ALERT_RULES = "alert-rules";
 
 /**
  * The baseline of the classifiers: the alerts that an operator would write on the same features.

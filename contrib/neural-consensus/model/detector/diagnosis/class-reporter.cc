@@ -141,10 +141,6 @@ ClassReporter::Decide(const Signs& signs) const
     {
         return {FailureClass::SLOW, FailureCause::DISK, ReportReason::DISK_ALARM};
     }
-    if (signs.hasDelayAlarm)
-    {
-        return {FailureClass::SLOW, FailureCause::NONE, ReportReason::DELAY_ALARM};
-    }
     return {};
 }
 

@@ -24,7 +24,6 @@ namespace ns3::neural
  *    confirm a silence, the classifier may go on doubting it. If this was the last peer that the
  *    observer heard, nothing tells a cut from a crash, and this rule comes first.
  * 3. A peer with a DiskAlarm has a slow disk.
- * 4. A peer with a DelayAlarm is slow.
  *
  * With tuned rules, `pre-failure` is a kind of `slow`. It counts for that class, and takes its
  * place only by its odds against all other classes, and while a resource runs out. Faults
@@ -40,9 +39,8 @@ class ClassReporter
     struct Signs
     {
         std::chrono::nanoseconds suspectedFor{}; //!< by the forecast
-        bool hasDelayAlarm{false};
-        bool wasLastHeard{false}; //!< all other peers were suspected well before it
-        bool isRunningOut{true};  //!< IsRunningOut(); true if the model sees no resources
+        bool wasLastHeard{false};                //!< all other peers were suspected well before it
+        bool isRunningOut{true}; //!< IsRunningOut(); true if the model sees no resources
         bool hasDiskAlarm{false};
     };
 

@@ -24,29 +24,17 @@ class DelayCusum
             m_variance = std::max(0.01 * seconds * seconds, LEAST_VARIANCE);
         }
         const double deviation = std::sqrt(m_variance);
-        m_above = seconds - m_mean;
-        m_deviations = m_above / deviation;
-        m_excess = std::clamp(KEPT * m_excess + m_deviations - USUAL, 0.0, MOST_EXCESS);
-        m_sum = std::clamp(m_sum + std::min(m_deviations, MOST_OF_ONE) - DRIFT, 0.0, MOST_SUM);
+        const double above = seconds - m_mean;
+        const double deviations = above / deviation;
+        m_excess = std::clamp(KEPT * m_excess + deviations - USUAL, 0.0, MOST_EXCESS);
+        m_sum = std::clamp(m_sum + std::min(deviations, MOST_OF_ONE) - DRIFT, 0.0, MOST_SUM);
 
         m_count = std::min(m_count + 1, MEMORY);
         const double share = 1 / (m_count + 1);
-        const double counted = std::clamp(m_above, -FAR * deviation, FAR * deviation);
+        const double counted = std::clamp(above, -FAR * deviation, FAR * deviation);
         m_mean += share * counted;
         m_variance =
             std::max((1 - share) * (m_variance + share * counted * counted), LEAST_VARIANCE);
-    }
-
-    /** @return by how many s the last time exceeded the mean; below 0 where it was shorter */
-    double Above() const
-    {
-        return m_above;
-    }
-
-    /** @return the same in standard deviations */
-    double Deviations() const
-    {
-        return m_deviations;
     }
 
     /**
@@ -84,8 +72,6 @@ class DelayCusum
     double m_count{0};
     double m_mean{0};
     double m_variance{0};
-    double m_above{0};
-    double m_deviations{0};
     double m_excess{0};
     double m_sum{0};
 };

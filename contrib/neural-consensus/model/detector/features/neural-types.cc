@@ -121,11 +121,7 @@ LikeliestCause(const float* logits)
 const std::string&
 ReportReasonName(ReportReason reason)
 {
-    static const std::vector<std::string> names{"none",
-                                                "classifier",
-                                                "suspicion",
-                                                "alarm",
-                                                "disk-alarm"};
+    static const std::vector<std::string> names{"none", "classifier", "suspicion", "disk-alarm"};
     return names.at(static_cast<std::size_t>(reason));
 }
 

@@ -59,7 +59,6 @@ std::optional<Profile> ProfileOf(const std::vector<std::string>& features);
 
 /** Features of the profile CORE. */
 constexpr std::size_t CORE_FEATURES = 16;
-constexpr std::size_t FEATURE_COUNT = CORE_FEATURES; //!< its name in older programs
 
 /** The features of one peer at one tick that come from the peer's own messages. */
 using FeatureRow = std::array<float, CORE_FEATURES>;
@@ -95,14 +94,13 @@ HasCause(FailureClass failureClass)
 /** Why a peer is reported as faulty. */
 enum class ReportReason : uint8_t
 {
-    NONE,        //!< it is reported as healthy
-    CLASSIFIER,  //!< the classifier's evidence has added up
-    SUSPICION,   //!< the forecast has suspected it for long
-    DELAY_ALARM, //!< the fixed rule of the attribute SlownessAlarm
-    DISK_ALARM   //!< the fixed rule for a disk that hangs, or is slow along with most others
+    NONE,       //!< it is reported as healthy
+    CLASSIFIER, //!< the classifier's evidence has added up
+    SUSPICION,  //!< the forecast has suspected it for long
+    DISK_ALARM  //!< the fixed rule for a disk that hangs, or is slow along with most others
 };
 
-/** @return none, classifier, suspicion, alarm or disk-alarm, as in files */
+/** @return none, classifier, suspicion or disk-alarm, as in files */
 const std::string& ReportReasonName(ReportReason reason);
 
 /** What the network says of one window. */

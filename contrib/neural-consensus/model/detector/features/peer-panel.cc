@@ -18,7 +18,6 @@ namespace
 {
 
 constexpr Nanos LONGEST_HEALTHY = std::chrono::seconds(2); //!< silence; beyond, something was wrong
-constexpr double LEAST_SLOWNESS = 0.5e-3; //!< s; load alone delays the answers of a LAN by less
 
 /** @return a - b, as far as the type goes */
 template <typename T>
@@ -98,7 +97,6 @@ PeerPanel::PeerPanel(const FeatureSettings& settings,
       m_watched(watched),
       m_witnessed(ChooseWitnessed(self, watched)),
       m_symptoms(watched.size(), PeerSymptoms(settings)),
-      m_alarm(watched.size()),
       m_disks(watched.size()),
       m_aboutMe(settings.interval)
 {
@@ -112,7 +110,6 @@ PeerPanel::PeerPanel(const FeatureSettings& settings,
 void
 PeerPanel::Start(Nanos now)
 {
-    m_alarm.Start(now);
     for (Peer& peer : m_peers)
     {
         peer = Peer(peer.host, m_settings);
@@ -155,12 +152,6 @@ PeerPanel::OnArrival(std::size_t index, const detection::PeerArrival& arrival)
     }
     peer.lastAnswer = now;
     peer.past.TakeAnswer(arrival);
-    const DelayCusum& answers = peer.past.Answers();
-    const bool isSlower = answers.Above() > LEAST_SLOWNESS;
-    m_alarm.TakeAnswer(index,
-                       now,
-                       isSlower ? answers.Octaves() : 0,
-                       isSlower ? static_cast<float>(answers.Deviations()) : 0);
 }
 
 void
@@ -181,7 +172,6 @@ PeerPanel::TakeHeartbeat(std::size_t index, const detection::PeerArrival& heartb
         peer.lastAnswer = now;
         break;
     case PairPast::Step::NEXT:
-        m_alarm.TakeHeartbeat(index, now, peer.past.Intervals().Octaves());
         break;
     case PairPast::Step::AFTER_GAP:
         peer.events.Note(RECENT_LOSS, now);
@@ -220,20 +210,6 @@ PeerPanel::OnReports(const detection::PeerArrival& heartbeat,
                             reports.waiting > 0);
         }
     }
-}
-
-std::optional<Nanos>
-PeerPanel::HeardByOthers(std::size_t index) const
-{
-    return m_peers[index].testimonies.LastHeard();
-}
-
-bool
-PeerPanel::IsSlow(std::size_t index, Nanos now, double lateness) const
-{
-    const PairPast& past = m_peers[index].past;
-    const double above = std::max(past.Answers().Above(), past.Intervals().Above());
-    return m_alarm.IsRaised(index, now) && above > 2 * lateness;
 }
 
 void

@@ -1,7 +1,6 @@
 #ifndef PEER_PANEL_H
 #define PEER_PANEL_H
 
-#include "delay-alarm.h"
 #include "disk-alarm.h"
 #include "pair-past.h"
 #include "panel-columns.h"
@@ -57,20 +56,6 @@ class PeerPanel
     /** Takes what a peer that need not be watched told with a heartbeat. */
     void OnReports(const detection::PeerArrival& heartbeat,
                    const detection::WitnessReports& reports);
-
-    /**
-     * @return when others heard the peer last, as of what they told; of three and more the second
-     *         latest counts, so that one liar keeps nobody alive; nothing where nobody told
-     */
-    std::optional<Nanos> HeardByOthers(std::size_t index) const;
-
-    /**
-     * @param index of the peer
-     * @param now observer's clock
-     * @param lateness of the observer's own timers in the last second, s
-     * @return whether it has suddenly become slow, and not the observer
-     */
-    bool IsSlow(std::size_t index, Nanos now, double lateness) const;
 
     /** Takes what a watched peer told of itself. */
     void OnVitals(std::size_t index, const detection::VitalSigns& signs);
@@ -179,7 +164,6 @@ class PeerPanel
     std::vector<Peer> m_peers;
     std::vector<PeerSymptoms> m_symptoms; //!< by peer
     Nanos m_tickAt{};
-    DelayAlarm m_alarm;
     DiskAlarm m_disks;
     Testimonies m_aboutMe;                          //!< what peers say of this observer
     SlidingMaximum m_longest{SILENCE_MEMORY};       //!< silence of any peer, s

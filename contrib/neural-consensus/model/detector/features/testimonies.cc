@@ -97,20 +97,6 @@ Testimonies::Of(uint32_t witness) const
     return place < m_witnesses.size() && m_witnesses[place] == witness ? &m_all[place] : nullptr;
 }
 
-std::optional<Nanos>
-Testimonies::LastHeard() const
-{
-    Ranking<Nanos> latest;
-    for (const Testimony& each : m_all)
-    {
-        if (each.heard)
-        {
-            latest.Offer(*each.heard);
-        }
-    }
-    return latest.Count() > 0 ? std::optional(latest.Credible()) : std::nullopt;
-}
-
 std::optional<float>
 Testimonies::LowDelay(Nanos now, uint32_t except) const
 {

@@ -73,9 +73,6 @@ class Testimonies
         }
     }
 
-    /** @return as PeerPanel::HeardByOthers() */
-    std::optional<Nanos> LastHeard() const;
-
     /** @return the low WitnessReport::delay of all witnesses but one, if there are any */
     std::optional<float> LowDelay(Nanos now, uint32_t except = 0) const;
 

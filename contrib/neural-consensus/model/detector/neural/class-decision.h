@@ -39,9 +39,6 @@ class ClassEvidence
     /** @return from 0 */
     double Of(std::size_t failureClass) const;
 
-    /** Forgets the evidence above a limit. */
-    [[deprecated("only ClassDecision needs it")]] void Limit(std::size_t failureClass, double most);
-
   private:
     std::array<double, CLASS_COUNT> m_sums{};
 };
@@ -110,37 +107,6 @@ class AlarmCensus
 
     std::array<std::vector<Excursion>, CLASS_COUNT> m_excursions;
     double m_ticks{0};
-};
-
-/** Names the class of one peer, for older programs. No detector uses it. */
-class [[deprecated("use the trace source Verdict of NeuralFailureDetector")]] ClassDecision
-{
-  public:
-    /**
-     * @param thresholds of the evidence, by class
-     * @param offsets by which classes are weighed against each other, as in NameClass()
-     */
-    explicit ClassDecision(const std::array<double, CLASS_COUNT>& thresholds,
-                           const ClassOffsets& offsets = {});
-
-    /**
-     * A class is named when its evidence reaches its threshold, and until nothing speaks for it any
-     * more. Where that is so of several, the one is named for which the most speaks with the
-     * offsets; another takes its place once more has spoken for it for long enough.
-     * @param probability of each class at this tick
-     * @param proven whether the peer is proven to lie: then it is byzantine, unless it has
-     *        crashed or is cut off
-     * @return the class
-     */
-    FailureClass Take(const Probabilities& probability, bool proven);
-
-  private:
-    std::array<double, CLASS_COUNT> m_thresholds;
-    ClassOffsets m_offsets;
-    ClassEvidence m_evidence;
-    std::array<bool, CLASS_COUNT> m_raised{}; //!< over its threshold, and not back at 0 yet
-    std::size_t m_named{0};
-    double m_lead{0}; //!< of the class for which the most speaks over the one named, summed up
 };
 
 } // namespace ns3::neural

@@ -7,8 +7,6 @@
 #include "shipped-file.h"
 
 #include <algorithm>
-#include <array>
-#include <boost/crc.hpp>
 #include <filesystem>
 
 namespace ns3::neural
@@ -21,7 +19,7 @@ namespace
 // format has.
 
 bool
-IsShippedNow(const forecast::LatenessNetwork::Weights& weights)
+IsShipped(const forecast::LatenessNetwork::Weights& weights)
 {
     const std::string file = ShippedFile("models/core.ncm");
     std::error_code error;
@@ -31,16 +29,6 @@ IsShippedNow(const forecast::LatenessNetwork::Weights& weights)
     }
     const StoredModel shipped = ReadModelFile(file);
     return shipped.forecast && shipped.forecast->lastBias == weights.lastBias;
-}
-
-bool
-WasShippedEarlier(const forecast::LatenessNetwork::Weights& weights)
-{
-    // When models/core.ncm gets another forecast, add the checksum of the one that it replaces.
-    constexpr std::array<uint32_t, 4> CHECKSUMS{0x2ca6f613, 0xceef5d53, 0x1ee00ae9, 0xbdabec20};
-    boost::crc_32_type crc;
-    crc.process_bytes(weights.lastBias.data(), sizeof(weights.lastBias));
-    return std::count(CHECKSUMS.begin(), CHECKSUMS.end(), crc.checksum()) > 0;
 }
 
 } // namespace
@@ -53,11 +41,7 @@ OriginOfForecast(const std::string& path)
         return ForecastOrigin::CONTROL;
     }
     const auto weights = IsModelFile(path) ? ReadModelFile(path).forecast : std::nullopt;
-    if (weights && IsShippedNow(*weights))
-    {
-        return ForecastOrigin::SHIPPED;
-    }
-    return weights && WasShippedEarlier(*weights) ? ForecastOrigin::EARLIER : ForecastOrigin::OWN;
+    return weights && IsShipped(*weights) ? ForecastOrigin::SHIPPED : ForecastOrigin::OWN;
 }
 
 std::string
@@ -67,8 +51,6 @@ NameForecast(const std::string& path)
     {
     case ForecastOrigin::SHIPPED:
         return "the shipped forecast";
-    case ForecastOrigin::EARLIER:
-        return "an earlier shipped forecast";
     case ForecastOrigin::CONTROL:
         return "a " + path + " in place of the forecast";
     case ForecastOrigin::OWN:
@@ -94,10 +76,23 @@ BorrowsForecast(const std::string& path)
     const auto isModel = [name = NameOfShippedFile(path)](const std::string& profile) {
         return name == "models/" + profile + ".ncm";
     };
-    const ForecastOrigin origin = OriginOfForecast(path);
     return std::none_of(ProfileNames().begin(), ProfileNames().end(), isModel) &&
-           !isModel("lstm-vitals") &&
-           (origin == ForecastOrigin::SHIPPED || origin == ForecastOrigin::EARLIER);
+           !isModel("lstm-vitals") && OriginOfForecast(path) == ForecastOrigin::SHIPPED;
+}
+
+std::string
+NameDecider(const ResolvedDetector& detector)
+{
+    switch (detector.decider)
+    {
+    case Decider::FORECAST:
+        return NameForecast(detector.settings.forecast);
+    case Decider::TIMEOUT:
+        return "a timeout, and no network";
+    case Decider::CLASSIFIER:
+        break;
+    }
+    return detector.model.empty() ? "the program's own classifier" : NameClassifier(detector.model);
 }
 
 } // namespace ns3::neural

@@ -2,30 +2,22 @@
 #ifndef DECIDER_H
 #define DECIDER_H
 
+#include "resolved-detector.h"
+
 #include <string>
 
 /**
  * @file
- * Says which network decides on the suspicions of a neural detector. A model file holds two, and a
- * result belongs to the one that decides.
+ * Names the network that decides on the suspicions of a neural detector. A model file holds two,
+ * and a result belongs to the one that decides.
  */
 namespace ns3::neural
 {
-
-/** What decides on the suspicions of a neural detector. */
-enum class Decider
-{
-    FORECAST,
-    CLASSIFIER,
-    SILENCES, //!< the observer's record of silences
-    TIMEOUT,  //!< of the alert rules
-};
 
 /** Where the weights of a forecast come from. train-detector copies them into each model. */
 enum class ForecastOrigin
 {
     SHIPPED, //!< those of the shipped models/core.ncm
-    EARLIER, //!< an earlier version has shipped them
     OWN,
     CONTROL, //!< no neural network: forecast::MakeControlForecast()
 };
@@ -35,7 +27,7 @@ ForecastOrigin OriginOfForecast(const std::string& path);
 
 /**
  * @param path of a model file with a forecast, or of a forecast in TorchScript
- * @return "the shipped forecast" for any copy of one, otherwise "the forecast of PATH"
+ * @return "the shipped forecast" for any copy of it, otherwise "the forecast of PATH"
  */
 std::string NameForecast(const std::string& path);
 
@@ -47,9 +39,12 @@ std::string NameClassifier(const std::string& path);
 
 /**
  * @param path of a model file with a forecast, or of a forecast in TorchScript
- * @return whether it is a file of the user's with a copy of a shipped forecast
+ * @return whether it is a file of the user's with a copy of the shipped forecast
  */
 bool BorrowsForecast(const std::string& path);
+
+/** @return the decider in words, such as "the shipped forecast" */
+std::string NameDecider(const ResolvedDetector& detector);
 
 } // namespace ns3::neural
 

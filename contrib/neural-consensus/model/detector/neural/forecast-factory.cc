@@ -71,7 +71,7 @@ MakeNeural(detection::DetectorParameterReader& keys,
     {
         config.timeout = timeout;
     }
-    const double cost = keys.PositiveNumber("cost", keys.PositiveNumber("worth", HUGE_VAL));
+    const double cost = keys.PositiveNumber("cost", HUGE_VAL);
     if (cost < HUGE_VAL)
     {
         config.fixedCost = cost;

@@ -14,7 +14,7 @@
  * The detector `neural` for MakeFailureDetector(), so that it runs wherever classical ones do. Its
  * keys: `model`, a model file; `forecast`, a model file or a module of TorchScript whose forecast
  * takes the place of the model's; `mistakes`, promised an hour for each peer; `timeout`, the
- * longest silence that is ever tolerated; `cost` (earlier `worth`) of a mistake in periods, in
+ * longest silence that is ever tolerated; `cost` of a mistake in periods, in
  * place of a promise.
  */
 namespace ns3::neural

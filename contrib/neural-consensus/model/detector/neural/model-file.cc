@@ -317,8 +317,7 @@ TakeForecast(StoredModel& model, uint32_t version)
 }
 
 /**
- * Models of version 3 knew by themselves how long healthy peers are silent. What all models go by
- * now has learnt it from more networks (model/detector/legacy).
+ * Files of version 3 have tensors for the length of healthy silences, which no detector uses.
  */
 void
 DropSilences(StoredModel& model)

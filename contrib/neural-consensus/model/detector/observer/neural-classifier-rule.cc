@@ -13,9 +13,9 @@ namespace ns3
 
 NeuralFailureDetector::ClassifierRule::ClassifierRule(NeuralFailureDetector& detector)
     : m_detector(detector),
-      m_longest(detector.m_hardTimeout.IsZero() ? Seconds(2) : detector.m_hardTimeout),
-      m_watches(detector.m_targets.size()),
-      m_threshold(detector.m_threshold > 0 ? detector.m_threshold : USUAL_THRESHOLD)
+      m_longest(detector.m_hardTimeout.IsZero() ? ToTime(detector.m_resolved.longestWait)
+                                                : detector.m_hardTimeout),
+      m_watches(detector.m_targets.size())
 {
 }
 
@@ -91,13 +91,13 @@ NeuralFailureDetector::ClassifierRule::OnScores(std::size_t index,
         level += m_detector.m_suspect[i] ? scores.probability[i] : 0;
     }
     Target& target = m_detector.m_targets[index];
-    const bool outdated =
-        level >= m_threshold && !target.suspected && request.arrivals != target.arrivals;
+    const bool suspects = level >= m_detector.m_threshold;
+    const bool outdated = suspects && !target.suspected && request.arrivals != target.arrivals;
     if (m_watches[index].silent || outdated)
     {
         return;
     }
-    if (Suspects(index, level))
+    if (suspects)
     {
         m_detector.Suspect(target, detection::Reason::CLASSIFIER, level);
         return;
@@ -107,20 +107,6 @@ NeuralFailureDetector::ClassifierRule::OnScores(std::size_t index,
     {
         CheckOverdue(index);
     }
-}
-
-bool
-NeuralFailureDetector::ClassifierRule::Suspects(std::size_t /* index */, double level) const
-{
-    return level >= m_threshold;
-}
-
-std::chrono::nanoseconds
-NeuralFailureDetector::ClassifierRule::EndOfPatience(std::size_t index)
-{
-    const uint32_t host = m_detector.m_targets[index].host;
-    return m_detector.m_observer->GetFeatures(host).LastArrival().value_or(m_born) +
-           ToNanos(m_longest);
 }
 
 bool
@@ -194,7 +180,10 @@ void
 NeuralFailureDetector::ClassifierRule::CheckSilence(std::size_t index)
 {
     Watch& watch = m_watches[index];
-    const Time wait = m_detector.m_observer->GetClock()->UntilMonotonic(EndOfPatience(index));
+    const NeuralObserver& observer = *m_detector.m_observer;
+    const auto last = observer.GetFeatures(m_detector.m_targets[index].host).LastArrival();
+    const Time wait =
+        observer.GetClock()->UntilMonotonic(last.value_or(m_born) + ToNanos(m_longest));
     if (wait.IsZero())
     {
         watch.silent = true;

@@ -46,31 +46,13 @@ NeuralFailureDetector::ReportTick(std::size_t index, Time tick, const neural::Sc
     Report(target, Decided(index, verdict));
 }
 
-/** Between two ticks, when a message arrives. */
-void
-NeuralFailureDetector::ReportSuddenSlowness(std::size_t index)
-{
-    Target& target = m_targets[index];
-    if (!m_slownessAlarm || !target.verdict ||
-        target.verdict->failureClass != FailureClass::HEALTHY)
-    {
-        return;
-    }
-    NeuralVerdict verdict = Decided(index, *target.verdict);
-    if (verdict.reason == neural::ReportReason::DELAY_ALARM)
-    {
-        verdict.time = Simulator::Now();
-        Report(target, verdict);
-    }
-}
-
 /** @return the verdict with the report that stands now */
 NeuralVerdict
 NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
 {
     const Target& target = m_targets[index];
     neural::ClassReporter::Signs signs;
-    if (HasDecidingForecast() && target.suspected)
+    if (m_resolved.decider == neural::Decider::FORECAST && target.suspected)
     {
         signs.suspectedFor = m_observer->GetClock()->Monotonic() - target.since;
         const auto wellBefore = target.since - std::chrono::seconds(2);
@@ -84,8 +66,6 @@ NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
         signs.isRunningOut = neural::IsRunningOut(m_observer->GetRow(target.host));
         signs.hasDiskAlarm = m_observer->HasDiskAlarm(target.host);
     }
-    signs.hasDelayAlarm = m_slownessAlarm && m_service->GetProfile() != neural::Profile::CORE &&
-                          m_observer->IsSlow(target.host);
     const neural::ClassReporter::Report report = m_reporters[index].Decide(signs);
     verdict.failureClass = report.failureClass;
     verdict.cause = report.cause;
@@ -145,7 +125,7 @@ neural::Holds
 NeuralFailureDetector::GetHolds() const
 {
     neural::Holds holds = m_service->GetCalibration().holds;
-    for (const auto& [cause, time] : m_holds)
+    for (const auto& [cause, time] : m_resolved.holds)
     {
         neural::SetHold(holds, cause, time);
     }

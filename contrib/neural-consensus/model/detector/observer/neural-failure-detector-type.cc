@@ -53,25 +53,19 @@ NeuralFailureDetector::GetTypeId()
                           BooleanValue(true),
                           MakeBooleanAccessor(&NeuralFailureDetector::m_shareForecast),
                           MakeBooleanChecker())
-            .AddAttribute(
-                "SlownessAlarm",
-                "Whether a fixed rule reports a peer as slow after its first late message. The "
-                "helper sets it for older model files, and with SuspicionThreshold",
-                BooleanValue(false),
-                MakeBooleanAccessor(&NeuralFailureDetector::m_slownessAlarm),
-                MakeBooleanChecker())
             .AddAttribute("Mistakes",
-                          "Target for the false positives per hour and peer. 0 means 3 if "
-                          "the model has a forecast; otherwise SuspicionThreshold alone decides",
+                          "Target for the false positives per hour and peer, which lets the "
+                          "forecast raise suspicions. 0 means 3 if the forecast does so anyway",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NeuralFailureDetector::m_mistakes),
                           MakeDoubleChecker<double>(0, 1e6))
-            .AddAttribute("SuspicionThreshold",
-                          "Summed probability of the SuspectClasses at which a peer is suspected. "
-                          "0 lets the forecast decide, or means 0.5 if the model has none",
-                          DoubleValue(0),
-                          MakeDoubleAccessor(&NeuralFailureDetector::m_threshold),
-                          MakeDoubleChecker<double>(0, 1))
+            .AddAttribute(
+                "SuspicionThreshold",
+                "Summed probability of the SuspectClasses at which a peer is suspected, which lets "
+                "the classifier raise suspicions. 0 means 0.5 if the classifier does so anyway",
+                DoubleValue(0),
+                MakeDoubleAccessor(&NeuralFailureDetector::m_threshold),
+                MakeDoubleChecker<double>(0, 1))
             .AddAttribute("SuspectClasses",
                           "Names of the classes that count as suspicion, separated by commas",
                           StringValue("crashed,partitioned"),
@@ -80,7 +74,7 @@ NeuralFailureDetector::GetTypeId()
                           MakeStringChecker())
             .AddAttribute("HardTimeout",
                           "Silence after which a peer is suspected in any case. 0 means no limit "
-                          "if the model has a forecast, and otherwise 2 s",
+                          "if the forecast raises suspicions, and otherwise 2 s",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&NeuralFailureDetector::m_hardTimeout),
                           MakeTimeChecker(Time(0)))

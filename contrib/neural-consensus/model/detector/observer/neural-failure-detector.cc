@@ -2,13 +2,11 @@
 
 #include "neural-failure-detector.h"
 
-#include "model/detector/diagnosis/alert-rules.h"
 #include "model/detector/diagnosis/class-reporter.h"
 #include "model/detector/diagnosis/unfamiliarity.h"
 #include "model/detector/features/panel-columns.h"
 #include "model/detector/forecast/observer-record.h"
-#include "model/detector/neural/detector-choice.h"
-#include "model/detector/neural/resolved-detector.h"
+#include "model/environment/host/nanos.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
 
@@ -19,6 +17,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -33,52 +32,25 @@ NeuralFailureDetector::NeuralFailureDetector()
 
 NeuralFailureDetector::~NeuralFailureDetector() = default;
 
-void
-NeuralFailureDetector::Configure(const neural::DetectorChoice& choice)
+neural::DetectorSettings
+NeuralFailureDetector::GetSettings() const
 {
-    NS_ABORT_MSG_IF(m_observer, "a neural failure detector is configured before Setup()");
-    m_label = choice.name;
-    m_modelFile = choice.model;
-    m_hasClassifier = !choice.withoutClassifier;
-    m_holds = choice.holds;
-    m_classes = choice.classes.value_or(m_classes);
-    m_falseAlarms = choice.falseAlarms.value_or(m_falseAlarms);
-    m_forecast = choice.forecast.value_or(m_forecast.empty() ? choice.defaultForecast : m_forecast);
-    m_mistakes = choice.mistakes.value_or(m_mistakes);
-    m_threshold = choice.threshold.value_or(m_threshold);
-    m_hardTimeout = choice.timeout ? NanoSeconds(choice.timeout->count()) : m_hardTimeout;
-    m_slownessAlarm = m_slownessAlarm || (choice.needsSlownessAlarm && !HasDecidingForecast());
+    return {m_classes, m_falseAlarms, m_forecast, m_mistakes, m_threshold, ToNanos(m_hardTimeout)};
 }
 
 neural::ResolvedDetector
 NeuralFailureDetector::Describe() const
 {
-    const neural::Profile profile = m_observer->GetProfile();
-    if (Label().rfind(neural::ALERT_RULES, 0) == 0) // whose scorer is a timeout
-    {
-        return {m_modelFile, profile, neural::Decider::TIMEOUT, "", std::nullopt};
-    }
-    neural::ResolvedDetector resolved{m_modelFile, profile, GetDecider(), m_forecast, std::nullopt};
-    resolved.hasClassifier = m_hasClassifier;
-    resolved.holds = GetHolds();
-    if (HasDecidingForecast())
-    {
-        resolved.origin = neural::OriginOfForecast(m_forecast);
-    }
-    return resolved;
-}
-
-void
-NeuralFailureDetector::SetForecast(const std::string& model)
-{
-    NS_ABORT_MSG_IF(m_rule, "a forecast is set before the start");
-    m_forecast = model;
+    neural::ResolvedDetector present = m_resolved;
+    present.settings = GetSettings();
+    present.profile = m_observer->GetProfile();
+    return present;
 }
 
 bool
 NeuralFailureDetector::NeedsFeatures() const
 {
-    return m_classes || !HasDecidingForecast();
+    return m_classes || m_resolved.decider != neural::Decider::FORECAST;
 }
 
 Ptr<NeuralObserver>
@@ -88,11 +60,20 @@ NeuralFailureDetector::GetObserver() const
 }
 
 void
-NeuralFailureDetector::Setup(Ptr<NeuralObserver> observer,
+NeuralFailureDetector::Setup(const neural::ResolvedDetector& resolved,
+                             Ptr<NeuralObserver> observer,
                              Ptr<NodeCpu> cpu,
                              Ptr<NeuralInferenceService> service)
 {
     NS_ABORT_MSG_IF(m_observer, "a neural failure detector is set up once");
+    m_resolved = resolved;
+    m_label = resolved.name;
+    m_classes = resolved.settings.classes;
+    m_falseAlarms = resolved.settings.wrongReports;
+    m_forecast = resolved.settings.forecast;
+    m_mistakes = resolved.settings.falsePositives;
+    m_threshold = resolved.settings.threshold;
+    m_hardTimeout = ToTime(resolved.settings.timeout);
     m_observer = observer;
     m_cpu = cpu;
     m_service = service;
@@ -141,28 +122,10 @@ NeuralFailureDetector::OpinionOf(uint32_t host) const
     return opinion;
 }
 
-std::string
-NeuralFailureDetector::GetForecast() const
-{
-    return HasDecidingForecast() ? m_forecast : "";
-}
-
 std::shared_ptr<forecast::ObserverRecord>
 NeuralFailureDetector::GetPaths() const
 {
     return m_paths;
-}
-
-void
-NeuralFailureDetector::SetModelFile(const std::string& model)
-{
-    m_modelFile = model;
-}
-
-const std::string&
-NeuralFailureDetector::GetModelFile() const
-{
-    return m_modelFile;
 }
 
 void
@@ -189,8 +152,10 @@ NeuralFailureDetector::OnLiveness(bool up)
     m_service->Forget(*this);
     if (up)
     {
-        NS_ABORT_MSG_IF(NeedsFeatures() && !m_observer->HasFeatures(),
-                        "without Classes, set Classes and SuspicionThreshold before Install()");
+        if (NeedsFeatures())
+        {
+            m_observer->StartFeatures();
+        }
         StartClasses();
         for (Target& target : m_targets)
         {
@@ -210,11 +175,10 @@ NeuralFailureDetector::OnLiveness(bool up)
 }
 
 void
-NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::vector<float>&)
+NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::vector<float>& row)
 {
     if (m_up && NeedsFeatures())
     {
-        const std::vector<float>& row = m_observer->GetRow(host); // the trace may show less
         const std::size_t index = IndexOf(host);
         Target& target = m_targets[index];
         const bool seesProofs = m_service->GetProfile() != neural::Profile::CORE;
@@ -231,39 +195,22 @@ NeuralFailureDetector::OnArrival(const detection::PeerArrival& arrival)
     {
         const std::size_t index = IndexOf(arrival.peer);
         ++m_targets[index].arrivals;
-        ReportSuddenSlowness(index);
         m_rule->OnArrival(index, arrival);
     }
-}
-
-bool
-NeuralFailureDetector::HasDecidingForecast() const
-{
-    return !m_forecast.empty() && m_threshold == 0;
-}
-
-neural::Decider
-NeuralFailureDetector::GetDecider() const
-{
-    if (HasDecidingForecast())
-    {
-        return neural::Decider::FORECAST;
-    }
-    return m_mistakes > 0 ? neural::Decider::SILENCES : neural::Decider::CLASSIFIER;
 }
 
 std::unique_ptr<NeuralFailureDetector::Rule>
 NeuralFailureDetector::MakeRule()
 {
-    switch (GetDecider())
+    const bool hasForecast = m_resolved.decider == neural::Decider::FORECAST;
+    if (hasForecast != (m_mistakes > 0) || hasForecast == (m_threshold > 0) ||
+        hasForecast == m_forecast.empty())
     {
-    case neural::Decider::FORECAST:
-        return MakeForecastRule();
-    case neural::Decider::SILENCES:
-        return MakeSilenceRule();
-    default:
-        return std::make_unique<ClassifierRule>(*this);
+        throw std::invalid_argument(
+            Label() + ": Mistakes, SuspicionThreshold and Forecast choose what raises suspicions: "
+                      "expected such a change before Install()");
     }
+    return hasForecast ? MakeForecastRule() : std::make_unique<ClassifierRule>(*this);
 }
 
 void
@@ -323,8 +270,7 @@ NeuralFailureDetector::Decide(Target& target, bool suspected, double level)
                                << (suspected ? ", by the " : "")
                                << (suspected ? detection::ReasonName(target.reason) : ""));
         CountSuspected();
-        m_suspicionTrace.now(now, self, target.host, Label(), suspected, level);
-        m_suspicionTrace.before(now, self, target.host, suspected, level);
+        m_suspicionTrace(now, self, target.host, Label(), suspected, level);
         Announce(target.host, OpinionOf(target.host));
     }
 }

@@ -1,7 +1,6 @@
 #ifndef NEURAL_FAILURE_DETECTOR_H
 #define NEURAL_FAILURE_DETECTOR_H
 
-#include "dual-trace.h"
 #include "neural-inference-service.h"
 
 #include "ns3/event-id.h"
@@ -11,6 +10,7 @@
 #include "ns3/object.h"
 #include "ns3/peer-arrival.h"
 #include "ns3/ptr.h"
+#include "ns3/resolved-detector.h"
 #include "ns3/suspicion-source.h"
 #include "ns3/traced-callback.h"
 #include "ns3/traced-value.h"
@@ -38,9 +38,6 @@ namespace neural
 {
 class ClassReporter;
 class Unfamiliarity;
-enum class Decider;
-struct DetectorChoice;
-struct ResolvedDetector;
 } // namespace neural
 
 /** What the neural detector says of a peer at a tick. */
@@ -69,16 +66,10 @@ struct NeuralVerdict
  * The row of every tick is scored (by the NeuralInferenceService all nodes share) and becomes a
  * Verdict, InferenceDelay later.
  *
- * With SlownessAlarm, a rule by hand also names a healthy peer
- * slow where its first late message gives it away (neural::DelayAlarm); not in the profile core.
- *
- * Suspicion. A model file from version 5 on holds a forecast of how late the next heartbeat of a
- * healthy peer may be. From it, forecast::SuspicionCore decides on suspicions for the
- * false-positive target Mistakes. Beyond the profile core, it adds up the evidence of several
- * observers. Classes have no part in it.
- *
- * Without a forecast, or where SuspicionThreshold is set, the classifier decides (ClassifierRule).
- * That is so for the LSTM with 16 features, and for a model of one's own.
+ * neural::ResolveDetector() says what raises the suspicions. The forecast predicts how late the
+ * next heartbeat of a healthy peer may be, and forecast::SuspicionCore decides from it for the
+ * false-positive target Mistakes (ForecastRule). Beyond the profile core, it adds up the evidence
+ * of several observers. Otherwise the classifier decides at SuspicionThreshold (ClassifierRule).
  *
  * While the host's CPU is paused the detector changes its mind about nobody. A process that is down
  * neither judges nor suspects; after a restart all peers are trusted and the model begins anew.
@@ -86,7 +77,7 @@ struct NeuralVerdict
  * The host's processor spends InferenceCost on each row. Without Classes there are no verdicts, and
  * rows are scored only where suspicions depend on them.
  *
- * Attributes: Classes, AnomalyScores, FalseAlarms, SlownessAlarm, Mistakes, SuspicionThreshold,
+ * Attributes: Classes, AnomalyScores, FalseAlarms, Forecast, Mistakes, SuspicionThreshold,
  * SuspectClasses, HardTimeout, OverdueFactor, OverdueDeviations, OverdueRepeat, InferenceCost,
  * ShareForecast, Service.
  * Traces: Verdict, Suspicion, Deadline, Anomaly, Unfamiliar, SuspectedPeers.
@@ -96,49 +87,33 @@ class NeuralFailureDetector : public Object,
                               private NeuralInferenceClient
 {
   public:
-    /** Of SuspicionThreshold, where a classifier decides and nobody has set one. */
-    static constexpr double USUAL_THRESHOLD = 0.5;
-
     static TypeId GetTypeId();
 
     NeuralFailureDetector();
     ~NeuralFailureDetector() override;
 
+    /** @return those attributes that keys can override */
+    neural::DetectorSettings GetSettings() const;
+
     /**
+     * @param resolved what the detector is; its settings become the attributes
      * @param observer the node's observer, set up and not started
      * @param cpu the node's processor
      * @param service shared by the run
      */
-    void Setup(Ptr<NeuralObserver> observer, Ptr<NodeCpu> cpu, Ptr<NeuralInferenceService> service);
+    void Setup(const neural::ResolvedDetector& resolved,
+               Ptr<NeuralObserver> observer,
+               Ptr<NodeCpu> cpu,
+               Ptr<NeuralInferenceService> service);
 
-    /** @param choice a parsed text, whose values override the attributes; before Setup() */
-    void Configure(const neural::DetectorChoice& choice);
-
-    /**
-     * @return the model and the decider with the present attributes; after Setup()
-     * @throws std::runtime_error if the file of the deciding forecast cannot be read
-     */
+    /** @return what it was set up as, with the present attributes and its observer's profile */
     neural::ResolvedDetector Describe() const;
-
-    /**
-     * Has a forecast decide on suspicions, unless SuspicionThreshold is set. Before the start.
-     * @param model file with the forecast
-     */
-    void SetForecast(const std::string& model);
-
-    /** @return the file whose forecast decides on suspicions; empty where classes do */
-    std::string GetForecast() const;
 
     /**
      * @return what its forecast knows of each path; the choice of a leader uses it, too. A detector
      *         that shares a forecast takes the other detector's record at its start.
      */
     std::shared_ptr<forecast::ObserverRecord> GetPaths() const;
-
-    /** @param model the file that its scorer came from, for the record of a run */
-    void SetModelFile(const std::string& model);
-    /** @return that file; empty for a scorer that the program made */
-    const std::string& GetModelFile() const;
 
     /** @return whether it scores rows of features: for Classes, or because they decide */
     bool NeedsFeatures() const;
@@ -213,7 +188,6 @@ class NeuralFailureDetector : public Object,
     class Rule;           // neural-suspicion-rule.h
     class ClassifierRule; // likewise
     class ForecastRule;   // neural-forecast-rule.cc
-    class SilenceRule;    // legacy/neural-silence-rule.cc
 
     /** What is thought of one watched peer. */
     struct Target
@@ -234,11 +208,8 @@ class NeuralFailureDetector : public Object,
                        uint32_t target,
                        const std::vector<float>& row);
     void OnArrival(const detection::PeerArrival& arrival);
-    neural::Decider GetDecider() const;
-    bool HasDecidingForecast() const;
     std::unique_ptr<Rule> MakeRule();
     std::unique_ptr<Rule> MakeForecastRule();
-    std::unique_ptr<Rule> MakeSilenceRule();
     void OnScores(const Request& request, const neural::Scores& scores) override;
     void Submit(const Target& target, bool provisional, const std::vector<float>& row);
     void Suspect(Target& target, detection::Reason reason, double level);
@@ -251,14 +222,12 @@ class NeuralFailureDetector : public Object,
     // neural-failure-detector-classes.cc
     void StartClasses();
     void ReportTick(std::size_t index, Time tick, const neural::Scores& scores);
-    void ReportSuddenSlowness(std::size_t index);
     NeuralVerdict Decided(std::size_t index, NeuralVerdict verdict) const;
     void Report(Target& target, NeuralVerdict verdict);
 
     bool m_classes{true};                                   //!< attribute Classes
     bool m_anomalyScores{true};                             //!< attribute AnomalyScores
     double m_falseAlarms{1};                                //!< attribute FalseAlarms
-    bool m_slownessAlarm{false};                            //!< attribute SlownessAlarm
     bool m_shareForecast{true};                             //!< attribute ShareForecast
     double m_mistakes{0};                                   //!< attribute Mistakes
     double m_threshold{0};                                  //!< attribute SuspicionThreshold
@@ -275,23 +244,19 @@ class NeuralFailureDetector : public Object,
     std::vector<neural::ClassReporter> m_reporters;         //!< of each, in this life
     std::unique_ptr<neural::Unfamiliarity> m_unfamiliarity; //!< in this life
     std::shared_ptr<forecast::ObserverRecord> m_paths;
-    std::string m_modelFile;
-    bool m_hasClassifier{true};
-    std::vector<std::pair<std::string, std::string>> m_holds; //!< as in DetectorChoice
-    std::string m_forecast;                                   //!< model file with one, or empty
-    std::unique_ptr<Rule> m_rule; //!< decides on suspicions; made at the start
-    uint32_t m_firstPeer{0};      //!< number of the first one, for m_service
-    uint64_t m_life{0};           //!< work of earlier lives is void
-    bool m_up{false};             //!< whether the process runs
+    std::string m_forecast;              //!< attribute Forecast
+    neural::ResolvedDetector m_resolved; //!< as at Setup()
+    std::unique_ptr<Rule> m_rule;        //!< decides on suspicions; made at the start
+    uint32_t m_firstPeer{0};             //!< number of the first one, for m_service
+    uint64_t m_life{0};                  //!< work of earlier lives is void
+    bool m_up{false};                    //!< whether the process runs
     TracedCallback<const NeuralVerdict&> m_verdictTrace;         //!< Verdict
     TracedCallback<const NeuralVerdict&, bool> m_anomalyTrace;   //!< Anomaly
     TracedCallback<uint32_t, detection::Reason> m_deadlineTrace; //!< Deadline
     TracedCallback<uint32_t> m_unfamiliarTrace;                  //!< Unfamiliar
     TracedValue<uint32_t> m_suspectedPeers{0};                   //!< SuspectedPeers
-    //! Suspicion; also takes callbacks without the detector's name
-    DualTrace<void(Time, uint32_t, uint32_t, const std::string&, bool, double),
-              void(Time, uint32_t, uint32_t, bool, double)>
-        m_suspicionTrace;
+    TracedCallback<Time, uint32_t, uint32_t, const std::string&, bool, double>
+        m_suspicionTrace; //!< Suspicion
 };
 
 } // namespace ns3

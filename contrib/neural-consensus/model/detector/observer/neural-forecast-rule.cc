@@ -259,12 +259,12 @@ NeuralFailureDetector::MakeForecastRule()
 {
     forecast::SuspicionCore::Config config;
     config.period = ToNanos(m_observer->GetHeartbeatInterval());
-    config.falsePositives = m_mistakes > 0 ? m_mistakes : neural::USUAL_MISTAKES;
+    config.falsePositives = m_mistakes;
     if (!m_hardTimeout.IsZero())
     {
         config.timeout = ToNanos(m_hardTimeout);
     }
-    const bool isAlone = m_service->GetProfile() == neural::Profile::CORE;
+    const bool isAlone = m_resolved.profile == neural::Profile::CORE;
     const std::shared_ptr<DoubtSection> doubts = isAlone ? nullptr : m_observer->GetDoubtSection();
     if (doubts)
     {

@@ -80,12 +80,9 @@ NeuralObserver::Tick()
     {
         Complete(i, m_core[i], m_targets[i].row);
     }
-    const std::size_t traced = neural::FeatureNames(m_traced).size();
-    for (std::size_t i = 0; i < m_targets.size(); ++i)
+    for (const Target& target : m_targets)
     {
-        m_tracedRow.assign(m_targets[i].row.data(), m_targets[i].row.data() + traced);
-        m_observationTrace.now(time, m_observer, m_targets[i].host, m_tracedRow);
-        m_observationTrace.before(time, m_observer, m_targets[i].host, m_core[i]);
+        m_observationTrace(time, m_observer, target.host, target.row);
     }
 }
 

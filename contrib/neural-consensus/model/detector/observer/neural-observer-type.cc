@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: MIT
 // What users see of the neural observer: its attributes and trace sources.
 
-#include "model/detector/features/silence-watch.h"
 #include "neural-observer.h"
 
 #include "ns3/object-vector.h"
-#include "ns3/uinteger.h"
 
 namespace ns3
 {
@@ -40,13 +38,6 @@ NeuralObserver::GetTypeId()
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&NeuralObserver::m_baseHorizon),
                           MakeTimeChecker(MicroSeconds(1)))
-            .AddAttribute("WindowLength",
-                          "Has no effect; kept for older programs",
-                          UintegerValue(20),
-                          MakeUintegerAccessor(&NeuralObserver::m_windowLength),
-                          MakeUintegerChecker<uint32_t>(1),
-                          TypeId::SupportLevel::DEPRECATED,
-                          "it has no effect, since each model says how many rows it sees")
             .AddAttribute("FurtherDetectors",
                           "The node's neural detectors after the first, which is aggregated to it",
                           TypeId::ATTR_GET,
@@ -64,11 +55,7 @@ NeuralObserver::GetTypeId()
             .AddTraceSource("Liveness",
                             "The observing process started or died",
                             MakeTraceSourceAccessor(&NeuralObserver::m_livenessTrace),
-                            "ns3::NeuralObserver::LivenessCallback")
-            .AddTraceSource("Silence",
-                            "A silence of a peer has ended",
-                            MakeTraceSourceAccessor(&NeuralObserver::m_silenceTrace),
-                            "ns3::NeuralObserver::SilenceCallback");
+                            "ns3::NeuralObserver::LivenessCallback");
     return tid;
 }
 

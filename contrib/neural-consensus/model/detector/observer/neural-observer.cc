@@ -2,14 +2,13 @@
 
 #include "model/detector/classical/witness-report.h"
 #include "model/detector/features/peer-panel.h"
-#include "model/detector/features/silence-watch.h"
 #include "model/environment/host/nanos.h"
 
 #include "ns3/abort.h"
-#include "ns3/failure-detector-bank.h"
 #include "ns3/node-clock.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -20,23 +19,16 @@ NeuralObserver::~NeuralObserver() = default;
 void
 NeuralObserver::Setup(uint32_t observer, Ptr<NodeClock> clock, std::vector<uint32_t> watched)
 {
-    NS_ABORT_MSG_IF(m_up, "an observer is set up before it starts");
+    NS_ABORT_MSG_IF(m_clock, "an observer is set up once");
     m_observer = observer;
     m_clock = clock;
     m_watched = std::move(watched);
     std::sort(m_watched.begin(), m_watched.end());
 
     const neural::FeatureSettings settings = Settings();
-    m_targets.clear();
     for (uint32_t host : m_watched)
     {
         m_targets.push_back(Target{host, neural::FeatureExtractor(settings), {}});
-    }
-    m_silences.assign(1, neural::SilenceWatch(m_watched.size(), settings.interval));
-    m_panel = nullptr;
-    if (m_profile != neural::Profile::CORE)
-    {
-        AddPanel();
     }
 }
 
@@ -54,54 +46,18 @@ NeuralObserver::Settings() const
 }
 
 void
-NeuralObserver::AddPanel()
-{
-    m_panel = std::make_unique<neural::PeerPanel>(Settings(), m_observer, m_watched);
-    m_silences.emplace_back(m_watched.size(), ToNanos(m_heartbeatInterval));
-    if (m_up)
-    {
-        m_panel->Start(m_clock->Monotonic());
-        m_silences.back().Start(m_clock->Monotonic());
-    }
-}
-
-void
-NeuralObserver::SetProfile(neural::Profile profile)
-{
-    NS_ABORT_MSG_IF(!m_targets.empty(), "an observer gets its profile before it is set up");
-    m_profile = profile;
-    m_traced = profile;
-}
-
-void
 NeuralObserver::Extend(neural::Profile profile)
 {
-    NS_ABORT_MSG_IF(!m_clock || profile <= m_profile, "an observer that is set up can see more");
-    m_profile = profile;
-    if (!m_panel)
+    NS_ABORT_MSG_IF(!m_clock, "an observer gets its profile after Setup()");
+    m_profile = std::max(m_profile, profile);
+    if (m_profile != neural::Profile::CORE && !m_panel)
     {
-        AddPanel();
+        m_panel = std::make_unique<neural::PeerPanel>(Settings(), m_observer, m_watched);
+        if (m_up)
+        {
+            m_panel->Start(m_clock->Monotonic());
+        }
     }
-}
-
-void
-NeuralObserver::FixProfile(neural::Profile profile)
-{
-    NS_ABORT_MSG_IF(profile > m_profile, "an observer traces only what it sees");
-    m_traced = std::max(m_traced, profile);
-    m_isProfileFixed = true;
-}
-
-bool
-NeuralObserver::HasFixedProfile() const
-{
-    return m_isProfileFixed;
-}
-
-neural::Profile
-NeuralObserver::GetTracedProfile() const
-{
-    return m_traced;
 }
 
 neural::Profile
@@ -111,17 +67,22 @@ NeuralObserver::GetProfile() const
 }
 
 void
-NeuralObserver::SetFeatures(bool wanted)
+NeuralObserver::StartFeatures()
 {
-    NS_ABORT_MSG_IF(m_up && wanted != m_hasFeatures,
-                    "an observer gets its features before it starts");
-    m_hasFeatures = wanted;
+    if (!std::exchange(m_hasFeatures, true) && m_up)
+    {
+        StartTicks();
+    }
 }
 
-bool
-NeuralObserver::HasFeatures() const
+void
+NeuralObserver::StartTicks()
 {
-    return m_hasFeatures;
+    for (Target& target : m_targets)
+    {
+        target.features.Start(m_clock->Monotonic());
+    }
+    ScheduleTick();
 }
 
 void
@@ -153,21 +114,13 @@ NeuralObserver::SetUp(bool up)
     m_tick.Cancel();
     if (up)
     {
-        for (Target& target : m_targets)
-        {
-            target.features.Start(m_clock->Monotonic());
-        }
-        for (neural::SilenceWatch& silences : m_silences)
-        {
-            silences.Start(m_clock->Monotonic());
-        }
         if (m_panel)
         {
             m_panel->Start(m_clock->Monotonic());
         }
         if (m_hasFeatures)
         {
-            ScheduleTick();
+            StartTicks();
         }
     }
     m_livenessTrace(up);
@@ -192,9 +145,7 @@ NeuralObserver::OnArrival(const detection::PeerArrival& arrival)
         if (m_panel)
         {
             m_panel->OnArrival(IndexOf(*target), arrival);
-            Hear(IndexOf(*target), SilenceScope::TOGETHER, arrival.arrived);
         }
-        Hear(IndexOf(*target), SilenceScope::ALONE, arrival.arrived);
         m_arrivalTrace(arrival);
     }
 }
@@ -216,19 +167,6 @@ NeuralObserver::OnReports(const detection::PeerArrival& heartbeat,
     if (m_up && m_panel)
     {
         m_panel->OnReports(heartbeat, reports);
-        if (!NeedsSilences())
-        {
-            return;
-        }
-        for (const detection::WitnessReport& report : reports.peers)
-        {
-            const Target* target = Find(report.peer);
-            const auto alive = target ? m_panel->HeardByOthers(IndexOf(*target)) : std::nullopt;
-            if (alive)
-            {
-                Hear(IndexOf(*target), SilenceScope::TOGETHER, *alive);
-            }
-        }
     }
 }
 
@@ -263,53 +201,11 @@ NeuralObserver::TellPeer(uint32_t to, detection::WitnessReports& reports) const
     m_panel->Tell(to, m_clock->Monotonic(), GetStatus(), reports);
 }
 
-void
-NeuralObserver::KeepSilences()
-{
-    m_keepsSilences = true;
-}
-
-/** Their record takes a tenth of the time in a large cluster, and the shipped models need none. */
-bool
-NeuralObserver::NeedsSilences() const
-{
-    return m_hasFeatures && (m_keepsSilences || !m_silenceTrace.IsEmpty());
-}
-
-void
-NeuralObserver::Hear(std::size_t index, SilenceScope scope, detection::Nanos alive)
-{
-    if (!NeedsSilences())
-    {
-        return;
-    }
-    const std::optional<neural::Silence> ended =
-        m_silences[static_cast<std::size_t>(scope)].Hear(index, alive, m_clock->Monotonic());
-    if (ended && (scope == SilenceScope::ALONE || m_traced != neural::Profile::CORE))
-    {
-        m_silenceTrace(m_observer, m_watched[index], scope, *ended);
-    }
-}
-
-bool
-NeuralObserver::IsSlow(uint32_t host) const
-{
-    const Target* target = Find(host);
-    return m_up && m_panel && target &&
-           m_panel->IsSlow(IndexOf(*target), m_clock->Monotonic(), m_lateness ? m_lateness() : 0);
-}
-
 bool
 NeuralObserver::HasDiskAlarm(uint32_t host) const
 {
     const Target* target = Find(host);
     return m_up && m_panel && target && m_panel->HasDiskAlarm(IndexOf(*target));
-}
-
-const neural::SilenceWatch&
-NeuralObserver::GetSilences(SilenceScope scope) const
-{
-    return m_silences[std::min(static_cast<std::size_t>(scope), m_silences.size() - 1)];
 }
 
 detection::PeerStatus
@@ -378,29 +274,12 @@ NeuralObserver::DoDispose()
         detector->Dispose();
     }
     m_adopted.clear();
-    if (m_votes)
-    {
-        m_votes->Dispose();
-        m_votes = nullptr;
-    }
     m_doubts = nullptr;
     m_status = nullptr;
     m_lateness = nullptr;
     m_clock = nullptr;
     m_targets.clear();
     Object::DoDispose();
-}
-
-void
-NeuralObserver::SetVotes(Ptr<FailureDetectorBank> votes)
-{
-    m_votes = votes;
-}
-
-Ptr<FailureDetectorBank>
-NeuralObserver::GetVotes() const
-{
-    return DynamicCast<FailureDetectorBank>(m_votes);
 }
 
 void

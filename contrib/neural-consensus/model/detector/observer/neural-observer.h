@@ -1,11 +1,8 @@
 #ifndef NEURAL_OBSERVER_H
 #define NEURAL_OBSERVER_H
 
-#include "dual-trace.h"
-
 #include "ns3/event-id.h"
 #include "ns3/neural-features.h"
-#include "ns3/neural-silence.h"
 #include "ns3/neural-types.h"
 #include "ns3/nstime.h"
 #include "ns3/object.h"
@@ -30,11 +27,9 @@ struct WitnessReports;
 namespace neural
 {
 class PeerPanel;
-class SilenceWatch;
 } // namespace neural
 
 class DoubtSection;
-class FailureDetectorBank;
 class NodeClock;
 
 /**
@@ -50,11 +45,8 @@ class NodeClock;
  * A row has the features of its profile (doc/design/neural-detector.md). Beyond CORE it also takes
  * what peers tell with their heartbeats: WitnessSection and VitalsSection bring it here.
  *
- * Beside the rows it follows how long peers give no sign of life (neural::SilenceWatch): to itself,
- * and beyond CORE to those who tell it of them.
- *
  * Attributes: TickInterval, HeartbeatInterval, Horizon, BaseHorizon.
- * Traces: Observation, Arrival, Liveness, Silence.
+ * Traces: Observation, Arrival, Liveness.
  */
 class NeuralObserver : public Object
 {
@@ -71,33 +63,15 @@ class NeuralObserver : public Object
      */
     void Setup(uint32_t observer, Ptr<NodeClock> clock, std::vector<uint32_t> watched);
 
-    /** @param profile of the rows, CORE if nothing is said; before Setup() */
-    void SetProfile(neural::Profile profile);
+    /** @param profile of the rows from now on, unless they have a larger one; CORE at first */
+    void Extend(neural::Profile profile);
     neural::Profile GetProfile() const;
 
     /**
-     * Sees more from now on, for a model that needs it. Observation keeps the features that it has.
-     * @param profile that has more than GetProfile()
+     * Computes features from now on. They take half of the time of a run, so until this call an
+     * observer has no ticks: it only passes arrivals on, and tells its peers what it hears.
      */
-    void Extend(neural::Profile profile);
-
-    /**
-     * Says that the user has named a profile, so that helpers extend this observer no further.
-     * @param profile at most GetProfile(); Observation has at least its features from now on
-     */
-    void FixProfile(neural::Profile profile);
-    bool HasFixedProfile() const;
-
-    /** @return whose features the trace source Observation has */
-    neural::Profile GetTracedProfile() const;
-
-    /**
-     * Features take half of the time of a run. Without them an observer only passes arrivals on,
-     * and tells its peers what it would tell them anyway: it has no ticks and no silences.
-     * @param wanted whether it computes them, as it does by default; set before it starts
-     */
-    void SetFeatures(bool wanted);
-    bool HasFeatures() const;
+    void StartFeatures();
 
     /**
      * Saves the time of features and classifiers in a warm-up: no row comes before then. Ticks
@@ -150,12 +124,6 @@ class NeuralObserver : public Object
     void SetDoubtSection(std::shared_ptr<DoubtSection> doubts);
     /** @return that section; null in the profile CORE */
     std::shared_ptr<DoubtSection> GetDoubtSection() const;
-    /** @param votes a bank that this observer only keeps, and disposes of at the end */
-    [[deprecated("neural detectors exchange doubts without a bank")]] void SetVotes(
-        Ptr<FailureDetectorBank> votes);
-    /** @return that bank; null unless the program has set one */
-    [[deprecated("neural detectors exchange doubts without a bank")]] Ptr<FailureDetectorBank>
-    GetVotes() const;
     /** Keeps a detector alive that judges by these rows, and disposes of it at the end. */
     void Adopt(Ptr<Object> detector);
     /** @return those detectors */
@@ -170,27 +138,8 @@ class NeuralObserver : public Object
     /** @return all features of a watched peer at the last tick, those of GetProfile() */
     const std::vector<float>& GetRow(uint32_t target) const;
 
-    /** @return whether a peer has suddenly become slow; never in the profile CORE */
-    bool IsSlow(uint32_t target) const;
-
     /** @return whether a fixed rule calls a peer's disk slow; only in the profile VITALS */
     bool HasDiskAlarm(uint32_t target) const;
-
-    /** Whose signs of life count. */
-    enum class SilenceScope : uint8_t
-    {
-        ALONE,   //!< messages of the peer itself
-        TOGETHER //!< also what others tell; as ALONE in the profile CORE
-    };
-
-    using Hearing = SilenceScope; //!< its name in older programs
-
-    /** Records what GetSilences() returns from now on. A callback on Silence does so, too. */
-    void KeepSilences();
-
-    /** @return how long each watched peer has given no sign of life, by its place in GetWatched()
-     */
-    const neural::SilenceWatch& GetSilences(SilenceScope scope) const;
 
     /**
      * @param target a watched peer
@@ -203,7 +152,7 @@ class NeuralObserver : public Object
      * @param time of the tick
      * @param observer this node
      * @param target the peer
-     * @param row its features, in the order of neural::FeatureNames(GetTracedProfile())
+     * @param row its features, in the order of neural::FeatureNames(GetProfile())
      */
     typedef void (*ObservationCallback)(Time time,
                                         uint32_t observer,
@@ -212,18 +161,6 @@ class NeuralObserver : public Object
 
     /** A message from a watched peer is part of the features now. */
     typedef void (*ArrivalCallback)(const detection::PeerArrival& arrival);
-
-    /**
-     * A silence of a watched peer has ended.
-     * @param observer this node
-     * @param target the peer
-     * @param scope whose signs of life count
-     * @param silence how long it was
-     */
-    typedef void (*SilenceCallback)(uint32_t observer,
-                                    uint32_t target,
-                                    SilenceScope scope,
-                                    const neural::Silence& silence);
 
     /**
      * The observing process started or died.
@@ -246,9 +183,7 @@ class NeuralObserver : public Object
     struct Knowledge;
 
     neural::FeatureSettings Settings() const;
-    void AddPanel();
-    bool NeedsSilences() const;
-    void Hear(std::size_t index, SilenceScope scope, detection::Nanos alive);
+    void StartTicks();
     void ScheduleTick();
     void Tick();
     const Target* Find(uint32_t host) const;
@@ -262,38 +197,26 @@ class NeuralObserver : public Object
     Time m_heartbeatInterval;                         //!< attribute HeartbeatInterval
     Time m_horizon;                                   //!< attribute Horizon
     Time m_baseHorizon;                               //!< attribute BaseHorizon
-    uint32_t m_windowLength{0};                       //!< attribute WindowLength, without effect
     neural::Profile m_profile{neural::Profile::CORE}; //!< of the rows
-    neural::Profile m_traced{neural::Profile::CORE};  //!< of Observation; at most m_profile
-    bool m_isProfileFixed{false};                     //!< by the user
     uint32_t m_observer{0};                           //!< this node
     Ptr<NodeClock> m_clock;                           //!< its clock
     std::vector<uint32_t> m_watched;                  //!< peers, by id
     std::vector<Target> m_targets;                    //!< in the same order
     std::unique_ptr<neural::PeerPanel> m_panel;       //!< beyond the profile CORE
-    bool m_keepsSilences{false};
-    //! By SilenceScope; of one alone in the profile CORE
-    std::vector<neural::SilenceWatch> m_silences;
-    std::function<detection::PeerStatus()> m_status; //!< own status, may be empty
-    std::function<double()> m_lateness;              //!< of own software, may be empty
-    bool m_hasFeatures{true};                        //!< whether it computes any
-    bool m_up{false};                                //!< whether it observes
-    std::vector<float> m_look;                       //!< the last answer of Look()
-    std::vector<float> m_tracedRow;                  //!< reused
-    std::vector<neural::FeatureRow> m_core;          //!< of the present tick, by target
-    Time m_skipUntil;                                //!< without rows
-    EventId m_tick;                                  //!< the next one
-    std::vector<Ptr<Object>> m_adopted;              //!< detectors that judge by these rows
-    std::shared_ptr<DoubtSection> m_doubts;          //!< may be null
-    Ptr<Object> m_votes;                             //!< of SetVotes()
-    //! Observation; also takes callbacks with the features of the profile CORE alone
-    DualTrace<void(Time, uint32_t, uint32_t, const std::vector<float>&),
-              void(Time, uint32_t, uint32_t, const neural::FeatureRow&)>
-        m_observationTrace;
+    std::function<detection::PeerStatus()> m_status;  //!< own status, may be empty
+    std::function<double()> m_lateness;               //!< of own software, may be empty
+    bool m_hasFeatures{false};                        //!< whether it computes any
+    bool m_up{false};                                 //!< whether it observes
+    std::vector<float> m_look;                        //!< the last answer of Look()
+    std::vector<neural::FeatureRow> m_core;           //!< of the present tick, by target
+    Time m_skipUntil;                                 //!< without rows
+    EventId m_tick;                                   //!< the next one
+    std::vector<Ptr<Object>> m_adopted;               //!< detectors that judge by these rows
+    std::shared_ptr<DoubtSection> m_doubts;           //!< may be null
+    TracedCallback<Time, uint32_t, uint32_t, const std::vector<float>&>
+        m_observationTrace;                                       //!< Observation
     TracedCallback<const detection::PeerArrival&> m_arrivalTrace; //!< Arrival
     TracedCallback<bool> m_livenessTrace;                         //!< Liveness
-    TracedCallback<uint32_t, uint32_t, SilenceScope, const neural::Silence&>
-        m_silenceTrace; //!< Silence
 };
 
 } // namespace ns3

@@ -57,7 +57,7 @@ class NeuralFailureDetector::ClassifierRule : public Rule
     void OnRow(std::size_t index) override;
     void OnScores(std::size_t index, const Request& request, const neural::Scores& scores) override;
 
-  protected:
+  private:
     /** What it knows of one peer. */
     struct Watch
     {
@@ -68,30 +68,21 @@ class NeuralFailureDetector::ClassifierRule : public Rule
         std::chrono::nanoseconds lastArrival{}; //!< own clock; only without looks between ticks
     };
 
-    /** @return whether a peer with this level is suspected */
-    virtual bool Suspects(std::size_t index, double level) const;
-
-    /** @return own clock when the peer is to be suspected for its silence */
-    virtual std::chrono::nanoseconds EndOfPatience(std::size_t index);
-
     /** Has the peer scored if its heartbeat is overdue, and waits for the next such moment. */
-    virtual void CheckOverdue(std::size_t index);
+    void CheckOverdue(std::size_t index);
 
-    /** Suspects the peer if the patience has ended, and otherwise waits for that. */
+    /** Suspects the peer if its silence has lasted for m_longest, and otherwise waits for that. */
     void CheckSilence(std::size_t index);
 
-    NeuralFailureDetector& m_detector;
-    Time m_longest;                    //!< silence that is ever tolerated
-    std::vector<Watch> m_watches;      //!< by index
-    std::chrono::nanoseconds m_born{}; //!< own clock when this life began
-
-  private:
     /** Has the peer scored as of this moment. @return whether the model has seen enough of it */
     bool LookAt(std::size_t index);
     void OnOverdueTimer(std::size_t index);
     void OnHardTimer(std::size_t index);
 
-    double m_threshold; //!< from which a summed probability is suspicion
+    NeuralFailureDetector& m_detector;
+    Time m_longest;                    //!< silence that is ever tolerated
+    std::vector<Watch> m_watches;      //!< by index
+    std::chrono::nanoseconds m_born{}; //!< own clock when this life began
 };
 
 } // namespace ns3

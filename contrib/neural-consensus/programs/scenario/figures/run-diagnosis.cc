@@ -55,7 +55,7 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options,
                            const ClusterObservation& observation,
                            Time start)
     : m_observation(observation),
-      m_profile(options.hasNamedProfile ? options.profile : neural::Profile::VITALS),
+      m_profile(options.profile.value_or(neural::Profile::VITALS)),
       m_hasOracle(options.diagnosesAll && options.Writes("oracle.csv"))
 {
     for (const DetectorRequest& detector : options.detectors)

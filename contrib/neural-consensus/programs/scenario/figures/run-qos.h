@@ -1,8 +1,8 @@
 #ifndef RUN_QOS_H
 #define RUN_QOS_H
 
+#include "model/detector/neural/detector-request.h"
 #include "programs/files/run-record.h"
-#include "programs/options/detector-options.h"
 
 #include "ns3/fault-log.h"
 #include "ns3/nstime.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "adapt-advice.h"
 
-#include "model/detector/neural/detector-choice.h"
+#include "model/detector/neural/resolved-detector.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/scenario/figures/cluster-figures.h"
 #include "programs/scenario/setup/scenario-record.h"
@@ -23,8 +23,8 @@ bool
 CanBeAdapted(const neural::ResolvedDetector& detector)
 {
     const std::filesystem::path type = std::filesystem::path(detector.model).extension();
-    return detector.decider == neural::Decider::FORECAST && detector.hasClassifier &&
-           type == ".ncm";
+    return detector.decider == neural::Decider::FORECAST &&
+           detector.classifier == neural::Classifier::MODEL && type == ".ncm";
 }
 
 /** @return whether the cluster made progress for half of the run, and answered half of the requests

@@ -157,8 +157,9 @@ WordsOfHolds(const neural::Holds& holds)
 }
 
 std::string
-WordsOfModel(const neural::ResolvedDetector& detector, bool classifies)
+WordsOfModel(const ModelInUse& model, bool classifies)
 {
+    const neural::ResolvedDetector& detector = model.detector;
     using neural::Decider;
     if (detector.decider == Decider::TIMEOUT)
     {
@@ -169,13 +170,12 @@ WordsOfModel(const neural::ResolvedDetector& detector, bool classifies)
     {
         return classifier + (classifies ? " classifies, and also" : "") + " raises suspicions";
     }
-    const std::string decider = detector.decider == Decider::SILENCES ? "a record of silences"
-                                : detector.origin == neural::ForecastOrigin::SHIPPED
-                                    ? "the pretrained forecast"
-                                    : neural::NameDecider(detector);
-    const std::string classes = !classifies              ? "nothing classifies"
-                                : detector.hasClassifier ? classifier + " classifies"
-                                                         : "only fixed rules classify";
+    const std::string decider =
+        model.origin == neural::ForecastOrigin::SHIPPED ? "the pretrained forecast" : model.decider;
+    const bool hasClassifier = detector.classifier != neural::Classifier::NONE;
+    const std::string classes = !classifies     ? "nothing classifies"
+                                : hasClassifier ? classifier + " classifies"
+                                                : "only fixed rules classify";
     return classes + ", and " + decider + " raises suspicions";
 }
 

@@ -40,7 +40,7 @@ std::string WordsOfIncident(const neural::Incident& incident);
  * @param classifies whether it reports classes
  * @return a sentence on which neural network classifies, and on what raises suspicions
  */
-std::string WordsOfModel(const neural::ResolvedDetector& detector, bool classifies);
+std::string WordsOfModel(const ModelInUse& model, bool classifies);
 
 /** @return a sentence after a space; empty without any hold */
 std::string WordsOfHolds(const neural::Holds& holds);

@@ -190,8 +190,8 @@ PrintModels(std::ostream& out, const RunSummary& summary)
         const bool hasLimit = model.detector.decider != neural::Decider::TIMEOUT;
         PrintWrapped(
             out,
-            label + ": " + WordsOfModel(model.detector, classifies) + "." +
-                (classifies ? WordsOfHolds(model.detector.holds) : "") +
+            label + ": " + WordsOfModel(model, classifies) + "." +
+                (classifies ? WordsOfHolds(model.holds) : "") +
                 (hasLimit ? TellLimits(summary.GetRecord().reasons.at(label).suspicions) : ""));
     }
     out << (summary.GetModels().empty() ? "" : "\n");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A run's summary for programs: summary.json.
 
-#include "model/detector/forecast/control-forecasts.h"
 #include "model/detector/neural/shipped-file.h"
 #include "model/environment/host/nanos.h"
 #include "programs/files/provenance.h"
@@ -27,17 +26,18 @@ namespace
 using Json = nlohmann::ordered_json;
 
 Json
-DescribeResolved(const neural::ResolvedDetector& detector)
+DescribeResolved(const ModelInUse& model)
 {
-    constexpr std::array DECIDERS{"forecast", "classifier", "silences", "timeout"};
-    constexpr std::array ORIGINS{"shipped", "earlier", "own", "control"};
-    const auto& origin = detector.origin;
+    constexpr std::array DECIDERS{"forecast", "classifier", "timeout"};
+    constexpr std::array ORIGINS{"shipped", "own", "control"};
+    const neural::ResolvedDetector& detector = model.detector;
+    const auto& origin = model.origin;
     return {
         {"model",
          detector.model.empty() ? Json() : Json(neural::NameOfShippedFile(detector.model))},
         {"profile", neural::ProfileNames().at(static_cast<std::size_t>(detector.profile))},
         {"decider", DECIDERS.at(static_cast<std::size_t>(detector.decider))},
-        {"forecast", origin ? Json(neural::NameOfShippedFile(detector.forecast)) : Json()},
+        {"forecast", origin ? Json(neural::NameOfShippedFile(detector.settings.forecast)) : Json()},
         {"forecast_origin", origin ? Json(ORIGINS.at(static_cast<std::size_t>(*origin))) : Json()}};
 }
 
@@ -234,18 +234,14 @@ WriteSummaryJson(std::ostream& out,
             models[neural::NameOfShippedFile(file)] = {{"sha256", Sha256Of(file)}};
         }
     };
-    const auto addForecast = [&addModel](const std::string& file) {
-        addModel(forecast::MakeControlForecast(file) ? "" : file);
-    };
     for (const DetectorRequest& detector : options.detectors)
     {
-        addForecast(detector.choice.forecast.value_or(""));
-        addModel(detector.choice.model);
+        addModel(detector.resolved.model);
     }
-    for (const auto& [label, model] :
-         run.GetModels()) // the attribute Forecast may name a further file
+    for (const auto& [label, model] : run.GetModels())
     {
-        addForecast(model.detector.forecast);
+        const bool isControl = model.origin == neural::ForecastOrigin::CONTROL;
+        addModel(isControl ? "" : model.detector.settings.forecast);
     }
     summary["network"] = DescribeNetwork(network);
     if (network.IsAdopted())
@@ -377,8 +373,8 @@ WriteSummaryJson(std::ostream& out,
         }
         if (const auto model = run.GetModels().find(name); model != run.GetModels().end())
         {
-            figures.update(DescribeResolved(model->second.detector));
-            const neural::Holds& holds = model->second.detector.holds;
+            figures.update(DescribeResolved(model->second));
+            const neural::Holds& holds = model->second.holds;
             for (std::size_t i = 0; holds != neural::Holds{} && i < holds.size(); ++i)
             {
                 figures["holds_s"][neural::HOLD_CAUSES[i]] = SecondsOf(std::optional(holds[i]));

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "cluster-observation.h"
 
-#include "model/detector/diagnosis/alert-rules.h"
-#include "model/detector/neural/resolved-detector.h"
+#include "model/detector/neural/decider.h"
 
-#include "ns3/boolean.h"
 #include "ns3/failure-detector-bank.h"
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/neural-failure-detector-helper.h"
@@ -96,29 +94,27 @@ ClusterObservation::AddNeural(uint32_t observer,
                               Ptr<NeuralFailureDetector> detector,
                               Ptr<Node> node)
 {
-    const bool hasOwnName = detector->Label() == "lstm" || detector->Label() == neural::ALERT_RULES;
-    detection::DetectorSpec spec{hasOwnName ? detector->Label() : "neural", {}};
-    if (!detector->GetModelFile().empty())
+    const neural::ResolvedDetector resolved = detector->Describe();
+    detection::DetectorSpec spec{resolved.name,
+                                 {{"classes", resolved.settings.classes ? "1" : "0"}}};
+    if (!resolved.model.empty())
     {
-        spec.parameters["model"] = detector->GetModelFile();
+        spec.parameters["model"] = resolved.model;
     }
-    BooleanValue classes;
-    detector->GetAttribute("Classes", classes);
-    spec.parameters["classes"] = classes.Get() ? "1" : "0";
-    neural::DetectorChoice choice;
-    choice.name = spec.name;
-    choice.model = detector->GetModelFile();
-    choice.classes = classes.Get();
     m_neural.push_back(detector);
     if (Add({observer, PeekPointer(detector), HeartbeatMonitorHelper::MonitorOf(node)},
             DetectorKind::NEURAL,
             spec,
-            choice))
+            resolved))
     {
-        const neural::ResolvedDetector resolved = detector->Describe();
-        m_models[detector->Label()] = {resolved,
-                                       neural::NameDecider(resolved),
-                                       detector->GetAnomalyThreshold()};
+        const bool hasForecast = resolved.decider == neural::Decider::FORECAST;
+        m_models[detector->Label()] = {
+            resolved,
+            hasForecast ? std::optional(neural::OriginOfForecast(resolved.settings.forecast))
+                        : std::nullopt,
+            neural::NameDecider(resolved),
+            detector->GetHolds(),
+            detector->GetAnomalyThreshold()};
     }
 }
 
@@ -126,7 +122,7 @@ bool
 ClusterObservation::Add(const Detector& detector,
                         DetectorKind kind,
                         const detection::DetectorSpec& spec,
-                        const neural::DetectorChoice& choice)
+                        const neural::ResolvedDetector& resolved)
 {
     const std::string& label = detector.source->Label();
     for (auto other = m_detectors.rbegin();
@@ -146,7 +142,7 @@ ClusterObservation::Add(const Detector& detector,
     });
     if (isFirst)
     {
-        m_kinds.push_back({label, spec, kind, label, choice});
+        m_kinds.push_back({label, spec, kind, label, resolved});
     }
     return isFirst;
 }
@@ -184,7 +180,8 @@ ClusterObservation::WarnOfUnfamiliarCluster(std::ostream& out) const
     {
         if (2 * observers.size() > m_servers) // to one slow observer, all others seem slow
         {
-            const bool hasRules = label.rfind(neural::ALERT_RULES, 0) == 0;
+            const bool hasRules =
+                m_models.at(label).detector.classifier == neural::Classifier::RULES;
             out << "consensus-scenario: " << label
                 << " reports most servers as slow or about to fail, so "
                 << (hasRules ? "its thresholds do not fit this cluster"
@@ -250,6 +247,17 @@ const std::vector<Ptr<NeuralFailureDetector>>&
 ClusterObservation::NeuralDetectors() const
 {
     return m_neural;
+}
+
+neural::Profile
+ClusterObservation::Profile() const
+{
+    neural::Profile least = m_observers.empty() ? neural::Profile::CORE : neural::Profile::VITALS;
+    for (const auto& observer : m_observers)
+    {
+        least = std::min(least, observer->GetProfile());
+    }
+    return least;
 }
 
 Time

@@ -2,8 +2,8 @@
 #ifndef CLUSTER_OBSERVATION_H
 #define CLUSTER_OBSERVATION_H
 
+#include "model/detector/neural/detector-request.h"
 #include "programs/files/run-recorder.h"
-#include "programs/options/detector-options.h"
 
 #include "ns3/node-container.h"
 
@@ -55,6 +55,9 @@ class ClusterObservation
     /** @return the neural detectors of all servers */
     const std::vector<Ptr<NeuralFailureDetector>>& NeuralDetectors() const;
 
+    /** @return the features that all observers see; CORE if there are no observers */
+    neural::Profile Profile() const;
+
     /** @return mean time between two heartbeats of a server to a peer */
     Time Period() const;
 
@@ -80,7 +83,7 @@ class ClusterObservation
     bool Add(const Detector& detector,
              DetectorKind kind,
              const detection::DetectorSpec& spec,
-             const neural::DetectorChoice& choice = {});
+             const neural::ResolvedDetector& resolved = {});
 
     uint32_t m_servers;
     std::vector<Ptr<HeartbeatMonitor>> m_monitors;

@@ -1,47 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "file-options.h"
 
+#include "model/detector/neural/detector-request.h"
 #include "programs/files/run-files.h"
-#include "programs/options/detector-options.h"
-#include "programs/options/option-values.h"
 #include "protocol-registry.h"
 
 #include <algorithm>
-#include <sstream>
 #include <stdexcept>
 
 namespace ns3
 {
-
-void
-ReadLabelStrategies(const RawScenarioOptions& raw, ScenarioOptions& options)
-{
-    std::istringstream names(raw.labelStrategy);
-    std::string name;
-    bool plan = false;
-    while (std::getline(names, name, ','))
-    {
-        plan = plan || name == "plan";
-        if (name == "state" || name == "symptom")
-        {
-            options.files.insert("labels-" + name + ".csv");
-        }
-        else if (name != "plan")
-        {
-            RefuseValue("label-strategy", name, "plan, state or symptom, several joined by commas");
-        }
-    }
-    if (!plan)
-    {
-        RefuseValue("label-strategy",
-                    raw.labelStrategy,
-                    "plan among them: labels.csv is always written");
-    }
-    if (options.Writes("labels-symptom.csv") && !options.Writes("observations.csv"))
-    {
-        throw std::invalid_argument("option --label-strategy: symptom needs --observations");
-    }
-}
 
 void
 ChooseFiles(ScenarioOptions& options)

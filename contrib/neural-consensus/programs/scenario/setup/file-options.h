@@ -7,9 +7,6 @@
 namespace ns3
 {
 
-/** Adds the files of labels that `--label-strategy` asks for. */
-void ReadLabelStrategies(const RawScenarioOptions& raw, ScenarioOptions& options);
-
 /** Adds the files that a run writes without being asked, or for the sake of others. */
 void ChooseFiles(ScenarioOptions& options);
 

@@ -103,7 +103,7 @@ RealCluster::InstallServers(const ScenarioOptions& options, const ConsensusTopol
         }
     }
     m_system.Run(m_network.Host(1), {"prepare"});
-    const bool readsVitals = options.hasNamedProfile
+    const bool readsVitals = options.profile
                                  ? options.profile == neural::Profile::VITALS
                                  : WantsDetector(options.detectors, DetectorKind::NEURAL);
     for (uint32_t id = 1; id <= topology.Servers().GetN(); ++id)

@@ -4,11 +4,10 @@
 #include "programs/files/run-files.h"
 #include "scenario-streams.h"
 
-#include "ns3/failure-detector-bank-helper.h"
+#include "ns3/boolean.h"
 #include "ns3/heartbeat-monitor-helper.h"
 #include "ns3/host-vitals.h"
 #include "ns3/neural-failure-detector-helper.h"
-#include "ns3/string.h"
 #include "ns3/swim-helper.h"
 
 #include <algorithm>
@@ -40,8 +39,8 @@ NeedsHeartbeats(const ScenarioOptions& options)
     return options.areReal || !options.detectors.empty() ||
            (options.actOn &&
             (options.actOn->detector == "heap" || options.actOn->policy->NamesSuccessors())) ||
-           options.profile != neural::Profile::CORE ||
-           (options.evidence && MayHaveLiars(options)) || options.recordsHeartbeats;
+           options.profile > neural::Profile::CORE || (options.evidence && MayHaveLiars(options)) ||
+           options.recordsHeartbeats;
 }
 
 void
@@ -57,71 +56,50 @@ InstallMonitors(const ScenarioOptions& options, const ConsensusTopology& topolog
 }
 
 void
-InstallClassicalDetectors(const ScenarioOptions& options, const ConsensusTopology& topology)
+InstallDetectors(const ScenarioOptions& options, const ConsensusTopology& topology)
 {
-    FailureDetectorBankHelper bank;
-    for (const DetectorRequest& detector : options.detectors)
+    const NodeContainer& servers = topology.Servers();
+    const bool showsAnomalies = options.Writes("verdicts.csv") || options.setUp;
+    for (const auto& detector :
+         NeuralFailureDetectorHelper().InstallRequests(servers, options.detectors, options.device))
     {
-        if (detector.kind == DetectorKind::CLASSICAL)
+        if (!showsAnomalies && detector->Describe().name == neural::LSTM_DETECTOR)
         {
-            bank.Add(detector.text);
+            detector->SetAttribute("AnomalyScores", BooleanValue(false));
         }
-    }
-    if (WantsDetector(options.detectors, DetectorKind::CLASSICAL))
-    {
-        bank.Install(topology.Servers());
     }
     if (WantsDetector(options.detectors, DetectorKind::SWIM))
     {
-        ApplicationContainer swim = SwimHelper().Install(topology.Servers());
+        ApplicationContainer swim;
+        for (auto node = servers.Begin(); node != servers.End(); ++node)
+        {
+            swim.Add(FindApplication<SwimApplication>(*node));
+        }
         SwimHelper::AssignStreams(swim, SWIM_STREAMS);
         swim.Start(topology.WarmUp());
     }
 }
 
 void
-InstallNeuralDetectors(const ScenarioOptions& options, const NodeContainer& servers)
+InstallObservers(const ScenarioOptions& options, const NodeContainer& servers)
 {
-    NeuralFailureDetectorHelper neural;
-    if (options.hasNamedProfile)
+    const auto observer = servers.Get(0)->GetObject<NeuralObserver>();
+    const neural::Profile profile =
+        observer ? observer->GetProfile() : options.profile.value_or(neural::Profile::CORE);
+    const bool isRecorded = options.Writes("observations.csv");
+    if (!isRecorded && profile == neural::Profile::CORE)
     {
-        neural.SetProfile(options.profile);
-    }
-    if (WantsDetector(options.detectors, DetectorKind::NEURAL))
-    {
-        neural.InstallObservers(servers, false); // which record options.profile, whatever they see
-    }
-    for (const DetectorRequest& detector : options.detectors)
-    {
-        if (detector.kind != DetectorKind::NEURAL)
-        {
-            continue;
-        }
-        NeuralFailureDetectorHelper own = neural;
-        if (detector.spec.name == "lstm" && !options.Writes("verdicts.csv") && !options.setUp)
-        {
-            own.SetDetectorAttribute("AnomalyScores",
-                                     StringValue("false")); // nobody would see them
-        }
-        for (const auto& installed : own.InstallChoice(servers, detector.choice, options.device))
-        {
-            installed->SetLabel(detector.label);
-        }
+        return;
     }
     // What peers tell each other is the same whether anybody records it. Only the noise in their
     // readings depends on ticks, and only captures show it.
-    const bool isRecorded = options.Writes("observations.csv") || options.Writes("silences.csv");
-    const auto observer = servers.Get(0)->GetObject<NeuralObserver>();
-    if (isRecorded ||
-        (observer ? observer->GetProfile() : options.profile) != neural::Profile::CORE)
+    const bool showsPackets = FirstThatNeeds(RunFile::Needs::IP_STACK, options.files) != nullptr;
+    NeuralFailureDetectorHelper helper;
+    helper.SetProfile(profile);
+    helper.InstallObservers(servers, isRecorded || showsPackets);
+    for (uint32_t i = 0; i < servers.GetN(); ++i)
     {
-        const bool showsPackets =
-            FirstThatNeeds(RunFile::Needs::IP_STACK, options.files) != nullptr;
-        neural.InstallObservers(servers, isRecorded || showsPackets);
-        for (uint32_t i = 0; i < servers.GetN(); ++i)
-        {
-            HostVitals::Of(servers.Get(i))->AssignStreams(VITALS_STREAMS + 2 * i);
-        }
+        HostVitals::Of(servers.Get(i))->AssignStreams(VITALS_STREAMS + 2 * i);
     }
 }
 
@@ -131,8 +109,8 @@ void
 InstallObservation(const ScenarioOptions& options, const ConsensusTopology& topology)
 {
     InstallMonitors(options, topology);
-    InstallClassicalDetectors(options, topology);
-    InstallNeuralDetectors(options, topology.Servers());
+    InstallDetectors(options, topology);
+    InstallObservers(options, topology.Servers());
 }
 
 void

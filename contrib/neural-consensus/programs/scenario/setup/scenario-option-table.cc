@@ -309,7 +309,8 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.profile, "NAME", "auto"),
           "inputs of the neural detector: core, a peer's own messages; witness, also what "
           "other servers report of it; vitals, also its resources. auto is what the models need, "
-          "vitals for neural, but core in observations.csv (doc/design/neural-detector.md)"}});
+          "so vitals for neural, and core without a neural detector "
+          "(doc/design/neural-detector.md)"}});
     std::vector<Line> results;
     std::vector<Line> ofHeartbeats;
     for (const RunFile& file : RunFiles())
@@ -320,10 +321,6 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
                 .push_back({file.option, SwitchOf(options.files, file.name), file.help});
         }
     }
-    results.push_back({"label-strategy",
-                       Text(raw.labelStrategy, "NAMES", "plan"),
-                       "plan[,state][,symptom]: further labels, for comparison, in "
-                       "labels-NAME.csv"});
     AddGroup(all, "Further results in the output folder, which leave the run as it is", results);
     AddGroup(all, "Further results that switch heartbeats on", ofHeartbeats);
     return all;

@@ -22,7 +22,7 @@ struct RawScenarioOptions
     std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;
     std::string actOn, stack, stretch, stallsStretch, electionTimeout, latencyLimit;
     std::string protocol, servers, blockSize, commitDelay, powers, preset;
-    std::string timeCompression, warmUp, loadStart, loadShift, nodeSpread, labelStrategy;
+    std::string timeCompression, warmUp, loadStart, loadShift, nodeSpread;
     bool writeConfig{false};
 };
 

@@ -1,5 +1,6 @@
 #include "scenario-options.h"
 
+#include "detection-options.h"
 #include "election-timeout-option.h"
 #include "error-models.h"
 #include "file-options.h"
@@ -12,7 +13,6 @@
 #include "programs/files/run-files.h"
 #include "programs/options/attribute-values.h"
 #include "programs/options/attribute-variable.h"
-#include "programs/options/detector-options.h"
 #include "programs/options/nearest-option.h"
 #include "programs/options/ns3-options.h"
 #include "programs/options/option-values.h"
@@ -177,75 +177,6 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
     }
 }
 
-void
-ReadDetection(const RawScenarioOptions& raw, ScenarioOptions& options)
-{
-    if (options.device != "cpu" && options.device != "cuda")
-    {
-        RefuseValue("device", options.device, "cpu or cuda");
-    }
-    const auto& profiles = neural::ProfileNames();
-    neural::DefaultModels models{options.model};
-    options.hasNamedProfile = raw.profile != "auto";
-    if (options.hasNamedProfile)
-    {
-        if (std::find(profiles.begin(), profiles.end(), raw.profile) == profiles.end())
-        {
-            RefuseValue("profile", raw.profile, "core, witness, vitals or auto");
-        }
-        models.profile = options.profile = neural::ParseProfile(raw.profile);
-    }
-    options.detectors = ReadDetectors(raw.detectors, models);
-    const ProtocolTraits protocol = TraitsOf(options);
-    if (!raw.actOn.empty())
-    {
-        options.actOn = ReadElectionOptions(raw.actOn);
-        std::string& driving = options.actOn->detector;
-        const bool suspects = options.actOn->NamesDetector() || driving == "oracle";
-        if (!protocol.takesAdvice && (!suspects || options.actOn->hasOwnKeys))
-        {
-            RefuseValue("act-on",
-                        raw.actOn,
-                        "a detector or oracle without Raft's keys, since " + protocol.name +
-                            " chooses its leader itself");
-        }
-        if (options.actOn->NamesDetector())
-        {
-            driving = FindOrAddDetector(options.detectors,
-                                        driving,
-                                        models,
-                                        {"act-on", ", heap, none, oracle"})
-                          .text;
-        }
-    }
-    for (const DetectorRequest& detector : options.detectors)
-    {
-        if (protocol.kind != ProtocolTraits::Kind::CHAIN &&
-            detection::CountsVotes(detector.spec.name))
-        {
-            throw std::invalid_argument("option --detector: " + detector.spec.name +
-                                        " counts votes in blocks: expected --protocol=tendermint");
-        }
-    }
-    const auto usesModel = [&](const DetectorRequest& detector) {
-        return detector.choice.model == options.model;
-    };
-    if (!options.model.empty() &&
-        std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))
-    {
-        std::cerr << "consensus-scenario: no detector uses --model=" << options.model
-                  << ": add --detector=neural, or name it as lstm:model=FILE" << std::endl;
-    }
-    if (raw.watch != "all")
-    {
-        options.watch = ReadCountValue("watch", raw.watch, 1, 199);
-        if (options.watch >= options.topology.servers)
-        {
-            RefuseValue("watch", raw.watch, "all or fewer than --nodes");
-        }
-    }
-}
-
 /** @return the option that needs ns-3's own stack, empty if none does */
 std::string
 WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
@@ -308,7 +239,8 @@ ParseScenarioOptions(int argc, char* argv[])
     ScenarioOptions options;
     const po::options_description description = DescribeScenarioOptions(raw, options);
     std::vector<std::string> unknown;
-    const po::variables_map values = ParseOptions(argc, argv, description, &unknown);
+    TypedOptions typed;
+    const po::variables_map values = ParseOptions(argc, argv, description, &unknown, &typed);
 
     options.helpText = ScenarioHelp(description);
     if (raw.writeConfig)
@@ -368,8 +300,7 @@ ParseScenarioOptions(int argc, char* argv[])
         options.latencyLimit = ReadTimeValue("latency-limit", raw.latencyLimit);
     }
     ReadFaults(raw, options);
-    ReadDetection(raw, options);
-    ReadLabelStrategies(raw, options);
+    ReadDetection(raw, typed, options);
     options.inputs = {raw.faultFile, options.model};
     options.stalls = ReadStallSources(raw.hostStalls, options.topology.servers, raw.stallsStretch);
     for (const StallSource& source : options.stalls)

@@ -2,8 +2,8 @@
 #define SCENARIO_OPTIONS_H
 
 #include "election-options.h"
+#include "model/detector/neural/detector-request.h"
 #include "model/faults/random-plan.h"
-#include "programs/options/detector-options.h"
 #include "raft-operator.h"
 #include "scenario-stalls.h"
 
@@ -43,13 +43,12 @@ struct ScenarioOptions
     std::string model;                      //!< model file, for neural detectors that name none
     std::string device{"cpu"};              //!< cpu or cuda
     uint32_t watch{0};                      //!< peers watched by each server, 0 for all
-    neural::Profile profile{neural::Profile::CORE}; //!< of observations.csv
-    bool hasNamedProfile{false}; //!< then observers see no more, whatever a model needs
-    faults::FaultPlan faults;    //!< from --fault and --fault-file
-    bool randomFaults{false};    //!< add faults at random over the whole run
-    uint32_t faultLanes{0};      //!< servers hit at one time, 0 for a minority
-    double faultSplits{0};       //!< share of partitions that divide the cluster
-    Time faultGap{Seconds(15)};  //!< mean pause before the next random fault
+    std::optional<neural::Profile> profile; //!< that the user has named
+    faults::FaultPlan faults;               //!< from --fault and --fault-file
+    bool randomFaults{false};               //!< add faults at random over the whole run
+    uint32_t faultLanes{0};                 //!< servers hit at one time, 0 for a minority
+    double faultSplits{0};                  //!< share of partitions that divide the cluster
+    Time faultGap{Seconds(15)};             //!< mean pause before the next random fault
     /** How often each kind is among random faults, in the order of FaultKind. */
     decltype(faults::RandomPlanOptions::weights) faultWeights{faults::RandomPlanOptions().weights};
     std::vector<double> addedFaultWeights; //!< likewise, of the lies that protocols name

@@ -47,7 +47,6 @@ DescribesDeployment(const std::string& option)
                                                 "check-invariants",
                                                 "detector",
                                                 "duration",
-                                                "label-strategy",
                                                 "load-start",
                                                 "model",
                                                 "operation",

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: MIT
+#include "retired-options.h"
+
+#include "model/codec/text-table.h"
+#include "model/codec/text-values.h"
+
+#include <boost/algorithm/string/replace.hpp>
+#include <iostream>
+#include <map>
+
+namespace ns3
+{
+
+void
+MigrateRetiredOptions(std::vector<boost::program_options::option>& options, const std::string& path)
+{
+    // In lower case, each with its default.
+    static const std::map<std::string, std::string> retired{
+        {"label-strategy", "plan"},
+        {"silence-trace", "false"},
+        {"ns3::neuralfailuredetector::slownessalarm", "false"},
+        {"ns3::neuralobserver::windowlength", "20"}};
+    std::vector<boost::program_options::option> kept;
+    for (auto& option : options)
+    {
+        std::string& value = option.value.at(0);
+        if (option.string_key == "detector")
+        {
+            boost::replace_all(value, ":worth=", ":cost=");
+            boost::replace_all(value, ",worth=", ",cost=");
+        }
+        const auto found = retired.find(codec::LowerCase(option.string_key));
+        if (found == retired.end())
+        {
+            kept.push_back(option);
+        }
+        else if (value != found->second)
+        {
+            std::cerr << "configuration " << path << ": runs without " << option.string_key
+                      << ", which no longer exists (CHANGES.md)" << std::endl;
+        }
+    }
+    options = kept;
+}
+
+} // namespace ns3
