@@ -48,9 +48,6 @@ GROUPS = {
     },
 }
 TOOLS = {name: tool for tools in GROUPS.values() for name, tool in tools.items()}
-# A checkout has scripts/TOOL.py or scripts/TOOL.sh, which say by this variable or a link what they are
-# called.
-CALLED = "NEURAL_CONSENSUS_CALLED"
 
 
 def listing() -> str:
@@ -81,12 +78,8 @@ def run_module(module: str) -> None:
 
 
 def main() -> None:
-    called = os.environ.pop(CALLED, Path(sys.argv[0]).name)
-    arguments = sys.argv[1:]
-    tool = Path(called).stem
-    if tool not in TOOLS:
-        tool, *arguments = arguments or ["--help"]
-        called = f"neural-consensus {tool}" if tool in TOOLS else "neural-consensus"
+    tool, *arguments = sys.argv[1:] or ["--help"]
+    called = f"neural-consensus {tool}" if tool in TOOLS else "neural-consensus"
     sys.argv = [called, *arguments]
     if tool in ("-h", "--help", "help"):
         print(listing())

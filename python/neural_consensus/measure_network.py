@@ -27,8 +27,12 @@ INTERVAL = 0.2  # seconds; the least that ping grants to everybody
 REPLY = re.compile(r"\[(?P<at>[\d.]+)\] .*icmp_seq=(?P<number>\d+) .*time=(?P<rtt>[\d.]+) ms")
 
 
+def say(text):
+    print(f"{os.path.basename(sys.argv[0])}: {text}", file=sys.stderr)
+
+
 def fail(text):
-    print(f"measure-network.py: {text}", file=sys.stderr)
+    say(text)
     sys.exit(2)
 
 
@@ -81,8 +85,7 @@ def keep_silent_hosts(measured):
     if len(silent) == len(measured):
         fail(f"no answer from {', '.join(silent)}")
     if silent:
-        print(f"measure-network.py: note: no answer from {', '.join(silent)}: all packets to and from there "
-              "are lost", file=sys.stderr)
+        say(f"note: no answer from {', '.join(silent)}: all packets to and from there are lost")
     begin = min(pings[0][0] for pings in measured.values() if pings)
     for host in silent:
         measured[host] = [(begin, None)]
@@ -127,9 +130,9 @@ def write_measured_recording(measured, out):
     if len(silent) == len(measured):
         fail(f"no answer from {', '.join(silent)}")
     if silent:
-        print(f"measure-network.py: note: no answer from {', '.join(silent)}: left out", file=sys.stderr)
+        say(f"note: no answer from {', '.join(silent)}: left out")
     names = ", ".join(f"{number} is {host}" for host, number in numbers.items() if host not in silent)
-    print(f"measure-network.py: note: servers have numbers: 1 is this host, {names}", file=sys.stderr)
+    say(f"note: servers have numbers: 1 is this host, {names}")
     write_recording(1, {numbers[host]: heartbeats(pings) for host, pings in measured.items() if pings}, out)
 
 

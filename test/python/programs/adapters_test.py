@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-sys.path.insert(0, str(Path(__file__).parents[3] / "systems"))
+sys.path.insert(0, str(Path(__file__).parents[3] / "python/neural_consensus/systems"))
 
 import etcd  # noqa: E402
 import zookeeper  # noqa: E402

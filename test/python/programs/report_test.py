@@ -302,7 +302,7 @@ class Report(unittest.TestCase):
                          "seeds: 1\nplot: {x: loss, y: latency_p99_s}\n")
         out = ROOT / "results" / "tried"
         self.addCleanup(shutil.rmtree, out, ignore_errors=True)
-        done = run(ROOT / "scripts/sweep.sh", sweep, cwd=ROOT)
+        done = run(ROOT / "scripts/neural-consensus", "sweep", sweep, cwd=ROOT)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(run(PROGRAMS / "run-report", out).returncode, 0)
         self.open(out / "report.html")

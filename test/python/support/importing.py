@@ -18,14 +18,14 @@ class Run(NamedTuple):
 
 
 def run(name, text, *options):
-    """Runs a tool on a text, or on bytes in any encoding."""
+    """Runs a tool on a text, or on bytes."""
     module = importlib.import_module("neural_consensus." + name.replace("-", "_"))
     program.forget_notes()
     out, said, status = io.StringIO(), io.StringIO(), 0
     with tempfile.NamedTemporaryFile() as file:
         file.write(text if isinstance(text, bytes) else text.encode())
         file.flush()
-        with (mock.patch("sys.argv", [f"{name}.py", *options, file.name]), contextlib.redirect_stdout(out),
+        with (mock.patch("sys.argv", [name, *options, file.name]), contextlib.redirect_stdout(out),
               contextlib.redirect_stderr(said)):
             try:
                 module.main()

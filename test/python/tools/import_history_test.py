@@ -40,7 +40,7 @@ class Histories(unittest.TestCase):
     def refuses(self, text, expected):
         done = run("import-history", text)
         self.assertEqual((done.status, done.lines), (2, []), done.said)
-        self.assertRegex(done.said, rf"^import-history.py: FILE{expected}.*\n$")
+        self.assertRegex(done.said, rf"^import-history: FILE{expected}.*\n$")
 
     def test_edn_of_all_kinds(self):
         tagged = REGISTER.replace("{:process", "#jepsen.history.Op{:process")

@@ -60,7 +60,7 @@ class Case(Importing):
     def refuses(self, text, options, expected):
         done = run("import-network", text, *options.split())
         self.assertEqual((done.status, done.lines), (2, []), done.said)
-        self.assertRegex(done.said, rf"^import-network.py: FILE{expected}.*\n$")
+        self.assertRegex(done.said, rf"^import-network: FILE{expected}.*\n$")
 
 
 class Graphs(Case):

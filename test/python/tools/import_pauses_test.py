@@ -1,4 +1,4 @@
-"""scripts/import-pauses.py on logs of each form."""
+"""import-pauses on logs of each form."""
 
 import gzip
 import tempfile

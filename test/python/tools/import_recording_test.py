@@ -15,7 +15,7 @@ class Recordings(Importing):
     def refuses(self, text, options, expected):
         done = run("import-recording", text, *options.split())
         self.assertEqual(done.status, 2)
-        self.assertRegex(done.said, rf"^import-recording.py: FILE{expected}.*\n$")
+        self.assertRegex(done.said, rf"^import-recording: FILE{expected}.*\n$")
 
     def test_columns_are_found_by_name_or_named_by_the_user(self):
         rows = [PLAIN, "7,0.5,0.75", "8,1.5,"]
@@ -138,7 +138,7 @@ class Pings(Importing):
     def refuses(self, text, options, expected):
         done = run(self.program, text, *options.split())
         self.assertEqual((done.status, done.lines), (2, []))
-        self.assertRegex(done.said.splitlines()[-1], rf"^import-recording.py: FILE{expected}")
+        self.assertRegex(done.said.splitlines()[-1], rf"^import-recording: FILE{expected}")
 
     def test_answers_arrive_when_they_were_printed(self):
         rows = [PAIRS, "1,2,1,100.000000,100.050000", "1,2,2,100.200000,", "1,2,3,100.400000,",

@@ -1,4 +1,4 @@
-"""What scripts/measure-network.py makes of ping's output."""
+"""What measure-network makes of ping's output."""
 
 import contextlib
 import importlib.util
@@ -6,7 +6,7 @@ import io
 import unittest
 from pathlib import Path
 
-SCRIPT = Path(__file__).parents[3] / "scripts/measure-network.py"
+SCRIPT = Path(__file__).parents[3] / "python/neural_consensus/measure_network.py"
 spec = importlib.util.spec_from_file_location("measure_network", SCRIPT)
 network = importlib.util.module_from_spec(spec)
 spec.loader.exec_module(network)

@@ -1,4 +1,4 @@
-"""What scripts/compare-silences.py says of a recording in which everything is known."""
+"""What compare-silences says of a recording in which everything is known."""
 
 import subprocess
 import tempfile
@@ -68,7 +68,7 @@ class Command(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             for name, stalls in {"calm": [], "rough": [(100, 102), (700, 703)]}.items():
                 recording(stalls=stalls).to_csv(f"{folder}/{name}.csv.gz", index=False)
-            command = ["/usr/bin/python3", "scripts/compare-silences.py", f"{folder}/calm.csv.gz"]
+            command = ["scripts/neural-consensus", "compare-silences", f"{folder}/calm.csv.gz"]
             command += [f"--with={folder}/rough.csv.gz", f"--out={folder}/out"]
             subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
             table = pd.read_csv(f"{folder}/out/silences.csv", index_col="measure")
@@ -85,7 +85,7 @@ class Command(unittest.TestCase):
             milliseconds = rows.assign(sent_s=1000 * rows.sent_s, arrived_s=1000 * rows.arrived_s)
             milliseconds.columns = ["seq", "sent (ms)", "arrived (ms)"]
             milliseconds.to_csv(f"{folder}/tuesday/log.csv", index=False, sep=";", decimal=",")
-            command = ["/usr/bin/python3", "scripts/compare-silences.py", f"{folder}/monday/log.csv"]
+            command = ["scripts/neural-consensus", "compare-silences", f"{folder}/monday/log.csv"]
             command += [f"--with={folder}/tuesday/log.csv", f"--out={folder}/out"]
             subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
             table = pd.read_csv(f"{folder}/out/silences.csv", index_col="measure")

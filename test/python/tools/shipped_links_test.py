@@ -23,7 +23,7 @@ class Links(InFolder):
 
     def test_only_a_wrong_link_is_replaced(self):
         self.assertEqual(self.configure("/one"), self.configure("/one"))
-        self.assertEqual(self.configure("/other")["systems"][0], "/other/systems")
+        self.assertEqual(self.configure("/other")["systems"][0], "/other/python/neural_consensus/systems")
 
 
 if __name__ == "__main__":

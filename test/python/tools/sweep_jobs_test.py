@@ -21,6 +21,7 @@ for option; do
 done
 echo '{"clients": {"throughput_per_s": 5}}' >"$folder/summary.json"
 """
+SWEEP = '"$PWD/scripts/neural-consensus" sweep a.yaml'
 PRIVATE = ["unshare", "--user", "--map-root-user", "--mount"]
 
 
@@ -43,11 +44,11 @@ class Checkout(unittest.TestCase):
                 (checkout / "a.yaml").write_text("options: {nodes: 3}")
                 (checkout / "build/bin/consensus-scenario").write_text(PROGRAM)
                 (checkout / "build/bin/consensus-scenario").chmod(0o755)
-                command = [*PRIVATE, "sh", "-c", f'{preparation} && exec "$PWD/scripts/sweep.sh" a.yaml']
+                command = [*PRIVATE, "sh", "-c", f"{preparation} && exec {SWEEP}"]
                 environment = os.environ | {"NC_PROGRAMS": str(checkout / "build/bin")}
                 run = subprocess.run(command, cwd=checkout, env=environment, capture_output=True, text=True)
                 self.assertEqual(run.returncode, status)
-                self.assertEqual(run.stderr, f"sweep.sh: {said}\n" if said else "")
+                self.assertEqual(run.stderr, f"neural-consensus sweep: {said}\n" if said else "")
 
 
 class Jobs(InFolder):

@@ -141,12 +141,11 @@ class File(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             path = Path(folder) / "a.yaml"
             path.write_text(yaml.dump({"options": {"nodes": 3}, "sedes": 1}))
-            if not (ROOT / "build/bin/consensus-scenario").exists():
-                self.skipTest("the programs are not built here")
-            run = subprocess.run([ROOT / "scripts/sweep.sh", path], capture_output=True, text=True)
+            command = [ROOT / "scripts/neural-consensus", "sweep", path]
+            run = subprocess.run(command, capture_output=True, text=True)
         self.assertEqual(run.returncode, 2)
-        said = f"sweep.sh: {path}:3: sweep: unknown key 'sedes', expected options, seeds, plot, program\n"
-        self.assertEqual(run.stderr, said)
+        said = f"{path}:3: sweep: unknown key 'sedes', expected options, seeds, plot, program\n"
+        self.assertEqual(run.stderr, f"neural-consensus sweep: {said}")
 
     def test_a_program_of_the_user_makes_the_runs_or_is_called_missing(self):
         swarm = ROOT / os.environ.get("NC_PROGRAMS", "build/bin") / "a-swarm"

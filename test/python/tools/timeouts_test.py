@@ -25,7 +25,7 @@ from neural_consensus.timeouts.tcp import silences_over_tcp
 from neural_consensus.timeouts.today import settings_today
 
 ROOT = Path(__file__).parents[3]
-COMMAND = ROOT / "scripts/recommend-timeouts.sh"
+COMMAND = [ROOT / "scripts/neural-consensus", "recommend-timeouts"]
 HEAD = "observer,target,seq,sent_s,arrived_s\n"
 
 
@@ -168,7 +168,7 @@ class Answers(unittest.TestCase):
         return files
 
     def answer(self, *arguments, status=0):
-        run = subprocess.run([COMMAND, f"--out={self.folder / 'out'}", *arguments], cwd=ROOT,
+        run = subprocess.run([*COMMAND, f"--out={self.folder / 'out'}", *arguments], cwd=ROOT,
                              capture_output=True, text=True)
         self.assertEqual(run.returncode, status, run.stderr)
         return run.stdout if status == 0 else run.stderr

@@ -42,8 +42,7 @@ class Environment(Clone):
     def test_the_tools_take_its_python(self) -> None:
         self.program("my env/bin/python3", 'echo "own $2"')
         for variable in ("CONDA_PREFIX", "VIRTUAL_ENV"):
-            for script in (TOOL, "scripts/timeline.sh", "scripts/import-network.py"):
-                self.assertEqual(self.start(script, "a b", **{variable: self.own}).stdout, "own a b\n")
+            self.assertEqual(self.start(TOOL, "a b", **{variable: self.own}).stdout, "own a b\n")
 
     @unittest.skipUnless(Path("/usr/bin/python3").exists(), "the system has no Python")
     def test_another_python_on_the_path_and_condas_base_do_not_count(self) -> None:

@@ -1,1 +1,0 @@
-../python/neural_consensus/measure_network.py
