@@ -10,8 +10,7 @@ from neural_consensus.compare import cases, detectors
 from neural_consensus.compare.comparison import QUESTIONS, Case, Comparison
 from neural_consensus.compare.runs import observing
 from neural_consensus.compare.scoring.score import label_of
-from neural_consensus.compare.settings import (NO_CLASSIFIER, SettingList, combinations_of, keys_of, lists_in,
-                                               with_keys, without_classifier)
+from neural_consensus.compare.settings import SettingList, combinations_of, keys_of, lists_in, with_keys
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import note, stop
 from neural_consensus.programs import program, shipped_with, tree_in_use
@@ -210,15 +209,9 @@ def curves_of(named: dict[str, str], case: Case, given: argparse.Namespace) -> d
             if not complaint_about(case, given, *observing(combinations_of(curve)[:1]))}
 
 
-def classifier_among(named: dict[str, str], case: Case, given: argparse.Namespace) -> str:
-    """The name of the first detector that has one. A --program may be too old to run it without."""
-    for name, text in named.items():
-        if detectors.has_classifier(text):
-            control = without_classifier(combinations_of(text)[0])
-            if cause := complaint_about(case, given, *observing([control])):
-                note(f'without the row "{NO_CLASSIFIER}": {cause}')
-            return "" if cause else name
-    return ""
+def classifier_among(named: dict[str, str]) -> str:
+    """The name of the first detector that has one."""
+    return next((name for name, text in named.items() if detectors.has_classifier(text)), "")
 
 
 def comparison_of(given: argparse.Namespace) -> Comparison:
@@ -258,4 +251,4 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
                       faults=faults_of(given),
                       lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)),
                       curves=curves_of(named, found[0], given) if given.frontier else {},
-                      classifier=classifier_among(named, found[0], given) if "classes" in questions else "")
+                      classifier=classifier_among(named) if "classes" in questions else "")

@@ -39,7 +39,7 @@ def target_of(case: Case) -> float:
 
 def aiming_at(target: float, text: str) -> str:
     """A replay takes the target of neural only as a key."""
-    is_open = label_of(text) == "neural" and not {"mistakes", "cost", "worth"} & set(keys_of(text))
+    is_open = label_of(text) == "neural" and not {"mistakes", "cost"} & set(keys_of(text))
     return with_keys(text, {"mistakes": f"{target:g}"}) if is_open and target != DEFAULT_TARGET else text
 
 

@@ -1,6 +1,5 @@
 """Recordings of heartbeats or probes: a table with a row for each."""
 
-import re
 from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -14,7 +13,7 @@ from .program import Refusal, at_line, note
 from .round_trips import (HEAD, Arrivals, RoundTrips, check_spans, columns_of_pings, may_be_latency,
                           may_be_time, without_counts)
 from .servers import Servers
-from .statuses import Statuses, is_failure
+from .statuses import Statuses
 from .table import Row, read_rows
 from .values import is_missing, unit_in, words_of
 
@@ -29,8 +28,6 @@ OWN_NAMES = ("observer", "target", "seq", "sent_s", "arrived_s")
 # Columns that tell whose heartbeats are whose, if the user says so.
 HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "address", "ip", "from", "to",
          "source", "src", "sender", "destination", "dest", "dst", "receiver"}
-# Besides what is missing, these stand for the arrival of a lost heartbeat. As a status they may mean success.
-NO_ARRIVAL = re.compile(r"0[.,]?0*|-[\d.,]+|false|no", re.IGNORECASE)
 
 Pair = tuple[int, ...]  # observer and target, or nothing
 
@@ -99,19 +96,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         unused = ["" if column in used else name for column, name in enumerate(header)]
         statuses = Statuses(unused, options.lost_status)
 
-    lost_marks: set[str] = set()  # "arrival" and "status", once the text of --lost has marked one
-
     def has_failed(cells: list[str], arrival: str) -> bool:
-        if arrival == options.lost:
-            lost_marks.add("arrival")
-        elif is_missing(arrival):
-            return True
-        elif options.lost and not lost_marks and options.lost in statuses.of(cells).values():
-            if _take_as_status(options.lost, options.lost_status, statuses):
-                lost_marks.add("status")
-        if len(lost_marks) > 1:
-            raise _ambiguous(options.lost)
-        return arrival == options.lost or statuses.has_failed(cells)
+        return arrival == options.lost or is_missing(arrival) or statuses.has_failed(cells)
 
     def read(cells: list[str], may_be_cut: bool) -> str:
         if len(cells) <= max(columns.values()) or any(cells[len(header):]):
@@ -155,8 +141,6 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
             note("the last row is cut off, and left out")
     if not pasts:
         raise Refusal("no heartbeats, expected a row for each below the header")
-    if "status" in lost_marks and all(past.arrived is None for past in pasts.values()):
-        raise _ambiguous(options.lost)
     if trips:
         trips.judge()
         if any(3 * past.repeats > past.count for past in pasts.values()):
@@ -172,24 +156,6 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     if known.names:
         names = ", ".join(f"{number} is {name}" for name, number in known.names.items())
         note(f"servers have numbers: {names}")
-
-
-def _ambiguous(lost: str) -> Refusal:
-    return Refusal(f"--lost={lost} is also the status of heartbeats that arrive, expected "
-                   "--lost-status with a status that marks a loss")
-
-
-def _take_as_status(lost: str, chosen: list[str] | None, statuses: Statuses) -> bool:
-    """Older command lines name a status with --lost. That holds where the text cannot mean success."""
-    if is_failure(lost, chosen):
-        return False
-    if chosen or is_missing(lost) or NO_ARRIVAL.fullmatch(lost):
-        note("--lost is for arrivals, so a status of {0!r} counts as answered; --lost-status={0} makes it "
-             "lost", lost)
-        return False
-    note("--lost for a status is deprecated, expected --lost-status={}", lost)
-    statuses.add_failure(lost)
-    return True
 
 
 def _columns(header: list[str], head: list[Row], options: Namespace) -> tuple[dict[str, int], dict[str, int]]:

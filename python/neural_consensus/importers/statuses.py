@@ -33,15 +33,12 @@ class Statuses:
         if chosen and not self._answered:
             raise Refusal("no column such as status, result or error, expected one for --lost-status")
 
-    def of(self, cells: list[str]) -> dict[int, str]:
+    def _of(self, cells: list[str]) -> dict[int, str]:
         """The statuses of a row, by column."""
         return {column: cells[column] for column in self._answered if column < len(cells) and cells[column]}
 
-    def add_failure(self, cell: str) -> None:
-        self._chosen.add(cell)
-
     def has_failed(self, cells: list[str]) -> bool:
-        for column, cell in self.of(cells).items():
+        for column, cell in self._of(cells).items():
             is_denied = SUCCESS.fullmatch(self._names[column]) and cell.lower() in FALSE
             if is_denied or is_failure(cell, self._chosen):
                 note("rows with a {} such as {!r} count as lost", self._names[column], cell)

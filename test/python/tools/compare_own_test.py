@@ -130,17 +130,6 @@ class Command(InFolder):
         points = pd.read_csv("out/frontier.csv").groupby(["detector", "source"]).size()
         self.assertEqual((points[missed, "replay"], points[adr, "simulation"]), (9, 2))
 
-    def test_a_program_without_the_key_classifier_has_no_such_row(self):
-        self.write("older", '#!/bin/sh\ncase "$*" in *classifier=*) echo "no such key" >&2; exit 2; esac\n'
-                            f'exec {PROGRAMS}/consensus-scenario "$@"\n')
-        os.chmod("older", 0o755)
-        with contextlib.redirect_stderr(io.StringIO()) as said:
-            printed = self.compare(*TINY[1:], "--question=classes", "--nodes=3", "--without=lstm,alert-rules",
-                                   "--fault=host-crash@2s+10s:node=1", "--program=older")
-        self.assertIn('without the row "no classifier": no such key', said.getvalue())
-        self.assertIn("neural diagnoses 100 %", printed)
-        self.assertNotIn("no classifier", printed)
-
     def test_a_neural_detector_is_a_curve_only_on_request(self):
         self.assertEqual(comparison_of("--without=lstm,alert-rules").curves, {})
         self.compare(*TINY, "--nodes=2", "--loss=0.02", ALONE, "--reference=neural:classes=0", "--frontier")

@@ -18,7 +18,7 @@ from neural_consensus.compare.scoring.truth import Truth
 OUT_OF_MEMORY = [(0, 20, "healthy", 0), (20, 35, "slow", 0), (35, 40, "pre-failure", 0),
                  (40, 41, "crashed", 1), (41, 60, "crashed", 0)]
 INCIDENTS = "start_s,end_s,detector,target,outcome,baseless,faults"
-SPELLS = f"{INCIDENTS},opened_s,closed_s,class"
+SPELLS = f"{INCIDENTS},opened_s,closed_s,class,congested,false_s"
 SUSPICIONS = "time_s,observer,target,detector,suspected"
 
 
@@ -114,10 +114,10 @@ class Faults(unittest.TestCase):
         self.assertEqual(found["neural", "healthy_called_faulty"], (30, 200))
 
     def test_a_healthy_run_counts_each_opening_and_the_seconds_of_the_false_ones(self):
-        spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10, "pre-failure"),
-                  (12, 13, "a", "2", "wrong", 1, "", 13, 15, "crashed"),
-                  (20, 22, "a", "1-2", "right", 0, "", 21, 22, "slow"),
-                  (30, 32, "b", "2", "wrong", 1, "", 31, 34, "slow")]
+        spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10, "pre-failure", 0, 4),
+                  (12, 13, "a", "2", "wrong", 1, "", 13, 15, "crashed", 0, 2),
+                  (20, 22, "a", "1-2", "right", 0, "", 21, 22, "slow", 0, 0),
+                  (30, 32, "b", "2", "wrong", 1, "", 31, 34, "slow", 0, 3)]
         with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
                       faults=("start_s,end_s,kind,target,detail", []),
                       incident_spells=(SPELLS, spells)) as run:
@@ -127,12 +127,12 @@ class Faults(unittest.TestCase):
                               "healthy_congested": 0, "healthy_slow": 200})
 
     def test_incidents_that_congestion_explains_are_counted_apart(self):
-        spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10, "slow", 0),
-                  (12, 13, "a", "2", "right", 0, "", 13, 15, "slow", 1),
-                  (20, 22, "a", "1-2", "right", 0, "", 21, 22, "slow", 1)]
+        spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10, "slow", 0, 4),
+                  (12, 13, "a", "2", "right", 0, "", 13, 15, "slow", 1, 0),
+                  (20, 22, "a", "1-2", "right", 0, "", 21, 22, "slow", 1, 0)]
         with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
                       faults=("start_s,end_s,kind,target,detail", []),
-                      incident_spells=(SPELLS + ",congested", spells)) as run:
+                      incident_spells=(SPELLS, spells)) as run:
             found = incidents.of_healthy_run("a", Truth(run), run, "a")
             self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
                              {"healthy_incidents": 300, "healthy_baseless": 100, "healthy_baseless_s": 400,

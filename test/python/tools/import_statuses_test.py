@@ -11,14 +11,14 @@ PINGS = "--source=home --to=isp --kind=rtt"
 class Statuses(unittest.TestCase):
     def test_lost_is_for_arrivals_and_lost_status_for_statuses(self):
         for column, good, bad, arrival, options, lost, said in [
-                ("exit_status", "0", "1", "0", "--lost=0", [1], "--lost-status=0"),
-                ("error", "none", "refused", "none", "--lost=none", [1], "--lost-status=none"),
-                ("error", "false", "true", "false", "--lost=false", [1], "--lost-status=false"),
-                ("error_code", "-1", "7", "-1", "--lost=-1", [1], "--lost-status=-1"),
-                ("status", "1", "0", "3", "--lost=0", [], "--lost-status=0"),
+                ("exit_status", "0", "1", "0", "--lost=0", [1], "left out"),
+                ("error", "none", "refused", "none", "--lost=none", [1], "left out"),
+                ("error", "false", "true", "false", "--lost=false", [1], "left out"),
+                ("error_code", "-1", "7", "-1", "--lost=-1", [1], "left out"),
+                ("status", "1", "0", "3", "--lost=0", [], "left out"),
                 ("status", "1", "0", "3", "--lost-status=0", [1], "'0' count as lost"),
                 ("status", "0", "11010", "3", "--lost-status=11010 --lost-status=11003", [1], "as lost"),
-                ("status", "0", "11010", "3", "--lost=11010", [1], "--lost-status=11010")]:
+                ("status", "0", "11010", "3", "--lost=11010", [], "left out")]:
             with self.subTest(column=column, options=options):
                 text = f"sent_s,arrived_s,{column}\n1,1.5,{good}\n2,{arrival},{bad}\n4,4.5,{good}\n"
                 done = run("import-recording", text, *options.split())
@@ -28,18 +28,14 @@ class Statuses(unittest.TestCase):
 
     def test_a_text_for_lost_arrivals_that_is_also_the_status_of_success(self):
         for rows, options, lost in [("1,<NA>,x 2,2.5,<NA>", [], [0]),
-                                    ("1,1.5,<NA> 2,<NA>,x 3,3.5,<NA>", [], None),
-                                    ("1,1.5,<NA> 2,2.5,<NA>", [], None),
+                                    ("1,1.5,<NA> 2,<NA>,x 3,3.5,<NA>", [], [1]),
+                                    ("1,1.5,<NA> 2,2.5,<NA>", [], []),
                                     ("1,1.5,<NA> 2,<NA>,x 3,3.5,<NA>", ["--lost-status=x"], [1])]:
             with self.subTest(rows=rows, options=options):
                 text = "\n".join(["sent_s,arrived_s,error", *rows.split(), ""])
                 done = run("import-recording", text, "--lost=<NA>", *options)
-                if lost is None:
-                    self.assertEqual(done.status, 2)
-                    self.assertIn("expected --lost-status", done.said)
-                else:
-                    found = [row for row, line in enumerate(done.lines[1:]) if line.endswith(",")]
-                    self.assertEqual((done.status, found), (0, lost), done.said)
+                found = [row for row, line in enumerate(done.lines[1:]) if line.endswith(",")]
+                self.assertEqual((done.status, found), (0, lost), done.said)
 
     def test_a_failed_ping_is_lost_whatever_its_latency(self):
         for column, good, bad, latency, options in [

@@ -65,9 +65,9 @@ def delays(detector: str, run: Path, spells: list[Row]) -> Iterator[Score]:
 
 
 def false_span(spell: Row) -> tuple[float, float]:
-    """A spell is false from its opening, or once it has outlasted its cause. Older programs lack false_s."""
+    """A spell is false from its opening, or once it has outlasted its cause."""
     opened_s, closed_s = float(spell["opened_s"]), float(spell["closed_s"])
-    return opened_s if spell["baseless"] == "1" else closed_s - float(spell.get("false_s", 0)), closed_s
+    return opened_s if spell["baseless"] == "1" else closed_s - float(spell["false_s"]), closed_s
 
 
 def false_seconds(detector: str, spells: list[Row], start_s: float, minute_s: float,
@@ -91,9 +91,9 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
             yield from rates(text, FALSE_WHEN_HEALTHY, false, duration_s / HOUR_S)
             yield from false_seconds(text, told, start_s, duration_s / len(false), len(false))
             yield from rates(text, ALL_INCIDENTS, by_minute(told, start_s, duration_s), duration_s / HOUR_S)
-            congested = by_minute((row for row in told if row.get("congested") == "1"), start_s, duration_s)
+            congested = by_minute((row for row in told if row["congested"] == "1"), start_s, duration_s)
             yield from rates(text, CONGESTED, congested, duration_s / HOUR_S)
-            noise = [row for row in told if "1" in (row["baseless"], row.get("congested"))]
+            noise = [row for row in told if "1" in (row["baseless"], row["congested"])]
             yield from rates(text, NOISE, by_minute(noise, start_s, duration_s), duration_s / HOUR_S)
             yield from noise_lengths(text, noise)
         elif kind == FAULTS:

@@ -22,15 +22,12 @@ def rows_of(run: Path, label: str, file: str = "incidents.csv") -> pd.DataFrame:
 
 def spells_of(run: Path, label: str) -> pd.DataFrame:
     """A row for each time that one detector has opened an incident."""
-    spells = rows_of(run, label, "incident-spells.csv")
-    return spells if "congested" in spells else spells.assign(congested=0)  # as older programs write it
+    return rows_of(run, label, "incident-spells.csv")
 
 
 def false_seconds(spells: pd.DataFrame) -> float:
-    """For how long incidents were false, summed up. Older programs know only those that were so at once."""
-    if "false_s" in spells:
-        return float(spells.false_s.sum())
-    return float((spells.closed_s - spells.opened_s)[spells.baseless == 1].sum())
+    """For how long incidents were false, summed up."""
+    return float(spells.false_s.sum())
 
 
 def faults_in(rows: pd.DataFrame) -> set[int]:
