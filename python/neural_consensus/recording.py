@@ -17,7 +17,7 @@ from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal
 from neural_consensus.importers.round_trips import Arrivals, check_spans
 from neural_consensus.importers.servers import Servers
-from neural_consensus.importers.text import read_log_or_lines, unpacking
+from neural_consensus.importers.text import decoded, read_log_or_lines, unpacking
 
 KINDS = {"observer": "int32", "target": "int32", "seq": "int64", "sent_s": "float64", "arrived_s": "float64"}
 HEADER = ",".join(KINDS).encode() + b"\n"
@@ -92,7 +92,7 @@ def _mostly_plain(texts: Iterable[bytes], servers: Servers) -> Iterator[pd.DataF
         table = _plain(rows)
         try:
             if table is None:
-                converted = io.StringIO((HEADER + rows).decode(errors="replace"), newline=None)
+                converted = io.StringIO(decoded(HEADER + rows), newline=None)
                 yield from _batches(heartbeats(converted, NO_OPTIONS, servers))
             else:
                 servers.number("observer", "1")  # from now on it expects numbers

@@ -175,8 +175,8 @@ def obstacle_in(summaries: Iterable[dict[str, Any]], detector: str) -> str:
     return ""
 
 
-def forecast_of(workshop: Workshop, given: argparse.Namespace,
-                summaries: dict[str, dict[str, Any]]) -> Part | Outcome:
+def forecast_of(workshop: Workshop, given: argparse.Namespace, summaries: dict[str, dict[str, Any]],
+                recorded: pd.DataFrame | None) -> Part | Outcome:
     """Simulations repeat a recorded network, and a forecast would learn the repetition."""
     if given.quick:
         return Outcome(FORECAST, False, "--quick leaves it out")
@@ -184,8 +184,8 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace,
         return Outcome(FORECAST, False, "the attribute Forecast takes its place")
     if is_python(workshop.original):
         return Outcome(FORECAST, False, "a model in Python uses the pretrained one")
-    if given.recording:
-        beats = read_recordings(given.recording)
+    if recorded is not None:
+        beats = recorded
     elif any(OF_REPLAYS & set(summary["network"]["parameters"]) for summary in summaries.values()):
         beats = heartbeats_behind(workshop.comparison.cases)
     elif reason := lack_of_pauses(files_of_pauses(summaries.values()), workshop.target):
@@ -244,10 +244,12 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                             warm_up_s=given.warm_up, duration_s=given.duration,
                             faults=of_compare.faults_of(given))
     servers = {case: int(summary["options"]["nodes"]) for case, summary in summaries.items()}
+    recorded = read_recordings(given.recording) if given.recording else None  # before anything is written
     kind = PythonWorkshop if is_python(original) else Workshop
     workshop = kind(original, text.partition(":")[0], comparison, servers, given.minutes,
                     Runner(given.work, given.simulator, given))
     if reason := obstacle_in(summaries.values(), workshop.detector):
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
     has_pauses = bool(files_of_pauses(summaries.values()))
-    return workshop, [forecast_of(workshop, given, summaries), classifier_of(workshop, given, has_pauses)]
+    forecast = forecast_of(workshop, given, summaries, recorded)
+    return workshop, [forecast, classifier_of(workshop, given, has_pauses)]

@@ -10,6 +10,7 @@ import yaml  # type: ignore
 
 from neural_consensus.compare.comparison import Case
 from neural_consensus.importers.program import stop
+from neural_consensus.importers.text import read_settings
 from neural_consensus.programs import shipped
 from neural_consensus.recording import RADIOS
 from neural_consensus.sweep import plan
@@ -72,9 +73,7 @@ def of_file(name: str) -> list[Case]:
     is_short = name in ("standard", "rough", "congested") and not Path(name).is_file()
     path = shipped(Path(f"configs/cases/{name}.yaml" if is_short else name))
     try:
-        return parse(plan.text_of_file(path))
-    except UnicodeDecodeError:
-        stop(f"{name}: expected a text in UTF-8 or UTF-16")
+        return parse(read_settings(path))
     except plan.Mistake as mistake:
         stop(f"{name}:{mistake}")
 

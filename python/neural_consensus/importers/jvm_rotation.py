@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from .jvm_pause import Pause, Time, time_in
 from .program import note, refusing
-from .text import encoding_of, read_rotated, unpacking
+from .text import read_rotated, unpacking
 
 SHENANDOAH_8 = re.compile(r"\[Pause (?:Init|Final|Full|Degenerated)\b")
 SIGNS = re.compile(r'GC\(\d+\) |\[(Full )?GC[ \[]|\[GC\d|\[gc[ ,\]]|Safepoint "|threads were stopped|'
@@ -84,8 +84,7 @@ def _is_log(file: str) -> bool:
     with refusing(file), unpacking(file) as stream:
         while (data := stream.read(START)) and not data.strip(b"\0"):
             pass  # the hole that copytruncate leaves
-        data = data.lstrip(b"\0") if data.startswith(b"\0\0") else data
-        return bool(data.strip() and SIGNS.search(data.decode(encoding_of(data), errors="replace")))
+        return bool(SIGNS.search(data.lstrip(b"\0").decode("utf-8-sig", errors="replace")))
 
 
 def _extent_of_file(file: str) -> Extent | None:

@@ -19,6 +19,14 @@ class Refusal(Exception):
         self.line = line
 
 
+class NotUtf8(Refusal):
+    """Its words follow the name of the file."""
+
+    def __init__(self) -> None:
+        super().__init__("is not UTF-8 text: convert it with iconv -f ENCODING -t UTF-8, where ENCODING may "
+                         "be UTF-16 or WINDOWS-1252")
+
+
 @contextlib.contextmanager
 def at_line(line: int) -> Iterator[None]:
     """Adds the line to what is refused."""
@@ -73,6 +81,8 @@ def refusing(path: str) -> Iterator[None]:
     """Turns what is wrong with a file into one line and exit status 2."""
     try:
         yield
+    except NotUtf8 as refusal:
+        stop(f"{path} {refusal}")
     except Refusal as refusal:
         stop(f"{path}{f':{refusal.line}' if refusal.line else ''}: {refusal}")
     except RecursionError:  # Python ends its parsers after some hundred levels

@@ -1,6 +1,5 @@
-"""Files as text: packed by gzip or not, in UTF-8, UTF-16 or Windows-1252, with any line ends."""
+"""Files as text: packed by gzip or not, in UTF-8, with any line ends."""
 
-import codecs
 import contextlib
 import gzip
 import io
@@ -13,9 +12,9 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from .packed import MAGIC, check_growth, peeled, texts_of
-from .program import Refusal, note
+from .ping import is_ping
+from .program import NotUtf8, Refusal, refusing
 
-MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
 PACKED = {
     b"PK\x03\x04": "a spreadsheet or zip archive, expected text: save the sheet as CSV",
     b"BZh": "compressed by bzip2, expected text or gzip: unpack it with bunzip2",
@@ -24,31 +23,27 @@ PACKED = {
     b"%PDF": "a PDF file, expected text",
     b"\x89HDF": "an HDF5 file, expected text",
 }
-START = 4096  # bytes that tell an encoding
+START = 4096  # bytes that tell what kind of file it is
 MIB = 1 << 20
 LONGEST_LINE = MIB  # as in model/codec/text-lines.h
 LONGEST_DOCUMENT = 200 * MIB  # a line of JSON, XML or EDN, which may be the whole file
-DOCUMENT = re.compile(rb"[\s\0\xef\xbb\xbf\xfe\xff]*[\[{<(]")
+DOCUMENT = re.compile(rb"[\s\xef\xbb\xbf]*[\[{<(]")
 
 
-def _refuse_packed(start: bytes) -> None:
+def _refuse_binary(start: bytes) -> None:
     for magic, what in PACKED.items():
         if start.startswith(magic):
             raise Refusal(what)
+    if b"\0" in start[:START]:  # UTF-16 can be valid UTF-8, but with a NUL beside each ASCII letter
+        raise NotUtf8
 
 
-def encoding_of(start: bytes) -> str:
-    """Tells the encoding by the first bytes of a file, and refuses what is no text."""
+def preview_of(start: bytes) -> str:
+    """The first bytes of a file as text, to tell its form. Refuses a file that is empty or binary."""
     if not start.strip():
         raise Refusal("the file is empty, expected a file with data")
-    _refuse_packed(start)
-    for mark, encoding in MARKS.items():
-        if start.startswith(mark):
-            return encoding
-    # UTF-16 without a mark: every other byte of Latin text is 0.
-    if start[1::2].count(0) > len(start) / 4:
-        return "utf-16-le"
-    return "utf-16-be" if start[::2].count(0) > len(start) / 4 else "utf-8"
+    _refuse_binary(start)
+    return start.decode("utf-8-sig", errors="replace")
 
 
 @contextlib.contextmanager
@@ -57,6 +52,8 @@ def _reading() -> Iterator[None]:
         yield
     except (EOFError, gzip.BadGzipFile, zlib.error):
         raise Refusal("the gzip data is damaged or cut off, expected a whole file") from None
+    except UnicodeDecodeError:
+        raise NotUtf8 from None
     except OSError as error:
         raise Refusal(f"{error.strerror}, expected a file to read") from None
 
@@ -95,7 +92,7 @@ def _gathered(pieces: Iterable[bytes]) -> bytes:
     data, length = bytearray(), 0  # of the last line so far
     for piece in pieces:
         if not data:
-            _refuse_packed(piece)
+            _refuse_binary(piece)
             limit = LONGEST_DOCUMENT if DOCUMENT.match(piece) else LONGEST_LINE
         ends = [end for end in map(piece.find, b"\r\n") if end >= 0]
         length += min(ends, default=len(piece))
@@ -116,7 +113,7 @@ def _unpacked(file: BinaryIO) -> Iterator[bytes]:
         yield piece
 
 
-def read_bytes(path: str, may_have_hole: bool = False) -> bytes:
+def _read_bytes(path: str, may_have_hole: bool = False) -> bytes:
     """The content of a file that has to be whole."""
     with _reading(), open(path, "rb") as file:
         is_packed = file.peek(2).startswith(MAGIC[:2])
@@ -127,34 +124,34 @@ def read_bytes(path: str, may_have_hole: bool = False) -> bytes:
         return _gathered(chain([first], pieces))
 
 
-def _decoded(data: bytes) -> str:
-    encoding = encoding_of(data[:START])
-    try:
-        return data.decode(encoding)
-    except UnicodeDecodeError as error:
-        # Windows writes what ping prints in one of many code pages. Only ASCII letters of it matter.
-        if re.search(rb"\d ?[^\d\s]+ TTL=\d", data):
-            return data.decode("ascii", errors="replace")
-        line = data.count(b"\n", 0, error.start) + 1
-        text = data.decode("cp1252", errors="replace")
-        # Where other letters are valid UTF-8, a single byte is damaged.
-        if encoding != "utf-8" or "\ufffd" in text or not data.decode(errors="ignore").isascii():
-            raise Refusal("bytes that are no text, expected UTF-8, UTF-16 or Windows-1252", line) from None
-        word = re.search(r"\w*[^\x00-\x7f]\w*", text)
-        note(f"read as Windows-1252, since the file is not UTF-8: {word[0] if word else ''!r} in line {line}")
-        return text
+def decoded(data: bytes) -> str:
+    """Refuses what is not UTF-8."""
+    with _reading():
+        return data.decode("utf-8-sig")
+
+
+def read_settings(path: Path | str) -> str:
+    """Returns a YAML, INI or JSON file as it is written, or ends the program with the cause."""
+    with refusing(str(path)):
+        return decoded(_read_bytes(str(path)))
+
+
+def _text_of(data: bytes) -> str:
+    # Windows writes what ping prints in one of many code pages. Only its ASCII letters matter.
+    is_log = is_ping(_cleaned(preview_of(data[:START])))
+    return _cleaned(data.decode("utf-8-sig", errors="replace") if is_log else decoded(data))
 
 
 def read_text(path: str) -> str:
     """Returns a whole file with one kind of line end and of blank, and accents as parts of their letters."""
-    return _cleaned(_decoded(read_bytes(path)))
+    return _text_of(_read_bytes(path))
 
 
 def read_rotated(path: str) -> str:
     """As read_text(), for a file that may be empty. It may also begin with a hole of zeros, which logrotate's
     copytruncate leaves where a program writes on at its old place."""
-    data = read_bytes(path, may_have_hole=True)
-    return _cleaned(_decoded(data)) if data.strip() else ""
+    data = _read_bytes(path, may_have_hole=True)
+    return _text_of(data) if data.strip() else ""
 
 
 def _cleaned(text: str) -> str:
@@ -167,24 +164,15 @@ def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> str | Iterato
     it is, as a pipe can be read only once."""
     with _reading(), contextlib.ExitStack() as stack:
         file = stack.enter_context(unpacking(path))
-        start = file.peek(START)
-        if is_log(_cleaned(start.decode(encoding_of(start), errors="replace"))):
-            return _cleaned(_decoded(_gathered(iter(lambda: file.read(LONGEST_LINE), b""))))
+        if is_log(_cleaned(preview_of(file.peek(START)))):
+            return _text_of(_gathered(iter(lambda: file.read(LONGEST_LINE), b"")))
         closing = stack.pop_all()
     return _lines(file, closing)
 
 
 def _lines(file: io.BufferedReader, closing: contextlib.ExitStack) -> Iterator[str]:
-    """Yields the lines of a file. Its start tells the encoding."""
-    with _reading(), closing:
-        start = file.peek(START)
-        encoding = encoding_of(start)
-        try:
-            codecs.getincrementaldecoder(encoding)().decode(start)
-        except UnicodeDecodeError:
-            encoding = "cp1252"
-        with io.TextIOWrapper(file, encoding, errors="surrogateescape") as lines:
-            for number, line in enumerate(iter(lambda: lines.readline(LONGEST_LINE + 1), ""), 1):
-                if len(line) > LONGEST_LINE and not line.endswith("\n"):
-                    raise _too_long(LONGEST_LINE, number)
-                yield line
+    with _reading(), closing, io.TextIOWrapper(file, encoding="utf-8-sig") as lines:
+        for number, line in enumerate(iter(lambda: lines.readline(LONGEST_LINE + 1), ""), 1):
+            if len(line) > LONGEST_LINE and not line.endswith("\n"):
+                raise _too_long(LONGEST_LINE, number)
+            yield line

@@ -7,8 +7,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from pathlib import Path
 
-from neural_consensus.importers.program import Refusal
-from neural_consensus.importers.text import START, encoding_of, read_bytes
+from neural_consensus.importers.text import read_settings
 
 Option = tuple[str, str]  # name and value
 
@@ -21,14 +20,6 @@ def located(name: str, shipped: Sequence[Path]) -> str:
     """The user's file, or else one in the folders of shipped files; empty if there is none."""
     places = [name, *(os.path.join(folder, name) for folder in shipped)]
     return next((place for place in places if os.path.isfile(place)), "")
-
-
-def text_in(path: str) -> str:
-    data = read_bytes(path)
-    try:
-        return data.decode(encoding_of(data[:START]))
-    except UnicodeDecodeError:
-        return data.decode("cp1252", errors="replace")
 
 
 def options_of_ini(text: str) -> Iterator[Option]:
@@ -46,12 +37,12 @@ def options_of_summary(text: str) -> Iterator[Option]:
 
 @lru_cache(maxsize=None)
 def options_in(path: str) -> tuple[Option, ...]:
-    """Of an INI file or a summary.json, as programs/options/config-file.cc reads them. A file that cannot be
-    read has none: the program says what is wrong with it."""
+    """Of an INI file or a summary.json, as programs/options/config-file.cc reads them. A damaged summary has
+    none: the program says what is wrong with it."""
+    text = read_settings(path)
     try:
-        text = text_in(path)
         return tuple(options_of_summary(text) if text.lstrip().startswith("{") else options_of_ini(text))
-    except (Refusal, ValueError, KeyError, AttributeError, RecursionError):
+    except (ValueError, KeyError, AttributeError, RecursionError):
         return ()
 
 

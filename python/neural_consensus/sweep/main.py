@@ -12,6 +12,7 @@ from typing import Any
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import stop
+from neural_consensus.importers.text import read_settings
 from neural_consensus.programs import program, shipped, shipped_with
 from neural_consensus.sweep import histories, job_options, plan
 from neural_consensus.sweep.runner import (
@@ -78,13 +79,11 @@ def read(path: Path, shown: Path) -> plan.Sweep:
     if not re.fullmatch(r"[\w-][\w.-]*", path.stem, re.ASCII):
         stop(f"{shown}: expected a name of letters, digits, '.', '-' and '_', since the results get it")
     try:
-        sweep = plan.read(plan.text_of_file(path))
+        sweep = plan.read(read_settings(path))
         simulator = simulator_of(sweep)
         plan.check(sweep, plan.complaint_of(simulator), shipped_with(simulator))
     except OSError as error:
         stop(f"{shown}: {error.strerror}")
-    except UnicodeDecodeError:
-        stop(f"{shown}: expected a text in UTF-8 or UTF-16")
     except plan.Mistake as mistake:
         stop(f"{shown}:{mistake}")
     return sweep

@@ -1,6 +1,5 @@
 """The file of a sweep: which runs it asks for, and what the picture shows."""
 
-import codecs
 import hashlib
 import itertools
 import json
@@ -17,8 +16,7 @@ from typing import NamedTuple
 
 import yaml  # type: ignore
 
-from neural_consensus.importers.program import TOO_DEEP, refusing
-from neural_consensus.importers.text import read_bytes
+from neural_consensus.importers.program import TOO_DEEP
 from neural_consensus.progress import say
 from neural_consensus.sweep.figures import FIGURES
 from neural_consensus.sweep.inputs import options_behind
@@ -263,14 +261,6 @@ def plot_of(node: yaml.Node | None, options: dict[str, list[Value]]) -> Plot:
         if figure not in FIGURES:
             raise mistake(given["y"], f"plot: unknown figure '{figure}', expected {', '.join(FIGURES)}")
     return Plot(places["x"], figures, places["panels"])
-
-
-def text_of_file(path: Path) -> str:
-    """YAML is in UTF-8 or UTF-16."""
-    with refusing(str(path)):
-        data = read_bytes(str(path))
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return data.decode("utf-16" if is_utf16 else "utf-8")
 
 
 def root_of(text: str, expected: str) -> yaml.Node:

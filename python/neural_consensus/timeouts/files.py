@@ -13,7 +13,7 @@ from neural_consensus.importers.packed import names_in
 from neural_consensus.importers.ping import is_ping
 from neural_consensus.importers.program import Refusal, holding_notes, note, refusing
 from neural_consensus.importers.table import LONG_JSON
-from neural_consensus.importers.text import encoding_of, unpacking
+from neural_consensus.importers.text import preview_of, unpacking
 from neural_consensus.recording import pieces_of
 from neural_consensus.timeouts import disks, logs, networks
 from neural_consensus.timeouts.clocks import aligned
@@ -71,8 +71,7 @@ class _Reader:
         if is_empty(path) and not all(map(is_empty, rotation)):
             return note(f"{name} is empty, as the newest file of a rotation may be")
         with unpacking(path) as file:
-            data = file.read(1 << 20)
-        start = data.decode(encoding_of(data), errors="replace")
+            start = preview_of(file.read(1 << 20))
         try:
             with holding_notes():
                 self._add_by_form(name, path, start)

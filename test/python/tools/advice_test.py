@@ -199,7 +199,7 @@ class Situations(Measuring):
     def test_another_form_of_a_recording_gives_the_same_answer(self):
         files = self.recordings(time=(0, 400), lost={2: PAUSES})
         clean, text = self.advice(files), gzip.decompress(Path(files[0]).read_bytes()).decode()
-        for variant in (text.replace(",", ";"), text.replace("\n", "\r\n").encode("utf-16")):
+        for variant in (text.replace(",", ";"), text.replace("\n", "\r\n").encode("utf-8-sig")):
             self.write(files[0], variant)
             self.assertEqual(self.advice(files), clean)
 

@@ -47,7 +47,7 @@ class Histories(unittest.TestCase):
         error = ':error #error {:via [{:type #object[A "}"]}]} #_{:a 1} :index 0'
         for text in (REGISTER, f"[{REGISTER}]", f"; a comment\n({tagged})",
                      REGISTER.replace(":index 0", error),
-                     REGISTER.replace(",", "").replace("}\n", "}"), REGISTER.encode("utf-16"),
+                     REGISTER.replace(",", "").replace("}\n", "}"),
                      REGISTER.replace("\n", "\r").encode("utf-8-sig")):
             with self.subTest(text):
                 self.check(text, OPERATIONS)

@@ -26,7 +26,7 @@ class Limits(unittest.TestCase):
 
     def test_a_whole_document_may_be_one_line(self) -> None:
         text = json.dumps([{"from": "a", "to": "b", "rtt_ms": 4}], separators=(", " + " " * MIB, ":"))
-        for encoding in ("utf-8", "utf-8-sig", "utf-16"):
+        for encoding in ("utf-8", "utf-8-sig"):
             self.assertEqual(run("import-network", text.encode(encoding)).lines[1], "a,,4")
 
     def test_old_line_ends_count(self) -> None:

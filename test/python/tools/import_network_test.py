@@ -302,12 +302,10 @@ class Measurements(Case):
         self.refuses('[{"type": "ping",\n "prb_id": }]', "", ":2: Expecting value")
 
 
-class Encodings(Case):
-    def test_any_encoding_line_end_and_separator_gives_the_same(self):
+class Texts(Case):
+    def test_any_line_end_and_separator_gives_the_same(self):
         text = "ms,rtt,Köln,Ulm\nKöln,0.2,31.5\nUlm,31.5,0.2\n"
         semicolons = text.replace(",", ";").replace(".", ",")
-        for encoding in ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be"):
-            self.check(text.encode(encoding), "", text.splitlines())
         for same in [text.replace("\n", "\r\n"), text.replace("\n", "\r"), text.replace("\n", "\n\n"),
                      text.replace(",", "\t"), text.replace(",", "|"),
                      text.replace(",", "   ").replace("\n", " \n"), semicolons.replace(";", " "),
@@ -315,8 +313,6 @@ class Encodings(Case):
                      f"sep=;\n{semicolons}", f"Latencies,,,\n# of June\n{text}", f"```csv\n{text}```\n"]:
             with self.subTest(same):
                 self.check(same, "", text.splitlines())
-        self.check(text.encode("cp1252"), "", text.splitlines(), ["'Köln' in line 1"])
-        self.refuses(text.encode() + b"M\xf6lln,3,4\n", "", ":4: bytes that are no text")
 
 
 class Gzip(unittest.TestCase):

@@ -71,7 +71,7 @@ class ImportPauses(Importing):
     def test_reads_logs_of_other_locales_and_systems(self):
         for log, expected in ((CMS, OF_CMS), (UNIFIED, OF_UNIFIED)):
             self.check(log.replace(".", ","), "", expected)
-            self.check(log.replace("\n", "\r\n").encode("utf-16"), "", expected)
+            self.check(log.replace("\n", "\r\n").encode("utf-8-sig"), "", expected)
 
     def test_puts_the_life_after_a_restart_behind_the_first(self):
         again = ["5.0200,0.100000,0.2174,0.1000", "9.0200,0.020000,0.7500,0.2500"]

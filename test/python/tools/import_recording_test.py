@@ -102,10 +102,10 @@ class Recordings(Importing):
                 self.refuses(text, options, expected)
         self.check(f"{head}1,1700000000,0\n", "--lost=0", [PLAIN, "1,1700000000,"])
 
-    def test_any_encoding_and_line_end_gives_the_same(self):
+    def test_a_byte_order_mark_and_any_line_end_give_the_same(self):
         text = "gesendet µs;rx\n1700000000000100;1700000000000200\n"
         rows = [PLAIN, "0,1700000000.000100,1700000000.000200"]
-        for encoding in ("utf-8", "utf-8-sig", "utf-16", "cp1252"):
+        for encoding in ("utf-8", "utf-8-sig"):
             for end in ("\n", "\r\n", "\r", "\n\n"):
                 with self.subTest(encoding=encoding, end=end):
                     data = text.replace("\n", end).encode(encoding)

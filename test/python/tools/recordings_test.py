@@ -44,12 +44,13 @@ FORMS = {
     "a damaged part of gzip": FIRST + gzip.compress(file_of(rows()[:99], ""))[:300] + SECOND,
     "a part of gzip with a wrong checksum": FIRST + SECOND[:-8] + bytes(8) + SECOND,
     "two files one behind the other": file_of(rows()[:600]) + file_of(rows()[600:]),
-    "semicolons and Windows": CLEAN.decode().replace(",", ";").replace("\n", "\r\n").encode("utf-16"),
+    "semicolons and Windows": CLEAN.decode().replace(",", ";").replace("\n", "\r\n").encode("utf-8-sig"),
 }
 WRONG = {
     "a clock that was set back": CLEAN + b"1,2,600,130.0,130.002\n",
     "a row cut off in the middle": file_of([*rows()[:50], "1,2,2\n", *rows()[50:]]),
     "a damaged first part of gzip": FIRST[:300] + SECOND,
+    "UTF-16": CLEAN.decode().encode("utf-16"),
     "a word for a time": file_of([*rows()[:50], "1,2,25,soon,102.6\n", *rows()[51:]]),
 }
 

@@ -65,10 +65,10 @@ class File(unittest.TestCase):
         both = plan.read("options: {oracle: [on, off]}").runs()
         self.assertEqual([run.options[:-1] for run in both], [["--oracle"], []])
 
-    def test_the_file_may_be_in_any_encoding_of_unicode(self):
+    def test_the_file_may_have_a_byte_order_mark(self):
         with tempfile.TemporaryDirectory() as folder, mock.patch.object(plan, "check"):
             path = Path(folder) / "sweep.yaml"
-            for encoding in ("utf-8", "utf-8-sig", "utf-16"):
+            for encoding in ("utf-8", "utf-8-sig"):
                 with self.subTest(encoding):
                     path.write_bytes(FILE.replace("two", "zwölf").replace("\n", "\r\n").encode(encoding))
                     runs = list(main.read(path, path).runs())
@@ -177,9 +177,8 @@ class IniFiles(InFolder):
         for content, values in (
             (line, ["p.csv"]),
             (line.encode("utf-8-sig"), ["p.csv"]),
-            (line.encode("utf-16"), ["p.csv"]),
             (gzip.compress(line.encode()), ["p.csv"]),
-            (b"# f\xfcr alle\r" + line.encode(), ["p.csv"]),
+            ("# für alle\r" + line, ["p.csv"]),
             ("[run]\n--host-stalls=2=p.csv ; of server 2", ["2=p.csv"]),
             ('host-stalls = "day #1, a;b.csv" # quoted', ["day #1, a;b.csv"]),
             ('default ns3::Some::File "p.csv"', ["p.csv"]),
@@ -195,9 +194,22 @@ class IniFiles(InFolder):
             self.write(name, f"out = {name}")
             self.assertEqual(self.values_behind(*option), [name])
 
+    def test_stored_ones_may_name_retired_options(self) -> None:
+        options = {"nodes": "4", "duration": "2s", "silence-trace": "false", "label-strategy": "plan",
+                   "ns3::NeuralObserver::WindowLength": "20",
+                   "ns3::NeuralFailureDetector::SlownessAlarm": "false"}
+        self.write("summary.json", json.dumps({"options": options}))
+        self.write("s.ini", "".join(f"{name} = {value}\n" for name, value in options.items()))
+        self.write("a.yaml", "options: {config: [summary.json, s.ini]}\n")
+        done = subprocess.run([ROOT / "scripts/neural-consensus", "sweep", "--jobs=1", "a.yaml"],
+                              capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        summaries = Path().glob("results/a/runs/*/summary.json")
+        self.assertEqual([json.loads(each.read_text())["options"]["nodes"] for each in summaries], ["4", "4"])
+
     def test_a_long_value_or_a_damaged_file_is_left_to_the_program(self) -> None:
         self.assertTrue(plan.folder_of(["--a=" + "x" * 5000, "--b=\0"], "a"))
-        for content in (b"", b"\x1f\x8bcut", b"{", b'{"options": 1}'):
+        for content in (b"", b"{", b'{"options": 1}'):
             with self.subTest(content):
                 self.write("s.ini", content)
                 self.assertEqual(self.values_behind("config", "s.ini"), [])
