@@ -198,7 +198,7 @@ class IniFiles(InFolder):
         options = {"nodes": "4", "duration": "2s", "silence-trace": "false", "label-strategy": "plan",
                    "ns3::NeuralObserver::WindowLength": "20",
                    "ns3::NeuralFailureDetector::SlownessAlarm": "false"}
-        self.write("summary.json", json.dumps({"options": options}))
+        self.write("summary.json", json.dumps({"seed": {}, "clients": {}, "options": options}))
         self.write("s.ini", "".join(f"{name} = {value}\n" for name, value in options.items()))
         self.write("a.yaml", "options: {config: [summary.json, s.ini]}\n")
         done = subprocess.run([ROOT / "scripts/neural-consensus", "sweep", "--jobs=1", "a.yaml"],
