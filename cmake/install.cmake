@@ -77,8 +77,8 @@ configure_package_config_file(cmake/neural-consensus-config.cmake.in "${config_f
                               INSTALL_DESTINATION ${package} NO_SET_AND_CHECK_MACRO)
 install(FILES "${config_file}" cmake/Findns3.cmake "${version_file}"
               contrib/neural-consensus/libtorch/libtorch-target.cmake DESTINATION ${package})
-install(EXPORT neural-consensus-targets DESTINATION ${package})
-install(EXPORT neural-consensus-study-targets DESTINATION ${package})
+install(EXPORT neural-consensus-targets NAMESPACE neural-consensus:: DESTINATION ${package})
+install(EXPORT neural-consensus-study-targets NAMESPACE neural-consensus:: DESTINATION ${package})
 
 # What man -k says of the programs.
 set(about_adapt-detector "adapt a neural failure detector to other networks")

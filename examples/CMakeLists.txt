@@ -33,7 +33,6 @@ foreach(source IN LISTS sources)
     continue()
   endif()
   add_executable(${name} ${source})
-  # Older programs use what is in programs/ now.
   target_link_libraries(${name} PRIVATE neural-consensus-study nc-options ${libraries})
   nc_compile_example(${name} "${source}" -O1) # a run spends its time in the libraries
   if(name STREQUAL "reading-a-corpus")

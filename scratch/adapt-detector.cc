@@ -96,12 +96,10 @@ Describe(Options& options)
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
         "shards; any number");
-    add("recording,heartbeats",
+    add("recording",
         po::value(&options.heartbeats)->value_name("FILE"),
         "a recording of heartbeats of healthy servers (doc/reference/files.md), any number: adapts "
-        "the "
-        "forecast, which decides on suspicions; an hour works better than ten minutes; also "
-        "--heartbeats");
+        "the forecast, which decides on suspicions; an hour works better than ten minutes");
     add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
         "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "

@@ -75,10 +75,6 @@ done
 while read -r header; do
   exported[${header##*/}]=yes
 done < <(grep -oE '[a-z0-9/-]+\.h$' headers.cmake)
-declare -A old
-while read -r header; do
-  old[$header]=yes
-done < <(grep -oE '^  [a-z0-9-]+\.h' old-headers.cmake)
 
 failed=0
 while IFS=: read -r file include; do
@@ -96,10 +92,6 @@ while IFS=: read -r file include; do
   fi
   if [ "$folder" = judge ] && [ "$to" = diagnosis ] && [ "$header" != incident.h ]; then
     echo "$file includes $header: the judge knows what an incident is, but not how it was found"
-    failed=1
-  fi
-  if [[ "$include" == ns3/* && -n "${old[$header]:-}" ]]; then
-    echo "$file includes $include, a name that old-headers.cmake keeps for older programs"
     failed=1
   fi
   if [ "$to" != ns3 ] && [ -n "${exported[${file##*/}]:-}" ] && [ -z "${exported[$header]:-}" ]; then

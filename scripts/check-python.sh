@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 newer() {
-  git ls-files --cached --others --exclude-standard -- "$@" ':!test/compatibility' | grep -vxF -f .ci/older-python-files |
+  git ls-files --cached --others --exclude-standard -- "$@" | grep -vxF -f .ci/older-python-files |
     while read -r file; do [ -L "$file" ] || echo "$file"; done
 }
 mapfile -t files < <(newer '*.py')

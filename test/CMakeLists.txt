@@ -195,7 +195,6 @@ add_executable(register-program support/register-program.cc)
 target_link_libraries(register-program PRIVATE ${module_library})
 target_compile_options(register-program PRIVATE ${nc_test_optimisation})
 # Whole programs are tested as a user calls them.
-include(compatibility/programs.cmake)
 foreach(target IN ITEMS nc-test-scenario nc-test-compatibility)
   target_compile_definitions(${target} PRIVATE
     NC_PROGRAMS="$<TARGET_FILE_DIR:consensus-scenario>"
@@ -207,6 +206,9 @@ foreach(target IN ITEMS nc-test-scenario nc-test-compatibility)
     add_dependencies(${target} neural-consensus-torch)
   endif()
 endforeach()
+target_compile_definitions(nc-test-compatibility PRIVATE
+  NC_STORED_FILES="${CMAKE_CURRENT_SOURCE_DIR}/compatibility"
+  $<$<TARGET_EXISTS:neural-consensus-torch>:NC_HAVE_TORCH>)
 target_compile_definitions(nc-test-scenario PRIVATE
   NC_SCENARIOS="${CMAKE_CURRENT_SOURCE_DIR}/../configs/scenarios")
 if(NC_HAVE_WIFI OR NOT COMMAND build_lib)

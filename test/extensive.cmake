@@ -5,9 +5,7 @@
 # A line names a CTest test, or single cases or a class of Python behind its name. These then become the
 # CTest test NAME.extensive. Tests in Python that use a study or Snakemake are extensive without a line here.
 set(nc_extensive
-  # Examples of earlier releases, installations and the builds of consumers
-  compatibility.OlderExamples
-  compatibility.build-examples
+  # Installations and the builds of consumers
   install.fetch-content
   install.find-package
   install.tools

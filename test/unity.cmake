@@ -3,7 +3,6 @@
 # goes into the folder's second or third unit, or stays apart. Files without tests go into the second unit.
 set(nc_second_unit
   codec/input-file-test.cc
-  compatibility/examples-test.cc
   detector/classical/swim-statement-test.cc
   faults/byzantine-twin-packets-test.cc
   faults/fault-byzantine-packets-test.cc

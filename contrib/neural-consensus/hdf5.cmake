@@ -17,6 +17,7 @@ function(nc_add_hdf5_library module)
   if(NC_HDF5_LIBRARY MATCHES "^/usr/lib/") # the linker's folder for it holds only links to the system's
     set_target_properties(neural-consensus-hdf5 PROPERTIES INSTALL_RPATH_USE_LINK_PATH OFF)
   endif()
+  target_include_directories(neural-consensus-hdf5 PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
   target_include_directories(neural-consensus-hdf5 SYSTEM PRIVATE "${NC_HDF5_INCLUDE_DIR}")
   target_link_libraries(neural-consensus-hdf5
     PUBLIC ${module}

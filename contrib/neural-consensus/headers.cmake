@@ -39,7 +39,6 @@ set(nc_headers
   model/consensus/server/uncommitted-requests.h
   model/detector/observer/cluster-diagnosis.h
   model/detector/observer/datagram-process.h
-  model/detector/observer/dual-trace.h
   model/detector/observer/failure-detector-bank.h
   model/detector/observer/heartbeat-header.h
   model/detector/observer/heartbeat-interceptor.h
@@ -97,7 +96,6 @@ set(nc_headers
   model/detector/classical/failure-class.h
   model/detector/classical/failure-detector.h
   model/detector/classical/heartbeat-order.h
-  model/detector/classical/nfd-s-optimum.h
   model/detector/classical/peer-arrival.h
   model/detector/classical/signed-entry.h
   model/detector/classical/suspect-set.h
@@ -111,12 +109,10 @@ set(nc_headers
   model/detector/classical/swim-members.h
   model/detector/classical/swim-message.h
   model/detector/classical/swim-suspicion.h
-  model/consensus/evidence/equivocation-witness.h
   model/consensus/evidence/evidence-digest.h
   model/consensus/evidence/evidence-keys.h
   model/consensus/evidence/evidence-seal.h
   model/consensus/evidence/evidence-statement.h
-  model/consensus/evidence/evidence-witness.h
   model/consensus/evidence/notice-board.h
   model/consensus/evidence/raft-proof-finder.h
   model/consensus/evidence/tendermint-proof-finder.h

@@ -63,7 +63,8 @@ macro(nc_finish_in_tree)
   # What programs in this tree need beside the library.
   add_library(neural-consensus-study INTERFACE)
   target_link_libraries(neural-consensus-study INTERFACE ${libneural-consensus} Boost::program_options)
-  nc_offer_old_headers(neural-consensus-study "${CMAKE_CURRENT_BINARY_DIR}/old-headers")
+  # Private headers are spelled by their path from here.
+  target_include_directories(neural-consensus-study INTERFACE "$<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>")
   # Programs in ns-3's scratch/ link modules alone. This waits until ns-3 has written the .pc file.
   cmake_language(EVAL CODE "
     cmake_language(DEFER DIRECTORY [[${PROJECT_SOURCE_DIR}]] CALL
@@ -73,7 +74,6 @@ macro(nc_finish_in_tree)
   nc_add_torch_library(${libneural-consensus})
   if(TARGET neural-consensus-torch)
     set_target_properties(neural-consensus-torch PROPERTIES NC_IS_PLUGIN TRUE)
-    target_include_directories(neural-consensus-torch PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
     # Any program may load it at run time, so ./ns3 run has to build it, too.
     add_dependencies(neural-consensus-study neural-consensus-torch)
     install(TARGETS neural-consensus-torch DESTINATION ${CMAKE_INSTALL_LIBDIR})

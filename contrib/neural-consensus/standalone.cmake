@@ -66,7 +66,6 @@ list(TRANSFORM nc_headers PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/" OUTPUT_VARIABLE
 set_target_properties(neural-consensus PROPERTIES
   PUBLIC_HEADER "${public_headers};${nc_include_dir}/ns3/neural-consensus-module.h"
   SOVERSION ${nc_soversion})
-nc_offer_old_headers(neural-consensus "${nc_include_dir}")
 nc_add_study_library(neural-consensus nc-options)
 
 include(torch.cmake)

@@ -36,6 +36,7 @@ function(nc_add_torch_library module)
   include("${CMAKE_CURRENT_FUNCTION_LIST_DIR}/libtorch/libtorch-target.cmake")
   message(STATUS "LibTorch ${Torch_VERSION}: the neural part is built")
   add_library(neural-consensus-torch SHARED ${nc_torch_sources})
+  target_include_directories(neural-consensus-torch PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
   target_link_libraries(neural-consensus-torch PRIVATE ${module} ${ARGN} neural-consensus::libtorch)
   # conda-forge's LibTorch needs the newer C++ library beside it, so all programs that use the module have to
   # load that one: ours, those of an ns-3 tree, and those that use an installation.

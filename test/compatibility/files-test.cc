@@ -33,7 +33,7 @@ class OlderFiles : public testing::Test
 
 TEST_F(OlderFiles, ARecordingIsJudgedAsItWasThen)
 {
-    Run("replay-detectors --quiet --config=" + FILES + "/replay.ini --trace=" + FILES +
+    Run("replay-detectors --quiet --config=" + FILES + "/replay.ini --recording=" + FILES +
         "/run/heartbeats.csv --qos=" + (m_folder / "replayed.csv"));
     EXPECT_EQ(ReadAll(m_folder / "replayed.csv"), ReadAll(FILES + "/replayed.csv"));
 }

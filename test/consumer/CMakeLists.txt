@@ -25,7 +25,7 @@ target_precompile_headers(consumer PRIVATE <ns3/neural-consensus-module.h>) # al
 
 if(NOT NC_SOURCE) # which would compile the programs once more
   add_executable(own-detector ../../examples/a-detector-of-your-own.cc)
-  target_link_libraries(own-detector PRIVATE neural-consensus-study) # the name of earlier versions
+  target_link_libraries(own-detector PRIVATE neural-consensus::neural-consensus-study)
   add_executable(own-protocol ../../examples/a-protocol-of-your-own.cc) # as doc/how-to/own-protocol.md has it
   target_link_libraries(own-protocol PRIVATE neural-consensus::neural-consensus-study)
   add_dependencies(consumer own-detector own-protocol)

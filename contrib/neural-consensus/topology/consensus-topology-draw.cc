@@ -81,12 +81,6 @@ TopologyDraw::Share()
     return m_uniform->GetValue(0.0, 1.0);
 }
 
-bool
-TopologyDraw::IsRandom() const
-{
-    return m_random;
-}
-
 const std::vector<std::pair<std::string, double>>&
 TopologyDraw::Record() const
 {

@@ -69,9 +69,6 @@ class TopologyDraw
     /** @return a number from 0 to below 1, always drawn. */
     double Share();
 
-    /** @return whether parameters are drawn. */
-    bool IsRandom() const;
-
     /** @return name and value of every parameter, in the order in which they were settled. */
     const std::vector<std::pair<std::string, double>>& Record() const;
 

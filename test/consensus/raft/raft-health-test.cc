@@ -293,16 +293,14 @@ TEST(RaftHealth, ALeaderThatExpectsAPauseTransfersToAHealthyHeirThatAnswers)
     }
 }
 
-TEST(RaftHealth, BeforePauseStillMakesATransferAnAdviceThatThePolicyMayRefuse)
+TEST(RaftHealth, ATransferWithACauseIsAnAdviceThatThePolicyMayRefuse)
 {
     for (const auto& [at, transfers] : {std::pair(2900, false), {3000, true}})
     {
         Driver leader = Driver::AsLeader(Minding(3), 1);
         leader.now = Ms(at);
         leader.Receive(2, 1, Holds(1));
-        TransferLeadership advice{2};
-        advice.beforePause = true;
-        leader.Step(Event{leader.now, 0, advice});
+        leader.Step(Event{leader.now, 0, TransferLeadership{2, Health::PRE_FAILURE}});
         EXPECT_EQ(leader.core.IsTransferring(), transfers) << "at " << at << " ms";
     }
 }

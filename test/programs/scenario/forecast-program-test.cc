@@ -1,4 +1,4 @@
-// train-forecast, adapt-detector --heartbeats and replay-detectors, as a user calls them.
+// train-forecast, adapt-detector --recording and replay-detectors, as a user calls them.
 #include "model/detector/neural/model-file.h"
 #include "trained-model.h"
 
@@ -40,8 +40,8 @@ TEST_F(ForecastPrograms, AModelLearnsFromRecordingsAndJudgesThem)
     RunWell("train-forecast --quiet --model=models/core.ncm --random-networks=1 --steps=20 "
             "--recording=" +
             Recording() + " --out=" + model);
-    RunWell("replay-detectors --quiet --trace=" + Recording() + " --qos=" + (m_folder / "qos.csv") +
-            " --detector=neural:mistakes=10,model=" + model);
+    RunWell("replay-detectors --quiet --recording=" + Recording() +
+            " --qos=" + (m_folder / "qos.csv") + " --detector=neural:mistakes=10,model=" + model);
     EXPECT_NE(ReadFolder(m_folder.path).at("qos.csv").find("neural"), std::string::npos);
     RunWell("consensus-scenario --quiet --duration=5s --detector=neural:model=" + model);
 }
@@ -73,7 +73,7 @@ TEST_F(ForecastPrograms, OnlyGoingOnDependsOnTheForecastOfTheModel)
 TEST_F(ForecastPrograms, AdaptingChangesNothingButTheForecast)
 {
     const std::string adapt =
-        "adapt-detector --quiet --model=models/core.ncm --heartbeats=" + Recording() + " --out=";
+        "adapt-detector --quiet --model=models/core.ncm --recording=" + Recording() + " --out=";
     RunWell(adapt + (m_folder / "a.ncm"));
     RunWell(adapt + (m_folder / "b.ncm"));
     const auto files = ReadFolder(m_folder.path);
@@ -94,7 +94,7 @@ TEST_F(ForecastPrograms, SayWhatIsMissing)
              {"train-forecast --go-on --random-networks=0 --model=models/core.ncm --out=x.ncm",
               "option --go-on"},
              {"adapt-detector --model=models/core.ncm --out=x.ncm", "option --data is missing"},
-             {"replay-detectors --detector=neural:model=missing.ncm --trace=" + Recording(),
+             {"replay-detectors --detector=neural:model=missing.ncm --recording=" + Recording(),
               "cannot read model file missing.ncm"}})
     {
         const auto result = RunProgramLine(command);

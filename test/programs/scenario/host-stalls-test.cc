@@ -86,7 +86,7 @@ TEST_F(StallingCluster, AReplayOfTheHeartbeatsWithTheirHeapSuspectsSooner)
                   profile == "vitals");
         const std::string qos = m_folder / "qos.csv";
         nctest::RunProgramLine("replay-detectors --detector=neural --qos=" + qos +
-                               " --trace=" + (m_folder / "run/heartbeats.csv"));
+                               " --recording=" + (m_folder / "run/heartbeats.csv"));
         ns3::codec::CsvTable table(qos, {"target", "t_d_mean_s"});
         table.Next();
         EXPECT_EQ(table.Cell(0), "2");

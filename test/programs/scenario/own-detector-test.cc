@@ -37,7 +37,7 @@ TEST(OwnDetector, RunsBesideOthersAndIsInTheFiles)
     ExpectPart(ReadAll(folder / "run/qos.csv"), "missed,count=5");
 
     const ProgramResult replay =
-        RunExample("replay --detector=missed:count=3/5,fixed-timeout --trace=" +
+        RunExample("replay --detector=missed:count=3/5,fixed-timeout --recording=" +
                    (folder / "run/heartbeats.csv"));
     ASSERT_EQ(replay.status, 0) << replay.errors;
     ExpectPart(replay.output, "missed         count=3 ");

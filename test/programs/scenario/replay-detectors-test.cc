@@ -65,7 +65,7 @@ class ReplayDetectors : public testing::Test
     std::vector<Row> Qos(const std::string& trace, const std::string& arguments) const
     {
         const auto result =
-            RunProgramLine("replay-detectors --quiet --trace=" + Write("trace.csv", trace) +
+            RunProgramLine("replay-detectors --quiet --recording=" + Write("trace.csv", trace) +
                            " --qos=" + (m_folder / "qos.csv") + " " + arguments);
         EXPECT_EQ(result.status, 0) << result.errors;
         EXPECT_EQ(result.output, "");
@@ -190,7 +190,7 @@ TEST_F(ReplayDetectors, TakesTheMedianIntervalForThePeriod)
     const std::string at = Write("at", "2.5\r\n9.01\n-3\n1000\n0.01");
     const auto result =
         RunProgramLine("replay-detectors --quiet --detector=chen-nfd-e:window=1,alpha=0.25"
-                       " --trace=" +
+                       " --recording=" +
                        trace + " --at=" + at + " --levels=" + (m_folder / "levels.csv"));
     ASSERT_EQ(result.status, 0) << result.errors;
     EXPECT_EQ(ReadAll(m_folder / "levels.csv"),
@@ -216,7 +216,7 @@ TEST_F(ReplayDetectors, TakesTimesOfLevelsAsTheRecordingMayHaveThem)
                                     "1717156801500 ms\n"})
     {
         const auto result = RunProgramLine(
-            "replay-detectors --quiet --detector=fixed-timeout:timeout=1s --trace=" + trace +
+            "replay-detectors --quiet --detector=fixed-timeout:timeout=1s --recording=" + trace +
             " --at=" + Write("at", times) + " --levels=" + (m_folder / "levels.csv"));
         ASSERT_EQ(result.status, 0) << times << result.errors;
         EXPECT_EQ(ReadAll(m_folder / "levels.csv"),
@@ -232,7 +232,7 @@ TEST_F(ReplayDetectors, WritesLevelsByTimeObserverAndTarget)
                                     "observer,target,seq,sent_s,arrived_s\n"
                                     "2,1,1,0,0.5\n1,2,1,0.1,0.2\n");
     const auto result = RunProgramLine(
-        "replay-detectors --quiet --detector=fixed-timeout:timeout=1s --trace=" + trace +
+        "replay-detectors --quiet --detector=fixed-timeout:timeout=1s --recording=" + trace +
         " --at=" + Write("at", "1.2\n0.3\n") + " --levels=" + (m_folder / "levels.csv"));
     ASSERT_EQ(result.status, 0) << result.errors;
     EXPECT_EQ(ReadAll(m_folder / "levels.csv"),
@@ -307,7 +307,7 @@ TEST_F(ReplayDetectors, PrintsATableOverAllPairs)
 {
     const std::string header = "observer,target,seq,sent_s,arrived_s\n";
     const auto result =
-        RunProgramLine("replay-detectors --detector=fixed-timeout:timeout=0.2/60 --trace=" +
+        RunProgramLine("replay-detectors --detector=fixed-timeout:timeout=0.2/60 --recording=" +
                        Write("t", header + RandomRows(1, 2, 0) + RandomRows(2, 1, 0)));
     EXPECT_EQ(result.status, 0);
     EXPECT_EQ(result.errors, "") << "no progress where nobody looks";
@@ -355,41 +355,41 @@ TEST_F(ReplayDetectors, NamesWhatIsWrongAndWritesNothing)
     const std::string times = Write("times", "1\nsoon\n");
     const std::string fixed = " --detector=fixed-timeout";
     const std::string qos = " --qos=" + (m_folder / "q.csv");
-    ExpectRefused("--trace=" + bad + fixed + qos,
+    ExpectRefused("--recording=" + bad + fixed + qos,
                   bad + ":12: arrived_s is \"x\": expected a time in seconds");
     const std::string roundTrips = "seq,sent_s,arrived_s\n0,100,0.02\n1,101,0.01\n2,102,0.03\n";
-    ExpectRefused("--trace=" + Write("round-trips.csv", roundTrips) + fixed + qos,
+    ExpectRefused("--recording=" + Write("round-trips.csv", roundTrips) + fixed + qos,
                   "arrived_s does not follow sent_s");
-    ExpectRefused("--trace=" + (m_folder / "none") + fixed + qos, "expected a heartbeats.csv");
-    ExpectRefused("--trace=" + Write("empty", "") + fixed + qos,
+    ExpectRefused("--recording=" + (m_folder / "none") + fixed + qos, "expected a heartbeats.csv");
+    ExpectRefused("--recording=" + Write("empty", "") + fixed + qos,
                   "empty:1: the file is empty: expected the header");
     ExpectRefused(fixed, "option --recording: expected");
-    ExpectRefused("--trace=" + good + qos, "option --detector: expected one detector at least");
-    ExpectRefused("--trace=" + good + " --detector=nural" + qos,
+    ExpectRefused("--recording=" + good + qos, "option --detector: expected one detector at least");
+    ExpectRefused("--recording=" + good + " --detector=nural" + qos,
                   "unknown detector \"nural\", expected one of fixed-timeout");
-    ExpectRefused("--trace=" + good + " --detector=fixed-timeout:timeout=1/x" + qos,
+    ExpectRefused("--recording=" + good + " --detector=fixed-timeout:timeout=1/x" + qos,
                   "timeout=x, expected a time above 0");
-    ExpectRefused("--trace=" + good + " --detector=fixed-timeout:timeout=1/" + qos,
+    ExpectRefused("--recording=" + good + " --detector=fixed-timeout:timeout=1/" + qos,
                   "timeout=, expected a time above 0");
-    ExpectRefused("--trace=" + good + " --detector=fixed-timeout:timeout=1/1" + qos,
+    ExpectRefused("--recording=" + good + " --detector=fixed-timeout:timeout=1/1" + qos,
                   "given more than once");
-    ExpectRefused("--trace=" + good + " --detector=timeout=1" + qos, "option --detector");
-    ExpectRefused("--trace=" + good + " --detector=bertier:gossip=2" + qos,
+    ExpectRefused("--recording=" + good + " --detector=timeout=1" + qos, "option --detector");
+    ExpectRefused("--recording=" + good + " --detector=bertier:gossip=2" + qos,
                   "good.csv: no observers and targets: expected them, as a detector gossips");
-    ExpectRefused("--trace=" + good + fixed + " --crash-phase=never", "uniform or after-send");
-    ExpectRefused("--trace=" + good + fixed + " --warmup=-1", "option --warmup");
-    ExpectRefused("--trace=" + good + fixed + " --warmup=1.5", "option --warmup");
-    ExpectRefused("--trace=" + good + fixed + " --at=" + times, "expected both or neither");
-    ExpectRefused("--trace=" + good + fixed + " --levels=x", "expected both or neither");
-    ExpectRefused("--trace=" + good + fixed + qos + " --at=" + times +
+    ExpectRefused("--recording=" + good + fixed + " --crash-phase=never", "uniform or after-send");
+    ExpectRefused("--recording=" + good + fixed + " --warmup=-1", "option --warmup");
+    ExpectRefused("--recording=" + good + fixed + " --warmup=1.5", "option --warmup");
+    ExpectRefused("--recording=" + good + fixed + " --at=" + times, "expected both or neither");
+    ExpectRefused("--recording=" + good + fixed + " --levels=x", "expected both or neither");
+    ExpectRefused("--recording=" + good + fixed + qos + " --at=" + times +
                       " --levels=" + (m_folder / "l.csv"),
                   times + ":2: \"soon\" is no time: expected seconds");
-    ExpectRefused("--trace=" + good + " --trace=" + good + fixed, "more than once");
-    ExpectRefused("--trace=" + good + fixed + " --qos=/nowhere/q.csv", "cannot write /nowhere");
-    ExpectRefused("--trace=" + good + fixed + " --qos=" + (m_folder / "./good.csv"),
+    ExpectRefused("--recording=" + good + " --recording=" + good + fixed, "more than once");
+    ExpectRefused("--recording=" + good + fixed + " --qos=/nowhere/q.csv", "cannot write /nowhere");
+    ExpectRefused("--recording=" + good + fixed + " --qos=" + (m_folder / "./good.csv"),
                   "option --qos: '" + (m_folder / "./good.csv") +
                       "' is not another file than those that are read");
-    ExpectRefused("--trace=" + good + fixed + " --bogus", "unrecognised option");
+    ExpectRefused("--recording=" + good + fixed + " --bogus", "unrecognised option");
 }
 
 TEST_F(ReplayDetectors, HelpNamesEveryOptionAndDetector)
@@ -397,10 +397,10 @@ TEST_F(ReplayDetectors, HelpNamesEveryOptionAndDetector)
     const auto result = RunProgramLine("replay-detectors --help");
     EXPECT_EQ(result.status, 0);
     for (const char* word :
-         {"--trace",    "--detector", "--crash-phase", "--warmup",     "--qos",
-          "--at",       "--levels",   "--quiet",       "--config",     "fixed-timeout",
-          "chen-nfd-s", "chen-nfd-e", "bertier",       "phi-gaussian", "phi-logistic",
-          "cassandra",  "two-window", "dynatune",      "adr",          "longest-silence",
+         {"--recording", "--detector", "--crash-phase", "--warmup",     "--qos",
+          "--at",        "--levels",   "--quiet",       "--config",     "fixed-timeout",
+          "chen-nfd-s",  "chen-nfd-e", "bertier",       "phi-gaussian", "phi-logistic",
+          "cassandra",   "two-window", "dynatune",      "adr",          "longest-silence",
           "min-std"})
     {
         EXPECT_NE(result.output.find(word), std::string::npos) << word;

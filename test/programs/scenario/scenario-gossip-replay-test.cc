@@ -215,7 +215,7 @@ TEST(ReplayGossip, WritesVotesForLevels)
     std::ofstream(folder / "t.csv") << ThreeServers();
     std::ofstream(folder / "at") << "5.21\n5.22\n5.232\n5.25\n5.309\n5.32\n";
     const ProgramResult result = RunProgramLine(
-        "replay-detectors --quiet --detector=fixed-timeout:timeout=295ms,gossip=1/2 --trace=" +
+        "replay-detectors --quiet --detector=fixed-timeout:timeout=295ms,gossip=1/2 --recording=" +
         (folder / "t.csv") + " --at=" + (folder / "at") + " --levels=" + (folder / "l.csv") +
         " --qos=" + (folder / "q.csv"));
     ASSERT_EQ(result.status, 0) << result.errors;
@@ -245,7 +245,7 @@ TEST(ReplayGossip, NeedsNamedServersInTheOrderOfSendingOnOneClock)
         std::ofstream(folder / "t.csv") << "observer,target,seq,sent_s,arrived_s\n" << rows;
         const ProgramResult result =
             RunProgramLine("replay-detectors --detector=bertier:gossip=" + k +
-                           " --trace=" + (folder / "t.csv") + " --qos=" + (folder / "q.csv"));
+                           " --recording=" + (folder / "t.csv") + " --qos=" + (folder / "q.csv"));
         EXPECT_EQ(result.status, 2) << expected;
         EXPECT_NE(result.errors.find(expected), std::string::npos) << result.errors;
         EXPECT_EQ(std::count(result.errors.begin(), result.errors.end(), '\n'), 1);

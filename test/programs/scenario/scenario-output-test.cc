@@ -59,7 +59,7 @@ TEST(ScenarioOutput, AStandardOutputThatCannotBeWrittenIsAnError)
           std::string("consensus-scenario --write-config"),
           std::string("consensus-scenario --help"),
           "check-history " + run + "/history.ndjson",
-          "replay-detectors --detector=fixed-timeout --trace=" + run + "/heartbeats.csv",
+          "replay-detectors --detector=fixed-timeout --recording=" + run + "/heartbeats.csv",
           "run-report " + run,
           std::string("election-trials --trials=2")})
     {

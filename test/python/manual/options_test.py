@@ -109,7 +109,7 @@ class Options(unittest.TestCase):
                     continue
                 given = ",".join(f"{key}={value}" for key, value in keys.items() if value)
                 said = said_by(
-                    "replay-detectors", f"--trace={folder}/heartbeats.csv", f"--qos={folder}/{detector}.csv",
+                    "replay-detectors", f"--recording={folder}/heartbeats.csv", f"--qos={folder}/{detector}.csv",
                     f"--detector={detector}", f"--detector={detector}:{given}",
                 )
                 with self.subTest(detector, said=said), open(f"{folder}/{detector}.csv") as file:
@@ -121,7 +121,7 @@ class Options(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             write_recording(f"{folder}/heartbeats.csv")
             said_by(
-                "replay-detectors", f"--trace={folder}/heartbeats.csv", f"--qos={folder}/qos.csv",
+                "replay-detectors", f"--recording={folder}/heartbeats.csv", f"--qos={folder}/qos.csv",
                 "--detector=neural", f"--detector=neural:mistakes={DEFAULT_PROMISE}/{2 * DEFAULT_PROMISE}",
             )
             with open(f"{folder}/qos.csv") as file:

@@ -71,9 +71,8 @@ class Links(unittest.TestCase):
     def test_sources_name_pages_that_are_there(self):
         if not (ROOT / ".git").exists():
             self.skipTest("not a checkout")
-        # What a page was called at the time belongs to the examples of that time.
         files = ["*.cc", "*.h", "*.py", "*.smk", "*.yaml", "*.sh", "*.txt", "*.cmake", "*.ini", "*.rst"]
-        files += [":!test/compatibility", ":!test/python"]
+        files += [":!test/python"]
         found = subprocess.run(
             ["git", "grep", "-noE", r"doc/[a-z0-9/-]+\.md(#[a-z0-9-]+)?", "--", *files],
             cwd=ROOT, capture_output=True, text=True, check=True,

@@ -58,7 +58,7 @@ class Deciders(unittest.TestCase):
         self.assertIn(f"--detector=lstm:model={self.lstm}", self.trained.stdout)
         simulated = run("consensus-scenario", "--duration=1s", "--detector=neural", f"--model={self.lstm}")
         self.assertIn("% by the shipped forecast", simulated.stdout)
-        replayed = run("replay-detectors", "--quiet", f"--trace={self.place}/runs/1/heartbeats.csv",
+        replayed = run("replay-detectors", "--quiet", f"--recording={self.place}/runs/1/heartbeats.csv",
                        f"--detector=neural:model={self.lstm},mistakes=3/30,neural")
         self.assertEqual((replayed.returncode, replayed.stderr.count("which is a pretrained one")), (0, 1))
 

@@ -112,9 +112,9 @@ class EqualRates(Replaying):
         self.assertIn("fewer than 20 mistakes decide", printed)
         self.assertIn("decided by the shipped forecast", printed)
 
-    def test_a_given_worth_is_not_tuned(self):
+    def test_a_given_cost_is_not_tuned(self):
         write_hour(self.trace)
-        table = table_in(self.replay("--detector=neural:worth=1000", "--equal-rates=1000"))
+        table = table_in(self.replay("--detector=neural:cost=1000", "--equal-rates=1000"))
         self.assertNotIn("cost", table["quickest setting"][0])
 
     def test_values_that_are_given_compete_as_they_are(self):

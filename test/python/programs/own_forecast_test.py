@@ -10,8 +10,7 @@ from unittest import mock
 
 import pandas as pd
 import torch
-from example_versions import versions_of
-from replaying import PROGRAMS, Replaying, run, table_in, write_hour
+from replaying import PROGRAMS, ROOT, Replaying, run, table_in, write_hour
 
 
 class NeverLaterThan(torch.nn.Module):
@@ -78,18 +77,17 @@ class OwnForecast(Replaying):
             self.assertIn(cause, refusal)
 
     def test_the_example_is_short_and_stands_in_one_table_with_the_shipped_forecast(self):
-        examples = versions_of("a-forecast-of-your-own.py")
-        self.assertLess(len(examples[0].read_text().splitlines()), 80)
+        example = ROOT / "examples/a-forecast-of-your-own.py"
+        self.assertLess(len(example.read_text().splitlines()), 80)
         write_hour(self.trace)
         pd.read_csv(self.trace).head(6000).to_csv(self.trace, index=False)
-        for example in examples:
-            done = subprocess.run([sys.executable, example, self.trace, self.trace, self.place / "mine.pt"],
-                                  capture_output=True, text=True, env={"NC_PROGRAMS": str(PROGRAMS)})
-            self.assertEqual((done.returncode, done.stderr), (0, ""))
-            table = table_in(done.stdout)
-            self.assertEqual(list(table.detector), ["neural", "neural", "fixed-timeout"] * 2)
-            self.assertIn("mine.pt", table["quickest setting"][0])
-            self.assertLess(float(table["T_D mean"][0]), 1, "it has learned that no silence lasts longer")
+        done = subprocess.run([sys.executable, example, self.trace, self.trace, self.place / "mine.pt"],
+                              capture_output=True, text=True, env={"NC_PROGRAMS": str(PROGRAMS)})
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        table = table_in(done.stdout)
+        self.assertEqual(list(table.detector), ["neural", "neural", "fixed-timeout"] * 2)
+        self.assertIn("mine.pt", table["quickest setting"][0])
+        self.assertLess(float(table["T_D mean"][0]), 1, "it has learned that no silence lasts longer")
 
 
 if __name__ == "__main__":

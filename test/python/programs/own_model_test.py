@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import List, Tuple
 
 import torch
-from example_versions import versions_of
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = Path(os.environ.get("NC_PROGRAMS", ROOT / "build/bin"))
@@ -69,12 +68,12 @@ class OwnModel(unittest.TestCase):
         )
 
     def test_the_example_learns_a_detector_that_notices_a_crash(self):
-        for example in versions_of("a-model-of-your-own.py"):
-            taught = run("/usr/bin/python3", example, self.place / "run", self.place / "mine.pt")
-            self.assertEqual(taught.returncode, 0, taught.stderr)
-            self.assertEqual(self.scenario_with(self.place / "mine.pt").stderr, "")
-            last = [line.split(",") for line in (self.place / "with/verdicts.csv").read_text().splitlines()[-16:]]
-            self.assertEqual([row[3] for row in last].count("crashed"), 4, "by all who are left")
+        example = ROOT / "examples/a-model-of-your-own.py"
+        taught = run("/usr/bin/python3", example, self.place / "run", self.place / "mine.pt")
+        self.assertEqual(taught.returncode, 0, taught.stderr)
+        self.assertEqual(self.scenario_with(self.place / "mine.pt").stderr, "")
+        last = [line.split(",") for line in (self.place / "with/verdicts.csv").read_text().splitlines()[-16:]]
+        self.assertEqual([row[3] for row in last].count("crashed"), 4, "by all who are left")
 
     def test_the_example_in_python_trains_and_then_notices_a_crash(self):
         def call(*command):
@@ -84,10 +83,10 @@ class OwnModel(unittest.TestCase):
 
         scenario = PROGRAMS / "consensus-scenario"
         call(scenario, "--duration=30s", "--observations", "--profile=vitals", "--out=wide", "--fault=host-crash@10s+10s")
-        for example in versions_of("a-model-in-python.py"):
-            call("python3", example, "wide")
-            printed = call(scenario, "--duration=15s", f"--detector=neural:model={example}", "--fault=host-crash@10s", "--RngRun=2")
-            self.assertIn("crashed  right", printed)
+        example = ROOT / "examples/a-model-in-python.py"
+        call("python3", example, "wide")
+        printed = call(scenario, "--duration=15s", f"--detector=neural:model={example}", "--fault=host-crash@10s", "--RngRun=2")
+        self.assertIn("crashed  right", printed)
 
     def test_a_module_that_was_saved_on_a_gpu_runs_without_one(self):
         module = Bare(self.rows, self.classes)

@@ -9,8 +9,6 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from example_versions import versions_of
-
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 EXAMPLE = f"--servers={ROOT}/examples/a-system-of-your-own.py"
@@ -67,8 +65,7 @@ class RealServers(unittest.TestCase):
         return json.loads((self.folder / "summary.json").read_text())
 
     def test_of_a_users_own_are_watched_and_break(self):
-        for example in versions_of("a-system-of-your-own.py"):
-            self.check_own_system(f"--servers={example}")
+        self.check_own_system(EXAMPLE)
 
     def check_own_system(self, servers):
         summary = self.run_scenario(servers, "--nodes=3", "--duration=9s", "--pcap",

@@ -158,7 +158,7 @@ class WatchHosts(Hosts):
         self.until(first, "suspected", HOSTS[1], stopped, "silent")
         first.terminate()
         self.assertEqual(first.wait(), 0)
-        subprocess.run([PROGRAMS / "replay-detectors", f"--trace={recording}", "--detector=neural",
+        subprocess.run([PROGRAMS / "replay-detectors", f"--recording={recording}", "--detector=neural",
                         f"--qos={self.folder / 'qos.csv'}"], check=True, stdout=subprocess.DEVNULL)
         subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", f"--topology={recording}",
                         "--duration=1s", f"--out={self.folder / 'run'}"],

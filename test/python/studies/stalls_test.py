@@ -27,7 +27,7 @@ class Rivals(unittest.TestCase):
     def test_the_constant_timeout_takes_as_long_as_in_a_replay(self):
         with tempfile.TemporaryDirectory() as folder:
             collected().to_csv(f"{folder}/heartbeats.csv", index=False)
-            subprocess.run([PROGRAMS / "replay-detectors", "--quiet", f"--trace={folder}/heartbeats.csv",
+            subprocess.run([PROGRAMS / "replay-detectors", "--quiet", f"--recording={folder}/heartbeats.csv",
                             "--detector=fixed-timeout:timeout=1.100001s", f"--qos={folder}/qos.csv"],
                            check=True, stdout=subprocess.DEVNULL)
             replayed = pd.read_csv(f"{folder}/qos.csv").iloc[0]

@@ -43,11 +43,11 @@ class Replaying(unittest.TestCase):
         self.trace = self.place / "trace.csv"
 
     def replay(self, *options):
-        done = run("replay-detectors", f"--trace={self.trace}", *options)
+        done = run("replay-detectors", f"--recording={self.trace}", *options)
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         return done.stdout
 
     def refusal(self, *options):
-        done = run("replay-detectors", f"--trace={self.trace}", *options)
+        done = run("replay-detectors", f"--recording={self.trace}", *options)
         self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1), done.stderr)
         return done.stderr

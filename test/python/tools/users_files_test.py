@@ -33,7 +33,7 @@ class UsersFiles(unittest.TestCase):
     def test_an_output_replaces_no_input_and_no_other_output(self):
         for line, name, content in [
                 (f"{REPLAY} --qos=b.csv --suspicions=./b.csv", "a.csv", BEATS),
-                ("adapt-detector --model=neural --epochs=1 --heartbeats=a.csv --out=a.csv", "a.csv", BEATS),
+                ("adapt-detector --model=neural --epochs=1 --recording=a.csv --out=a.csv", "a.csv", BEATS),
                 ("adapt-detector --model=a.ncm --forecast=neural --out=b.ncm --card=a.ncm", "a.ncm", MODEL),
                 ("election-trials --config=a.ini --out=a.ini", "a.ini", b"trials = 1"),
                 ("recommend-timeouts network.csv --out=.", "network.csv", BEATS),

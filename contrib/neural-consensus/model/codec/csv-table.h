@@ -106,9 +106,4 @@ class CsvTable
 
 } // namespace ns3::codec
 
-namespace ns3::neural
-{
-using codec::CsvTable; // its name in older programs
-} // namespace ns3::neural
-
 #endif /* CSV_TABLE_H */

@@ -19,20 +19,13 @@ namespace ns3
  *
  * @param path of the file
  * @param lines where not null, gets the line of each operation
- * @return its operations in the file's order, fit for raft::CheckLinearizability()
+ * @return its operations in the file's order, fit for store::CheckLinearizability()
  * @throws std::runtime_error in one line, `path:line: what is wrong: what was expected`, where the
  *         file cannot be read, a line is no operation or longer than 1 MiB, or a value is put to a
  *         key twice
  */
 std::vector<store::HistoryOperation> ReadHistory(const std::string& path,
                                                  std::vector<std::size_t>* lines = nullptr);
-
-/** ReadHistory() by its name in older programs. */
-inline std::vector<store::HistoryOperation>
-ReadConsensusHistory(const std::string& path)
-{
-    return ReadHistory(path);
-}
 
 } // namespace ns3
 

@@ -22,15 +22,6 @@ LatencyRecord::Count() const
     return m_nanoseconds.Size();
 }
 
-std::size_t
-LatencyRecord::CountUpTo(Time limit) const
-{
-    std::size_t count = 0;
-    m_nanoseconds.ForEach([&count, most = static_cast<uint64_t>(limit.GetNanoSeconds())](
-                              uint64_t latency) { count += latency <= most ? 1 : 0; });
-    return count;
-}
-
 std::optional<Time>
 LatencyRecord::Percentile(double share) const
 {

@@ -21,9 +21,6 @@ class LatencyRecord
 
     std::size_t Count() const;
 
-    /** @return how many are not above a limit */
-    std::size_t CountUpTo(Time limit) const;
-
     /** @param share from 0 to 1 @return the latency of the nearest rank, if there is any */
     std::optional<Time> Percentile(double share) const;
 

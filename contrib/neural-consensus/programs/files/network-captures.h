@@ -69,8 +69,6 @@ class NetworkCaptures
     Ptr<ClusterFlowProbe> m_flows;
 };
 
-using ConsensusTraceHelper = NetworkCaptures; //!< its name in older programs
-
 } // namespace ns3
 
 #endif /* NETWORK_CAPTURES_H */

@@ -89,8 +89,6 @@ class RaftTrace
     uint64_t m_sequence{0};
 };
 
-using ConsensusRaftTrace = RaftTrace; //!< its name in older programs
-
 } // namespace ns3
 
 #endif /* RAFT_TRACE_H */

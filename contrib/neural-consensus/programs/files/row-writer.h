@@ -67,8 +67,6 @@ class RowWriter
     std::size_t m_used{0};
 };
 
-using ConsensusRowWriter = RowWriter; //!< its name in older programs
-
 } // namespace ns3
 
 #endif /* ROW_WRITER_H */

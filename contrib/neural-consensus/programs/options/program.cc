@@ -1,6 +1,7 @@
 #include "program.h"
 
 #include "config-file.h"
+#include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
 #include "model/detector/neural/shipped-file.h"
 #include "nearest-option.h"
@@ -40,7 +41,7 @@ ParseConfigFile(const std::string& path, const po::options_description& options,
 {
     po::parsed_options parsed(&options);
     parsed.options = ReadConfigFile(neural::OwnOrShippedFile(path), options);
-    MigrateRetiredOptions(parsed.options, path);
+    MigrateRetiredOptions(parsed.options, options, path);
     for (const po::option& option : parsed.options)
     {
         if (option.unregistered && !allowUnknown)

@@ -12,7 +12,9 @@ namespace ns3
 {
 
 void
-MigrateRetiredOptions(std::vector<boost::program_options::option>& options, const std::string& path)
+MigrateRetiredOptions(std::vector<boost::program_options::option>& options,
+                      const boost::program_options::options_description& known,
+                      const std::string& path)
 {
     // In lower case, each with its default.
     static const std::map<std::string, std::string> retired{
@@ -24,12 +26,18 @@ MigrateRetiredOptions(std::vector<boost::program_options::option>& options, cons
     for (auto& option : options)
     {
         std::string& value = option.value.at(0);
-        if (option.string_key == "detector")
+        const std::string name = codec::LowerCase(option.string_key);
+        if ((name == "trace" || name == "heartbeats") && known.find_nothrow("recording", false))
+        {
+            option.string_key = "recording";
+            option.unregistered = false;
+        }
+        if (name == "detector")
         {
             boost::replace_all(value, ":worth=", ":cost=");
             boost::replace_all(value, ",worth=", ",cost=");
         }
-        const auto found = retired.find(codec::LowerCase(option.string_key));
+        const auto found = retired.find(name);
         if (found == retired.end())
         {
             kept.push_back(option);

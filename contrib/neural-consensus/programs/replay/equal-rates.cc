@@ -99,10 +99,9 @@ class Search
           m_knob(KnobOf(m_spec.name)),
           m_period(std::chrono::duration<double>(period).count())
     {
-        // The neural detector has two more ways to set its knob.
+        // The neural detector has one more way to set its knob.
         const auto& given = m_spec.parameters;
-        if (m_knob != nullptr &&
-            given.count(m_knob->key) + given.count("mistakes") > 0)
+        if (m_knob != nullptr && given.count(m_knob->key) + given.count("mistakes") > 0)
         {
             m_knob = nullptr;
         }

@@ -149,8 +149,6 @@ class RecordingReplay
     LookListener m_lookListener;
 };
 
-using ConsensusReplay = RecordingReplay; //!< its name in older programs
-
 } // namespace ns3
 
 #endif /* RECORDING_REPLAY_H */

@@ -50,9 +50,7 @@ Describe(RawOptions& raw, ReplayOptions& options)
     add("config",
         Text(raw.config, "FILE"),
         "INI file with these options, one NAME=VALUE a line; the command line overrides it");
-    add("recording,trace",
-        Text(options.trace, "FILE"),
-        "recording of heartbeats to replay; also --trace");
+    add("recording", Text(options.trace, "FILE"), "recording of heartbeats to replay");
     add("detector",
         po::value<std::vector<std::string>>(&raw.detectors)->value_name("NAMES"),
         "NAME[:key=value,...][,NAME...], any number of times, all on the same arrivals; "

@@ -111,8 +111,6 @@ class RaftProofFinder
     uint64_t m_forged{0};
 };
 
-using Witness = RaftProofFinder; //!< its name in older programs
-
 } // namespace ns3::evidence
 
 #endif /* RAFT_PROOF_FINDER_H */

@@ -102,8 +102,6 @@ class TendermintProofFinder
     std::size_t m_turn{0};                      //!< whose statements a digest begins with
 };
 
-using EquivocationWitness = TendermintProofFinder; //!< its name in older programs
-
 } // namespace ns3::evidence
 
 #endif /* TENDERMINT_PROOF_FINDER_H */

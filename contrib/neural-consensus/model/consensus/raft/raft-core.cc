@@ -139,9 +139,8 @@ RaftCore::Step(const Event& event)
     }
     else if (const auto* transfer = std::get_if<TransferLeadership>(&event.what))
     {
-        const Health cause = transfer->beforePause ? Health::PRE_FAILURE : transfer->cause;
-        cause == Health::HEALTHY ? OnTransfer(transfer->target)
-                                 : ReviewOwnLead({transfer->target, cause});
+        transfer->cause == Health::HEALTHY ? OnTransfer(transfer->target)
+                                           : ReviewOwnLead(*transfer);
     }
     else if (const auto* opinion = std::get_if<Opinion>(&event.what))
     {

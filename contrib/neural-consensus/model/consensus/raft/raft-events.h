@@ -80,7 +80,6 @@ struct TransferLeadership
     ServerId target{NO_SERVER}; //!< a voter, or NO_SERVER for the one whose log is longest
     //! Unless HEALTHY, a detector asks and not an operator: the policy has to replace such a leader
     Health cause{Health::HEALTHY};
-    bool beforePause{false}; //!< \deprecated Stands for the cause PRE_FAILURE.
 };
 
 /** A failure detector changed its mind about a server, which may be this one. */

@@ -225,7 +225,6 @@ RaftCore::NoteDissent(const Message& message)
         return;
     }
     peer->dissent = {m_now, message.term, request->lastLogIndex, request->lastLogTerm};
-    peer->dissentedAt = m_now;
     if (m_role == Role::LEADER)
     {
         ReviewOwnLead();

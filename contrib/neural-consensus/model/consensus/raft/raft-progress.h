@@ -113,8 +113,6 @@ struct Peer
     bool caughtUp{false};     //!< one round of catching up took less than an election timeout
     Index catchUpTarget{0};   //!< last index at the start of the present round, 0 before the first
     TimePoint catchUpSince{}; //!< start of that round
-
-    std::optional<TimePoint> dissentedAt; //!< \deprecated Use the time in `dissent`.
 };
 
 } // namespace ns3::raft

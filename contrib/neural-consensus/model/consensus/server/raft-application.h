@@ -68,12 +68,6 @@ class RaftApplication : public ReplicaApplication
      */
     uint32_t GetOperatorsChoice(Time within) const;
 
-    /** HandOver() by its name in older programs. */
-    bool TransferLeadership(uint32_t target)
-    {
-        return HandOver(target);
-    }
-
     /** @return the state machine of Raft, null while the process is down */
     const raft::RaftCore* GetCore() const;
 
@@ -134,12 +128,6 @@ class RaftApplication : public ReplicaApplication
      * @return whether it has begun to
      */
     bool AdviseTransfer(uint32_t successor, raft::Health cause);
-
-    /** AdviseTransfer() before a pause, by its name in older programs. */
-    bool ExpectPause(uint32_t heir)
-    {
-        return AdviseTransfer(heir, raft::Health::PRE_FAILURE);
-    }
 
     void TellPeer(uint32_t peer, evidence::Digest& digest) override;
     void ListenToPeer(uint32_t peer, const evidence::Digest& digest) override;

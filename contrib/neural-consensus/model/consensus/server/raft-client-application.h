@@ -47,8 +47,6 @@ class ServerProbes;
 class RaftClientApplication : public Application
 {
   public:
-    using Operation = ClientOperation; //!< its name in older programs
-
     /** @return the registered type. */
     static TypeId GetTypeId();
 

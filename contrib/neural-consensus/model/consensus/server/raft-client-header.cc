@@ -13,6 +13,7 @@ NS_OBJECT_ENSURE_REGISTERED(ClientReplyHeader);
 TypeId
 ClientRequestHeader::GetTypeId()
 {
+    // ASCII traces print this name.
     static TypeId tid = TypeId("ns3::RaftRequestHeader")
                             .SetParent<Header>()
                             .SetGroupName("NeuralConsensus")
@@ -72,6 +73,7 @@ ClientReply::Of(uint64_t request, store::CommandResult result)
 TypeId
 ClientReplyHeader::GetTypeId()
 {
+    // ASCII traces print this name.
     static TypeId tid = TypeId("ns3::RaftReplyHeader")
                             .SetParent<Header>()
                             .SetGroupName("NeuralConsensus")

@@ -77,11 +77,6 @@ class ClientReplyHeader : public MessageHeader<ClientReplyHeader, ClientReply>
     void Print(std::ostream& os) const override;
 };
 
-// Their names in older programs, and those of their types, which ASCII traces print.
-using RaftClientReply = ClientReply;
-using RaftRequestHeader = ClientRequestHeader;
-using RaftReplyHeader = ClientReplyHeader;
-
 } // namespace ns3
 
 #endif /* RAFT_CLIENT_HEADER_H */

@@ -292,12 +292,6 @@ RaftHeader::RaftHeader(Message message, std::optional<evidence::Seal> seal)
 {
 }
 
-const Message&
-RaftHeader::GetMessage() const
-{
-    return m_message.message;
-}
-
 std::string
 RaftHeader::Encode(const Content& content)
 {

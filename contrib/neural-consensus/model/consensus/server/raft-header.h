@@ -79,9 +79,6 @@ class RaftHeader : public MessageHeader<RaftHeader, SealedRaftMessage>
     explicit RaftHeader(raft::Message message = {},
                         std::optional<evidence::Seal> seal = std::nullopt);
 
-    /** @return the message that was read or is to be written; only if IsValid() */
-    const raft::Message& GetMessage() const;
-
     static std::string Encode(const Content& content);
     static std::size_t Decode(std::string_view bytes, Content& content);
     void Print(std::ostream& os) const override;

@@ -145,11 +145,4 @@ class KeyValueStore
 
 } // namespace ns3::store
 
-// Names in older programs.
-namespace ns3::raft
-{
-using store::CommandResult;
-using store::KeyValueStore;
-} // namespace ns3::raft
-
 #endif /* KEY_VALUE_STORE_H */

@@ -76,13 +76,4 @@ LinearizabilityVerdict CheckLinearizability(const std::vector<HistoryOperation>&
 
 } // namespace ns3::store
 
-// Names in older programs.
-namespace ns3::raft
-{
-using store::CheckLinearizability;
-using store::HistoryOperation;
-using store::LinearizabilityVerdict;
-using store::LinearizabilityViolation;
-} // namespace ns3::raft
-
 #endif /* LINEARIZABILITY_H */

@@ -57,11 +57,4 @@ struct Command
 
 } // namespace ns3::store
 
-// Names in older programs.
-namespace ns3::raft
-{
-using store::Command;
-using store::CommandOp;
-} // namespace ns3::raft
-
 #endif /* STORE_COMMAND_H */

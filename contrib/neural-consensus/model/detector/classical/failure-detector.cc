@@ -197,7 +197,8 @@ AllDetectors()
 
 /**
  * Two keys of the neural detectors have the manual's name and an older one, which files keep.
- * python/neural_consensus/compare/settings.py has the same pairs.
+ * python/neural_consensus/compare/settings.py has the same pairs. Stored files may also have
+ * `worth` for `cost`.
  *
  * @return the name of a key in files
  */
@@ -207,6 +208,10 @@ StoredKey(const std::string& detector, const std::string& key)
     if (detector != "neural" && detector != "lstm")
     {
         return key;
+    }
+    if (key == "worth")
+    {
+        return "cost";
     }
     return key == "false-positives" ? "mistakes" : key == "wrong-reports" ? "false-alarms" : key;
 }

@@ -3,7 +3,6 @@
 
 #include "peer-arrival.h"
 #include "signed-entry.h"
-#include "suspicion-reason.h"
 
 #include <cstdint>
 #include <functional>
@@ -44,11 +43,6 @@ class FailureDetector
     {
     }
 
-    /** Is never called. It stays so that detectors which override it still compile. */
-    virtual void OnRefuted([[maybe_unused]] bool agreed)
-    {
-    }
-
     /** @return the level of suspicion at `now`, on the detector's own scale, rising. */
     virtual double Level(Nanos now) const = 0;
 
@@ -60,12 +54,6 @@ class FailureDetector
      *         past; nothing if that will never happen (before warm-up, say)
      */
     virtual std::optional<Nanos> Deadline() const = 0;
-
-    /** @return what has set Deadline(), where that can be one of several things */
-    virtual Reason DeadlineReason() const
-    {
-        return Reason::NONE;
-    }
 };
 
 /** Parameters by key, as written in NAME:key=value,... (doc/reference/options.md). */

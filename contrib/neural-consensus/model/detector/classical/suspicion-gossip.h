@@ -48,12 +48,6 @@ class SuspicionGossip
         }
     };
 
-    /** Stays so that programs which name it still compile. */
-    struct [[deprecated("SetOwn() returns whether the opinion has changed")]] OwnChange
-    {
-        bool agreed{false}; //!< never set by the module
-    };
-
     /**
      * @param watched peers that this observer watches, 1..SuspectSet::MAX_SERVER; votes on others
      *        are ignored

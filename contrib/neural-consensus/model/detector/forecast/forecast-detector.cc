@@ -52,10 +52,4 @@ ForecastDetector::Deadline() const
     return m_deadline ? std::optional(m_deadline->at) : std::nullopt;
 }
 
-detection::Reason
-ForecastDetector::DeadlineReason() const
-{
-    return m_deadline ? m_deadline->reason : detection::Reason::NONE;
-}
-
 } // namespace ns3::forecast

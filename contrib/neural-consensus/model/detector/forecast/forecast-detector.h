@@ -27,7 +27,6 @@ class ForecastDetector : public detection::FailureDetector
     double Level(Nanos now) const override;
     bool Suspects(Nanos now) const override;
     std::optional<Nanos> Deadline() const override;
-    detection::Reason DeadlineReason() const override;
 
   private:
     std::shared_ptr<SuspicionCore> m_core;

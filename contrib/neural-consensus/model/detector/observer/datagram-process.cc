@@ -158,20 +158,6 @@ DatagramProcess::OnReadable(Ptr<Socket> socket)
     }
 }
 
-void
-DatagramProcess::ReceiveFrom(Ptr<const Packet> packet, const Address& source)
-{
-    if (InetSocketAddress::IsMatchingType(source))
-    {
-        Receive(packet, InetSocketAddress::ConvertFrom(source));
-    }
-}
-
-void
-DatagramProcess::Receive(Ptr<const Packet> /* packet */, const InetSocketAddress& /* source */)
-{
-}
-
 uint32_t
 DatagramProcess::SendTo(Ptr<Packet> packet, const Address& destination)
 {

@@ -78,10 +78,7 @@ class DatagramProcess : public HostProcess
     virtual void End() = 0;
 
     /** Takes a datagram, once the processor gets to it. */
-    virtual void ReceiveFrom(Ptr<const Packet> packet, const Address& source);
-
-    /** The same for IPv4 alone, in older programs: ReceiveFrom() calls it by default. */
-    virtual void Receive(Ptr<const Packet> packet, const InetSocketAddress& source);
+    virtual void ReceiveFrom(Ptr<const Packet> packet, const Address& source) = 0;
 
     /** Has the processor do something, unless this life is over by then. */
     template <typename Work>
@@ -97,12 +94,6 @@ class DatagramProcess : public HostProcess
 
     /** Sends a datagram and counts its bytes. @return how many, with the headers of UDP and IP */
     uint32_t SendTo(Ptr<Packet> packet, const Address& destination);
-
-    /** The same for IPv4 alone, in older programs. */
-    uint32_t SendTo(Ptr<Packet> packet, const InetSocketAddress& destination)
-    {
-        return SendTo(packet, Address(destination));
-    }
 
     /** @return whether a message is from whom it says; otherwise it is dropped */
     bool IsFrom(uint32_t sender, const Address& source);

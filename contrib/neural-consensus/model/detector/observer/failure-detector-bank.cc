@@ -129,15 +129,6 @@ FailureDetectorBank::AddDetector(const std::string& label, const detection::Dete
 }
 
 void
-FailureDetectorBank::AddDetector(const std::string& label,
-                                 const detection::DetectorSpec& spec,
-                                 std::shared_ptr<void> kept)
-{
-    AddDetector(label, spec);
-    m_kinds.back()->kept = std::move(kept);
-}
-
-void
 FailureDetectorBank::SetUp(bool up)
 {
     NS_LOG_FUNCTION(this << m_observer << up);
@@ -256,12 +247,6 @@ FailureDetectorBank::HearSuspicions(const detection::PeerArrival& heartbeat,
         Report(m_gossip->Hear(heartbeat, suspicions));
         AwaitExpiry();
     }
-}
-
-detection::Reason
-FailureDetectorBank::DeadlineReason(uint32_t target) const
-{
-    return m_watches.at(FirstWatchOf(target)).detector->DeadlineReason();
 }
 
 const detection::DetectorSpec&

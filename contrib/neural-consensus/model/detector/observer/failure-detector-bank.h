@@ -73,12 +73,6 @@ class FailureDetectorBank : public Object
      */
     void AddDetector(const std::string& label, const detection::DetectorSpec& spec);
 
-    /** The same, with the ObserverMemory::kept that the detector starts with. */
-    [[deprecated("let the detector fill ObserverMemory::kept")]] void AddDetector(
-        const std::string& label,
-        const detection::DetectorSpec& spec,
-        std::shared_ptr<void> kept);
-
     /** The observing process starts, or dies. Down at first. */
     void SetUp(bool up);
 
@@ -103,10 +97,6 @@ class FailureDetectorBank : public Object
 
     /** @return the detectors, in the order of AddDetector(); they live as long as the bank */
     std::vector<detection::SuspicionSource*> GetSources() const;
-
-    /** @return what has set the deadline of the first detector for a watched peer, while up */
-    [[deprecated("use the trace source Deadline of NeuralFailureDetector")]] detection::Reason
-    DeadlineReason(uint32_t target) const;
 
     /** @return what the detector at this index of GetSources() is */
     const detection::DetectorSpec& GetSpec(std::size_t index) const;

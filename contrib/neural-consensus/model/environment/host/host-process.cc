@@ -65,15 +65,4 @@ HostProcess::SetInterceptors(const std::vector<std::shared_ptr<MessageIntercepto
 {
 }
 
-void
-HostProcess::SetInterceptor(const std::shared_ptr<MessageInterceptor>& interceptor)
-{
-    std::vector<std::shared_ptr<MessageInterceptor>> interceptors;
-    if (interceptor)
-    {
-        interceptors.push_back(interceptor);
-    }
-    SetInterceptors(interceptors);
-}
-
 } // namespace ns3

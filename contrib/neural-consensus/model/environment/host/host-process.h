@@ -51,9 +51,6 @@ class HostProcess : public Application
     virtual void SetInterceptors(
         const std::vector<std::shared_ptr<MessageInterceptor>>& interceptors);
 
-    /** @param interceptor the only one from now on, null for none; for older programs */
-    void SetInterceptor(const std::shared_ptr<MessageInterceptor>& interceptor);
-
   protected:
     void DoInitialize() override;
     void StopApplication() override;

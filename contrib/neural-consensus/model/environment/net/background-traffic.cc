@@ -45,8 +45,7 @@ BackgroundTraffic::GetTypeId()
 }
 
 BackgroundTraffic::BackgroundTraffic()
-    : m_sent(0),
-      m_burst(CreateObject<ExponentialRandomVariable>()),
+    : m_burst(CreateObject<ExponentialRandomVariable>()),
       m_pause(CreateObject<ExponentialRandomVariable>()),
       m_choice(CreateObject<UniformRandomVariable>())
 {
@@ -67,12 +66,6 @@ void
 BackgroundTraffic::SetPeers(std::vector<Ipv4Address> peers)
 {
     m_peers = std::move(peers);
-}
-
-uint64_t
-BackgroundTraffic::GetSent() const
-{
-    return m_sent;
 }
 
 int64_t
@@ -136,7 +129,6 @@ BackgroundTraffic::Send()
         return;
     }
     m_sender->Send(Create<Packet>(m_packetSize));
-    ++m_sent;
     m_next = Simulator::Schedule(m_rate.CalculateBytesTxTime(m_packetSize),
                                  &BackgroundTraffic::Send,
                                  this);

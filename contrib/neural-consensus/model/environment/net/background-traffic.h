@@ -36,9 +36,6 @@ class BackgroundTraffic : public Application
     /** @param peers whom to send to; none for a mere receiver */
     void SetPeers(std::vector<Ipv4Address> peers);
 
-    /** @return the number of datagrams sent. */
-    uint64_t GetSent() const;
-
     /**
      * Fixes the random variables.
      * @param stream the first stream
@@ -65,7 +62,6 @@ class BackgroundTraffic : public Application
     Ptr<Socket> m_sender; //!< of the burst
     Time m_burstEnd;
     EventId m_next;
-    uint64_t m_sent;
     Ptr<ExponentialRandomVariable> m_burst;
     Ptr<ExponentialRandomVariable> m_pause;
     Ptr<UniformRandomVariable> m_choice;

@@ -71,8 +71,6 @@ class MessageTransport
     virtual uint32_t MaxMessageSize() const = 0;
 };
 
-using RaftTransport = MessageTransport; //!< its name in older programs
-
 } // namespace ns3
 
 #endif /* MESSAGE_TRANSPORT_H */

@@ -243,12 +243,6 @@ ClusterObservation::Monitors() const
     return m_monitors;
 }
 
-const std::vector<Ptr<NeuralFailureDetector>>&
-ClusterObservation::NeuralDetectors() const
-{
-    return m_neural;
-}
-
 neural::Profile
 ClusterObservation::Profile() const
 {

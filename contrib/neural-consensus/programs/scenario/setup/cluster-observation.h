@@ -52,9 +52,6 @@ class ClusterObservation
     /** @return the heartbeat monitors */
     const std::vector<Ptr<HeartbeatMonitor>>& Monitors() const;
 
-    /** @return the neural detectors of all servers */
-    const std::vector<Ptr<NeuralFailureDetector>>& NeuralDetectors() const;
-
     /** @return the features that all observers see; CORE if there are no observers */
     neural::Profile Profile() const;
 

@@ -32,8 +32,6 @@ class RunProgress
     EventId m_next;          //!< the next line
 };
 
-using ConsensusRunProgress = RunProgress; //!< its name in older programs
-
 } // namespace ns3
 
 #endif /* RUN_PROGRESS_H */
