@@ -11,6 +11,7 @@ dependencies:
   - pkg-config
   - git
   - libboost-devel
+  - libutf8proc
   - nlohmann_json
   - openssl
   - zlib

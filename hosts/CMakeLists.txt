@@ -17,7 +17,8 @@ set_source_files_properties(built-in-model.S PROPERTIES
 target_include_directories(heartbeat-detector
   PUBLIC "$<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>" "$<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>"
   PRIVATE $<TARGET_PROPERTY:nc-detection,INTERFACE_INCLUDE_DIRECTORIES>)
-target_link_libraries(heartbeat-detector PRIVATE nc-options Boost::headers ZLIB::ZLIB ${CMAKE_DL_LIBS})
+target_link_libraries(heartbeat-detector
+  PRIVATE nc-options Boost::headers ZLIB::ZLIB "${NC_UTF8PROC_LIBRARY}" ${CMAKE_DL_LIBS})
 # Only the functions of the C interface are seen from outside.
 set_target_properties(heartbeat-detector PROPERTIES
   SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}

@@ -7,7 +7,7 @@ set -euo pipefail
 
 declare -A parts=(
   [simulator]="g++ cmake ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev
-               libssl-dev zlib1g-dev ccache mold libgoogle-perftools-dev git"
+               libssl-dev zlib1g-dev libutf8proc-dev ccache mold libgoogle-perftools-dev git"
   [pictures]="python3-matplotlib python3-pandas python3-scipy python3-yaml"
   [tools]="python3-matplotlib python3-pandas python3-scipy python3-yaml python3-networkx python3-lxml"
   [libtorch]="libtorch-dev libopenblas0-serial"

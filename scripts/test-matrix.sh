@@ -326,11 +326,11 @@ for name in "$@"; do
     trixie-tests) trixie_tests ;;
     tree)
       in_tree tree 'neural-consensus;wifi' . libboost-program-options-dev nlohmann-json3-dev libssl-dev \
-        zlib1g-dev libtorch-dev libgtest-dev
+        zlib1g-dev libutf8proc-dev libtorch-dev libgtest-dev
       ;;
     tree-minimal)
       in_tree tree-minimal neural-consensus contrib/neural-consensus \
-        libboost-program-options-dev nlohmann-json3-dev libssl-dev zlib1g-dev
+        libboost-program-options-dev nlohmann-json3-dev libssl-dev zlib1g-dev libutf8proc-dev
       ;;
   esac
 done

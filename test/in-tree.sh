@@ -23,7 +23,7 @@ configure() { cmake -S . -B cmake-cache -G Ninja --warn-uninitialized -DNS3_TEST
 # In a tree that was never configured, since CMake remembers what it has found.
 missing_libraries() {
   local hidden=(-DCMAKE_IGNORE_PATH=/usr/include -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON)
-  local packages='libboost-program-options-dev.*libssl-dev.*nlohmann-json3-dev.*zlib1g-dev'
+  local packages='libboost-program-options-dev.*libssl-dev.*nlohmann-json3-dev.*zlib1g-dev.*libutf8proc-dev'
   says 0 "Skipping contrib/neural-consensus.*$packages" configure "${hidden[@]}"
   grep -q ns3-core .lock-ns3_*
   [ "$(grep -c "ns3-neural-consensus" .lock-ns3_*)" = 0 ]

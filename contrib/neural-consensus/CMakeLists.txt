@@ -66,6 +66,7 @@ build_lib(
     ${libapplications}
     ${nc_optional_libraries}
     ${ZLIB_LIBRARIES}
+    ${NC_UTF8PROC_LIBRARY}
     ${nc_study_libraries}
     ${CMAKE_DL_LIBS}
   TEST_SOURCES ${nc_test_suite}

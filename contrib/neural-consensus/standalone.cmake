@@ -41,7 +41,8 @@ foreach(folder IN ITEMS codec consensus/store consensus/raft consensus/tendermin
 endforeach()
 target_link_libraries(nc-codec
   PRIVATE Boost::headers # the CRC of records on stable storage
-          ZLIB::ZLIB)    # for files that gzip compressed
+          ZLIB::ZLIB     # for files that gzip compressed
+          "${NC_UTF8PROC_LIBRARY}")
 target_link_libraries(nc-store PUBLIC nc-codec)
 target_link_libraries(nc-detection PUBLIC nc-codec)
 target_link_libraries(nc-stalls PUBLIC nc-codec)
@@ -57,7 +58,8 @@ target_include_directories(neural-consensus
   PUBLIC "$<BUILD_INTERFACE:${nc_include_dir}>" "$<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>"
   PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
 target_compile_definitions(neural-consensus PRIVATE ${nc_definitions})
-target_link_libraries(neural-consensus PUBLIC ${nc_ns3_targets} PRIVATE nc-options ZLIB::ZLIB ${CMAKE_DL_LIBS})
+target_link_libraries(neural-consensus PUBLIC ${nc_ns3_targets}
+  PRIVATE nc-options ZLIB::ZLIB "${NC_UTF8PROC_LIBRARY}" ${CMAKE_DL_LIBS})
 target_link_options(neural-consensus PRIVATE -Wl,-Bsymbolic-functions)
 target_compile_features(neural-consensus INTERFACE cxx_std_${ns3_CXX_STANDARD})
 # Programs that were linked with another minor version say so when they start.

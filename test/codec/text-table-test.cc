@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The same table as people, spreadsheets and programs save it.
 #include "model/codec/text-table.h"
+#include "support/temporary-folder.h"
 
+#include <cstdlib>
+#include <fstream>
 #include <gtest/gtest.h>
 #include <sstream>
 #include <stdexcept>
@@ -45,7 +48,7 @@ Read(const std::string& text)
     return rows;
 }
 
-/** @return ASCII as UTF-16 */
+/** @return Latin-1 as UTF-16 */
 std::string
 Wide(const std::string& text, bool bigEndian)
 {
@@ -58,6 +61,8 @@ Wide(const std::string& text, bool bigEndian)
 }
 
 const Rows CLEAN{{"name", "value", "note"}, {"a", "1.5", ""}, {"b", "20", "x"}};
+const Rows NOT_UTF8{{"t.csv is not UTF-8 text: convert it with iconv -f ENCODING -t UTF-8, where "
+                     "ENCODING may be UTF-16 or WINDOWS-1252"}};
 const std::string PLAIN = "name,value,note\na,1.5,\nb,20,x\n";
 
 } // namespace
@@ -70,9 +75,6 @@ TEST(TextTable, IsTheSameHoweverItIsSaved)
         {"CR LF", "name,value,note\r\na,1.5,\r\nb,20,x\r\n"},
         {"CR", "name,value,note\ra,1.5,\rb,20,x\r"},
         {"byte-order mark", "\xef\xbb\xbf" + PLAIN},
-        {"UTF-16 little endian", "\xff\xfe" + Wide(PLAIN, false)},
-        {"UTF-16 big endian", "\xfe\xff" + Wide(PLAIN, true)},
-        {"UTF-16 without its mark", Wide(PLAIN, false)},
         {"semicolons", "name;value;note\na;1.5;\nb;20;x\n"},
         {"tabs", "name\tvalue\tnote\na\t1.5\t\nb\t20\tx\n"},
         {"blanks", "name  value note\na     1.5\nb     20   x\n"},
@@ -183,11 +185,50 @@ TEST(TextTable, TakesAwayTheApostropheInFrontOfAFormula)
     }
 }
 
-TEST(TextTable, ReadsNamesInWindowsEncodingAndInUtf8)
+TEST(TextTable, ReadsNamesInUtf8)
 {
-    EXPECT_EQ(Read("name,value\nZ\xfcrich,1\n"), (Rows{{"name", "value"}, {"Z\xc3\xbcrich", "1"}}));
     EXPECT_EQ(Read("name,value\nZ\xc3\xbcrich,1\n"),
               (Rows{{"name", "value"}, {"Z\xc3\xbcrich", "1"}}));
+}
+
+TEST(TextTable, RefusesOtherEncodings)
+{
+    const std::pair<const char*, std::string> forms[] = {
+        {"UTF-16 little endian", "\xff\xfe" + Wide(PLAIN, false)},
+        {"UTF-16 big endian", "\xfe\xff" + Wide(PLAIN, true)},
+        {"little endian without a mark", Wide(PLAIN, false)},
+        {"big endian without a mark", Wide(PLAIN, true)},
+        {"the same behind an empty line", Wide("\n" + PLAIN, false)},
+        {"the same without a line end", Wide("name,value", false)},
+        {"Windows-1252", "name,value\nZ\xfcrich,1\n"},
+        {"the same in a comment", PLAIN + "# Malm\xf6\n"},
+        {"the same behind UTF-8", "name,value\nZ\xc3\xbcrich,1\nMalm\xf6,2\n"},
+    };
+    for (const auto& [form, text] : forms)
+    {
+        EXPECT_EQ(Read(text), NOT_UTF8) << form;
+    }
+}
+
+TEST(TextTable, IsTheCleanTableAfterTheIconvThatItsRefusalNames)
+{
+    const std::string clean = "name,value\nZ\xc3\xbcrich,1\n";
+    const std::string windows = "name,value\nZ\xfcrich,1\n";
+    const std::pair<const char*, std::string> forms[] = {
+        {"WINDOWS-1252", windows},
+        {"UTF-16", "\xff\xfe" + Wide(windows, false)},
+        {"UTF-16", "\xfe\xff" + Wide(windows, true)},
+    };
+    const nctest::TemporaryFolder folder;
+    for (const auto& [encoding, text] : forms)
+    {
+        ASSERT_EQ(Read(text), NOT_UTF8);
+        std::ofstream(folder / "t.csv", std::ios::binary) << text;
+        const std::string command = std::string("iconv -f ") + encoding + " -t UTF-8 " +
+                                    (folder / "t.csv") + " >" + (folder / "converted.csv");
+        ASSERT_EQ(std::system(command.c_str()), 0) << command;
+        EXPECT_EQ(Read(nctest::ReadAll(folder / "converted.csv")), Read(clean)) << encoding;
+    }
 }
 
 TEST(TextTable, RefusesWhatMayMeanTwoThings)
@@ -200,10 +241,6 @@ TEST(TextTable, RefusesWhatMayMeanTwoThings)
          "t.csv:2: text behind a double quote: expected the end of the cell"},
         {"name,value\nrack #1,5\n",
          "t.csv:2: 1 cells before a #: expected 2: put a cell with a # into double quotes"},
-        {"name,value\nZ\xc3\xbcrich,1\nMalm\xf6,2\n",
-         "t.csv:3: this line is not UTF-8, which earlier lines are: expected one encoding"},
-        {"name,value\n\x81\x8d,1\n",
-         "t.csv:2: this is no text that is known: expected UTF-8, UTF-16 or Windows-1252"},
         {"name,value\n" + std::string(TextLines::LONGEST + 1, 'x'),
          "t.csv:2: this line is too long: expected 1 MiB at most"},
     };
@@ -261,23 +298,20 @@ TEST(TextTable, ReadsDecimalCommasWhereTheyCanBeNothingElse)
 
 TEST(TextLines, GoOnAcrossTheBuffer)
 {
-    for (const bool isWide : {false, true})
+    std::string text;
+    for (int i = 0; i < 300000; ++i) // some 2 MB
     {
-        std::string text;
-        for (int i = 0; i < 300000; ++i) // some 2 MB
-        {
-            text += std::to_string(i) + "\n";
-        }
-        std::istringstream in(isWide ? "\xff\xfe" + Wide(text, false) : text);
-        TextLines lines(in, "t");
-        int next = 0;
-        for (std::string_view line; lines.Next(line); ++next)
-        {
-            ASSERT_EQ(line, std::to_string(next));
-        }
-        EXPECT_EQ(next, 300000);
-        EXPECT_EQ(lines.Number(), 300000U);
+        text += std::to_string(i) + "\n";
     }
+    std::istringstream in(text);
+    TextLines lines(in, "t");
+    int next = 0;
+    for (std::string_view line; lines.Next(line); ++next)
+    {
+        ASSERT_EQ(line, std::to_string(next));
+    }
+    EXPECT_EQ(next, 300000);
+    EXPECT_EQ(lines.Number(), 300000U);
 }
 
 } // namespace ns3::codec::test

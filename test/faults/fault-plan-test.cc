@@ -276,12 +276,7 @@ TEST(FaultFile, MeansTheSameHoweverAnEditorSavesIt)
     const std::string plan = "host-crash@20s:node=1 # first\nslow-cpu@60s\n";
     std::string oldMac = plan;
     std::replace(oldMac.begin(), oldMac.end(), '\n', '\r');
-    std::string utf16 = "\xff\xfe";
-    for (const char c : plan)
-    {
-        utf16 += {c, '\0'};
-    }
-    for (const std::string& text : {plan, "\xef\xbb\xbf" + plan, oldMac, utf16})
+    for (const std::string& text : {plan, "\xef\xbb\xbf" + plan, oldMac})
     {
         std::istringstream in(text);
         EXPECT_EQ(

@@ -20,7 +20,7 @@ add_library(nc-fuzz-raft STATIC ${raft_sources})
 include("${module}/unity.cmake")
 list(TRANSFORM nc_apart PREPEND "${module}/")
 nc_unite(nc-fuzz-raft ${raft_sources})
-target_link_libraries(nc-fuzz-raft PUBLIC nc-fuzz-options PRIVATE ZLIB::ZLIB)
+target_link_libraries(nc-fuzz-raft PUBLIC nc-fuzz-options PRIVATE ZLIB::ZLIB "${NC_UTF8PROC_LIBRARY}")
 
 file(GLOB swim_sources CONFIGURE_DEPENDS "${module}/model/detector/classical/swim-*.cc")
 add_custom_target(nc-fuzzers)

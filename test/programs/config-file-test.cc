@@ -114,12 +114,7 @@ TEST_F(ConfigFile, MayBeTheSummaryOfARun)
   "options": {"nodes": "3", "fault": ["a", "b"]},
   "seed": {"RngRun": 7}
 })";
-    std::string utf16 = "\xff\xfe";
-    for (const char c : summary)
-    {
-        utf16 += {c, '\0'};
-    }
-    for (const std::string& text : {summary, "\n" + summary, "\xef\xbb\xbf" + summary, utf16})
+    for (const std::string& text : {summary, "\n" + summary, "\xef\xbb\xbf" + summary})
     {
         EXPECT_EQ(Read(text), "nodes=3 fault=a fault=b --RngRun=7") << text;
     }
@@ -127,6 +122,9 @@ TEST_F(ConfigFile, MayBeTheSummaryOfARun)
 
 TEST_F(ConfigFile, IsRefusedInALineThatNamesTheCause)
 {
+    EXPECT_EQ(Read("# f\xfcr alle\nnodes = 3\n"),
+              "c.ini is not UTF-8 text: convert it with iconv -f ENCODING -t UTF-8, where ENCODING "
+              "may be UTF-16 or WINDOWS-1252");
     EXPECT_EQ(Read("nodes = 3\nfault a\n"), "c.ini:2: 'fault a': expected a line NAME=VALUE");
     EXPECT_EQ(Read("[a]\nnodes = 3\n[b]\nnodes = 5\n"),
               "c.ini:3: a section [b] below other options: expected the options of one run");

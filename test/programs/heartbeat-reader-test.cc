@@ -242,7 +242,7 @@ TEST_F(HeartbeatFile, IsRefusedByLineWhereARowIsNoGood)
         const std::string error = ErrorOf(good + row + "\n1,2,9,9,9\n");
         EXPECT_EQ(error.find(":3: " + std::string(message)), 0U) << row << " -> " << error;
     }
-    EXPECT_EQ(ErrorOf("a\x01\xff,b\n"),
+    EXPECT_EQ(ErrorOf("a\x01\xc3\xbc,b\n"),
               ":1: \"a???,b\": expected the header observer,target,seq,sent_s,arrived_s or "
               "seq,sent_s,arrived_s; neural-consensus import-recording reads other columns");
     EXPECT_EQ(ErrorOf("").find(":1: the file is empty: expected the header"), 0U);

@@ -148,6 +148,10 @@ TEST_F(HostileRecording, OfAnyBytesIsReplayedOrRefusedByItsLine)
             continue;
         }
         ++refused;
+        if (error.find(path + " is not UTF-8 text: ") == 0)
+        {
+            continue;
+        }
         EXPECT_EQ(error.find(path + ":"), 0U) << error;
         EXPECT_NE(error.find(": expected "), std::string::npos) << error;
         EXPECT_EQ(error.find_first_of("\r\n\t"), std::string::npos) << error;

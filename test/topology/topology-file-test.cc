@@ -379,7 +379,9 @@ TEST(TopologyFiles, BrokenAnywhereAreReadOrRefusedButNeverCrash)
                     {
                         ++refused;
                         const std::string message = error.what();
-                        ASSERT_EQ(message.rfind("net.csv:", 0), 0U) << message;
+                        ASSERT_TRUE(message.rfind("net.csv:", 0) == 0 ||
+                                    message.rfind("net.csv is not UTF-8 text: ", 0) == 0)
+                            << message;
                     }
                 }
             }

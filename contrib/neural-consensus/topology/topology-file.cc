@@ -164,10 +164,6 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     {
         std::cerr << path << ": " << file.alike << " are one place" << std::endl;
     }
-    if (file.isWindows1252)
-    {
-        std::cerr << path << ": not UTF-8, read as Windows-1252" << std::endl;
-    }
     return file;
 }
 

@@ -70,8 +70,7 @@ struct TopologyFile
     std::vector<RecordedRadio> radios; //!< of the form RADIOS, in the order of observer and target
     /// Of a matrix or a trace: "A > B" where the file has no number and the way back stands in.
     std::vector<std::string> gaps;
-    std::string alike;         //!< the first two spellings of one place, as "Rome and ROME"
-    bool isWindows1252{false}; //!< names were read in this encoding, for the file is not UTF-8
+    std::string alike; //!< the first two spellings of one place, as "Rome and ROME"
 
     /**
      * @param id a host's

@@ -321,7 +321,6 @@ TopologyParser::Parse()
                           std::to_string(m_file.places.size()) +
                           " places, and get a steady 0.1 ms within a place");
     }
-    m_file.isWindows1252 = m_lines.IsWindows1252();
     return std::move(m_file);
 }
 

@@ -390,6 +390,9 @@ TEST_F(ReplayDetectors, NamesWhatIsWrongAndWritesNothing)
                   "option --qos: '" + (m_folder / "./good.csv") +
                       "' is not another file than those that are read");
     ExpectRefused("--recording=" + good + fixed + " --bogus", "unrecognised option");
+    ExpectRefused("--trace=" + good + fixed, "unrecognised option");
+    ExpectRefused("--recording=" + Write("windows.csv", "# K\xf6ln\n" + BY_HAND) + fixed,
+                  "windows.csv is not UTF-8 text: convert it with iconv");
 }
 
 TEST_F(ReplayDetectors, HelpNamesEveryOptionAndDetector)

@@ -5,6 +5,7 @@
 #include "used-files.h"
 
 #include <array>
+#include <boost/endian/conversion.hpp>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -37,7 +38,7 @@ SizeOf(const std::string& path)
     {
         return size;
     }
-    return bytes[0] | bytes[1] << 8 | bytes[2] << 16 | uint64_t{bytes[3]} << 24;
+    return boost::endian::load_little_u32(bytes.data());
 }
 
 } // namespace

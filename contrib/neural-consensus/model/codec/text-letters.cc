@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "text-letters.h"
 
-#include "text-table.h"
-
-#include <algorithm>
-#include <iterator>
+#include <cstdlib>
+#include <memory>
+#include <stdexcept>
+#include <utf8proc.h>
 
 namespace ns3::codec
 {
@@ -12,31 +12,23 @@ namespace ns3::codec
 namespace
 {
 
-/** An accent that stands behind its letter, and each letter with the character for both. */
-struct Accent
+/** @return the text in Unicode's normal form C, after what further options of utf8proc do */
+std::string
+Normalised(std::string_view text, int options)
 {
-    std::string_view mark; //!< U+0300 and so on
-    std::string_view letters;
-};
-
-constexpr std::size_t PAIR = 3; // bytes of a letter and the character for both
-
-constexpr Accent ACCENTS[] = {
-    {"\xcc\x80", "AÀEÈIÌOÒUÙaàeèiìoòuù"},
-    {"\xcc\x81", "AÁEÉIÍOÓUÚYÝaáeéiíoóuúyýCĆcćLĹlĺNŃnńRŔrŕSŚsśZŹzź"},
-    {"\xcc\x82", "AÂEÊIÎOÔUÛaâeêiîoôuûCĈcĉGĜgĝHĤhĥJĴjĵSŜsŝWŴwŵYŶyŷ"},
-    {"\xcc\x83", "AÃNÑOÕaãnñoõIĨiĩUŨuũ"},
-    {"\xcc\x84", "AĀaāEĒeēIĪiīOŌoōUŪuū"},
-    {"\xcc\x86", "AĂaăEĔeĕGĞgğIĬiĭOŎoŏUŬuŭ"},
-    {"\xcc\x87", "CĊcċEĖeėGĠgġIİZŻzż"},
-    {"\xcc\x88", "AÄEËIÏOÖUÜaäeëiïoöuüyÿYŸ"},
-    {"\xcc\x8a", "AÅaåUŮuů"},
-    {"\xcc\x8b", "OŐoőUŰuű"},
-    {"\xcc\x8c", "CČcčDĎdďEĚeěLĽlľNŇnňRŘrřSŠsšTŤtťZŽzž"},
-    {"\xcc\xa6", "SȘsșTȚtț"},
-    {"\xcc\xa7", "CÇcçGĢgģKĶkķLĻlļNŅnņRŖrŗSŞsşTŢtţ"},
-    {"\xcc\xa8", "AĄaąEĘeęIĮiįUŲuų"},
-};
+    utf8proc_uint8_t* mapped = nullptr;
+    const utf8proc_ssize_t size =
+        utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                     static_cast<utf8proc_ssize_t>(text.size()),
+                     &mapped,
+                     static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE | options));
+    const std::unique_ptr<utf8proc_uint8_t, void (*)(void*)> owner(mapped, &std::free);
+    if (size < 0)
+    {
+        throw std::invalid_argument(utf8proc_errmsg(size));
+    }
+    return {mapped, mapped + size};
+}
 
 /** @return the text with one blank for each row of blanks, hard ones (U+00A0) among them */
 std::string
@@ -65,59 +57,13 @@ WithSingleBlanks(std::string_view text)
 std::string
 Composed(std::string_view text)
 {
-    std::string composed;
-    for (std::size_t at = 0; at < text.size(); ++at)
-    {
-        const auto accent =
-            std::find_if(std::begin(ACCENTS), std::end(ACCENTS), [&](const Accent& a) {
-                return text.substr(at, a.mark.size()) == a.mark;
-            });
-        const std::string_view letters = accent == std::end(ACCENTS) ? "" : accent->letters;
-        std::size_t pair = 0;
-        while (pair < letters.size() && (composed.empty() || letters[pair] != composed.back()))
-        {
-            pair += PAIR;
-        }
-        if (pair < letters.size())
-        {
-            composed.replace(composed.size() - 1, 1, letters.substr(pair + 1, PAIR - 1));
-            ++at; // the mark has two bytes
-        }
-        else
-        {
-            composed += text[at];
-        }
-    }
-    return composed;
+    return Normalised(text, 0);
 }
 
 std::string
 SpellingKey(std::string_view text)
 {
-    std::string lower = LowerCase(WithSingleBlanks(text));
-    for (std::size_t at = 0; at + 1 < lower.size(); ++at)
-    {
-        const auto first = static_cast<unsigned char>(lower[at]);
-        if (first < 0xc3 || first > 0xc5)
-        {
-            continue; // U+00C0 to U+017F have two bytes that begin so
-        }
-        unsigned letter =
-            (first & 0x1fU) << 6 | (static_cast<unsigned char>(lower[at + 1]) & 0x3fU);
-        if (letter < 0x100)
-        {
-            letter += letter < 0xdf && letter != 0xd7 ? 0x20 : 0;
-        }
-        else
-        {
-            // Small letters follow their capitals, which are odd in two ranges.
-            const bool isOdd = (letter > 0x138 && letter < 0x149) || letter > 0x178;
-            letter = isOdd ? letter + letter % 2 : letter | 1U;
-        }
-        lower[at] = static_cast<char>(0xc0 | letter >> 6);
-        lower[++at] = static_cast<char>(0x80 | (letter & 0x3fU));
-    }
-    return lower;
+    return Normalised(WithSingleBlanks(text), UTF8PROC_CASEFOLD);
 }
 
 } // namespace ns3::codec

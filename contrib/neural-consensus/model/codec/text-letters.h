@@ -7,8 +7,8 @@
 
 /**
  * @file
- * Names that look the same and are written in other bytes. This knows the letters of western and
- * central European languages; others stay as they are.
+ * Names that look the same and are written in other bytes. Both functions throw
+ * std::invalid_argument for a text that is not UTF-8.
  */
 namespace ns3::codec
 {
@@ -16,7 +16,7 @@ namespace ns3::codec
 /** @return UTF-8 with one character for a letter and its accent, as most systems write it */
 std::string Composed(std::string_view text);
 
-/** @return the same for a composed name in any letter case, with any blanks; to compare only */
+/** @return the same for a name in any letter case, with any blanks; to compare only */
 std::string SpellingKey(std::string_view text);
 
 } // namespace ns3::codec

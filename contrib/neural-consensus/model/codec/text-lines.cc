@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "text-lines.h"
 
-#include "text-converter.h"
-
 #include <algorithm>
 #include <cstring>
 #include <stdexcept>
+#include <utf8proc.h>
 #include <utility>
 
 namespace ns3::codec
@@ -31,26 +30,15 @@ IsAscii(std::string_view text)
            std::all_of(text.begin(), text.end(), [](char c) { return (c & 0x80) == 0; });
 }
 
-/**
- * @param first two bytes of a text
- * @return how iconv() names the UTF-16 that they begin, null where they are of another encoding
- */
-const char*
-Utf16Of(std::string_view first)
+bool
+IsUtf8(std::string_view text)
 {
-    if (first.size() < 2)
-    {
-        return nullptr;
-    }
-    if (first == "\xff\xfe" || (first[0] != '\0' && first[1] == '\0'))
-    {
-        return "UTF-16LE";
-    }
-    if (first == "\xfe\xff" || (first[0] == '\0' && first[1] != '\0'))
-    {
-        return "UTF-16BE";
-    }
-    return nullptr;
+    // Without a buffer, this only counts the characters.
+    return utf8proc_decompose(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                              static_cast<utf8proc_ssize_t>(text.size()),
+                              nullptr,
+                              0,
+                              utf8proc_option_t{}) >= 0;
 }
 
 } // namespace
@@ -61,8 +49,6 @@ TextLines::TextLines(std::istream& in, std::string name)
       m_buffer(LONGEST)
 {
 }
-
-TextLines::~TextLines() = default;
 
 bool
 TextLines::Next(std::string_view& line)
@@ -99,9 +85,9 @@ TextLines::Next(std::string_view& line)
     {
         line.remove_suffix(1);
     }
-    if (!m_isAscii)
+    if (!m_isAscii && !IsAscii(line) && !IsUtf8(line))
     {
-        line = InUtf8(line);
+        RefuseEncoding();
     }
     m_last = line;
     m_hasEnd = found != nullptr;
@@ -114,21 +100,11 @@ TextLines::Again()
     m_again = true;
 }
 
-/** Finds out how the text is encoded and how its lines end. */
+/** Skips a byte-order mark, and finds out how the lines end. */
 void
 TextLines::Begin()
 {
     m_isBegun = true;
-    std::string first(2, '\0');
-    first.resize(Read(first.data(), first.size()));
-    if (const char* const encoding = Utf16Of(first))
-    {
-        m_utf16 = std::make_unique<TextConverter>(encoding);
-        std::string utf8;
-        m_utf16->Append(first, utf8);
-        first = utf8;
-    }
-    m_end = first.copy(m_buffer.data(), first.size());
     Fill();
     const std::string_view text(m_buffer.data(), m_end);
     if (text.substr(0, UTF8_MARK.size()) == UTF8_MARK)
@@ -139,6 +115,12 @@ TextLines::Begin()
     {
         m_lineEnd = '\r';
     }
+    // UTF-16 without a mark can be valid UTF-8, but has a zero byte beside its first line end.
+    const std::size_t firstLine = std::min(text.find(m_lineEnd), text.size());
+    if (text.substr(0, firstLine + 2).find('\0') != std::string_view::npos)
+    {
+        RefuseEncoding();
+    }
 }
 
 /** Reads from the stream, so that the buffer is full or holds all that is left. */
@@ -148,24 +130,13 @@ TextLines::Fill()
     std::memmove(m_buffer.data(), m_buffer.data() + m_begin, m_end - m_begin);
     m_end -= m_begin;
     m_begin = 0;
-    std::size_t added = 0;
-    if (m_utf16)
+    m_in.read(m_buffer.data() + m_end, static_cast<std::streamsize>(m_buffer.size() - m_end));
+    if (m_in.bad())
     {
-        // Two bytes of UTF-16 are up to three of UTF-8.
-        std::vector<char> raw((m_buffer.size() - m_end) / 2);
-        raw.resize(Read(raw.data(), raw.size()));
-        std::string utf8;
-        if (!m_utf16->Append({raw.data(), raw.size()}, utf8))
-        {
-            throw std::runtime_error(m_name + ": this is no text: expected UTF-8 or UTF-16");
-        }
-        std::copy(utf8.begin(), utf8.end(), m_buffer.begin() + static_cast<std::ptrdiff_t>(m_end));
-        added = utf8.size();
+        throw std::runtime_error("cannot read " + m_name + " to its end");
     }
-    else
-    {
-        added = Read(m_buffer.data() + m_end, m_buffer.size() - m_end);
-    }
+    const auto added = static_cast<std::size_t>(m_in.gcount());
+    m_read += added;
     m_end += added;
     const std::string_view text(m_buffer.data(), m_end);
     m_isAscii = IsAscii(text);
@@ -174,49 +145,11 @@ TextLines::Fill()
     return added > 0;
 }
 
-std::size_t
-TextLines::Read(char* to, std::size_t most)
+void
+TextLines::RefuseEncoding() const
 {
-    m_in.read(to, static_cast<std::streamsize>(most));
-    if (m_in.bad())
-    {
-        throw std::runtime_error("cannot read " + m_name + " to its end");
-    }
-    const auto read = static_cast<std::size_t>(m_in.gcount());
-    m_read += read;
-    return read;
-}
-
-/** Converts a line that may be Windows-1252. */
-std::string_view
-TextLines::InUtf8(std::string_view line)
-{
-    if (IsAscii(line))
-    {
-        return line;
-    }
-    m_line.clear();
-    if (!m_windows)
-    {
-        TextConverter utf8("UTF-8");
-        // What is cut at the end is missing in the result.
-        if (utf8.Append(line, m_line) && m_line.size() == line.size())
-        {
-            m_isUtf8 = true;
-            return line;
-        }
-        if (m_isUtf8)
-        {
-            Refuse("this line is not UTF-8, which earlier lines are: expected one encoding");
-        }
-        m_windows = std::make_unique<TextConverter>("WINDOWS-1252");
-        m_line.clear();
-    }
-    if (!m_windows->Append(line, m_line))
-    {
-        Refuse("this is no text that is known: expected UTF-8, UTF-16 or Windows-1252");
-    }
-    return m_line;
+    throw std::runtime_error(m_name + " is not UTF-8 text: convert it with iconv -f ENCODING -t "
+                                      "UTF-8, where ENCODING may be UTF-16 or WINDOWS-1252");
 }
 
 void
@@ -247,12 +180,6 @@ std::string_view
 TextLines::Unfinished() const
 {
     return m_hasEnd ? std::string_view() : m_last;
-}
-
-bool
-TextLines::IsWindows1252() const
-{
-    return m_windows != nullptr;
 }
 
 } // namespace ns3::codec

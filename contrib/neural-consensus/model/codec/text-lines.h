@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <istream>
-#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,12 +12,9 @@
 namespace ns3::codec
 {
 
-class TextConverter;
-
 /**
- * The lines of a text as people and programs save it, in constant memory. The text is UTF-8 or
- * UTF-16, with or without a byte-order mark, or else Windows-1252, as western spreadsheets write
- * it. Its lines end in LF, CR LF or CR.
+ * The lines of a text as people and programs save it, in constant memory. The text is UTF-8, with
+ * or without a byte-order mark. Its lines end in LF, CR LF or CR.
  */
 class TextLines
 {
@@ -31,14 +27,13 @@ class TextLines
      * @param name of the text, for messages
      */
     TextLines(std::istream& in, std::string name);
-    ~TextLines();
     TextLines(const TextLines&) = delete;
     TextLines& operator=(const TextLines&) = delete;
 
     /**
-     * @param line set to the next line in UTF-8, without its end; valid until the next call
+     * @param line set to the next line, without its end; valid until the next call
      * @return false at the end of the text
-     * @throws std::runtime_error where a line is too long or in no known encoding
+     * @throws std::runtime_error where a line is too long, or the text is not UTF-8
      */
     bool Next(std::string_view& line);
 
@@ -60,33 +55,25 @@ class TextLines
     /** @return the line read last if it has no end, as one that is still being written */
     std::string_view Unfinished() const;
 
-    /** @return whether the encoding is a guess: no UTF-8, and so read as Windows-1252 */
-    bool IsWindows1252() const;
-
   private:
     void Begin();
     bool Fill();
-    std::size_t Read(char* to, std::size_t most);
-    std::string_view InUtf8(std::string_view line);
+    [[noreturn]] void RefuseEncoding() const;
 
     std::istream& m_in;
     std::string m_name;
-    std::vector<char> m_buffer;             //!< part of the text, in UTF-8 or Windows-1252
-    std::size_t m_begin{0};                 //!< what is not taken yet begins here
-    std::size_t m_end{0};                   //!< and ends here
-    uint64_t m_read{0};                     //!< bytes read from the stream
-    std::size_t m_number{0};                //!< of the last line
-    char m_lineEnd{'\n'};                   //!< last character of each line
-    bool m_isBegun{false};                  //!< whether the encoding is known
-    bool m_isAscii{true};                   //!< whether the buffer is nothing else
-    bool m_isPlain{true};                   //!< whether it has neither quotes nor a #
-    bool m_isUtf8{false};                   //!< whether a line had characters beyond ASCII in it
-    std::unique_ptr<TextConverter> m_utf16; //!< for texts that are UTF-16
-    std::unique_ptr<TextConverter> m_windows;
-    std::string m_line;      //!< the last one, where it is converted by itself
-    std::string_view m_last; //!< the last one
-    bool m_hasEnd{true};     //!< whether that has one
-    bool m_again{false};     //!< whether that is the next one, too
+    std::vector<char> m_buffer; //!< part of the text
+    std::size_t m_begin{0};     //!< what is not taken yet begins here
+    std::size_t m_end{0};       //!< and ends here
+    uint64_t m_read{0};         //!< bytes read from the stream
+    std::size_t m_number{0};    //!< of the last line
+    char m_lineEnd{'\n'};       //!< last character of each line
+    bool m_isBegun{false};      //!< whether the line end is known
+    bool m_isAscii{true};       //!< whether the buffer is nothing else
+    bool m_isPlain{true};       //!< whether it has neither quotes nor a #
+    std::string_view m_last;    //!< the last line
+    bool m_hasEnd{true};        //!< whether that has one
+    bool m_again{false};        //!< whether that is the next one, too
 };
 
 } // namespace ns3::codec

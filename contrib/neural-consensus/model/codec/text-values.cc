@@ -132,67 +132,40 @@ CompactQuantity(std::string text)
 std::optional<std::chrono::nanoseconds>
 ParseMoment(std::string_view text)
 {
-    constexpr std::string_view PATTERN = "dddd-dd-ddTdd:dd:dd";
-    const auto fits = [](std::string_view part, std::string_view pattern) {
-        return part.size() == pattern.size() &&
-               std::equal(part.begin(), part.end(), pattern.begin(), [](char c, char wanted) {
-                   return wanted == 'd'   ? c >= '0' && c <= '9'
-                          : wanted == 'T' ? c == 'T' || c == 't' || c == ' '
-                                          : c == wanted;
-               });
-    };
-    const std::string_view moment = text.substr(0, PATTERN.size());
-    if (!fits(moment, PATTERN))
-    {
-        return std::nullopt;
-    }
-    const auto number = [](std::string_view digits) {
-        int value = 0;
-        std::from_chars(digits.data(), digits.data() + digits.size(), value);
-        return value;
-    };
+    constexpr std::size_t LENGTH = std::string_view("2020-09-13 12:26:40").size();
+    std::string moment(text);
+    std::replace(moment.begin(), moment.end(), 'T', ' ');
+    std::replace(moment.begin(), moment.end(), 't', ' ');
+    std::replace(moment.begin(), moment.end(), 'z', 'Z');
     std::tm parts{};
-    parts.tm_year = number(moment.substr(0, 4)) - 1900;
-    parts.tm_mon = number(moment.substr(5, 2)) - 1;
-    parts.tm_mday = number(moment.substr(8, 2));
-    parts.tm_hour = number(moment.substr(11, 2));
-    parts.tm_min = number(moment.substr(14, 2));
-    parts.tm_sec = number(moment.substr(17, 2));
+    if (moment.size() < LENGTH ||
+        strptime(moment.c_str(), "%Y-%m-%d %H:%M:%S", &parts) != moment.c_str() + LENGTH)
+    {
+        return std::nullopt;
+    }
     std::tm real = parts;
-    std::chrono::nanoseconds time = std::chrono::seconds(timegm(&real)); // which mends 31 June
-    if (real.tm_mon != parts.tm_mon || real.tm_mday != parts.tm_mday || parts.tm_hour > 23 ||
-        parts.tm_min > 59 || parts.tm_sec > 59 || parts.tm_year > 300)
+    const std::chrono::seconds seconds(timegm(&real)); // which mends 31 June, and a 60th second
+    if (real.tm_mday != parts.tm_mday || real.tm_sec != parts.tm_sec ||
+        std::abs(parts.tm_year - 70) > 230) // years from 1970 that fit into nanoseconds
     {
         return std::nullopt;
     }
-    text.remove_prefix(PATTERN.size());
-    if (!text.empty() && (text.front() == '.' || text.front() == ','))
+    std::size_t zoneAt = LENGTH;
+    std::string decimals;
+    if (moment[LENGTH] == '.' || moment[LENGTH] == ',')
     {
-        text.remove_prefix(1);
-        const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
-        std::string decimals(text.substr(0, std::min<std::size_t>(digits, 9)));
-        decimals.resize(9, '0');
-        time += std::chrono::nanoseconds(number(decimals));
-        text.remove_prefix(digits);
+        zoneAt = std::min(moment.find_first_not_of("0123456789", LENGTH + 1), moment.size());
+        decimals = moment.substr(LENGTH + 1, zoneAt - LENGTH - 1);
     }
-    if (text.empty() || text == "Z" || text == "z")
-    {
-        return time;
-    }
-    const bool isEast = text.front() == '+';
-    if (!isEast && text.front() != '-')
+    decimals.resize(9, '0');
+    std::tm zone{};
+    if (zoneAt < moment.size() &&
+        strptime(moment.c_str() + zoneAt, "%z", &zone) != moment.c_str() + moment.size())
     {
         return std::nullopt;
     }
-    text.remove_prefix(1);
-    if (!fits(text, "dd:dd") && !fits(text, "dddd") && !fits(text, "dd"))
-    {
-        return std::nullopt;
-    }
-    const std::chrono::nanoseconds offset =
-        std::chrono::hours(number(text.substr(0, 2))) +
-        std::chrono::minutes(text.size() > 2 ? number(text.substr(text.size() - 2)) : 0);
-    return isEast ? time - offset : time + offset;
+    return seconds - std::chrono::seconds(zone.tm_gmtoff) +
+           std::chrono::nanoseconds(std::stol(decimals));
 }
 
 std::vector<std::string_view>

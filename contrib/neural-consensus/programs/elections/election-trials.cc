@@ -3,16 +3,15 @@
 #include "election-cluster.h"
 #include "election-trials-report.h"
 #include "programs/files/atomic-file.h"
+#include "programs/options/pass-progress.h"
 
 #include "ns3/simulator.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <memory>
 #include <set>
 #include <stdexcept>
 #include <string>
-#include <unistd.h>
 
 namespace ns3
 {
@@ -49,10 +48,9 @@ class Trials
     void End(bool won);
     void Enter(Phase phase);
     void BreakDeadlock(uint32_t restarted);
-    void ShowProgress() const;
 
     const ElectionTrialsOptions& m_options;
-    const bool m_showsProgress;
+    PassProgress m_progress;
     ElectionCluster m_cluster;
 
     Phase m_phase{Phase::SETTLE};
@@ -70,7 +68,7 @@ class Trials
 
 Trials::Trials(const ElectionTrialsOptions& options)
     : m_options(options),
-      m_showsProgress(!options.quiet && isatty(STDERR_FILENO) == 1),
+      m_progress(options.quiet, "trials"),
       m_cluster(
           options,
           {[this](const raft::RaftCore& leader) { OnHeartbeat(leader); },
@@ -83,12 +81,8 @@ std::vector<ElectionTrial>
 Trials::Run()
 {
     Enter(Phase::SETTLE);
-    ShowProgress();
     Simulator::Run();
-    if (m_showsProgress)
-    {
-        std::fputs("\r\033[K", stderr);
-    }
+    m_progress.Clear();
     if (m_done.size() < m_options.trials)
     {
         throw std::runtime_error("the cluster has not been ready for trial " +
@@ -259,7 +253,7 @@ Trials::End(bool won)
         m_trial.terms = static_cast<uint32_t>(m_highestTerm - m_oldTerm);
     }
     m_done.push_back(m_trial);
-    ShowProgress();
+    m_progress.Show(m_done.size(), m_options.trials);
     if (m_done.size() == m_options.trials)
     {
         m_patience.Cancel();
@@ -286,17 +280,6 @@ Trials::BreakDeadlock(uint32_t restarted)
     if (m_phase == Phase::SETTLE)
     {
         m_cluster.StartAnew(restarted);
-    }
-}
-
-void
-Trials::ShowProgress() const
-{
-    const std::size_t step = std::max<std::size_t>(1, m_options.trials / 100);
-    if (m_showsProgress && m_done.size() % step == 0)
-    {
-        std::fprintf(stderr, "\rtrial %zu of %u", m_done.size(), m_options.trials);
-        std::fflush(stderr);
     }
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "pass-progress.h"
 
-#include <chrono>
 #include <cstdio>
 #include <memory>
 #include <unistd.h>
@@ -10,67 +9,63 @@
 namespace ns3
 {
 
-namespace
+PassProgress::PassProgress(bool quiet, std::string what)
+    : m_isShown(!quiet && isatty(STDERR_FILENO) == 1),
+      m_what(std::move(what))
 {
+}
 
-/** Tells a person who waits how far a pass over the file is, and how long it still takes. */
-class PassProgress
+PassProgress::~PassProgress()
 {
-  public:
-    explicit PassProgress(std::string what)
-        : m_what(std::move(what))
+    Clear();
+}
+
+bool
+PassProgress::IsShown() const
+{
+    return m_isShown;
+}
+
+void
+PassProgress::Show(uint64_t done, uint64_t all, const std::string& ending)
+{
+    const auto now = Clock::now();
+    if (!m_isShown || all == 0 || now - m_shownAt < std::chrono::milliseconds(200))
     {
+        return;
     }
+    m_shownAt = now;
+    m_start = done < m_lastDone ? now : m_start; // another pass
+    m_lastDone = done;
+    const double share = static_cast<double>(done) / static_cast<double>(all);
+    const std::chrono::duration<double> taken = now - m_start;
+    Clear();
+    std::fprintf(stderr,
+                 "%s %3.0f %%, %.0f s left%s",
+                 m_what.c_str(),
+                 100 * share,
+                 share > 0 ? taken.count() * (1 - share) / share : 0,
+                 ending.c_str());
+}
 
-    ~PassProgress()
+void
+PassProgress::Clear() const
+{
+    if (m_isShown)
     {
         std::fputs("\r\033[K", stderr);
     }
-
-    PassProgress(const PassProgress&) = delete;
-    PassProgress& operator=(const PassProgress&) = delete;
-
-    void Show(uint64_t read, uint64_t all)
-    {
-        const auto now = Clock::now();
-        if (all == 0 || now - m_shown < std::chrono::milliseconds(200))
-        {
-            return;
-        }
-        m_shown = now;
-        m_start = read < m_lastRead ? now : m_start; // another pass
-        m_lastRead = read;
-        const double share = static_cast<double>(read) / static_cast<double>(all);
-        const std::chrono::duration<double> taken = now - m_start;
-        std::fprintf(stderr,
-                     "\r\033[K%s %3.0f %%, %.0f s left",
-                     m_what.c_str(),
-                     100 * share,
-                     share > 0 ? taken.count() * (1 - share) / share : 0);
-        std::fflush(stderr);
-    }
-
-  private:
-    using Clock = std::chrono::steady_clock;
-
-    std::string m_what;
-    Clock::time_point m_start{Clock::now()};
-    Clock::time_point m_shown{m_start};
-    uint64_t m_lastRead{0};
-};
-
-} // namespace
+}
 
 PassListener
 WatchPass(bool quiet, const std::string& what)
 {
-    if (quiet || isatty(STDERR_FILENO) != 1)
+    const auto progress = std::make_shared<PassProgress>(quiet, what);
+    if (!progress->IsShown())
     {
         return nullptr;
     }
-    return [progress = std::make_shared<PassProgress>(what)](uint64_t done, uint64_t all) {
-        progress->Show(done, all);
-    };
+    return [progress](uint64_t done, uint64_t all) { progress->Show(done, all); };
 }
 
 } // namespace ns3

@@ -2,18 +2,15 @@
 #define TRAINING_PROGRESS_H
 
 #include "model/detector/learning/training.h"
+#include "pass-progress.h"
 
 #include <chrono>
 #include <cstddef>
-#include <string>
 
 namespace ns3
 {
 
-/**
- * Shows on stderr how far a training is: a bar on a terminal, a line an epoch elsewhere. Time is
- * for display only.
- */
+/** Prints a line for each epoch on stderr, and shows on a terminal how far the training is. */
 class TrainingProgress : public neural::TrainingObserver
 {
   public:
@@ -26,12 +23,9 @@ class TrainingProgress : public neural::TrainingObserver
   private:
     using Clock = std::chrono::steady_clock;
 
-    double Elapsed() const;
-
     std::size_t m_epochs;
-    bool m_isTerminal;
+    PassProgress m_progress{false, "trained"};
     Clock::time_point m_start{Clock::now()};
-    Clock::time_point m_shown{};
 };
 
 } // namespace ns3

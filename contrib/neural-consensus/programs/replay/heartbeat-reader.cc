@@ -57,7 +57,7 @@ HeartbeatReader::Server(const char* role, const std::string& cell)
     if (isName && !m_hasNumbers)
     {
         const auto [known, isNew] =
-            m_numbers.try_emplace(codec::SpellingKey(codec::Composed(cell)), m_numbers.size() + 1);
+            m_numbers.try_emplace(codec::SpellingKey(cell), m_numbers.size() + 1);
         m_names += isNew ? ", " + std::to_string(known->second) + " is " + cell : "";
         return known->second;
     }

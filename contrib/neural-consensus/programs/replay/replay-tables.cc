@@ -4,6 +4,7 @@
 #include "model/detector/classical/detector-parameter-reader.h"
 #include "model/detector/neural/decider.h"
 #include "model/detector/neural/forecast-factory.h"
+#include "programs/files/print-table.h"
 #include "programs/files/qos-file.h"
 
 #include <algorithm>
@@ -21,6 +22,9 @@ namespace
 
 /** A rate that rests on fewer wrong suspicions is uncertain by more than a half. */
 constexpr double FEW_MISTAKES = 20;
+
+/** Each table begins with this many columns of names, and the others have numbers. */
+constexpr std::size_t NAME_COLUMNS = 2;
 
 /** A number of four digits, or a dash. */
 std::string
@@ -55,30 +59,6 @@ TableRow(const detection::DetectorSpec& spec, const QosStatistics& qos)
             Fixed(qos.detections.QuantileSeconds(0.5), 4),
             Fixed(qos.detections.QuantileSeconds(0.99), 4),
             Fixed(qos.detections.MaxSeconds(), 4)};
-}
-
-void
-PrintTable(const std::vector<std::vector<std::string>>& rows, std::ostream& out)
-{
-    std::vector<std::size_t> widths(rows.front().size(), 0);
-    for (const auto& row : rows)
-    {
-        for (std::size_t i = 0; i < row.size(); ++i)
-        {
-            widths[i] = std::max(widths[i], row[i].size());
-        }
-    }
-    for (const auto& row : rows)
-    {
-        std::string line;
-        for (std::size_t i = 0; i < row.size(); ++i)
-        {
-            // Names on the left, numbers on the right.
-            const std::string blank(widths[i] - row[i].size(), ' ');
-            line += (i == 0 ? "" : "  ") + (i < 2 ? row[i] + blank : blank + row[i]);
-        }
-        out << line << '\n';
-    }
 }
 
 void
@@ -126,7 +106,7 @@ PrintQos(const HeartbeatSurvey& survey,
     {
         rows.push_back(TableRow(spec, qos));
     }
-    PrintTable(rows, out);
+    PrintTable(out, rows, NAME_COLUMNS);
     out << "\n"
            "T_MR: time between mistakes; T_M: length of one; P_A: share of the time without one\n"
            "T_D: detection time of a crash, with its median, 99th percentile and maximum\n";
@@ -172,7 +152,7 @@ PrintEqualRates(const HeartbeatSurvey& survey, const std::vector<AtRate>& found,
             thin.insert(rate);
         }
     }
-    PrintTable(rows, out);
+    PrintTable(out, rows, NAME_COLUMNS);
     out << "\n"
            "T_D: detection time of a crash, with its 99th percentile\n"
            "The settings are tuned on this recording, and may be wrong more often on another\n";

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <boost/crc.hpp>
+#include <boost/endian/conversion.hpp>
 #include <cmath>
 #include <cstring>
 #include <filesystem>
@@ -34,21 +35,14 @@ constexpr const char* PROJECT = "neural-consensus";
 void
 PutWord(std::string& bytes, uint32_t word)
 {
-    for (unsigned shift = 0; shift < 32; shift += 8)
-    {
-        bytes.push_back(static_cast<char>((word >> shift) & 0xffU));
-    }
+    boost::endian::native_to_little_inplace(word);
+    bytes.append(reinterpret_cast<const char*>(&word), WORD);
 }
 
 uint32_t
 GetWord(const std::string& bytes, std::size_t at)
 {
-    uint32_t word = 0;
-    for (unsigned i = 0; i < WORD; ++i)
-    {
-        word |= static_cast<uint32_t>(static_cast<unsigned char>(bytes[at + i])) << (8 * i);
-    }
-    return word;
+    return boost::endian::load_little_u32(reinterpret_cast<const unsigned char*>(&bytes[at]));
 }
 
 uint32_t

@@ -2,6 +2,7 @@
 
 #include "ns3/header.h"
 
+#include <boost/endian/conversion.hpp>
 #include <ostream>
 
 namespace ns3
@@ -63,7 +64,7 @@ PeekLength(Ptr<const Packet> packet)
 {
     uint8_t bytes[FRAME_LENGTH_SIZE];
     packet->CopyData(bytes, FRAME_LENGTH_SIZE);
-    return uint32_t{bytes[0]} << 24 | uint32_t{bytes[1]} << 16 | uint32_t{bytes[2]} << 8 | bytes[3];
+    return boost::endian::load_big_u32(bytes);
 }
 
 } // namespace

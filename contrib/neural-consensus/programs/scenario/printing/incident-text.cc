@@ -2,7 +2,7 @@
 #include "incident-text.h"
 
 #include "model/environment/host/nanos.h"
-#include "print-table.h"
+#include "programs/files/print-table.h"
 #include "programs/files/row-writer.h"
 #include "programs/judge/incident-claims.h"
 

@@ -5,7 +5,7 @@
 #include "incident-text.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
-#include "print-table.h"
+#include "programs/files/print-table.h"
 #include "programs/scenario/figures/cluster-figures.h"
 #include "run-remarks.h"
 #include "summary-forms.h"

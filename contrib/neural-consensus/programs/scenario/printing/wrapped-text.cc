@@ -2,7 +2,7 @@
 #include "wrapped-text.h"
 
 #include "model/codec/text-values.h"
-#include "print-table.h"
+#include "programs/files/print-table.h"
 
 #include <algorithm>
 #include <numeric>

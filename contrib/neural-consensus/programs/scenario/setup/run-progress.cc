@@ -10,9 +10,9 @@ namespace ns3
 RunProgress::RunProgress(Time duration, const char* what)
     : m_start(Simulator::Now()),
       m_duration(duration),
-      m_listener(WatchPass(false, what))
+      m_progress(false, what)
 {
-    if (m_listener)
+    if (m_progress.IsShown())
     {
         Show();
     }
@@ -26,7 +26,7 @@ RunProgress::~RunProgress()
 void
 RunProgress::Show()
 {
-    m_listener((Simulator::Now() - m_start).GetTimeStep(), m_duration.GetTimeStep());
+    m_progress.Show((Simulator::Now() - m_start).GetTimeStep(), m_duration.GetTimeStep());
     m_next =
         Simulator::Schedule(std::max(m_duration / 1000, MicroSeconds(1)), &RunProgress::Show, this);
 }

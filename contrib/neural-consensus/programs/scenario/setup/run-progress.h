@@ -9,7 +9,7 @@
 namespace ns3
 {
 
-/** Shows on a terminal how far the simulation is and how long it still takes. */
+/** Tells a PassProgress how far the simulation is. */
 class RunProgress
 {
   public:
@@ -26,10 +26,10 @@ class RunProgress
   private:
     void Show();
 
-    Time m_start;            //!< when it was made
-    Time m_duration;         //!< of the simulation
-    PassListener m_listener; //!< null where nobody looks
-    EventId m_next;          //!< the next line
+    Time m_start;    //!< when it was made
+    Time m_duration; //!< of the simulation
+    PassProgress m_progress;
+    EventId m_next; //!< the next line
 };
 
 } // namespace ns3
