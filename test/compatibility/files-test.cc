@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 #include <string>
+#include <utility>
 #include <vector>
 
 using namespace nctest;
@@ -13,7 +14,31 @@ using namespace nctest;
 namespace
 {
 
-const std::string FILES = NC_OLDER_FILES;
+const std::string STORED = NC_STORED_FILES;
+const std::string FILES = STORED + "/files-2026-12-20";
+const std::string DEFAULT_RUN = STORED + "/files-2027-01-05/run";
+
+/** @return a stored summary's options, without those that no program has any more */
+nlohmann::json
+OptionsOf(const nlohmann::json& summary)
+{
+    nlohmann::json options = summary.at("options");
+    options.erase("label-strategy");
+    options.erase("silence-trace");
+    return options;
+}
+
+/** Expects that the summary in a folder has all these options. */
+void
+ExpectOptions(const std::string& folder, const nlohmann::json& options)
+{
+    const auto now = nlohmann::json::parse(ReadAll(folder + "/summary.json")).at("options");
+    ASSERT_GT(options.size(), 10U);
+    for (const auto& [name, value] : options.items())
+    {
+        EXPECT_EQ(now.value(name, nlohmann::json()), value) << name;
+    }
+}
 
 class OlderFiles : public testing::Test
 {
@@ -38,15 +63,48 @@ TEST_F(OlderFiles, ARecordingIsJudgedAsItWasThen)
     EXPECT_EQ(ReadAll(m_folder / "replayed.csv"), ReadAll(FILES + "/replayed.csv"));
 }
 
-TEST_F(OlderFiles, AForecastWithFewerInputsNoticesACrash)
+TEST_F(OlderFiles, AnIniFileMayNameItsRecordingAsTraceOrHeartbeats)
 {
-    for (const char* day : {"2026-12-22", "2026-12-26"}) // versions 5 and 6
+    const std::string recording = FILES + "/run/heartbeats.csv";
+    std::ofstream(m_folder / "replay.ini")
+        << ReadAll(FILES + "/replay.ini") << "trace = " << recording;
+    Run("replay-detectors --quiet --config=" + (m_folder / "replay.ini") +
+        " --qos=" + (m_folder / "replayed.csv"));
+    EXPECT_EQ(ReadAll(m_folder / "replayed.csv"), ReadAll(FILES + "/replayed.csv"));
+
+    std::ofstream(m_folder / "adapt.ini") << "heartbeats = " << recording;
+    const std::string adapt = "adapt-detector --quiet --model=models/core.ncm --out=";
+    Run(adapt + (m_folder / "stored.ncm") + " --config=" + (m_folder / "adapt.ini"));
+    Run(adapt + (m_folder / "given.ncm") + " --recording=" + recording);
+    EXPECT_TRUE(ReadAll(m_folder / "stored.ncm") == ReadAll(m_folder / "given.ncm"));
+}
+
+TEST_F(OlderFiles, AnIniFileMayHaveTheKeyWorthForCost)
+{
+    std::ofstream(m_folder / "replay.ini") << "detector = neural:worth=1000";
+    const std::string replay = "replay-detectors --recording=" + DEFAULT_RUN + "/heartbeats.csv";
+    EXPECT_EQ(Run(replay + " --config=" + (m_folder / "replay.ini")),
+              Run(replay + " --detector=neural:cost=1000"));
+}
+
+TEST_F(OlderFiles, AModelOfEachVersionDetectsACrash)
+{
+    constexpr std::size_t VERSION_AT = 11; // behind the magic bytes
+    const std::pair<int, const char*> models[] = {{3, "files-2026-12-20/model.ncm"},
+                                                  {4, "models/version-4.ncm"},
+                                                  {5, "files-2026-12-22/model.ncm"},
+                                                  {6, "files-2026-12-26/model.ncm"},
+                                                  {7, "models/version-7.ncm"},
+                                                  {8, "models/version-8.ncm"},
+                                                  {9, "files-2027-01-05/model.ncm"}};
+    for (const auto& [version, name] : models)
     {
-        SCOPED_TRACE(day);
+        SCOPED_TRACE(name);
+        const std::string model = STORED + "/" + name;
+        ASSERT_EQ(ReadAll(model).at(VERSION_AT), version);
         Run("consensus-scenario --quiet --nodes=3 --clients=0 --duration=61s "
-            "--fault=host-crash@60s:node=3"
-            " --detector=neural:model=" +
-            FILES + "/../files-" + day + "/model.ncm --out=" + (m_folder / "run"));
+            "--fault=host-crash@60s:node=3 --detector=neural:model=" +
+            model + " --out=" + (m_folder / "run"));
         std::istringstream rows(ReadAll(m_folder / "run/suspicions.csv"));
         std::vector<double> times;
         rows.ignore(1000, '\n');
@@ -63,21 +121,28 @@ TEST_F(OlderFiles, AForecastWithFewerInputsNoticesACrash)
 TEST_F(OlderFiles, AnIniFileMeansWhatItMeant)
 {
     Run("consensus-scenario --quiet --config=" + FILES + "/scenario.ini --out=" + m_folder.path);
-    auto then = nlohmann::json::parse(ReadAll(FILES + "/run/summary.json"))["options"];
+    auto then = OptionsOf(nlohmann::json::parse(ReadAll(FILES + "/run/summary.json")));
     then["detector"].erase(0); // stood on the command line
     then["profile"] = "auto";  // the default, which the file does not name
-    const auto now = nlohmann::json::parse(ReadAll(m_folder / "summary.json"))["options"];
-    ASSERT_GT(then.size(), 10U);
-    for (const auto& [name, value] : then.items())
-    {
-        EXPECT_EQ(now.value(name, nlohmann::json()), value) << name;
-    }
+    ExpectOptions(m_folder.path, then);
+}
+
+TEST_F(OlderFiles, TheSummaryOfADefaultRunRepeatsItsSuspicions)
+{
+    Run("consensus-scenario --quiet --config=" + DEFAULT_RUN +
+        "/summary.json --out=" + m_folder.path);
+    ExpectOptions(m_folder.path,
+                  OptionsOf(nlohmann::json::parse(ReadAll(DEFAULT_RUN + "/summary.json"))));
+    EXPECT_EQ(ReadAll(m_folder / "suspicions.csv"), ReadAll(DEFAULT_RUN + "/suspicions.csv"));
 }
 
 TEST_F(OlderFiles, AHistoryIsChecked)
 {
-    const std::string output = Run("check-history " + FILES + "/run/history.ndjson");
-    EXPECT_NE(output.find(": linearizable"), std::string::npos) << output;
+    for (const std::string& run : {FILES + "/run", DEFAULT_RUN})
+    {
+        const std::string output = Run("check-history " + run + "/history.ndjson");
+        EXPECT_NE(output.find(": linearizable"), std::string::npos) << output;
+    }
 }
 
 #ifdef NC_HAVE_TORCH
@@ -90,10 +155,7 @@ TEST_F(OlderFiles, ASummaryRepeatsItsRun)
         " --out=" + (m_folder / "run"));
     const auto now = nlohmann::json::parse(ReadAll(m_folder / "run/summary.json"));
     EXPECT_EQ(now["seed"], then["seed"]);
-    for (const auto& [name, value] : then["options"].items())
-    {
-        EXPECT_EQ(now["options"].value(name, nlohmann::json()), value) << name;
-    }
+    ExpectOptions(m_folder / "run", OptionsOf(then));
 }
 
 TEST_F(OlderFiles, AModelNamesWhatItNamedThen)
