@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks Python files with flake8, and those outside of test/ also with mypy, which wants every function
-# annotated. The files that .ci/older-python-files lists are left out, and so are the examples of earlier versions.
+# annotated. The files that .ci/older-python-files lists are left out.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

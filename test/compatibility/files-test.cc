@@ -72,11 +72,13 @@ TEST_F(OlderFiles, AnIniFileMayNameItsRecordingAsTraceOrHeartbeats)
         " --qos=" + (m_folder / "replayed.csv"));
     EXPECT_EQ(ReadAll(m_folder / "replayed.csv"), ReadAll(FILES + "/replayed.csv"));
 
+    // The recording is too short to adapt a model, which the program finds only by reading it.
     std::ofstream(m_folder / "adapt.ini") << "heartbeats = " << recording;
-    const std::string adapt = "adapt-detector --quiet --model=models/core.ncm --out=";
-    Run(adapt + (m_folder / "stored.ncm") + " --config=" + (m_folder / "adapt.ini"));
-    Run(adapt + (m_folder / "given.ncm") + " --recording=" + recording);
-    EXPECT_TRUE(ReadAll(m_folder / "stored.ncm") == ReadAll(m_folder / "given.ncm"));
+    const ProgramResult result = RunProgramLine(
+        "adapt-detector --model=models/core.ncm --config=" + (m_folder / "adapt.ini") +
+        " --out=" + (m_folder / "adapted.ncm"));
+    EXPECT_NE(result.errors.find(recording + ": 472 heartbeats"), std::string::npos)
+        << result.errors;
 }
 
 TEST_F(OlderFiles, AnIniFileMayHaveTheKeyWorthForCost)
