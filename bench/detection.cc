@@ -123,7 +123,7 @@ void
 PanelTick(benchmark::State& state)
 {
     neural::PeerPanel panel(neural::FeatureSettings(), 1, {2, 3, 4, 5});
-    panel.Start(Nanos(0));
+    panel.Start();
     Heartbeats heartbeats;
     detection::WitnessReports reports;
     Nanos now{};

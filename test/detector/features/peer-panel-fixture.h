@@ -23,7 +23,7 @@ class PeerPanelTest : public testing::Test
     PeerPanelTest()
         : m_panel(FeatureSettings(), 1, {2, 3, 4, 5})
     {
-        m_panel.Start(0ns);
+        m_panel.Start();
     }
 
     detection::PeerArrival Heartbeat(uint32_t peer,

@@ -209,10 +209,6 @@ StoredKey(const std::string& detector, const std::string& key)
     {
         return key;
     }
-    if (key == "worth")
-    {
-        return "cost";
-    }
     return key == "false-positives" ? "mistakes" : key == "wrong-reports" ? "false-alarms" : key;
 }
 

@@ -108,7 +108,7 @@ PeerPanel::PeerPanel(const FeatureSettings& settings,
 }
 
 void
-PeerPanel::Start(Nanos now)
+PeerPanel::Start()
 {
     for (Peer& peer : m_peers)
     {

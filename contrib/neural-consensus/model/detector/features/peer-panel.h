@@ -48,7 +48,7 @@ class PeerPanel
     PeerPanel(const FeatureSettings& settings, uint32_t self, const std::vector<uint32_t>& watched);
 
     /** Forgets everything but the baselines of symptoms; the observation begins now. */
-    void Start(Nanos now);
+    void Start();
 
     /** Takes a message from a watched peer, in order of arrival. */
     void OnArrival(std::size_t index, const detection::PeerArrival& arrival);

@@ -55,7 +55,7 @@ NeuralObserver::Extend(neural::Profile profile)
         m_panel = std::make_unique<neural::PeerPanel>(Settings(), m_observer, m_watched);
         if (m_up)
         {
-            m_panel->Start(m_clock->Monotonic());
+            m_panel->Start();
         }
     }
 }
@@ -116,7 +116,7 @@ NeuralObserver::SetUp(bool up)
     {
         if (m_panel)
         {
-            m_panel->Start(m_clock->Monotonic());
+            m_panel->Start();
         }
         if (m_hasFeatures)
         {
