@@ -4,7 +4,7 @@
 #
 #   scripts/try-slurm.sh [FILE.yaml [N]]    as root; by default configs/sweeps/detectors.yaml, 3 runs a job
 #
-# It replaces results/try-slurm/ and results/detection_speed_smoke/. It needs Debian 12's packages slurm-wlm
+# It replaces results/try-slurm/ and results/false_positives_smoke/. It needs Debian 12's packages slurm-wlm
 # and munge; none of their services has to run. Its own daemons have their files in a temporary folder. They
 # live in a network of their own, which has nothing but the loopback interface, and end with the script,
 # however it ends.
@@ -194,7 +194,7 @@ same "$folder"/{here,slurm}/results/compare '*.csv *.md *.png'
 in_both adapt "${small[@]}" --runs=2 --minutes=1 --out=adapted.ncm
 same "$folder"/{here,slurm} 'adapted* results/adapt/*.ncm'
 
-study=detection_speed_smoke
+study=false_positives_smoke
 echo "== $study, here"
 rm -rf "results/$study"
 begin scripts/workflow.sh $study --quiet
@@ -205,7 +205,7 @@ on_slurm=(scripts/workflow.sh $study --quiet --slurm --jobs 4 --max-status-check
 echo "== $study on Slurm, with more cores than a node has"
 begin "${on_slurm[@]}" --job-cores=2
 ends_with 2 --job-cores
-begin "${on_slurm[@]}" --set-threads compare_speed=2
+begin "${on_slurm[@]}" --set-threads compare_false_positives=2
 ends_with 1 "Slurm refused"
 
 echo "== $study on Slurm, where a user cancels a job"

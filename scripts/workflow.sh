@@ -61,12 +61,6 @@ if [ ${#nodes[@]} -gt 0 ]; then
     stop "--job-cores: expected at most ${nodes[-1]}, the cores of the largest node"
 fi
 
-for word in "$@"; do
-  [[ $word =~ ^[a-z_]+$ && -e workflow/targets.txt ]] || continue
-  today=$(sed -n "/^Older studies/,\$ { /^  ${word%_smoke}  / { n; s/^ *today: //p } }" workflow/targets.txt)
-  [ -z "$today" ] || echo "workflow.sh: $word is an older study. For today's result, run: $today" >&2
-done
-
 libraries="h5py matplotlib pandas scipy sklearn xgboost yaml"
 # Prints the first Snakemake on the PATH whose Python has the libraries, or else Debian's.
 find_snakemake() {
@@ -87,7 +81,7 @@ if [ ! -x build/bin/train-detector ] || [ -z "$found" ]; then
 fi
 [ -n "$found" ] || stop "needs a snakemake on the PATH whose Python has $libraries"
 # These studies run examples, which are not among the programs.
-if [[ " $* " =~ \ (adaptation|radios|radios_smoke|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
+if [[ " $* " =~ \ (radios(_smoke)?|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell
 fi
 if [[ " $* " =~ \ (models|acceptance|real_networks)\  && ! -x build/bin/a-swarm ]]; then

@@ -13,12 +13,14 @@ configfile: "workflow/generator/settings.yaml"
 GENERATOR = numbers_in(config["generator"])
 CORPORA = sizes_of(config, "corpus")
 for corpus in ("corpus_varied", "corpus_more"):
-    CORPORA[corpus] = numbers_in(overlaid(config["corpus"], without_retired(config, warns=False)[corpus]))
+    CORPORA[corpus] = numbers_in(overlaid(config["corpus"], config[corpus]))
 CORPORA["corpus_varied"]["generator"] = GENERATOR
 CORPUS_RUNS = {
     corpus: {run["name"]: run for run in corpus_plan.runs_of(settings)}
     for corpus, settings in CORPORA.items()
 }
+# For names_of_runs() and shards_of(): the runs that models are trained on and chosen by.
+WITH_FAULTS = dict(splits=corpus_plan.OPEN_SPLITS, parts=["faults", "degradations"])
 
 
 wildcard_constraints:
@@ -116,7 +118,7 @@ FREEZE = "{sys.executable} -m workflow.corpus.freeze {params.frozen} {params.bui
 
 rule freeze:
     input:
-        shards=shards_of("corpus", splits=corpus_plan.OPEN_SPLITS, parts=["faults", "degradations"]),
+        shards=shards_of("corpus", **WITH_FAULTS),
     threads: CORES
     params:
         build=BUILD,

@@ -100,6 +100,7 @@ corpus_smoke:
 
 # What the default models are trained on. A family that is `drawn` gives its name or its `topologies`, and
 # workflow/generator draws all else, with the changes in its `generator`. No result is measured on these runs.
+# The keys clusters, fault_mixes, fault_lanes, network, draws and fault_gap count only for runs that are not drawn.
 #
 # These stay out of all training and tuning of the classifiers, so that they can show whether a model carries over:
 # ns-3's ad hoc Wi-Fi (a-swarm) and LTE (a-cell), recordings of networks, logs of JVMs, real servers, protocols

@@ -1,19 +1,19 @@
 # How often detectors suspect or accuse healthy peers under jitter and load: scripts/workflow.sh false_positives.
 # It is a preset of compare.
 
+from workflow.shared.deciders import models_in, neural_detectors
+
 
 configfile: "workflow/false_positives/settings.yaml"
 
 
 FALSE = sizes_of(config, "false_positives")
+with refusing():
+    FALSE_DETECTORS = {size: neural_detectors(settings["neural"]) for size, settings in FALSE.items()}
 
 
 wildcard_constraints:
     false="|".join(FALSE),
-
-
-def false_detectors(wildcards):
-    return SPEED_DETECTORS[wildcards.false.replace("false_positives", "detection_speed")]
 
 
 rule false_positives:
@@ -28,14 +28,14 @@ rule false_positives_smoke:
 
 rule compare_false_positives:
     input:
-        lambda wildcards: models_in(false_detectors(wildcards).values()),
+        lambda wildcards: models_in(FALSE_DETECTORS[wildcards.false].values()),
     output:
         multiext("results/{false}/false_positives", ".png", ".csv"),
         expand("results/{{false}}/{name}", name=["tables.md", "named.csv", "blackout.csv"]),
     params:
         build=BUILD,
         settings=lambda wildcards: FALSE[wildcards.false],
-        detectors=false_detectors,
+        detectors=lambda wildcards: FALSE_DETECTORS[wildcards.false],
     threads: CORES
     resources:
         mem_mb=memory.of_runs,

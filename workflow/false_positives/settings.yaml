@@ -1,5 +1,5 @@
-# The target `false_positives` makes compare's healthy runs under jitter and load, with the neural detectors
-# of `detection_speed`. The baselines keep the setting that is best in the first condition.
+# The target `false_positives` makes compare's healthy runs under jitter and load. The baselines keep the
+# setting that is best in the first condition.
 
 false_positives:
   first_seed: 0 # added to all seeds
@@ -7,6 +7,12 @@ false_positives:
   runs: {test: 1}
   run_s: 700 # of a healthy run, with its warm-up
   warmup: 3000 # heartbeats of 100 ms
+
+  # Several values run side by side. The baselines are tuned for the first detector.
+  neural:
+    vitals: {model: models/vitals.ncm, key: mistakes, values: [3]}
+    witness: {model: models/witness.ncm, key: mistakes, values: [3]}
+    core: {model: models/core.ncm, key: mistakes, values: [3]}
 
   # Conditions: each network with each level.
   sweeps:

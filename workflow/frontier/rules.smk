@@ -8,7 +8,7 @@ from workflow.shared.settings import families_of, sizes_of
 configfile: "workflow/frontier/settings.yaml"
 
 
-FRONTIERS = sizes_of(without_retired(config, warns=False), "frontier")
+FRONTIERS = sizes_of(config, "frontier")
 
 
 wildcard_constraints:
@@ -106,7 +106,7 @@ rule frontier_tuning_replay:
         ],
     priority: 1
     shell:
-        "{PROGRAMS}/replay-detectors --quiet --trace={input.folder}/heartbeats.csv --crash-phase=uniform"
+        "{PROGRAMS}/replay-detectors --quiet --recording={input.folder}/heartbeats.csv --crash-phase=uniform"
         " --warmup={params.warmup} --qos={output.table} {params.detectors}"
 
 
@@ -153,7 +153,7 @@ rule frontier_test_replay:
         warmup=lambda wildcards: frontier_settings(wildcards)["warmup"],
     priority: 1
     shell:
-        "{PROGRAMS}/replay-detectors --quiet --trace={input.folder}/heartbeats.csv --crash-phase=uniform"
+        "{PROGRAMS}/replay-detectors --quiet --recording={input.folder}/heartbeats.csv --crash-phase=uniform"
         " --warmup={params.warmup} --qos={output.table} $(cat {input.chosen})"
 
 

@@ -3,8 +3,8 @@
 
 python3 -m workflow.lockbox.defaults FOLDER SETTINGS SHARD...
 
-FOLDER has the scores of both models on the test runs, as MODEL.h5, and gets the results. SETTINGS are those
-of the study `observation`, in JSON.
+FOLDER has the scores of both models on the test runs, as MODEL.h5, and gets the results. SETTINGS is the
+table `boosting` of settings.yaml, in JSON.
 """
 
 import json
@@ -16,13 +16,13 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.plot_style import plt, save
-from workflow.classes.scored import Scored
-from workflow.observation.judge import Judge
-from workflow.observation.scores import ahead, confusions, scores
-from workflow.observation.windows import KEY, Windows
+from workflow.lockbox.scored import Scored
 from workflow.shared.confusion import draw_matrix
 from workflow.shared.presets import write_page
+from workflow.shared.sampled_windows import KEY, Windows
+from workflow.shared.scores import ahead, confusions, scores
 from workflow.shared.shard import CLASSES
+from workflow.shared.trees import Judge
 
 MODELS = {"neural": "vitals", "lstm": "lstm-vitals"}
 TREES = "boosted trees"
@@ -32,10 +32,9 @@ NOTE = ("Each classifier gives its most probable class, without report rules. Gr
 
 def outputs_of(folder: Path, windows: Any, settings: dict[str, Any]) -> pd.DataFrame:
     """A row for each sampled window of the test runs, with the most probable class of each classifier."""
-    is_test = windows.split == "test"
+    is_known, is_test = windows.split == "train", windows.split == "test"
     table = pd.DataFrame({name: getattr(windows, name) for name in ("run", *KEY, "label", "weight")})
-    table[TREES] = Judge(windows, settings).answer(windows.columns("vitals"), windows.split == "train",
-                                                   is_test, windows.label).astype(int)
+    table[TREES] = Judge(windows, settings).answer(is_known, is_test, windows.label).astype(int)
     table = table[is_test]
     for name, model in MODELS.items():
         scored: Any = Scored(folder / f"{model}.h5")

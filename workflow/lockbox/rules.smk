@@ -29,10 +29,8 @@ def evaluation_of(wildcards):
 
 
 def shards_known_to(wildcards):
-    evaluation = evaluation_of(wildcards)
-    if "known" in evaluation:
-        return shards_of(evaluation["known"], **WITH_FAULTS | {"splits": ["train"]})[::evaluation.get("one_in", 1)]
-    return shards_learnt_from(wildcards.lockbox.replace("lockbox", "models"))
+    settings = LOCKBOXES[wildcards.lockbox]
+    return shards_of(settings["known"], **WITH_FAULTS | {"splits": ["train"]})[::settings["one_in"]]
 
 
 rule lockbox:
@@ -65,12 +63,12 @@ rule lockbox_opening:
         log=lambda wildcards: f"{'workflow' if wildcards.lockbox == 'lockbox' else 'results'}/{wildcards.lockbox}/openings.csv",
         command=lambda wildcards: evaluation_of(wildcards)["command"],
         needs=lambda wildcards: [sha256_of(file) for file in evaluation_of(wildcards)["needs"] if os.path.isfile(file)],
-        observation=lambda wildcards: json.dumps(OBSERVATIONS[wildcards.lockbox.replace("lockbox", "observation")]),
+        boosting=lambda wildcards: json.dumps(LOCKBOXES[wildcards.lockbox]["boosting"]),
         tests=lambda wildcards: f"results/{corpus_of_lockbox(wildcards)}/lockbox",
         folder=folder_of_output,
     resources:
         mem_mb=memory.of_trees,
     shell:
         "OUT={params.folder} FOLDER={params.tests} TESTS='{input.tests}' KNOWN='{input.known}' CORES={threads}"
-        " PYTHON={sys.executable} OBSERVATION={params.observation:q}"
+        " PYTHON={sys.executable} BOOSTING={params.boosting:q}"
         " {sys.executable} -m workflow.lockbox.open {params.log} {params.corpus} {wildcards.evaluation} {params.command:q}"

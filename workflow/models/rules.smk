@@ -13,23 +13,11 @@ MODELS = sizes_of(config, "models")
 
 wildcard_constraints:
     models="|".join(MODELS),
-    profile="core|witness|vitals",
     shipped="core|witness|vitals|lstm|lstm-vitals",
 
 
 def corpora_of_model(wildcards):
     return recipes.corpora_of(MODELS[wildcards.models], wildcards.shipped)
-
-
-def data_options(*corpora):
-    """Options that name the runs with faults."""
-    return " ".join(f"--data=results/{corpus}/{part}" for corpus in corpora for part in WITH_FAULTS["parts"]
-                    if names_of_runs(corpus, parts=[part]))
-
-
-def shards_learnt_from(models):
-    """All open runs of the corpora that models learn from."""
-    return [shard for corpus in MODELS[models]["corpora"] for shard in shards_of(corpus, **WITH_FAULTS)]
 
 
 def results_of_models(study, *names):

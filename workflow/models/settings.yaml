@@ -27,7 +27,7 @@ models:
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}
-    # The base of the learning curve, from version 10 of corpus_varied. No target trains it.
+    # The predecessor of vitals, from version 10 of corpus_varied. No target trains it.
     vitals-narrow: {sha256: a6498dd8bd83829ffd098214d0af68239c3606db010ccffbb166609f1cafb34c}
 
   # All models copy their forecast from this one, whose hash pins it.

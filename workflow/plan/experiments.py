@@ -3,17 +3,30 @@
 
 from pathlib import Path
 
+import pandas as pd
+
 from neural_consensus.compare.baselines import FAMILIES
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.engine import RAFT, Lineups, Result
 from neural_consensus.compare.figures import Figures
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES
-from neural_consensus.compare.scoring.outages import CRASH
-from workflow.detection_speed.latencies import latencies_of
+from neural_consensus.compare.scoring.outages import CRASH, of_kind
 from workflow.false_positives.measure import measure
 from workflow.shared import presets
 
 ONLY_SILENCES = "replace=crashed+partitioned,avoid="
+
+
+def latencies_of(result: Result) -> pd.DataFrame:
+    """A row for each network, detector and kind of outage. A setting is `tuned` to its network, or `one`
+    for all."""
+    tables = []
+    for kind in result.comparison.outages:
+        names = {of_kind("detection_s", kind): "t_d_s_mean", of_kind("detected", kind): "noticed_share"}
+        tables.append(presets.columns_of(result.figures, names).assign(kind=kind))
+    table = pd.concat(tables)
+    is_tuned = table.detector.str.startswith(tuple(FAMILIES))
+    return table.assign(tuning=is_tuned.map({True: "tuned", False: "one"}))
 
 
 class Experiments:
@@ -32,7 +45,7 @@ class Experiments:
                                 outages=(CRASH, "partition"))
         engine = presets.engine_of(comparison, self.folder / "detection_speed", self.cores)
         result = engine.compare()
-        presets.write_tables(engine.runner.folder, {"detection_latency.csv": latencies_of(engine, result)})
+        presets.write_tables(engine.runner.folder, {"detection_latency.csv": latencies_of(result)})
         return result
 
     def false_positives(self) -> Figures:

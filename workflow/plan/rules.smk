@@ -1,5 +1,5 @@
-# The research plan from data to pictures: scripts/workflow.sh plan (doc/results/plan.md). It trains, adapts and scores by
-# the rules of `models` and `transfer`. Its live experiments are presets of compare.
+# The research plan from data to pictures: scripts/workflow.sh plan (doc/results/plan.md). It trains by the rule of
+# `models`, and its live experiments are presets of compare.
 
 PLAN_EXPERIMENTS = ["detection_speed", "false_positives", "end_to_end"]
 PLAN_PICTURES = ["training_history.png", "confusion_matrix.png", "detection_latency.png", "transfer_performance.png"]
@@ -20,7 +20,7 @@ def plan_runs(runs):
 
 
 def plan_data(wildcards, input):
-    return data_of(input.runs)
+    return " ".join(f"--data={path}" for path in input.runs)
 
 
 def results_of_plan(plan):
@@ -73,7 +73,7 @@ use rule train_model as plan_train_from_few with:
         data=plan_data,
 
 
-use rule adapt_to_family as plan_adapt with:
+rule plan_adapt:
     input:
         model="results/{plan}/models/{plan_model}.ncm",
         runs=lambda wildcards: plan_runs("healthy" if wildcards.plan_adapted == "healthy" else "few")(wildcards),
@@ -83,6 +83,10 @@ use rule adapt_to_family as plan_adapt with:
         known=lambda wildcards: plan_settings.adaptation_of(PLANS[wildcards.plan], wildcards.plan_model, wildcards.plan_adapted),
         data=plan_data,
     priority: 1
+    resources:
+        mem_mb=memory.of_rows,
+    shell:
+        "{PROGRAMS}/adapt-detector --model={input.model} {params.known} {params.data} --out={output}"
 
 
 rule plan_evaluate:

@@ -16,8 +16,8 @@ from neural_consensus.adapt.parts import Classifier, Models, QuickClassifier, Tr
 from neural_consensus.adapt.recipes import ADAPTED, SCRATCH, epochs_of, of_classifier
 from neural_consensus.adapt.workshop import CHOICE, TEST, Stage
 from workflow.real_networks.report import PRETRAINED, draw, figures_of, rows_of
+from workflow.shared.adapting import classifier_of
 from workflow.shared.presets import Settings, write_page, write_tables
-from workflow.unseen_pauses.points import classifier_of
 
 
 @dataclass(frozen=True)

@@ -1,15 +1,33 @@
 # SPDX-License-Identifier: MIT
 """Runs consensus-scenario with each seed, and keeps what clients and detectors noticed of each fault."""
 
+import bisect
+import csv
 import json
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 from neural_consensus.texts import seconds
-from workflow.end_to_end.measure import elections_in, longest_pause, rows_of
+
+
+def elections_in(roles: Iterable[dict[str, str]]) -> list[tuple[float, int, int]]:
+    """The time, server and term of each new leader, from the rows of roles.csv."""
+    found: dict[tuple[int, int], float] = {}
+    for row in roles:
+        if row["role"] == "leader":
+            found.setdefault((int(row["server"]), int(row["term"])), float(row["time_s"]))
+    return sorted((time, server, term) for (server, term), time in found.items())
+
+
+def longest_pause(answers: list[float], crash: float, until: float) -> tuple[float, float]:
+    """The beginning and the end of the longest time without an answer, around and after a crash."""
+    first = max(bisect.bisect_right(answers, crash) - 1, 0)
+    times = [*answers[first:bisect.bisect_left(answers, until)], until]
+    return max(zip(times, times[1:]), key=lambda pause: pause[1] - pause[0], default=(crash, until))
 
 
 def faults_in(folder: Path) -> list[dict[str, Any]]:
@@ -18,7 +36,7 @@ def faults_in(folder: Path) -> list[dict[str, Any]]:
     operations = [json.loads(line) for line in (folder / "history.ndjson").read_text().splitlines()]
     known = sorted((operation["ret"], operation["op"]) for operation in operations if operation["ret"] >= 0)
     writes = [time for time, kind in known if kind == "put"]
-    elections = elections_in(rows_of(folder / "roles.csv"))
+    elections = elections_in(csv.DictReader((folder / "roles.csv").read_text().splitlines()))
     ends = [fault["start_s"] for fault in summary["faults"][1:]] + [seconds(summary["options"]["duration"])]
     rows = []
     for fault, until in zip(summary["faults"], ends):

@@ -13,16 +13,14 @@ from workflow.shared.settings import overlaid
 
 # Tables whose keys are names that the user chooses.
 OPEN = {
-    "acts", "alone", "candidates", "catalogue", "conditions", "detectors", "draws", "evaluations",
-    "fault_keys", "faults", "few", "files", "kinds", "known", "levels", "logs", "networks", "neural",
-    "patience_s", "policies", "presets", "protocols", "public", "readings", "recordings", "sizes", "sources",
-    "sweeps", "systems", "targets", "unlearned", "unusual", "witnesses",
+    "acts", "catalogue", "conditions", "detectors", "draws", "evaluations", "fault_keys", "faults", "few",
+    "files", "kinds", "known", "levels", "logs", "networks", "neural", "presets", "protocols", "public",
+    "readings", "recordings", "sizes", "sources", "sweeps", "systems", "targets", "unlearned", "unusual",
 }
 # Further tables whose entries are of one kind, so that each may have the keys of all.
-ALIKE = {"end_to_end", "parts", "real_servers"}
+ALIKE = {"parts", "real_servers"}
 # Keys that entries of such tables may have, though none does.
-OPTIONAL = {"candidates": "decides", "neural": "decides", "policies": "decides",
-            "real_servers": "from_s", "systems": "from_s"}
+OPTIONAL = {"neural": "decides", "real_servers": "from_s", "systems": "from_s"}
 # Tables of names, whose entries are tables of names.
 FREE = {("timeouts", "runs"), ("timeouts_smoke", "runs")}
 
@@ -88,7 +86,7 @@ def known_keys(defaults: dict) -> dict:
     known = dict(defaults)
     for name in defaults:
         study = name.rpartition("_")[0]
-        if study in defaults and name != "plan_smoke":
+        if study in defaults and name not in ("plan_smoke", "forecast_seeds"):
             known[name] = overlaid(defaults[study], without_nulls(defaults[name]))
     known["plan_smoke"] = {name: defaults[name] for name in ("plan", "neural_detector")}
     known["thesis"] = {**known["thesis"], "sizes": {

@@ -18,7 +18,6 @@ from neural_consensus.texts import markdown
 from workflow.shared.programs import PROGRAMS
 
 Settings = dict[str, Any]
-STUDY_COLUMNS = {"network": "family", "setting": "text", "false_positives": "mistakes_per_hour"}
 
 
 def case_of(name: str, *options: str) -> Case:

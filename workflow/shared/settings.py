@@ -37,11 +37,6 @@ def numbers_in(settings):
     return settings
 
 
-def network_of(settings: dict, name: str) -> str:
-    """The options of a built-in topology, unless the user's catalogue has a network of that name."""
-    return settings["catalogue"].get(name, {}).get("network", f"--topology={name}")
-
-
 def families_of(settings):
     """The families of the catalogue that are asked for."""
     catalogue = settings["catalogue"]

@@ -55,7 +55,7 @@ class Heartbeats:
 def replay(trace: Path, detectors: dict[str, str], heartbeats: Heartbeats) -> pd.DataFrame:
     """A row for each detector, with its rivals."""
     qos = trace.with_suffix(".qos")
-    subprocess.run([f"{PROGRAMS}/replay-detectors", "--quiet", f"--trace={trace}", f"--qos={qos}",
+    subprocess.run([f"{PROGRAMS}/replay-detectors", "--quiet", f"--recording={trace}", f"--qos={qos}",
                     *(f"--detector={text}" for text in detectors.values())], check=True,
                    stdout=subprocess.DEVNULL)
     found = pd.read_csv(qos)[["hours", "mistakes", "t_d_mean_s", "t_d_p99_s"]]

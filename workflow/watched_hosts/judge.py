@@ -86,7 +86,7 @@ def replayed(recording: Path) -> list[Suspicion]:
     """What the same detector makes of a recording, as times since 1970."""
     with tempfile.TemporaryDirectory() as folder:
         out = Path(folder) / "suspicions.csv"
-        subprocess.run([f"{PROGRAMS}/replay-detectors", "--quiet", f"--trace={recording}",
+        subprocess.run([f"{PROGRAMS}/replay-detectors", "--quiet", f"--recording={recording}",
                         "--detector=neural", f"--suspicions={out}"], check=True)
         with out.open(newline="") as rows:
             return [Suspicion(int(row["observer"]), int(row["target"]), float(row["time_s"]))

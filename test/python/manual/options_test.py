@@ -11,7 +11,6 @@ import unittest
 from pathlib import Path
 
 from neural_consensus.texts import seconds
-from workflow.silences.judge import DEFAULT_PROMISE
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_BIN", os.environ.get("NC_PROGRAMS", "build/bin"))
@@ -117,12 +116,12 @@ class Options(unittest.TestCase):
                     self.assertEqual(rows[::2], rows[1::2])
 
     @needs("replay-detectors")
-    def test_the_study_of_silences_takes_the_default_promise_for_the_default(self):
+    def test_the_default_false_positive_target_is_three_an_hour(self):
         with tempfile.TemporaryDirectory() as folder:
             write_recording(f"{folder}/heartbeats.csv")
             said_by(
                 "replay-detectors", f"--recording={folder}/heartbeats.csv", f"--qos={folder}/qos.csv",
-                "--detector=neural", f"--detector=neural:mistakes={DEFAULT_PROMISE}/{2 * DEFAULT_PROMISE}",
+                "--detector=neural", "--detector=neural:mistakes=3/6",
             )
             with open(f"{folder}/qos.csv") as file:
                 times = [row["t_d_mean_s"] for row in csv.DictReader(file)]

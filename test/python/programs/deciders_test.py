@@ -8,7 +8,6 @@ from pathlib import Path
 
 from replaying import PROGRAMS, ROOT, run
 
-from workflow.end_to_end.plan import with_own_decisions
 from workflow.shared import deciders
 from workflow.shared.keys import Refusal
 
@@ -79,16 +78,6 @@ class Deciders(unittest.TestCase):
             self.assertEqual(deciders.by_own_decisions(given, f"model={model}"), judged, model)
         with self.assertRaisesRegex(Refusal, "nowhere.ncm"):
             deciders.by_own_decisions(PROMISE, "model=nowhere.ncm")
-
-    def test_so_do_elections(self):
-        settings = with_own_decisions({
-            "candidates": {"neural mine": PROMISE | {"more": f"model={self.lstm}"}},
-            "policies": {"mine": {"act_on": "neural:mistakes=3", "keys": f"model={self.lstm},avoid="},
-                         "etcd": {}},
-        })
-        self.assertEqual(settings["candidates"]["neural mine"]["key"], "threshold")
-        self.assertEqual(settings["policies"],
-                         {"mine": {"act_on": f"neural:model={self.lstm},avoid=,threshold=0.5"}, "etcd": {}})
 
     def test_a_model_never_gets_the_name_of_a_shipped_one(self):
         models = {"core": self.lstm, "witness": "models/witness.ncm", "mine": self.forecast}

@@ -8,7 +8,7 @@ import unittest
 from collections import Counter
 from pathlib import Path
 
-from workflow.classes.scored import Scored
+from workflow.lockbox.scored import Scored
 from workflow.shared.shard import CLASSES
 
 ROOT = Path(__file__).parents[3]

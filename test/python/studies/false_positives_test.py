@@ -1,11 +1,8 @@
-"""Healthy peers that are accused: conditions, and what counts as a class named wrongly."""
+"""Healthy peers that are accused: the conditions and the detectors of the study."""
 
 import unittest
 
-import pandas as pd
-
 from workflow.false_positives.preset import conditions_of, with_each_limit
-from workflow.shared.named import named_in
 
 
 class Plan(unittest.TestCase):
@@ -19,15 +16,6 @@ class Plan(unittest.TestCase):
             with_each_limit({"core": "neural:model=m"}, [1, 10]),
             {"core": "neural:model=m,false-alarms=1", "core, limit 10": "neural:model=m,false-alarms=10"},
         )
-
-
-class Named(unittest.TestCase):
-    def test_each_change_to_a_class_counts_once_and_healthy_ones_do_not(self):
-        classes = ["slow", "healthy", "slow", "slow", "crashed", "healthy"]
-        verdicts = pd.DataFrame({"time_s": range(6), "detector": "neural", "observer": 1, "target": 2, "class": classes})
-        other = verdicts.assign(target=3)
-        found = named_in(pd.concat([verdicts, other]), 1).set_index("class")["count"]
-        self.assertEqual(dict(found), {"slow": 2, "crashed": 2})
 
 
 if __name__ == "__main__":

@@ -14,7 +14,6 @@ import yaml
 from workflow.corpus.plan import runs_of
 from workflow.generator.faults import KEYS_LEFT_OUT, KINDS, draw_keys
 from workflow.models.recipes import corpora_of
-from workflow.shared.retired import without_retired
 from workflow.shared.settings import overlaid
 
 ROOT = Path(__file__).parents[3]
@@ -78,10 +77,6 @@ class Generator(unittest.TestCase):
         # A file has a dot or a slash. Moving radios need the programs a-swarm and a-cell.
         self.assertEqual(re.findall(r"--topology=(?:\S*[./:]|swarm|cell)\S*", options), [])
         self.assertEqual(re.findall("FqCoDel|RedQueue|--servers=|paxos", options), [])
-
-    def test_an_earlier_family_stands_for_that_of_its_network(self):
-        given = {"corpus_varied": {"families": ["paced-lan", "multi-az", "links-lan"]}}
-        self.assertEqual(without_retired(given)["corpus_varied"]["families"], ["lan", "multi-az"])
 
 
 if __name__ == "__main__":

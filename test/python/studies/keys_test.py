@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Settings that no study reads are refused, and those of the plan reach its programs."""
 
-import contextlib
 import copy
-import io
 import subprocess
 import unittest
 from pathlib import Path
@@ -12,7 +10,6 @@ import yaml
 
 from workflow.plan import settings as plan
 from workflow.shared.keys import Refusal, check_keys, known_keys
-from workflow.shared.retired import without_retired
 from workflow.shared.settings import overlaid
 
 ROOT = Path(__file__).parents[3]
@@ -29,9 +26,9 @@ class Keys(unittest.TestCase):
         for text in (
             "frontier: {runs: {validation: 8}}",
             "frontier_smoke: {options: --nodes=3}",
-            "silences: {recordings: {mine: mine.csv}}",
-            "detection_speed: {neural: {mine: {model: m, key: mistakes, values: [3], decides: forecast}}}",
-            "end_to_end: {crash: {families: [lan]}, policies: {mine: {name: mine, act_on: swim}}}",
+            "timeouts: {recordings: {mine: mine.csv}}",
+            "lockbox: {evaluations: {mine: {command: ./mine, needs: [mine]}}}",
+            "false_positives: {neural: {mine: {model: m, key: mistakes, values: [3], decides: forecast}}}",
             "corpus: {catalogue: {lan: {share: 2, draws: {jitter: [1, 5, ms]}}}}",
             "frontier: {detectors: {adr: {knob: {name: timeout, low: 0.11, high: 2}, settings: [{}]}}}",
             "corpus: {parts: {fault-free: {runs: {train: 2}}}}",
@@ -42,28 +39,17 @@ class Keys(unittest.TestCase):
         ):
             check_keys(yaml.safe_load(text), KNOWN)
 
-    def test_earlier_settings_still_work_or_get_a_warning(self):
-        for text, today, warnings in (
-            ("detection_speed: {runs: {validation: 8, test: 8}}", "detection_speed: {runs: {test: 8}}", 1),
-            ("plan: {end_to_end: {runs: 4, crashes: 5}}", "plan: {end_to_end: {runs: 4}}", 1),
-            ("demo: {sizes: {smoke: {duration: 9}}}", "demo: {sizes: {smoke: {}}}", 1),
-            ("frontier: {families: [lan, lte]}", "frontier: {families: [lossy-lan, lte]}", 0),
-        ):
-            with contextlib.redirect_stderr(io.StringIO()) as said:
-                settings = without_retired(yaml.safe_load(text))
-            check_keys(settings, KNOWN)
-            self.assertEqual((settings, said.getvalue().count("\n")), (yaml.safe_load(today), warnings))
-
     def test_a_misspelt_key_is_refused_with_the_right_one(self):
         for text, refusal in {
             "frontir: {run_s: 60}": r"frontir \(frontier\?\) is no setting",
             "frontier: {runs: {validaton: 8}}": r"frontier.runs.validaton \(validation\?\) is no setting",
-            "detection_speed: {decides: forecast}": "decides .*is no setting",
-            "detection_speed: {runs: {rounds: 2}}": "rounds .*is no setting",
+            "false_positives: {decides: forecast}": "decides .*is no setting",
+            "false_positives: {runs: {rounds: 2}}": "rounds .*is no setting",
+            "forecast_seeds: {steps: 10}": "forecast_seeds.steps .*is no setting",
             "frontier: {runs: 8}": "frontier.runs is 8: expected keys",
             "frontier: {test: 8}": "frontier.test .*is no setting",
-            "detection_speed: {neural: {core: {modle: m.ncm}}}": r"core.modle \(model\?\) is no setting",
-            "detection_speed: {neural: {cor: {model: m.ncm}}}": r"cor \(core\?\) is new: expected its keys",
+            "false_positives: {neural: {core: {modle: m.ncm}}}": r"core.modle \(model\?\) is no setting",
+            "false_positives: {neural: {cor: {model: m.ncm}}}": r"cor \(core\?\) is new: expected its keys",
             "neural_detector: {encoder: {hiden_size: 8}}": r"hiden_size \(hidden_size\?\) is no setting",
             "plan: {networks: {traning: wan}}": r"traning \(training\?\) is no setting",
         }.items():

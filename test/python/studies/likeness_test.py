@@ -8,7 +8,7 @@ import pandas as pd
 from neural_consensus.silences.measures import silences_of_pair, table_of
 from recorded_silences_test import recording
 from workflow.shared.page import rows_of
-from workflow.silences import likeness
+from workflow.likeness import table as likeness
 
 
 class Page(unittest.TestCase):

@@ -5,9 +5,8 @@ import unittest
 import numpy as np
 import pandas as pd
 
-from workflow.silences.judge import CONSTANT, LEARNED
-from workflow.silences.phones import compared, pooled, table
-from workflow.silences.stretches import with_interval
+from workflow.phones.stretches import with_interval
+from workflow.phones.table import CONSTANT, LEARNED, compared, pooled, table
 
 
 def recording(hours, neural_s, neural_at, silences):

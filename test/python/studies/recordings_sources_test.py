@@ -1,0 +1,42 @@
+"""How public measurements are converted to recordings."""
+
+import json
+import tempfile
+import unittest
+from pathlib import Path
+
+from workflow.recordings.sources import echoes, logcat, ros
+
+
+def converted(convert, *texts):
+    with tempfile.TemporaryDirectory() as folder:
+        files = [Path(folder, str(place)) for place in range(len(texts))]
+        for file, text in zip(files, texts):
+            file.write_text(text)
+        return list(convert(files))
+
+
+class Sources(unittest.TestCase):
+    def test_logs_of_android_lose_no_ping_between_files_and_repeat_none(self):
+        def answer(number):
+            return f"08-13 15:29:{number}.4 11 12 D cellinfo: 46 bytes from 192.0.2.7: icmp_seq={number} " \
+                "ttl=40 time=9 ms\n"
+
+        lines = converted(logcat, answer(10) + "other\n" + answer(12), answer(12) + answer(50))
+        self.assertEqual([line.split()[-4] if "ttl" in line else "run" for line in lines],
+                         ["run", "icmp_seq=1", "icmp_seq=3", "run", "icmp_seq=1"])
+
+    def test_runs_of_echoes_follow_each_other_in_the_order_of_time(self):
+        self.assertEqual(converted(echoes, "pub sub\n9000 9030\n", "pub sub\n100 120\n155 176\n3000 3022\n"),
+                         ["sent_ms,arrived_ms", "0,20", "55,76", "110,132", "165,195"])
+
+    def test_missing_messages_of_ros_are_lost(self):
+        text = "".join(
+            json.dumps({"timestamp": sent + 10**7, "payload": {"seqnum": number, "src_timestamp_ns": sent}})
+            + "\n" for number, sent in ((7, 10**9), (9, 2 * 10**9))
+        )
+        self.assertEqual(converted(ros, text)[1:], ["0.000000,0.110000", "0.500000,", "1.000000,1.110000"])
+
+
+if __name__ == "__main__":
+    unittest.main()

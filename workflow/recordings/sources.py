@@ -1,0 +1,104 @@
+"""Makes a recording of heartbeats from the files of a public measurement.
+
+python3 -m workflow.recordings.sources FORM FOLDER PATTERN RECORDING
+
+Of the files in FOLDER it reads those whose path matches the regular expression PATTERN. Their runs follow one
+another, a period apart.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+LARGEST = 4 << 20  # bytes; the study was made without the longer logs
+ANSWER = re.compile(r"^(\S+ \S+) +\d+ +(\d+) .* icmp_seq=(\d+) (ttl=\d+ time=\S+ ms)\s*$")
+
+
+def logcat(files: list[Path]) -> Iterator[str]:
+    """Answers to ping in logs of Android, of 2022. Some logs repeat lines of others, and between two of them
+    ping went on unseen, so each begins a new run."""
+    seen = set()
+    for file in sorted(files, key=lambda path: path.name):
+        thread, first = None, 0
+        for line in file.read_text(errors="replace").splitlines():
+            answer = ANSWER.match(line)
+            if not answer or line in seen:
+                continue
+            seen.add(line)
+            number = int(answer[3])
+            if answer[2] != thread:
+                thread, first = answer[2], number
+                yield "PING host (192.0.2.1)"
+            if number >= first:
+                yield f"[2022-{answer[1]}] 46 bytes from 192.0.2.1: icmp_seq={number - first + 1} {answer[4]}"
+
+
+def echoes(files: list[Path]) -> Iterator[str]:
+    """Tables that begin with the times of sending and of the echo, in ms. A pause of the sender is closed."""
+    period, pause, merged_columns = 55, 1000, 12
+    runs = [[line.split() for line in file.read_text().splitlines()[1:] if line.strip()] for file in files]
+    yield "sent_ms,arrived_ms"
+    last = -period
+    for run in sorted(run for run in runs if len(run[0]) != merged_columns):
+        shift = None
+        for sent, arrived in ((round(float(row[0])), round(float(row[1]))) for row in run):
+            if shift is None or sent + shift > last + pause:
+                shift = last + period - sent
+            last = sent + shift
+            yield f"{last},{arrived + shift}"
+
+
+def ros(files: list[Path]) -> Iterator[str]:
+    """Messages of ROS 2, a line of JSON each. Missing numbers were lost."""
+    period, skew = 0.5, 0.1  # the clocks differ by less
+    yield "sent_s,arrived_s"
+    last = -period
+    for file in files:
+        shift, before = None, 0
+        for message in map(json.loads, file.read_text().splitlines()):
+            number, sent = message["payload"]["seqnum"], int(message["payload"]["src_timestamp_ns"]) / 1e9
+            if shift is None:
+                shift, before = last + period - sent, number - 1
+            for lost in range(1, number - before):
+                yield f"{last + lost * period:.6f},"
+            last, before = sent + shift, number
+            yield f"{last:.6f},{message['timestamp'] / 1e9 + shift + skew:.6f}"
+
+
+# Logs of ping need none.
+CONVERTERS: dict[str, Callable[[list[Path]], Iterator[str]]] = {
+    "logcat": logcat, "echoes": echoes, "ros": ros,
+}
+
+
+def chosen(folder: Path, pattern: str) -> list[Path]:
+    files = [
+        path for path in sorted(folder.rglob("*"))
+        if path.is_file() and re.search(pattern, path.relative_to(folder).as_posix())
+        and path.stat().st_size < LARGEST
+    ]
+    if not files:
+        raise SystemExit(f"{folder}: no file, expected some that match {pattern}")
+    return files
+
+
+def main() -> None:
+    form, folder, pattern, recording = sys.argv[1:]
+    files = chosen(Path(folder), pattern)
+    if form == "ping":
+        text, inputs = "", [str(file) for file in files if b"ttl=" in file.read_bytes()]
+    else:
+        text, inputs = "\n".join(CONVERTERS[form](files)) + "\n", ["/dev/stdin"]
+    with open(recording, "w") as out:
+        importer = [sys.executable, "-m", "neural_consensus.import_recording", "--observer=1", "--target=2",
+                    *inputs]
+        sys.exit(subprocess.run(importer, input=text, text=True, stdout=out).returncode)
+
+
+if __name__ == "__main__":
+    main()
