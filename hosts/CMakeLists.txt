@@ -21,7 +21,7 @@ target_link_libraries(heartbeat-detector
   PRIVATE nc-options Boost::headers ZLIB::ZLIB "${NC_UTF8PROC_LIBRARY}" ${CMAKE_DL_LIBS})
 # Only the functions of the C interface are seen from outside.
 set_target_properties(heartbeat-detector PROPERTIES
-  SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
+  SOVERSION 0.1 # of its C interface, since programs load it by this name
   PUBLIC_HEADER "${CMAKE_CURRENT_SOURCE_DIR}/heartbeat-detector.h")
 target_link_options(heartbeat-detector PRIVATE
   "-Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/heartbeat-detector.map")
