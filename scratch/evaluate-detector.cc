@@ -13,6 +13,7 @@
 #include "model/detector/neural/model-config.h"
 #include "model/detector/neural/model-file.h"
 #include "model/detector/neural/range-check.h"
+#include "model/detector/neural/resolved-detector.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "programs/files/atomic-file.h"
 #include "programs/options/option-kinds.h"
@@ -69,7 +70,8 @@ Describe(Options& options)
         "INI file with any of these options; the command line overrides it");
     add("model",
         po::value(&options.model)->value_name("FILE"),
-        "a model file, such as models/lstm.ncm or one of train-detector, or a Python file");
+        "neural or lstm for their pretrained models, a model file of train-detector, or a Python "
+        "file");
     add("data",
         po::value(&options.data)->value_name("DIR"),
         "a run (observations.csv, labels.csv), a folder of runs, a shard of a corpus (.h5) or a "
@@ -194,6 +196,7 @@ EvaluateDetector(int argc, char* argv[])
         return 0;
     }
     RequireOption(!options.model.empty(), "model");
+    options.model = ModelFileIn(options.model);
     RequireOption(!options.data.empty(), "data");
     RequireOption(!options.out.empty(), "out");
     CheckOutputs(options);

@@ -3,11 +3,13 @@
 
 import argparse
 import dataclasses
+import json
+import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
 from neural_consensus.compare import cases, detectors
-from neural_consensus.compare.comparison import QUESTIONS, Case, Comparison
+from neural_consensus.compare.comparison import QUESTIONS, TARGET_OPTION, Case, Comparison
 from neural_consensus.compare.runs import observing
 from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.compare.settings import SettingList, combinations_of, keys_of, lists_in, with_keys
@@ -165,10 +167,10 @@ def cases_of(given: argparse.Namespace) -> list[Case]:
     return [dataclasses.replace(case, name=case.value_of("topology") or usual)]
 
 
-def complaint_about(case: Case, given: argparse.Namespace, *more: str) -> str:
-    """What the simulator refuses, or nothing."""
+def complaint_about(case: Case, given: argparse.Namespace, *more: str, folder: str = "") -> str:
+    """What the simulator refuses, or nothing. A `folder` keeps the files of its short run."""
     options = [*case.options, "--warm-up=1ns", f"--seed={case.rng_run(given.seed)}", *more]
-    return plan.complaint_of(given.simulator)(options)
+    return plan.complaint_of(given.simulator, folder)(options)
 
 
 def check(case: Case, given: argparse.Namespace, texts: list[str], faults: Sequence[str]) -> None:
@@ -202,11 +204,23 @@ def list_of(text: str, case: Case, given: argparse.Namespace) -> SettingList:
     return SettingList(text, detectors.replayer_of(text, given)[0] if is_replayed else (), adds_gossip)
 
 
+def suspects_by_classifier(text: str, case: Case, given: argparse.Namespace) -> bool:
+    """Whether its classifier raises the suspicions, unless a false-positive target selects a forecast."""
+    if label_of(text) not in ("neural", "lstm") or keys_of(text).get("mistakes", "0") != "0":
+        return False
+    without_target = with_keys(combinations_of(text)[0], {"mistakes": "0"})
+    with tempfile.TemporaryDirectory() as folder:
+        if complaint_about(case, given, f"--detector={without_target}", folder=folder):
+            return False
+        (detector,) = json.loads(Path(folder, "summary.json").read_text())["detectors"].values()
+    return bool(detector["decider"] == "classifier")
+
+
 def curves_of(named: dict[str, str], case: Case, given: argparse.Namespace) -> dict[str, SettingList]:
     """Of the detectors that take a false-positive target."""
     curves = {name: curve for name, text in named.items() if (curve := detectors.curve_of(text, case.target))}
     return {name: SettingList(curve) for name, curve in curves.items()
-            if not complaint_about(case, given, *observing(combinations_of(curve)[:1]))}
+            if not suspects_by_classifier(named[name], case, given)}
 
 
 def classifier_among(named: dict[str, str]) -> str:
@@ -223,7 +237,11 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
     # A case may rule out lstm or alert-rules, which then gives a note.
     dispensable = [name for name in detectors.BUILT_IN[1:]
                    if name in texts[1:] and name not in detectors.own_in(given)]
-    settings = [setting for text in texts if text not in dispensable for setting in combinations_of(text)]
+    # The target of the comparison must not put a forecast in the place of a model's own suspicions.
+    targeted = [case for case in found if case.value_of(TARGET_OPTION)]
+    as_run = {text: with_keys(text, {"mistakes": "0"})
+              if targeted and suspects_by_classifier(text, targeted[0], given) else text for text in texts}
+    settings = [each for text in texts if text not in dispensable for each in combinations_of(as_run[text])]
     faults = faults_of(given) if {"classes", "warnings"} & set(questions) else ()
     for case in found:
         check(case, given, list(dict.fromkeys(settings)), faults)
@@ -244,11 +262,11 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
         if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):
             note(f"without {name}: {cause}")
             texts.remove(name)
-    named = detectors.by_name(texts, given)
+    named = {name: as_run[text] for name, text in detectors.by_name(texts, given).items()}
     return Comparison(cases=tuple(found), detectors=named,
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
                       faults=faults_of(given),
-                      lists=tuple(list_of(text, found[0], given) for text in texts if lists_in(text)),
+                      lists=tuple(list_of(text, found[0], given) for text in named.values() if lists_in(text)),
                       curves=curves_of(named, found[0], given) if given.frontier else {},
                       classifier=classifier_among(named) if "classes" in questions else "")

@@ -91,7 +91,8 @@ def with_keys(text: str, keys: Mapping[str, str]) -> str:
 def without_classifier(text: str) -> str:
     """The same forecast and fixed rules, with a classifier that always says healthy, and so raises no
     suspicion."""
-    kept = {key: value for key, value in keys_of(text).items() if key not in ("threshold", "suspect-by")}
+    kept = {key: value for key, value in keys_of(text).items()
+            if key not in ("threshold", "suspect-by") and (key, value) != ("mistakes", "0")}
     return with_keys(text.partition(":")[0], kept | {"classifier": "0"})
 
 

@@ -369,12 +369,13 @@ def with_stack(options: list[str]) -> list[str]:
     return options if is_named else ["--stack=auto", *options]
 
 
-def complaint_of(program: str) -> Callable[[list[str]], str]:
-    """What the program says of options that it cannot use, from a run that ends at once."""
+def complaint_of(program: str, out: str = "") -> Callable[[list[str]], str]:
+    """What the program says of options that it cannot use, from a run that ends at once.
+    Its files are kept only in a folder `out`."""
 
     def complaint(options: list[str]) -> str:
         with tempfile.TemporaryDirectory() as folder:
-            command = [program, "--quiet", "--duration=1ms", f"--out={folder}", *options]
+            command = [program, "--quiet", "--duration=1ms", f"--out={out or folder}", *options]
             done = subprocess.run(command, capture_output=True, text=True)
         lines = done.stderr.strip().splitlines() or [f"{program} ended with status {done.returncode}"]
         return lines[-1].removeprefix("consensus-scenario: ") if done.returncode else ""

@@ -38,6 +38,14 @@ class Lists(unittest.TestCase):
                                ("a:model=b/c,x=1/2", ["a:model=b/c,x=1", "a:model=b/c,x=2"])]:
             self.assertEqual(combinations_of(text), settings)
 
+    def test_no_target_puts_a_forecast_in_the_place_of_a_classifier(self):
+        own = f"neural:model={Path(__file__).parents[1]}/support/controls/random_links.py"
+        entrants = [ALONE, f"--detector=mine={own}", "--detector=hasty=neural:threshold=0.3",
+                    f"--detector=calm={own},suspect-by=forecast"]
+        self.assertEqual(list(comparison_of(*entrants, "--frontier").curves), ["calm"])
+        texts = comparison_of(*entrants, "--ns3::NeuralFailureDetector::Mistakes=1").detectors
+        self.assertEqual([name for name, text in texts.items() if "mistakes=0" in text], ["mine", "hasty"])
+
     def test_how_each_kind_of_detector_is_tried(self):
         for text, is_replayed, quorums in [("chen-nfd-e:alpha=1ms/2ms", True, {0, 1, 2}),
                                            ("chen-nfd-e:alpha=1ms/2ms,gossip=2", True, {2}),

@@ -34,14 +34,6 @@ struct ByzantineContext
     std::vector<uint32_t> members{}; //!< ids of the servers; empty for 1..servers
 };
 
-/**
- * Makes what a byzantine fault puts between a host and the wire: each protocol has its own lies.
- * @param fault of one of the byzantine kinds
- * @param context the server and its surroundings
- */
-using ByzantineMaker = std::function<std::shared_ptr<MessageInterceptor>(const FaultSpec& fault,
-                                                                         ByzantineContext context)>;
-
 } // namespace ns3::faults
 
 #endif /* BYZANTINE_CONTEXT_H */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "decider.h"
 
+#include "forecast-factory.h"
 #include "model-file.h"
 #include "model/detector/forecast/control-forecasts.h"
 #include "scorer-factory.h"
@@ -21,7 +22,7 @@ namespace
 bool
 IsShipped(const forecast::LatenessNetwork::Weights& weights)
 {
-    const std::string file = ShippedFile("models/core.ncm");
+    const std::string file = ShippedFile(PRETRAINED_FORECAST);
     std::error_code error;
     if (!std::filesystem::is_regular_file(file, error)) // a user's model runs without it
     {

@@ -26,8 +26,6 @@ using forecast::ForecastDetector;
 using forecast::Forecaster;
 using forecast::SuspicionCore;
 
-constexpr const char* USUAL_MODEL = "models/core.ncm";
-
 std::string_view&
 BuiltInModel()
 {
@@ -45,7 +43,7 @@ Foreign()
 StoredModel
 Read(const std::string& path)
 {
-    return path == USUAL_MODEL && !BuiltInModel().empty()
+    return path == PRETRAINED_FORECAST && !BuiltInModel().empty()
                ? DecodeModelFile(std::string(BuiltInModel()), path)
                : ReadModelFile(path);
 }
@@ -127,7 +125,7 @@ ForecasterOf(const std::string& path)
 std::string
 ForecastFileIn(detection::DetectorParameterReader& keys)
 {
-    return keys.Text("forecast", keys.Text("model", USUAL_MODEL));
+    return keys.Text("forecast", keys.Text("model", PRETRAINED_FORECAST));
 }
 
 void

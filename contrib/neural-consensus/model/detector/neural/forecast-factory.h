@@ -26,6 +26,9 @@ namespace ns3::neural
  */
 constexpr double USUAL_MISTAKES = 3;
 
+/** The shipped file that has the pretrained forecast. */
+constexpr const char* PRETRAINED_FORECAST = "models/core.ncm";
+
 /**
  * @param bytes of a model file, for programs without one: takes the place of models/core.ncm. They
  *        stay where they are.

@@ -371,7 +371,7 @@ EncodeModelFile(const StoredModel& model)
     const std::vector<StoredTensor> tensors = TensorsOf(model);
     const std::string header = HeaderOf(model, tensors).dump();
     std::string bytes(MAGIC);
-    // Earlier programs can read a file without holds.
+    // The pretrained models have no holds, and their recipes have to give the same bytes.
     PutWord(bytes, model.calibration.holds == Holds{} ? VERSION_WITHOUT_HOLDS : MODEL_FILE_VERSION);
     PutWord(bytes, static_cast<uint32_t>(header.size()));
     bytes += header;

@@ -150,7 +150,7 @@ CompleteSettings(ResolvedDetector& detector, bool modelHasForecast)
     }
     if (settings.forecast.empty())
     {
-        settings.forecast = modelHasForecast ? detector.model : ShippedFile("models/core.ncm");
+        settings.forecast = modelHasForecast ? detector.model : ShippedFile(PRETRAINED_FORECAST);
     }
     else
     {

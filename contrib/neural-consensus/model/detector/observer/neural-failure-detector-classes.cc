@@ -61,7 +61,7 @@ NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
                 return &other == &target || (other.suspected && other.since < wellBefore);
             });
     }
-    if (m_service->GetProfile() == neural::Profile::VITALS)
+    if (m_resolved.profile == neural::Profile::VITALS)
     {
         signs.isRunningOut = neural::IsRunningOut(m_observer->GetRow(target.host));
         signs.hasDiskAlarm = m_observer->HasDiskAlarm(target.host);

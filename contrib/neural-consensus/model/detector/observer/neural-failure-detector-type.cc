@@ -25,7 +25,7 @@ NeuralFailureDetector::GetTypeId()
             .AddAttribute("Classes",
                           "Whether the detector also classifies peers. Without classes, it "
                           "simulates much faster. Set it before Install()",
-                          BooleanValue(true),
+                          BooleanValue(neural::DetectorSettings().classes),
                           MakeBooleanAccessor(&NeuralFailureDetector::m_classes),
                           MakeBooleanChecker())
             .AddAttribute("AnomalyScores",
@@ -37,7 +37,7 @@ NeuralFailureDetector::GetTypeId()
             .AddAttribute("FalseAlarms",
                           "Target for wrong reports: how often per hour this node may report a "
                           "fault of a healthy peer",
-                          DoubleValue(1),
+                          DoubleValue(neural::DetectorSettings().wrongReports),
                           MakeDoubleAccessor(&NeuralFailureDetector::m_falseAlarms),
                           MakeDoubleChecker<double>(1e-6, 1e6))
             .AddAttribute("Forecast",
@@ -55,14 +55,16 @@ NeuralFailureDetector::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute("Mistakes",
                           "Target for the false positives per hour and peer, which lets the "
-                          "forecast raise suspicions. 0 means 3 if the forecast does so anyway",
+                          "forecast raise suspicions. 0 means 3 if the forecast does so anyway. "
+                          "Set it before Install()",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NeuralFailureDetector::m_mistakes),
                           MakeDoubleChecker<double>(0, 1e6))
             .AddAttribute(
                 "SuspicionThreshold",
                 "Summed probability of the SuspectClasses at which a peer is suspected, which lets "
-                "the classifier raise suspicions. 0 means 0.5 if the classifier does so anyway",
+                "the classifier raise suspicions. 0 means 0.5 if the classifier does so anyway. "
+                "Set it before Install()",
                 DoubleValue(0),
                 MakeDoubleAccessor(&NeuralFailureDetector::m_threshold),
                 MakeDoubleChecker<double>(0, 1))

@@ -181,7 +181,7 @@ NeuralFailureDetector::OnObservation(Time, uint32_t, uint32_t host, const std::v
     {
         const std::size_t index = IndexOf(host);
         Target& target = m_targets[index];
-        const bool seesProofs = m_service->GetProfile() != neural::Profile::CORE;
+        const bool seesProofs = m_resolved.profile != neural::Profile::CORE;
         target.proven = target.proven || (seesProofs && row[neural::GUILTY] >= 1);
         Submit(target, false, row);
         m_rule->OnRow(index);
@@ -206,9 +206,9 @@ NeuralFailureDetector::MakeRule()
     if (hasForecast != (m_mistakes > 0) || hasForecast == (m_threshold > 0) ||
         hasForecast == m_forecast.empty())
     {
-        throw std::invalid_argument(
-            Label() + ": Mistakes, SuspicionThreshold and Forecast choose what raises suspicions: "
-                      "expected such a change before Install()");
+        throw std::invalid_argument(Label() +
+                                    ": Mistakes, SuspicionThreshold or Forecast was switched on or "
+                                    "off too late: expected that before Install()");
     }
     return hasForecast ? MakeForecastRule() : std::make_unique<ClassifierRule>(*this);
 }

@@ -84,10 +84,10 @@ void
 InstallObservers(const ScenarioOptions& options, const NodeContainer& servers)
 {
     const auto observer = servers.Get(0)->GetObject<NeuralObserver>();
-    const neural::Profile profile =
-        observer ? observer->GetProfile() : options.profile.value_or(neural::Profile::CORE);
+    const std::optional<neural::Profile> profile =
+        observer ? observer->GetProfile() : options.profile;
     const bool isRecorded = options.Writes("observations.csv");
-    if (!isRecorded && profile == neural::Profile::CORE)
+    if (!isRecorded && profile <= neural::Profile::CORE)
     {
         return;
     }
@@ -95,7 +95,10 @@ InstallObservers(const ScenarioOptions& options, const NodeContainer& servers)
     // readings depends on ticks, and only captures show it.
     const bool showsPackets = FirstThatNeeds(RunFile::Needs::IP_STACK, options.files) != nullptr;
     NeuralFailureDetectorHelper helper;
-    helper.SetProfile(profile);
+    if (profile)
+    {
+        helper.SetProfile(*profile);
+    }
     helper.InstallObservers(servers, isRecorded || showsPackets);
     for (uint32_t i = 0; i < servers.GetN(); ++i)
     {
