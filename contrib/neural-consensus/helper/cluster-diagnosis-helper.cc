@@ -4,12 +4,12 @@
 #include "heartbeat-monitor-helper.h"
 #include "model/environment/net/host-id.h"
 #include "neural-failure-detector-helper.h"
+#include "whole-cluster.h"
 
 #include "ns3/failure-detector-bank.h"
 #include "ns3/heartbeat-monitor.h"
 #include "ns3/swim-application.h"
 
-#include <algorithm>
 #include <set>
 #include <stdexcept>
 
@@ -30,24 +30,24 @@ MonitorsOfCluster(const NodeContainer& servers)
 {
     std::vector<Ptr<HeartbeatMonitor>> monitors;
     std::set<uint32_t> ids;
-    std::set<uint32_t> watched;
-    for (auto node = servers.Begin(); node != servers.End(); ++node)
+    const NodeContainer cluster = WholeClusterOf(servers);
+    for (uint32_t i = 0; i < cluster.GetN(); ++i)
     {
-        const Ptr<HeartbeatMonitor> monitor = HeartbeatMonitorHelper::MonitorOf(*node);
-        if (!monitor)
+        if (const auto monitor = HeartbeatMonitorHelper::MonitorOf(cluster.Get(i)))
         {
-            RefuseDiagnosis("node " + std::to_string((*node)->GetId()) +
+            monitors.push_back(monitor);
+            ids.insert(HostIdOf(cluster.Get(i)));
+        }
+        else if (i < servers.GetN())
+        {
+            RefuseDiagnosis("node " + std::to_string(cluster.Get(i)->GetId()) +
                             " sends no heartbeats: expected HeartbeatMonitorHelper before this "
                             "call, or a detector other than SWIM");
         }
-        monitors.push_back(monitor);
-        ids.insert(HostIdOf(*node));
-        watched.insert(monitor->GetWatched().begin(), monitor->GetWatched().end());
     }
-    if (ids.size() < monitors.size() ||
-        !std::includes(ids.begin(), ids.end(), watched.begin(), watched.end()))
+    if (ids.size() < monitors.size())
     {
-        RefuseDiagnosis("expected all servers of one cluster");
+        RefuseDiagnosis("expected the servers of one cluster");
     }
     return monitors;
 }

@@ -21,12 +21,12 @@ class ClusterDiagnosisHelper
     void SetAttribute(const std::string& name, const AttributeValue& value);
 
     /**
-     * @param servers all of the cluster, after their detectors have been installed
+     * @param servers whose detectors diagnose the whole cluster, after these have been installed
      * @param detector the label of the one to diagnose by, such as "neural"; if empty, all that
      *        the servers have, the neural ones first
      * @return the diagnosis, which is aggregated to the first server
-     * @throws std::invalid_argument if the servers lack heartbeats or that detector, are not a
-     * whole cluster, or have a diagnosis already
+     * @throws std::invalid_argument if the servers lack heartbeats or that detector, are of
+     *         several clusters, or have a diagnosis already
      */
     Ptr<ClusterDiagnosis> Install(const NodeContainer& servers,
                                   const std::string& detector = "") const;

@@ -267,6 +267,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,
                       timeout_s=given.timeout, warm_up_s=given.warm_up, duration_s=given.duration,
                       faults=faults_of(given),
-                      lists=tuple(list_of(text, found[0], given) for text in named.values() if lists_in(text)),
+                      lists=tuple(list_of(text, found[0], given)
+                                  for text in named.values() if lists_in(text)),
                       curves=curves_of(named, found[0], given) if given.frontier else {},
                       classifier=classifier_among(named) if "classes" in questions else "")

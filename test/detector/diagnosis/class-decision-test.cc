@@ -133,9 +133,8 @@ TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
                " " + ReportReasonName(reason);
     };
     reporter.Take({0, Say('H'), FailureCause::LINK});
-    EXPECT_EQ(report({900ms, false}), "healthy none none");
-    EXPECT_EQ(report({900ms, true}), "slow none alarm");
-    EXPECT_EQ(report({1s, true}), "crashed none suspicion");
+    EXPECT_EQ(report({900ms}), "healthy none none");
+    EXPECT_EQ(report({1s}), "crashed none suspicion");
     ClassReporter::Signs badDisk;
     badDisk.hasDiskAlarm = true;
     EXPECT_EQ(report(badDisk), "slow disk disk-alarm");
@@ -143,7 +142,7 @@ TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
     {
         reporter.Take({0, Say('S'), cause});
     }
-    EXPECT_EQ(report({1s, true}), "slow disk classifier");
+    EXPECT_EQ(report({1s}), "slow disk classifier");
 }
 
 TEST(NeuralDecision, WeighsClassesAgainstEachOtherAsTheClassOfASingleTickDoes)

@@ -108,7 +108,8 @@ class Options(unittest.TestCase):
                     continue
                 given = ",".join(f"{key}={value}" for key, value in keys.items() if value)
                 said = said_by(
-                    "replay-detectors", f"--recording={folder}/heartbeats.csv", f"--qos={folder}/{detector}.csv",
+                    "replay-detectors", f"--recording={folder}/heartbeats.csv",
+                    f"--qos={folder}/{detector}.csv",
                     f"--detector={detector}", f"--detector={detector}:{given}",
                 )
                 with self.subTest(detector, said=said), open(f"{folder}/{detector}.csv") as file:

@@ -105,7 +105,8 @@ class Lstm(Runs):
                                  "--detector=lstm:model=models/lstm.ncm": alone}.items():
             summary = self.simulate(*options.split(), "--observations", "--duration=3s")
             self.assertEqual(summary["detectors"]["lstm"]["decided_by"], decider, options)
-            self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + (16 if decider == alone else 140), options)
+            features = 16 if decider == alone else 140
+            self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + features, options)
 
     def test_with_a_threshold_its_own_outputs_decide_and_a_crash_is_an_anomaly(self):
         summary = self.simulate("--detector=lstm:threshold=0.5,neural", "--duration=20s",

@@ -79,10 +79,12 @@ RECORDS = {
     "--detector=neural:model=version-5.ncm": by_forecast("version-5.ncm", "core", "own"),
     "--detector=neural:model=version-6.ncm": by_forecast("version-6.ncm", "core", "own"),
     "--detector=neural:model=no-forecast.ncm": Record("no-forecast.ncm", "core", "classifier"),
-    "--detector=neural:model=no-forecast.ncm,mistakes=3": by_forecast("no-forecast.ncm", "core", "shipped", CORE),
+    "--detector=neural:model=no-forecast.ncm,mistakes=3":
+        by_forecast("no-forecast.ncm", "core", "shipped", CORE),
     "--detector=neural:model=mine.py,false-positives=3": by_forecast("mine.py", "core", "shipped", CORE),
     f"--detector=neural:model=mine.py {SET}Mistakes=3": by_forecast("mine.py", "core", "shipped", CORE),
-    f"--detector=neural:threshold=0.5,false-positives=0 {SET}Mistakes=3": Record(VITALS, "vitals", "classifier"),
+    f"--detector=neural:threshold=0.5,false-positives=0 {SET}Mistakes=3":
+        Record(VITALS, "vitals", "classifier"),
     "--detector=neural:model=mine.py": Record("mine.py", "core", "classifier"),
     "--detector=neural:model=mine.pt": Record("mine.pt", "core", "classifier"),
 
@@ -102,7 +104,8 @@ RECORDS = {
     f"--detector=lstm {SET}SuspicionThreshold=0.5": Record(LSTM, "core", "classifier"),
     f"--detector=lstm:model={LSTM}": Record(LSTM, "core", "classifier"),
     f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm": Record(LSTM, "core", "classifier"),
-    f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm {SET}Mistakes=3": by_forecast(LSTM, "core", "own", "own.ncm"),
+    f"--detector=lstm:model={LSTM} {SET}Forecast=own.ncm {SET}Mistakes=3":
+        by_forecast(LSTM, "core", "own", "own.ncm"),
     "--detector=lstm:mistakes=3 --profile=core": by_forecast(LSTM, "core"),
     f"--detector=lstm:model={LSTM_VITALS},threshold=0.5": Record(LSTM_VITALS, "vitals", "classifier"),
 

@@ -22,7 +22,8 @@ class RetiredOptions(unittest.TestCase):
         return {file.name: file.read_bytes() for file in (self.place / name).iterdir()}
 
     def test_a_stored_file_runs_without_them_and_says_so(self):
-        (self.place / "stored.ini").write_text("".join(f"{name} = {value}\n" for name, value in RETIRED.items()))
+        lines = [f"{name} = {value}\n" for name, value in RETIRED.items()]
+        (self.place / "stored.ini").write_text("".join(lines))
         done = run(*SHORT, f"--config={self.place}/stored.ini", f"--out={self.place}/stored")
         self.assertEqual([name for name in RETIRED if f"runs without {name}," in done.stderr], list(RETIRED))
         run(*SHORT, f"--out={self.place}/plain").check_returncode()
