@@ -4,7 +4,7 @@ import json
 
 from neural_consensus.importers.jepsen import read_history
 from neural_consensus.importers.options import Parser
-from neural_consensus.importers.output import output
+from neural_consensus.importers.output import converted
 from neural_consensus.importers.program import prepare_output, refusing
 from neural_consensus.importers.text import read_text
 
@@ -33,7 +33,7 @@ def seconds(nanoseconds: int | None) -> str:
 
 def main() -> None:
     options = Parser(DESCRIPTION, EXAMPLES).parse_args()
-    with refusing(options.file), output(options.out, options.file) as out:
+    with refusing(options.file), converted(options.out, options.file) as out:
         for operation in read_history(read_text(options.file)):
             name = "put" if operation.is_put else "get"
             key, value = (json.dumps(text, ensure_ascii=False) for text in (operation.key, operation.value))

@@ -6,24 +6,25 @@ from collections.abc import Callable
 from typing import Protocol, TextIO
 
 from neural_consensus.importers import (adjacency, atlas, brite, mtr, ndnsim, nested_json, network_graphs,
-                                        p2psim, ping, prometheus, repetita, sndlib, statuses,
-                                        topology_read, web_tables)
+                                        p2psim, ping, prometheus, repetita, sndlib, topology_read,
+                                        web_tables)
 from neural_consensus.importers.columns import known_names
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
 from neural_consensus.importers.options import Parser
-from neural_consensus.importers.output import output
+from neural_consensus.importers.output import converted
 from neural_consensus.importers.program import Refusal, prepare_output, refusing
 from neural_consensus.importers.records import rows_of_list
 from neural_consensus.importers.table import read_rows
-from neural_consensus.importers.text import read_text
+from neural_consensus.importers.text import read_log_or_text
 from neural_consensus.importers.unread_forms import refuse_unread
 from neural_consensus.importers.values import MS_PER, MS_PER_TIME, Numbers, latency
 
 DESCRIPTION = """\
 Reads a network in another form and prints it for consensus-scenario --topology=FILE: as an
 edge list, a latency matrix or a trace (doc/reference/topologies.md). The content of FILE tells its
-form. Notes on stderr say what was chosen where FILE leaves something open."""
+form. A file that can be read in two ways is refused, with the option that decides. Notes on stderr
+say what was left out or added."""
 
 EXAMPLES = """\
 forms, with an example each for neural-consensus; all print to stdout, so add > network.csv:
@@ -85,7 +86,6 @@ def read_html(text: str, options: Namespace) -> Network:
 
 FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] = [
     (mtr.is_mtr, mtr.read_mtr),
-    (ping.is_ping, ping.read_ping),
     (network_graphs.is_graphml, network_graphs.read_graphml),
     (sndlib.is_xml, sndlib.read_xml),
     (web_tables.is_html, read_html),
@@ -108,16 +108,20 @@ FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] =
 ]
 
 
+def read(text: str, options: Namespace) -> Network:
+    refuse_unread(text)
+    return next(reader for matches, reader in FORMS if matches(text))(text, options)
+
+
 def parsed_options() -> Namespace:
     parser = Parser(DESCRIPTION, EXAMPLES)
     add = parser.add_argument
     add("--unit", choices=MS_PER, help="unit of latencies that have none")
     add("--kind", choices=["rtt", "one-way"], help="whether latencies are round trips")
     add("--delay", metavar="TIME", help="one delay, such as 5ms, for all links without delay and coordinates")
-    add("--rate-unit", metavar="UNIT", help="unit of rates that have none, such as Mbps")
+    add("--rate-unit", metavar="UNIT", help="unit of rates that have none, such as Mbps; none leaves them out")
     add("--time-unit", choices=MS_PER_TIME, help="unit of times that are numbers")
-    add("--loss-unit", choices=["percent", "share"], help="whether a loss of 0.4 is 0.4 %% or 40 %%")
-    add("--lost-status", action="append", metavar="TEXT", help=statuses.HELP)
+    parser.add_options_of_pings()
     add("--source", metavar="NAME", help="host that sent all pings")
     add = parser.add_argument_group("columns of a list, or attributes of links in GML and GraphML, where "
                                     "their names do not tell them").add_argument
@@ -137,10 +141,9 @@ def parsed_options() -> Namespace:
 
 def main() -> None:
     options = parsed_options()
-    with refusing(options.file), output(options.out, options.file) as out:
-        text = read_text(options.file)
-        refuse_unread(text)
-        network = next(read for matches, read in FORMS if matches(text))(text, options)
+    with refusing(options.file), converted(options.out, options.file) as out:
+        content = read_log_or_text(options.file, lambda start: ping.is_ping(start) and not mtr.is_mtr(start))
+        network = ping.PingTrace(content, options) if isinstance(content, ping.Log) else read(content, options)
         if isinstance(network, Graph):
             network.default_delay = options.delay
         network.write(out)

@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: MIT
 """Makes a table of pauses for consensus-scenario --host-stalls=FILE of the log of a JVM."""
 
-from bisect import bisect_right
+from argparse import BooleanOptionalAction
 
 from neural_consensus.importers.jstat import readings_of
-from neural_consensus.importers.jvm_log import name_longest, read_pauses
-from neural_consensus.importers.jvm_pause import Pause
+from neural_consensus.importers.jvm_log import read_pauses
 from neural_consensus.importers.jvm_timeline import Row, merged, rows_of
 from neural_consensus.importers.options import Parser
-from neural_consensus.importers.output import output
+from neural_consensus.importers.output import converted
 from neural_consensus.importers.program import Refusal, note, prepare_output, refusing
 from neural_consensus.importers.text import read_text
 
@@ -35,27 +34,6 @@ A note counts and names the lines that look like a pause but could not be parsed
 Exit status: 0, or 2 where something has to be put right
 """
 
-SLACK = 0.05  # s by which a safepoint may exceed the collections in it without a note
-
-
-def collections_among(pauses: list[Pause]) -> list[Pause]:
-    """Names the stops that this leaves out, unless they are about as long as the collections in them."""
-    collections = [pause for pause in pauses if pause.is_collection]
-    if not any(pause.time.is_known for pause in collections):
-        raise Refusal("no collection with a time, expected one, or --all-stops for the other stops")
-    rows = rows_of(pauses)
-    starts = [row.start for row in merged(rows)]
-    together: list[list[Pause]] = [[] for _ in starts]
-    for row, pause in zip(rows, pauses):
-        together[bisect_right(starts, row.start) - 1].append(pause)
-    left_out = []
-    for group in together:
-        longest = max(group, key=lambda pause: pause.length)
-        if longest.length > sum(pause.length for pause in group if pause.is_collection) + SLACK:
-            left_out.append(longest)
-    name_longest("other stops than collections are left out without --all-stops", left_out)
-    return collections
-
 
 def with_readings(rows: list[Row], file: str, is_uptime: bool) -> list[Row]:
     """Only the time of the readings is kept: before and after it, the heap would seem to stand still."""
@@ -74,14 +52,16 @@ def with_readings(rows: list[Row], file: str, is_uptime: bool) -> list[Row]:
 def main() -> None:
     parser = Parser(DESCRIPTION, EXAMPLES, takes_several=True)
     parser.add_argument("--readings", metavar="FILE", help="output of jstat -gcutil -t for the same JVM")
-    parser.add_argument("--all-stops", action="store_true",
-                        help="include safepoints, allocation stalls and pauses reported by JvmPauseMonitor "
-                             "(default: only collections; a note names the longest other stop)")
+    parser.add_argument("--all-stops", action=BooleanOptionalAction, default=True,
+                        help="count safepoints, allocation stalls and pauses reported by JvmPauseMonitor, "
+                             "or only collections")
     options = parser.parse_args()
-    with output(options.out, *options.file, *filter(None, [options.readings])) as out:
+    with converted(options.out, *options.file, *filter(None, [options.readings])) as out:
         pauses = read_pauses(options.file)
+        pauses = [pause for pause in pauses if pause.is_collection or options.all_stops]
         with refusing(options.file[0]):
-            pauses = pauses if options.all_stops else collections_among(pauses)
+            if not any(pause.time.is_known for pause in pauses):
+                raise Refusal("no collection with a time, expected one, or --all-stops for the other stops")
         rows = rows_of(pauses)
         is_uptime = all(row.start == pause.time.uptime for row, pause in zip(rows, pauses)
                         if pause.is_collection and pause.time.is_known)

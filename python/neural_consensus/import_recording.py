@@ -4,15 +4,14 @@ from argparse import Namespace
 from collections.abc import Iterator
 from typing import TextIO
 
-from neural_consensus.importers import statuses
 from neural_consensus.importers.clock import SHIFTS
 from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.options import Parser
-from neural_consensus.importers.output import output
-from neural_consensus.importers.ping import is_ping
+from neural_consensus.importers.output import converted
+from neural_consensus.importers.ping import Log, is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal, prepare_output, refusing
-from neural_consensus.importers.text import read_log_or_lines, read_text
+from neural_consensus.importers.text import read_log_or_lines
 from neural_consensus.importers.values import MS_PER_TIME
 
 DESCRIPTION = """\
@@ -40,9 +39,10 @@ are numbers, or dates such as 2020-09-13T12:26:40.000100Z. Without a column for 
 heartbeats are counted from 0. Names of servers become numbers, which a note on stderr lists.
 A row is also lost where a column such as status says Timeout. A note names the columns that are left out.
 In a table of round trips, the time is that of sending. Columns such as lost or received also mark a loss
-there, and columns such as from, to or host name the pair.
+there, and columns such as from, to or host name the pair. Each of several columns such as rtt_paris and
+rtt_oslo is a target. A file that can be read in two ways is refused, with the option that decides.
 
-Exit status: 0, or 2 after an error; standard output is then of no use
+Exit status: 0, or 2 after an error
 """
 
 
@@ -58,22 +58,18 @@ def parsed_options() -> Namespace:
     add("--unit", choices=SHIFTS, help="unit of latencies, or without them of times, where the file has none")
     add("--time-unit", choices=MS_PER_TIME, help="unit of times in a table with latencies")
     add("--lost", metavar="TEXT", help="what stands for the arrival of a lost heartbeat, such as 0")
-    add("--lost-status", action="append", metavar="TEXT", help=statuses.HELP)
-    add("--interval", metavar="SECONDS", type=float,
-        help="time between pings, where a log does not tell it or is of ns-3 (default: 1)")
-    options = parser.parse_args()
-    if options.interval is not None and not 0 < options.interval < 3600:
-        parser.error(f"--interval={options.interval:g}, expected seconds such as 0.2")
-    return options
+    add("--loss", metavar="COLUMN", help="share or count of lost packets in a table with latencies")
+    parser.add_options_of_pings()
+    return parser.parse_args()
 
 
 def main() -> None:
     options = parsed_options()
     files = options.file
-    with output(options.out, *files) as out:
+    with converted(options.out, *files) as out:
         with refusing(files[0]):
             content = read_log_or_lines(files[0], is_ping)
-            if not isinstance(content, str):
+            if not isinstance(content, Log):
                 print_table(content, options, out)
                 return
             recording = PingRecording(options)
@@ -91,14 +87,14 @@ def print_table(lines: Iterator[str], options: Namespace, out: TextIO) -> None:
     if options.interval:
         raise Refusal("a table, expected --interval only for logs of ping")
     for line in heartbeats(lines, options, names_unused=True):
-        print(line, file=out)
+        out.write(line + "\n")
 
 
-def read_log(file: str) -> str:
-    text = read_text(file)
-    if not is_ping(text):
+def read_log(file: str) -> Log:
+    log = read_log_or_lines(file, is_ping)
+    if not isinstance(log, Log):
         raise Refusal("no pings, expected a log of ping like the first file")
-    return text
+    return log
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ files one behind the other are one trace (doc/reference/topologies.md). Needs pi
 iputils-ping). The file of this tool, measure_network.py, also runs alone on such a host.
 """
 import contextlib
-import itertools
+import heapq
 import os
 import re
 import signal
@@ -58,16 +58,23 @@ def read_replies(lines, count):
             replies.setdefault(int(reply["number"]), (float(reply["at"]) - rtt / 1e3, rtt))
         elif " time=" in line:  # -D means something else to ping of macOS
             fail("ping prints answers without their times, expected that of iputils (package iputils-ping)")
-    return with_lost_pings(replies, count, INTERVAL) if replies else []
+    answers = [(number, *reply) for number, reply in sorted(replies.items())]
+    return list(with_lost_pings(answers, count, INTERVAL)) if replies else []
 
 
-def with_lost_pings(replies, count, interval):
-    """Adds the pings between 1 and `count` that were not answered, sent `interval` seconds after others."""
-    first, (sent, _) = min(replies.items())
-    pings = [(sent - (first - n) * interval, None) for n in range(1, first)]
-    for number in range(first, count + 1):
-        pings.append(replies.get(number) or (pings[-1][0] + interval, None))
-    return pings
+def with_lost_pings(answers, count, interval):
+    """Takes number, time of sending and round trip of each answered ping, in the order of the numbers. Yields
+    the last two for all pings from 1 to `count`. A lost one was sent `interval` seconds after another."""
+    before, last = 0, None
+    for number, sent, rtt in answers:
+        if last is None:
+            last = sent - number * interval
+        for lost in range(1, number - before):
+            yield last + lost * interval, None
+        yield sent, rtt
+        before, last = number, sent
+    for lost in range(1, count - before + 1):
+        yield last + lost * interval, None
 
 
 def in_milliseconds(pings):
@@ -100,27 +107,36 @@ def write_trace(here, measured, out):
 
 
 def heartbeats(pings):
-    """Returns for each ping of a host when it was sent and when its answer came, None if lost. Lost pings
-    were sent evenly between others."""
-    sent = [at for at, _ in pings]
-    arrived = [None if rtt is None else at + rtt / 1e3 for at, rtt in pings]
-    answered = [place for place, answer in enumerate(arrived) if answer is not None]
-    for before, after in zip(answered, answered[1:]):
-        step = (sent[after] - sent[before]) / (after - before)
-        for place in range(before + 1, after):
-            sent[place] = sent[before] + (place - before) * step
-    # An answer that was printed late seems to be of a later ping.
-    return list(zip(itertools.accumulate(sent, max), arrived))
+    """Yields for each ping of a host when it was sent and when its answer came, None if lost."""
+    latest = float("-inf")
+    for sent, rtt in evenly_lost(pings):
+        latest = max(latest, sent)  # an answer that was printed late seems to be of a later ping
+        yield latest, None if rtt is None else sent + rtt / 1e3
+
+
+def evenly_lost(pings):
+    """Spreads lost pings evenly between the answered ones around them."""
+    before, lost, last = None, 0, None
+    for last, rtt in pings:
+        if rtt is None and before is not None:
+            lost += 1
+            continue
+        for place in range(1, lost + 1):
+            yield before + place * (last - before) / (lost + 1), None
+        yield last, rtt
+        before, lost = None if rtt is None else last, 0
+    for place in range(1, lost + 1):
+        yield before + place * (last - before) / lost, None
 
 
 def write_recording(observer, targets, out):
     """Prints the heartbeats of each target, which its number tells, in order of time."""
-    rows = [(sent, target, number, arrived) for target, beats in targets.items()
-            for number, (sent, arrived) in enumerate(beats, 1)]
+    def rows_of(target):
+        return ((sent, target, number, arrived) for number, (sent, arrived) in enumerate(targets[target], 1))
+
     print("observer,target,seq,sent_s,arrived_s", file=out)
-    for sent, target, number, arrived in sorted(rows):
-        print(f"{observer},{target},{number},{sent:.6f},", "" if arrived is None else f"{arrived:.6f}",
-              sep="", file=out)
+    for sent, target, number, arrived in heapq.merge(*map(rows_of, targets)):
+        out.write(f"{observer},{target},{number},{sent:.6f},{'' if arrived is None else f'{arrived:.6f}'}\n")
 
 
 def write_measured_recording(measured, out):

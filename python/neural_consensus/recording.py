@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.importers.heartbeats import heartbeats
-from neural_consensus.importers.ping import is_ping
+from neural_consensus.importers.ping import Log, is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
 from neural_consensus.importers.program import Refusal
 from neural_consensus.importers.round_trips import Arrivals, check_spans
@@ -24,7 +24,8 @@ HEADER = ",".join(KINDS).encode() + b"\n"
 PAIR = ["observer", "target"]
 RADIOS = "radios:"  # before a recording in --topology, whose series are then the radios of servers
 NO_OPTIONS = Namespace(**dict.fromkeys(
-    "sent arrived latency seq observer target unit time_unit lost lost_status interval".split()))
+    "sent arrived latency seq observer target unit time_unit lost lost_status interval loss loss_unit "
+    "date_order".split()))
 ROWS = 200_000  # of a piece
 BYTES = 50 * ROWS
 
@@ -55,7 +56,7 @@ def pieces_of(path: Path | str, servers: Servers | None = None) -> Iterator[pd.D
                 yield from _mostly_plain(itertools.chain([text], iter(lambda: _whole_rows(file), b"")), known)
                 return
     content = read_log_or_lines(str(path), is_ping)
-    yield from _batches(_of_pings(content, known) if isinstance(content, str) else
+    yield from _batches(_of_pings(content, known) if isinstance(content, Log) else
                         heartbeats(content, NO_OPTIONS, known))
 
 
@@ -134,7 +135,7 @@ def _ordered(table: pd.DataFrame) -> pd.DataFrame:
     return table.sort_values("sent_s", kind="stable", ignore_index=True) if _goes_back(table) else table
 
 
-def _of_pings(log: str, servers: Servers) -> Iterator[str]:
+def _of_pings(log: Log, servers: Servers) -> Iterator[str]:
     if servers.names:
         raise Refusal("a log of ping beside recordings with names, expected recordings of one form")
     pings, text = PingRecording(NO_OPTIONS), io.StringIO()

@@ -1,11 +1,11 @@
 """Times of a recording, in any unit or as dates."""
 
 import re
-from datetime import datetime, timezone
 from decimal import Decimal
 
-from .program import Refusal, note
-from .values import UNITS, Numbers, date, unit_of_epoch
+from .dates import Dates
+from .program import Refusal
+from .values import UNITS, Numbers, unit_of_epoch
 
 WITH_UNIT = re.compile(r"(.*\d[.]?)\s*([^\W\d_]+)")
 SHIFTS = {"s": 0, "ms": -3, "us": -6, "ns": -9}
@@ -15,14 +15,14 @@ LATEST = 3_000_000_000  # seconds from 0 that a heartbeats.csv may have
 class Clock:
     """Reads times in seconds with all their digits."""
 
-    def __init__(self, units: dict[str, str | None], separator: str) -> None:
+    def __init__(self, units: dict[str, str | None], separator: str, dates: Dates) -> None:
         self._units = units  # of each column, as far as they are known
-        self._numbers = Numbers(separator)
+        self._numbers, self._dates = Numbers(separator), dates
 
     def read(self, column: str, text: str) -> Decimal:
         number, unit = self._numbers.read(text), self._units[column]
         if number is None:
-            moment = date(text)
+            moment = self._dates.read(text)
             if moment is not None:
                 return moment
             found = WITH_UNIT.fullmatch(text)
@@ -42,7 +42,5 @@ class Clock:
         if not unit:
             raise Refusal(f"the file does not say the unit of time {number}, expected an option such as "
                           "--unit=ms")
-        first = datetime.fromtimestamp(int(number.scaleb(SHIFTS[unit])), timezone.utc)
-        note(f"times count in {unit}, as the first is {first:%Y-%m-%d %H:%M:%S} UTC")
         self._units = {column: known or unit for column, known in self._units.items()}
         return unit

@@ -1,5 +1,6 @@
 """Which column of a table is which: by its name, or as the user says."""
 
+import re
 from argparse import Namespace
 from collections.abc import Iterable
 
@@ -12,6 +13,7 @@ TO = ["to", "destination", "dest", "dst", "target", "receiving", "receiver"]
 # The mean or the median stands for a path; the least and the greatest latency do not.
 DELAY = ["rtt", "latency", "delay", "ping"]
 LATENCY = ["median", "mean", "average", "avg", *DELAY, *UNITS]
+OF_LATENCY = {"response", "time", "round", "trip", "roundtrip", "owd", "one", "way", "oneway", "in"}
 TIME = ["time", "timestamp", "date", "datetime"]
 LOSS = ["loss", "lost", "plr", "drop"]
 RATE = ["rate", "datarate", "bandwidth", "bw", "capacity", "speed", "throughput"]
@@ -19,6 +21,10 @@ TRAFFIC = {"throughput", "goodput", "tx", "rx", "send", "sending", "receive", "r
 # The other end, where the user names the host that sent everything.
 # InfluxDB has the pinging one as host, and the other one as url.
 HOST = [*TO, "url", "host", "hostname", "server", "peer", "address", "ip"]
+SUMMARIES = {"average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "sum", "total", "stdev",
+             "mittelwert", "durchschnitt", "summe", "gesamt", "moyenne", "somme", "promedio", "suma", "media"}
+HOST_NAME = re.compile(r"\w+([.-]\w+)+")  # such as ping-1 or speed.example.com
+HOST_UNIT = re.compile(r"(?:[(\[]|_(?!us))([mun]?s)[)\]]?$")  # as in "Oslo (ms)" or oslo_ms, but not east_us
 
 
 def listed(names: list[str]) -> str:
@@ -35,11 +41,23 @@ def is_other_measure(name: str) -> bool:
     return bool({*LOSS, *RATE, "jitter"} & set(words_of(name)) or "ps" in unit)
 
 
-def note_traffic(name: str, options: Namespace) -> None:
-    """For the column that has given links their rates."""
-    if not options.rate and TRAFFIC & set(words_of(name)):
-        note("{!r} is taken for the rate of the links, although traffic may not have filled them; remove it "
-             "to leave their rates open", name)
+def without_traffic(names: list[str], options: Namespace) -> list[str]:
+    """Measured traffic need not have filled a link, so it is a rate only if the user says so."""
+    return ["" if TRAFFIC & set(words_of(name)) and not options.rate else name for name in names]
+
+
+def check_latency(name: str) -> None:
+    """For a column that only a unit or a word such as avg has made the latency."""
+    if not (names_latency(name) or set(words_of(name)) <= {*LATENCY, *OF_LATENCY}):
+        raise Refusal(f"{name!r} may be no latency, expected --latency=COLUMN")
+
+
+def unit_of_host(name: str, options: Namespace) -> str:
+    """The unit in the name of a column that has the latencies to one host."""
+    found = HOST_UNIT.search(name)
+    if found and found[1] == "us" and not options.unit:
+        raise Refusal(f"{name!r} may end in a unit or in a country, expected --unit=us or --unit=ms")
+    return (found and chosen_unit(name, found[1], options.unit)) or ""
 
 
 def chosen_columns(options: Namespace) -> list[str | None]:
@@ -75,7 +93,8 @@ def column_of(header: list[str], words: list[str], chosen: str | None, option: s
     ranks = {column: min(words.index(word) for word in words_of(name) if word in words)
              for column, name in enumerate(header) if set(words) & set(words_of(name))
              and name.lower() not in others}
-    best = [column for column, rank in ranks.items() if rank == min(ranks.values())]
+    first = min(ranks.values(), default=0)
+    best = [column for column, rank in ranks.items() if rank == first]
     if len(best) > 1:
         names = " and ".join(header[column] for column in best)
         raise Refusal(f"{names} may both be meant, expected {option}=COLUMN")

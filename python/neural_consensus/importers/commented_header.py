@@ -4,9 +4,10 @@
 import re
 from collections.abc import Collection
 
-from .program import Refusal, note
+from .dates import is_date
+from .program import Refusal
 from .records import Row
-from .values import LIKE_A_LATENCY, RATE, UNITS, date, is_missing, words_of
+from .values import LIKE_A_LATENCY, RATE, UNITS, is_missing, words_of
 
 
 def header_among(comments: list[Row], rows: list[Row], known: Collection[str]) -> Row | None:
@@ -14,36 +15,31 @@ def header_among(comments: list[Row], rows: list[Row], known: Collection[str]) -
     their own. `known` has the words that a reader expects in names of columns."""
     words = {*UNITS, *(word for name in known for word in words_of(name))}
     table = [cells for _, cells in rows]
-    if not any(map(_is_value, table[0])):
+    if not any(map(is_value, table[0])):
         return None
     for line, cells in reversed(comments):
         if header := _as_header_of_matrix(cells, table):
             return line, header
     if _has_numbered_columns(table, words):
         return None
-    named = [(line, cells) for line, cells in comments if len(cells) > 1 and not any(map(_is_value, cells))]
+    named = [(line, cells) for line, cells in comments if len(cells) > 1 and not any(map(is_value, cells))]
     fitting = [(line, cells) for line, cells in named if _fits(cells, table)]
     certain = [(line, cells) for line, cells in named if _names_columns(cells, words)]
     found = [comment for comment in certain if comment in fitting]
     is_matrix = _is_matrix_of_numbers(table)
     if len({tuple(cells) for _, cells in found}) == 1 and not is_matrix:
-        if not _is_value(table[0][0]) and all(map(str.isdecimal, table[0][1:])):
-            note(f"the comment in line {found[-1][0]} is taken for the header; remove it if line "
-                 f"{rows[0][0]} is the header")
         return found[-1]
-    if possible := certain or fitting:
-        advice = f"remove the # in line {possible[-1][0]} if that is the header"
-        if not is_matrix and (_is_value(table[0][0]) or not _may_number_places(table[0])):
-            raise Refusal(f"values in the first row, expected names of columns: {advice}", rows[0][0])
-        note(f"line {rows[0][0]} is taken for the header; {advice}")
+    if certain or (fitting and not is_matrix and (is_value(table[0][0]) or not _may_number_places(table[0]))):
+        raise Refusal("values in the first row, expected names of columns: remove the # in line "
+                      f"{(certain or fitting)[-1][0]} if that is the header, or else that line", rows[0][0])
     return None
 
 
-def _is_value(cell: str) -> bool:
+def is_value(cell: str) -> bool:
     number = cell.strip("+-% ")
     is_address = number.count(".") == 3
     return number.lstrip(".,")[:1].isdigit() and not is_address and bool(
-        LIKE_A_LATENCY.fullmatch(number) or RATE.fullmatch(number) or date(cell))
+        LIKE_A_LATENCY.fullmatch(number) or RATE.fullmatch(number) or is_date(cell))
 
 
 def _is_known(name: str, words: set[str]) -> bool:
@@ -73,7 +69,7 @@ def _as_header_of_matrix(names: list[str], table: list[list[str]]) -> list[str] 
 
 
 def _may_number_places(first: list[str]) -> bool:
-    values = list(filter(_is_value, first))
+    values = list(filter(is_value, first))
     return all(map(str.isdecimal, values)) and len(set(values)) == len(values)
 
 
@@ -82,11 +78,11 @@ def _has_numbered_columns(table: list[list[str]], words: set[str]) -> bool:
     first, *later = table
     for column, name in enumerate(first):
         below = [cells[column] for cells in later if column < len(cells) and not is_missing(cells[column])]
-        heads_values = all(map(date, below)) or (_is_known(name, words) and all(map(_is_value, below)))
-        if below and heads_values and not (_is_value(name) or is_missing(name)):
+        heads_values = all(map(is_date, below)) or (_is_known(name, words) and all(map(is_value, below)))
+        if below and heads_values and not (is_value(name) or is_missing(name)):
             return True
     body = [cell for cells in later for cell in cells[1:]]
-    if _is_value(first[0]) or not all(_is_value(cell) or is_missing(cell) for cell in body):
+    if is_value(first[0]) or not all(is_value(cell) or is_missing(cell) for cell in body):
         return False
     is_square = len(later) > 1 and {cells[0] for cells in later} <= set(first[1:])
     is_corner = not first[0] or (_is_known(first[0], words) and bool(set(words_of(first[0])) & set(UNITS)))

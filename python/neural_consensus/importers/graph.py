@@ -6,8 +6,6 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import TextIO
 
-import networkx
-
 from .names import unique_names
 from .program import Refusal, note
 from .values import KM_PER_MS, plain
@@ -68,14 +66,11 @@ class Graph:
                 note("delays come from distances: great circles, at two thirds of the speed of light, "
                      "as in optical fibre")
             delay = self.default_delay if delay is None else delay
-            if delay is not None:
-                known.append(replace(link, delay=delay))
-        if not known:
-            raise Refusal("neither delays nor coordinates, expected --delay=TIME, which sets one delay for "
-                          "all links, such as --delay=5ms")
-        if len(known) < len(links):
-            note("links without a delay and without coordinates at both ends are left out; --delay=1ms "
-                 "keeps them, with 1 ms")
+            if delay is None:
+                raise Refusal("neither delays nor coordinates, expected --delay=TIME, such as --delay=5ms, for "
+                              f"links like that from {self.places[link.start].label!r} to "
+                              f"{self.places[link.end].label!r}")
+            known.append(replace(link, delay=delay))
         return known
 
     def _one_each(self, links: list[Link]) -> list[Link]:
@@ -94,6 +89,8 @@ class Graph:
 
     def _joined(self, links: list[Link]) -> list[Link]:
         """Keeps the largest group of places that links join."""
+        import networkx  # which takes long to load
+
         joined = networkx.Graph((link.start, link.end) for link in links)
         largest = max(networkx.connected_components(joined), key=len)
         left_out = [place.label for key, place in self.places.items() if key not in largest]

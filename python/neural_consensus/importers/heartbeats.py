@@ -9,13 +9,16 @@ from itertools import chain, islice
 
 from .clock import Clock
 from .columns import DELAY, chosen_unit, column_of, listed
+from .commented_header import is_value
+from .dates import Dates
 from .program import Refusal, at_line, note
-from .round_trips import (HEAD, Arrivals, RoundTrips, check_spans, columns_of_pings, may_be_latency,
-                          may_be_time, without_counts)
+from .round_trips import (HEAD, Arrivals, RoundTrips, by_host, check_spans, columns_of_pings,
+                          may_be_latency, may_be_time, without_counts)
 from .servers import Servers
 from .statuses import Statuses
 from .table import Row, read_rows
-from .values import is_missing, unit_in, words_of
+from .times import refuse_times_in_header
+from .values import is_missing, plain, unit_in, words_of
 
 WORDS = {
     "seq": ["seq", "sequence", "seqno", "seqnr", "seqnum"],
@@ -32,7 +35,7 @@ HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "addre
 Pair = tuple[int, ...]  # observer and target, or nothing
 
 
-@dataclass
+@dataclass(slots=True)
 class _Past:
     """What the rows of one pair have told so far."""
 
@@ -49,8 +52,9 @@ class _Past:
     spans: tuple[Decimal, Decimal] = Decimal(0), Decimal(0)  # how far later ones were from these
 
     def add(self, sent: Decimal, arrived: Decimal, digits: int) -> None:
-        self.arrived, self.digits, self.least = arrived, digits, min(self.least, arrived - sent)
-        self.greatest = max(self.greatest, arrived - sent)
+        self.arrived, self.digits, delay = arrived, digits, arrived - sent
+        if not self.least <= delay <= self.greatest:
+            self.least, self.greatest = min(self.least, delay), max(self.greatest, delay)
         self.arrivals, self.first = self.arrivals + 1, self.first or (sent, arrived)
         self.spans = (max(self.spans[0], abs(sent - self.first[0])),
                       max(self.spans[1], abs(arrived - self.first[1])))
@@ -74,14 +78,19 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     text = _Lines(lines)
     usual = [name for role, words in WORDS.items() for name in (*words, getattr(options, role) or "")]
     separator, rows = read_rows(text, [*usual, *HOSTS, *DELAY, "time", "timestamp", options.latency or ""])
-    line, header = next(rows)
+    line, header = next(rows, (1, [""]))
+    refuse_times_in_header((line, header))
+    if all(is_value(name) or is_missing(name) for name in header) and not _are_numbered(header):
+        raise Refusal("numbers in the first row, expected names of columns: add the missing header", line)
+    with at_line(line):
+        header, rows = by_host(header, rows, options)
     head = list(islice(rows, HEAD)) if options.latency or any(map(may_be_latency, header)) else []
     with at_line(line):
         columns, given = _columns(header, head, options)
-    trips = RoundTrips(header, columns, head, separator, options) if "latency" in columns else None
+        trips = RoundTrips(header, columns, head, separator, options) if "latency" in columns else None
     units = {name: chosen_unit(header[columns[name]], unit_in(header[columns[name]]), options.unit)
              for name in ("sent", "arrived") if not trips}
-    clock = Clock(units, separator)
+    clock = Clock(units, separator, Dates(options.date_order))
     known = servers or Servers(next(iter(given.values()), None))
     has_pairs = "target" in columns or "target" in given
     yield "observer,target,seq,sent_s,arrived_s" if has_pairs else "seq,sent_s,arrived_s"
@@ -96,63 +105,71 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         unused = ["" if column in used else name for column, name in enumerate(header)]
         statuses = Statuses(unused, options.lost_status)
 
-    def has_failed(cells: list[str], arrival: str) -> bool:
-        return arrival == options.lost or is_missing(arrival) or statuses.has_failed(cells)
+    last_column, of_sent, of_seq = max(columns.values()), columns["sent"], columns.get("seq")
+    of_arrival = columns["latency" if trips else "arrived"]
+    digits = plain if trips else "{:f}".format
+    unused_lost = options.lost  # until it has stood for an arrival
+
+    def server(name: str, cells: list[str]) -> int:
+        return given.get(name) or known.number(name, cells[columns[name]] if name in columns else "here")
 
     def read(cells: list[str], may_be_cut: bool) -> str:
-        if len(cells) <= max(columns.values()) or any(cells[len(header):]):
+        nonlocal unused_lost
+        if len(cells) <= last_column or (len(cells) > len(header) and any(cells[len(header):])):
             raise Refusal(f"{len(cells)} cells, expected {len(header)} as in the header")
-        named = {"observer": "here"} | {name: cells[column] for name, column in columns.items()}
-        pair = tuple(given.get(name) or known.number(name, named[name])
-                     for name in ("observer", "target") if has_pairs)
-        _check_hosts(header, cells, hosts[pair], has_pairs)
-        past, arrival = pasts[pair], named["latency" if trips else "arrived"]
-        sent = trips.sent(named["sent"]) if trips else clock.read("sent", named["sent"])
-        number = _whole(named["seq"]) if "seq" in named else past.count
+        pair = (server("observer", cells), server("target", cells)) if has_pairs else ()
+        if others:
+            _check_hosts(header, cells, hosts[pair], has_pairs)
+        past, arrival = pasts[pair], cells[of_arrival]
+        sent = trips.sent(cells[of_sent]) if trips else clock.read("sent", cells[of_sent])
+        number = past.count if of_seq is None else _whole(cells[of_seq])
         if past.sent is not None and sent < past.sent and number >= past.number:
             raise Refusal(f"sent at {sent} after {past.sent}, expected rows in the order of sending, or seq "
                           "in that order")
-        arrived = None
-        if not has_failed(cells, arrival):
-            arrived = trips.arrived(sent, cells) if trips else clock.read("arrived", arrival)
+        if arrival == options.lost:
+            unused_lost = None
+        has_failed = arrival == options.lost or is_missing(arrival) or statuses.has_failed(cells)
+        if trips:
+            arrived = trips.arrived(sent, cells, has_failed)
+        else:
+            arrived = None if has_failed else clock.read("arrived", arrival)
         is_short = may_be_cut and len(arrival) < past.digits
         if is_short and arrived is not None and arrived - sent < past.least:
             raise Refusal("an arrival that lacks digits")
-        if arrived is not None and arrived in (0, -1) and arrived < sent and (past.arrived or 0) >= 0:
+        if arrived is not None and arrived < sent and arrived in (0, -1) and (past.arrived or 0) >= 0:
             note("arrivals at 0 or -1 count as lost")
             arrived = None
         past.repeats += sent == past.sent
         past.count, past.number, past.sent = past.count + 1, number, sent
         if arrived is not None:
             past.add(sent, arrived, len(arrival))
-        times = [f"{sent:f}", "" if arrived is None else f"{arrived:f}"]
-        return ",".join([*map(str, pair), str(number), *times])
+            statuses.add_answered(cells)
+        row = f"{number},{digits(sent)},{'' if arrived is None else digits(arrived)}"
+        return f"{pair[0]},{pair[1]},{row}" if pair else row
 
     for line, cells in chain(head, rows):
         if cells == header:
             continue  # of a further file behind the first
         may_be_cut = line == text.open and any(past.count for past in pasts.values())
         try:
-            with at_line(line):
-                yield read(cells, may_be_cut)
-        except Refusal:
+            yield read(cells, may_be_cut)
+        except Refusal as refusal:
             if not may_be_cut:
-                raise
+                raise Refusal(str(refusal), line) from None
             note("the last row is cut off, and left out")
     if not pasts:
         raise Refusal("no heartbeats, expected a row for each below the header")
+    statuses.judge(unused_lost)
     if trips:
-        trips.judge()
+        trips.judge(max(past.count for past in pasts.values()))
         if any(3 * past.repeats > past.count for past in pasts.values()):
             raise Refusal("many pings have the time of the one before, expected finer times, or "
                           "--target=COLUMN if they went to several hosts")
     else:
         check_spans(Arrivals(past.arrivals, *map(float, (*past.spans, past.least, past.greatest)))
                     for past in pasts.values())
-    if names_unused or trips:
-        statuses.note_answered()
-        if statuses.left_out():
-            note(f"columns that are left out: {listed(statuses.left_out())}")
+    if (names_unused or trips) and statuses.left_out():
+        note(f"columns that are left out: {listed(statuses.left_out())}")
     if known.names:
         names = ", ".join(f"{number} is {name}" for name, number in known.names.items())
         note(f"servers have numbers: {names}")
@@ -187,7 +204,14 @@ def _columns(header: list[str], head: list[Row], options: Namespace) -> tuple[di
             raise Refusal(f"no column for {name} among {listed(header)}, expected --{name}=COLUMN{other}")
     if options.time_unit and not has_latency:
         raise Refusal("times of arrival, expected --unit in place of --time-unit")
+    if (options.loss or options.loss_unit) and not has_latency:
+        raise Refusal("times of arrival, expected --loss and --loss-unit only for a table of round trips")
     return columns, given
+
+
+def _are_numbered(header: list[str]) -> bool:
+    """As pandas and spreadsheets name columns."""
+    return any(header == [str(first + column) for column in range(len(header))] for first in (0, 1))
 
 
 def _check_arrived(options: Namespace) -> None:

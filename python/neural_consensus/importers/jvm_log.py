@@ -72,8 +72,7 @@ def _refuse(file: str, unread: list[Line], is_shenandoah: bool) -> None:
     with refusing(unread[0].file if unread else file):
         if is_shenandoah:
             raise Refusal("the pauses of Shenandoah on Java 8 are not read, expected a log with "
-                          "-XX:+PrintGCApplicationStoppedTime -XX:+PrintGCTimeStamps, for which "
-                          "import-pauses needs --all-stops")
+                          "-XX:+PrintGCApplicationStoppedTime -XX:+PrintGCTimeStamps")
         if unread:
             raise Refusal(f"a pause without a time or an end, expected {EXPECTED}", unread[0].row)
         raise Refusal(f"no collection with a time, expected {EXPECTED}")

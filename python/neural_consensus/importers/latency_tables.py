@@ -3,26 +3,25 @@
 import re
 from argparse import Namespace
 
-from .columns import (DELAY, FROM, HOST, LATENCY, LOSS, RATE, TIME, TO, chosen_columns, chosen_unit,
-                      column_of, first_latency, is_other_measure, listed, names_latency)
+from .columns import (DELAY, FROM, HOST, HOST_NAME, LATENCY, LOSS, RATE, SUMMARIES, TIME, TO, chosen_columns,
+                      column_of, first_latency, is_other_measure, listed, names_latency, unit_of_host)
+from .dates import is_date
 from .graph import Graph
 from .latencies import Latencies
+from .losses import counts_packets
 from .matrix import read_matrix
 from .names import source_in
-from .packet_counts import counts_packets
 from .pair_list import PairList
 from .program import Refusal, note
 from .statuses import STATUS, is_failure
-from .table import Row
+from .table import HEAD, Row
+from .times import refuse_times_in_header
 from .trace import Trace
-from .values import LIKE_A_LATENCY, TIME_UNITS, Numbers, date, is_missing, words_of
+from .values import LIKE_A_LATENCY, TIME_UNITS, Numbers, is_missing, unit_in, words_of
 
-SUMMARIES = {"average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "sum", "total", "stdev",
-             "mittelwert", "durchschnitt", "summe", "gesamt", "moyenne", "somme", "promedio", "suma", "media"}
 OF_A_PING = {"seq", "sequence", "ttl", "bytes"}
+POSITION = {"latitude", "longitude", "altitude", "lat", "lon", "lng"}
 DIRECTIONS = {"directed", "undirected"}
-HOST_NAME = re.compile(r"\w+([.-]\w+)+")  # such as ping-1 or speed.example.com
-HOST_UNIT = re.compile(r"(?:[(\[]|_(?!us))([mun]?s)[)\]]?$")  # as in "Oslo (us)" or oslo_ms, but not east_us
 
 
 def read_latencies(rows: list[Row], separator: str, options: Namespace) -> Graph | Latencies | Trace:
@@ -33,10 +32,11 @@ def read_latencies(rows: list[Row], separator: str, options: Namespace) -> Graph
     if len(rows) == 1:
         raise Refusal("a header without rows, expected latencies between places", rows[0][0])
     for line, cells in rows[1:]:
-        if any(cells[len(header):]):
-            raise Refusal(f"{len(cells)} cells, expected {len(header)} as in the header", line)
-        cells += [""] * (len(header) - len(cells))
-        del cells[len(header):]
+        if len(cells) != len(header):
+            if any(cells[len(header):]):
+                raise Refusal(f"{len(cells)} cells, expected {len(header)} as in the header", line)
+            cells[len(header):] = [""] * (len(header) - len(cells))
+    refuse_times_in_header(rows[0])
     _refuse_no_header(rows, separator)
     _refuse_mixtures(rows)
     if separator in (";", "\t"):  # as spreadsheets write them where the comma is the decimal mark
@@ -78,6 +78,8 @@ def _refuse_mixtures(rows: list[Row]) -> None:
     """InfluxDB exports all that it measured in one column, and Gephi links of one and of both directions."""
     (_, header), *rest = rows
     for column, name in enumerate(header):
+        if name.lower() not in ("_field", "type"):
+            continue
         values = {cells[column].lower(): (line, cells[column]) for line, cells in reversed(rest)
                   if cells[column]}
         (_, first), *others = sorted(values.values()) or [(0, "")]
@@ -107,8 +109,8 @@ def _is_series(rows: list[Row]) -> bool:
     words = set(words_of(header[0]))
     units = TIME_UNITS if LIKE_A_LATENCY.fullmatch(rest[0][1][0]) else {}  # or else the corner of a matrix
     is_time = "timestamp" in words or (words & {*TIME, "utc"} and words <= {*TIME, "utc", *units})
-    has_times = is_time and not any(cells[0] in header for _, cells in rest)
-    return bool(has_times) or any(date(cells[0]) for _, cells in rest)
+    has_times = is_time and set(header).isdisjoint(cells[0] for _, cells in rest)
+    return bool(has_times) or any(is_date(cells[0]) for _, cells in rest[:HEAD])
 
 
 def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
@@ -118,7 +120,7 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
     time = options.time or (header[0] if _is_series(rows) else times[0] if times else None)
     numbers = [name for column, name in enumerate(header)
                if LIKE_A_LATENCY.fullmatch(first_latency(rest, slice(column, column + 1))[0])]
-    latencies = [name for name in numbers if names_latency(name) and not HOST_NAME.fullmatch(name)]
+    latencies = {name for name in numbers if names_latency(name) and not HOST_NAME.fullmatch(name)}
     words = {word for name in header if name not in latencies for word in words_of(name)}
     if time is None or words & {*FROM, *HOST} or options.start or options.end in header:
         return None
@@ -142,13 +144,15 @@ def _column_of_paths(rows: list[Row], time: str, options: Namespace) -> str | No
     (_, header), *rest = rows
     at = column_of(header, TIME, time, "--time") or 0
     for column, name in enumerate(header):
+        if column == at:
+            continue
         found = {(cells[at], cells[column]) for _, cells in rest}
         if STATUS.search(name):
             found = {(moment, cell.casefold().rstrip(".")) for moment, cell in found
                      if not is_failure(cell, options.lost_status)}
         is_measure = is_other_measure(name) or set(words_of(name)) & {*LATENCY, *SUMMARIES, *OF_A_PING}
         differs = not is_measure and len(found) > len(dict(found))
-        if column != at and (differs or sum(map(_is_text, {cell for _, cell in found})) > 1):
+        if differs or sum(map(_is_text, {cell for _, cell in found})) > 1:
             return name
     return None
 
@@ -164,11 +168,13 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
     header = rows[0][1]
     unknown = [name for column, name in enumerate(header)
                if LIKE_A_LATENCY.fullmatch(first_latency(rows[1:], slice(column, column + 1))[0])
-               and not ({*TIME, *DELAY, "timestamp"} & set(words_of(name)) or is_other_measure(name)
-                        or counts_packets(name))]
-    if unknown and not (options.latency or options.end):
-        note(f"the table is taken for one path, without {listed(unknown[:5])}: if each column is a host, "
-             "rename the one that sounds like a latency")
+               and not ({*TIME, *DELAY, *SUMMARIES, *OF_A_PING, *POSITION} & set(words_of(name))
+                        or is_other_measure(name) or counts_packets(name) or STATUS.search(name))]
+    is_told = options.latency or options.end or any(
+        unit_in(name) and set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in header)
+    if unknown and not is_told:
+        raise Refusal(f"{listed(unknown[:5])} may be hosts or measures of one path, expected --latency=COLUMN "
+                      "for one path, or no host with a name like that of a latency", rows[0][0])
     is_rate = [bool(set(words_of(name)) & set(RATE) and not set(words_of(name)) & set(LOSS))
                for name in header]
     kept = [column for column, name in enumerate(header)
@@ -176,13 +182,16 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
     if rates := [name for column, name in enumerate(header) if column not in kept]:
         note(f"a trace has no rates, so it leaves out {listed(rates)}")
     ends = [source_in(options), options.end or "there"]
-    return [(line, [*(ends if cells is not header else ("from", "to")), *(cells[column] for column in kept)])
-            for line, cells in rows]
+    for _, cells in rows:
+        cells[:] = (["from", "to"] if cells is header else ends) + [cells[column] for column in kept]
+    return rows
 
 
 def _pairs_of_series(rows: list[Row], options: Namespace) -> list[Row]:
     """Monitoring systems export a row for each time, with a column for each host."""
-    (first, (name, *hosts)), *rows = rows
+    (first, header), *rows = rows
+    kept = [column for column, name in enumerate(header) if not column or name.lower() not in POSITION]
+    name, *hosts = (header[column] for column in kept)
     named = [set(words_of(host)) - {*LATENCY, *SUMMARIES} for host in hosts if names_latency(host)]
     name_hosts = all(named) and (len(named) > 1 or len(hosts) == 1)  # as rtt_paris and rtt_oslo do
     for host in hosts:
@@ -191,14 +200,10 @@ def _pairs_of_series(rows: list[Row], options: Namespace) -> list[Row]:
             raise Refusal(f"the column {host!r} is no host, expected --latency=COLUMN for one path, "
                           "--source for pings of one host, --from and --to for pairs, or only hosts", first)
     source = source_in(options)
-    units = [chosen_unit(host, found[1], options.unit) if (found := HOST_UNIT.search(host)) else ""
-             for host in hosts]
-    if any(unit == "us" for unit in units) and not options.unit:
-        note("'us' at the end of a host's name is taken for microseconds: if it is a country, rename the "
-             "column")
-    pairs = [(line, [time, source, host, f"{cell}{unit}" if cell[-1].isdigit() else cell])
-             for line, (time, *cells) in rows for host, unit, cell in zip(hosts, units, cells)
-             if not is_missing(cell)]
+    units = [unit_of_host(host, options) for host in hosts]
+    pairs = [(line, [cells[0], source, host, f"{cell}{unit}" if cell[-1].isdigit() else cell])
+             for line, cells in rows for host, unit, column in zip(hosts, units, kept[1:])
+             if not is_missing(cell := cells[column]) or is_failure(cell, None)]
     if any(cells[-1][-1].isdigit() for _, cells in pairs):
         note(f"each column is taken for a host: {listed(hosts[:5])}{', ...' * (len(hosts) > 5)}; "
              "--latency=COLUMN takes one for the latency of a single path")

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from .columns import first_latency, listed, unit_and_kind
 from .latencies import Latencies, Pair
+from .losses import number_in
 from .names import Spellings
 from .program import Refusal, at_line
 from .table import Row
@@ -25,7 +26,8 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
                           "of an adjacency matrix", first)
         raise Refusal("two columns for one place, expected a column for each place", first)
     example, line = first_latency(rows, slice(1, None))
-    is_square = any(cells[0] in places for _, cells in rows)
+    known = set(places)
+    is_square = any(cells[0] in known for _, cells in rows)
     # The first row of a list without a header has a latency in place of a name.
     number = r"\d+([.,]\d+)?( ?[mun]?s)?" if len(places) == 1 else r"\d+[.,]\d+( ?[mun]?s)?|\d+ ?[mun]?s"
     has_header = not any(re.fullmatch(number, place) for place in places)
@@ -33,15 +35,14 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
     if not is_square and (not is_latency or any(map(kind_in, places)) or not has_header):
         raise Refusal(f"columns {listed(header)}, expected latencies between places; --from (or --source, if "
                       "one host sent all pings), --to and --latency name the columns of a list", first)
-    if not is_square and len(rows) == len(header) and all(
-            re.fullmatch(r"(0[0.,e+]*)?", cells[place]) for place, (_, cells) in enumerate(rows)):
+    if not is_square and _lacks_names(rows, len(header)):
         raise Refusal("a matrix without names of rows, expected the place in front of each row", rows[0][0])
     unit, kind = unit_and_kind(corner, example, line, options)
 
     found: dict[Pair, Decimal] = {}
     lines: dict[str, int] = {}
     for line, (start, *cells) in rows:
-        if not start or (is_square and start not in places):
+        if not start or (is_square and start not in known):
             raise Refusal(f"a row for {start!r}, expected a place of the header", line)
         if start in lines:
             raise Refusal(f"a row for {start} is on line {lines[start]} already, expected one", line)
@@ -55,6 +56,16 @@ def read_matrix(rows: list[Row], numbers: Numbers, options: Namespace) -> Latenc
                           "measured", lines[start])
     _refuse_two_kinds(found, places, lines)
     return Latencies(kind, list(dict.fromkeys([rows[0][1][0], *places, *lines])), found, {}, is_own)
+
+
+def _lacks_names(rows: list[Row], columns: int) -> bool:
+    """Whether the rows begin with a latency: it is no whole number, or each row has its least one on the
+    diagonal of a square."""
+    if any(re.fullmatch(r"\d+[.,]\d*[1-9]\d*|[\d.,]+ ?[mun]?s", cells[0][:20]) for _, cells in rows):
+        return True
+    numbers = [[0 if is_no_latency(cell) else number_in(cell) for cell in cells] for _, cells in rows]
+    return len(rows) == columns and all(None not in row and row[place] == min(number or 0 for number in row)
+                                        for place, row in enumerate(numbers))
 
 
 def _refuse_two_kinds(found: dict[Pair, Decimal], places: list[str], lines: dict[str, int]) -> None:

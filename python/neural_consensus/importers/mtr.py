@@ -8,11 +8,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 
+from .dates import Dates
 from .names import Spellings, source_in
 from .program import Refusal, at_line, note
 from .table import read_rows
 from .trace import Sample, Trace
-from .values import Numbers, date, latency, loss, moment_of
+from .values import Numbers, latency, loss, moment_of
 
 SILENT = "???"  # a hop that never answered
 NEEDED = ("Start_Time", "Host", "Loss%", "Avg")  # columns
@@ -94,14 +95,13 @@ def _of_text(text: str) -> Iterator[Hop]:
     for number, line in enumerate([*text.split("\n"), "HOST: end"], 1):
         fields = line.split()
         if line.startswith("Start: "):
-            time = date(line.removeprefix("Start: ").strip()) or Decimal(0)
+            time = Dates().read(line.removeprefix("Start: ").strip()) or Decimal(0)
         elif line.startswith("HOST: "):
             if last and last.target == SILENT:
                 note("left out reports whose last hop never answered, as they do not name their target")
             elif last:
                 note("a report as text does not name its target, so its last hop ({}) is taken for it; if "
-                     "the "
-                     "target never answered, that is a router before it", last.target)
+                     "the target never answered, that is a router before it", last.target)
                 yield last
             source, names, last = fields[1], fields[2:], None
         elif re.match(r"\s*\d+\.", line) and len(fields) > len(names):

@@ -21,12 +21,14 @@ class Spellings:
     """Gives places that a file spells in several ways the first of the spellings."""
 
     def __init__(self) -> None:
-        self._first: dict[str, str] = {}
+        self._first: dict[str, str] = {}  # by key_of()
+        self._known: dict[str, str] = {}  # by each spelling so far
 
     def first(self, name: str) -> str:
-        if EXPONENT.fullmatch(name) and float(name).is_integer():
-            name = str(int(float(name)))
-        return self._first.setdefault(key_of(name), name)
+        if name not in self._known:
+            whole = str(int(float(name))) if EXPONENT.fullmatch(name) and float(name).is_integer() else name
+            self._known[name] = self._first.setdefault(key_of(whole), whole)
+        return self._known[name]
 
 
 def source_in(options: Namespace) -> str:

@@ -10,7 +10,7 @@ from .values import Numbers, latency, rate
 
 
 def is_ndnsim(text: str) -> bool:
-    return all(re.search(rf"^\s*{section}\s*$", text, re.MULTILINE) for section in ("router", "link"))
+    return all(re.search(rf"^[ \t]*{section}[ \t]*$", text, re.MULTILINE) for section in ("router", "link"))
 
 
 def read_ndnsim(text: str, options: Namespace) -> Graph:

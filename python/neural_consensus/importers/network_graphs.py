@@ -1,4 +1,6 @@
-"""GML and GraphML: the Internet Topology Zoo, graphs for Shadow, and others."""
+"""GML and GraphML: the Internet Topology Zoo, graphs for Shadow, and others.
+
+networkx takes long to load, so only the functions that use it import it."""
 
 import json
 import re
@@ -8,11 +10,9 @@ from decimal import Decimal
 from typing import Any
 from xml.etree.ElementTree import ParseError
 
-import networkx
-
-from .columns import LOSS, RATE, column_of, listed, note_traffic
+from .columns import LOSS, RATE, column_of, listed, without_traffic
 from .graph import Graph, Link, Place, in_both_directions
-from .packet_counts import refuse_count
+from .losses import refuse_count
 from .program import Refusal, note
 from .values import Numbers, kind_in, latency, loss, position, rate, rate_unit_in, unit_in
 
@@ -26,7 +26,7 @@ DOWNLOADS = ["host_bandwidth_down", "bandwidth_down", "bandwidthdown"]
 
 
 def is_gml(text: str) -> bool:
-    return re.search(r"^\s*graph\s*\[", text, re.MULTILINE | re.IGNORECASE) is not None
+    return re.search(r"^[ \t]*graph\s*\[", text, re.MULTILINE | re.IGNORECASE) is not None
 
 
 def _with_small_keys(text: str) -> str:
@@ -37,11 +37,13 @@ def _with_small_keys(text: str) -> str:
 
 
 def read_gml(text: str, options: Namespace) -> Graph:
-    if not re.search(r"\bgraph\s*\[.*\bnode\s*\[", text, re.DOTALL):
+    import networkx
+
+    if not all(re.search(rf"\b{key}\s*\[", text) for key in ("graph", "node")):
         text = _with_small_keys(text)
     # networkx refuses parallel links unless the file announces them.
-    if not re.search(r"^\s*multigraph\s", text, re.MULTILINE):
-        text = re.sub(r"^(\s*graph\s*\[)", r"\1 multigraph 1", text, count=1, flags=re.MULTILINE)
+    if not re.search(r"^[ \t]*multigraph\s", text, re.MULTILINE):
+        text = re.sub(r"^([ \t]*graph\s*\[)", r"\1 multigraph 1", text, count=1, flags=re.MULTILINE)
     try:
         graph = networkx.parse_gml(text.split("\n"), label="id")
     except networkx.NetworkXError as error:
@@ -59,6 +61,8 @@ def is_node_link(text: str) -> bool:
 
 def read_node_link(text: str, options: Namespace) -> Graph:
     """JSON of networkx and D3. Links name nodes by their id, or else by their place in the list."""
+    import networkx
+
     try:
         data = json.loads(text, parse_float=Decimal)
     except json.JSONDecodeError as error:
@@ -85,6 +89,8 @@ def is_graphml(text: str) -> bool:
 
 
 def read_graphml(text: str, options: Namespace) -> Graph:
+    import networkx
+
     # The text may still declare the encoding that the file had.
     text = re.sub(r"^\s*<\?xml.*?\?>", "", text, flags=re.DOTALL)
     try:
@@ -145,6 +151,7 @@ def _attributes(names: tuple[str, ...], options: Namespace) -> list[str]:
         name = _value(dict.fromkeys(names), [chosen] if chosen else known)[0]
         if not name and not chosen:
             others = [other for other in names if other not in found]
+            others = without_traffic(others, options) if option == "rate" else others
             column = column_of(others, words, None, f"--{option}")
             name = "" if column is None else others[column]
         found.append(name)
@@ -161,8 +168,6 @@ def _link(start: str, end: str, data: dict[str, Any], attributes: list[str], opt
     if not loss_unit:
         refuse_count(loss_name, lost)
     bits = rate(speed, unit) if speed else None
-    if bits:
-        note_traffic(rate_name, options)
     return Link(start, end,
                 latency(delay, unit_in(delay_name) or options.unit, Numbers()) / ways if delay else None,
                 bits, loss(lost, loss_name, loss_unit) if lost else Decimal(0))

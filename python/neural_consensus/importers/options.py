@@ -1,6 +1,7 @@
 """The options that all tools have, and those of all importers."""
 
 import argparse
+import re
 import sys
 from typing import IO, Any, NoReturn
 
@@ -51,3 +52,20 @@ class Parser(Options):
         self.add_argument("file", metavar="FILE", help="file to read").nargs = "+" if takes_several else None
         self.add_argument("--out", metavar="FILE",
                           help="file to write when all is converted, instead of standard output")
+
+    def add_options_of_pings(self) -> None:
+        """For what a table or a log of pings may leave open."""
+        add = self.add_argument
+        add("--loss-unit", choices=["percent", "share"], help="whether a loss of 0.4 is 0.4 %% or 40 %%")
+        add("--lost-status", action="append", metavar="TEXT",
+            help="value of a column such as status or error, or message of Windows' ping, that marks a lost "
+                 "ping; any number")
+        add("--date-order", choices=["dmy", "mdy"], help="whether 01/02/2025 begins with the day or the month")
+        add("--interval", metavar="SECONDS", type=_interval,
+            help="time between pings, where a log does not tell it or is of ns-3")
+
+
+def _interval(text: str) -> float:
+    if not re.fullmatch(r"\d+\.?\d*|\.\d+", text) or not 0 < float(text) <= 3600:
+        raise argparse.ArgumentTypeError(f"{text}, expected seconds such as 0.2")
+    return float(text)

@@ -7,11 +7,12 @@ import os
 import shutil
 import signal
 import sys
+import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TextIO
 
-from .program import note, stop
+from .program import holding_notes, note, stop
 
 # By the suffix of a picture, how plot_style.save() signs it.
 SIGNATURES = {".png": b"Software\0neural-consensus", ".pdf": b"/Creator (neural-consensus)",
@@ -34,6 +35,17 @@ def output(path: str | None = None, *sources: str) -> Iterator[TextIO]:
         if not path:  # or else Python tries once more at its end
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         stop(f"{name}: {error.strerror}, expected a place for the output")
+
+
+@contextlib.contextmanager
+def converted(path: str | None, *sources: str) -> Iterator[TextIO]:
+    """As output(), for an importer. If it refuses a file, it has printed neither rows nor notes."""
+    with holding_notes(), output(path, *sources) as out, tempfile.TemporaryFile() as file:
+        with open(file.fileno(), "w", encoding="utf-8", closefd=False) as rows:
+            yield rows
+        file.seek(0)
+        with open(file.fileno(), encoding="utf-8", closefd=False) as rows:
+            shutil.copyfileobj(rows, out)
 
 
 def spare(sources: Iterable[str], *paths: str | None) -> None:

@@ -1,131 +1,180 @@
-"""The trace that logs of ping become."""
+"""Logs of ping: when each ping was sent, and the trace that they become."""
 
 from argparse import Namespace
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from decimal import Decimal
+from itertools import chain, pairwise
 from statistics import median
+from typing import NamedTuple, TextIO
 
 from .. import measure_network
+from .dates import Dates
 from .names import Spellings, source_in
 from .ping_fping import is_fping, read_fping
-from .ping_run import Ping, Run
+from .ping_run import Run
 from .ping_unix import is_unix, read_unix
 from .ping_windows import is_windows, read_windows
 from .program import Refusal, note
-from .trace import Sample, Trace
+from .spool import Spool
+from .trace import Path, Sample, write_trace
+from .values import median_of
 
-MOST_BACK = 0.1  # seconds by which a clock may be put back
-
-
-def is_ping(text: str) -> bool:
-    return is_unix(text) or is_windows(text) or is_fping(text)
-
-
-def read_runs(text: str) -> list[Run]:
-    read = read_unix if is_unix(text) else read_windows if is_windows(text) else read_fping
-    return read(text)
+Ping = tuple[float, float | None]  # when it was sent in s, and its round trip in ms if it has one
+ROUNDING = 2  # s by which a time in whole seconds may differ from that of a regular ping
+ALL, NONE = Decimal(1), Decimal(0)
 
 
-def read_ping(text: str, options: Namespace) -> Trace:
-    runs = read_runs(text)
-    source = source_in(options)
-    spellings = Spellings()
+class Log(NamedTuple):
+    start: str  # which tells the program that wrote it
+    lines: Iterable[str]
+
+
+def is_ping(start: str) -> bool:
+    return is_unix(start) or is_windows(start) or is_fping(start)
+
+
+def answer_spool() -> Spool:
+    return Spool(3)
+
+
+def read_runs(log: Log, spool: Spool, options: Namespace) -> list[Run]:
+    dates = Dates(options.date_order)
+    if not is_unix(log.start) and is_windows(log.start):
+        runs = read_windows(log.lines, spool, dates, options.lost_status or ())
+    elif options.lost_status:
+        raise Refusal("a log with numbered pings, expected no --lost-status")
+    else:
+        runs = (read_unix if is_unix(log.start) else read_fping)(log.lines, spool, dates)
     for run in runs:
-        run.host = spellings.first(run.host)
-    paths: dict[tuple[str, str], list[Sample]] = {(source, run.host): [] for run in runs}
-    for run in _answered(runs):
-        check_stamps(run)
-        samples = paths[source, run.host]
-        pings = pings_of(run, samples[-1].time + 1 if samples else Decimal(0))
-        period = (pings[-1][0] - pings[0][0]) / (len(pings) - 1) if len(pings) > 1 else 1.0
-        pings = _without_break(pings, samples, period)
-        for sent, rtt in measure_network.in_milliseconds(pings):
-            latency = None if rtt is None else Decimal(str(rtt))
-            samples.append(Sample(Decimal(sent) / 1000, latency, Decimal(rtt is None)))
-    _begin_together(paths)
-    return Trace("rtt", paths)
+        run.end()
+    if not any(run.sent for run in runs):
+        raise Refusal("no pings, expected a line for each answer")
+    return [run for run in runs if run.sent]
 
 
-def _answered(runs: list[Run]) -> list[Run]:
-    """Returns runs with answers. One without has no times, so its pings join those of a run beside it."""
-    joined: dict[str, list[Run]] = {}
-    for run in runs:
-        run.count_from_1()
-        earlier = joined.setdefault(run.host, [])
-        if earlier and not run.answers():
-            earlier[-1].sent += run.sent
-        elif earlier and not earlier[-1].answers():
-            run.begin_with(earlier.pop())
-            earlier.append(run)
-        else:
-            earlier.append(run)
-    return [run for of_host in joined.values() for run in of_host if run.answers()]
+def interval_of(run: Run, chosen: float | None) -> float:
+    """Seconds between two pings, or 0 if neither the run nor the user tells them."""
+    if run.has_fractions and run.gaps:
+        return median_of(run.gaps)
+    if run.duration and run.sent > 1 and not (chosen and run.is_of_ns3):
+        return run.duration / (run.sent - 1)
+    if chosen:
+        return chosen
+    if run.is_of_windows:
+        gaps = {gap: count for gap, count in run.gaps.items() if gap < ROUNDING + 0.5}  # without timeouts
+        return sum(round(gap) * count for gap, count in gaps.items()) / sum(gaps.values()) if gaps else 1
+    first, last = run.first, run.last
+    if first and last and first.at is not None and last.at is not None and last.number > first.number:
+        return (last.at - first.at) / (last.number - first.number)
+    return 0
 
 
-def check_stamps(run: Run) -> None:
-    """Refuses times that cannot be those at which answers came."""
-    answers = run.answers()
-    for before, after in zip(answers, answers[1:]):
-        if (before.at is None) != (after.at is None):
-            raise Refusal("times for some answers only, expected them for all or none", after.line)
-        if before.at and after.at and float(before.at - after.at) > MOST_BACK:
-            raise Refusal(f"printed at {after.at} after {before.at}, expected rising times: where the clock "
-                          "was put back, begin another log", after.line)
+def sendings(run: Run, interval: float, is_strict: bool = False) -> Iterator[tuple[int, float, float]]:
+    """Yields number, time of sending and round trip of each answered ping. Whole seconds are too coarse for
+    each ping, so they count only for the first, and where the pings were not regular."""
+    anchor, since = 1, 0.0  # a ping and its time, from which on pings are regular
+    for place, (number, at, rtt, line) in enumerate(run.answers()):
+        sent = since + (number - anchor) * interval
+        if at is None:
+            pass
+        elif run.has_fractions:
+            sent = at - rtt / 1000
+        elif not place or abs(sent + rtt / 1000 - at) > ROUNDING:
+            if place and is_strict:
+                raise Refusal("times in whole seconds, and no regular pings, expected times such as ping -D "
+                              "writes", line)
+            sent = at - rtt // 1000
+            anchor, since = number, sent
+        yield number, sent, rtt
 
 
-def _without_break(pings: list[tuple[float, float | None]], samples: list[Sample],
-                   period: float) -> list[tuple[float, float | None]]:
-    """Lets a run begin one period after the one before. A sample counts until the next one, so the last ping
-    of a run would otherwise count for the whole time until the next run. The clock may have been put back
-    between them."""
-    if not samples or 0 < pings[0][0] - float(samples[-1].time) <= 2 * period + 1:
-        return pings
-    note("the time between the runs of ping is left out")
-    shift = float(samples[-1].time) + period - pings[0][0]
-    return [(sent + shift, rtt) for sent, rtt in pings]
+class Pings:
+    """Of one host that has answered. Its runs follow each other without the time between them."""
+
+    def __init__(self, runs: list[Run], chosen: float | None, keeps_short_breaks: bool) -> None:
+        self._keeps_short_breaks = keeps_short_breaks
+        intervals = [interval_of(run, chosen) for run in runs]
+        known = [_period(run, each) if runs[1:] else each for run, each in zip(runs, intervals) if each]
+        if not known and sum(run.sent for run in runs) > 1:
+            raise Refusal(f"the log does not tell the time between two pings to {runs[0].host}, expected "
+                          "--interval=SECONDS, which is 1 unless ping had the option -i")
+        self._usual = median(known or [0])
+        self._runs = [(run, each or self._usual) for run, each in zip(runs, intervals)]
+        silent = next(place for place, run in enumerate(runs) if run.first)
+        run, interval = self._runs[silent]
+        self.begin = 0.0  # when the first ping was sent
+        if run.first and run.first.at is not None:
+            before = sum((run.sent - 1) * each + self._usual for run, each in self._runs[:silent])
+            self.begin = next(_pings_of(run, interval))[0] - before
+        elif known:
+            note("the log has no times, as ping -D writes them: a ping every {:g} s", interval)
+
+    def __iter__(self) -> Iterator[Ping]:
+        last, shift = None, 0.0
+        for run, interval in self._runs:
+            pings = _pings_of(run, interval)
+            first = next(pings)
+            is_timed = bool(run.first and run.first.at is not None)
+            if last is None:
+                shift = self.begin - first[0]
+            elif not (is_timed and self._keeps_short_breaks and 0 < first[0] + shift - last <= 2 * interval + 1):
+                shift = last + self._usual - first[0]
+                if is_timed:
+                    note("the time between the runs of ping is left out")
+            for sent, rtt in chain([first], pings):
+                yield (last := sent + shift), rtt
 
 
-def _begin_together(paths: dict[tuple[str, str], list[Sample]]) -> None:
+def _pings_of(run: Run, interval: float) -> Iterator[Ping]:
+    if not run.first:
+        return ((number * interval, None) for number in range(run.sent))
+    return measure_network.with_lost_pings(sendings(run, interval), run.sent, interval)
+
+
+def _period(run: Run, interval: float) -> float:
+    """The usual time between two pings, lost ones included."""
+    times = (sent for sent, _ in measure_network.heartbeats(_pings_of(run, interval)))
+    return median_of(Counter(after - before for before, after in pairwise(times))) if run.sent > 1 else interval
+
+
+@dataclass
+class _Samples:
+    pings: Pings
+
+    def __iter__(self) -> Iterator[Sample]:
+        for sent, rtt in measure_network.in_milliseconds(self.pings):
+            time = Decimal(sent).scaleb(-3)
+            yield Sample(time, None, ALL) if rtt is None else Sample(time, Decimal(str(rtt)), NONE)
+
+
+class PingTrace:
     """A trace needs a time in which all paths were measured. Hosts may have been pinged one after the other,
     and one that never answered is unreachable at all times."""
-    answered = [samples for samples in paths.values() if samples]
-    silent = [host for (_, host), samples in paths.items() if not samples]
-    if not answered:
-        raise Refusal(f"no answer from {', '.join(silent)}, expected at least one")
-    series = [samples for samples in answered if len(samples) > 1]  # a single ping stands for all times
-    if series and max(samples[0].time for samples in series) > min(samples[-1].time for samples in series):
-        note("the hosts were not pinged at the same time, so the times of each begin at 0 s")
-        for samples in series:
-            begin = samples[0].time
-            for sample in samples:
-                sample.time -= begin
-    if silent:
-        note(f"no answer from {', '.join(silent)}: all packets to and from there are lost")
-    for samples in paths.values():
-        samples[:] = samples or [Sample(min(others[0].time for others in answered), None, Decimal(1))]
 
+    def __init__(self, log: Log, options: Namespace) -> None:
+        runs: dict[str, list[Run]] = {}
+        spellings = Spellings()
+        for run in read_runs(log, answer_spool(), options):
+            runs.setdefault(spellings.first(run.host), []).append(run)
+        source = source_in(options)
+        pings = {host: Pings(own, options.interval, keeps_short_breaks=True) for host, own in runs.items()
+                 if any(run.first for run in own)}
+        silent = ", ".join(host for host in runs if host not in pings)
+        if not pings:
+            raise Refusal(f"no answer from {silent}, expected at least one")
+        # A single ping stands for all times.
+        series = [own for host, own in pings.items() if sum(run.sent for run in runs[host]) > 1]
+        if series[1:] and max(own.begin for own in series) > min(max(at for at, _ in own) for own in series):
+            note("the hosts were not pinged at the same time, so the times of each begin at 0 s")
+            for own in series:
+                own.begin = 0
+        if silent:
+            note(f"no answer from {silent}: all packets to and from there are lost")
+        lost = [Sample(min(next(iter(_Samples(own))).time for own in pings.values()), None, ALL)]
+        self._paths: dict[Path, Iterable[Sample]] = {
+            (source, host): _Samples(pings[host]) if host in pings else lost for host in runs}
 
-def pings_of(run: Run, begin: Decimal) -> list[tuple[float, float | None]]:
-    """Returns when each ping was sent, in seconds, and its round trip in ms."""
-    answers = run.answers()
-    replies: dict[int, tuple[float, float]] = {}
-    interval, times = _times(run, answers, begin)
-    for answer, at in zip(answers, times):
-        replies.setdefault(answer.number, (at, answer.rtt or 0))  # a repeated answer is no second one
-    return measure_network.with_lost_pings(replies, run.sent, interval)  # type: ignore[no-any-return]
-
-
-def _times(run: Run, answers: list[Ping], begin: Decimal) -> tuple[float, list[float]]:
-    """Returns the seconds between pings, and when those with an answer were sent. Times in whole seconds are
-    too coarse for each ping, so they tell only when the first was sent."""
-    stamps = [float(answer.at) for answer in answers if answer.at is not None]
-    if any(stamp % 1 for stamp in stamps):
-        sent = [stamp - (answer.rtt or 0) / 1000 for stamp, answer in zip(stamps, answers)]
-        gaps = [(after - before) / (later.number - answer.number) for before, after, answer, later
-                in zip(sent, sent[1:], answers, answers[1:]) if later.number > answer.number]
-        return median(gaps) if gaps else run.interval or 1.0, sent
-    first, last = answers[0].number, answers[-1].number
-    interval = run.interval or (stamps and last > first and (stamps[-1] - stamps[0]) / (last - first)) or 1.0
-    if not stamps:
-        note("the log has no times, as ping -D writes them: a ping every {:g} s, the first at 0 s", interval)
-    start = stamps[0] - (first - 1) * interval if stamps else float(begin)
-    return interval, [start + (answer.number - 1) * interval for answer in answers]
+    def write(self, out: TextIO) -> None:
+        write_trace("rtt", self._paths, False, out)

@@ -1,14 +1,17 @@
 """Output of fping, in which the answers of several hosts are mixed."""
 
 import re
-from decimal import Decimal
+from collections import Counter
+from collections.abc import Iterable
 
-from .ping_run import Ping, Run
-from .program import Refusal
+from .dates import Dates
+from .ping_run import Run, split_stamp
+from .program import Refusal, at_line
+from .spool import Spool
 
 HOST = r"(?P<host>\S+)(?:\s+\([^)]*\))?"
-PING = re.compile(rf"(?:\[(?P<at>\d+\.\d+)\]\s+)?{HOST}\s+: \[(?P<number>\d+)\], "
-                  r"(?:.*?(?P<rtt>\d[\d.]*) ms \(|timed out).*")
+PING = re.compile(rf"(?P<stamp>.{{0,60}}?\S\s+)??{HOST}\s+: \[(?P<number>\d+)\], "
+                  r"(?:.{0,60}?(?P<rtt>\d[\d.]*) ms \(|timed out).*")
 LIST = re.compile(rf"{HOST}\s+:(?P<rtts>(?: (?:\d[\d.]*|-))+)")  # with -C
 SUMMARY = re.compile(rf"{HOST}\s+: xmt/rcv/%loss = (?P<sent>\d+)/(?P<received>\d+)/.*")
 STATUS = re.compile(rf"{HOST} is (?:alive \((?P<rtt>\d[\d.]*) ms\)|unreachable)")  # with -e
@@ -20,26 +23,28 @@ def is_fping(text: str) -> bool:
             or all(map(LIST.fullmatch, lines)))
 
 
-def read_fping(text: str) -> list[Run]:
+def read_fping(lines: Iterable[str], spool: Spool, dates: Dates) -> list[Run]:
     """Numbers count from 0. A summary ends the run of its host."""
     runs: list[Run] = []
     current: dict[str, Run] = {}
+    gaps: Counter[float] = Counter()  # all hosts have the same interval
 
     def run_of(host: str, first: bool = False) -> Run:
         if first or host not in current:
-            current[host] = Run(host, counts_from_0=True)
+            current[host] = Run(host, spool, counts_from_0=True, gaps=gaps)
             runs.append(current[host])
         return current[host]
 
-    for number, line in enumerate(map(str.strip, text.split("\n")), 1):
+    for number, line in enumerate(map(str.strip, lines), 1):
         if ping := PING.fullmatch(line):
-            at = Decimal(ping["at"]) if ping["at"] else None
+            with at_line(number):
+                at, _ = split_stamp(ping["stamp"] or "", dates)
             run = run_of(ping["host"], ping["number"] == "0")
-            run.is_cut |= not run.pings and ping["number"] != "0"
-            run.pings.append(Ping(int(ping["number"]), _milliseconds(ping["rtt"]), at, number))
+            run.is_cut |= run.number is None and ping["number"] != "0"
+            run.add(int(ping["number"]), _milliseconds(ping["rtt"]), at, number)
         elif summary := SUMMARY.fullmatch(line):
             run = run_of(summary["host"])
-            if int(summary["received"]) and not run.answers():
+            if int(summary["received"]) and not run.first:
                 raise Refusal(f"only a summary for {run.host}, expected a line for each answer, as fping "
                               "prints them without -q", number)
             run.sent = int(summary["sent"])
@@ -47,7 +52,8 @@ def read_fping(text: str) -> list[Run]:
         elif found := LIST.fullmatch(line) or STATUS.fullmatch(line):
             rtts = found["rtts"].split() if found.re is LIST else [found["rtt"]]
             run = run_of(found["host"])
-            run.pings = run.pings or [Ping(place, _milliseconds(rtt)) for place, rtt in enumerate(rtts)]
+            for place, rtt in enumerate(rtts if run.number is None else []):
+                run.add(place, _milliseconds(rtt), None, number)
             run.sent = len(rtts)
             del current[run.host]
     return runs

@@ -34,7 +34,7 @@ def _interval(run: Run, seconds: float) -> float:
     the one with the fewest digits is the user's, unless the default of 1 s fits."""
     if run.sent - 1 < seconds <= run.sent:
         return 1
-    rtts = [(answer.rtt or 0) / 1000 for answer in run.answers()] or [0]
-    guesses = [seconds / run.sent, *((seconds - wait) / (run.sent - 1) for wait in (rtts[-1], 2 * max(rtts)))]
+    waits = [(run.last.rtt if run.last else 0) / 1000, 2 * run.longest / 1000]
+    guesses = [seconds / run.sent, *((seconds - wait) / (run.sent - 1) for wait in waits)]
     rounded = [float(f"{guess:.3g}") for guess in guesses if guess > 0]
     return min(rounded, key=lambda guess: len(f"{guess:g}".replace(".", "").strip("0")), default=0)

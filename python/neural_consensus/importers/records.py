@@ -42,8 +42,7 @@ def _rows(number: int, record: Any, header: list[str]) -> Iterator[Row]:
     if not header:
         header += record
         yield number, list(header)
-    unknown = [name for name in record if name not in header]
-    if unknown:
-        raise Refusal(f"{unknown[0]!r}, expected only the names of the first object: {', '.join(header)}",
+    if unknown := record.keys() - header:
+        raise Refusal(f"{min(unknown)!r}, expected only the names of the first object: {', '.join(header)}",
                       number)
     yield number, ["" if record.get(name) is None else str(record[name]).strip() for name in header]

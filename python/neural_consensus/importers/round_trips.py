@@ -3,17 +3,17 @@
 
 import contextlib
 from argparse import Namespace
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from decimal import Decimal
 from typing import NamedTuple
 
-from .columns import DELAY, FROM, HOST, LOSS, TIME, chosen_unit, column_of, is_other_measure
-from .packet_counts import LOST, RECEIVED, SENT, counts_packets
+from .columns import (DELAY, FROM, HOST, HOST_NAME, LOSS, OF_LATENCY, SUMMARIES, TIME, check_latency,
+                      chosen_unit, column_of, is_other_measure, names_latency, unit_of_host)
+from .losses import RECEIVED, SENT, Losses, cell_in, counts_packets, number_in
 from .program import Refusal, note
 from .table import Row
 from .times import Times, refuse_days
-from .values import (Numbers, is_no_latency, latency, loss_unit_in, plain, unit_in, unit_of_epoch, words_of,
-                     zero_is_lost)
+from .values import UNITS, Numbers, is_no_latency, latency, unit_in, unit_of_epoch, words_of, zero_is_lost
 
 HEAD = 1000  # rows that tell what columns and zeros mean
 LATENCY = ["median", "mean", "average", "avg", *DELAY, "roundtrip", "round", "owd"]
@@ -34,11 +34,34 @@ def may_be_time(name: str) -> bool:
     return bool(set(words_of(name)) & set(TIME)) and not may_be_latency(name)
 
 
+def by_host(header: list[str], rows: Iterator[Row], options: Namespace) -> tuple[list[str], Iterator[Row]]:
+    """Makes a row for each host of a table with columns such as rtt_paris and rtt_oslo."""
+    hosts = {column: name if HOST_NAME.fullmatch(name) else
+             " ".join(sorted(set(words_of(name)) - {*LATENCY, *OF_LATENCY, *SUMMARIES, *UNITS}))
+             for column, name in enumerate(header) if names_latency(name)}
+    others = [column for column in range(len(header)) if column not in hosts]
+    words = {word for column in others for word in words_of(header[column])}
+    if (len(set(hosts.values())) < max(len(hosts), 2) or not all(hosts.values()) or options.latency
+            or options.arrived or options.target or words & {*HOST, *RECEIVED, "arrived", "arrival"}):
+        return header, rows
+    units = {column: unit_of_host(header[column], options) for column in hosts}
+
+    def pings() -> Iterator[Row]:
+        for line, cells in rows:
+            cells += [""] * (len(header) - len(cells))
+            for column, unit in units.items() if cells != header else ():
+                cell = cells[column] + unit * cells[column][-1:].isdigit()
+                yield line, [*(cells[other] for other in others), header[column], cell, *cells[len(header):]]
+
+    return [*(header[column] for column in others), "target", "rtt"], pings()
+
+
 def without_counts(header: list[str], head: list[Row], has_time: bool) -> list[str]:
     """Empties the names of columns such as sent and rx_bytes, where they have no times. A count may rise as
     times do, which only another column of times makes clear."""
-    columns = [_count_column(header, words) for words in (SENT, RECEIVED)]
-    sent, received = ([_number(cells, column) for _, cells in head] for column in columns)
+    columns = [next((column for column, name in enumerate(header) if counts_packets(name, words)), None)
+               for words in (SENT, RECEIVED)]
+    sent, received = ([number_in(cell_in(cells, column)) for _, cells in head] for column in columns)
     numbers = [number for number in (sent if any(sent) else received) if number is not None]
     rises = numbers == sorted(numbers) and len(set(numbers)) > 1
     is_later = [one is not None and other is not None and other > one for one, other in zip(sent, received)]
@@ -73,66 +96,52 @@ class RoundTrips:
 
     def __init__(self, header: list[str], columns: dict[str, int], head: list[Row], separator: str,
                  options: Namespace) -> None:
-        self._header, self._columns, self._numbers = header, columns, Numbers(separator)
+        self._columns, self._numbers = columns, Numbers(separator)
         time, name = header[columns["sent"]], header[columns["latency"]]
         self._of_times = Numbers(separator)  # or their point would make 12,436 ms twelve seconds
-        self._times = Times(time, options.time_unit, self._of_times, False, "import-recording")
+        self._times = Times(time, options, self._of_times)
         self._first = self._last = Decimal(0)
         self._unit = chosen_unit(name, unit_in(name), options.unit)
         if not options.latency:
-            note(f"each row is a heartbeat that is sent at {time!r}, and arrives {name!r} later")
+            check_latency(name)
         free = ["" if column in columns.values() else name for column, name in enumerate(header)]
-        self._sent, self._received = (_count_column(free, words) for words in (SENT, RECEIVED))
-        self._losses = [column for column, name in enumerate(free) if set(words_of(name)) & set(LOSS)]
-        self._in_percent = {column for column in self._losses
-                            if any((_number(cells, column) or 0) > 1 for _, cells in head)}
-        self.used = {self._sent, self._received, *self._losses}
+        decibels = [name for name in free if "db" in words_of(name.lower())]
+        self._losses = Losses(free, head, column_of(free, LOSS, options.loss, "--loss", decibels),
+                              options.loss_unit, all_or_nothing=True)
+        self.used = self._losses.used
         seen: dict[tuple[str, ...], list[Decimal]] = {}
         for _, cells in head:
             with contextlib.suppress(Refusal):  # such a row is lost, or is refused in its turn
-                found = latency(_cell(cells, columns["latency"]), self._unit, Numbers(separator))
+                found = latency(cell_in(cells, columns["latency"]), self._unit, Numbers(separator))
                 seen.setdefault(self._hosts(cells), []).append(found)
         self._rounded = {hosts for hosts, latencies in seen.items() if not zero_is_lost(latencies)}
 
     def sent(self, text: str) -> Decimal:
-        self._last = Decimal(plain(self._times.read(text)))
+        self._last = self._times.read(text)
         self._first = self._first or self._last
         return self._last
 
-    def arrived(self, sent: Decimal, cells: list[str]) -> Decimal | None:
+    def arrived(self, sent: Decimal, cells: list[str], has_failed: bool) -> Decimal | None:
+        """A row that sums up several pings is lost only if all of them are."""
         text = cells[self._columns["latency"]]
-        if is_no_latency(text) or self._are_all_lost(cells):
+        found = None if has_failed or is_no_latency(text) else latency(text, self._unit, self._numbers)
+        if (self.used and self._losses.of(cells, found, self._hosts(cells))[0] == 1) or found is None:
             return None
-        found = latency(text, self._unit, self._numbers)
         if not found and self._hosts(cells) not in self._rounded:
             note("latencies of 0 count as lost")
             return None
-        return Decimal(plain(sent + found / 1000))
+        return sent + found / 1000
 
-    def judge(self) -> None:
-        """After the last row."""
+    def judge(self, rows: int) -> None:
+        """After the last row. The longest path has so many."""
         if {self._of_times.mark, self._numbers.mark} == {".", ","}:
             raise Refusal("times and latencies have different decimal marks, expected one mark")
-        self._times.judge()
+        self._losses.judge()
+        self._times.judge(rows)
         refuse_days([self._first, self._last])
 
-    def _hosts(self, cells: list[str]) -> tuple[str, ...]:
-        return tuple(_cell(cells, self._columns.get(role)) for role in ("observer", "target"))
-
-    def _are_all_lost(self, cells: list[str]) -> bool:
-        sent = _number(cells, self._sent) or 1
-        if sent > 1:
-            note("a row that sums up several pings is one heartbeat, which is lost only if all of them are")
-        for column in self._losses:
-            name, cell = self._header[column], _cell(cells, column)
-            is_percent = cell.endswith("%") or loss_unit_in(name) == "percent"
-            is_count = not is_percent and counts_packets(name, LOST)
-            is_percent |= not is_count and column in self._in_percent
-            all_of_them = (100,) if is_percent else (sent,) if is_count else (1, 100)
-            if cell.lower() in ("true", "yes") or _number(cells, column) in all_of_them:
-                note("rows with {} in {!r} count as lost", cell, name)
-                return True
-        return _number(cells, self._received) == 0
+    def _hosts(self, cells: list[str]) -> tuple[str, str]:
+        return cell_in(cells, self._columns.get("observer")), cell_in(cells, self._columns.get("target"))
 
 
 class Arrivals(NamedTuple):
@@ -163,15 +172,3 @@ def check_spans(pairs: Iterable[Arrivals]) -> None:
 
 def _names_host(name: str) -> bool:
     return set(words_of(name)) <= OF_HOSTS
-
-
-def _count_column(names: list[str], words: set[str]) -> int | None:
-    return next((column for column, name in enumerate(names) if counts_packets(name, words)), None)
-
-
-def _cell(cells: list[str], column: int | None) -> str:
-    return cells[column] if column is not None and column < len(cells) else ""
-
-
-def _number(cells: list[str], column: int | None) -> Decimal | None:
-    return Numbers(";").read(_cell(cells, column).rstrip("% "))

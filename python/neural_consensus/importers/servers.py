@@ -24,6 +24,6 @@ class Servers:
             raise Refusal(f"no {column}, expected a server")
         text = self._spellings.first(text)
         if text not in self.names:
-            number = max(self.names.values(), default=0) + 1
+            number = next(reversed(self.names.values()), 0) + 1
             self.names[text] = number + (number == self._taken)
         return self.names[text]

@@ -18,7 +18,7 @@ def is_native(text: str) -> bool:
 
 
 def read_native(text: str, options: Namespace) -> Graph:
-    unit = re.search(r"^\s*unit\s*=\s*(\w+)", text, re.MULTILINE)
+    unit = re.search(r"^[ \t]*unit\s*=\s*(\w+)", text, re.MULTILINE)
     places: dict[str, Place] = {}
     links = []
     section = ""

@@ -1,25 +1,36 @@
-# SPDX-License-Identifier: MIT
 """Columns such as status or result, which may say that a probe failed."""
 
 import re
 from collections.abc import Collection
+from functools import lru_cache
 
 from .columns import listed
 from .program import Refusal, note
+from .values import is_missing, words_of
 
 # Parts of the name of such a column, and the letters of cells that say so.
 STATUS = re.compile("status|state|result|outcome|response|reply|error", re.IGNORECASE)
 FAILED = {"timeout", "timedout", "requesttimeout", "requesttimedout", "deadlineexceeded", "lost", "dropped",
           "noreply", "noresponse", "unreachable", "hostunreachable", "destinationhostunreachable", "fail",
-          "failed", "failure", "error", "down"}
-SUCCESS = re.compile("(probe.?)?(success|ok|alive|reachable)", re.IGNORECASE)  # a column of truth values
-FALSE = {"false", "no", "0", "0.0"}
-HELP = "value of a column such as status or error that marks a lost row; any number"
+          "failed", "failure", "error", "down", "offline"}
+ANSWERED = re.compile(r"(ok|success\w*|up|online|alive|reachable|reply|received|answered|no.?error)\b")
+# With these further words, a column is the status of the probe itself, unlike link_state or reply_bytes.
+OF_PROBE = {"code", "type", "message", "msg", "ping", "probe", "icmp", "http", "exit"}
+# Names of columns of truth values.
+SUCCESS = re.compile("((probe|is).?)?(success|ok|alive|reachable|online|up|answered)", re.IGNORECASE)
+FAILURE = re.compile("(is.?)?(timed?.?out|failed|failure|dropped|error|down|offline)", re.IGNORECASE)
+FALSE, TRUE = {"false", "no", "0", "0.0"}, {"true", "yes"}  # a timeout of 1 may be a setting
+MOST_VALUES = 100  # of a column, which are kept
 
 
 def is_failure(cell: str, chosen: Collection[str] | None) -> bool:
     """`chosen` has the values of --lost-status."""
-    return re.sub("[^a-z0-9]", "", cell.lower()) in FAILED or cell in (chosen or ())
+    return _letters(cell) in FAILED or cell in (chosen or ())
+
+
+@lru_cache(maxsize=1024)
+def _letters(cell: str) -> str:
+    return re.sub("[^a-z0-9]", "", cell.lower())
 
 
 class Statuses:
@@ -27,32 +38,50 @@ class Statuses:
 
     def __init__(self, names: list[str], chosen: Collection[str] | None) -> None:
         self._names, self._chosen = names, set(chosen or ())
-        self._answered: dict[int, set[str]] = {column: set() for column, name in enumerate(names)
-                                               if STATUS.search(name) or SUCCESS.fullmatch(name)}
+        self._failures = {
+            column: FALSE if SUCCESS.fullmatch(name) else TRUE if FAILURE.fullmatch(name) else set()
+            for column, name in enumerate(names)
+            if STATUS.search(name) or SUCCESS.fullmatch(name) or FAILURE.fullmatch(name)}
+        self._answered: dict[int, set[str]] = {column: set() for column in self._failures}
         self._used: set[int] = set()  # the columns that have marked a row as lost
         if chosen and not self._answered:
             raise Refusal("no column such as status, result or error, expected one for --lost-status")
 
-    def _of(self, cells: list[str]) -> dict[int, str]:
-        """The statuses of a row, by column."""
-        return {column: cells[column] for column in self._answered if column < len(cells) and cells[column]}
-
     def has_failed(self, cells: list[str]) -> bool:
-        for column, cell in self._of(cells).items():
-            is_denied = SUCCESS.fullmatch(self._names[column]) and cell.lower() in FALSE
-            if is_denied or is_failure(cell, self._chosen):
+        for column, failures in self._failures.items():
+            cell = cells[column] if column < len(cells) else ""
+            if cell.lower() in failures or is_failure(cell, self._chosen):
                 note("rows with a {} such as {!r} count as lost", self._names[column], cell)
                 self._used.add(column)
                 return True
-            self._answered[column].add(cell)
         return False
 
-    def note_answered(self) -> None:
-        """After the last row, since one of these values may mean a failure, too."""
-        for column in sorted(self._used):
-            if others := sorted(self._answered[column]):
-                note(f"these values of {self._names[column]} count as answered: {listed(others)}")
+    def add_answered(self, cells: list[str]) -> None:
+        for column, values in self._answered.items():
+            if len(values) < MOST_VALUES:
+                values.add(cells[column] if column < len(cells) else "")
+
+    def judge(self, no_arrival: str | None = None) -> None:
+        """After the last row: where answered rows differ in their status, one of these may mean a failure.
+        So may the text of --lost, if it was `no_arrival`."""
+        for column, values in self._answered.items():
+            name, shown = self._names[column], listed(sorted(values)[:5])
+            if self._chosen:
+                if column in self._used and shown:
+                    note(f"these values of {name} count as answered: {shown}")
+            elif no_arrival in values and not is_missing(no_arrival or ""):
+                raise Refusal(f"--lost={no_arrival} is no arrival, but a value of {name!r}, expected "
+                              f"--lost-status={no_arrival} if it marks a lost row")
+            elif _is_of_probe(name) and len(set(map(_letters, values))) > 1 and not all(
+                    is_missing(value) or ANSWERED.match(value.lower()) for value in values):
+                raise Refusal(f"rows with an answer differ in {name!r} ({shown}), expected "
+                              "--lost-status=TEXT for each value that marks a lost row, or --lost-status=nothing")
 
     def left_out(self) -> list[str]:
         """The names of the columns that have had no use."""
         return [name for column, name in enumerate(self._names) if name and column not in self._used]
+
+
+def _is_of_probe(name: str) -> bool:
+    return bool(SUCCESS.fullmatch(name) or FAILURE.fullmatch(name)) or all(
+        STATUS.fullmatch(word) or word in OF_PROBE for word in words_of(name))

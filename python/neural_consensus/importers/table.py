@@ -97,12 +97,9 @@ def _rows(numbered: Iterable[tuple[int, str]], separator: str) -> Iterator[Row]:
                 yield line.rstrip() + "\n" if separator == " " else line
 
     reader = csv.reader(lines(), delimiter=separator, skipinitialspace=True, strict=True)
-    while True:
-        try:
-            cells = next(reader, None)
-        except csv.Error as error:
-            raise Refusal(f"{error}, expected cells in closed quotes", last) from None
-        if cells is None:
-            return
-        if any(map(str.strip, cells)):
-            yield last, [without_mark(cell.strip()) for cell in cells]
+    try:
+        for cells in reader:
+            if any(cells := [without_mark(cell) if cell[:1] == "'" else cell for cell in map(str.strip, cells)]):
+                yield last, cells
+    except csv.Error as error:
+        raise Refusal(f"{error}, expected cells in closed quotes", last) from None

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from .packed import MAGIC, check_growth, peeled, texts_of
-from .ping import is_ping
+from .ping import Log
 from .program import NotUtf8, Refusal, refusing
 
 PACKED = {
@@ -24,6 +24,7 @@ PACKED = {
     b"\x89HDF": "an HDF5 file, expected text",
 }
 START = 4096  # bytes that tell what kind of file it is
+START_OF_LOG = 1 << 16  # bytes in which a log of ping shows
 MIB = 1 << 20
 LONGEST_LINE = MIB  # as in model/codec/text-lines.h
 LONGEST_DOCUMENT = 200 * MIB  # a line of JSON, XML or EDN, which may be the whole file
@@ -113,15 +114,17 @@ def _unpacked(file: BinaryIO) -> Iterator[bytes]:
         yield piece
 
 
-def _read_bytes(path: str, may_have_hole: bool = False) -> bytes:
-    """The content of a file that has to be whole."""
+def _whole(path: str) -> Iterator[bytes]:
+    """The pieces of a file that has to be whole."""
     with _reading(), open(path, "rb") as file:
         is_packed = file.peek(2).startswith(MAGIC[:2])
-        pieces = _unpacked(file) if is_packed else iter(lambda: file.read(LONGEST_LINE), b"")
-        first = next(pieces, b"")
-        if may_have_hole and first.startswith(b"\0\0"):
-            first = next(filter(None, (piece.lstrip(b"\0") for piece in chain([first], pieces))), b"")
-        return _gathered(chain([first], pieces))
+        yield from _unpacked(file) if is_packed else iter(lambda: file.read(LONGEST_LINE), b"")
+
+
+def _growing(path: str) -> Iterator[bytes]:
+    """The pieces of a file that may still be written."""
+    with unpacking(path) as file:
+        yield from iter(lambda: file.read(LONGEST_LINE), b"")
 
 
 def decoded(data: bytes) -> str:
@@ -133,24 +136,27 @@ def decoded(data: bytes) -> str:
 def read_settings(path: Path | str) -> str:
     """Returns a YAML, INI or JSON file as it is written, or ends the program with the cause."""
     with refusing(str(path)):
-        return decoded(_read_bytes(str(path)))
+        return decoded(_gathered(_whole(str(path))))
 
 
 def _text_of(data: bytes) -> str:
-    # Windows writes what ping prints in one of many code pages. Only its ASCII letters matter.
-    is_log = is_ping(_cleaned(preview_of(data[:START])))
-    return _cleaned(data.decode("utf-8-sig", errors="replace") if is_log else decoded(data))
+    preview_of(data.lstrip()[:START])
+    return _cleaned(decoded(data))
 
 
 def read_text(path: str) -> str:
     """Returns a whole file with one kind of line end and of blank, and accents as parts of their letters."""
-    return _text_of(_read_bytes(path))
+    return _text_of(_gathered(_whole(path)))
 
 
 def read_rotated(path: str) -> str:
     """As read_text(), for a file that may be empty. It may also begin with a hole of zeros, which logrotate's
     copytruncate leaves where a program writes on at its old place."""
-    data = _read_bytes(path, may_have_hole=True)
+    pieces = _whole(path)
+    first = next(pieces, b"")
+    if first.startswith(b"\0\0"):
+        first = next(filter(None, (piece.lstrip(b"\0") for piece in chain([first], pieces))), b"")
+    data = _gathered(chain([first], pieces))
     return _text_of(data) if data.strip() else ""
 
 
@@ -159,19 +165,30 @@ def _cleaned(text: str) -> str:
     return unicodedata.normalize("NFC", text)
 
 
-def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> str | Iterator[str]:
-    """Returns a whole log, or the lines of another file, which may be long. Its start tells which of them
-    it is, as a pipe can be read only once."""
-    with _reading(), contextlib.ExitStack() as stack:
-        file = stack.enter_context(unpacking(path))
-        if is_log(_cleaned(preview_of(file.peek(START)))):
-            return _text_of(_gathered(iter(lambda: file.read(LONGEST_LINE), b"")))
-        closing = stack.pop_all()
-    return _lines(file, closing)
+def read_log_or_lines(path: str, is_log: Callable[[str], bool]) -> Log | Iterator[str]:
+    """Returns a log of ping, or the lines of another file. Both may be long."""
+    content = _log_or_pieces(_growing(path), is_log)
+    return content if isinstance(content, Log) else _lines(content, "strict")
 
 
-def _lines(file: io.BufferedReader, closing: contextlib.ExitStack) -> Iterator[str]:
-    with _reading(), closing, io.TextIOWrapper(file, encoding="utf-8-sig") as lines:
+def read_log_or_text(path: str, is_log: Callable[[str], bool]) -> Log | str:
+    """Returns a log of ping, or what read_text() does."""
+    content = _log_or_pieces(_whole(path), is_log)
+    return content if isinstance(content, Log) else _text_of(_gathered(content))
+
+
+def _log_or_pieces(pieces: Iterator[bytes], is_log: Callable[[str], bool]) -> Log | Iterator[bytes]:
+    """The start of a file tells what it is, as a pipe can be read only once."""
+    first = next(pieces, b"")
+    start, pieces = _cleaned(preview_of(first)[:START_OF_LOG]), chain([first], pieces)
+    if len(first) > START_OF_LOG:
+        start = start.rpartition("\n")[0] or start
+    # Windows writes what ping prints in one of many code pages. Only its ASCII letters matter.
+    return Log(start, map(_cleaned, _lines(pieces, "replace"))) if is_log(start) else pieces
+
+
+def _lines(pieces: Iterator[bytes], errors: str) -> Iterator[str]:
+    with _reading(), io.TextIOWrapper(io.BufferedReader(_Pieces(pieces)), "utf-8-sig", errors) as lines:
         for number, line in enumerate(iter(lambda: lines.readline(LONGEST_LINE + 1), ""), 1):
             if len(line) > LONGEST_LINE and not line.endswith("\n"):
                 raise _too_long(LONGEST_LINE, number)

@@ -2,13 +2,14 @@
 
 import re
 from argparse import Namespace
+from itertools import islice
 
 from .graph import Graph, Link, Place
 from .names import Spellings
 from .program import Refusal, at_line
 from .values import Numbers, latency
 
-MAP = re.compile(r"-?\d+\s+@\S+\s.*=\S+\s+r\d+\s*")
+MAP = re.compile(r"-?\d+\s+@\S+\s.*=[^\s=]+\s+r\d+\s*")
 WEIGHT = re.compile(r"[^\s,;]\S*[^\s,;]?\s+\S*[^\s,;]\s+\d[\d.]*\s*")
 ORBIS = re.compile(r"\d+\s+\d+\s*")
 
@@ -17,10 +18,14 @@ def _lines(text: str) -> list[tuple[int, str]]:
     return [(number, line) for number, line in enumerate(text.split("\n"), 1) if line.strip()]
 
 
+def _first_lines(text: str) -> list[str]:
+    return [found[0] for found in islice(re.finditer(r"(?m)^[^\S\n]*\S.*", text), 2)] + ["", ""]
+
+
 def is_inet(text: str) -> bool:
     """The first line has the numbers of nodes and of links; a line for each follows."""
-    first, second = (_lines(text) + [(0, "")])[:2]
-    return ORBIS.fullmatch(first[1]) is not None and len(second[1].split()) == 3
+    first, second, *_ = _first_lines(text)
+    return ORBIS.fullmatch(first) is not None and len(second.split()) == 3
 
 
 def read_inet(text: str, options: Namespace) -> Graph:
@@ -33,8 +38,9 @@ def read_inet(text: str, options: Namespace) -> Graph:
 
 def is_list(text: str) -> bool:
     """Orbis lists pairs of nodes; Rocketfuel's weights have a third column."""
-    first = _lines(text)[0][1]
-    return ORBIS.fullmatch(first) is not None or WEIGHT.fullmatch(first) is not None
+    first = _first_lines(text)[0]
+    is_time = re.match(r"\d{10}|\d+\.\d+\s", first)  # of a table without a header
+    return bool(ORBIS.fullmatch(first) or WEIGHT.fullmatch(first)) and not is_time
 
 
 def read_list(text: str, options: Namespace) -> Graph:
@@ -59,7 +65,7 @@ def _graph(lines: list[tuple[int, str]], options: Namespace) -> Graph:
 
 
 def is_map(text: str) -> bool:
-    return MAP.fullmatch(_lines(text)[0][1]) is not None
+    return MAP.fullmatch(_first_lines(text)[0]) is not None
 
 
 def read_map(text: str, options: Namespace) -> Graph:

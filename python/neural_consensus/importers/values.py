@@ -1,10 +1,15 @@
 """Numbers, units, rates, shares and times as people write them. Numbers keep all their digits."""
 
 import re
-from datetime import datetime
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterable
 from decimal import Decimal
 from functools import lru_cache
+from itertools import accumulate
+from typing import TypeVar
 
+from .dates import Dates
 from .program import Refusal, note
 
 # Signals travel at two thirds of the speed of light in optical fibre: glass has a refractive index of 1.5.
@@ -26,7 +31,7 @@ LOSS_UNITS = {**dict.fromkeys(["percent", "percentage", "pct", "perc", "prozent"
               **dict.fromkeys(["share", "ratio", "fraction", "probability"], "share")}
 LIKE_A_LATENCY = re.compile(r"(\d+([.,' \u202f]\d{3})*([.,]\d*)?|[.,]\d+)(e[+-]?\d+)?\s*"
                             f"({'|'.join(UNITS)})?", re.IGNORECASE)
-MISSING = re.compile(r"|[-–—*?]+|[xX]+|#?n/?a|nan|null|none|nil|lost|timeout", re.IGNORECASE)
+MISSING = re.compile(r"|[-–—*?]+|[xX]+|#?n/?a|<na>|nan|null|none|nil|lost|timeout", re.IGNORECASE)
 MINUS_ONE = re.compile(r"-1([.,]0*)? ?([mun]?s)?", re.IGNORECASE)  # a lost ping, as RIPE Atlas writes it
 NUMBER = re.compile(r"[+-]?(\d[\d.,]*|[.,]\d+)([eE][+-]?\d\d?)?")
 GROUPED = re.compile(r"[+-]?[1-9]\d{0,2}([.,]\d{3})+")
@@ -34,11 +39,13 @@ RATE = re.compile(r"(?P<number>(?:[eE]-|[\d.,eE+])+)\s*(?P<prefix>[kKmMgGtT]?)(?
                   r"(?P<unit>[Bb]ytes?|[Bb]its?|[Bb]?)(ps|/s|/sec)?")
 RATE_UNIT = re.compile(r"(?<![^\W_])[kKmMgGtT]?i?(?:[Bb](?:ps|/s|/sec)|(?:[Bb]its?|[Bb]ytes?)(?:ps|/s|/sec)?)"
                        r"(?![^\W_])", re.IGNORECASE)
-DATE = re.compile(r"(?P<day>\d{4}([-/])\d\d?\2\d\d?)(?:(?:\s+|T)(?P<time>\d\d?:\d\d(?::\d\d)?)"
-                  r"(?:[.,](?P<rest>\d+))?\s*(?P<zone>Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?", re.IGNORECASE)
 LONGEST = 60_000  # ms, which is what a topology file may have
 LATEST = 9_000_000_000  # seconds since 1970, in the year 2255
 YEAR = 365 * 86400  # s
+EPOCHS = [(unit, LATEST // 9 * 1000 / MS_PER[unit], LATEST * 1000 / MS_PER[unit])
+          for unit in ("s", "ms", "us", "ns")]  # with the least and the greatest time since 1970
+
+Number = TypeVar("Number", float, Decimal)
 
 
 def words_of(name: str) -> list[str]:
@@ -70,10 +77,12 @@ def loss_unit_in(name: str) -> str | None:
     return "percent" if "%" in name else unit_in(name, LOSS_UNITS)
 
 
+@lru_cache(maxsize=4096)
 def is_missing(text: str) -> bool:
     return MISSING.fullmatch(text) is not None
 
 
+@lru_cache(maxsize=4096)
 def is_no_latency(text: str) -> bool:
     return is_missing(text) or MINUS_ONE.fullmatch(text) is not None
 
@@ -88,7 +97,7 @@ class Numbers:
 
     def read(self, text: str) -> Decimal | None:
         """Returns nothing for what is no number, and refuses what may be one of two."""
-        if text.isdecimal():
+        if text.isdecimal() or (self.mark == "." and text.replace(".", "", 1).isdecimal()):
             return Decimal(text)
         if not NUMBER.fullmatch(text):
             text = re.sub(r"(?<=\d)[ \xa0\u202f'](?=\d{3}(\D|$))", "", text)
@@ -111,6 +120,7 @@ class Numbers:
         return Decimal(text.replace(other, "").replace(mark, "."))
 
 
+@lru_cache(maxsize=4096)
 def latency(text: str, unit: str | None, numbers: Numbers) -> Decimal:
     """Returns a latency in ms. A unit beside the number counts before the given one."""
     found = re.fullmatch(r"(.*?\d[.]?)\s*([^\W\d_]*)", text)
@@ -125,7 +135,7 @@ def latency(text: str, unit: str | None, numbers: Numbers) -> Decimal:
     return round(number * MS_PER[own], 6)
 
 
-def zero_is_lost(latencies: list[Decimal]) -> bool:
+def zero_is_lost(latencies: Iterable[Decimal]) -> bool:
     """Monitoring systems write a lost ping as 0. It is a rounded latency only beside others that are hardly
     more."""
     others = list(filter(None, latencies))
@@ -136,8 +146,6 @@ def _without_capitals(text: str) -> str:
     """In capitals, the B of a rate no longer tells bits from bytes."""
     if re.search("B/S(EC)?$", text):
         raise Refusal(f"{text!r} may be bits or bytes, expected a unit such as Mbit/s or MB/s")
-    if text.endswith("BPS"):
-        note("BPS is taken for bits per second, as in {}; bytes need a unit such as MBps", text)
     return text.lower() if re.search("BPS|BIT|BYTE", text) else re.sub("(?i)(ps|/s|/sec)$", "ps", text)
 
 
@@ -146,7 +154,9 @@ def rate(text: str, unit: str | None) -> int | None:
     found = RATE.fullmatch(_without_capitals(text))
     if found and not found["prefix"] and not found["unit"]:
         if not unit:
-            note("rates such as {} have no unit and are left out; --rate-unit=Mbps takes them", text)
+            raise Refusal(f"rate {text!r} has no unit, expected --rate-unit=Mbps or another, or "
+                          "--rate-unit=none to leave rates out")
+        if unit == "none":
             return None
         found = RATE.fullmatch(text + _without_capitals(unit))
     number = Numbers().read(found["number"]) if found else None
@@ -167,8 +177,8 @@ def loss(text: str, name: str = "", chosen: str | None = None) -> Decimal:
         raise Refusal(f"loss {text!r}, expected a share from 0 to 1, or a percentage such as 1%; "
                       "--loss-unit=percent reads bare numbers as percentages")
     if not is_percent and not unit and number:
-        note("{!r} is taken for a share, so {} is {} %; if it has percentages, name it 'loss %', or give "
-             "import-network --loss-unit=percent", name, text, plain(100 * number))
+        raise Refusal(f"{text} in {name!r} may be {plain(100 * number)} % or {plain(number)} %, expected "
+                      "--loss-unit=share or --loss-unit=percent")
     return number / 100 if is_percent else number
 
 
@@ -184,46 +194,40 @@ def position(latitude: str, longitude: str) -> tuple[float, float] | None:
     return None
 
 
-@lru_cache(maxsize=1024)
-def _moment(day: str, time: str, zone: str) -> int | None:
-    padded = re.sub(r"(?<!\d)\d(?!\d)", r"0\g<0>", f"{day.replace('/', '-')}T{time}")
-    offset = re.sub("Z|UTC|GMT", "+00", zone.upper()).replace(":", "").ljust(5, "0")
-    try:
-        # Python 3.10 takes an offset only as +HH:MM.
-        return int(datetime.fromisoformat(f"{padded}{offset[:3]}:{offset[3:]}").timestamp())
-    except ValueError:
-        return None
-
-
-def date(text: str) -> Decimal | None:
-    """Returns the seconds since 1970 of a time such as 2020-09-13T12:26:40.000100Z, in UTC without a zone."""
-    found = DATE.fullmatch(text)
-    moment = _moment(found["day"], found["time"] or "0:00", found["zone"] or "Z") if found else None
-    if not found or moment is None:
-        return None
-    return moment + Decimal(f".{found['rest']}") if found["rest"] else Decimal(moment)
-
-
 def unit_of_epoch(number: Decimal) -> str | None:
     """The unit in which a number is a time since 1970 that somebody can have measured, if there is one."""
-    return next((unit for unit in ("s", "ms", "us", "ns")
-                 if LATEST / 9 < number * MS_PER[unit] / 1000 < LATEST), None)
+    for unit, least, greatest in EPOCHS:
+        if least < number < greatest:
+            return unit
+    return None
 
 
-def moment_of(text: str, unit: str | None, numbers: Numbers) -> Decimal:
+def moment_of(text: str, unit: str | None, numbers: Numbers, dates: Dates | None = None) -> Decimal:
     """Returns the seconds of a date or a number. Without a unit, a number tells its own if it is a time since
     1970, and is seconds otherwise."""
-    moment = date(text)
-    number = numbers.read(text) if moment is None else None
-    if number is not None:
-        unit = unit or unit_of_epoch(number) or "s"
-        moment = number * MS_PER_TIME[unit] / 1000
-        if moment > LATEST:
-            raise Refusal(f"time {text!r} in {unit}, expected at most {LATEST} s; the unit belongs "
-                          "in the name of the column, as in time_ms")
+    number = numbers.read(text)
+    if number is not None and number >= 0:
+        return seconds_of(number, unit or unit_of_epoch(number) or "s")
+    moment = (dates or Dates()).read(text)
     if moment is None or not 0 <= moment <= LATEST:
         raise Refusal(f"time {text!r}, expected seconds, or a date such as 2020-09-13 12:26:40")
     return moment
+
+
+def seconds_of(time: Decimal, unit: str) -> Decimal:
+    seconds = time if unit == "s" else time * MS_PER_TIME[unit] / 1000
+    if seconds > LATEST:
+        raise Refusal(f"time '{time}' in {unit}, expected at most {LATEST} s; the unit belongs in the name "
+                      "of the column, as in time_ms")
+    return seconds
+
+
+def median_of(counts: Counter[Number]) -> Number:
+    """Of values that are counted, because a list of all would be long."""
+    values = sorted(counts)
+    totals = list(accumulate(counts[value] for value in values))
+    low, high = (values[bisect_right(totals, place // 2)] for place in (totals[-1] - 1, totals[-1]))
+    return (low + high) / 2
 
 
 def plain(number: Decimal) -> str:

@@ -1,13 +1,13 @@
 """Tables from web pages: Markdown and HTML."""
 
 import re
-
-import lxml.html
+from collections.abc import Iterable
 
 from .program import Refusal, note
 from .table import Row
 
-RULE = re.compile(r"^\s*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)+\|?\s*$", re.MULTILINE)
+DASHES = r"[ \t]*:?-+:?[ \t]*"
+RULE = re.compile(rf"^(?:[ \t]*\|)?{DASHES}(?:\|{DASHES})+(?:\|[ \t]*)?$", re.MULTILINE)
 
 
 def is_markdown(text: str) -> bool:
@@ -27,7 +27,7 @@ def read_markdown(text: str) -> list[Row]:
 
 def _plain(cell: str) -> str:
     """Without emphasis and links."""
-    cell = re.sub(r"!?\[([^]]*)\]\([^)]*\)", r"\1", cell.replace("\\|", "|"))
+    cell = re.sub(r"!?\[([^][]*)\]\([^)[]*\)", r"\1", cell.replace("\\|", "|"))
     return re.sub(r"\*\*|`|__", "", cell).strip()
 
 
@@ -36,13 +36,15 @@ def is_html(text: str) -> bool:
 
 
 def read_html(text: str) -> list[Row]:
+    import lxml.html  # which takes long to load
+
     page = lxml.html.fromstring(text.encode(), parser=lxml.html.HTMLParser(encoding="utf-8"))
-    return _longest([[(row.sourceline, [_text(cell) for cell in row.xpath("./th|./td")])
+    return _longest([[(row.sourceline, [_text(cell.itertext()) for cell in row.xpath("th|td")])
                       for row in table.iter("tr")] for table in page.iter("table")])
 
 
-def _text(cell: lxml.html.HtmlElement) -> str:
-    return " ".join(" ".join(cell.itertext()).split())
+def _text(parts: Iterable[str]) -> str:
+    return " ".join(" ".join(parts).split())
 
 
 def _joined(tables: list[list[Row]]) -> list[list[Row]]:
@@ -65,6 +67,10 @@ def _longest(tables: list[list[Row]]) -> list[Row]:
     tables = _joined([table for table in tables if len(table) > 1])
     if not tables:
         raise Refusal("no table with two rows, expected latencies between places")
+    longest = max(tables, key=len)
+    if rivals := [table for table in tables if table is not longest and len(table) == len(longest)]:
+        raise Refusal(f"a table as long as that in line {longest[0][0]}, expected only one: remove the other",
+                      rivals[0][0][0])
     if len(tables) > 1:
         note(f"took the longest of {len(tables)} tables")
-    return max(tables, key=len)
+    return longest

@@ -24,7 +24,8 @@ PERIOD = 0.1  # s between the heartbeats that are sent through a trace
 LONGEST_LOSS = 60  # s without rows that are taken for an outage
 LONGEST_ROW = 31 * 86400  # s for which a row may apply
 NO_OPTIONS = Namespace(**dict.fromkeys(
-    "unit kind rate_unit time_unit loss_unit lost_status source start end latency time loss rate".split()))
+    "unit kind rate_unit time_unit loss_unit lost_status source start end latency time loss rate "
+    "date_order".split()))
 
 
 def read_trace(path: Path) -> Trace | None:

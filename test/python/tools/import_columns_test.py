@@ -23,14 +23,12 @@ class Columns(Importing):
         for attributes, expected in [
                 ('delay "4ms" bw "20Mbps"', "4ms,20Mbps,"),
                 ("delay_ms 4 bandwidth_mbps 20", "4ms,20Mbps,"),
-                ('linkDelay "4 ms" dataRate "20 Mbit/s" loss_rate 0.01', "4ms,20Mbps,0.01"),
+                ('linkDelay "4 ms" dataRate "20 Mbit/s" loss_share 0.01', "4ms,20Mbps,0.01"),
                 ("latencyMs 4 speedMbps 20 packetLossPercent 1", "4ms,20Mbps,0.01"),
-                ('rtt_ms 8 throughput "20M"', "4ms,20Mbps,"),
+                ('rtt_ms 8 throughput "20M"', "4ms,,"),
                 ('delay "4ms" max_delay "9ms" LinkSpeedRaw 20000000.0 LinkSpeed 20', "4ms,20Mbps,")]:
             with self.subTest(attributes):
-                self.check(GRAPH.format(attributes), "", [EDGES, f"east,west,{expected}"],
-                           ["taken for a share"] * ("loss_rate" in attributes)
-                           + ["taken for the rate"] * ("throughput" in attributes))
+                self.check(GRAPH.format(attributes), "", [EDGES, f"east,west,{expected}"])
         self.check('GRAPH [ Node [ ID 0 Label "Node 7" ] Node [ ID 1 Label "west" ]\n'
                    'Edge [ Source 0 Target 1 Delay "4ms" ] ]', "", [EDGES, "Node 7,west,4ms,,"])
         self.check(GRAPHML.format("prop_delay", "4ms"), "", [EDGES, "east,west,4ms,,"])
@@ -95,9 +93,8 @@ class Columns(Importing):
         text = "Time,hill,lake\n{},12 ms,9 ms\n{},13 ms,8 ms\n"
         done = run(self.program, text.format(1717156800000, 1717156860000), "--source=me", "--kind=rtt")
         self.assertEqual(done.lines[1:3], ["1717156800,me,hill,12ms,", "1717156800,me,lake,9ms,"])
-        done = run(self.program, text.format("05/31/2024 12:00:00", "05/31/2024 12:01:00"), "--kind=rtt")
-        self.assertEqual((done.status, done.lines), (2, []))
-        self.assertIn("FILE:2: time '05/31/2024 12:00:00', expected seconds, or a date", done.said)
+        dated = text.format("05/31/2024 12:00:00", "05/31/2024 12:01:00")
+        self.assertEqual(run(self.program, dated, "--source=me", "--kind=rtt").lines, done.lines)
 
     def test_pings_of_one_path_may_share_a_second(self):
         options = "--source=me --to=isp --kind=rtt --unit=ms".split()
@@ -117,7 +114,7 @@ class Columns(Importing):
         self.check("name,time,host,url,average_response_ms\nping,1717156800000000000,east,hill,9\n"
                    "ping,1717156860000000000,east,hill,8\n", "--source=me --kind=rtt",
                    ["time,from,to,rtt,loss", "1717156800,me,hill,9ms,", "1717156860,me,hill,8ms,"],
-                   ["read from 'average_response_ms'", "left out: name, host", "ns since 1970"])
+                   ["left out: name, host"])
         done = run(self.program, "_time,_value,_field,host,url\n1717156800,9,average_response_ms,east,hill\n"
                    "1717156800,64,ttl,east,hill\n", "--from=host", "--to=url", "--latency=_value",
                    "--unit=ms", "--kind=rtt")
@@ -146,7 +143,10 @@ class Columns(Importing):
                  "\n## East\n\n| ms | pond |\n|---|---|\n| hill | 4 |\n| lake | 3 |\n| pond | |\n")
         matrix = ["ms,rtt,hill,lake,pond", "hill,,9,4", "lake,8,,3", "pond,5,6,"]
         self.check(parts, "--kind=rtt", matrix)
-        self.check(parts + parts.replace("9", "7"), "--kind=rtt", matrix, ["took the longest of 3 tables"])
+        self.check(parts + "\n| a | b |\n|---|---|\n| c | d |\n", "--kind=rtt", matrix, ["longest of 2 tables"])
+        done = run(self.program, parts + parts.replace("9", "7"), "--kind=rtt")
+        self.assertEqual((done.status, done.lines), (2, []))
+        self.assertIn("a table as long as that in line 3", done.said)
 
     def test_places_that_never_answered_disturb_no_others(self):
         left_out = "left out places without a latency to any other: lake"
@@ -156,7 +156,7 @@ class Columns(Importing):
         self.check("RTT (ms),lake,hill,east\nlake,,,\nhill,,,9\neast,,9,\n", "",
                    ["ms,rtt,hill,east", "hill,,9", "east,9,"], [left_out])
         self.check("from,to,rtt,loss\nlake,hill,,1\nhill,east,9ms,0\nlake,east,,100%\n", "",
-                   [TRACE, "0,hill,east,9ms,", "0,lake,hill,,1", "0,lake,east,,1"], ["1 is 100 %"])
+                   [TRACE, "0,hill,east,9ms,", "0,lake,hill,,1", "0,lake,east,,1"])
 
     def test_rows_that_are_longer_than_the_header_are_refused(self):
         for program, text in [("import-recording", "seq,sent_s,arrived_s\n1,0,10.00,10.03\n"),

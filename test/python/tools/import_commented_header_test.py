@@ -89,19 +89,16 @@ class CommentedHeader(unittest.TestCase):
                 self.assertEqual((done.status, done.lines), (2, []))
                 self.assertRegex(done.said, rf"\A.*FILE:{line + 1}: .* remove the # in line {line} .*\n\Z")
 
-    def test_a_row_that_may_be_a_header_of_numbers_stays_one_with_a_note(self):
-        for comment, table in [("Paris, May, Ann", "site,101,102\nhill,4,5\nlake,6,7\n"),
-                               ("from, to, delay", "0,1,2\n1,0,5\n2,6,0\n")]:
-            with self.subTest(table):
-                done = result(NETWORK, f"# {comment}\n{table}", MATRIX)
-                self.assertEqual((done.status, done.lines), (0, result(NETWORK, table, MATRIX).lines))
-                self.assertIn("remove the # in line 1", done.said)
-
-    def test_a_note_says_if_a_comment_takes_the_place_of_such_a_row(self):
+    def test_a_row_of_numbers_is_the_header_unless_a_comment_names_columns(self):
+        table = "site,101,102\nhill,4,5\nlake,6,7\n"
+        self.assertEqual(result(NETWORK, f"# Paris, May, Ann\n{table}", MATRIX), result(NETWORK, table, MATRIX))
         table = "from,to,rtt_ms\ncore,1,5\ncore,2,7\n"
-        done = result(NETWORK, f"# {table}", "")
-        self.assertEqual((done.status, done.lines), (0, result(NETWORK, table, "").lines))
-        self.assertIn("the comment in line 1 is taken for the header", done.said)
+        self.assertEqual(result(NETWORK, f"# {table}", ""), result(NETWORK, table, ""))
+
+    def test_a_table_that_is_a_matrix_or_a_list_is_refused(self):
+        done = result(NETWORK, "# from, to, delay\n0,1,2\n1,0,5\n2,6,0\n", MATRIX)
+        self.assertEqual((done.status, done.lines), (2, []))
+        self.assertIn("remove the # in line 1", done.said)
 
     def test_a_matrix_needs_names_for_its_rows(self):
         for mark in ("", "# "):

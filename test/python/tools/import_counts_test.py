@@ -32,8 +32,6 @@ class Counts(Importing):
             with self.subTest(names=names, cells=cells):
                 done = run(self.program, flow(names, cells), *options.split())
                 self.assertEqual(done.lines, [TRACE, f"0,a,b,4ms,{share}"], done.said)
-                self.assertIn("is taken for a count", done.said)
-                self.assertNotIn("percent", done.said)
 
     def test_loss_follows_from_sent_and_received_packets(self):
         for names, cells, share in [("sent,received", "1000,800", "0.2"), ("RCVD,SENT", "800,1000", "0.2"),
@@ -41,12 +39,11 @@ class Counts(Importing):
             with self.subTest(names):
                 done = run(self.program, flow(names, cells))
                 self.assertEqual(done.lines, [TRACE, f"0,a,b,4ms,{share}"], done.said)
-                self.assertIn("the loss is the share of", done.said)
 
     def test_one_path_has_such_counts_too(self):
         text = "time_s,avg,sent,rcvd\n0,4,4,3\n1,4,4,5\n2,4,,\n3,4,0,0\n"  # with a duplicate
         self.check(text, "--unit=ms --kind=one-way --source=a --to=b",
-                   [TRACE, "0,a,b,4ms,0.25", "1,a,b,4ms,", "2,a,b,4ms,", "3,a,b,4ms,"], ["the loss is"])
+                   [TRACE, "0,a,b,4ms,0.25", "1,a,b,4ms,", "2,a,b,4ms,", "3,a,b,4ms,"])
 
     def test_times_of_sending_and_receiving_are_no_counts(self):
         for cells in ("10,14", "1750000001,1750000000"):
@@ -104,11 +101,11 @@ class Counts(Importing):
 
     def test_a_count_that_gives_no_share_is_refused(self):
         for text, message in [
-                (flow("lost", "1"), "FILE:2: 'lost' is a count of packets"),
+                (flow("lost", "1"), "FILE: a 1 in 'lost' beside a latency may be"),
                 (flow("lostPackets", "25"), "FILE:2: 'lostPackets' is a count of packets"),
                 (flow("txBytes,lost", "64000,25"), "FILE:2: 'lost' is a count of packets"),
                 (GRAPH.format("lost_packets 1"), "FILE: 'lost_packets' is a count of packets"),
-                (flow("tx,loss", "500,1"), "FILE:2: 1 in 'loss' may be a count or a percentage"),
+                (flow("tx,loss", "500,1"), "FILE: a 1 in 'loss' beside a latency may be"),
                 (flow("tx,lost", "5,7"), "FILE:2: 7 of 5 packets are lost"),
                 (flow("tx,lost", ",7"), "FILE:2: '' in 'tx', expected a number of packets"),
                 (flow("tx,lost", "5000,1.200"), "FILE:2: '1.200' in 'lost', expected a number of packets"),
@@ -118,14 +115,14 @@ class Counts(Importing):
                 self.assertEqual((done.status, done.lines), (2, []))
                 self.assertIn(message, done.said.splitlines()[-1])
 
-    def test_measured_traffic_becomes_a_rate_only_with_a_note(self):
-        for name, options, is_noted in [("throughput_Mbps", "", True), ("rx_rate_Mbps", "", True),
-                                        ("throughput_Mbps", "--rate=throughput_Mbps", False),
-                                        ("capacity_Mbps", "", False)]:
+    def test_measured_traffic_is_a_rate_only_if_the_user_says_so(self):
+        for name, options, is_rate in [("throughput_Mbps", "", False), ("rx_rate_Mbps", "", False),
+                                       ("throughput_Mbps", "--rate=throughput_Mbps", True),
+                                       ("capacity_Mbps", "", True)]:
             for text in (flow(name, "0.4"), GRAPH.format(f"{name} 0.4")):
                 with self.subTest(text=text, options=options):
-                    self.check(text, options, [EDGES, "a,b,4ms,400kbps,"],
-                               [f"{name!r} is taken for the rate of the links"] * is_noted)
+                    done = run(self.program, text, *options.split())
+                    self.assertEqual((done.status, "a,b,4ms,400kbps," in done.lines), (0, is_rate))
 
 
 if __name__ == "__main__":

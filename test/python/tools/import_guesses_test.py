@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""What the user or a header says holds, each guess is printed, and a refusal names a remedy that works."""
+"""What the user or a header says holds, nothing is guessed, and a refusal names a remedy that works."""
 
 import time
 import tracemalloc
@@ -45,35 +45,36 @@ class Times(Network):
         self.assertEqual(self.column("time_ms,hill\n0,9ms\n500,8ms\n", "--source=a --kind=rtt", 0),
                          ["0", "0.5"])
 
-    def test_a_header_that_may_be_wrong_is_named(self):
-        self.assertEqual(self.column(timed("time_ms", 1717156800, 1717156801), "", 0, "would be dates in s"),
+    def test_a_header_that_may_be_wrong_is_refused(self):
+        self.refuses(timed("time_ms", 1717156800, 1717156801), "", "but dates in s, expected --time-unit")
+        self.assertEqual(self.column(timed("time_ms", 1717156800, 1717156801), "--time-unit=ms", 0),
                          ["1717156.8", "1717156.801"])
         wrong = timed("time_s", 1717156800000, 1717156801000)
         self.refuses(wrong, "", "FILE:2: time '1717156800000' in s")
         self.assertEqual(self.column(wrong, "--time-unit=ms", 0, "although 'time_s' says s"),
                          ["1717156800", "1717156801"])
 
-    def test_a_guess_is_printed_and_holds_for_all_rows(self):
-        self.assertEqual(self.column(timed("time", 1717156800000, 1717156800500), "", 0, "ms since 1970"),
+    def test_one_unit_holds_for_all_rows(self):
+        self.assertEqual(self.column(timed("time", 1717156800000, 1717156800500), "", 0),
                          ["1717156800", "1717156800.5"])
         text = timed("time", 0, 500_000_000, 1_500_000_000)
         self.refuses(text, "", "times from 0 to 1500000000 would span 48 years as seconds")
         self.assertEqual(self.column(text, "--time-unit=ns", 0), ["0", "0.5", "1.5"])
 
-    def test_a_row_without_a_time_is_named(self):
-        self.column(timed("time_s", 5, "", 7), "", 0, "rows without a time count from time 0, as in line 3")
+    def test_a_row_without_a_time_is_refused(self):
+        self.refuses(timed("time_s", 5, "", 7), "", "FILE:3: time '', expected seconds")
 
-    def test_a_stray_time_is_named(self):
-        self.column(f"{TRACE}\n0,a,b,9ms,\n1,a,b,9ms,\n8000000000,a,b,9ms,\n", "", 0,
-                    "no row between the times 1 and 8000000000")
+    def test_a_stray_time_is_refused(self):
+        self.refuses(f"{TRACE}\n0,a,b,9ms,\n1,a,b,9ms,\n8000000000,a,b,9ms,\n", "",
+                     "no row between the times 1 and 8000000000")
 
 
 class Losses(Network):
     TEXT = "time_s,from,to,rtt_ms,{}\n0,a,b,55,0\n1,a,b,59,{}\n"
 
-    def test_a_bare_number_gets_a_note(self):
+    def test_a_bare_number_needs_its_unit(self):
         text = self.TEXT.format("packet_loss", 0.4)
-        self.assertEqual(self.column(text, "", 4, "so 0.4 is 40 %"), ["", "0.4"])
+        self.refuses(text, "", "may be 40 % or 0.4 %, expected --loss-unit")
         self.assertEqual(self.column(text, "--loss-unit=percent", 4), ["", "0.004"])
         self.assertEqual(self.column(text, "--loss-unit=share", 4), ["", "0.4"])
         self.refuses(self.TEXT.format("loss", 4), "", "--loss-unit=percent")
@@ -87,7 +88,7 @@ class Losses(Network):
     def test_of_links_in_a_graph(self):
         text = ('graph [ node [ id 0 label "a" ] node [ id 1 label "b" ]\n'
                 'edge [ source 0 target 1 delay "4ms" loss 0.5 ] ]')
-        self.assertEqual(self.column(text, "", 4, "so 0.5 is 50 %"), ["0.5"])
+        self.refuses(text, "", "may be 50 % or 0.5 %, expected --loss-unit")
         self.assertEqual(self.column(text, "--loss-unit=percent", 4), ["0.005"])
 
 
@@ -100,9 +101,7 @@ class Columns(Network):
                            "--to=pop", "--kind=rtt")
                 self.assertEqual(done.lines,
                                  [TRACE, "1746518400,dish,pop,38ms,", "1746518405,dish,pop,45.5ms,"])
-                latency, other = header.split(",")
-                self.assertEqual(f"latencies are read from {latency!r}" in done.said, other != "snr")
-                self.assertRegex(done.said, f"out:? {other}")
+                self.assertRegex(done.said, f"out:? {header.split(',')[1]}")
         text = DISH.format("pop_ping_latency_ms,downlinkThroughputBps", "38,9000", "45.5,9000")
         self.assertEqual(run(self.program, text, "--unit=ms", "--kind=rtt").lines[1:],
                          ["1746518400,here,there,38ms,", "1746518405,here,there,45.5ms,"])
@@ -127,8 +126,10 @@ class Columns(Network):
         self.assertEqual(found[:3], ["speed.example.com", "ping-1", "us-east"])
 
     def test_a_column_of_a_host_may_have_a_unit(self):
-        self.assertEqual(self.column(DISH.format("hill (us)", 500, 700), "--source=a --kind=rtt", 3,
-                                     "taken for microseconds"), ["0.5ms", "0.7ms"])
+        text, options = DISH.format("hill ({})", 500, 700), "--source=a --kind=rtt"
+        self.assertEqual(self.column(text.format("ms"), options, 3), ["500ms", "700ms"])
+        self.refuses(text.format("us"), options, "a unit or in a country, expected --unit=us")
+        self.assertEqual(self.column(text.format("us"), f"{options} --unit=us", 3), ["0.5ms", "0.7ms"])
 
     def test_several_pings_are_hosts_beside_other_hosts(self):
         text = DISH.format("ping paris,ping oslo,gateway", "1,2,3", "1,2,3")
@@ -136,15 +137,16 @@ class Columns(Network):
                             "3 of 6 pairs were not measured")
         self.assertEqual(found[:3], ["ping paris", "ping oslo", "gateway"])
 
-    def test_columns_that_one_path_leaves_out_are_named(self):
-        done = run(self.program, DISH.format("Paris,Oslo,ping", "1,2,3", "1,2,3"), "--source=a", "--unit=ms",
-                   "--kind=rtt")
-        self.assertIn("one path, without", done.said)
+    def test_columns_that_may_be_hosts_beside_one_path_are_refused(self):
+        text, options = DISH.format("Paris,Oslo,ping", "1,2,3", "1,2,3"), "--source=a --unit=ms --kind=rtt"
+        self.refuses(text, options, "Paris, Oslo may be hosts or measures of one path, expected --latency")
+        self.assertEqual(self.column(text, f"{options} --latency=ping", 3, "--to", "left out"), ["3ms", "3ms"])
 
     def test_the_average_of_another_measure_is_no_latency(self):
         self.assertEqual(self.column("from,to,avg_jitter,rtt_ms\na,b,1,9\n", "", 2, "left out: avg_jitter"),
                          ["9", ""])
-        self.column("from,to,uptime_s\na,b,9\n", "--kind=rtt", 2, "latencies are read from 'uptime_s'")
+        for name in ("uptime_s", "avg_cpu"):
+            self.refuses(f"from,to,{name}\na,b,9\n", "--kind=rtt", f"{name!r} may be no latency, expected --latency")
 
     def test_a_column_that_the_user_names_has_no_other_role(self):
         for name in ("time", "time_to_reply", "speed"):

@@ -22,7 +22,8 @@ class Monitoring(Importing):
     program = "import-network"
 
     def test_of_several_times_in_a_line_the_round_trip_counts_in_its_unit(self):
-        self.assertEqual(latencies(IRTT, "--source=db-1"), [["41.3ms", ""], ["42ms", ""], ["0.95ms", ""]])
+        self.assertEqual(latencies(IRTT, "--source=db-1 --interval=1"),
+                         [["41.3ms", ""], ["42ms", ""], ["0.95ms", ""]])
 
     def test_several_times_of_which_none_is_the_round_trip_are_refused(self):
         self.assertIn("expected the output of ping, fping or irtt", latencies(IRTT.replace("rtt", "x"), ""))
@@ -34,7 +35,8 @@ class Monitoring(Importing):
 
     def test_a_table_may_have_the_measures_of_one_path(self):
         text = "stamp,drop_rate,ping_ms,up_bps\n2026-01-01T10:00:00,0,31.5,9\n2026-01-01T10:00:01,0.5,40,9\n"
-        found = latencies(text, "--source=dish --kind=rtt --time=stamp --latency=ping_ms --loss=drop_rate")
+        found = latencies(text, "--source=dish --kind=rtt --time=stamp --latency=ping_ms --loss=drop_rate "
+                                "--loss-unit=share")
         self.assertEqual([row[0] for row in found], ["31.5ms", "40ms"])
         self.assertEqual(found[1][1], "0.5")
 

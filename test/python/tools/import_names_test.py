@@ -34,7 +34,7 @@ class Names(Importing):
         timed = "from,to,rtt_ms,time\n{},hill,9,0\nhill,{},8,0\nhill,{},7,1\n"
         self.check(timed.format(*places), "",
                    ["time,from,to,rtt,loss", "0,Orléans,hill,9ms,", "0,hill,Orléans,8ms,",
-                    "1,hill,Orléans,7ms,"], ["taken for seconds"])
+                    "1,hill,Orléans,7ms,"])
         self.check("{} hill 9\n{} lake 8\n".format(*places), "--unit=ms",
                    ["from,to,delay,rate,loss", "Orléans,hill,9ms,,", "Orléans,lake,8ms,,"])
         recording = run("import-recording", "host,sent_s,arrived_s\n{},1,2\n{},2,3\n{},3,4\n".format(*places),

@@ -97,8 +97,8 @@ class Graphs(Case):
         rest = RING + """  node [ id 3 label "?" ]
           edge [ source 0 target 3 ]"""
         done = run("import-network", GML.format(directed=0, rest=rest))
-        self.assertEqual(len(done.lines), 4)
-        self.assertIn("--delay=1ms keeps them", done.said)
+        self.assertEqual((done.status, done.lines), (2, []))
+        self.assertRegex(done.said, "expected --delay=TIME.* from 'Rom' to '[?]'")
         done = run("import-network", GML.format(directed=0, rest=rest), "--delay=1ms")
         self.assertIn("Rom,?,1ms,,", done.lines)
 
@@ -122,7 +122,8 @@ class Graphs(Case):
         fibre = "two thirds of the speed of light"
         self.check(SNDLIB.format(meta="META (\n  unit = MBITPERSEC\n)"), "", rome, [fibre])
         self.check(SNDLIB.format(meta=""), "--rate-unit=Mbps", rome, [fibre])
-        self.check(SNDLIB.format(meta=""), "", [EDGES, "Oslo,Rome,10.043ms,,"], ["--rate-unit=Mbps", fibre])
+        self.check(SNDLIB.format(meta=""), "--rate-unit=none", [EDGES, "Oslo,Rome,10.043ms,,"], [fibre])
+        self.refuses(SNDLIB.format(meta=""), "", ":9: rate '155.00' has no unit, expected --rate-unit")
         self.check(SNDLIB_XML, "--rate-unit=Mbps", rome, [fibre])
         self.refuses(SNDLIB.format(meta="").replace("( Oslo Rome ) 155", "( Oslo Bonn ) 155"), "",
                      ":9: .*expected a link between two of the nodes")
@@ -197,24 +198,23 @@ class Tables(Case):
             a,b,2020-01-01 00:00:01,-
             a,b,1577836802000,8"""
         self.check(text, "--kind=rtt", ["time,from,to,rtt,loss", "1577836800.5,a,b,9ms,", "1577836801,a,b,,1",
-                                        "1577836802,a,b,8ms,"], ["ms since 1970"])
+                                        "1577836802,a,b,8ms,"])
 
     def test_dates_with_and_without_leading_zeros(self):
         for day in ("2031-03-04 00:00:02", "2031-03-04 0:00:02", "2031-3-4 0:00:02", "2031/3/4 0:00:02.0",
                     "2031-03-04T00:00:02+00", "2031-3-4 1:00:02 +0100", "2031-03-04 00:00:02 GMT"):
             with self.subTest(day):
                 self.check(f"time,from,to,rtt\n{day},a,b,9ms\n1930348803,a,b,8ms\n", "",
-                           ["time,from,to,rtt,loss", "1930348802,a,b,9ms,", "1930348803,a,b,8ms,"],
-                           ["s since 1970"])
+                           ["time,from,to,rtt,loss", "1930348802,a,b,9ms,", "1930348803,a,b,8ms,"])
 
     def test_traces_have_no_path_from_a_place_to_itself(self):
         self.check("time,from,to,rtt\n0,a,a,1ms\n0,a,b,9ms\n1,a,b,8ms\n", "",
-                   ["time,from,to,rtt,loss", "0,a,b,9ms,", "1,a,b,8ms,"], ["taken for", "from a place to"])
+                   ["time,from,to,rtt,loss", "0,a,b,9ms,", "1,a,b,8ms,"], ["from a place to"])
 
     def test_times_count_in_the_unit_of_their_column(self):
         trace = ["time,from,to,rtt,loss", "0,a,b,9ms,", "0.2,a,b,8ms,"]
         self.check("from,to,time_ms,rtt_ms\na,b,0,9\na,b,200,8\n", "", trace)
-        self.check("from,to,time,rtt_ms\na,b,0,9\na,b,0.2,8\n", "", trace, ["taken for seconds"])
+        self.check("from,to,time,rtt_ms\na,b,0,9\na,b,0.2,8\n", "", trace)
 
     def test_lists_with_losses_keep_them(self):
         self.check("from,to,rtt,loss %\na,b,9ms,5\n", "", ["time,from,to,rtt,loss", "0,a,b,9ms,0.05"])
@@ -279,8 +279,8 @@ class Measurements(Case):
     def test_ping_of_macos_and_in_other_languages(self):
         text = ("PING b (10.0.0.2): 56 data bytes\n64 bytes from 10.0.0.2: icmp_seq=0 ttl=64 time=50.0 ms\n"
                 "Request timeout for icmp_seq 1\n64 Bytes von 10.0.0.2: icmp_seq=2 ttl=64 Zeit=52,5 ms\n")
-        self.check(text, "--source=a", ["time,from,to,rtt,loss", "0,a,b,50ms,", "1,a,b,,1", "2,a,b,52.5ms,"],
-                   ["a ping every 1 s"])
+        self.check(text, "--source=a --interval=1",
+                   ["time,from,to,rtt,loss", "0,a,b,50ms,", "1,a,b,,1", "2,a,b,52.5ms,"], ["a ping every 1 s"])
 
     def test_results_of_atlas_become_a_trace(self):
         results = [atlas(1, "192.0.2.1", "192.0.2.9", 100, 30, 32),

@@ -101,13 +101,15 @@ class ImportPauses(Importing):
     def test_says_what_is_missing(self):
         cases = {"": "no collection with a time",
                  "[GC 9K->1K(9K), 0.0100000 secs]\n": "FILE:1: a pause without a time",
-                 '[1.0s][safepoint] Safepoint "Dump", Total: 5 ns\n': "--all-stops",
                  "start_s,pause_s\n1,2\n": "no collection with a time",
                  "[info][gc] GC(0) Pause Young 7M->1M(8M) 1.000ms\n": "FILE:1: a pause without a time"}
         for text, cause in cases.items():
             done = run(self.program, text)
             self.assertEqual((done.status, done.lines), (2, []))
             self.assertIn(cause, done.said)
+        done = run(self.program, '[1.0s][safepoint] Safepoint "Dump", Total: 5 ns\n', "--no-all-stops")
+        self.assertEqual((done.status, done.lines), (2, []))
+        self.assertIn("no collection with a time", done.said)
 
 
 if __name__ == "__main__":

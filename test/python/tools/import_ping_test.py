@@ -94,7 +94,7 @@ class Pings(Importing):
 
     def trace(self, text):
         """The rows of each host, without the paths between two of them, and what is on stderr."""
-        done = run(self.program, text, "--source=me")
+        done = run(self.program, text, "--source=me", "--interval=1")
         self.assertEqual((done.status, done.lines[0]), (0, HEAD), done.said)
         return [line for line in done.lines[1:] if ",me," in line], done.said
 
@@ -189,8 +189,8 @@ class Pings(Importing):
         runs = [head + answer.format(60 * minute, 1) + summary.format(1) for minute in range(1, 5)]
         runs[2] = head + summary.format(0)  # a lost ping counts as much as others
         text = "".join(runs).replace("3 packets", "1 packets").replace("2000ms", "0ms")
-        self.check(text, "--source=me", [HEAD, "60,me,hill,500ms,", "61,me,hill,500ms,", "62,me,hill,,1",
-                                         "63,me,hill,500ms,"], left_out)
+        self.check(text, "--source=me --interval=1",
+                   [HEAD, "60,me,hill,500ms,", "61,me,hill,500ms,", "62,me,hill,,1", "63,me,hill,500ms,"], left_out)
 
     def test_a_clock_that_was_put_back_mixes_no_pings(self):
         line = "2024-10-27 02:{}.5 64 bytes from hill: icmp_seq={} ttl=60 time=500 ms\n"

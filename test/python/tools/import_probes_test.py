@@ -36,14 +36,14 @@ class Probes(Importing):
         self.assertIn(expected, done.said)
 
     def test_fping_with_lines_for_all_answers(self):
-        notes = ["the log has no times", "not measured"]
+        options, notes = "--source=me --interval=1", ["the log has no times", "not measured"]
         text = FPING.format("", "")
-        self.check(text, "--source=me", TRACE, notes)
+        self.check(text, options, TRACE, notes)
         summary = "\nhill : xmt/rcv/%loss = 2/2/0%, min/avg/max = 12.3/12.4/12.5\n"
         self.check(text + summary + "lake : xmt/rcv/%loss = 2/1/50%, min/avg/max = 30.1/30.1/30.1\n",
-                   "--source=me", TRACE, notes)
-        self.check("hill : 12.3 12.5\nlake : 30.1 -\n", "--source=me", TRACE, notes)
-        self.check(text + "\nhill : 12.3 12.5\nlake : 30.1 -\n", "--source=me", TRACE, notes)
+                   options, TRACE, notes)
+        self.check("hill : 12.3 12.5\nlake : 30.1 -\n", options, TRACE, notes)
+        self.check(text + "\nhill : 12.3 12.5\nlake : 30.1 -\n", options, TRACE, notes)
 
     def test_fping_with_times(self):
         dated = [line.replace("0,", "1700000000,", 1) if line.startswith("0") else
@@ -56,7 +56,7 @@ class Probes(Importing):
     def test_fping_that_says_only_who_answers(self):
         self.check("hill is alive (12.3 ms)\nlake is unreachable\n", "--source=me",
                    [HEAD, "0,me,hill,12.3ms,", "0,me,lake,,1", "0,hill,lake,,1"],
-                   ["the log has no times", "no answer from lake", "not measured"])
+                   ["no answer from lake", "not measured"])
 
     def test_fping_without_the_answers_is_refused(self):
         self.refuses("hill : xmt/rcv/%loss = 2/2/0%, min/avg/max = 12.3/12.4/12.5\n",

@@ -26,14 +26,12 @@ class Recordings(Importing):
                    ["left out: size"])
 
     def test_a_status_may_say_that_a_row_is_lost(self):
-        others = "count as answered: Success"
         for column, cell, arrived, notes in [
-                ("response_type", "Timeout", "", ["'Timeout' count as lost", others]),
-                ("Status", "Request timed out.", "", ["count as lost", others]),
-                ("status", "DEADLINE_EXCEEDED", "", ["count as lost", others]),
+                ("response_type", "Timeout", "", ["'Timeout' count as lost"]),
+                ("Status", "Request timed out.", "", ["count as lost"]),
+                ("status", "DEADLINE_EXCEEDED", "", ["count as lost"]),
                 ("status", "ok (0 lost)", "3", ["left out: status"]),
                 ("link_state", "failover", "3", ["left out: link_state"]),
-                ("status", "11010", "3", ["left out: status"]),
                 ("detector", "timeout", "3", ["left out: detector"])]:
             with self.subTest(cell):
                 self.check(f"sent_s,arrived_s,{column}\n0,1,Success\n2,3,{cell}\n", "",
@@ -57,7 +55,7 @@ class Recordings(Importing):
 
     def test_a_unit_is_told_by_times_since_1970_or_asked_for(self):
         rows = [PLAIN, "0,1700000000.000100,1700000000.088300"]
-        self.check("tx,rx\n1700000000000100,1700000000088300\n", "", rows, ["in us, as the first is 2023-11"])
+        self.check("tx,rx\n1700000000000100,1700000000088300\n", "", rows)
         self.refuses("tx,rx\n100,200\n", "", ":2: .*--unit=ms")
 
     def test_pairs_are_told_apart(self):
@@ -155,8 +153,7 @@ class Pings(Importing):
         self.check(PLAIN_LOG, "", rows, [f"{NO_TIMES}, as ping -D writes them: a ping every 0.2 s", HILL])
         untold = PLAIN_LOG.replace(", time 400ms", "")
         self.check(untold, "--interval=0.2", rows, ["a ping every 0.2 s", HILL])
-        slow = [PAIRS, "1,2,1,0.000000,0.050000", "1,2,2,1.000000,", "1,2,3,2.000000,2.040000"]
-        self.check(untold, "", slow, ["a ping every 1 s", HILL])
+        self.refuses(untold, "", ": the log does not tell the time between two pings to hill, .*--interval")
 
     def test_the_time_between_runs_is_left_out(self):
         later = STAMPED.replace("[100.", "[9100.")
@@ -216,7 +213,7 @@ class Pings(Importing):
                 (STAMPED.replace("100.84", "40.84"), "", ":4: printed at 40.84 after 100.7, expected rising"),
                 (log("hill", *batch, sent=8), "", r":\d: answers were printed several at a time, expected"),
                 (log("hill", *second, sent=5), "", r":\d: times in whole seconds, and no regular pings"),
-                (2 * log("hill", (1, 50, "[100.05] "), sent=1), "", ": only runs of one ping"),
+                (2 * log("hill", (1, 50, "[100.05] "), sent=1), "", ": the log does not tell the time between"),
                 (STAMPED, "--sent=tx", ": a log of ping has no columns, expected no --sent"),
                 (STAMPED, "--target=hill", ": --target=hill for a log of ping, expected the number"),
                 (STAMPED, "--target=1", ": server 1 pings itself, expected another")]:

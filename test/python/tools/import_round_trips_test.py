@@ -89,7 +89,7 @@ class RoundTrips(Importing):
                 ("time,rtt_ms\n" + "2025-06-15 12:00,5\n" * 3, "", "expected finer times"),
                 (table("time,rtt_ms"), "--arrived=time --latency=rtt_ms", "expected one of them"),
                 ("rtt_ms,sent,received\n4,9,8\n5,9,9\n", "--unit=ms", "counts of packets and no times"),
-                ("time,rtt_a,rtt_b\n1,2,3\n", "", "expected --latency=COLUMN"),
+                ("time,rtt_min,rtt_max\n1,2,3\n", "", "expected --latency=COLUMN"),
                 ("date,rtt_ms\n45000.1,2\n45000.2,3\n", "", "days of a spreadsheet"),
                 ("time,host,url,rtt_ms\n1,a,c,2\n2,b,c,3\n", "", "expected --observer=host")]:
             with self.subTest(text=text, options=options):

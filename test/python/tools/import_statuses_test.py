@@ -15,10 +15,8 @@ class Statuses(unittest.TestCase):
                 ("error", "none", "refused", "none", "--lost=none", [1], "left out"),
                 ("error", "false", "true", "false", "--lost=false", [1], "left out"),
                 ("error_code", "-1", "7", "-1", "--lost=-1", [1], "left out"),
-                ("status", "1", "0", "3", "--lost=0", [], "left out"),
                 ("status", "1", "0", "3", "--lost-status=0", [1], "'0' count as lost"),
-                ("status", "0", "11010", "3", "--lost-status=11010 --lost-status=11003", [1], "as lost"),
-                ("status", "0", "11010", "3", "--lost=11010", [], "left out")]:
+                ("status", "0", "11010", "3", "--lost-status=11010 --lost-status=11003", [1], "as lost")]:
             with self.subTest(column=column, options=options):
                 text = f"sent_s,arrived_s,{column}\n1,1.5,{good}\n2,{arrival},{bad}\n4,4.5,{good}\n"
                 done = run("import-recording", text, *options.split())

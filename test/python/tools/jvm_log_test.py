@@ -87,27 +87,27 @@ COLLECTIONS = {
         [(0, 0.02)], f"{UNREAD}: 5"),
 }
 
-# Each case has a log, its pauses with --all-stops, and the longest stop that is left out without it.
+# Each case has a log and its pauses.
 STOPS = {
-    "the safepoint of a collection": (java_9("9s", 2) + safepoint("9.01s", 2.02), [(0, 2.02)], ""),
-    "a safepoint that took long to reach": (java_9("9s", 1) + safepoint("9s", 5), [(0, 5)], "5 s at FILE:2"),
-    "another safepoint": (java_9("2s", 1) + safepoint("9s", 3), [(0, 1), (5, 3)], "3 s at FILE:2"),
+    "the safepoint of a collection": (java_9("9s", 2) + safepoint("9.01s", 2.02), [(0, 2.02)]),
+    "a safepoint that took long to reach": (java_9("9s", 1) + safepoint("9s", 5), [(0, 5)]),
+    "another safepoint": (java_9("2s", 1) + safepoint("9s", 3), [(0, 1), (5, 3)]),
     "a shorter safepoint of its own": (
-        java_9("3s", 2) + safepoint("3s", 2) + safepoint("9s", 1), [(0, 2), (7, 1)], "1 s at FILE:3"),
+        java_9("3s", 2) + safepoint("3s", 2) + safepoint("9s", 1), [(0, 2), (7, 1)]),
     "a stall of ZGC": (
-        java_9("2s", 1) + "[9s][gc] Allocation Stall (main) 6000.000ms\n", [(0, 1), (2, 6)], "6 s at FILE:2"),
+        java_9("2s", 1) + "[9s][gc] Allocation Stall (main) 6000.000ms\n", [(0, 1), (2, 6)]),
     "safepoints of Java 8": (
-        java_8(1, 1) + stopped(1, "2.000: ") + stopped(3, "9.000: "), [(0, 1), (5, 3)], "3 s at FILE:3"),
+        java_8(1, 1) + stopped(1, "2.000: ") + stopped(3, "9.000: "), [(0, 1), (5, 3)]),
     "safepoints without a time": (
         java_8(1, 1) + stopped(1) + stopped(3) + stopped(3) + java_8(11, 1),
-        [(0, 1), (2, 3), (6, 3), (10, 1)], "3 s at FILE:3"),
+        [(0, 1), (2, 3), (6, 3), (10, 1)]),
     "JvmPauseMonitor in the time zone of the log": (
-        java_9(DATE(2), 1) + monitor("14:00:30", 7), [(0, 1), (22, 7)], "7 s at FILE:2"),
+        java_9(DATE(2), 1) + monitor("14:00:30", 7), [(0, 1), (22, 7)]),
     "a stop that is shorter than the sum of earlier collections": (
         java_9("2s", 1) + java_9("4s", 1) + "[9s][gc] Allocation Stall (main) 1500.000ms\n",
-        [(0, 1), (2, 1), (6.5, 1.5)], "1.5 s at FILE:3"),
+        [(0, 1), (2, 1), (6.5, 1.5)]),
     "JvmPauseMonitor tells of a collection": (
-        java_9("9s", 3) + safepoint("9s", 3) + monitor("14:00:30", 2), [(0, 3)], ""),
+        java_9("9s", 3) + safepoint("9s", 3) + monitor("14:00:30", 2), [(0, 3)]),
 }
 
 
@@ -124,12 +124,14 @@ class JvmLog(unittest.TestCase):
             with self.subTest(name):
                 self.check(log, [], pauses, *notes)
 
-    def test_other_stops_are_counted_once_or_named(self):
-        for name, (log, pauses, longest) in STOPS.items():
+    def test_other_stops_are_counted_once(self):
+        for name, (log, pauses) in STOPS.items():
             with self.subTest(name):
+                self.check(log, [], pauses)
                 self.check(log, ["--all-stops"], pauses)
-                said = run("import-pauses", log).said
-                self.assertEqual(said.partition("the longest of ")[2].strip(), longest, said)
+
+    def test_other_stops_can_be_left_out(self):
+        self.check(java_9("2s", 1) + safepoint("9s", 3), ["--no-all-stops"], [(0, 1)])
 
     def test_g1_of_java_7_has_one_more_digit(self):
         log = ("1.000: [GC pause (young), 0.15877900 secs]\n   [Parallel Time: 157.1 ms]\n"
@@ -141,8 +143,8 @@ class JvmLog(unittest.TestCase):
         log = "2.000: [Pause Init Mark (process weakrefs), 500.000 ms]\n"
         done = run("import-pauses", log)
         self.assertEqual(done.status, 2)
-        self.assertRegex(done.said, "Shenandoah on Java 8.*PrintGCApplicationStoppedTime.*--all-stops")
-        self.check(log + stopped(0.5, "2.500: "), ["--all-stops"], [(0, 0.5)])
+        self.assertRegex(done.said, "Shenandoah on Java 8.*PrintGCApplicationStoppedTime")
+        self.check(log + stopped(0.5, "2.500: "), [], [(0, 0.5)])
 
     def test_json_hides_nothing_of_the_heap(self):
         line = json.dumps({"log": java_9("3s")}).replace(">", "\\u003e")
