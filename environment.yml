@@ -23,6 +23,7 @@ dependencies:
   - matplotlib-base
   - networkx
   - pandas
+  - python-dateutil
   - pyyaml
   - scipy
   - pytorch=*=cpu* # for models of your own

@@ -8,8 +8,9 @@ set -euo pipefail
 declare -A parts=(
   [simulator]="g++ cmake ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev
                libssl-dev zlib1g-dev libutf8proc-dev ccache mold libgoogle-perftools-dev git"
-  [pictures]="python3-matplotlib python3-pandas python3-scipy python3-yaml"
-  [tools]="python3-matplotlib python3-pandas python3-scipy python3-yaml python3-networkx python3-lxml"
+  [pictures]="python3-dateutil python3-matplotlib python3-pandas python3-scipy python3-yaml"
+  [tools]="python3-dateutil python3-matplotlib python3-pandas python3-scipy python3-yaml
+           python3-networkx python3-lxml"
   [libtorch]="libtorch-dev libopenblas0-serial"
   [training]="libtorch-dev libopenblas0-serial libhdf5-dev"
   [extras]="node-d3 help2man dpkg-dev file libfuse3-dev fuse3 pkg-config"

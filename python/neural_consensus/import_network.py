@@ -108,9 +108,11 @@ FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] =
 ]
 
 
-def read(text: str, options: Namespace) -> Network:
-    refuse_unread(text)
-    return next(reader for matches, reader in FORMS if matches(text))(text, options)
+def read(content: ping.Log | str, options: Namespace) -> Network:
+    if isinstance(content, ping.Log):
+        return ping.PingTrace(content, options)
+    refuse_unread(content)
+    return next(reader for matches, reader in FORMS if matches(content))(content, options)
 
 
 def parsed_options() -> Namespace:
@@ -119,7 +121,7 @@ def parsed_options() -> Namespace:
     add("--unit", choices=MS_PER, help="unit of latencies that have none")
     add("--kind", choices=["rtt", "one-way"], help="whether latencies are round trips")
     add("--delay", metavar="TIME", help="one delay, such as 5ms, for all links without delay and coordinates")
-    add("--rate-unit", metavar="UNIT", help="unit of rates that have none, such as Mbps; none leaves them out")
+    add("--rate-unit", metavar="UNIT", help="unit of bare rates, such as Mbps; none leaves them out")
     add("--time-unit", choices=MS_PER_TIME, help="unit of times that are numbers")
     parser.add_options_of_pings()
     add("--source", metavar="NAME", help="host that sent all pings")
@@ -143,7 +145,7 @@ def main() -> None:
     options = parsed_options()
     with refusing(options.file), converted(options.out, options.file) as out:
         content = read_log_or_text(options.file, lambda start: ping.is_ping(start) and not mtr.is_mtr(start))
-        network = ping.PingTrace(content, options) if isinstance(content, ping.Log) else read(content, options)
+        network = read(content, options)
         if isinstance(network, Graph):
             network.default_delay = options.delay
         network.write(out)

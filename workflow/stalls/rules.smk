@@ -74,7 +74,8 @@ rule import_gc_log:
     params:
         log=lambda wildcards: STALLS["stalls"]["logs"][wildcards.stalling],
     shell:
-        "scripts/neural-consensus import-pauses {input.clone}/{params.log:q} --out={output.pauses}"
+        "scripts/neural-consensus import-pauses --no-all-stops {input.clone}/{params.log:q}"
+        " --out={output.pauses}"
 
 
 rule record_zookeeper:
@@ -95,7 +96,8 @@ rule import_zookeeper:
     output:
         pauses="results/recordings/pauses/ZooKeeper-{collector}.pauses",
     shell:
-        "scripts/neural-consensus import-pauses {input.log} --readings={input.readings} --out={output.pauses}"
+        "scripts/neural-consensus import-pauses --no-all-stops {input.log} --readings={input.readings}"
+        " --out={output.pauses}"
 
 
 rule first_hours_of_pauses:

@@ -1,6 +1,5 @@
 """Results of ping measurements by RIPE Atlas, as one JSON list or an object a line."""
 
-import json
 import re
 from argparse import Namespace
 from decimal import Decimal
@@ -8,6 +7,7 @@ from typing import Any
 
 from .names import Spellings
 from .program import Refusal
+from .records import parsed
 from .trace import Sample, Trace
 from .values import MS_PER, unit_of_epoch
 
@@ -55,17 +55,12 @@ def _time(result: dict[str, Any]) -> Decimal:
 
 def _results(text: str) -> list[dict[str, Any]]:
     """Reads a list of results, or one a line."""
-    try:
-        results = json.loads(text, parse_float=Decimal)
-    except json.JSONDecodeError as error:
-        if error.msg != "Extra data":
-            raise Refusal(f"{error.msg}, expected results of RIPE Atlas in JSON", error.lineno) from None
-        results = []
-        for number, line in enumerate(text.split("\n"), 1):
-            try:
-                results += [json.loads(line, parse_float=Decimal)] if line.strip() else []
-            except json.JSONDecodeError as wrong:
-                raise Refusal(f"{wrong.msg}, expected a result of RIPE Atlas in JSON", number) from None
+    expected = "results of RIPE Atlas in JSON"
+    if re.match(r"\s*\{.*\}[ \t]*\n\s*\{", text):
+        results = [parsed(line, expected, number) for number, line in enumerate(text.split("\n"), 1)
+                   if line.strip()]
+    else:
+        results = parsed(text, expected)
     results = results if isinstance(results, list) else [results]
     for number, result in enumerate(results, 1):
         if not _is_ping(result):

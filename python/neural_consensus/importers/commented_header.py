@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Tells a header behind a #, as numpy.savetxt() writes it, from a comment above a table."""
+"""Tells a header from titles and comments. It may stand behind a #, as from numpy.savetxt()."""
 
 import re
 from collections.abc import Collection
@@ -13,7 +13,7 @@ from .values import LIKE_A_LATENCY, RATE, UNITS, is_missing, words_of
 def header_among(comments: list[Row], rows: list[Row], known: Collection[str]) -> Row | None:
     """Returns the comment that is the header of the first rows of a table, and nothing if these begin with
     their own. `known` has the words that a reader expects in names of columns."""
-    words = {*UNITS, *(word for name in known for word in words_of(name))}
+    words = _words_in(known)
     table = [cells for _, cells in rows]
     if not any(map(is_value, table[0])):
         return None
@@ -33,6 +33,23 @@ def header_among(comments: list[Row], rows: list[Row], known: Collection[str]) -
         raise Refusal("values in the first row, expected names of columns: remove the # in line "
                       f"{(certain or fitting)[-1][0]} if that is the header, or else that line", rows[0][0])
     return None
+
+
+def titles_among(lines: list[Row], known: Collection[str]) -> list[int]:
+    """Of the first lines of a file, those above its header. A title may have separators, too. But the header
+    has more known names than any line above it, or more cells."""
+    words = _words_in(known)
+    counts = [0 if any(map(is_value, cells)) else sum(_is_known(cell, words) for cell in cells)
+              for _, cells in lines]
+    widths = [len(cells) for _, cells in lines]
+    if max(counts, default=0) > 1:
+        return [line for line, _ in lines[:counts.index(max(counts))]]
+    is_title = len(lines) > 2 and widths[0] < widths[1] == widths[2] and not any(map(is_value, lines[1][1]))
+    return [lines[0][0]] if is_title else []
+
+
+def _words_in(names: Collection[str]) -> set[str]:
+    return {*UNITS, *(word for name in names for word in words_of(name))}
 
 
 def is_value(cell: str) -> bool:

@@ -6,7 +6,7 @@ from datetime import datetime
 from decimal import Decimal
 from functools import lru_cache
 
-from dateutil import parser
+from dateutil import parser  # type: ignore[import]
 
 from .program import Refusal
 
@@ -46,7 +46,7 @@ def _parts(text: str, among_words: bool) -> tuple[dict[str, int], Decimal] | Non
     """The whole hour and the seconds since then. dateutil is slow, so it parses each hour only once."""
     if len(text) > LONGEST:
         return None
-    if (clock := CLOCK.search(text)) and (clock[3] or clock.start()):  # 12:30 alone may be minutes
+    if (clock := CLOCK.search(text)) and (among_words or clock.start()):  # a log may lack the day
         hours = _hours(f"{text[:clock.end(1)]}:00{text[clock.end():]}", among_words)
         seconds = 60 * int(clock[2]) + Decimal(f"{clock[3] or 0}.{clock[4] or ''}")
     else:

@@ -67,8 +67,8 @@ class Graph:
                      "as in optical fibre")
             delay = self.default_delay if delay is None else delay
             if delay is None:
-                raise Refusal("neither delays nor coordinates, expected --delay=TIME, such as --delay=5ms, for "
-                              f"links like that from {self.places[link.start].label!r} to "
+                raise Refusal("neither delays nor coordinates, expected --delay=TIME, such as "
+                              f"--delay=5ms, for links like that from {self.places[link.start].label!r} to "
                               f"{self.places[link.end].label!r}")
             known.append(replace(link, delay=delay))
         return known

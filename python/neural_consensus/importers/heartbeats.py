@@ -107,7 +107,7 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
 
     last_column, of_sent, of_seq = max(columns.values()), columns["sent"], columns.get("seq")
     of_arrival = columns["latency" if trips else "arrived"]
-    digits = plain if trips else "{:f}".format
+    digits = plain if trips else _with_zeros
     unused_lost = options.lost  # until it has stood for an arrival
 
     def server(name: str, cells: list[str]) -> int:
@@ -233,6 +233,10 @@ def _check_hosts(header: list[str], cells: list[str], hosts: dict[int, str], has
             raise Refusal(f"{name} {host!r} after {first!r}, expected --target={name} --observer=1 if these "
                           "are several servers, or --target=2 --observer=1 if they are one")
         hosts[column] = first or host
+
+
+def _with_zeros(number: Decimal) -> str:
+    return f"{number:f}"
 
 
 def _whole(text: str) -> int:

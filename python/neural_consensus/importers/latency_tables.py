@@ -13,7 +13,7 @@ from .matrix import read_matrix
 from .names import source_in
 from .pair_list import PairList
 from .program import Refusal, note
-from .statuses import STATUS, is_failure
+from .statuses import is_failure, is_status
 from .table import HEAD, Row
 from .times import refuse_times_in_header
 from .trace import Trace
@@ -132,24 +132,21 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
     are_plain = all(set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in latencies)
     is_single = len(latencies) == 1 and len(header) > 2
     has_measures = is_told or (latencies and (are_plain or options.end or is_single))
-    paths = _column_of_paths(rows, time, options) if has_measures else None
+    paths = _column_of_paths(rows, time) if has_measures else None
     if paths and options.end and options.end.lower() not in map(str.lower, header):
         raise Refusal(f"no column {options.end!r}, and {paths!r} may tell several paths apart, expected "
                       f"--to={paths} if it does, or --time=COLUMN --latency=COLUMN for one path", rows[0][0])
     return time if has_measures and paths is None else None
 
 
-def _column_of_paths(rows: list[Row], time: str, options: Namespace) -> str | None:
+def _column_of_paths(rows: list[Row], time: str) -> str | None:
     """A column that may tell paths apart: it has several texts, or differs between rows of one time."""
     (_, header), *rest = rows
     at = column_of(header, TIME, time, "--time") or 0
     for column, name in enumerate(header):
-        if column == at:
+        if column == at or is_status(name):
             continue
         found = {(cells[at], cells[column]) for _, cells in rest}
-        if STATUS.search(name):
-            found = {(moment, cell.casefold().rstrip(".")) for moment, cell in found
-                     if not is_failure(cell, options.lost_status)}
         is_measure = is_other_measure(name) or set(words_of(name)) & {*LATENCY, *SUMMARIES, *OF_A_PING}
         differs = not is_measure and len(found) > len(dict(found))
         if differs or sum(map(_is_text, {cell for _, cell in found})) > 1:
@@ -169,12 +166,12 @@ def _pairs_of_path(rows: list[Row], options: Namespace) -> list[Row]:
     unknown = [name for column, name in enumerate(header)
                if LIKE_A_LATENCY.fullmatch(first_latency(rows[1:], slice(column, column + 1))[0])
                and not ({*TIME, *DELAY, *SUMMARIES, *OF_A_PING, *POSITION} & set(words_of(name))
-                        or is_other_measure(name) or counts_packets(name) or STATUS.search(name))]
+                        or is_other_measure(name) or counts_packets(name) or is_status(name))]
     is_told = options.latency or options.end or any(
         unit_in(name) and set(words_of(name)) <= {*LATENCY, *SUMMARIES} for name in header)
     if unknown and not is_told:
-        raise Refusal(f"{listed(unknown[:5])} may be hosts or measures of one path, expected --latency=COLUMN "
-                      "for one path, or no host with a name like that of a latency", rows[0][0])
+        raise Refusal(f"{listed(unknown[:5])} may be hosts or measures of one path, expected "
+                      "--latency=COLUMN for one path, or no host that is named like a latency", rows[0][0])
     is_rate = [bool(set(words_of(name)) & set(RATE) and not set(words_of(name)) & set(LOSS))
                for name in header]
     kept = [column for column, name in enumerate(header)

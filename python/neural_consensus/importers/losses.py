@@ -28,6 +28,9 @@ class Losses:
         self._unit, self._is_count = unit or loss_unit_in(self._name), _names_count(self._name)
         self._sent, self._received = _count_columns(names, rows)
         self.used = {column, self._sent, self._received} - {None}
+        self._has_total = bool(self.used - {column})
+        if column is not None or len(self.used) > 1:  # further counts of lost packets tell nothing new
+            self.used |= {other for other, name in enumerate(names) if counts_packets(name, LOST)}
         self._last: dict[Hashable, Decimal] = {}  # the number of each path
         self._counting: set[Hashable] = set()  # paths whose number last rose in a row without a latency
         self._runs_on = self._falls = self._has_more_than_1 = False
@@ -44,7 +47,7 @@ class Losses:
         number = number_in(cell)
         if cell and (self._unit or number is None or number < 0):
             return loss(cell, self._name, self._unit), ALL
-        if number is not None and self._is_count and (number >= 1 or not number) and len(self.used) > 1:
+        if number is not None and self._is_count and (number >= 1 or not number) and self._has_total:
             return self._counted(cells)
         if sent and received:
             total, arrived = self._packets(cells, self._sent), self._packets(cells, self._received)
@@ -54,7 +57,8 @@ class Losses:
         return self._bare(cell, number, latency, path), ALL
 
     def _counted(self, cells: list[str]) -> tuple[Decimal, Decimal]:
-        lost, column = self._packets(cells, self._column), self._received if self._sent is None else self._sent
+        lost = self._packets(cells, self._column)
+        column = self._received if self._sent is None else self._sent
         if not lost:
             return NONE, number_in(cell_in(cells, column)) or NONE
         total = self._packets(cells, column) + (lost if self._sent is None else 0)

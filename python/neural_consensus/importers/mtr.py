@@ -1,7 +1,6 @@
 """Reports of mtr, as text, CSV or JSON. Of the hops to a host, only the last one tells its latency."""
 
 import ipaddress
-import json
 import re
 from argparse import Namespace
 from collections.abc import Iterator
@@ -11,6 +10,7 @@ from decimal import Decimal
 from .dates import Dates
 from .names import Spellings, source_in
 from .program import Refusal, at_line, note
+from .records import parsed
 from .table import read_rows
 from .trace import Sample, Trace
 from .values import Numbers, latency, loss, moment_of
@@ -114,11 +114,9 @@ def _of_text(text: str) -> Iterator[Hop]:
 
 def _of_json(text: str) -> Iterator[Hop]:
     try:
-        report = json.loads(text)["report"]
+        report = parsed(text, "one report of mtr --json")["report"]
         hop = report["hubs"][-1]
         yield Hop(report["mtr"].get("src", ""), report["mtr"]["dst"], str(hop["Avg"]), str(hop["Loss%"]),
                   address=hop.get("host", ""))
-    except json.JSONDecodeError as error:
-        raise Refusal(f"{error.msg}, expected one report of mtr --json", error.lineno) from None
     except (LookupError, TypeError, AttributeError):
         raise Refusal("a report without hops, expected one of mtr --json") from None

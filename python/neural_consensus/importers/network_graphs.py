@@ -2,7 +2,6 @@
 
 networkx takes long to load, so only the functions that use it import it."""
 
-import json
 import re
 import warnings
 from argparse import Namespace
@@ -14,6 +13,7 @@ from .columns import LOSS, RATE, column_of, listed, without_traffic
 from .graph import Graph, Link, Place, in_both_directions
 from .losses import refuse_count
 from .program import Refusal, note
+from .records import parsed
 from .values import Numbers, kind_in, latency, loss, position, rate, rate_unit_in, unit_in
 
 # Names that come first; others that contain such a word count where these are missing.
@@ -63,11 +63,8 @@ def read_node_link(text: str, options: Namespace) -> Graph:
     """JSON of networkx and D3. Links name nodes by their id, or else by their place in the list."""
     import networkx
 
-    try:
-        data = json.loads(text, parse_float=Decimal)
-    except json.JSONDecodeError as error:
-        raise Refusal(f"{error.msg}, expected nodes and links in JSON", error.lineno) from None
-    graph = networkx.MultiDiGraph() if data.get("directed") else networkx.MultiGraph()
+    data = parsed(text, "nodes and links in JSON")
+    graph = networkx.MultiDiGraph() if data.get("directed") in (True, "1") else networkx.MultiGraph()
     try:
         for place, node in enumerate(data["nodes"]):
             graph.add_node(str(node.get("id", place)))

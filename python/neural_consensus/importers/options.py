@@ -60,7 +60,7 @@ class Parser(Options):
         add("--lost-status", action="append", metavar="TEXT",
             help="value of a column such as status or error, or message of Windows' ping, that marks a lost "
                  "ping; any number")
-        add("--date-order", choices=["dmy", "mdy"], help="whether 01/02/2025 begins with the day or the month")
+        add("--date-order", choices=["dmy", "mdy"], help="whether 01/02/2025 begins with day or month")
         add("--interval", metavar="SECONDS", type=_interval,
             help="time between pings, where a log does not tell it or is of ns-3")
 

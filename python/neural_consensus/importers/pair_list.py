@@ -1,6 +1,7 @@
 """Lists with a row for each measurement of a pair of places, or for each link."""
 
 from argparse import Namespace
+from collections import Counter
 from decimal import Decimal
 from statistics import median
 
@@ -9,14 +10,14 @@ from .columns import (LATENCY, LOSS, RATE, TIME, check_latency, chosen_columns, 
 from .graph import Graph, Place
 from .latencies import Latencies, Pair, link_between
 from .losses import ALL, NONE, Losses, cell_in
-from .misspellings import name_misspelt
+from .misspellings import refuse_misspelt
 from .names import Spellings
 from .program import Refusal, at_line, note
 from .statuses import Statuses
 from .table import Row
 from .times import Times, refuse_days
 from .trace import Sample, Trace
-from .values import Numbers, is_missing, is_no_latency, latency, rate, rate_unit_in, zero_is_lost
+from .values import MINUS_ONE, Numbers, latency, rate, rate_unit_in, zero_is_lost
 
 OWN_HEADERS = (["from", "to", "delay", "rate", "loss"], ["time", "from", "to", "rtt", "loss"],
                ["time", "from", "to", "delay", "loss"])
@@ -50,7 +51,7 @@ class PairList:
             if not options.latency:
                 check_latency(names[found])
             self._statuses = statuses = Statuses(self._without(names, found), options.lost_status)
-        self._failed = [statuses.has_failed(cells) or (is_no_latency(cells[found]) and not is_missing(cells[found]))
+        self._failed = [statuses.has_failed(cells) or bool(MINUS_ONE.fullmatch(cells[found]))
                         for _, cells in self._rows]
         if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
             note("min, avg, max and mdev are those of ping: round trips in ms")
@@ -90,7 +91,7 @@ class PairList:
         self._statuses.judge()
         self._losses.judge()
         self._times.judge(max(map(len, samples.values()), default=0))
-        name_misspelt({pair: len(measured) for pair, measured in samples.items()}, self._time is not None)
+        refuse_misspelt(Counter(place for pair, rows in samples.items() for place in pair * len(rows)))
         if self._time is not None and any(len(measured) > 1 for measured in samples.values()):
             if self._rate is not None:
                 note(f"a trace has no rates, so it leaves out {self._header[self._rate]}")
@@ -109,7 +110,8 @@ class PairList:
                                           rate(speed, self._rate_unit) if speed else None))
         return Graph({place: Place(place) for place in places}, links, self._is_own)
 
-    def _sample(self, cells: list[str], pair: Pair, has_failed: bool, has_times: bool) -> tuple[Sample, Decimal]:
+    def _sample(self, cells: list[str], pair: Pair, has_failed: bool,
+                has_times: bool) -> tuple[Sample, Decimal]:
         """With the number of its packets."""
         text = cell_in(cells, self._latency)
         found = latency(text, self._unit, self._numbers) if text and not has_failed else None

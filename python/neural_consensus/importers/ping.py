@@ -7,46 +7,46 @@ from dataclasses import dataclass
 from decimal import Decimal
 from itertools import chain, pairwise
 from statistics import median
-from typing import NamedTuple, TextIO
+from typing import TextIO
 
 from .. import measure_network
 from .dates import Dates
+from .losses import ALL, NONE
 from .names import Spellings, source_in
 from .ping_fping import is_fping, read_fping
-from .ping_run import Run
+from .ping_run import ANSWER, Run
 from .ping_unix import is_unix, read_unix
 from .ping_windows import is_windows, read_windows
 from .program import Refusal, note
 from .spool import Spool
-from .trace import Path, Sample, write_trace
+from .trace import Sample, write_trace
 from .values import median_of
 
 Ping = tuple[float, float | None]  # when it was sent in s, and its round trip in ms if it has one
 ROUNDING = 2  # s by which a time in whole seconds may differ from that of a regular ping
-ALL, NONE = Decimal(1), Decimal(0)
 
 
-class Log(NamedTuple):
+@dataclass
+class Log:
     start: str  # which tells the program that wrote it
-    lines: Iterable[str]
+    lines: Iterator[str]
+
+    def __iter__(self) -> Iterator[str]:
+        return self.lines
 
 
 def is_ping(start: str) -> bool:
     return is_unix(start) or is_windows(start) or is_fping(start)
 
 
-def answer_spool() -> Spool:
-    return Spool(3)
-
-
 def read_runs(log: Log, spool: Spool, options: Namespace) -> list[Run]:
     dates = Dates(options.date_order)
     if not is_unix(log.start) and is_windows(log.start):
-        runs = read_windows(log.lines, spool, dates, options.lost_status or ())
+        runs = read_windows(log, spool, dates, options.lost_status or ())
     elif options.lost_status:
         raise Refusal("a log with numbered pings, expected no --lost-status")
     else:
-        runs = (read_unix if is_unix(log.start) else read_fping)(log.lines, spool, dates)
+        runs = (read_unix if is_unix(log.start) else read_fping)(log, spool, dates)
     for run in runs:
         run.end()
     if not any(run.sent for run in runs):
@@ -117,9 +117,10 @@ class Pings:
             pings = _pings_of(run, interval)
             first = next(pings)
             is_timed = bool(run.first and run.first.at is not None)
+            longest_break = 2 * interval + 1 if self._keeps_short_breaks else 0
             if last is None:
                 shift = self.begin - first[0]
-            elif not (is_timed and self._keeps_short_breaks and 0 < first[0] + shift - last <= 2 * interval + 1):
+            elif not (is_timed and 0 < first[0] + shift - last <= longest_break):
                 shift = last + self._usual - first[0]
                 if is_timed:
                     note("the time between the runs of ping is left out")
@@ -136,7 +137,7 @@ def _pings_of(run: Run, interval: float) -> Iterator[Ping]:
 def _period(run: Run, interval: float) -> float:
     """The usual time between two pings, lost ones included."""
     times = (sent for sent, _ in measure_network.heartbeats(_pings_of(run, interval)))
-    return median_of(Counter(after - before for before, after in pairwise(times))) if run.sent > 1 else interval
+    return median_of(Counter(after - before for before, after in pairwise(times)) or Counter([interval]))
 
 
 @dataclass
@@ -156,7 +157,7 @@ class PingTrace:
     def __init__(self, log: Log, options: Namespace) -> None:
         runs: dict[str, list[Run]] = {}
         spellings = Spellings()
-        for run in read_runs(log, answer_spool(), options):
+        for run in read_runs(log, Spool(ANSWER), options):
             runs.setdefault(spellings.first(run.host), []).append(run)
         source = source_in(options)
         pings = {host: Pings(own, options.interval, keeps_short_breaks=True) for host, own in runs.items()
@@ -172,9 +173,9 @@ class PingTrace:
                 own.begin = 0
         if silent:
             note(f"no answer from {silent}: all packets to and from there are lost")
-        lost = [Sample(min(next(iter(_Samples(own))).time for own in pings.values()), None, ALL)]
-        self._paths: dict[Path, Iterable[Sample]] = {
-            (source, host): _Samples(pings[host]) if host in pings else lost for host in runs}
+        lost: Iterable[Sample] = [Sample(min(next(iter(_Samples(own))).time for own in pings.values()), None, ALL)]
+        self._paths = {(source, host): _Samples(pings[host]) if host in pings else lost
+                       for host in runs}
 
     def write(self, out: TextIO) -> None:
         write_trace("rtt", self._paths, False, out)

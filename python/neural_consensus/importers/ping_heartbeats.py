@@ -6,11 +6,11 @@ from typing import TextIO
 
 from .. import measure_network
 from .names import Spellings
-from .ping import Log, Pings, answer_spool, interval_of, read_runs, sendings
-from .ping_run import Run
+from .ping import Log, Pings, interval_of, read_runs, sendings
+from .ping_run import ANSWER, Run
 from .program import Refusal, note
+from .spool import Spool
 
-LONG_BREAK = 60  # seconds without a ping that the user should know of
 COLUMNS = ("sent", "arrived", "latency", "seq", "unit", "time_unit", "lost", "loss", "loss_unit")
 
 
@@ -25,7 +25,7 @@ class PingRecording:
         self._target = _number(options, "target")
         if self._target == self._observer:
             raise Refusal(f"server {self._target} pings itself, expected another --target or --observer")
-        self._options, self._spool, self._spellings = options, answer_spool(), Spellings()
+        self._options, self._spool, self._spellings = options, Spool(ANSWER), Spellings()
         self._runs: dict[str, list[Run]] = {}  # of each host
 
     def add(self, log: Log) -> None:
@@ -77,5 +77,3 @@ def _check_sending(run: Run, interval: float) -> None:
     elif sum(count for gap, count in run.gaps.items() if gap < 0) > (run.gaps.total() + 1) / 4:
         raise Refusal("answers were printed several at a time, expected the time of each, as ping -D writes "
                       "it", run.first.line)
-    elif max(run.gaps) > LONG_BREAK + 2 * interval:
-        note("no ping was sent for {:.0f} s, as on a host that slept", max(run.gaps))

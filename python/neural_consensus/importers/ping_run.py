@@ -43,6 +43,9 @@ class Answer(NamedTuple):
     line: int
 
 
+ANSWER = len(Answer._fields) - 1  # values of a row in the spool, whose key is the number
+
+
 @dataclass
 class Run:
     """Its answers wait in a spool, and it keeps only what sums them up."""

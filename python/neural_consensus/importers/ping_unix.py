@@ -13,7 +13,8 @@ from .spool import Spool
 BEGIN = re.compile(r"(?:^|\s)PING(?:6?\s+(?P<host>[^\s(]+).*|6\(.* --> (?P<host6>\S+))"
                    r"|^\[Connecting\] connecting to (?P<irtt>\S+)")
 COLON = re.compile(r"PING6\(|\S: \d+ ")  # macOS, BSD and BusyBox, which count from 0
-NUMBERED = re.compile(r"eq[= ](?:(?<=\b[sr]eq.)|(?<=\bicmp_[sr]eq.))(\d{1,10})")  # quick, as it begins with letters
+# icmp_seq=1, seq=1 or icmp_req=1. A pattern that begins with letters is found much sooner.
+NUMBERED = re.compile(r"eq[= ](?:(?<=\b[sr]eq.)|(?<=\bicmp_[sr]eq.))(\d{1,10})")
 # Name, number and unit.
 TIME = re.compile(r"(\w*) ?[=<] ?\+?(\d+(?:[.,]\d+)?(?:e[+-]\d+)?) ?([^\W\d]+)\b(?! ?[=<])")
 MS_PER = {"s": 1000, "µs": 1e-3, "μs": 1e-3, "us": 1e-3, "ns": 1e-6}  # any other word is for milliseconds

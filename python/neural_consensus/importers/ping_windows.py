@@ -53,8 +53,8 @@ def read_windows(lines: Iterable[str], spool: Spool, dates: Dates, lost: Collect
             run.add(run.highest + 1, None, None, place)
         elif run.host and SENTENCE.fullmatch(line):
             run.add(run.highest + 1, None, None, place)
-            doubtful = doubtful or Refusal(f"{line!r} may be a lost ping or a remark, expected "
-                                           "--lost-status=TEXT for a lost ping, or a # before a remark", place)
+            doubtful = doubtful or Refusal(f"{line!r} may be a lost ping or a remark, expected a # before "
+                                           "a remark, or --lost-status=TEXT for a lost ping", place)
     if doubtful:
         raise doubtful
     return [run for run in runs if run.host]

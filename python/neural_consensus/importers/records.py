@@ -10,26 +10,26 @@ Row = tuple[int, list[str]]
 DECODER = json.JSONDecoder(parse_float=str, parse_int=str)  # keeps all digits
 
 
+def parsed(text: str, expected: str, first_line: int = 1) -> Any:
+    """With numbers as texts."""
+    try:
+        return DECODER.decode(text)
+    except json.JSONDecodeError as error:
+        raise Refusal(f"{error.msg}, expected {expected}", first_line + error.lineno - 1) from None
+
+
 def rows_of_lines(numbered: Iterable[tuple[int, str]]) -> Iterator[Row]:
     """Yields the header and the rows of a table that has an object a line."""
     header: list[str] = []
     for number, line in numbered:
         if line.strip():
-            try:
-                record = DECODER.decode(line)
-            except json.JSONDecodeError as error:
-                raise Refusal(f"{error.msg}, expected a JSON object in each line", number) from None
-            yield from _rows(number, record, header)
+            yield from _rows(number, parsed(line.rstrip(), "a JSON object in each line", number), header)
 
 
 def rows_of_list(text: str) -> Iterator[Row]:
     """Yields the same of a list of objects."""
-    try:
-        records = DECODER.decode(text)
-    except json.JSONDecodeError as error:
-        raise Refusal(f"{error.msg}, expected a list of objects in JSON", error.lineno) from None
     header: list[str] = []
-    for record in records:
+    for record in parsed(text, "a list of objects in JSON"):
         yield from _rows(1, record, header)
 
 

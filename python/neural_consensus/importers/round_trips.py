@@ -13,7 +13,8 @@ from .losses import RECEIVED, SENT, Losses, cell_in, counts_packets, number_in
 from .program import Refusal, note
 from .table import Row
 from .times import Times, refuse_days
-from .values import UNITS, Numbers, is_no_latency, latency, unit_in, unit_of_epoch, words_of, zero_is_lost
+from .values import (UNITS, Numbers, is_no_latency, kind_in, latency, unit_in, unit_of_epoch, words_of,
+                     zero_is_lost)
 
 HEAD = 1000  # rows that tell what columns and zeros mean
 LATENCY = ["median", "mean", "average", "avg", *DELAY, "roundtrip", "round", "owd"]
@@ -45,6 +46,7 @@ def by_host(header: list[str], rows: Iterator[Row], options: Namespace) -> tuple
             or options.arrived or options.target or words & {*HOST, *RECEIVED, "arrived", "arrival"}):
         return header, rows
     units = {column: unit_of_host(header[column], options) for column in hosts}
+    kind = "delay" if all(kind_in(header[column]) == "one-way" for column in hosts) else "rtt"
 
     def pings() -> Iterator[Row]:
         for line, cells in rows:
@@ -53,7 +55,7 @@ def by_host(header: list[str], rows: Iterator[Row], options: Namespace) -> tuple
                 cell = cells[column] + unit * cells[column][-1:].isdigit()
                 yield line, [*(cells[other] for other in others), header[column], cell, *cells[len(header):]]
 
-    return [*(header[column] for column in others), "target", "rtt"], pings()
+    return [*(header[column] for column in others), "target", kind], pings()
 
 
 def without_counts(header: list[str], head: list[Row], has_time: bool) -> list[str]:

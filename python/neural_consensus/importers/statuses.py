@@ -5,6 +5,7 @@ from collections.abc import Collection
 from functools import lru_cache
 
 from .columns import listed
+from .names import key_of
 from .program import Refusal, note
 from .values import is_missing, words_of
 
@@ -18,9 +19,13 @@ ANSWERED = re.compile(r"(ok|success\w*|up|online|alive|reachable|reply|received|
 OF_PROBE = {"code", "type", "message", "msg", "ping", "probe", "icmp", "http", "exit"}
 # Names of columns of truth values.
 SUCCESS = re.compile("((probe|is).?)?(success|ok|alive|reachable|online|up|answered)", re.IGNORECASE)
-FAILURE = re.compile("(is.?)?(timed?.?out|failed|failure|dropped|error|down|offline)", re.IGNORECASE)
+FAILURE = re.compile("(is.?)?(timed?.?out|failed|failure|lost|dropped|error|down|offline)", re.IGNORECASE)
 FALSE, TRUE = {"false", "no", "0", "0.0"}, {"true", "yes"}  # a timeout of 1 may be a setting
 MOST_VALUES = 100  # of a column, which are kept
+
+
+def is_status(name: str) -> bool:
+    return bool(STATUS.search(name) or SUCCESS.fullmatch(name) or FAILURE.fullmatch(name))
 
 
 def is_failure(cell: str, chosen: Collection[str] | None) -> bool:
@@ -30,7 +35,7 @@ def is_failure(cell: str, chosen: Collection[str] | None) -> bool:
 
 @lru_cache(maxsize=1024)
 def _letters(cell: str) -> str:
-    return re.sub("[^a-z0-9]", "", cell.lower())
+    return re.sub(r"[\W_]", "", key_of(cell))
 
 
 class Statuses:
@@ -40,8 +45,7 @@ class Statuses:
         self._names, self._chosen = names, set(chosen or ())
         self._failures = {
             column: FALSE if SUCCESS.fullmatch(name) else TRUE if FAILURE.fullmatch(name) else set()
-            for column, name in enumerate(names)
-            if STATUS.search(name) or SUCCESS.fullmatch(name) or FAILURE.fullmatch(name)}
+            for column, name in enumerate(names) if is_status(name)}
         self._answered: dict[int, set[str]] = {column: set() for column in self._failures}
         self._used: set[int] = set()  # the columns that have marked a row as lost
         if chosen and not self._answered:
@@ -75,7 +79,8 @@ class Statuses:
             elif _is_of_probe(name) and len(set(map(_letters, values))) > 1 and not all(
                     is_missing(value) or ANSWERED.match(value.lower()) for value in values):
                 raise Refusal(f"rows with an answer differ in {name!r} ({shown}), expected "
-                              "--lost-status=TEXT for each value that marks a lost row, or --lost-status=nothing")
+                              "--lost-status=TEXT for each value that marks a lost row, or "
+                              "--lost-status=nothing")
 
     def left_out(self) -> list[str]:
         """The names of the columns that have had no use."""

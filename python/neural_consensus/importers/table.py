@@ -6,14 +6,16 @@ from collections.abc import Collection, Iterable, Iterator
 from itertools import chain, islice
 
 from .cells import without_mark
-from .commented_header import header_among
+from .commented_header import header_among, titles_among
 from .program import Refusal
 from .records import rows_of_lines
 
 Row = tuple[int, list[str]]
 SEPARATORS = "\t;,|"
 HEAD = 50  # lines that tell whether blanks separate cells
+MOST_TITLES = 10  # lines among which the header is
 SKIPPED = ("#", "```")  # comments, and the fence around text from a chat
+NO_TITLES = (*SKIPPED, "sep=", '"sep=', "{", "[")
 LONG_JSON = re.compile(r"\s*(\[\s*\{|\{ *\r?\n)")  # other than an object in each line
 
 
@@ -22,17 +24,21 @@ def read_rows(lines: Iterable[str], known: Collection[str] = ()) -> tuple[str, I
     header behind a # needs the words that are `known` in names of columns."""
     lines = iter(lines)
     head = list(islice(lines, HEAD))
+    first_lines = [(number, _cells_of(line)) for number, line in enumerate(head, 1)
+                   if line.strip(f" \r\n{SEPARATORS}") and not line.startswith(NO_TITLES)]
+    for number in titles_among(first_lines[:MOST_TITLES], known):
+        head[number - 1] = "\n"
     separator, rows = _separated(head, enumerate(chain(head, lines), 1))
     comments = [(number, line) for number, line in enumerate(head, 1) if line.startswith("#")]
     if not comments or not (first := list(islice(rows, HEAD))):
         return separator, rows
-    above = [(number, _cells_of_comment(line)) for number, line in comments if number < first[0][0]]
+    above = [(number, _cells_of(line)) for number, line in comments if number < first[0][0]]
     header = header_among(above, first, known)
     return separator, chain([header] if header else [], first, rows)
 
 
-def _cells_of_comment(line: str) -> list[str]:
-    """It may have another separator than the rows."""
+def _cells_of(line: str) -> list[str]:
+    """Of a title or a comment, which may have another separator than the rows."""
     text = line.lstrip("#").strip(" \r\n")
     try:
         (cells,) = csv.reader([text], delimiter=_separator(text) or " ", skipinitialspace=True)
@@ -99,7 +105,8 @@ def _rows(numbered: Iterable[tuple[int, str]], separator: str) -> Iterator[Row]:
     reader = csv.reader(lines(), delimiter=separator, skipinitialspace=True, strict=True)
     try:
         for cells in reader:
-            if any(cells := [without_mark(cell) if cell[:1] == "'" else cell for cell in map(str.strip, cells)]):
+            cells = [without_mark(cell) if cell[:1] == "'" else cell for cell in map(str.strip, cells)]
+            if any(cells):
                 yield last, cells
     except csv.Error as error:
         raise Refusal(f"{error}, expected cells in closed quotes", last) from None

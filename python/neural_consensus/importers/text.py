@@ -24,7 +24,7 @@ PACKED = {
     b"\x89HDF": "an HDF5 file, expected text",
 }
 START = 4096  # bytes that tell what kind of file it is
-START_OF_LOG = 1 << 16  # bytes in which a log of ping shows
+PIECE = 1 << 16  # bytes that are read at a time; a log of ping shows in the first of them
 MIB = 1 << 20
 LONGEST_LINE = MIB  # as in model/codec/text-lines.h
 LONGEST_DOCUMENT = 200 * MIB  # a line of JSON, XML or EDN, which may be the whole file
@@ -109,7 +109,7 @@ def _unpacked(file: BinaryIO) -> Iterator[bytes]:
     """Unlike texts_of(), for gzip data that has to be whole."""
     file = file if file.seekable() else io.BytesIO(file.read())
     packed = gzip.GzipFile(fileobj=file)
-    while piece := packed.read(LONGEST_LINE):
+    while piece := packed.read(PIECE):
         check_growth(file.tell(), packed.tell())
         yield piece
 
@@ -118,13 +118,13 @@ def _whole(path: str) -> Iterator[bytes]:
     """The pieces of a file that has to be whole."""
     with _reading(), open(path, "rb") as file:
         is_packed = file.peek(2).startswith(MAGIC[:2])
-        yield from _unpacked(file) if is_packed else iter(lambda: file.read(LONGEST_LINE), b"")
+        yield from _unpacked(file) if is_packed else iter(lambda: file.read(PIECE), b"")
 
 
 def _growing(path: str) -> Iterator[bytes]:
     """The pieces of a file that may still be written."""
     with unpacking(path) as file:
-        yield from iter(lambda: file.read(LONGEST_LINE), b"")
+        yield from iter(lambda: file.read(PIECE), b"")
 
 
 def decoded(data: bytes) -> str:
@@ -180,8 +180,8 @@ def read_log_or_text(path: str, is_log: Callable[[str], bool]) -> Log | str:
 def _log_or_pieces(pieces: Iterator[bytes], is_log: Callable[[str], bool]) -> Log | Iterator[bytes]:
     """The start of a file tells what it is, as a pipe can be read only once."""
     first = next(pieces, b"")
-    start, pieces = _cleaned(preview_of(first)[:START_OF_LOG]), chain([first], pieces)
-    if len(first) > START_OF_LOG:
+    start, pieces = _cleaned(preview_of(first)), chain([first], pieces)
+    if len(first) == PIECE:
         start = start.rpartition("\n")[0] or start
     # Windows writes what ping prints in one of many code pages. Only its ASCII letters matter.
     return Log(start, map(_cleaned, _lines(pieces, "replace"))) if is_log(start) else pieces

@@ -38,9 +38,9 @@ def read_inet(text: str, options: Namespace) -> Graph:
 
 def is_list(text: str) -> bool:
     """Orbis lists pairs of nodes; Rocketfuel's weights have a third column."""
-    first = _first_lines(text)[0]
-    is_time = re.match(r"\d{10}|\d+\.\d+\s", first)  # of a table without a header
-    return bool(ORBIS.fullmatch(first) or WEIGHT.fullmatch(first)) and not is_time
+    lines = list(filter(None, _first_lines(text)))
+    is_time = re.match(r"\d{10}|\d+\.\d+\s", lines[0])  # of a table without a header
+    return all(ORBIS.fullmatch(line) or WEIGHT.fullmatch(line) for line in lines) and not is_time
 
 
 def read_list(text: str, options: Namespace) -> Graph:

@@ -62,7 +62,7 @@ def write_trace(kind: str, paths: Mapping[Path, Iterable[Sample]], keeps_numbers
     places = _places(measured)
     names = dict(zip(places, unique_names(places, keeps_numbers)))
     rows, count = Spool(1), 0
-    for (start, end), samples in itertools.chain(measured.items(), _gaps(measured, places)):
+    for (start, end), samples in itertools.chain(measured.items(), _gaps(measured)):
         ends = f"{names[start]},{names[end]}"
         for count, sample in enumerate(samples, count + 1):
             latency = "" if sample.latency is None else f"{plain(sample.latency)}ms"
@@ -88,17 +88,17 @@ def _places(paths: Iterable[Path]) -> list[str]:
     return places
 
 
-def _gaps(measured: dict[Path, Iterable[Sample]], places: list[str]) -> Iterator[tuple[Path, Iterable[Sample]]]:
+def _gaps(measured: dict[Path, Iterable[Sample]]) -> Iterator[tuple[Path, Iterable[Sample]]]:
     """Lets paths that were not measured lead over a third place, as a trace needs every pair."""
-    paths = measured | {path[::-1]: samples for path, samples in measured.items() if path[::-1] not in measured}
+    paths = measured | {path[::-1]: own for path, own in measured.items() if path[::-1] not in measured}
     neighbours: dict[str, set[str]] = {}
     for start, end in paths:
         neighbours.setdefault(start, set()).add(end)
     missing = [path for path in itertools.combinations(neighbours, 2) if path not in paths]
     if not missing:
         return
-    note(f"{len(missing)} of {math.comb(len(places), 2)} pairs were not measured and got the sum over a third "
-         "place")
+    note(f"{len(missing)} of {math.comb(len(neighbours), 2)} pairs were not measured and got the sum over "
+         "a third place")
     typical = {path: _typical(samples) for path, samples in paths.items()}
     for start, end in missing:
         over = sorted(neighbours[start] & neighbours[end])

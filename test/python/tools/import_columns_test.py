@@ -143,7 +143,7 @@ class Columns(Importing):
                  "\n## East\n\n| ms | pond |\n|---|---|\n| hill | 4 |\n| lake | 3 |\n| pond | |\n")
         matrix = ["ms,rtt,hill,lake,pond", "hill,,9,4", "lake,8,,3", "pond,5,6,"]
         self.check(parts, "--kind=rtt", matrix)
-        self.check(parts + "\n| a | b |\n|---|---|\n| c | d |\n", "--kind=rtt", matrix, ["longest of 2 tables"])
+        self.check(parts + "\n| a | b |\n|---|---|\n| c | d |\n", "--kind=rtt", matrix, ["longest of 2"])
         done = run(self.program, parts + parts.replace("9", "7"), "--kind=rtt")
         self.assertEqual((done.status, done.lines), (2, []))
         self.assertIn("a table as long as that in line 3", done.said)

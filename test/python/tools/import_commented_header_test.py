@@ -91,7 +91,8 @@ class CommentedHeader(unittest.TestCase):
 
     def test_a_row_of_numbers_is_the_header_unless_a_comment_names_columns(self):
         table = "site,101,102\nhill,4,5\nlake,6,7\n"
-        self.assertEqual(result(NETWORK, f"# Paris, May, Ann\n{table}", MATRIX), result(NETWORK, table, MATRIX))
+        self.assertEqual(result(NETWORK, f"# Paris, May, Ann\n{table}", MATRIX),
+                         result(NETWORK, table, MATRIX))
         table = "from,to,rtt_ms\ncore,1,5\ncore,2,7\n"
         self.assertEqual(result(NETWORK, f"# {table}", ""), result(NETWORK, table, ""))
 

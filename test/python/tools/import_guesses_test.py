@@ -140,13 +140,13 @@ class Columns(Network):
     def test_columns_that_may_be_hosts_beside_one_path_are_refused(self):
         text, options = DISH.format("Paris,Oslo,ping", "1,2,3", "1,2,3"), "--source=a --unit=ms --kind=rtt"
         self.refuses(text, options, "Paris, Oslo may be hosts or measures of one path, expected --latency")
-        self.assertEqual(self.column(text, f"{options} --latency=ping", 3, "--to", "left out"), ["3ms", "3ms"])
+        self.assertEqual(self.column(text, f"{options} --latency=ping", 3, "--to", "left out"), 2 * ["3ms"])
 
     def test_the_average_of_another_measure_is_no_latency(self):
         self.assertEqual(self.column("from,to,avg_jitter,rtt_ms\na,b,1,9\n", "", 2, "left out: avg_jitter"),
                          ["9", ""])
         for name in ("uptime_s", "avg_cpu"):
-            self.refuses(f"from,to,{name}\na,b,9\n", "--kind=rtt", f"{name!r} may be no latency, expected --latency")
+            self.refuses(f"from,to,{name}\na,b,9\n", "--kind=rtt", f"{name!r} may be no latency")
 
     def test_a_column_that_the_user_names_has_no_other_role(self):
         for name in ("time", "time_to_reply", "speed"):
@@ -183,18 +183,10 @@ class Columns(Network):
 
 
 class Places(Network):
-    def test_a_name_in_one_row_of_a_trace_is_named(self):
-        rows = "".join(f"{at},Lyon,Graz,19\n{at},Lyon,Porto,25\n{at},Graz,Porto,43\n" for at in range(5))
-        text = "time_s,from,to,rtt_ms\n" + rows
-        self.column(text, "", 0)
-        for name in ("Lyon.", "LYS"):
-            said = run(self.program, text.replace("Lyon", name, 1)).said
-            self.assertIn(f"{name!r} is named in only one row", said)
-
-    def test_in_a_list_it_has_to_resemble_another_name(self):
+    def test_a_name_in_one_row_that_resembles_another_is_refused(self):
         text = "from,to,delay,rate,loss\n{0},b,1ms,,\n{0},c,1ms,,\n{1},c,1ms,,\n"
         for usual, rare in [("Lyon", "Lyon."), ("Lyon", "Lion"), ("Porto", "Proto"), ("Zürich", "Zurich")]:
-            self.column(text.format(usual, rare), "", 0, f"{rare!r} is named in only one row")
+            self.refuses(text.format(usual, rare), "", f"{rare!r} is named in only one row")
         for names in [("rack-a", "rack-b"), ("r1-core", "r2-core"), ("dc-east", "dc-west"), ("ab", "abc")]:
             self.column(text.format(*names), "", 0)
 

@@ -280,7 +280,8 @@ class Measurements(Case):
         text = ("PING b (10.0.0.2): 56 data bytes\n64 bytes from 10.0.0.2: icmp_seq=0 ttl=64 time=50.0 ms\n"
                 "Request timeout for icmp_seq 1\n64 Bytes von 10.0.0.2: icmp_seq=2 ttl=64 Zeit=52,5 ms\n")
         self.check(text, "--source=a --interval=1",
-                   ["time,from,to,rtt,loss", "0,a,b,50ms,", "1,a,b,,1", "2,a,b,52.5ms,"], ["a ping every 1 s"])
+                   ["time,from,to,rtt,loss", "0,a,b,50ms,", "1,a,b,,1", "2,a,b,52.5ms,"],
+                   ["a ping every 1 s"])
 
     def test_results_of_atlas_become_a_trace(self):
         results = [atlas(1, "192.0.2.1", "192.0.2.9", 100, 30, 32),

@@ -190,7 +190,8 @@ class Pings(Importing):
         runs[2] = head + summary.format(0)  # a lost ping counts as much as others
         text = "".join(runs).replace("3 packets", "1 packets").replace("2000ms", "0ms")
         self.check(text, "--source=me --interval=1",
-                   [HEAD, "60,me,hill,500ms,", "61,me,hill,500ms,", "62,me,hill,,1", "63,me,hill,500ms,"], left_out)
+                   [HEAD, "60,me,hill,500ms,", "61,me,hill,500ms,", "62,me,hill,,1", "63,me,hill,500ms,"],
+                   left_out)
 
     def test_a_clock_that_was_put_back_mixes_no_pings(self):
         line = "2024-10-27 02:{}.5 64 bytes from hill: icmp_seq={} ttl=60 time=500 ms\n"

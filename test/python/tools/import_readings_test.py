@@ -101,7 +101,8 @@ class Tables(Case):
         self.refused("0.2,1,41.5\n0.4,2,42.5\n", [], "add the missing header", [RECORDING])
 
     def test_a_column_for_each_host(self):
-        text = table("latitude,longitude,ping_a.example,ping_b.example", "48.1,11.5,20,30", "48.2,11.6,21,lost")
+        text = table("latitude,longitude,ping_a.example,ping_b.example",
+                     "48.1,11.5,20,30", "48.2,11.6,21,lost")
         self.assertEqual(run(RECORDING, text, "--unit=ms").lines[1:],
                          [f"1,2,0,{MAY_21},{MAY_21}.02", f"1,3,0,{MAY_21},{MAY_21}.03",
                           f"1,2,1,{MAY_21 + 1},{MAY_21 + 1}.021", f"1,3,1,{MAY_21 + 1},"])
@@ -124,11 +125,33 @@ class Tables(Case):
         for order, days in (("dmy", 1), ("mdy", 31)):
             (first, _), (second, _) = self.pings(RECORDING, text, f"--date-order={order}")
             self.assertEqual(second - first, days * 86400)
-        (first, _), (second, _) = self.pings(RECORDING, text.replace("05/06", "31/05").replace("06/06", "01/06"))
+        told = text.replace("05/06", "31/05").replace("06/06", "01/06")
+        (first, _), (second, _) = self.pings(RECORDING, told)
         self.assertEqual(second - first, 86400)
 
     def test_a_refusal_in_the_last_row_leaves_no_rows_and_no_notes(self):
-        self.refused(table("rtt_ms,status", *["20,timeout"] * 3000, "soon,ok"), [], "FILE:3002: latency 'soon'")
+        text = table("rtt_ms,status", *["20,timeout"] * 3000, "soon,ok")
+        self.refused(text, [], "FILE:3002: latency 'soon'")
+
+    def test_a_title_may_have_separators(self):
+        for title in ("Pings from Paris, May 2025\n", "Host:;hill\nDate:;2025-05-21\n\n", "My pings\n"):
+            for separator in ",; ":
+                text = table("rtt_ms", 20, 21).replace(",", separator)
+                for tool in BOTH:
+                    with self.subTest(tool, text=title + text):
+                        self.assertEqual(self.pings(tool, title + text, "--unit=ms"), self.pings(tool, text))
+        text = ",a,b\na,,2.5ms\nb,3ms,\n"
+        self.assertEqual(run(NETWORK, f"Latencies, May 2025\n{text}", "--kind=rtt").lines,
+                         ["ms,rtt,a,b", "a,,2.5", "b,3,"])
+
+    def test_a_time_of_day_without_its_date_is_refused(self):
+        self.refused("date,time,host,rtt_ms\n2025-05-21,23:59:59,a,20\n2025-05-22,00:00:00,a,21\n", [],
+                     "time '23:59:59'", [RECORDING])
+
+    def test_a_column_lost_beside_arrivals(self):
+        text = "sent_s,arrived_s,lost\n1,1.5,{}\n2,3,{}\n"
+        self.assertEqual(self.pings(RECORDING, text.format("false", "true")), [(1, False), (2, True)])
+        self.refused(text.format(0, 1), [], "--lost-status", [RECORDING])
 
 
 class Logs(Case):
@@ -147,7 +170,8 @@ class Logs(Case):
 
     def test_the_sender_is_no_target(self):
         text = HEADING.replace(" with", " from 192.0.2.50 with") + 2 * REPLY
-        self.assertIn("2 is 192.0.2.1, 3 is 192.0.2.2", run(RECORDING, text + text.replace("2.1", "2.2")).said)
+        done = run(RECORDING, text + text.replace("2.1", "2.2"))
+        self.assertIn("2 is 192.0.2.1, 3 is 192.0.2.2", done.said)
 
     def test_a_log_of_windows_may_lack_its_first_line(self):
         self.lost(4 * REPLY + "Request timed out.\n" + 5 * REPLY, [], [4])
@@ -179,7 +203,8 @@ class Logs(Case):
 class Sizes(Case):
     def test_memory_does_not_grow_with_a_log(self):
         def peak(tool, pings):
-            log = "".join(f"[{MAY_21 + number}.5] {answer(number)}" for number in range(1, pings)).encode()
+            answers = "".join(f"[{MAY_21 + number}.5] {answer(number)}" for number in range(1, pings))
+            log = f"PING 192.0.2.1 (192.0.2.1) 56(84) bytes of data.\n{answers}".encode()
             with tempfile.TemporaryDirectory() as folder:
                 tracemalloc.start()
                 done = run(tool, log, f"--out={folder}/out.csv")
@@ -190,7 +215,7 @@ class Sizes(Case):
 
         for tool in BOTH:
             with self.subTest(tool):
-                self.assertLess(peak(tool, 20_000), peak(tool, 10_000) + 1_500_000)
+                self.assertLess(peak(tool, 12_000), peak(tool, 4000) + 300_000)
 
     def test_many_empty_lines_change_nothing(self):
         """In quadratic time, these would take minutes."""

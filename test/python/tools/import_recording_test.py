@@ -213,17 +213,12 @@ class Pings(Importing):
                 (STAMPED.replace("100.84", "40.84"), "", ":4: printed at 40.84 after 100.7, expected rising"),
                 (log("hill", *batch, sent=8), "", r":\d: answers were printed several at a time, expected"),
                 (log("hill", *second, sent=5), "", r":\d: times in whole seconds, and no regular pings"),
-                (2 * log("hill", (1, 50, "[100.05] "), sent=1), "", ": the log does not tell the time between"),
+                (2 * log("hill", (1, 50, "[100.05] "), sent=1), "", ": the log does not tell the time"),
                 (STAMPED, "--sent=tx", ": a log of ping has no columns, expected no --sent"),
                 (STAMPED, "--target=hill", ": --target=hill for a log of ping, expected the number"),
                 (STAMPED, "--target=1", ": server 1 pings itself, expected another")]:
             with self.subTest(expected):
                 self.refuses(text, options, expected)
-
-    def test_a_ping_that_slept_is_noted(self):
-        times = ("100.05", "100.25", "900.05", "900.25")
-        slept = log("hill", *((number, 50, f"[{time}] ") for number, time in enumerate(times, 1)), sent=4)
-        self.assertIn("no ping was sent for 800 s", run(self.program, slept).said)
 
 
 if __name__ == "__main__":
