@@ -140,7 +140,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_GENERATE_SHLIBS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}")
-set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_DEPENDS "python3, python3-lxml, python3-matplotlib, python3-networkx, python3-pandas, python3-scipy, python3-yaml")
+set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_DEPENDS "python3, python3-dateutil, python3-lxml, python3-matplotlib, python3-networkx, python3-pandas, python3-scipy, python3-yaml")
 # LibTorch is slow with the reference BLAS.
 set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_RECOMMENDS "libopenblas0-serial")
 # For programs that use the module, and for real servers.

@@ -62,7 +62,7 @@ def interval_of(run: Run, chosen: float | None) -> float:
         return run.duration / (run.sent - 1)
     if chosen:
         return chosen
-    if run.is_of_windows:
+    if run.is_of_windows and run.sent > 1:
         gaps = {gap: count for gap, count in run.gaps.items() if gap < ROUNDING + 0.5}  # without timeouts
         return sum(round(gap) * count for gap, count in gaps.items()) / sum(gaps.values()) if gaps else 1
     first, last = run.first, run.last
@@ -173,7 +173,8 @@ class PingTrace:
                 own.begin = 0
         if silent:
             note(f"no answer from {silent}: all packets to and from there are lost")
-        lost: Iterable[Sample] = [Sample(min(next(iter(_Samples(own))).time for own in pings.values()), None, ALL)]
+        begin = min(next(iter(_Samples(own))).time for own in pings.values())
+        lost: Iterable[Sample] = [Sample(begin, None, ALL)]
         self._paths = {(source, host): _Samples(pings[host]) if host in pings else lost
                        for host in runs}
 

@@ -8,6 +8,7 @@ from .dates import Dates
 from .ping_run import Run, split_stamp
 from .program import Refusal, at_line
 from .spool import Spool
+from .values import median_of
 
 HOST = r"(?P<host>\S+)(?:\s+\([^)]*\))?"
 PING = re.compile(rf"(?P<stamp>.{{0,60}}?\S\s+)??{HOST}\s+: \[(?P<number>\d+)\], "
@@ -27,11 +28,10 @@ def read_fping(lines: Iterable[str], spool: Spool, dates: Dates) -> list[Run]:
     """Numbers count from 0. A summary ends the run of its host."""
     runs: list[Run] = []
     current: dict[str, Run] = {}
-    gaps: Counter[float] = Counter()  # all hosts have the same interval
 
     def run_of(host: str, first: bool = False) -> Run:
         if first or host not in current:
-            current[host] = Run(host, spool, counts_from_0=True, gaps=gaps)
+            current[host] = Run(host, spool, counts_from_0=True)
             runs.append(current[host])
         return current[host]
 
@@ -56,6 +56,10 @@ def read_fping(lines: Iterable[str], spool: Spool, dates: Dates) -> list[Run]:
                 run.add(place, _milliseconds(rtt), None, number)
             run.sent = len(rtts)
             del current[run.host]
+    gaps = Counter(gap for run in runs for gap in run.gaps.elements())  # all hosts have the same interval
+    usual = Counter([median_of(gaps)] if gaps else [])
+    for run in runs:
+        run.gaps = run.gaps or usual
     return runs
 
 

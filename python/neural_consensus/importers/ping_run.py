@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from decimal import Decimal
+from itertools import count
 from typing import NamedTuple
 
 from .dates import CLOCK, Dates
@@ -66,6 +67,7 @@ class Run:
     longest: float = 0  # ms, of the round trips
     has_fractions: bool = False  # of seconds in its times
     gaps: Counter[float] = field(default_factory=Counter)  # s between two pings, by the times of answers
+    _part: int = field(default_factory=count().__next__)  # of the spool
     _answered: int = 0  # the highest number of an answer
     _shift: int = 0  # from the numbers of the log to those from 1
 
@@ -83,7 +85,7 @@ class Run:
         self.first, self.last = self.first or answer, answer
         self.longest, self._answered = max(self.longest, rtt), max(self._answered, number)
         self.has_fractions = self.has_fractions or bool(at and at % 1)
-        self.spool.add(id(self), *answer)
+        self.spool.add(self._part, *answer)
 
     def _compare(self, before: Answer, after: Answer) -> None:
         if before.at is None or after.at is None:
@@ -111,7 +113,7 @@ class Run:
     def answers(self) -> Iterator[tuple[int, float | None, float, int]]:
         """As `Answer` has them, by their numbers from 1. A repeated answer is no second one."""
         before = None
-        for number, at, rtt, line in self.spool.sorted(id(self)):
+        for number, at, rtt, line in self.spool.sorted(self._part):
             if number != before:
                 yield number + self._shift, at, rtt, line
             before = number

@@ -8,9 +8,8 @@ from itertools import chain, islice
 from .cells import without_mark
 from .commented_header import header_among, titles_among
 from .program import Refusal
-from .records import rows_of_lines
+from .records import Row, rows_of_lines
 
-Row = tuple[int, list[str]]
 SEPARATORS = "\t;,|"
 HEAD = 50  # lines that tell whether blanks separate cells
 MOST_TITLES = 10  # lines among which the header is
