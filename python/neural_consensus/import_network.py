@@ -50,8 +50,9 @@ forms, with an example each for neural-consensus; all print to stdout, so add > 
   output of ping (any system) or fping   import-network --source=Paris ping.log
   output of ns-3's Ping or V4Ping        import-network --source=Paris ns3.log
   mtr, as a report, CSV or JSON          import-network --source=Paris mtr.csv
-  output of irtt                         import-network --source=Paris irtt.log
-  one path over time, as a dish has it   import-network --source=dish --to=pop --kind=rtt history.csv
+  output of irtt                         import-network --source=Paris --interval=1 irtt.log
+  one path over time, as a dish has it   import-network --source=dish --to=pop --kind=rtt \\
+                                           --loss-unit=share history.csv
   answer of Prometheus' API, as JSON     import-network --source=Paris query-range.json
   RIPE Atlas, ping results as JSON       import-network results.json
 
