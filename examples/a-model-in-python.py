@@ -49,7 +49,7 @@ class Detector:
         torch.save(self.network.state_dict(), path)
 
     def load(self, path: Any) -> None:
-        self.network.load_state_dict(torch.load(path))
+        self.network.load_state_dict(torch.load(path, weights_only=True))
 
 
 if __name__ == "__main__":

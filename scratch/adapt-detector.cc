@@ -12,6 +12,7 @@
 #include "model/detector/neural/neural-backend.h"
 #include "model/detector/neural/resolved-detector.h"
 #include "programs/files/atomic-file.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/pass-progress.h"
 #include "programs/options/program.h"
@@ -79,6 +80,7 @@ Describe(Options& options)
     add("config",
         po::value(&options.config)->value_name("FILE"),
         "INI file with any of these options; the command line overrides it");
+    add("allow-code", po::bool_switch(), ALLOW_CODE_HELP);
     add("model",
         po::value(&options.model)->value_name("FILE"),
         "a model file, or neural or lstm for the pretrained ones");

@@ -16,6 +16,7 @@
 #include "model/detector/neural/resolved-detector.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "programs/files/atomic-file.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/program.h"
 #include "programs/options/taken-files.h"
@@ -68,6 +69,7 @@ Describe(Options& options)
     add("config",
         po::value(&options.config)->value_name("FILE"),
         "INI file with any of these options; the command line overrides it");
+    add("allow-code", po::bool_switch(), ALLOW_CODE_HELP);
     add("model",
         po::value(&options.model)->value_name("FILE"),
         "neural or lstm for their pretrained models, a model file of train-detector, or a Python "

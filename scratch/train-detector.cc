@@ -14,6 +14,7 @@
 #include "model/detector/neural/neural-backend.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/atomic-file.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/program.h"
 #include "programs/options/taken-files.h"
@@ -130,6 +131,7 @@ Describe(Options& options)
     addFiles("config",
              po::value(&options.config)->value_name("FILE"),
              "INI file with any of these options; the command line overrides it");
+    addFiles("allow-code", po::bool_switch(), ALLOW_CODE_HELP);
     addFiles("write-config", "print such a file with all options and their defaults, and exit");
     addFiles(
         "data",

@@ -9,6 +9,7 @@
 #include "model/detector/learning/young-samples.h"
 #include "model/detector/neural/model-file.h"
 #include "programs/files/atomic-file.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/pass-progress.h"
 #include "programs/options/program.h"
 #include "programs/options/taken-files.h"
@@ -59,7 +60,9 @@ Describe(Options& options)
     all.add_options()("help", "show this help and exit; --version shows the version")(
         "config",
         po::value(&options.config)->value_name("FILE"),
-        "INI file with any of these options; the command line overrides it")(
+        "INI file with any of these options; the command line overrides it")("allow-code",
+                                                                             po::bool_switch(),
+                                                                             ALLOW_CODE_HELP)(
         "model",
         po::value(&options.models)->value_name("FILE"),
         "a model file whose other parts are kept; any number")(

@@ -81,6 +81,8 @@ def of_file(name: str) -> list[Case]:
 def with_options(case: Case, common: Sequence[str], shipped_folders: Sequence[Path]) -> Case:
     """The command line overrides the case, as it does any file."""
     overridden = {option.partition("=")[0] for option in common}
+    if "--config" in overridden:  # the case has vouched only for its own file
+        overridden.add("--allow-code")
     options = [option for option in case.options if option.partition("=")[0] not in overridden]
     options += common
     from_files: dict[str, str] = {}

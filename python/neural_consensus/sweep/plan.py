@@ -107,13 +107,17 @@ def settings_of(chosen: dict[str, Value]) -> Iterator[Setting]:
 
 
 def arguments(chosen: dict[str, Value]) -> list[str]:
-    """As consensus-scenario takes them: a switch without its value, unlike an attribute of ns-3."""
+    """As consensus-scenario takes them: a switch without its value, unlike an attribute of ns-3. A sweep or a
+    case counts as a script, so its INI file may start code."""
     found = []
     for name, text, _ in settings_of(chosen):
         if text not in ("true", "false") or "::" in name:
             found.append(f"--{name}={text}")
         elif text == "true":
             found.append(f"--{name}")
+    names = {setting.name for setting in settings_of(chosen)}
+    if "config" in names and "allow-code" not in names:
+        found.append("--allow-code")
     return found
 
 

@@ -1,5 +1,6 @@
 #include "election-trials-options.h"
 
+#include "programs/options/allow-code.h"
 #include "programs/options/ns3-options.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/option-values.h"
@@ -42,6 +43,7 @@ Describe(RawOptions& raw, ElectionTrialsOptions& options)
         "config",
         Text(raw.config, "FILE"),
         "INI file with these options, one NAME=VALUE a line; the command line overrides it");
+    general.add_options()("allow-code", po::bool_switch(), ALLOW_CODE_HELP);
     general.add_options()("out",
                           Text(options.out, "FILE"),
                           "CSV file with one row per trial (default: none)");

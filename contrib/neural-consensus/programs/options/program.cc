@@ -1,5 +1,6 @@
 #include "program.h"
 
+#include "allow-code.h"
 #include "config-file.h"
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
@@ -216,7 +217,10 @@ ParseAndStore(int argc,
     };
     if (options.find_nothrow("config", false) && values.count("config"))
     {
-        take(ParseConfigFile(values["config"].as<std::string>(), options, unknown != nullptr));
+        const po::parsed_options file =
+            ParseConfigFile(values["config"].as<std::string>(), options, unknown != nullptr);
+        CheckCodeIn(file, values);
+        take(file);
     }
     if (options.find_nothrow("preset", false) && values.count("preset"))
     {
@@ -280,7 +284,7 @@ WriteConfig(const std::string& name, const po::options_description& options)
     for (const auto& option : options.options())
     {
         const std::string& key = option->long_name();
-        if (key == "help" || key == "config" || key == "write-config")
+        if (key == "help" || key == "config" || key == "allow-code" || key == "write-config")
         {
             continue;
         }

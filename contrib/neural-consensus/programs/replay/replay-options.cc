@@ -7,6 +7,7 @@
 #include "model/codec/text-values.h"
 #include "model/detector/neural/detector-request.h"
 #include "model/detector/neural/shipped-file.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/option-values.h"
 #include "programs/options/program.h"
@@ -50,6 +51,7 @@ Describe(RawOptions& raw, ReplayOptions& options)
     add("config",
         Text(raw.config, "FILE"),
         "INI file with these options, one NAME=VALUE a line; the command line overrides it");
+    add("allow-code", po::bool_switch(), ALLOW_CODE_HELP);
     add("recording", Text(options.trace, "FILE"), "recording of heartbeats to replay");
     add("detector",
         po::value<std::vector<std::string>>(&raw.detectors)->value_name("NAMES"),

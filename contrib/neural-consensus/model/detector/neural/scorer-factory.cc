@@ -10,7 +10,7 @@
 #include "window-scorer.h"
 
 #include <array>
-#include <filesystem>
+#include <boost/algorithm/string/predicate.hpp>
 #include <fstream>
 #include <iostream>
 #include <stdexcept>
@@ -18,20 +18,43 @@
 namespace ns3::neural
 {
 
+namespace
+{
+
+bool
+HasNameOfScript(const std::string& path)
+{
+    return boost::iends_with(path, ".pt") || boost::iends_with(path, ".pth");
+}
+
+} // namespace
+
+bool
+HasNameOfCode(const std::string& path)
+{
+    return IsPython(path) || HasNameOfScript(path);
+}
+
 bool
 IsScript(const std::string& path)
 {
     codec::NoteUsedFile(path);
     std::array<char, 4> first{};
     std::ifstream(path, std::ios::binary).read(first.data(), first.size());
-    return first == std::array<char, 4>{'P', 'K', '\x03', '\x04'};
+    const bool isArchive = first == std::array<char, 4>{'P', 'K', '\x03', '\x04'};
+    if (isArchive && !HasNameOfScript(path))
+    {
+        throw std::runtime_error("model file " + path +
+                                 ": a ZIP archive such as TorchScript, which is code: if you trust "
+                                 "it, give it a name that ends in .pt");
+    }
+    return isArchive;
 }
 
 bool
 IsPython(const std::string& path)
 {
-    const std::filesystem::path extension = std::filesystem::path(path).extension();
-    return extension == ".py" || extension == ".PY";
+    return boost::ends_with(path, ".py") || boost::ends_with(path, ".PY");
 }
 
 bool

@@ -14,7 +14,13 @@
 namespace ns3::neural
 {
 
-/** @return whether the file is a TorchScript module: LibTorch saves them as ZIP archives */
+/** @return whether a model of this name may run as code: it ends in .py, .pt or .pth */
+bool HasNameOfCode(const std::string& path);
+
+/**
+ * @return whether the file is a TorchScript module: LibTorch saves them as ZIP archives
+ * @throws std::runtime_error for an archive whose name does not show that it is code
+ */
 bool IsScript(const std::string& path);
 
 /** @return whether the file is Python source, by its extension */

@@ -2,6 +2,7 @@
 
 #include "model/codec/text-values.h"
 #include "programs/files/run-files.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
@@ -118,6 +119,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"config",
           Text(raw.config, "FILE"),
           "INI file with these options, one NAME=VALUE a line; the command line overrides it"},
+         {"allow-code", po::bool_switch(), ALLOW_CODE_HELP},
          {"preset",
           Text(raw.preset, "NAME"),
           "options of a kind of blockchain, such as cosmos-hub (doc/real-systems/validators.md); "

@@ -11,6 +11,7 @@
 #include "model/detector/classical/operator-monitors.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/run-files.h"
+#include "programs/options/allow-code.h"
 #include "programs/options/attribute-values.h"
 #include "programs/options/attribute-variable.h"
 #include "programs/options/nearest-option.h"
@@ -291,6 +292,10 @@ ParseScenarioOptions(int argc, char* argv[])
         RefuseValue("transport", options.transport, "udp or tcp");
     }
     ReadProtocol(raw, options);
+    if (options.areReal && typed.count("servers") == 0)
+    {
+        RequireAllowedCode(values, "servers", raw.servers);
+    }
     if (!raw.electionTimeout.empty())
     {
         ReadElectionTimeout(raw.electionTimeout, TraitsOf(options).serverType, unknown);

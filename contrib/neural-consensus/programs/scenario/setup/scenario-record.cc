@@ -20,8 +20,15 @@ namespace
 {
 
 /** What says nothing about a run, but about its files. */
-const std::set<std::string>
-    LEFT_OUT{"out", "config", "preset", "quiet", "brief", "verbose", "help", "netanim"};
+const std::set<std::string> LEFT_OUT{"out",
+                                     "config",
+                                     "allow-code",
+                                     "preset",
+                                     "quiet",
+                                     "brief",
+                                     "verbose",
+                                     "help",
+                                     "netanim"};
 
 /** @return the texts of an option that may be given several times, or its one text */
 std::vector<std::string>
