@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "report-page.h"
 
+#include "file-names.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/atomic-file.h"
 #include "run-data.h"
@@ -96,8 +97,14 @@ WritePage(const std::string& name,
 }
 
 void
-WriteRuns(const nlohmann::ordered_json& runs, const std::string& file)
+WriteRuns(nlohmann::ordered_json runs, const std::string& file)
 {
+    FileNames names;
+    for (const auto& run : runs)
+    {
+        names.AddFilesOfRun(run.at("summary"));
+    }
+    names.Shorten(runs);
     WritePage("run",
               {"run", "table", "timeline", "network", "details", "story", "main"},
               runs,
@@ -130,7 +137,7 @@ WriteReport(const std::vector<std::string>& folders, const std::string& file)
     {
         runs.push_back(ReadRunData(folder, NameOfRun(folder), false));
     }
-    WriteRuns(runs, file);
+    WriteRuns(std::move(runs), file);
 }
 
 void

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "study-data.h"
 
+#include "file-names.h"
 #include "model/codec/text-table.h"
 #include "programs/files/line-reader.h"
 #include "run-data.h"
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -33,8 +35,16 @@ Base64Of(const fs::path& path)
     return {text.begin(), text.begin() + length};
 }
 
+/** A cell may also be a ratio or a unit, such as 3/4.5 or ops/s. */
+bool
+EndsInExtension(const std::string& cell)
+{
+    const std::string extension = fs::path(cell).extension().string();
+    return extension.size() > 1 && std::isalpha(static_cast<unsigned char>(extension[1])) != 0;
+}
+
 Json
-ReadTable(const fs::path& path)
+ReadTable(const fs::path& path, FileNames& names)
 {
     constexpr std::size_t MOST = 500;
     LineReader lines(path.string(), "a table");
@@ -52,6 +62,11 @@ ReadTable(const fs::path& path)
         if (count < MOST)
         {
             rows.push_back(row);
+            for (const auto& each : row)
+            {
+                const std::string cell(each);
+                names.AddFilesIn(EndsInExtension(cell) ? cell : "");
+            }
         }
     }
     return {{"name", path.filename().string()},
@@ -62,22 +77,24 @@ ReadTable(const fs::path& path)
 
 /** @return the table, with what is wrong where it is no good; null of an empty file */
 Json
-TryToReadTable(const fs::path& path)
+TryToReadTable(const fs::path& path, FileNames& names)
 {
     try
     {
-        return ReadTable(path);
+        return ReadTable(path, names);
     }
     catch (const std::runtime_error& error)
     {
+        names.AddFilesIn(path.string());
         return {{"name", path.filename().string()}, {"problem", error.what()}};
     }
 }
 
 Json
-ReadRun(const fs::path& summary, const fs::path& study, const fs::path& page)
+ReadRun(const fs::path& summary, const fs::path& study, const fs::path& page, FileNames& names)
 {
     const Json run = ReadSummary(summary.string());
+    names.AddFilesOfRun(run);
     const fs::path folder = summary.parent_path();
     const fs::path report = folder / "report.html";
     return {{"folder", folder.lexically_relative(study).generic_string()},
@@ -103,6 +120,7 @@ ReadStudyData(const std::string& folder, const std::string& page)
                {"pictures", Json::array()},
                {"tables", Json::array()},
                {"runs", Json::array()}};
+    FileNames names;
     for (const fs::path& file : files)
     {
         const bool isAtTop = fs::equivalent(file.parent_path(), folder);
@@ -113,7 +131,7 @@ ReadStudyData(const std::string& folder, const std::string& page)
         }
         else if (isAtTop && file.extension() == ".csv")
         {
-            const Json table = TryToReadTable(file);
+            const Json table = TryToReadTable(file, names);
             if (!table.is_null())
             {
                 study["tables"].push_back(table);
@@ -121,7 +139,7 @@ ReadStudyData(const std::string& folder, const std::string& page)
         }
         else if (file.filename() == "summary.json")
         {
-            study["runs"].push_back(ReadRun(file, folder, page));
+            study["runs"].push_back(ReadRun(file, folder, page, names));
         }
     }
     if (study["pictures"].empty() && study["tables"].empty() && study["runs"].empty())
@@ -129,6 +147,12 @@ ReadStudyData(const std::string& folder, const std::string& page)
         throw std::runtime_error(folder +
                                  " has no summary.json, tables or pictures: expected a folder that "
                                  "consensus-scenario or a study wrote to the end");
+    }
+    names.Shorten(study["tables"]);
+    for (Json& run : study["runs"])
+    {
+        names.Shorten(run["command"]);
+        names.Shorten(run["options"]);
     }
     return study;
 }
