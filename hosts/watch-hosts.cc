@@ -18,6 +18,7 @@
 #include <map>
 #include <set>
 #include <stdexcept>
+#include <sys/stat.h>
 #include <system_error>
 #include <unistd.h>
 
@@ -45,8 +46,9 @@ Describe(Options& options)
     all.add_options()("help", "show this and leave")("version", "show the version and leave")(
         "key",
         po::value(&options.key)->value_name("FILE"),
-        "a secret that all hosts share, of at least 16 bytes; for example from\n"
-        "head -c 32 /dev/urandom > FILE")(
+        "a secret that all hosts share, of at least 16 bytes, in a file that only its owner can "
+        "read; for example from\n"
+        "(umask 077; head -c 32 /dev/urandom > FILE)")(
         "listen",
         po::value(&options.listen)->value_name("ADDRESS:PORT")->default_value("[::]:9700"),
         "where heartbeats arrive and leave; [::] is each address of IPv4 and IPv6")(
@@ -94,6 +96,17 @@ MetricsAt(const std::string& text)
     return {found.endpoints.front().address(), found.endpoints.front().port()};
 }
 
+/** systemd passes a credential as root's file with an access list, which shows as mode 0440. */
+bool
+IsPrivate(const std::string& path)
+{
+    struct stat status = {};
+    const bool isKnown = stat(path.c_str(), &status) == 0;
+    const bool isCredential =
+        status.st_uid == 0 && status.st_gid == 0 && (status.st_mode & 0777) == 0440;
+    return isKnown && ((status.st_mode & (S_IRWXG | S_IRWXO)) == 0 || isCredential);
+}
+
 std::string
 ReadKey(const std::string& path)
 {
@@ -113,6 +126,11 @@ ReadKey(const std::string& path)
     if (size < SHORTEST || size == LONGEST)
     {
         throw std::invalid_argument("key file " + path + ": expected 16 bytes to 1 MB");
+    }
+    if (!IsPrivate(path))
+    {
+        throw std::invalid_argument("key file " + path +
+                                    ": other users have access to it: run chmod 600 " + path);
     }
     return key.substr(0, size);
 }

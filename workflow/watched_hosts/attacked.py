@@ -60,6 +60,7 @@ class Attacked(System):
         self.measured = 0.0
 
     def prepare(self) -> None:
+        (self.folder / "key").touch(0o600)
         (self.folder / "key").write_text("a secret that only the watchers share")
 
     def commands(self, host: int) -> list[list[str]]:

@@ -19,6 +19,7 @@ class WatchHosts(System):
     settings = {"period": 100}  # ms, of heartbeats
 
     def prepare(self) -> None:
+        (self.folder / "key").touch(0o600)
         (self.folder / "key").write_text("a secret that all simulated hosts share")
 
     def recording(self, host: int) -> Path:

@@ -103,7 +103,11 @@ class Hosts(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
-        (self.folder / "key").write_bytes(KEY)
+        self.write_key("key", KEY)
+
+    def write_key(self, name, key, mode=0o600):
+        (self.folder / name).write_bytes(key)
+        (self.folder / name).chmod(mode)
 
     def start(self, host, *options, peers=None, name=None, stderr=None, key="key"):
         others = peers or [each for each in HOSTS if each != host]
@@ -326,7 +330,7 @@ class UnderTrouble(Hosts):
     def test_name_another_key_as_such(self):
         first = self.start(HOSTS[0])
         for host, key, cause in zip(HOSTS[1:], (KEY + b"\n", KEY[::-1]), ("by a line end", "another key")):
-            (self.folder / host).write_bytes(key)
+            self.write_key(host, key)
             self.start(host, key=host)
             self.assertIn(cause, self.until(first, "suspected", host, kind="key")["cause"])
 
@@ -353,7 +357,11 @@ class Input(Hosts):
         self.assertEqual(said, "")
 
     def test_name_what_is_wrong_in_a_line(self):
+        self.write_key("of-all", KEY, 0o644)
+        self.write_key("of-group", KEY, 0o640)
         for arguments, named in [
+            ([f"--key={self.folder / 'of-all'}"], "chmod 600"),
+            ([f"--key={self.folder / 'of-group'}"], "chmod 600"),
             ([], "--key"),
             ([f"--key={self.folder / 'key'}"], "hosts to watch"),
             ([f"--key={self.folder / 'none'}", "127.0.0.2"], "cannot read the key"),
