@@ -2,6 +2,7 @@
 """A warm-up shifts all times, and results leave it out. Runs say what has decided."""
 
 import json
+import shutil
 import struct
 import subprocess
 import unittest
@@ -54,6 +55,16 @@ class WarmUp(Runs):
         self.assertEqual(struct.unpack_from("<I", capture, 24), (30,), "seconds of the first packet")
         subprocess.run([PROGRAMS / "check-history", self.place / "run/history.ndjson"], check=True,
                        capture_output=True)
+
+    @unittest.skipUnless(shutil.which("time"), "GNU time is missing")
+    def test_a_report_keeps_none_of_its_requests_in_memory(self):
+        def kibibytes(*options):
+            command = ["/usr/bin/time", "--format=%M", PROGRAMS / "consensus-scenario", "--stack=direct",
+                       "--nodes=3", "--request-rate=1000", "--warm-up=30s", "--duration=1s", "--out=run"]
+            return int(subprocess.run([*command, *options], cwd=self.place, capture_output=True,
+                                      check=True).stderr.split()[-1])
+
+        self.assertLess(kibibytes("--report") - kibibytes(), 8000)
 
     def test_clients_run_in_it_unless_their_start_is_given(self):
         busy = ("--nodes=3", "--topology=star", "--link-rate=10Mbps", "--request-rate=100", "--warm-up=1min",

@@ -54,7 +54,10 @@ ReplicationTrace::WatchClient(Ptr<Application> client)
 void
 ReplicationTrace::OnOperation(const ClientOperation& operation)
 {
-    m_requests[{operation.client, operation.request}] = operation.call;
+    if (operation.call >= WarmUpEnd())
+    {
+        m_requests[{operation.client, operation.request}] = operation.call;
+    }
 }
 
 void
@@ -67,6 +70,10 @@ void
 ReplicationTrace::OnStep(const raft::RaftCore& core, const raft::Update& update)
 {
     const Time now = Simulator::Now();
+    if (now < WarmUpEnd())
+    {
+        return;
+    }
     Log& log = m_logs[core.GetId()];
     for (; !log.writes.empty() && log.writes.front().ticket <= core.GetDurableTicket();
          log.writes.pop_front())
@@ -107,7 +114,10 @@ ReplicationTrace::OnStep(const raft::RaftCore& core, const raft::Update& update)
 void
 ReplicationTrace::OnApply(uint32_t server, uint64_t height, const store::Command& command)
 {
-    m_copies.push_back({command.client, command.request, server, height, {}, {}, Simulator::Now()});
+    if (const Time now = Simulator::Now(); now >= WarmUpEnd())
+    {
+        m_copies.push_back({command.client, command.request, server, height, {}, {}, now});
+    }
 }
 
 void
@@ -117,8 +127,8 @@ ReplicationTrace::Commit() const
     for (const Copy& copy : m_copies)
     {
         const auto request = m_requests.find({copy.client, copy.request});
-        // Others only open a session.
-        if (request != m_requests.end() && request->second >= WarmUpEnd())
+        // Others only open a session, or were called in the warm-up.
+        if (request != m_requests.end())
         {
             rows.emplace_back(request->second, &copy);
         }
