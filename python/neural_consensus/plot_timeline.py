@@ -9,6 +9,7 @@ from pathlib import Path
 
 import numpy as np
 import pandas as pd
+from matplotlib.collections import PolyCollection
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
@@ -25,6 +26,9 @@ FAULT_CLASS = {
 }
 CANDIDATE = {"marker": "D", "markersize": 4, "markerfacecolor": RUN_COLOURS["candidate"], "color": "#555555",
              "linestyle": ""}
+
+VERDICT_COLUMNS = {"time_s", "target", "detector", "class"}
+TICK_S = 0.1  # for which a verdict holds
 
 OPERATIONS = [("put", "#555555", "writes answered"), ("get", "#bbbbbb", "reads answered")]
 
@@ -43,7 +47,7 @@ summary = json.loads(Path(files["summary"]).read_text())
 faults = pd.read_csv(files["faults"], dtype={"target": str})
 roles = pd.read_csv(files["roles"])
 suspicions = pd.read_csv(files["suspicions"])
-verdicts = pd.read_csv(files["verdicts"]) if "verdicts" in files else None
+verdicts = pd.read_csv(files["verdicts"], usecols=VERDICT_COLUMNS.__contains__) if "verdicts" in files else None
 history = files.get("history")
 
 servers = int(summary["options"]["nodes"])
@@ -100,15 +104,29 @@ def suspecting(server, detector, times):
     return share / max(servers - 1, 1)
 
 
+def class_spans(seen):
+    """By class, the spans in which most observers report it, as start and length. Of classes with equally
+    many observers, the one of the first row wins."""
+    votes = seen.groupby(["time_s", "class"], sort=False).size().reset_index(name="observers")
+    common = votes.sort_values("observers", ascending=False, kind="stable").drop_duplicates("time_s")
+    for name in CLASSES:
+        at = np.sort(common.time_s[common["class"] == name].to_numpy())
+        starts = at[np.diff(at, prepend=-np.inf) > 1.001 * TICK_S]
+        ends = at[np.diff(at, append=np.inf) > 1.001 * TICK_S] + TICK_S
+        yield name, list(zip(starts, ends - starts))
+
+
 def plot_answers(axes):
     """Answers to clients per second, reads on top of writes."""
-    answers = pd.DataFrame(json.loads(line) for line in Path(history).read_text().splitlines())
+    answers = pd.DataFrame(json.loads(f"[{','.join(Path(history).read_text().splitlines())}]"))
     width = 0.5
     bins = np.arange(begin, end + width, width)
     below = np.zeros(len(bins) - 1)
     for kind, colour, name in OPERATIONS:
         count, _ = np.histogram(answers.ret[(answers.op == kind) & (answers.ret >= 0)], bins)
-        axes.bar(bins[:-1], count / width, width, bottom=below, align="edge", color=colour, linewidth=0)
+        bars = [[(left, low), (left, high), (left + width, high), (left + width, low)]
+                for left, low, high in zip(bins, below, below + count / width)]
+        axes.add_collection(PolyCollection(bars, color=colour, linewidth=0))
         below += count / width
     # Who was kept waiting is answered all at once; that peak says little and would hide the rest.
     axes.set_ylim(0, 3 * float(summary["options"]["request-rate"]))
@@ -144,19 +162,18 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     axes.plot(stood, [level.get("leader")] * len(stood), **CANDIDATE)
     for detector in detectors:
         share = suspecting(server, detector, times)
+        corners = np.diff(share, prepend=-1) != 0
+        corners[-1] = True
         axes.fill_between(
-            times, level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share, color=RUN_COLOURS["suspicion"],
-            step="post", linewidth=0
+            times[corners], level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share[corners],
+            color=RUN_COLOURS["suspicion"], step="post", linewidth=0
         )
         rises = np.diff(share, prepend=0) > 0  # a line keeps a suspicion visible that is shorter than a pixel
         axes.vlines(times[rises], level[detector] - 0.4, level[detector] - 0.4 + 0.8 * share[rises],
                     color=RUN_COLOURS["suspicion"], linewidth=0.8)
     for track, own in classifiers.items():
-        seen = own[own.target == server]
-        common = seen.groupby("time_s")["class"].agg(lambda votes: votes.value_counts().index[0])
-        for name in CLASSES:
-            at = common.index[common == name].to_numpy()
-            axes.broken_barh([(time, 0.1) for time in at], (level[track] - 0.4, 0.8), color=CLASS_COLOURS[name])
+        for name, spans in class_spans(own[own.target == server]):
+            axes.broken_barh(spans, (level[track] - 0.4, 0.8), color=CLASS_COLOURS[name])
     axes.set_yticks([level[track] for track in tracks], [plain(track) for track in tracks], fontsize=6)
     axes.set_ylim(-0.6, len(tracks) + 0.1)
     axes.set_ylabel(f"server {server}")

@@ -35,6 +35,17 @@ class Timeline(Runs):
         self.assertLess(crash_row, slow_row)
         self.assertAlmostEqual(slow_length / crash_length, 2, delta=0.1)
 
+    def test_the_class_of_most_observers_is_a_bar_until_it_changes_or_ends(self):
+        self.simulate("--nodes=4", "--duration=20s", "--clients=0", "--detector=neural")
+        rows = ["time_s,observer,target,class", "20,2,1,healthy"]
+        for tick in [*range(20, 60), *range(100, 180)]:
+            classes = ("healthy", "crashed", "crashed") if tick < 140 else ("crashed", "slow", "slow")
+            rows += [f"{tick / 10},{observer},1,{name}" for observer, name in enumerate(classes, 2)]
+        (self.place / "run/verdicts.csv").write_text("\n".join(rows))
+        self.draw()
+        (_, crash_length), (_, slow_length) = self.bar_of("crashed"), self.bar_of("slow")
+        self.assertAlmostEqual(crash_length / slow_length, 2, delta=0.1)
+
     def test_leaders_are_left_out_without_a_protocol(self):
         for protocol, has_leaders in [("raft", True), ("none", False)]:
             self.simulate("--nodes=2", "--duration=3s", f"--protocol={protocol}")
