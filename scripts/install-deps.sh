@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Installs the packages of some parts of the project, as far as the system has them and they are not there yet:
 # scripts/install-deps.sh [PART...]. Without any, that is all but the last four. Of a package that cannot be
-# had, one line says what does without it. In an active conda environment other than base, it installs nothing.
+# had, one line says what does without it. In an active conda environment other than base, it installs nothing,
+# and names the packages of environment.yml that are not in it.
 set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 
@@ -36,8 +37,17 @@ for part in "$@"; do
   # shellcheck disable=SC2206 # a list of words
   packages+=(${parts[$part]})
 done
-[[ -z ${CONDA_PREFIX:-} || ${CONDA_DEFAULT_ENV:-} = base ]] || exit 0 # environment.yml has its packages
 say() { echo "install-deps.sh: $* (doc/how-to/install.md)" >&2; }
+if [[ -n ${CONDA_PREFIX:-} && ${CONDA_DEFAULT_ENV:-} != base ]]; then
+  lacking=()
+  while read -r package; do
+    records=("$CONDA_PREFIX/conda-meta/$package"-[0-9]*.json)
+    [ -e "${records[0]}" ] || lacking+=("$package")
+  done < <(sed -n '/^dependencies:/,$ s/^ *- \([a-z0-9_-]*\).*/\1/p' "$(dirname "$0")/../environment.yml")
+  [ ${#lacking[@]} -eq 0 ] || say "the conda environment $CONDA_PREFIX lacks ${lacking[*]}, and nothing is" \
+    "installed while it is active: deactivate it, or add the packages of environment.yml"
+  exit 0
+fi
 command -v apt-get >/dev/null || { say "no apt-get here, so install what stands for: ${packages[*]}"; exit 0; }
 
 # Reads apt's status lines, KIND:PACKAGE[:ARCHITECTURE]:PERCENT:TEXT.

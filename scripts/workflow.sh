@@ -62,11 +62,11 @@ if [ ${#nodes[@]} -gt 0 ]; then
 fi
 
 libraries="h5py matplotlib pandas scipy sklearn xgboost yaml"
-# Prints the first Snakemake on the PATH whose Python has the libraries, or else Debian's.
+# Prints the first Snakemake on the PATH whose Python has the libraries. Debian's comes last.
 find_snakemake() {
   local candidate
   while read -r candidate; do
-    if [ "$candidate" -ef /usr/bin/snakemake ] || LIBRARIES=$libraries "$candidate" --dry-run --cores 1 \
+    if LIBRARIES=$libraries "$candidate" --dry-run --cores 1 \
       --snakefile workflow/shared/libraries.smk </dev/null &>/dev/null; then
       echo "$candidate"
       return
@@ -114,8 +114,9 @@ export NC_NS3_TREE= # the tools take the programs of build/, also in a clone ins
 # One run at a time. Snakemake's own lock would outlive a run that was killed.
 mkdir -p results
 exec 9>results/.lock
-# Any other failure means that the file system has no locks.
-flock --nonblock --conflict-exit-code 9 9 2>/dev/null || [ $? != 9 ] || stop "another run is under way in this folder"
+# Linux's SMB client denies a lock that is held. Any other failure means that the file system has no locks.
+said=$(LC_ALL=C flock --nonblock --conflict-exit-code 9 9 2>&1) || [[ $? != 9 && $said != *"Permission denied"* ]] ||
+  stop "another run is under way in this folder"
 common=(--snakefile workflow/Snakefile --cores "$cores" --nolock --rerun-incomplete --rerun-triggers mtime params)
 if [[ "$1" = models && ! " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   # The corpus has hundreds of like steps. The later steps are few and long, and show their own progress.

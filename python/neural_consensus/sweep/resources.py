@@ -67,7 +67,7 @@ def clusters_in(resources: Mapping[str, str]) -> str:
     """Those to which sbatch sends the jobs, or nothing for the default one."""
     words = " ".join(shlex.split(resources.get("slurm_extra", "")))
     named = re.findall(r"(?:^| )(?:--clusters?[= ]|-M ?)(\S+)", words)
-    return named[-1] if named else os.environ.get("SBATCH_CLUSTERS") or os.environ.get("SLURM_CLUSTERS", "")
+    return named[-1] if named else os.environ.get("SLURM_CLUSTERS") or os.environ.get("SBATCH_CLUSTERS", "")
 
 
 def sbatch_options(resources: Mapping[str, str]) -> list[str]:

@@ -116,7 +116,7 @@ class Runner:
         self.lock = (folder / ".lock").open("w")
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
+        except (BlockingIOError, PermissionError):  # Linux's SMB client gives the latter
             stop(f"{folder}: another call is under way")
         except OSError:
             pass  # the file system has no locks, like some mounts of Lustre

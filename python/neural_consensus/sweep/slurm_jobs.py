@@ -19,9 +19,14 @@ from neural_consensus.sweep.resources import is_in_extra
 LARGEST_ARRAY = 1000  # Slurm's default limit
 # After these refusals, a smaller array may be taken.
 TOO_LARGE = re.compile("Invalid job array specification")
-NO_ROOM = re.compile("MaxSubmit|GrpSubmit")  # until other jobs end
+NO_ROOM = re.compile("MaxSubmit|GrpSubmit")  # of the user or of the whole account; it may be 0
 SILENCE_S = 600  # for which Slurm may fail to answer
 FILE_DELAY_S = 60  # after which a shared file system shows what a node has written
+
+
+def change_of(names: Sequence[str], resources: dict[str, str]) -> str:
+    values = " or ".join(f"{name}={resources.get(name, 'VALUE')}" for name in names)
+    return f"{'change' if resources.keys() & names else 'set'} --resource {values}"
 
 
 def advice_for(reason: str, resources: dict[str, str]) -> str:
@@ -29,11 +34,10 @@ def advice_for(reason: str, resources: dict[str, str]) -> str:
     if TOO_LARGE.search(reason):
         return "this cluster takes no job arrays, so call the tool without --slurm in a job of your own"
     if NO_ROOM.search(reason):
-        return "call again when your other jobs have ended"
-    if not (names := slurm.resources_behind(reason, resources)):
-        return ""
-    values = " or ".join(f"{name}={resources.get(name, 'VALUE')}" for name in names)
-    return f"{'change' if names[0] in resources else 'set'} --resource {values}"
+        return ("the limit may count all jobs of your account, or bar the partition: call again later, or "
+                + change_of(["slurm_account", "slurm_partition"], resources))
+    names = slurm.resources_behind(reason, resources)
+    return change_of(names, resources) if names else ""
 
 
 def refuse(reason: str, resources: dict[str, str]) -> NoReturn:

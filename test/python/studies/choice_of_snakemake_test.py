@@ -36,6 +36,21 @@ class Choice(unittest.TestCase):
                               capture_output=True, text=True)
         self.assertEqual((done.returncode, done.stdout), (0, "own demo\n"), done.stderr)
 
+    @unittest.skipUnless(Path("/usr/bin/snakemake").exists(), "Debian's Snakemake is not installed")
+    def test_debians_needs_the_libraries_too(self):
+        write_program(self.folder / "scripts/install-deps.sh", "touch installed")
+        for name in ("scripts/workflow.sh", PROBE):
+            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, self.folder / name)
+        (self.folder / "scripts/progress.py").symlink_to("/bin/true")
+        write_program(self.folder / "build/bin/train-detector", "")
+        (self.folder / "sitecustomize.py").write_text("import sys\nsys.modules['h5py'] = None\n")
+        done = subprocess.run([self.folder / "scripts/workflow.sh", "demo"], capture_output=True, text=True,
+                              env={**os.environ, "PATH": "/usr/bin", "PYTHONPATH": str(self.folder)})
+        self.assertTrue((self.folder / "installed").exists())
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("whose Python has h5py", done.stderr)
+
     def test_finds_a_missing_library(self):
         command = [sys.executable, "-m", "snakemake", "--dry-run", "--cores=1", f"--snakefile={ROOT / PROBE}"]
         for libraries, works in ("json os", True), ("json no_such_library", False):

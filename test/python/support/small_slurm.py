@@ -60,7 +60,7 @@ def sbatch(state, options, _):
     room = state.get("room", [1000])
     if count > room[min(len(state["calls"]), len(room) - 1)]:
         refusal = "QOSMaxSubmitJobPerUserLimit"
-    cluster = options.get("clusters") or os.environ.get("SBATCH_CLUSTERS")
+    cluster = options.get("clusters") or os.environ.get("SLURM_CLUSTERS") or os.environ.get("SBATCH_CLUSTERS")
     if refusal:
         sys.exit(f"sbatch: error: Batch job submission failed: {refusal}")
     state["calls"].append(options)

@@ -163,6 +163,24 @@ class Sites(OnSlurm):
         self.sleep.side_effect = lambda _: signal.raise_signal(signal.SIGTERM)
         self.assertEqual((self.call([9], resource=["slurm_extra=-M b"]), self.states()), (130, ["CANCELLED"]))
 
+    def test_the_variable_that_wins_in_sbatch_names_the_cluster(self):
+        self.cluster.set(held=2)
+        with mock.patch.dict(os.environ, SBATCH_CLUSTERS="a", SLURM_CLUSTERS="b"):
+            with mock.patch.object(JobArray, "_record", autospec=True, side_effect=self.record_once()):
+                self.assertRaises(Killed, self.call)
+            self.assertEqual((self.call(), self.made(), len(self.arrays())), (0, [1, 2, 3], 1))
+
+    def record_once(self):
+        """The call is killed before it can note the cluster that sbatch has answered with."""
+        record, known = JobArray._record, set()
+
+        def once(array):
+            if array.name in known:
+                raise Killed
+            known.add(array.name)
+            record(array)
+        return once
+
     def test_jobs_that_were_never_listed_are_neither_cancelled_nor_submitted_again(self):
         self.cluster.set(hides=True)
         with mock.patch.object(slurm_jobs, "SILENCE_S", 0):
@@ -231,7 +249,10 @@ class Failures(OnSlurm):
                 ({"refusal": "Invalid account or account/partition combination specified"},
                  "set --resource slurm_account=VALUE"),
                 ({"refusal": "Memory specification can not be satisfied"}, "change --resource mem_mb=1000"),
-                ({"refusal": "QOSMaxSubmitJobPerUserLimit"}, "call again when your other jobs have ended"),
+                *(({"refusal": limit}, "the limit may count all jobs of your account, or bar the partition: "
+                   "call again later, or change --resource slurm_account=VALUE or slurm_partition=x")
+                  for limit in ("QOSMaxSubmitJobPerUserLimit", "AssocGrpSubmitJobsLimit",
+                                "MaxSubmitJobsPerAccount")),
                 ({"refusal": "Invalid job array specification"},
                  "this cluster takes no job arrays, so call the tool without --slurm in a job of your own"),
                 ({"refusal": "", "reason": "PartitionTimeLimit"}, "change --resource runtime=60"),

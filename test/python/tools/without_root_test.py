@@ -9,6 +9,8 @@ import sys
 import unittest
 from pathlib import Path
 
+import yaml
+
 from sweeping import InFolder
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -22,7 +24,8 @@ class Clone(InFolder):
         super().setUp()
         for name in ("scripts", "python"):
             shutil.copytree(ROOT / name, name, symlinks=True)
-        shutil.copy(ROOT / "pyproject.toml", ".")
+        for name in ("pyproject.toml", "environment.yml"):
+            shutil.copy(ROOT / name, ".")
         self.own = os.path.abspath("my env")
         self.write("a.yaml", "{options: {duration: 1s, nodes: 3}, seeds: 1}")
         for name in ("apt-get", "apt-cache", "sudo", "dpkg-query"):
@@ -63,6 +66,19 @@ class Environment(Clone):
         self.assertEqual(self.start("scripts/build.sh", "programs", CONDA_PREFIX=self.own).returncode, 0)
         self.assertFalse(Path("called").exists())
 
+    def test_an_environment_without_the_packages_is_named(self) -> None:
+        def said() -> str:
+            done = self.start("scripts/install-deps.sh", "simulator", CONDA_PREFIX=self.own)
+            self.assertEqual(done.returncode, 0)
+            self.assertFalse(Path("called").exists())
+            return done.stderr
+
+        self.write("my env/conda-meta/python-dateutil-2.9-0.json", "")
+        self.assertRegex(said(), r"^install-deps.sh: the conda environment .*my env lacks .* python .*\n$")
+        for package in yaml.safe_load(Path("environment.yml").read_text())["dependencies"]:
+            self.write(f"my env/conda-meta/{package.partition('=')[0]}-1.0-0.json", "")
+        self.assertEqual(said(), "")
+
     def test_an_old_python_gets_one_line(self) -> None:
         self.write("old/sitecustomize.py", "import sys\nsys.version_info = (3, 9, 18)\n")
         done = self.start(TOOL, "--help", PYTHONPATH="old")
@@ -91,6 +107,14 @@ class Jobs(Clone):
                 with open(lock) as held:
                     fcntl.flock(held, fcntl.LOCK_EX)
                     self.assertIn("is under way", self.start(*command).stderr)
+
+    def test_a_share_of_smb_denies_a_held_lock(self) -> None:
+        self.write("smb.c", "#include <errno.h>\nint flock(int a, int b) { errno = EACCES; return -1; }")
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", "smb.so", "smb.c"], check=True)
+        for command in (SWEEP, ("scripts/workflow.sh", "demo")):
+            with self.subTest(command):
+                done = self.start(*command, LD_PRELOAD=os.path.abspath("smb.so"))
+                self.assertIn("is under way", done.stderr)
 
     def test_any_number_of_jobs_at_a_time(self) -> None:
         done = self.start(*SWEEP, "--jobs=99999999999")
