@@ -1,16 +1,21 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: MIT
 """Measures the processor time and memory of whole runs of consensus-scenario, and prints the tables of
-doc/results/cost.md. It takes about 20 minutes."""
+doc/results/cost.md. It takes about 20 minutes. With --tools, it measures each tool instead."""
 
 import argparse
+import resource
 import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from tool_inputs import TASKS, Inputs
+
+ROOT = Path(__file__).resolve().parents[1]
 NETWORKS = ("lan", "internet")
 SECONDS = 600
 # What is measured, and the options for it. Earlier builds can't leave out the classes.
@@ -28,6 +33,7 @@ class Idle:
         return [[1, 0, 0, 0, 0, 0]] * len(rows)
 """
 DURATIONS = (60, 120, 1200, 86400)
+HELP_REPEATS = 5  # at least, since these times are short
 
 
 @dataclass
@@ -36,15 +42,33 @@ class Cost:
     mebibytes: float
 
 
-def cost_of(program: Path, options: str) -> Cost:
+@dataclass
+class Checkout:
+    root: Path
+    programs: Path
+
+    def cost_of(self, tool: str, arguments: str) -> Cost:
+        """In an empty folder, where the tool finds no runs to use again."""
+        with tempfile.TemporaryDirectory() as folder:
+            return cost_of_command(["env", f"--chdir={folder}", f"NC_PROGRAMS={self.programs}",
+                                    self.root / "scripts/neural-consensus", tool, *arguments.split()])
+
+
+def cost_of_command(command: Sequence[str | Path]) -> Cost:
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
     # GNU time, since a child of Python counts Python's memory as its own.
-    done = subprocess.run(["/usr/bin/time", "--format=%U %S %M", program, "--quiet", *options.split()],
-                          capture_output=True, text=True)
+    done = subprocess.run(["/usr/bin/time", "--quiet", "--format=%M", *command], stdout=subprocess.DEVNULL,
+                          stderr=subprocess.PIPE, text=True)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    *said, kibibytes = done.stderr.splitlines()
     if done.returncode != 0:
-        print(f"speed.py: {program} {options}: {done.stderr.splitlines()[0]}", file=sys.stderr)
+        print(f"speed.py: {' '.join(map(str, command))}:", *said[-1:], file=sys.stderr)
         sys.exit(2)
-    user, system, kibibytes = map(float, done.stderr.splitlines()[-1].split())
-    return Cost(user + system, kibibytes / 1024)
+    return Cost(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, int(kibibytes) / 1024)
+
+
+def cost_of(program: Path, options: str) -> Cost:
+    return cost_of_command([program, "--quiet", *options.split()])
 
 
 def side_by_side(runs: list[tuple[Path, str]], repeats: int) -> list[Cost]:
@@ -122,7 +146,7 @@ def print_sizes(program: Path) -> None:
 def print_models(program: Path, before: Path | None, repeats: int) -> None:
     """Five servers and a client. GNU time counts the process of the model in Python, too."""
     print_head(["detector"], ["60 s", "600 s", "600 s with `--out`"])
-    lstm = Path(__file__).parents[1] / "models/lstm.ncm"
+    lstm = ROOT / "models/lstm.ncm"
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "idle.py").write_text(IDLE_MODEL)
         runs = {"`neural`": (program, "neural"), "`lstm`": (program, "lstm"),
@@ -158,9 +182,39 @@ def print_diagnosis(program: Path, before: Path | None, repeats: int) -> None:
         print_row(f"{seconds:,} s", *(f"{cost.seconds:.2f}" for cost in costs))
 
 
+def least_costs(runs: Sequence[tuple[Checkout, str, str]], repeats: int) -> list[Cost]:
+    """As side_by_side(), for a tool and its arguments."""
+    rounds = [[checkout.cost_of(tool, words) for checkout, tool, words in runs] for _ in range(repeats)]
+    return [min(costs, key=lambda cost: cost.seconds) for costs in zip(*rounds)]
+
+
+def print_help_times(checkouts: Sequence[Checkout], tools: Sequence[str], repeats: int) -> None:
+    print_head(["`--help` of"], ["before, ms", "time, ms"][-len(checkouts):])
+    for tool in tools:
+        costs = least_costs([(checkout, tool, "--help") for checkout in checkouts], repeats)
+        print_row(f"`{tool}`", *(f"{1000 * cost.seconds:.0f}" for cost in costs))
+
+
+def print_tools(checkouts: Sequence[Checkout], tools: Sequence[str], scale: float, repeats: int) -> None:
+    """Each checkout reads the runs of its own simulator."""
+    has_before = len(checkouts) > 1
+    print_head(["tool", "usual input"], ["usual, before", "ten times, before"] * has_before
+               + ["usual", "ten times"] + ["gain at ten times"] * has_before)
+    with tempfile.TemporaryDirectory() as folder:
+        inputs = [Inputs(Path(tempfile.mkdtemp(dir=folder)), checkout.programs / "consensus-scenario")
+                  for checkout in checkouts]
+        for task in (task for task in TASKS if task.tool in tools):
+            size = max(round(scale * task.usual), 1)
+            costs = least_costs([(checkout, task.tool, task.arguments(made, factor * size))
+                                 for checkout, made in zip(checkouts, inputs) for factor in (1, 10)], repeats)
+            print_row(f"`{task.tool}`", f"{size:,} {task.unit}",
+                      *(f"{cost.seconds:.2f} s, {cost.mebibytes:.0f} MiB" for cost in costs),
+                      *[f"{costs[1].seconds / costs[-1].seconds:.1f}"] * has_before)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--programs", type=Path, default=Path(__file__).parents[1] / "build/bin",
+    parser.add_argument("--programs", type=Path, default=ROOT / "build/bin",
                         metavar="DIR", help="of the build to measure (default: build/bin)")
     parser.add_argument("--before", type=Path, metavar="DIR",
                         help="programs of an earlier build; the gain is then over these, else over `ip`")
@@ -172,7 +226,20 @@ def main() -> None:
                         help="measures only runs with neural, lstm and a model in Python")
     parser.add_argument("--warm-up", action="store_true", help="measures only what a warm-up costs")
     parser.add_argument("--diagnosis", action="store_true", help="measures only runs with many incidents")
+    tools = [*dict.fromkeys(task.tool for task in TASKS), "watch-hosts", "measure-network"]
+    parser.add_argument("--tools", nargs="*", choices=tools, metavar="TOOL",
+                        help="measures only these tools, or all: their --help, a usual input and ten times "
+                             "as much. With --before=OTHER/build/bin, the tools of that checkout run too")
+    parser.add_argument("--scale", type=float, default=1, metavar="X",
+                        help="for --tools, a factor for the size of all inputs (default: 1)")
     given = parser.parse_args()
+    if given.tools is not None:
+        checkouts = [Checkout(ROOT, given.programs.absolute())]
+        if given.before:
+            checkouts.insert(0, Checkout(given.before.resolve().parents[1], given.before.resolve()))
+        print_help_times(checkouts, given.tools or tools, max(given.repeats, HELP_REPEATS))
+        print_tools(checkouts, given.tools or tools, given.scale, given.repeats)
+        return
     program = given.programs / "consensus-scenario"
     if given.diagnosis:
         print_diagnosis(program, given.before and given.before / "consensus-scenario", given.repeats)
