@@ -273,7 +273,7 @@ with_packages() {
   step host "build" scripts/build.sh programs
   step "$name" "the tools in the environment" env CONDA_PREFIX="$prefix" CONDA_DEFAULT_ENV="$name" \
     PATH="$prefix/bin:$PATH" PYTHONVERBOSE=1 bash -o pipefail -c \
-    'scripts/neural-consensus sweep --help 2>&1 | grep -F "$CONDA_PREFIX/lib" | grep -c yaml'
+    'scripts/neural-consensus sweep --help 2>&1 | grep -F "$CONDA_PREFIX/lib" | grep -c argparse'
   for test in compare compare_figures compare_scores import_network import_guesses advice_inputs; do
     step "$name" "${test}_test" env PYTHONPATH="$PWD:$PWD/python" NC_PROGRAMS="$PWD/build/bin" \
       "$prefix/bin/python" test/python/run_tests.py "${test}_test"

@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: MIT
 """The command neural-consensus, which lists and runs all tools."""
 
-import difflib
 import gc
+import importlib
 import os
-import runpy
 import sys
 from pathlib import Path
 
-from neural_consensus import __version__, programs
+from neural_consensus import __version__
 from neural_consensus.importers.program import stop
 
 # By group and name, the module of a tool, or nothing for a C++ program, and what it does.
@@ -57,8 +56,17 @@ def listing() -> str:
     return "\n".join([*lines, "", "Each tool has --help and --version, and so has this command."])
 
 
+def answer_help(tool: str) -> None:
+    """Ends the program if it is asked for help that needs none of the tool's libraries."""
+    name = tool.replace("-", "_")
+    if {"-h", "--help"} & set(sys.argv) and Path(__file__).with_name("usage").joinpath(f"{name}.py").exists():
+        importlib.import_module(f"neural_consensus.usage.{name}").parser().parse_known_args()
+
+
 def run_module(module: str) -> None:
     """In a checkout, a library that is missing is installed first, unless Python is an environment's."""
+    import runpy
+
     # Parallelism comes from processes: a second pool of threads in each would only get in the way.
     os.environ.update(OPENBLAS_NUM_THREADS="1", OMP_NUM_THREADS="1")
     gc.set_threshold(50_000)  # or it searches the objects of pandas and matplotlib many times while they load
@@ -68,7 +76,11 @@ def run_module(module: str) -> None:
             return
         except MemoryError:
             stop("out of memory: expected a smaller input, or a machine with more memory")
+        except OSError as error:  # a file is missing, the disk is full, the folder is read-only
+            stop(f"{error.filename}: {error.strerror}" if error.filename and error.strerror else str(error))
         except ModuleNotFoundError as missing:
+            from neural_consensus import programs
+
             library = (missing.name or "").partition(".")[0]
             if sys.prefix != sys.base_prefix or Path(sys.prefix, "conda-meta").exists():
                 stop(f"needs the Python library {library}: install it in the environment {sys.prefix}")
@@ -78,6 +90,7 @@ def run_module(module: str) -> None:
 
 
 def main() -> None:
+    """Imports what only some calls need where they need it, so that --help is quick."""
     tool, *arguments = sys.argv[1:] or ["--help"]
     called = f"neural-consensus {tool}" if tool in TOOLS else "neural-consensus"
     sys.argv = [called, *arguments]
@@ -86,11 +99,16 @@ def main() -> None:
     elif tool == "--version" or (tool in TOOLS and "--version" in arguments):
         print(f"{called} {__version__}")
     elif tool not in TOOLS:
+        import difflib
+
         meant = "".join(f" ({name}?)" for name in difflib.get_close_matches(tool, TOOLS, 1))
         stop(f"no tool {tool!r}{meant}: --help lists them")
     elif TOOLS[tool][0]:
+        answer_help(tool)
         run_module(TOOLS[tool][0])
     else:
+        from neural_consensus import programs
+
         os.execv(programs.program(tool), [tool, *arguments])
 
 

@@ -9,7 +9,6 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.importers.options import Options
 from neural_consensus.importers.output import replacing_result, set_aside, spare
 from neural_consensus.importers.program import refusing, stop
 from neural_consensus.programs import program
@@ -17,19 +16,7 @@ from neural_consensus.recording import RADIOS, pairs_of, read_recording
 from neural_consensus.silences.detectors import times_to_notice
 from neural_consensus.silences.measures import RATES, silences_of_pair, table_of, together
 from neural_consensus.silences.picture import draw
-
-DESCRIPTION = """\
-Reads a recording of heartbeats, or of their round trips, and simulates heartbeats between two hosts in
-a network of the project for as long. Prints for both how long their silences are, what comes before and
-after them, and the detection times at several rates of false positives."""
-
-EXAMPLES = """\
-examples, each after neural-consensus:
-  compare-silences drive.csv.gz --topology=lte-driving --out=results/silences
-  compare-silences monday.csv --with=tuesday.csv
-
-FILE is a heartbeats.csv, another table or a log of ping that import-recording reads without
-options, also gzipped."""
+from neural_consensus.usage.compare_silences import parser
 
 
 def names_of(files: list[str]) -> list[str]:
@@ -64,17 +51,10 @@ def read(file: str) -> pd.DataFrame:
 
 
 def main() -> None:
-    parser = Options(DESCRIPTION, EXAMPLES)
-    add = parser.add_argument
-    add("file", nargs="?", metavar="FILE", help="recording of a real network")
-    add("--recording", metavar="FILE", help="the same as FILE")
-    add("--topology", default="lte-driving", help="network to simulate (default: %(default)s)")
-    add("--with", dest="other", metavar="FILE", help="another recording, instead of a simulation")
-    parser.add_argument("--seed", type=int, default=1, help="of the simulation (default: 1)")
-    parser.add_argument("--out", metavar="DIR", help="folder for the table as silences.csv, and silences.png")
-    options = parser.parse_args()
+    usage = parser()
+    options = usage.parse_args()
     if bool(options.file) == bool(options.recording):
-        parser.error("expected one recording")
+        usage.error("expected one recording")
     options.file = options.file or options.recording
     if options.other == options.file:
         stop(f"{options.file} twice, expected another recording")

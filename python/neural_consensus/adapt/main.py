@@ -7,16 +7,18 @@ from neural_consensus.adapt import files, options, report
 from neural_consensus.adapt.adaptation import Outcome, adapt
 from neural_consensus.adapt.parts import Part
 from neural_consensus.importers.output import output
-from neural_consensus.importers.program import stop
+from neural_consensus.importers.program import naming
 
 
 def main() -> None:
     given = options.parse()
-    workshop, planned = options.plan_of(given)
-    given.out.parent.mkdir(parents=True, exist_ok=True)
-    model, tried = adapt(workshop, [part for part in planned if isinstance(part, Part)])
+    with naming(given.work):
+        workshop, planned = options.plan_of(given)
+        given.out.parent.mkdir(parents=True, exist_ok=True)
+        model, tried = adapt(workshop, [part for part in planned if isinstance(part, Part)])
     outcomes = [*tried, *(outcome for outcome in planned if isinstance(outcome, Outcome))]
-    written = files.write(model, given.out, workshop, outcomes, given.format)
+    with naming(given.out):
+        written = files.write(model, given.out, workshop, outcomes, given.format)
     with output() as out:
         print("", *report.terminal_lines(outcomes, workshop.target), *written, sep="\n", file=out)
 
@@ -24,7 +26,5 @@ def main() -> None:
 if __name__ == "__main__":
     try:
         main()
-    except OSError as error:  # a file is missing, the disk is full, the folder is read-only
-        stop(f"{error.filename or 'results'}: {error.strerror or error}")
     except KeyboardInterrupt:
         sys.exit(130)

@@ -23,42 +23,16 @@ from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
 from neural_consensus.adapt.workshop import CHOICE, STRETCH_OPTIONS, Workshop
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
-from neural_consensus.importers.options import Options
 from neural_consensus.importers.program import Refusal, note, stop
 from neural_consensus.programs import shipped, shipped_with
 from neural_consensus.recording import RADIOS, read_recording
 from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Runner, has_other_results
+from neural_consensus.usage.adapt import parser
 
 MAGIC = b"NCMODEL"
 OF_REPLAYS = {"trace_start_s", "radio_start_1_s"}  # parameters of networks that replay a measurement
-HELP = """\
-Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
-each of them only if held-out runs show a gain: sooner detection for the forecast, and for the
-classifier more correct diagnoses at equal quiet, or fewer incidents in a healthy cluster.
-doc/how-to/adapt.md has the rules. For example:
-
-  neural-consensus adapt --topology=starlink --out=starlink.ncm
-  neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
-  neural-consensus adapt --quick --topology=radios:pings.csv --out=phones.ncm
-  neural-consensus adapt --host-stalls=pauses.csv --out=jvm.ncm
-  neural-consensus adapt --recording=server-1.rec --out=ours.ncm
-  neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""
-AFTER = """\
-A rejected classifier that also has a gain is written beside --out, with -rejected in its name.
-A hold keeps an incident of slowness back until it has lasted so long. Natural slowness is that of the
-network itself. With radios:, each server is behind one recorded radio; without it, each pair replays the
-file by itself.
-A model in Python needs the methods fit(), save() and load() (doc/how-to/own-model.md). Its file stays as it
-is: --out runs it with the weights in the folder FILE.weights.
-Recordings and files of pauses are split by time: half trains, a quarter chooses the
-model and its holds, and a quarter tests.
-Runs with faults always have random ones, beside any of your own. The healthy runs that judge the
-classifier last twice the --duration. With --slurm, fine-tuning and replays stay on this machine.
-All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
-interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
-options, 130 after an interruption."""
 
 
 def is_model(path: Path) -> bool:
@@ -78,23 +52,7 @@ def out_of_python_model(out: Path) -> Path:
 
 
 def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
-    options = Options(HELP, AFTER)
-    add = options.add_argument
-    add("--out", type=Path, required=True, metavar="FILE",
-        help="the model to write; its card is FILE.md, and its picture FILE.png")
-    options.add_format()
-    add("--model", default="neural", metavar="NAME",
-        help="to start from: neural (default), lstm, a model file, or a model in Python")
-    add("--recording", action="append", default=[], metavar="FILE",
-        help="heartbeats of healthy hosts for the forecast, any number; the classifier needs a network")
-    add("--minutes", type=float, default=60, metavar="N",
-        help="simulated on each network to train each part (default: 60)")
-    add("--runs", type=int, default=6, metavar="N", help="seeds to choose, and to test (default: 6)")
-    add("--quick", action="store_true",
-        help="fine-tune only the classifier, and test it once; the defaults are then --minutes=30 --runs=3")
-    add("--work", type=Path, default="results/adapt", metavar="DIR", help="for runs (default: results/adapt)")
-    of_compare.add_run_options(options)
-    options.set_defaults(question=[])
+    options = parser()
     given = of_compare.parse(options, words)
     if given.quick:
         options.set_defaults(minutes=30, runs=3)

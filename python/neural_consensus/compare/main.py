@@ -5,16 +5,17 @@ import sys
 
 from neural_consensus.compare import options, recorded_options
 from neural_consensus.importers.output import output
-from neural_consensus.importers.program import stop
+from neural_consensus.importers.program import naming, stop
 from neural_consensus.sweep.runner import Runner, has_other_results
+from neural_consensus.usage.compare import parser
 
 
 def main() -> None:
-    given = options.parse(options.parser())
+    given = options.parse(parser())
     comparison = (recorded_options if given.recording else options).comparison_of(given)
     if has_other_results(given.out):
         stop(f"{given.out} has other results: name another folder with --out")
-    # These load SciPy and matplotlib, for which help and refusals need not wait.
+    # These load SciPy and matplotlib, for which refusals need not wait.
     from neural_consensus.compare import recorded
     from neural_consensus.compare.engine import Engine
     from neural_consensus.compare.report import brief, files, terminal
@@ -22,7 +23,7 @@ def main() -> None:
 
     recordings = [recorded.heartbeats_in(case.name) for case in comparison.cases if case.is_recorded]
     engine = Engine(comparison, Runner(given.out, given.simulator, given))
-    with engine.runner.lock:
+    with naming(given.out), engine.runner.lock:
         result = recorded.compare(comparison, recordings, given.jobs) if recordings else engine.compare()
         notes = notes_of(result, engine.made)
         files.write(result, notes, given.out, given.format)
@@ -36,7 +37,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except OSError as error:  # a file is missing, the disk is full, the folder is read-only
-        stop(f"{error.filename or 'results'}: {error.strerror or error}")
+    main()

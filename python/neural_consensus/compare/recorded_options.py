@@ -7,10 +7,11 @@ from dataclasses import replace
 
 from neural_consensus.compare import detectors
 from neural_consensus.compare.comparison import DEFAULT_TARGET, STRETCHES, TARGET_OPTION, Case, Comparison
-from neural_consensus.compare.options import parser, questions_of
+from neural_consensus.compare.options import questions_of
 from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.compare.settings import SettingList, keys_of, lists_in, with_keys
 from neural_consensus.importers.program import stop
+from neural_consensus.usage.compare import parser
 
 OF_SIMULATIONS = ("topology", "cases", "duration", "fault", "fault-file", "random-faults", "fault-gap",
                   "seed", "runs", "slurm", "per-job")

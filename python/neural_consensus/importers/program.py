@@ -89,6 +89,16 @@ def refusing(path: str) -> Iterator[None]:
         stop(f"{path}: {TOO_DEEP}")
 
 
+@contextlib.contextmanager
+def naming(place: Path) -> Iterator[None]:
+    """Gives a place to an OSError that names no file, as on a full disk."""
+    try:
+        yield
+    except OSError as error:
+        error.filename = error.filename or place
+        raise
+
+
 def prepare_output() -> None:
     """Writes UTF-8 whatever the locale, and ends quietly when nobody reads on."""
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)

@@ -10,8 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from neural_consensus.importers.options import Options
-from neural_consensus.importers.program import stop
+from neural_consensus.importers.program import naming, stop
 from neural_consensus.importers.text import read_settings
 from neural_consensus.programs import program, shipped, shipped_with
 from neural_consensus.sweep import histories, job_options, plan
@@ -19,47 +18,13 @@ from neural_consensus.sweep.runner import (
     Job, Runner, has_other_results, own_program, warnings_of,
 )
 from neural_consensus.texts import without_markup
-
-HELP = """\
-Simulates all combinations of options and seeds that a file lists, and plots the results.
-
-  options:                      # of consensus-scenario, without dashes
-    topology: [lan, wan]        # a list: each value is combined with those of all other options
-    duration: 20s
-    random-faults: true         # a switch
-    fault:                      # values with names, for tables and picture
-      none: []                  # the option is not given
-      two crashes: [host-crash@5s+3s:node=2, host-crash@12s+3s:node=3]   # it is given twice
-    cluster:                    # a name of your own, for options that change together
-      small: {nodes: 3, election-timeout: 300ms}
-      large: {nodes: 9, election-timeout: 1s..1.5s}
-  seeds: 10                     # 1 to 10; or a list, as [3, 14]
-  plot:                         # all of it may be left out
-    x: topology                 # an option that varies
-    panels: fault               # another one, with a panel for each value; all others have colours
-    y: [failover_s, uptime]
-  program: build/bin/a-swarm    # one of your own with ConsensusScenarioMain(); may be left out
-
-Files that options name are looked up from the folder in which it works. A sweep with `program` or
-the option `protocol` also checks each run's history, for the column `linearizable`."""
-AFTER = """\
-results/NAME/, after the name of the file, gets runs.csv (a row for each run), means.csv and means.md (means
-over the seeds with intervals of 95 %) and means.png. Runs that are complete are kept: call it again after an
-interruption, after failed runs, or with more values or seeds in the file. Exit status: 0 if all runs are
-complete, 1 if some failed, 2 for an error in the file or in the options or where the results cannot be
-written, 130 after an interruption."""
+from neural_consensus.usage.sweep import parser
 
 
 def arguments() -> argparse.Namespace:
-    parser = Options(HELP, AFTER)
-    add = parser.add_argument
-    add("file", type=Path, metavar="FILE.yaml", help="what to run, as above")
-    add("--folder", default=".", metavar="DIR", help="folder to work in (default: this one)")
-    add("--rerun", action="store_true", help="make all runs again, also those that are kept")
-    parser.add_format()
-    job_options.add_to(parser)
-    given = parser.parse_args()
-    job_options.check(parser, given)
+    options = parser()
+    given = options.parse_args()
+    job_options.check(options, given)
     return given
 
 
@@ -103,12 +68,13 @@ def main() -> int:
     runner = Runner(folder, simulator, given)
     then = histories.check_with(program("check-history")) if sweep.is_of_protocols else []
     runs = [(run, runner.place_of(run.options, histories.CHECK if then else "")) for run in sweep.runs()]
-    failed = runner.complete(path.stem, [
-        Job("".join(f"{name}={label} " for name, label in run.labels.items()) + f"seed={run.seed}",
-            run.options, place, then) for run, place in runs])
-    complete = [(run.labels, run.seed, place) for run, place in runs if (place / "summary.json").exists()]
-    if complete:
-        write(complete, sweep.plot, folder, given.format)
+    jobs = [Job("".join(f"{name}={label} " for name, label in run.labels.items()) + f"seed={run.seed}",
+                run.options, place, then) for run, place in runs]
+    with naming(folder):
+        failed = runner.complete(path.stem, jobs)
+        complete = [(run.labels, run.seed, place) for run, place in runs if (place / "summary.json").exists()]
+        if complete:
+            write(complete, sweep.plot, folder, given.format)
     return 1 if failed else 0
 
 
@@ -146,7 +112,4 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
 
 
 if __name__ == "__main__":
-    try:
-        sys.exit(main())
-    except OSError as error:  # the disk is full, the checkout is read-only
-        stop(f"{error.filename or 'results'}: {error.strerror or error}")
+    sys.exit(main())

@@ -14,6 +14,7 @@ import pandas as pd
 from neural_consensus.compare import baselines, main, options
 from neural_consensus.compare.scoring.score import CLUSTER, Score
 from neural_consensus.compare.settings import Cluster, SettingList, combinations_of
+from neural_consensus.usage.compare import parser
 from sweeping import InFolder
 
 PROGRAMS = Path(__file__).resolve().parents[3] / os.environ.get("NC_PROGRAMS", "build/bin")
@@ -24,7 +25,7 @@ ALONE = "--without=neural,lstm,alert-rules"
 
 
 def comparison_of(*words):
-    return options.comparison_of(options.parse(options.parser(), ["--question=speed", *words]))
+    return options.comparison_of(options.parse(parser(), ["--question=speed", *words]))
 
 
 class Lists(unittest.TestCase):

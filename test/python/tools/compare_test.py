@@ -18,6 +18,7 @@ from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import samples_of
 from neural_consensus.sweep.runner import Runner
 from neural_consensus.texts import width_of
+from neural_consensus.usage.compare import parser
 
 TOOL = [sys.executable, str(Path(__file__).parents[3] / "scripts/neural-consensus"), "compare"]
 SMALL = ["--runs=1", "--warm-up=10s", "--duration=20s", "--nodes", "3"]
@@ -41,16 +42,16 @@ class Cases(unittest.TestCase):
         self.assertEqual(cases.of_topologies(["lte"]), [standard["lte"]])
 
     def test_the_rough_ones_need_only_shipped_files(self):
-        given = options.parse(options.parser(), ["--cases=rough", "--question=classes"])
+        given = options.parse(parser(), ["--cases=rough", "--question=classes"])
         self.assertEqual(len(options.comparison_of(given).cases), 8)
 
     def test_the_congested_ones_are_three_queue_discs_and_a_thin_link(self):
-        given = options.parse(options.parser(), ["--cases=congested"])
+        given = options.parse(parser(), ["--cases=congested"])
         self.assertEqual([case.name for case in options.comparison_of(given).cases],
                          ["fifo", "codel", "fq-codel", "thin-link"])
 
     def test_built_in_detectors_can_be_left_out(self):
-        given = options.parse(options.parser(), ["--without=LSTM", "--detector=swim"])
+        given = options.parse(parser(), ["--without=LSTM", "--detector=swim"])
         self.assertEqual(list(options.comparison_of(given).detectors), ["neural", "alert-rules", "swim"])
 
     def test_ten_turns_have_each_resource_with_each_outcome(self):
@@ -167,7 +168,7 @@ class Command(unittest.TestCase):
 
     def test_the_replay_that_tunes_the_baselines_counts_as_the_simulation_does(self):
         own = "fixed-timeout:timeout=0.15"
-        given = options.parse(options.parser(), [*SMALL, "--loss=0.02"])
+        given = options.parse(parser(), [*SMALL, "--loss=0.02"])
         comparison = Comparison(tuple(options.cases_of(given)), {own: own}, range(1, 2), timeout_s=0.15,
                                 warm_up_s=10, duration_s=20)
         engine = Engine(comparison, Runner(self.results, given.simulator, given))

@@ -53,6 +53,13 @@ class NewClone(unittest.TestCase):
                 self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
                 self.assertIn(remedy, done.stderr)
 
+    def test_the_help_of_the_larger_tools_loads_no_library(self):
+        for tool in ("compare", "adapt", "sweep", "timeline", "compare-silences", "recommend-timeouts"):
+            with self.subTest(tool):
+                done = self.tool(tool, "--help")
+                self.assertEqual((done.returncode, done.stderr), (0, ""))
+                self.assertIn(f"usage: neural-consensus {tool}", done.stdout)
+
     def test_a_call_without_help_installs(self):
         self.tool("import-network", "a.csv")
         self.assertTrue((self.clone / "installed").exists())

@@ -31,7 +31,8 @@ class Checkout(unittest.TestCase):
         cases = {
             "true": (0, ""),
             "mount --bind . . && mount -o remount,ro,bind . && cd .": (2, "results/a: Read-only file system"),
-            "mount -t tmpfs -o size=4k x results && date >results/b": (2, "results: No space left on device"),
+            "mount -t tmpfs -o size=4k x results && date >results/b":
+                (2, "results/a: No space left on device"),
         }
         for preparation, (status, said) in cases.items():
             with self.subTest(preparation), tempfile.TemporaryDirectory() as folder:
@@ -49,6 +50,16 @@ class Checkout(unittest.TestCase):
                 run = subprocess.run(command, cwd=checkout, env=environment, capture_output=True, text=True)
                 self.assertEqual(run.returncode, status)
                 self.assertEqual(run.stderr, f"neural-consensus sweep: {said}\n" if said else "")
+
+    def test_a_full_disk_is_named(self):
+        for words in ("adapt --quick --nodes=3 --out=a.ncm --work", "compare --without=lstm --out"):
+            with self.subTest(words), tempfile.TemporaryDirectory() as folder:
+                fill = "mkdir full && mount -t tmpfs -o size=4k x full && date >full/other"
+                command = [*PRIVATE, "sh", "-c", f'{fill} && exec "$0" {words}=full/mine',
+                           ROOT / "scripts/neural-consensus"]
+                run = subprocess.run(command, cwd=folder, capture_output=True, text=True)
+                self.assertEqual(run.returncode, 2)
+                self.assertRegex(run.stderr, ": full/mine: No space left on device\n$")
 
 
 class Jobs(InFolder):
