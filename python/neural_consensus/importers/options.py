@@ -9,6 +9,9 @@ from .. import __version__
 from .output import output
 from .program import note, stop
 
+LATENCY_UNITS = ("ns", "us", "ms", "s")
+TIME_UNITS = (*LATENCY_UNITS, "min", "h", "d")
+
 
 class LastValue(argparse.Action):
     """A later value overrides an earlier one. For an input, the user may have meant both."""

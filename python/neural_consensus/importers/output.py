@@ -7,7 +7,6 @@ import os
 import shutil
 import signal
 import sys
-import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TextIO
@@ -40,6 +39,8 @@ def output(path: str | None = None, *sources: str) -> Iterator[TextIO]:
 @contextlib.contextmanager
 def converted(path: str | None, *sources: str) -> Iterator[TextIO]:
     """As output(), for an importer. If it refuses a file, it has printed neither rows nor notes."""
+    import tempfile  # only here, since the --help of all tools loads this module
+
     with holding_notes(), output(path, *sources) as out, tempfile.TemporaryFile() as file:
         with open(file.fileno(), "w", encoding="utf-8", closefd=False) as rows:
             yield rows

@@ -44,17 +44,15 @@ class NewClone(unittest.TestCase):
         self.assertIn("Installs the packages", self.start(str(ROOT / "scripts/install-deps.sh"), "-h").stdout)
 
     @unittest.skipIf(shutil.which("consensus-scenario"), "the programs are installed")
-    def test_tools_say_what_their_help_needs(self):
-        for tool, remedy in [("import-network", "scripts/install-deps.sh tools"),
-                             ("consensus-scenario", "scripts/build.sh consensus-scenario")]:
-            with self.subTest(tool):
-                done = self.tool(tool, "--help")
-                self.assertFalse((self.clone / "installed").exists())
-                self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
-                self.assertIn(remedy, done.stderr)
+    def test_a_program_says_what_its_help_needs(self):
+        done = self.tool("consensus-scenario", "--help")
+        self.assertFalse((self.clone / "installed").exists())
+        self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+        self.assertIn("scripts/build.sh consensus-scenario", done.stderr)
 
-    def test_the_help_of_the_larger_tools_loads_no_library(self):
-        for tool in ("compare", "adapt", "sweep", "timeline", "compare-silences", "recommend-timeouts"):
+    def test_the_help_of_the_tools_loads_no_library(self):
+        for tool in ("compare", "adapt", "sweep", "timeline", "compare-silences", "recommend-timeouts",
+                     "import-network", "import-recording", "import-pauses", "import-history"):
             with self.subTest(tool):
                 done = self.tool(tool, "--help")
                 self.assertEqual((done.returncode, done.stderr), (0, ""))
