@@ -55,7 +55,7 @@ AllFacts(const faults::FaultHistory& history,
          TimeSpan run)
 {
     std::vector<TrueFact> facts =
-        FactsOfFaults(history.Log(), removed, watched, history.Options().memory, run);
+        FactsOfFaults(history.Log(), removed, watched, history.Options(), run);
     for (const auto& [path, times] : silences.outages)
     {
         for (const TimeSpan silence : times.Spans())

@@ -63,7 +63,7 @@ class FaultEpisodes
     FaultEpisodes(const faults::FaultLog& log,
                   RemovedTimes removed,
                   const std::set<Path>& watched,
-                  Nanos memory,
+                  const faults::LabelOptions& cluster,
                   TimeSpan run);
 
     std::vector<TrueFact> Of(std::size_t place);
@@ -80,6 +80,7 @@ class FaultEpisodes
     RemovedTimes m_removed;
     const std::set<Path>& m_watched;
     Nanos m_memory;
+    Nanos m_shortest; //!< silence or slowness that is an incident
     TimeSpan m_run;
     std::map<uint32_t, TimeSet> m_down;
     std::map<uint32_t, TimeSet> m_paused;
@@ -90,12 +91,13 @@ class FaultEpisodes
 FaultEpisodes::FaultEpisodes(const faults::FaultLog& log,
                              RemovedTimes removed,
                              const std::set<Path>& watched,
-                             Nanos memory,
+                             const faults::LabelOptions& cluster,
                              TimeSpan run)
     : m_log(log),
       m_removed(std::move(removed)),
       m_watched(watched),
-      m_memory(memory),
+      m_memory(cluster.memory),
+      m_shortest(ShortestSilence(cluster.heartbeatPeriod)),
       m_run(run)
 {
     for (const faults::DownSpan& down : log.downs)
@@ -300,6 +302,13 @@ FaultEpisodes::Of(std::size_t place)
     // The moment between two faults that were planned for one time cannot be missed.
     const bool isPartlyHidden = shown.Length() < active.Length();
     shown = shown.Bridged(LONGEST_REST).Lasting(isPartlyHidden ? SAME_TIME : Nanos{});
+    // Without a fault, an incident about shorter trouble is false, and no observer can tell the
+    // two apart. Only a restart or a lie shows that there was a fault.
+    if (whole.failureClass != FailureClass::CRASHED &&
+        whole.failureClass != FailureClass::BYZANTINE)
+    {
+        shown = shown.Lasting(m_shortest);
+    }
 
     std::vector<TrueFact> episodes;
     held = held.Bridged(LONGEST_REST);
@@ -403,10 +412,10 @@ std::vector<TrueFact>
 FactsOfFaults(const faults::FaultLog& log,
               const RemovedTimes& removed,
               const std::set<Path>& watched,
-              Nanos memory,
+              const faults::LabelOptions& cluster,
               TimeSpan run)
 {
-    FaultEpisodes reader(log, removed, watched, memory, run);
+    FaultEpisodes reader(log, removed, watched, cluster, run);
     std::multimap<Nanos, TrueFact> episodes;
     for (std::size_t place = 0; place < log.faults.size(); ++place)
     {

@@ -69,14 +69,14 @@ struct TrueFact
  * @param log of the faults
  * @param removed when servers were out of the cluster, where their faults cannot be missed
  * @param watched paths from each peer to its observers
- * @param memory for how long a server counts as a liar after its last lie
+ * @param cluster with its heartbeat period, and for how long a lie counts
  * @param run the time that is judged
  * @return the episodes of all faults, by their start; cuts of one time and server are one
  */
 std::vector<TrueFact> FactsOfFaults(const faults::FaultLog& log,
                                     const RemovedTimes& removed,
                                     const std::set<Path>& watched,
-                                    Nanos memory,
+                                    const faults::LabelOptions& cluster,
                                     TimeSpan run);
 
 } // namespace ns3::judge
