@@ -19,6 +19,25 @@ class TrueTable(Runs):
                          [("5", "missed"), ("6", "right")])
         self.assertEqual(summary["detectors"]["fixed-timeout"]["diagnosis"]["faults"], 2)
 
+    def test_a_disk_in_a_bout_is_really_slow(self):
+        for load in [], ["--clients=0"]:
+            with self.subTest(load):
+                self.simulate("--brief", "--detector=neural", "--nodes=3", "--seed=3", "--warm-up=2min",
+                              "--duration=2min", "--ns3::NodeDisk::MedianLatency=5ms", *load,
+                              "--ns3::NodeDisk::BoutFactor=200", "--ns3::NodeDisk::MeanBout=3s")
+                self.assertEqual({(row["cause"], row["baseless"], row["congested"])
+                                  for row in self.rows("run/incident-spells.csv")}, {("disk", "0", "1")})
+                self.assertIn("Natural slowness: the disk of server", self.printed)
+                self.assertNotIn("adapt", self.printed)
+
+    def test_a_steady_disk_and_the_faults_of_a_disk_are_no_natural_slowness(self):
+        for option in ("--ns3::NodeDisk::MedianLatency=15ms", "--ns3::NodeDisk::BoutFactor=5",
+                       "--fault=slow-disk@5s+10s:node=2,factor=2000", "--fault=disk-stall@5s+4s:node=2",
+                       "--fault=degrade@1s+15s:node=2,resource=disk"):
+            with self.subTest(option):
+                self.simulate("--detector=fixed-timeout", "--incidents", "--duration=25s", option)
+                self.assertEqual(self.rows("run/congestion.csv"), [])
+
 
 if __name__ == "__main__":
     unittest.main()

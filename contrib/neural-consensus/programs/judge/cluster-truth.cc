@@ -128,7 +128,10 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
     {
         if (queue.server != 0)
         {
-            m_state[{Condition::CONGESTED_PROCESSOR, queue.server}].Add(queue.times);
+            const bool isDisk = queue.cause == Congestion::Cause::DISK;
+            const auto trouble =
+                isDisk ? Condition::CONGESTED_DISK : Condition::CONGESTED_PROCESSOR;
+            m_state[{trouble, queue.server}].Add(queue.times);
         }
         for (const auto& [path, times] : queue.paths)
         {

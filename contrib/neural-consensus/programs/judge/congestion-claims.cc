@@ -55,6 +55,10 @@ PlacesOf(const neural::Incident& incident, TimeSpan span, const ClusterTruth& tr
     {
         return {{{server, server}, near({Condition::CONGESTED_PROCESSOR, server})}};
     }
+    if (incident.cause == FailureCause::DISK)
+    {
+        return {{{server, server}, near({Condition::CONGESTED_DISK, server})}};
+    }
     if (incident.cause == FailureCause::LINK && server != 0)
     {
         return {{{server, server}, WhenTwoLinksWereSlow(server, span, truth)}};

@@ -15,18 +15,20 @@ namespace ns3::judge
 /** A wait in a queue is *too long* if it exceeds both this and the delay without a queue. */
 constexpr std::chrono::milliseconds HARMLESS_WAIT{10};
 
-/** A link or a path in one direction, or a server's processor, that was slow without a fault. */
+/** A link or a path in one direction, or a server's processor or disk, that was slow without a
+ * fault. */
 struct Congestion
 {
     enum class Cause : uint8_t
     {
-        QUEUE,  //!< packets or jobs waited too long in its queue
-        LOAD,   //!< the cluster kept it busy for over half of the time
-        NETWORK //!< a path had more delay or loss than usual (path-slowness.h)
+        QUEUE,   //!< packets or jobs waited too long in its queue
+        LOAD,    //!< the cluster kept it busy for over half of the time
+        NETWORK, //!< a path had more delay or loss than usual (path-slowness.h)
+        DISK     //!< writes took too long, in a bout of slowness or behind other writes
     };
 
     std::string place;  //!< such as "the link from server 2 to node 6"
-    uint32_t server{0}; //!< whose processor it is; 0 for a link or a path
+    uint32_t server{0}; //!< whose processor or disk it is; 0 for a link or a path
     TimeSet times{};
     //! Of a link or a path: the parts of these times in which it slowed the packets of two servers
     std::map<neural::Path, TimeSet> paths{};

@@ -25,7 +25,8 @@ struct Condition
         LOSING_VOTES,   //!< no part of a fact, but a sign of one that withholds or loses messages
         REMOVED,        //!< by the operator, which is no fault
         CONGESTED_LINK, //!< to a peer with a higher id, by any Congestion::Cause
-        CONGESTED_PROCESSOR
+        CONGESTED_PROCESSOR,
+        CONGESTED_DISK
     };
 
     Trouble trouble{DOWN};

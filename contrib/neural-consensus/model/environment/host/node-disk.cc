@@ -126,21 +126,33 @@ NodeDisk::IsInBout()
         // distributed as all of it.
         const double share = m_meanBout.GetSeconds() / (m_meanBout + m_meanGap).GetSeconds();
         m_inBout = m_boutDraw->GetValue(0, 1) < share;
-        m_boutEnd = now + DrawBoutLength();
+        m_boutEnd = now;
+        BeginBoutOrGap();
     }
     while (m_boutEnd <= now)
     {
         m_inBout = !m_inBout;
-        m_boutEnd += DrawBoutLength();
+        BeginBoutOrGap();
     }
     return m_inBout;
 }
 
-Time
-NodeDisk::DrawBoutLength()
+const std::vector<std::pair<Time, Time>>&
+NodeDisk::GetBouts() const
+{
+    return m_bouts;
+}
+
+void
+NodeDisk::BeginBoutOrGap()
 {
     const double mean = (m_inBout ? m_meanBout : m_meanGap).GetSeconds();
-    return Seconds(-mean * std::log1p(-m_boutDraw->GetValue(0, 1)));
+    const Time start = m_boutEnd;
+    m_boutEnd += Seconds(-mean * std::log1p(-m_boutDraw->GetValue(0, 1)));
+    if (m_inBout)
+    {
+        m_bouts.emplace_back(start, m_boutEnd);
+    }
 }
 
 void

@@ -10,6 +10,8 @@
 #include "ns3/traced-callback.h"
 
 #include <functional>
+#include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -74,6 +76,9 @@ class NodeDisk : public Object
     /** @return whether the disk is in a bout of slowness of its own */
     bool IsInBout();
 
+    /** @return the start and end of each bout that had begun when the disk was last used */
+    const std::vector<std::pair<Time, Time>>& GetBouts() const;
+
     /** @return streams used, 2: latencies and bouts */
     int64_t AssignStreams(int64_t stream);
 
@@ -87,7 +92,8 @@ class NodeDisk : public Object
     void DoDispose() override;
 
   private:
-    Time DrawBoutLength();
+    /** Draws the length of the bout or gap that begins at m_boutEnd. */
+    void BeginBoutOrGap();
 
     Time m_medianLatency;                  //!< attribute MedianLatency
     double m_sigma;                        //!< attribute Sigma
@@ -102,6 +108,8 @@ class NodeDisk : public Object
     NodeServiceQueue m_queue;              //!< unfinished writes
     Ptr<NormalRandomVariable> m_noise;     //!< standard normal
     Ptr<UniformRandomVariable> m_boutDraw; //!< lengths of bouts and gaps
+
+    std::vector<std::pair<Time, Time>> m_bouts; //!< so far
 };
 
 } // namespace ns3

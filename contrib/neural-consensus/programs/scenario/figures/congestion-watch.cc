@@ -9,8 +9,10 @@
 #include "topology/place-name.h"
 
 #include "ns3/channel.h"
+#include "ns3/double.h"
 #include "ns3/names.h"
 #include "ns3/node-cpu.h"
+#include "ns3/node-disk.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -36,7 +38,8 @@ ExcessOf(Nanos wait, Time delayWithoutQueue)
     return wait - std::max<Nanos>(judge::HARMLESS_WAIT, ToNanos(delayWithoutQueue));
 }
 
-/** @return the busy times of a processor, but not the backlog that a hindrance has left */
+/** @return the busy times of a processor or a disk, but not the backlog that a hindrance has left
+ */
 TimeSet
 WithoutBacklog(const TimeSet& busy, const TimeSet& hindered)
 {
@@ -53,18 +56,18 @@ WithoutBacklog(const TimeSet& busy, const TimeSet& hindered)
     return byLoad;
 }
 
-/** @return when faults and pauses have kept a server's processor from its work */
+/** @return when pauses, and faults with one of these symptoms, have kept a server from its work */
 TimeSet
 WhenHindered(uint32_t server,
+             const std::set<std::string>& symptoms,
              const faults::FaultLog& log,
              const std::vector<faults::PauseSpan>& stalls,
              Nanos end)
 {
-    static const std::set<std::string> ofProcessor{"cpu", "pause", "heap", "queue"};
     TimeSet hindered;
     for (const faults::SymptomSpan& symptom : log.symptoms)
     {
-        if (symptom.node == server && ofProcessor.count(symptom.subtype) > 0)
+        if (symptom.node == server && symptoms.count(symptom.subtype) > 0)
         {
             hindered.Add(judge::Until(end, symptom.span));
         }
@@ -161,6 +164,39 @@ struct ProcessorQueue
     judge::MostOfTheTime load;
 };
 
+/** What is known of the disk of one server. */
+struct DiskWrites
+{
+    const NodeDisk* disk{nullptr}; //!< kept by its node
+    Time usual;                    //!< the median time of a write outside of bouts
+    TimeSet overdue{};             //!< when a write had taken too long
+
+    void Take(Time took)
+    {
+        const Nanos now = ToNanos(Simulator::Now());
+        if (const Nanos excess = ExcessOf(ToNanos(took - usual), usual); excess > Nanos{})
+        {
+            overdue.Add({now - excess, now});
+        }
+    }
+
+    /** A bout also counts without writes, since the host's metrics show it. */
+    TimeSet WhenSlow() const
+    {
+        TimeSet slow = overdue;
+        DoubleValue factor;
+        disk->GetAttribute("BoutFactor", factor);
+        if (ExcessOf(ToNanos(usual * (factor.Get() - 1)), usual) > Nanos{})
+        {
+            for (const auto& [start, end] : disk->GetBouts())
+            {
+                slow.Add({ToNanos(start), ToNanos(end)});
+            }
+        }
+        return judge::CongestedTimes(slow);
+    }
+};
+
 class CongestionWatch::Waits
 {
   public:
@@ -173,6 +209,7 @@ class CongestionWatch::Waits
     std::set<uint16_t> heartbeatPorts;
     std::map<std::pair<uint32_t, uint32_t>, LinkQueue> links; //!< by node and device
     std::map<uint32_t, ProcessorQueue> processors;            //!< by server
+    std::map<uint32_t, DiskWrites> disks;                     //!< by server
 
   private:
     LinkQueue& QueueOf(const NetDevice& device);
@@ -318,6 +355,14 @@ CongestionWatch::CongestionWatch(const ConsensusTopology& topology,
         };
         monitor->TraceConnectWithoutContext("Arrival",
                                             Callback<void, const detection::PeerArrival&>(take));
+
+        DiskWrites& writes = m_waits->disks[HostIdOf(monitor->GetNode())];
+        const Ptr<NodeDisk> disk = NodeDisk::Of(monitor->GetNode());
+        TimeValue usual;
+        disk->GetAttribute("MedianLatency", usual);
+        writes = {PeekPointer(disk), usual.Get()};
+        const auto write = [waits = m_waits, &writes](Time took) { writes.Take(took); };
+        disk->TraceConnectWithoutContext("Written", Callback<void, Time>(write));
     }
 }
 
@@ -354,7 +399,8 @@ CongestionWatch::Finish(const faults::FaultLog& log,
     for (const auto& [server, queue] : m_waits->processors)
     {
         const std::string place = "the processor of " + m_waits->serverNames.at(server - 1);
-        const TimeSet hindered = WhenHindered(server, log, stalls, run.end);
+        const TimeSet hindered =
+            WhenHindered(server, {"cpu", "pause", "heap", "queue"}, log, stalls, run.end);
         const TimeSet times =
             WithoutBacklog(judge::CongestedTimes(queue.waits.overdue), hindered).Within(run);
         add(Congestion::Cause::QUEUE, {place, server, times, {}, queue.waits.LongestIn(times)});
@@ -363,6 +409,14 @@ CongestionWatch::Finish(const faults::FaultLog& log,
                                  .Without(times)
                                  .Lasting(LONGEST_LULL);
         add(Congestion::Cause::LOAD, {place, server, busy});
+    }
+    for (const auto& [server, writes] : m_waits->disks)
+    {
+        const TimeSet hindered = WhenHindered(server, {"disk", "pause"}, log, stalls, run.end);
+        add(Congestion::Cause::DISK,
+            {"the disk of " + m_waits->serverNames.at(server - 1),
+             server,
+             WithoutBacklog(writes.WhenSlow(), hindered).Within(run)});
     }
     for (const auto& [path, slow] : slowPaths)
     {

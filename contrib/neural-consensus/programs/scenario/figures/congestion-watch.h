@@ -14,8 +14,8 @@ namespace ns3
 {
 
 /**
- * Measures for the truth when packets wait too long for a link or heartbeats for a processor, and
- * when the cluster keeps one of these busy.
+ * Measures for the truth when packets wait too long for a link or heartbeats for a processor, when
+ * the cluster keeps one of these busy, and when a disk is slow.
  */
 class CongestionWatch
 {
@@ -24,12 +24,12 @@ class CongestionWatch
     CongestionWatch(const ConsensusTopology& topology, const ClusterObservation& observation);
 
     /**
-     * @param log of the faults. What these cost a processor is no congestion.
+     * @param log of the faults. What these cost a processor or a disk is no congestion.
      * @param stalls of healthy hosts, which are none either
      * @param slowPaths when each path was naturally slow; what a queue explains is left out
      * @param run the time that is judged
-     * @return the links between servers, the processors and the paths, by cause and then the
-     * longest first
+     * @return the links between servers, the processors, the paths and the disks, by cause and then
+     * the longest first
      */
     std::vector<judge::Congestion> Finish(const faults::FaultLog& log,
                                           const std::vector<faults::PauseSpan>& stalls,

@@ -16,7 +16,7 @@ namespace ns3
 namespace
 {
 
-/** @return the paths that were slow in a span, as 1>2/3>2, or the server of a processor */
+/** @return the paths that were slow in a span, as 1>2/3>2, or the server of a processor or disk */
 std::string
 TargetOf(const judge::Congestion& queue, neural::TimeSpan span)
 {
@@ -75,6 +75,14 @@ NoteOn(const judge::Congestion& longest, std::size_t others)
                     ? ". " + Counted(others, "other path was", "other paths were") + " slow, too"
                     : "");
     }
+    if (longest.cause == Cause::DISK)
+    {
+        return "Natural slowness: " + place +
+               " took longer to write than usual. In this run: for " + length +
+               (others > 0
+                    ? ". " + Counted(others, "other disk was", "other disks were") + " slow, too"
+                    : "");
+    }
     if (longest.cause == Cause::LOAD)
     {
         return "Load: the cluster kept " + place +
@@ -129,15 +137,17 @@ NotesOnCongestion(const std::vector<judge::Congestion>& congestion, bool explain
 void
 WriteCongestion(std::ostream& out, const std::vector<judge::Congestion>& congestion)
 {
-    constexpr std::array CAUSES{"queue", "load", "network"};
+    constexpr std::array CAUSES{"queue", "load", "network", "writes"};
     std::multimap<faults::Nanos, std::string> rows;
     for (const judge::Congestion& queue : congestion)
     {
+        const char* resource = queue.cause == judge::Congestion::Cause::DISK ? "disk"
+                               : queue.server != 0                           ? "processor"
+                                                                             : "link";
         for (const neural::TimeSpan span : queue.times.Spans())
         {
             rows.emplace(span.start,
-                         faults::FormatSeconds(span.end) +
-                             (queue.server != 0 ? ",processor," : ",link,") +
+                         faults::FormatSeconds(span.end) + ',' + resource + ',' +
                              FormatFileText(queue.place) + ',' + TargetOf(queue, span) + ',' +
                              CAUSES.at(static_cast<std::size_t>(queue.cause)));
         }
