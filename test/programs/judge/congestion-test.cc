@@ -75,7 +75,21 @@ TEST(Congestion, ExplainsOnlyAnIncidentThatNamesItsPlaceResourceAndTime)
     const Congestion processor{"a processor", 2, TimeSet({10s, 20s})};
     Incident cut = SlowPaths({11s, 20s}, {1, 3, 5}, {2, 4});
     cut.failureClass = FailureClass::PARTITIONED;
+    Incident votes = SlowServer(2, FailureCause::NONE);
+    votes.detail = Incident::Detail::VOTES_MISSING;
+    Congestion loaded = uplink;
+    loaded.cause = Congestion::Cause::LOAD;
+    Congestion disk = processor;
+    disk.cause = Congestion::Cause::DISK;
     const std::vector<std::tuple<Congestion, Incident, bool>> cases{
+        {uplink, votes, true},
+        {bottleneck, votes, false},
+        {loaded, votes, false},
+        {disk, votes, false},
+        {disk, SlowServer(2, FailureCause::DISK), true},
+        {disk, SlowServer(3, FailureCause::DISK), false},
+        {disk, SlowServer(2, FailureCause::PROCESSOR), false},
+        {processor, SlowServer(2, FailureCause::DISK), false},
         {bottleneck, SlowPaths({11s, 20s}, {1, 3, 5}, {2, 4}), true},
         {bottleneck, SlowPaths({11s, 20s}, {1}, {2}), true},
         {bottleneck, SlowPaths({11s, 20s}, {1, 2}, {3, 4}), false},

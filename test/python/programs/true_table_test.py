@@ -38,6 +38,14 @@ class TrueTable(Runs):
                 self.simulate("--detector=fixed-timeout", "--incidents", "--duration=25s", option)
                 self.assertEqual(self.rows("run/congestion.csv"), [])
 
+    def test_full_queues_explain_missing_votes_and_brief_silences(self):
+        self.simulate("--detector=neural", "--protocol=tendermint", "--nodes=4", "--topology=star",
+                      "--link-delay=20ms", "--link-rate=4Mbps", "--block-size=1000000", "--transport=tcp",
+                      "--warm-up=30s")
+        spells = self.rows("run/incident-spells.csv")
+        self.assertIn("votes of 4 missing", [row["diagnosis"] for row in spells])
+        self.assertEqual({(row["baseless"], row["congested"]) for row in spells}, {("0", "1")})
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -65,6 +65,17 @@ AllFacts(const faults::FaultHistory& history,
                 IsOfFullQueue(path, TimeSet(silence).Within(run).Hull(), congestion);
         }
     }
+    for (const auto& [path, times] : silences.briefGaps)
+    {
+        for (const TimeSpan gap : times.Spans())
+        {
+            if (IsOfFullQueue(path, gap, congestion))
+            {
+                AddUninjected({Condition::CUT_PATH, path.from, path.to}, TimeSet(gap), facts);
+                facts.back().isOfFullQueue = true;
+            }
+        }
+    }
     for (const auto& [server, times] : silences.pauses)
     {
         AddUninjected({Condition::PAUSED, server}, times, facts);
@@ -126,17 +137,21 @@ ClusterTruth::ClusterTruth(const faults::FaultLabeller& labels,
     }
     for (const Congestion& queue : congestion)
     {
+        const bool isFull = queue.cause == Congestion::Cause::QUEUE;
         if (queue.server != 0)
         {
             const bool isDisk = queue.cause == Congestion::Cause::DISK;
             const auto trouble =
                 isDisk ? Condition::CONGESTED_DISK : Condition::CONGESTED_PROCESSOR;
             m_state[{trouble, queue.server}].Add(queue.times);
+            m_state[{Condition::QUEUED_MESSAGES, queue.server}].Add(isFull ? queue.times
+                                                                           : TimeSet());
         }
         for (const auto& [path, times] : queue.paths)
         {
             const auto [low, high] = std::minmax(path.from, path.to);
             m_state[{Condition::CONGESTED_LINK, low, high}].Add(times);
+            m_state[{Condition::QUEUED_MESSAGES, path.from}].Add(isFull ? times : TimeSet());
         }
     }
     for (uint32_t server = 1; server <= Servers(); ++server)

@@ -42,15 +42,19 @@ std::vector<SlowPlace>
 PlacesOf(const neural::Incident& incident, TimeSpan span, const ClusterTruth& truth)
 {
     using neural::FailureCause;
+    const auto near = [&](Condition place) {
+        return truth.When(place).Overlapping(span.Widened(END_TOLERANCE));
+    };
+    const uint32_t server = incident.server;
+    if (incident.detail == neural::Incident::Detail::VOTES_MISSING)
+    {
+        return {{{server, server}, near({Condition::QUEUED_MESSAGES, server})}};
+    }
     if (incident.failureClass != neural::FailureClass::SLOW ||
         incident.detail != neural::Incident::Detail::NONE)
     {
         return {};
     }
-    const auto near = [&](Condition place) {
-        return truth.When(place).Overlapping(span.Widened(END_TOLERANCE));
-    };
-    const uint32_t server = incident.server;
     if (incident.cause == FailureCause::PROCESSOR)
     {
         return {{{server, server}, near({Condition::CONGESTED_PROCESSOR, server})}};

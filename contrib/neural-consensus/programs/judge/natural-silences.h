@@ -20,6 +20,8 @@ struct NaturalSilences
 {
     std::map<Path, TimeSet> outages;
     std::map<uint32_t, TimeSet> pauses; //!< by server
+    //! Gaps in the heartbeats that are too short for an outage, whatever their cause
+    std::map<Path, TimeSet> briefGaps{};
 };
 
 /** @return from which length a silence counts: a second, and five heartbeat periods */

@@ -26,7 +26,8 @@ struct Condition
         REMOVED,        //!< by the operator, which is no fault
         CONGESTED_LINK, //!< to a peer with a higher id, by any Congestion::Cause
         CONGESTED_PROCESSOR,
-        CONGESTED_DISK
+        CONGESTED_DISK,
+        QUEUED_MESSAGES //!< of the server wait too long for a link, or for its processor
     };
 
     Trouble trouble{DOWN};

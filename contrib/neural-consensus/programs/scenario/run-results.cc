@@ -320,11 +320,12 @@ RunResults::Recording::Finish()
     setting.fullBus = m_buses.Describe(HeartbeatsPerSecond());
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     const neural::TimeSpan run{ToNanos(span.begin), ToNanos(span.end)};
-    const judge::NaturalSilences silences = judge::FindNaturalSilences(m_gaps.Finish(),
-                                                                       setting.stalls,
-                                                                       log,
-                                                                       labels.History().Options(),
-                                                                       run.end);
+    judge::NaturalSilences silences = judge::FindNaturalSilences(m_gaps.Finish(),
+                                                                 setting.stalls,
+                                                                 log,
+                                                                 labels.History().Options(),
+                                                                 run.end);
+    silences.briefGaps = m_gaps.BriefGaps();
     const auto slowPaths = m_paths ? m_paths->Finish(labels.History(), setting.stalls, run)
                                    : std::map<neural::Path, judge::TimeSet>();
     setting.congestion = m_congestion.Finish(log, setting.stalls, slowPaths, run);

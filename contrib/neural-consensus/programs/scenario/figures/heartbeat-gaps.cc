@@ -50,6 +50,10 @@ HeartbeatGaps::EndGaps(neural::Path path, Received& last, bool isReply)
     {
         m_gaps[path].Add({last.anything, now});
     }
+    else if (10 * (now - last.anything) >= 3 * m_shortest)
+    {
+        m_briefGaps[path].Add({last.anything, now});
+    }
     // Only replies show the fate of the heartbeats to a peer that does not watch the observer.
     if (isReply && now - last.reply >= m_shortest &&
         !std::binary_search(m_watched.begin(), m_watched.end(), ObserverPair{path.from, path.to}))
@@ -67,6 +71,12 @@ HeartbeatGaps::Finish()
         EndGaps(path, last, true);
     }
     return m_gaps;
+}
+
+const std::map<neural::Path, judge::TimeSet>&
+HeartbeatGaps::BriefGaps() const
+{
+    return m_briefGaps;
 }
 
 } // namespace ns3

@@ -18,6 +18,9 @@ class HeartbeatGaps
     /** Ends the record. */
     std::map<neural::Path, judge::TimeSet> Finish();
 
+    /** @return the gaps that are shorter than a silence, but at least three tenths as long */
+    const std::map<neural::Path, judge::TimeSet>& BriefGaps() const;
+
   private:
     /** What one observer has last received from one peer. */
     struct Received
@@ -33,6 +36,7 @@ class HeartbeatGaps
     faults::Nanos m_shortest;
     std::map<neural::Path, Received> m_received; //!< of the observers that have started
     std::map<neural::Path, judge::TimeSet> m_gaps;
+    std::map<neural::Path, judge::TimeSet> m_briefGaps;
 };
 
 } // namespace ns3
