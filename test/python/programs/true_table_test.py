@@ -46,6 +46,14 @@ class TrueTable(Runs):
         self.assertIn("votes of 4 missing", [row["diagnosis"] for row in spells])
         self.assertEqual({(row["baseless"], row["congested"]) for row in spells}, {("0", "1")})
 
+    def test_the_suspicion_of_a_paused_or_slow_server_is_timed(self):
+        for fault in "pause@5s+3s:node=2", "slow-link@5s+3s:node=2,delay=2s":
+            with self.subTest(fault):
+                self.simulate("--brief", "--detector=fixed-timeout", "--nodes=2", "--protocol=none",
+                              "--duration=12s", f"--fault={fault},exact=1")
+                first = next(row for row in self.rows("run/suspicions.csv") if row["target"] == "2")
+                self.assertIn(f"of server 2 {float(first['time_s']) - 5:.2f} s", self.printed)
+
 
 if __name__ == "__main__":
     unittest.main()

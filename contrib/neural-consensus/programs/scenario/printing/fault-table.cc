@@ -32,23 +32,22 @@ struct Row
 /** Rows by their time. Those of one fault stay together, since they have the same key. */
 using Rows = std::multimap<faults::Nanos, Row>;
 
-/** To suspect a slow, paused or byzantine server is a false positive, which is not timed. */
+/** Any fault may raise a suspicion, but only a crash or a cut has to. */
 std::string
 SuspectedAfter(const FaultOutcome& outcome, const std::string& detector)
 {
-    const bool isCrash = outcome.expectedClass == "crashed";
-    if (detector.empty() || outcome.suspected.at(detector).observers == 0 ||
-        (!isCrash && outcome.expectedClass != "partitioned"))
+    if (detector.empty() || outcome.suspected.at(detector).observers == 0)
     {
         return NOTHING;
     }
     const FaultNotice& notice = outcome.suspected.at(detector);
+    const bool isCut = outcome.expectedClass == "partitioned";
     if (!notice.median)
     {
-        return "MISSED";
+        return isCut || outcome.expectedClass == "crashed" ? "MISSED" : NOTHING;
     }
     // The median of a few early observers would flatter. Of a cut, many have nothing to notice.
-    const bool isMostlyMissed = isCrash && 2 * notice.noticed < notice.observers;
+    const bool isMostlyMissed = !isCut && 2 * notice.noticed < notice.observers;
     return RoundedSeconds(*notice.median) +
            (isMostlyMissed ? " (" + OutOf(notice.noticed, notice.observers) + ")" : "");
 }
