@@ -54,6 +54,16 @@ class TrueTable(Runs):
                 first = next(row for row in self.rows("run/suspicions.csv") if row["target"] == "2")
                 self.assertIn(f"of server 2 {float(first['time_s']) - 5:.2f} s", self.printed)
 
+    def test_a_cluster_whose_servers_are_really_slow_is_not_called_unfamiliar(self):
+        for options in (["--topology=multi-az", "--nodes=4", "--duration=50s", "--detector=neural",
+                         "--fault=slow-link@10s+30s:cut=1-3/1-4/2-3/2-4,delay=600ms", "--warm-up=2min"],
+                        ["--nodes=3", "--request-rate=200", "--ns3::NodeCpu::MessageCost=1ms",
+                         "--warm-up=1min", "--load-start=5s", "--act-on=neural"]):
+            with self.subTest(options):
+                run = self.call("--brief", *options)
+                self.assertIn(" 0 false incidents", run.stdout)
+                self.assertEqual(run.stderr, "")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -276,7 +276,6 @@ RunResults::ClosingText
 RunResults::Recording::Finish()
 {
     m_cluster->FinishClients();
-    m_observation.WarnOfUnfamiliarCluster(std::cerr);
     if (m_meter)
     {
         m_meter->Describe(m_topology);
@@ -333,6 +332,7 @@ RunResults::Recording::Finish()
     summary.SetIncidents(m_diagnosis.Judge(labels, silences, setting.congestion, run));
     summary.SetSetting(std::move(setting));
     summary.SetModels(m_observation.Models());
+    WarnOfUnfamiliarCluster(std::cerr, summary, m_observation.BlamingMostServers());
     if (!m_options.out.empty())
     {
         WriteFiles(labels, silences, qos, summary);

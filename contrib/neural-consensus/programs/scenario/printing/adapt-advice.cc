@@ -86,7 +86,47 @@ UnusedModelFile()
     return file;
 }
 
+bool
+IsSlownessMostlyFalse(const IncidentTable& table)
+{
+    faults::Nanos open{};
+    faults::Nanos falseTime{};
+    for (const JudgedSpell& spell : table.spells)
+    {
+        if (neural::HasCause(spell.incident.failureClass))
+        {
+            open += spell.open.Length();
+            falseTime += spell.FalseTime();
+        }
+    }
+    return 2 * falseTime > open;
+}
+
 } // namespace
+
+void
+WarnOfUnfamiliarCluster(std::ostream& out,
+                        const RunSummary& summary,
+                        const std::vector<std::string>& detectors)
+{
+    for (const std::string& label : detectors)
+    {
+        const IncidentTable* table = summary.DiagnosisOf(label);
+        if (table == nullptr || !IsSlownessMostlyFalse(*table))
+        {
+            continue;
+        }
+        const bool hasRules =
+            summary.GetModels().at(label).detector.classifier == neural::Classifier::RULES;
+        out << "consensus-scenario: " << label
+            << " reports most servers as slow or about to fail, so "
+            << (hasRules ? "its thresholds do not fit this cluster"
+                         : "this cluster is unlike those of its training")
+            << ". Such reports lead to no action; "
+            << (hasRules ? "its keys change the thresholds." : "adapt-detector adapts a model.")
+            << std::endl;
+    }
+}
 
 std::string
 AdviceToAdapt(const ScenarioOptions& options, const RunSummary& summary)

@@ -5,7 +5,9 @@
 #include "programs/scenario/figures/run-summary.h"
 #include "programs/scenario/setup/scenario-options.h"
 
+#include <ostream>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -15,6 +17,15 @@ namespace ns3
  *         Nothing if no detector had many, `adapt` cannot help, or the cluster did not work.
  */
 std::string AdviceToAdapt(const ScenarioOptions& options, const RunSummary& summary);
+
+/**
+ * Prints a line for each of these detectors whose incidents of slowness were false for most of
+ * their time. The others were right: most servers were slow.
+ * @param detectors that have reported most servers as slow or about to fail
+ */
+void WarnOfUnfamiliarCluster(std::ostream& out,
+                             const RunSummary& summary,
+                             const std::vector<std::string>& detectors);
 
 } // namespace ns3
 

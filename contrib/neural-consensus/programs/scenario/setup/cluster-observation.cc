@@ -173,24 +173,18 @@ ClusterObservation::Watch(RunRecorder& recorder)
     }
 }
 
-void
-ClusterObservation::WarnOfUnfamiliarCluster(std::ostream& out) const
+std::vector<std::string>
+ClusterObservation::BlamingMostServers() const
 {
+    std::vector<std::string> labels;
     for (const auto& [label, observers] : m_unfamiliar)
     {
         if (2 * observers.size() > m_servers) // to one slow observer, all others seem slow
         {
-            const bool hasRules =
-                m_models.at(label).detector.classifier == neural::Classifier::RULES;
-            out << "consensus-scenario: " << label
-                << " reports most servers as slow or about to fail, so "
-                << (hasRules ? "its thresholds do not fit this cluster"
-                             : "this cluster is unlike those of its training")
-                << ". Such reports lead to no action; "
-                << (hasRules ? "its keys change the thresholds." : "adapt-detector adapts a model.")
-                << std::endl;
+            labels.push_back(label);
         }
     }
+    return labels;
 }
 
 std::map<uint32_t, detection::SuspicionSource*>

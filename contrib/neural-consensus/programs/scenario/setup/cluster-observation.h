@@ -9,7 +9,6 @@
 
 #include <cstdint>
 #include <map>
-#include <ostream>
 #include <set>
 #include <string>
 #include <utility>
@@ -31,8 +30,8 @@ class ClusterObservation
     /** Has everything that is observed recorded. */
     void Watch(RunRecorder& recorder);
 
-    /** Prints a line for each neural detector that most servers have found out of its depth. */
-    void WarnOfUnfamiliarCluster(std::ostream& out) const;
+    /** @return the neural detectors that kept reporting most peers as slow, on most servers */
+    std::vector<std::string> BlamingMostServers() const;
 
     /** @return the detectors with this label, by the servers that have one */
     std::map<uint32_t, detection::SuspicionSource*> Sources(const std::string& label) const;
