@@ -34,6 +34,12 @@ class Hold(Runs):
             with self.subTest(keys):
                 self.assertEqual([row["diagnosis"] for row in self.spells(f"neural:{keys}")], told)
 
+    def test_short_breaks_do_not_start_a_hold_again(self):
+        for starts, told in [((10, 13, 16), [LINK]), ((10, 16, 22), [])]:
+            self.simulate("--warm-up=1min", "--duration=30s", "--detector=neural:hold=5s",
+                          *(f"--fault=slow-link@{start}s+1s:node=1,exact=1" for start in starts))
+            self.assertEqual([row["diagnosis"] for row in self.rows("run/incident-spells.csv")], told)
+
     def test_a_held_incident_keeps_its_start_and_is_opened_later(self):
         plain, held = self.spells("neural")[1], self.spells("neural:hold=6s")[0]
         for column in "start_s", "end_s", "closed_s", "outcome":

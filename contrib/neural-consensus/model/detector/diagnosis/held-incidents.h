@@ -11,8 +11,8 @@ namespace ns3::neural
 {
 
 /**
- * Keeps each spell of slowness back until it has lasted for the hold of its cause, as `for` does
- * with an alert of Prometheus. A shorter spell is never told, and takes no number.
+ * Keeps each spell of slowness back until it has lasted for the hold of its cause. A spell
+ * includes its breaks of up to LONGEST_BREAK. A shorter spell is never told, and takes no number.
  */
 class HeldIncidents
 {
