@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 """The table of faults and the figures beside it agree with what happened in the simulated cluster."""
 
+import collections
+import statistics
 import unittest
 
 from simulating import Runs
@@ -63,6 +65,26 @@ class TrueTable(Runs):
                 run = self.call("--brief", *options)
                 self.assertIn(" 0 false incidents", run.stdout)
                 self.assertEqual(run.stderr, "")
+
+    def test_the_latency_of_the_network_is_that_of_its_heartbeats(self):
+        for options in (["--topology=wifi", "--nodes=4", "--watch=1"],
+                        ["--topology=dumbbell", "--nodes=4", "--link-rate=2Mbps", "--tcp-flows=1"]):
+            with self.subTest(options):
+                network = self.simulate("--duration=8s", "--heartbeat-trace", *options)["network"]
+                delays = collections.defaultdict(list)
+                for row in self.rows("run/heartbeats.csv"):
+                    if row["arrived_s"]:
+                        delay = float(row["arrived_s"]) - float(row["sent_s"])
+                        delays[row["observer"], row["target"]].append(delay)
+                latency = max(sorted(each)[(len(each) - 1) * 99 // 100] for each in delays.values())
+                jitter = max(map(statistics.pstdev, delays.values()))
+                self.assertAlmostEqual(network["path_latency_s"], latency, delta=latency / 10)
+                self.assertAlmostEqual(network["jitter_s"], jitter, delta=jitter / 10)
+
+    def test_a_fault_is_no_part_of_the_latency(self):
+        summary = self.simulate("--duration=8s", "--detector=fixed-timeout",
+                                "--fault=slow-link@2s+3s:node=2,delay=100ms")
+        self.assertLess(summary["network"]["path_latency_s"], 0.001)
 
 
 if __name__ == "__main__":

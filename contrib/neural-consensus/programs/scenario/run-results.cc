@@ -125,7 +125,7 @@ RunResults::Recording::Recording(const ScenarioOptions& options,
     {
         m_meter = std::make_unique<DelayMeter>(m_observation.Monitors(), m_injector);
     }
-    if (m_diagnosis.IsWanted())
+    if (m_diagnosis.IsWanted() || !options.out.empty())
     {
         m_paths = std::make_unique<PathWatch>(m_observation);
     }
@@ -325,9 +325,13 @@ RunResults::Recording::Finish()
                                                                  labels.History().Options(),
                                                                  run.end);
     silences.briefGaps = m_gaps.BriefGaps();
-    const auto slowPaths = m_paths ? m_paths->Finish(labels.History(), setting.stalls, run)
-                                   : std::map<neural::Path, judge::TimeSet>();
+    const auto slowPaths = m_diagnosis.IsWanted()
+                               ? m_paths->Finish(labels.History(), setting.stalls, run)
+                               : std::map<neural::Path, judge::TimeSet>();
     setting.congestion = m_congestion.Finish(log, setting.stalls, slowPaths, run);
+    const auto measured =
+        m_paths ? m_paths->Delay(labels.History(), setting.stalls, run) : std::nullopt;
+    setting.delay = measured.value_or(PathDelay{m_topology.PathLatency(), m_topology.Jitter()});
     m_silences.AddNote(log, span, setting);
     summary.SetIncidents(m_diagnosis.Judge(labels, silences, setting.congestion, run));
     summary.SetSetting(std::move(setting));

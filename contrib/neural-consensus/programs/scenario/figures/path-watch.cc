@@ -7,9 +7,31 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <cmath>
+#include <numeric>
 
 namespace ns3
 {
+
+namespace
+{
+
+/** @param delays of one path, in seconds */
+PathDelay
+Summarise(std::vector<double> delays)
+{
+    const auto count = static_cast<double>(delays.size());
+    const double mean = std::accumulate(delays.begin(), delays.end(), 0.0) / count;
+    double squares = 0;
+    for (const double delay : delays)
+    {
+        squares += (delay - mean) * (delay - mean);
+    }
+    std::sort(delays.begin(), delays.end());
+    return {Seconds(delays[(delays.size() - 1) * 99 / 100]), Seconds(std::sqrt(squares / count))};
+}
+
+} // namespace
 
 void
 PathWatch::UnderWay::Send(uint64_t sequence, judge::PathPackets& packets)
@@ -19,15 +41,18 @@ PathWatch::UnderWay::Send(uint64_t sequence, judge::PathPackets& packets)
     packets.AddSent(now);
 }
 
-void
+std::optional<neural::TimeSpan>
 PathWatch::UnderWay::Arrive(uint64_t sequence, faults::Nanos waited, judge::PathPackets& packets)
 {
     if (auto& [expected, sentAt] = m_sent[sequence % m_sent.size()];
         expected == sequence && sequence != 0)
     {
-        packets.AddArrived(sentAt, ToNanos(Simulator::Now()) - waited - sentAt);
+        const neural::TimeSpan flight{sentAt, ToNanos(Simulator::Now()) - waited};
+        packets.AddArrived(sentAt, flight.Length());
         expected = 0;
+        return flight;
     }
+    return std::nullopt;
 }
 
 PathWatch::PathWatch(const ClusterObservation& observation)
@@ -68,11 +93,37 @@ PathWatch::RecordOf(neural::Path path)
                      .first->second;
 }
 
+/** A long run keeps an even sample of its heartbeats, so that it needs no more memory. */
+void
+PathWatch::Sample(Record& record, uint64_t sequence, neural::TimeSpan flight) const
+{
+    constexpr std::size_t MOST_OF_ALL_PATHS = 500'000;
+    constexpr std::size_t LEAST_OF_A_PATH = 200;
+    if (sequence % record.stride != 0)
+    {
+        return;
+    }
+    std::vector<neural::TimeSpan>& flights = record.flights;
+    flights.push_back(flight);
+    if (flights.size() > std::max(LEAST_OF_A_PATH, MOST_OF_ALL_PATHS / m_records.size()))
+    {
+        for (std::size_t i = 0; i < flights.size() / 2; ++i)
+        {
+            flights[i] = flights[2 * i];
+        }
+        flights.resize(flights.size() / 2);
+        record.stride *= 2;
+    }
+}
+
 void
 PathWatch::OnHeartbeat(uint32_t from, uint32_t to, uint64_t sequence, Time waited)
 {
     Record& there = RecordOf({from, to});
-    there.heartbeats.Arrive(sequence, ToNanos(waited), there.packets);
+    if (const auto flight = there.heartbeats.Arrive(sequence, ToNanos(waited), there.packets))
+    {
+        Sample(there, sequence, *flight);
+    }
     // The reply leaves at once. Only an observer of its sender reports its arrival, and only if
     // that has not forgotten the heartbeat meanwhile.
     const std::vector<ObserverPair>& watched = m_observation.Pairs();
@@ -100,6 +151,38 @@ PathWatch::Finish(const faults::FaultHistory& history,
         slow[path] = record.packets.WhenNaturallySlow(disturbed).Within(run);
     }
     return slow;
+}
+
+std::optional<PathDelay>
+PathWatch::Delay(const faults::FaultHistory& history,
+                 const std::vector<faults::PauseSpan>& stalls,
+                 neural::TimeSpan run) const
+{
+    constexpr std::size_t LEAST_HEARTBEATS = 10;
+    std::optional<PathDelay> worst;
+    for (const auto& [path, record] : m_records)
+    {
+        const judge::TimeSet disturbed = judge::WhenDisturbed(std::minmax(path.from, path.to),
+                                                              history.Log(),
+                                                              stalls,
+                                                              history.Options(),
+                                                              run.end);
+        std::vector<double> delays;
+        for (const neural::TimeSpan flight : record.flights)
+        {
+            if (flight.start >= run.start && !disturbed.Overlaps(flight))
+            {
+                delays.push_back(std::chrono::duration<double>(flight.Length()).count());
+            }
+        }
+        if (delays.size() >= LEAST_HEARTBEATS)
+        {
+            const PathDelay own = Summarise(std::move(delays));
+            const PathDelay others = worst.value_or(own);
+            worst = {Max(own.latency, others.latency), Max(own.jitter, others.jitter)};
+        }
+    }
+    return worst;
 }
 
 } // namespace ns3

@@ -4,6 +4,7 @@
 
 #include "programs/judge/path-slowness.h"
 #include "programs/scenario/setup/cluster-observation.h"
+#include "run-setting.h"
 
 #include <array>
 
@@ -32,13 +33,25 @@ class PathWatch
                                                   const std::vector<faults::PauseSpan>& stalls,
                                                   neural::TimeSpan run) const;
 
+    /**
+     * Takes the same arguments.
+     * @return the delay of the heartbeats that no fault or pause has disturbed, if there were
+     * enough
+     */
+    std::optional<PathDelay> Delay(const faults::FaultHistory& history,
+                                   const std::vector<faults::PauseSpan>& stalls,
+                                   neural::TimeSpan run) const;
+
   private:
     /** The heartbeats or the replies on one path. */
     class UnderWay
     {
       public:
         void Send(uint64_t sequence, judge::PathPackets& packets);
-        void Arrive(uint64_t sequence, faults::Nanos waited, judge::PathPackets& packets);
+        /** @return from its sending to its arrival, if the packet was expected */
+        std::optional<neural::TimeSpan> Arrive(uint64_t sequence,
+                                               faults::Nanos waited,
+                                               judge::PathPackets& packets);
 
       private:
         //! Sequence and time of sending, by the sequence modulo the size; 0 after the arrival
@@ -50,9 +63,12 @@ class PathWatch
         judge::PathPackets packets;
         UnderWay heartbeats{};
         UnderWay replies{};
+        std::vector<neural::TimeSpan> flights{}; //!< of every `stride`th heartbeat
+        uint64_t stride{1};
     };
 
     Record& RecordOf(neural::Path path);
+    void Sample(Record& record, uint64_t sequence, neural::TimeSpan flight) const;
     void OnHeartbeat(uint32_t from, uint32_t to, uint64_t sequence, Time waited);
 
     const ClusterObservation& m_observation;

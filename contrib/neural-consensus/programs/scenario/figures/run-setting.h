@@ -21,6 +21,13 @@ class ConsensusTopology;
 class ScenarioCluster;
 struct ScenarioOptions;
 
+/** The one-way delay of a network, each figure for the path where it is largest. */
+struct PathDelay
+{
+    Time latency; //!< the 99th percentile
+    Time jitter;  //!< the standard deviation
+};
+
 /** What the figures of a run depend on, beside its record and its faults. */
 struct RunSetting
 {
@@ -46,6 +53,7 @@ struct RunSetting
     std::vector<judge::Congestion> congestion; //!< the longest first
     std::vector<std::string> notes;            //!< on what the record and the faults do not show
     std::string actsOn;                        //!< label of the detector that acts, or empty
+    PathDelay delay;
     ProtocolTraits protocol;
     std::vector<RaftOperationOutcome> operations;     //!< of the operator
     std::map<std::string, std::string> detectorTexts; //!< by label, the name with its keys

@@ -48,7 +48,7 @@ SecondsOf(std::optional<faults::Nanos> time)
 }
 
 Json
-DescribeNetwork(const ConsensusTopology& network)
+DescribeNetwork(const ConsensusTopology& network, const PathDelay& delay)
 {
     Json parameters = Json::object();
     for (const auto& [name, value] : network.Parameters())
@@ -63,9 +63,9 @@ DescribeNetwork(const ConsensusTopology& network)
     return {{"parameters", parameters},
             {"hosts", hosts},
             {"gaps", network.Gaps()},
-            {"path_latency_s", SecondsOf(std::optional(network.PathLatency()))},
+            {"path_latency_s", SecondsOf(std::optional(delay.latency))},
             {"usual_latency_s", SecondsOf(std::optional(network.UsualLatency()))},
-            {"jitter_s", SecondsOf(std::optional(network.Jitter()))}};
+            {"jitter_s", SecondsOf(std::optional(delay.jitter))}};
 }
 
 Json
@@ -243,7 +243,7 @@ WriteSummaryJson(std::ostream& out,
         const bool isControl = model.origin == neural::ForecastOrigin::CONTROL;
         addModel(isControl ? "" : model.detector.settings.forecast);
     }
-    summary["network"] = DescribeNetwork(network);
+    summary["network"] = DescribeNetwork(network, run.GetSetting().delay);
     if (network.IsAdopted())
     {
         summary["network"]["partitions"] = run.GetLog().faults.size() - run.GetFaults().size();
