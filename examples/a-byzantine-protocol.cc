@@ -5,9 +5,8 @@
  * Tolerance", 1999). The program is consensus-scenario with --protocol=pbft;
  * doc/how-to/own-protocol.md explains it.
  *
- *     a-byzantine-protocol --nodes=4 --detector=neural
- * --fault=byzantine-equivocating@20s:node=leader a-byzantine-protocol --nodes=7 --random-faults
- * --duration=300s
+ *     a-byzantine-protocol --nodes=4 --fault=byzantine-equivocating@20s:node=leader
+ *     a-byzantine-protocol --nodes=7 --detector=neural --random-faults --duration=300s
  *
  * Of 3f + 1 servers, f may lie. The *primary* of a *view* gives each command a *sequence number*.
  * All servers then vote twice, to prepare and to commit it, and execute it. A client believes f + 1
@@ -181,7 +180,6 @@ class Pbft : public ConsensusProtocol
         {
             OnDurable(Decode(bytes).value()); // which repeats only what is still open
         }
-        RestartViewTimer();
         Tick();
     }
 
@@ -360,7 +358,8 @@ class Pbft : public ConsensusProtocol
 
     void SendStatus()
     {
-        const bool wantsChange = m_hasTimedOut || m_hasCaughtPrimary || m_isSuspected[Primary()];
+        const bool wantsChange =
+            !m_awaitsQuorum && (m_hasTimedOut || m_hasCaughtPrimary || m_isSuspected[Primary()]);
         SendToAll({Type::STATUS, m_view + (wantsChange ? 1 : 0), m_executedOnDisk});
     }
 
@@ -430,6 +429,9 @@ class Pbft : public ConsensusProtocol
     /**
      * A server leaves its view once f + 1 want a later one (section 4.5.2). Unlike in the paper,
      * its own timeout is only such a wish, so a server that was cut off can still vote afterwards.
+     *
+     * The timer of a view starts only once a quorum has reached it. Otherwise f + 1 servers would
+     * run through the views alone, and the others would need as long to catch up.
      */
     void OnWish(uint32_t from, View wanted)
     {
@@ -438,6 +440,11 @@ class Pbft : public ConsensusProtocol
         {
             Record({Type::VIEW_CHANGE, view, 0, 0, m_stable, m_prepared});
             ++m_failedViews;
+            m_awaitsQuorum = true;
+            SendStatus();
+        }
+        if (m_awaitsQuorum && ReachedBy(m_wishes, m_quorum) >= m_view)
+        {
             RestartViewTimer();
             SendStatus();
         }
@@ -508,7 +515,7 @@ class Pbft : public ConsensusProtocol
     /** The timeout doubles with each further view that executes nothing, up to eight times. */
     void RestartViewTimer()
     {
-        m_hasTimedOut = false;
+        m_awaitsQuorum = m_hasTimedOut = false;
         const int doublings = std::clamp(m_failedViews - 1, 0, 3);
         m_host.SetTimer(VIEW_TIMER, m_host.ElectionTimeout() * (1 << doublings));
     }
@@ -647,6 +654,7 @@ class Pbft : public ConsensusProtocol
     Sequence m_executedAtTick{0};
 
     // Of view changes
+    bool m_awaitsQuorum{true}; //!< in its view, and wants no later one until then
     bool m_hasTimedOut{false};
     bool m_hasCaughtPrimary{false};
     std::map<uint32_t, bool> m_isSuspected;

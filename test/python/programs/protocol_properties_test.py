@@ -69,6 +69,15 @@ class Pbft(OwnProgram):
         self.assertEqual(leaders[:3], ["1", "2", "1"])
         self.assertLess(summary["cluster"]["downtime_s"], 11, "the faults last no longer")
 
+    def test_servers_without_a_quorum_do_not_run_ahead_through_the_views(self) -> None:
+        for acting in [], ["--act-on=fixed-timeout"]:
+            with self.subTest(acting):
+                summary = self.simulate("--nodes=4", "--duration=150s", "--request-rate=2", *acting,
+                                        "--fault=host-crash@10s+100s:node=3,exact=1",
+                                        "--fault=host-crash@10s+100s:node=4,exact=1",
+                                        "--fault=host-crash@110s:node=1,exact=1")
+                self.assertLess(summary["cluster"]["downtime_s"], 105)
+
     def test_a_majority_without_the_quorum_is_down_even_without_clients(self) -> None:
         summary = self.simulate("--nodes=7", "--duration=20s", "--clients=0", "--election-timeout=100s",
                                 *(f"--fault=host-crash@5s+10s:node={server}" for server in (5, 6, 7)))
