@@ -2,8 +2,8 @@
 /**
  * @file
  * A byzantine protocol of one's own: PBFT (Castro and Liskov, "Practical Byzantine Fault
- * Tolerance", 1999). The program is consensus-scenario with --protocol=pbft;
- * doc/how-to/own-protocol.md explains it.
+ * Tolerance", 1999). The program is consensus-scenario with two further values of --protocol,
+ * pbft and broken-pbft; doc/how-to/own-protocol.md explains it.
  *
  *     a-byzantine-protocol --nodes=4 --fault=byzantine-equivocating@20s:node=leader
  *     a-byzantine-protocol --nodes=7 --detector=neural --random-faults --duration=300s
@@ -164,8 +164,13 @@ class Pbft : public ConsensusProtocol
 {
   public:
     explicit Pbft(ProtocolHost& host)
+        : Pbft(host, Quorum(host.Servers().size()))
+    {
+    }
+
+    Pbft(ProtocolHost& host, std::size_t quorum)
         : m_host(host),
-          m_quorum(Quorum(host.Servers().size())),
+          m_quorum(quorum),
           m_oneHonest(Tolerated(host.Servers().size()) + 1)
     {
     }
@@ -663,6 +668,22 @@ class Pbft : public ConsensusProtocol
     std::map<uint32_t, Message> m_viewChanges; //!< the latest of each server
 };
 
+/** Breaks one rule on purpose: two such quorums may share no honest server. */
+uint32_t
+TooSmallQuorum(uint32_t servers)
+{
+    return std::max(Quorum(servers) - 1, 1U);
+}
+
+class BrokenPbft : public Pbft
+{
+  public:
+    explicit BrokenPbft(ProtocolHost& host)
+        : Pbft(host, TooSmallQuorum(host.Servers().size()))
+    {
+    }
+};
+
 } // namespace
 
 int
@@ -673,5 +694,7 @@ main(int argc, char* argv[])
     pbft.equalReplies = [](uint32_t servers) { return Tolerated(servers) + 1; };
     pbft.lies = {"equivocating", "mute", "false-replies"};
     RegisterProtocol<Pbft>("pbft", pbft);
+    pbft.quorum = &TooSmallQuorum;
+    RegisterProtocol<BrokenPbft>("broken-pbft", pbft);
     return ConsensusScenarioMain(argc, argv);
 }

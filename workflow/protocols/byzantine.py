@@ -14,7 +14,8 @@ from workflow.protocols.histories import CHECK, rows_of, verdict_on
 from workflow.protocols.scenarios import TOPOLOGIES, byzantine_options_of
 from workflow.shared.presets import runner_of, write_page
 
-BEYOND_TOLERATED = {"f": 0, "f + 1": 1}
+# The protocol, and how many more servers lie than it tolerates. The last two are controls.
+VARIANTS = {"f": ("pbft", 0), "f + 1": ("pbft", 1), "f, in broken-pbft": ("broken-pbft", 0)}
 KEEP_INCIDENTS = ["sh", "-c", 'cp "$0/incidents.csv" "$0/roles.csv" "$1"']
 
 
@@ -24,6 +25,11 @@ class Equivocation(NamedTuple):
     is_replaced: bool
     is_diagnosed: bool
     wrongly_named: int  # honest servers that an incident calls byzantine
+
+
+def scenario_options_of(variant: str, number: int) -> list[str]:
+    protocol, beyond_tolerated = VARIANTS[variant]
+    return [f"--protocol={protocol}", *byzantine_options_of(number, beyond_tolerated)]
 
 
 def equivocation_options_of(number: int) -> list[str]:
@@ -49,8 +55,8 @@ def main(snakemake: Any) -> None:
     def job(name: str, options: list[str], then: list[str]) -> Job:
         return Job(name, options, runner.place_of(options, " ".join(then)), then)
 
-    scenarios = {(label, number): job(f"{label}, run {number}", byzantine_options_of(number, more), CHECK)
-                 for label, more in BEYOND_TOLERATED.items()
+    scenarios = {(label, number): job(f"{label}, run {number}", scenario_options_of(label, number), CHECK)
+                 for label in VARIANTS
                  for number in range(settings["scenarios"][label])}
     equivocations = [job(f"equivocation {number}", equivocation_options_of(number), KEEP_INCIDENTS)
                      for number in range(settings["equivocations"])]
