@@ -57,4 +57,7 @@ def byzantine_options_of(number: int, beyond_tolerated: int = 0) -> list[str]:
                     for lie, share in [("equivocating", rng.choice([0.05, 1])), ("false-replies", 0.5)]]
         options.append(f"--fault=byzantine-{rng.choice(['mute', 'selective', 'stale-replay'])}"
                        f"@{rng.uniform(1, 24):.3f}s+{rng.uniform(2, 9):.3f}s:node={server}")
-    return options
+    # With too small a quorum, both halves go on, which random cuts rarely bring about.
+    order = rng.sample(range(1, servers + 1), servers)
+    halves = (".".join(map(str, half)) for half in (order[:servers // 2], order[servers // 2:]))
+    return [*options, f"--fault=partition@{rng.uniform(4, 26):.3f}s+7s:groups={'|'.join(halves)}"]

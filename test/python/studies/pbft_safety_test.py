@@ -5,9 +5,8 @@ import subprocess
 from pathlib import Path
 
 from simulating import PROGRAMS, ROOT, Runs
-from workflow.protocols.byzantine import equivocation_in, equivocation_options_of
+from workflow.protocols.byzantine import equivocation_in, equivocation_options_of, scenario_options_of
 from workflow.protocols.histories import CHECK, verdict_on
-from workflow.protocols.scenarios import byzantine_options_of
 
 
 class RandomScenarios(Runs):
@@ -20,12 +19,16 @@ class RandomScenarios(Runs):
 
     def test_the_histories_are_linearizable_with_as_many_byzantine_servers_as_are_tolerated(self) -> None:
         for number in range(5):
-            verdict = verdict_on("f", number, self.run_of(byzantine_options_of(number)))
+            verdict = verdict_on("f", number, self.run_of(scenario_options_of("f", number)))
             self.assertTrue(verdict.is_linearizable and not verdict.is_warned_of, verdict)
             self.assertGreater(verdict.commits, 200, verdict)
 
     def test_the_same_check_fails_with_one_more(self) -> None:
-        self.assertFalse(verdict_on("f + 1", 0, self.run_of(byzantine_options_of(0, 1))).is_linearizable)
+        self.assertFalse(verdict_on("f + 1", 0, self.run_of(scenario_options_of("f + 1", 0))).is_linearizable)
+
+    def test_the_same_check_fails_with_too_small_a_quorum(self) -> None:
+        verdict = verdict_on("broken-pbft", 2, self.run_of(scenario_options_of("f, in broken-pbft", 2)))
+        self.assertTrue(verdict.is_warned_of and not verdict.is_linearizable, verdict)
 
     def test_an_equivocating_primary_is_replaced_and_diagnosed_in_nine_of_ten_runs(self) -> None:
         outcomes = [equivocation_in(self.run_of(equivocation_options_of(number))) for number in range(10)]
