@@ -56,8 +56,7 @@ class BriefForm(Runs):
             ("host-crash of server 3", "server 3 crashed"),
             ("slow-cpu of server 1", "server 1 slow: processor"),
             ("partition 1.2|3.4.5", "servers 1, 2 cut off from 3, 4, 5")])
-        self.assertEqual(rows[1][2], "-", "a slow server still answers")
-        for cells, fault in [(rows[0], crash), (rows[2], split)]:
+        for cells, fault in zip(rows, (crash, slow, split)):
             median_s = fault["suspected"]["neural"]["median_s"]
             self.assertAlmostEqual(float(cells[2][:-2]), median_s, delta=0.006)
         for cells, fault, incident in zip(rows, (crash, slow, split), self.rows("run/incidents.csv")):
@@ -80,7 +79,7 @@ class BriefForm(Runs):
         for options, row in {
             "--detector=fixed-timeout:timeout=3s --fault=host-crash@5s+1s:node=2": "server 2 MISSED",
             "--detector=neural --fault=slow-cpu@0s:node=2,delay=1ms": r"server 2 - MISSED",
-            "--detector=neural --fault=byzantine-selective@15s:node=2,to=1": "- WRONG: server 1 does not",
+            "--detector=neural --fault=byzantine-selective@15s:node=2,to=1": "WRONG: server 1 does not",
             "--detector=neural:model=models/vitals-narrow.ncm --ns3::HostVitals::Noise=4 --duration=10s":
                 r"\d none - FALSE: server \d",
             "--detector=neural --fault=clock-skew@15s:node=2": "server 2 - none expected",
