@@ -17,7 +17,7 @@ class NamedCauses(Runs):
         notes = self.notes(*bus, "--link-delay=2ms", "--detector=neural")
         for part in ("Likely cause: the full bus", "2 ms (--link-delay)", "about 500 small frames",
                      "Heartbeats and their replies need 400"):
-            self.assertIn(part, notes)
+            self.assertEqual(notes.count(part), 1, notes)
         loaded = self.notes(*bus, "--link-delay=1ms", "--request-rate=500")
         self.assertIn("bus was full", loaded)
         self.assertNotIn("Heartbeats", loaded)

@@ -176,10 +176,7 @@ NotesOn(const RunRecord& record,
     const auto elected = std::find_if(record.standings.begin(), record.standings.end(), leads);
     if (elected == record.standings.end())
     {
-        const std::string note =
-            "No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting);
-        return setting.fullBus.empty() ? std::vector{note}
-                                       : std::vector{note + ". " + setting.fullBus};
+        return {"No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting)};
     }
     if (setting.firstFaultOfLeader && *setting.firstFaultOfLeader < elected->time)
     {
