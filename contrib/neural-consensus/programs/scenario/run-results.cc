@@ -93,7 +93,7 @@ class RunResults::Recording
     BusLoad m_buses;
     CongestionWatch m_congestion;
     RunDiagnosis m_diagnosis;
-    std::unique_ptr<PathWatch> m_paths; //!< if there are incidents to judge
+    std::unique_ptr<PathWatch> m_paths; //!< if there are incidents to judge, or files to write
     Ptr<FaultInjector> m_injector;
     std::vector<FaultInjectorHelper::Installed> m_relays;
     Ptr<PartitionWatch> m_partitions;    //!< of an adopted network

@@ -160,15 +160,20 @@ PathWatch::Delay(const faults::FaultHistory& history,
 {
     constexpr std::size_t LEAST_HEARTBEATS = 10;
     std::optional<PathDelay> worst;
-    for (const auto& [path, record] : m_records)
+    for (const auto& [observer, target] : m_observation.Pairs())
     {
-        const judge::TimeSet disturbed = judge::WhenDisturbed(std::minmax(path.from, path.to),
+        const auto record = m_records.find({target, observer});
+        if (record == m_records.end())
+        {
+            continue;
+        }
+        const judge::TimeSet disturbed = judge::WhenDisturbed(std::minmax(target, observer),
                                                               history.Log(),
                                                               stalls,
                                                               history.Options(),
                                                               run.end);
         std::vector<double> delays;
-        for (const neural::TimeSpan flight : record.flights)
+        for (const neural::TimeSpan flight : record->second.flights)
         {
             if (flight.start >= run.start && !disturbed.Overlaps(flight))
             {
