@@ -215,6 +215,19 @@ TEST_P(CrashedRelay, IsListedAndPartitionsTheHostsBehindIt)
                   ", which is no server, had a fault: host-crash. In this run: at 4.05 s");
 }
 
+TEST_F(UserPrograms, ACrashedRelayIsOneFaultAlthoughItsPathsHaveDifferentTimes)
+{
+    Install("star");
+    FaultInjectorHelper().InstallFault(Relay(), "host-crash@4.05s+6s:node=1,exact=1");
+    FaultInjectorHelper().InstallFault(m_nodes, "host-crash@6s+1s:node=3,exact=1");
+    const nlohmann::json summary = RunFor(13);
+
+    EXPECT_EQ(summary["faults"].size(), 2U);
+    EXPECT_EQ(summary["network"]["partitions"], 0);
+    EXPECT_TRUE(Says(ReadAll(m_folder / "run/faults.csv"),
+                     "\n4.050000000,10.050000000,partition,1-2/1-3/2-3,"));
+}
+
 TEST_F(UserPrograms, AFaultThatARelayDoesNotPassOnIsListedAsSuch)
 {
     Install("switch");

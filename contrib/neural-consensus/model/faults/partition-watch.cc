@@ -9,6 +9,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -16,6 +17,63 @@ namespace ns3
 {
 
 NS_OBJECT_ENSURE_REGISTERED(PartitionWatch);
+
+namespace
+{
+
+struct Partition
+{
+    std::vector<faults::CutSpan> cuts;
+    const faults::FaultRecord* relay{nullptr}; //!< the fault that has caused it, if one has
+};
+
+/** @return whether the first look after the restart of one of its servers has found the cut */
+bool
+FollowsRestart(const faults::CutSpan& found, const faults::FaultLog& log, faults::Nanos interval)
+{
+    return std::any_of(log.downs.begin(), log.downs.end(), [&](const faults::DownSpan& down) {
+        return (down.node == found.cut.from || down.node == found.cut.to) && down.span.end &&
+               *down.span.end <= found.span.start && found.span.start <= *down.span.end + interval;
+    });
+}
+
+/** @return a fault from the first cut to the end of the last one */
+faults::FaultRecord
+RecordOf(const Partition& partition, faults::Nanos interval)
+{
+    constexpr faults::Nanos NEVER = faults::Nanos::max();
+    faults::FaultRecord record;
+    std::set<faults::Cut> links;
+    faults::Nanos firstEnd = NEVER;
+    faults::Nanos lastEnd{};
+    record.span.start = NEVER;
+    for (const auto& [span, cut] : partition.cuts)
+    {
+        record.span.start = std::min(record.span.start, span.start);
+        firstEnd = std::min(firstEnd, span.end.value_or(NEVER));
+        lastEnd = std::max(lastEnd, span.end.value_or(NEVER));
+        links.insert(cut);
+    }
+    record.links.assign(links.begin(), links.end());
+    if (lastEnd != NEVER)
+    {
+        record.span.end = lastEnd;
+    }
+    if (firstEnd != NEVER)
+    {
+        record.endLag = std::min(lastEnd, ToNanos(Simulator::Now())) - firstEnd + interval;
+    }
+    const faults::FaultRecord* relay = partition.relay;
+    record.kind = faults::FaultKind::PARTITION;
+    record.target = faults::FormatCuts(record.links);
+    record.detail = relay
+                        ? "cause=" + faults::FaultKindName(relay->kind) + ",relay=" + relay->target
+                        : "cause=no-path";
+    record.ofNetwork = relay == nullptr;
+    return record;
+}
+
+} // namespace
 
 TypeId
 PartitionWatch::GetTypeId()
@@ -111,41 +169,38 @@ PartitionWatch::AddTo(faults::FaultLog& log, const std::vector<faults::FaultReco
     {
         all.push_back({{start, std::nullopt}, cut});
     }
-    // Directions that are lost and come back together are one partition.
-    std::map<std::pair<faults::Nanos, std::optional<faults::Nanos>>, std::vector<faults::Cut>> rows;
-    std::map<faults::Nanos, std::string> causes; // by the start
+    // A partition is all that one relay has cut, or else what is lost and comes back together.
+    std::map<std::pair<faults::Nanos, std::optional<faults::Nanos>>, Partition> partitions;
+    const faults::Nanos interval = ToNanos(m_interval);
     for (faults::CutSpan& each : all)
     {
         const auto cause = std::find_if(ofRelays.begin(), ofRelays.end(), [&](const auto& fault) {
             return fault.span.Contains(each.span.start) &&
-                   each.span.start <= fault.span.start + ToNanos(m_interval);
+                   (each.span.start <= fault.span.start + interval ||
+                    FollowsRestart(each, log, interval));
         });
         if (cause != ofRelays.end())
         {
+            const bool beginsWithIt = each.span.start <= cause->span.start + interval;
             const bool endsWithIt = each.span.end && cause->span.end &&
                                     *each.span.end >= *cause->span.end &&
-                                    *each.span.end <= *cause->span.end + ToNanos(m_interval);
-            each.span = {cause->span.start, endsWithIt ? cause->span.end : each.span.end};
-            causes[each.span.start] =
-                "cause=" + faults::FaultKindName(cause->kind) + ",relay=" + cause->target;
+                                    *each.span.end <= *cause->span.end + interval;
+            each.span = {beginsWithIt ? cause->span.start : each.span.start,
+                         endsWithIt ? cause->span.end : each.span.end};
         }
-        if (IsLong(each.span))
+        if (!IsLong(each.span))
         {
-            log.cuts.push_back(each);
-            rows[{each.span.start, each.span.end}].push_back(each.cut);
+            continue;
         }
+        log.cuts.push_back(each);
+        const faults::Span key = cause != ofRelays.end() ? cause->span : each.span;
+        Partition& partition = partitions[{key.start, key.end}];
+        partition.cuts.push_back(each);
+        partition.relay = cause != ofRelays.end() ? &*cause : partition.relay;
     }
-    for (const auto& [span, cuts] : rows)
+    for (const auto& [key, partition] : partitions)
     {
-        const auto cause = causes.find(span.first);
-        log.faults.push_back({{span.first, span.second},
-                              faults::FaultKind::PARTITION,
-                              faults::FormatCuts(cuts),
-                              cause == causes.end() ? "cause=no-path" : cause->second,
-                              0,
-                              cuts,
-                              cause == causes.end(),
-                              span.second ? ToNanos(m_interval) : faults::Nanos(0)});
+        log.faults.push_back(RecordOf(partition, interval));
     }
     const auto byStart = [](const auto& a, const auto& b) { return a.span.start < b.span.start; };
     std::stable_sort(log.cuts.begin(), log.cuts.end(), byStart);
