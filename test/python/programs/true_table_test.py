@@ -15,7 +15,8 @@ class TrueTable(Runs):
         faults = ["pause@2s+230ms:node=1", "pause@6s+800ms:node=2", "partition@10s+500ms:cut=1-2",
                   "slow-link@14s+300ms:node=3", "pause@18s+1.2s:node=4", "process-crash@23s+300ms:node=5"]
         summary = self.simulate("--brief", "--incidents", "--duration=28s",
-                                "--detector=fixed-timeout:timeout=1min", *(f"--fault={each}" for each in faults))
+                                "--detector=fixed-timeout:timeout=1min",
+                                *(f"--fault={each}" for each in faults))
         self.assertEqual(self.printed.count("none expected"), 4)
         self.assertEqual([(row["faults"], row["outcome"]) for row in self.rows("run/incidents.csv")],
                          [("5", "missed"), ("6", "right")])
@@ -72,8 +73,10 @@ class TrueTable(Runs):
             with self.subTest(options):
                 network = self.simulate("--duration=8s", "--heartbeat-trace", *options)["network"]
                 delays = collections.defaultdict(list)
+                # Of the last heartbeats, only the quick ones arrive before the end.
+                last_s = 8 - 0.1 - 2 * network["usual_latency_s"]
                 for row in self.rows("run/heartbeats.csv"):
-                    if row["arrived_s"]:
+                    if row["arrived_s"] and float(row["arrived_s"]) < last_s:
                         delay = float(row["arrived_s"]) - float(row["sent_s"])
                         delays[row["observer"], row["target"]].append(delay)
                 latency = max(sorted(each)[(len(each) - 1) * 99 // 100] for each in delays.values())
