@@ -12,7 +12,7 @@ import pandas as pd
 from neural_consensus.importers.output import replacing_result, set_aside, spare
 from neural_consensus.importers.program import refusing, stop
 from neural_consensus.programs import program
-from neural_consensus.recording import RADIOS, pairs_of, read_recording
+from neural_consensus.recording import PAIR, RADIOS, pairs_of, read_recording
 from neural_consensus.silences.detectors import times_to_notice
 from neural_consensus.silences.measures import RATES, silences_of_pair, table_of, together
 from neural_consensus.silences.picture import draw
@@ -75,7 +75,7 @@ def main() -> None:
         table, named = {}, {}
         for name, rows in zip(names, (recording, other)):
             pairs, file = list(pairs_of(rows).values()), f"{folder}/replayed.csv"
-            rows.loc[:, rows.any() | (rows.columns == "seq")].to_csv(file, index=False)  # without servers 0
+            rows.drop(columns=[] if rows.target.any() else PAIR).to_csv(file, index=False)  # no servers 0
             silences = together([silences_of_pair(pair) for pair in pairs])
             table[name] = table_of(silences)
             for detector, times in times_to_notice(file, RATES).items():

@@ -134,9 +134,10 @@ def write_recording(observer, targets, out):
     def rows_of(target):
         return ((sent, target, number, arrived) for number, (sent, arrived) in enumerate(targets[target], 1))
 
-    print("observer,target,seq,sent_s,arrived_s", file=out)
+    print("observer,target,seq,sent_s,arrived_s,kind", file=out)
     for sent, target, number, arrived in heapq.merge(*map(rows_of, targets)):
-        out.write(f"{observer},{target},{number},{sent:.6f},{'' if arrived is None else f'{arrived:.6f}'}\n")
+        answer = "" if arrived is None else f"{arrived:.6f}"
+        out.write(f"{observer},{target},{number},{sent:.6f},{answer},rtt\n")
 
 
 def write_measured_recording(measured, out):

@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: MIT
-"""The reader of recordings of heartbeats. importers/heartbeats.py has the rules for all that is not plain;
-model/codec/recording-table.h has the same ones for C++."""
+"""Recordings of heartbeats as tables. model/codec/recording.h says what their rows mean, and
+importers/heartbeats.py converts the forms that it does not read."""
 
 import io
 import itertools
+import re
+import subprocess
+import tempfile
 from argparse import Namespace
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -14,10 +17,10 @@ import pandas as pd
 from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.ping import Log, is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
-from neural_consensus.importers.program import Refusal
-from neural_consensus.importers.round_trips import Arrivals, check_spans
+from neural_consensus.importers.program import Refusal, note
 from neural_consensus.importers.servers import Servers
 from neural_consensus.importers.text import decoded, read_log_or_lines, unpacking
+from neural_consensus.programs import program
 
 KINDS = {"observer": "int32", "target": "int32", "seq": "int64", "sent_s": "float64", "arrived_s": "float64"}
 HEADER = ",".join(KINDS).encode() + b"\n"
@@ -30,34 +33,61 @@ ROWS = 200_000  # of a piece
 BYTES = 50 * ROWS
 
 
-def read_recording(path: Path | str, servers: Servers | None = None) -> pd.DataFrame:
-    """The rows of a table or a log of ping, each pair's in the order of sending. Observer and target are 0
-    where the file has none. `servers` gives names the same numbers in several files."""
+def read_recording(path: Path | str) -> pd.DataFrame:
+    """The heartbeats of a table or a log of ping, as a replay gets them: on one clock, with a row for each
+    lost one, and without the gaps between sessions. Observer and target are 0 where the file has none. The
+    column `kind` keeps a replay of some of these rows from correcting their times again."""
+    with tempfile.TemporaryDirectory() as folder:
+        imported, result = Path(folder, "imported.csv"), Path(folder, "read.csv")
+        if not Path(path).is_file() or _complaint_about(Path(path), result):
+            _import(path, imported)
+            if complaint := _complaint_about(imported, result):
+                raise Refusal(complaint)
+        table = pd.read_csv(result, dtype={**KINDS, "kind": "category"})
+    return table.reindex(columns=[*KINDS, "kind"], fill_value=0)
+
+
+def _complaint_about(recording: Path, result: Path) -> str:
+    """Has the reader of replays write its result. Returns why it refuses the recording, if it does."""
+    command = [program("replay-detectors"), "--quiet", f"--recording={recording}", f"--heartbeats={result}"]
+    done = subprocess.run(command, capture_output=True, text=True, errors="replace")
+    said = re.sub(rf"(?m)^(replay-detectors: )?{re.escape(str(recording))}(:\d+)?: ", "", done.stderr)
+    if done.returncode:
+        return said.strip() or f"replay-detectors ended with status {done.returncode}"
+    for line in said.splitlines():
+        note(line)
+    return ""
+
+
+def _import(path: Path | str, imported: Path) -> None:
+    """As import-recording does without options."""
     try:
-        table = _ordered(pd.concat(pieces_of(path, servers), ignore_index=True))
-        pairs = table.dropna().assign(delay_s=lambda rows: rows.arrived_s - rows.sent_s).groupby(PAIR)
-        least, most = pairs.min(), pairs.max()
-        spans = most - least
-        check_spans(map(Arrivals, pairs.size(), spans.sent_s, spans.arrived_s, least.delay_s, most.delay_s))
+        with imported.open("w", encoding="utf-8") as file:
+            file.writelines(f"{line}\n" for line in _imported_lines(path, Servers(None)))
     except Refusal as refusal:
         if " --" not in str(refusal):
             raise
         raise Refusal(f"{refusal}; convert the file with import-recording, which has such options",
                       refusal.line) from None
-    return table
+
+
+def _imported_lines(path: Path | str, servers: Servers) -> Iterator[str]:
+    content = read_log_or_lines(str(path), is_ping)
+    if isinstance(content, Log):
+        return _of_pings(content, servers)
+    return heartbeats(content, NO_OPTIONS, servers)
 
 
 def pieces_of(path: Path | str, servers: Servers | None = None) -> Iterator[pd.DataFrame]:
-    """The same piece by piece, for recordings that do not fit into the memory."""
+    """The rows as they are written, piece by piece. recommend-timeouts needs their dates to join the files of
+    several hosts, and `servers` gives names the same numbers in all of them."""
     known = servers or Servers(None)
     if Path(path).is_file():
         with unpacking(path) as file:
-            if file.peek(len(HEADER)).startswith(HEADER) and _is_plain(text := _whole_rows(file)):
+            if file.peek(len(HEADER)).startswith(HEADER[:-1]) and _is_plain(text := _whole_rows(file)):
                 yield from _mostly_plain(itertools.chain([text], iter(lambda: _whole_rows(file), b"")), known)
                 return
-    content = read_log_or_lines(str(path), is_ping)
-    yield from _batches(_of_pings(content, known) if isinstance(content, Log) else
-                        heartbeats(content, NO_OPTIONS, known))
+    yield from _batches(_imported_lines(path, known))
 
 
 def pairs_of(table: pd.DataFrame) -> dict[tuple[int, int], pd.DataFrame]:
@@ -77,7 +107,8 @@ def halved(sent: np.ndarray, arrived: np.ndarray) -> np.ndarray:
 
 def _whole_rows(file: io.BufferedReader) -> bytes:
     text = file.read(BYTES) + file.readline(BYTES)
-    return text + file.read(100) + file.readline(BYTES)  # so that a last row that is cut off is not alone
+    text += file.read(100) + file.readline(BYTES)  # so that a last row that is cut off is not alone
+    return text.replace(b",kind\n", b"\n").replace(b",rtt\n", b"\n")
 
 
 def _is_plain(text: bytes) -> bool:

@@ -53,7 +53,7 @@ SilenceTolerated(const std::string& recording, const detection::DetectorSpec& de
     std::ofstream(path) << recording;
     ReplaySetup setup;
     setup.detectors.push_back(detector);
-    RecordingReplay replay(path, SurveyHeartbeats(path, nullptr), setup);
+    RecordingReplay replay(SurveyHeartbeats(path, nullptr), setup);
     std::map<uint32_t, Nanos> tolerated;
     replay.OnSuspicion([&](const RecordingReplay::Pair& pair,
                            std::size_t /* detector */,

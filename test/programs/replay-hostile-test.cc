@@ -37,7 +37,7 @@ ReplayAll(const std::string& path)
     setup.at = {Nanos(-3000000000000000000), Nanos(0), Nanos(3000000000000000000)};
     try
     {
-        RecordingReplay replay(path, SurveyHeartbeats(path, nullptr), setup);
+        RecordingReplay replay(SurveyHeartbeats(path, nullptr), setup);
         double levels = 0;
         replay.OnLook([&](Nanos time) {
             for (const auto& pair : replay.Pairs())

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "support/temporary-folder.h"
 #include "topology/topology-file.h"
 
-#include <fstream>
 #include <gtest/gtest.h>
+#include <sstream>
+#include <stdexcept>
 #include <string>
 
 namespace ns3
@@ -12,47 +12,55 @@ namespace ns3
 namespace
 {
 
-/** @return what reading this topology file prints */
+/** @return why this topology file is refused; empty if it is not */
 std::string
-WarningsOn(const std::string& text)
+RefusalOf(const std::string& text)
 {
-    const nctest::TemporaryFolder folder;
-    std::ofstream(folder / "net.csv") << text;
-    testing::internal::CaptureStderr();
-    ReadTopologyFile(folder / "net.csv", 3);
-    return testing::internal::GetCapturedStderr();
+    std::istringstream in(text);
+    try
+    {
+        ParseTopologyFile(in, "net.csv", 3);
+    }
+    catch (const std::invalid_argument& error)
+    {
+        return error.what();
+    }
+    return "";
 }
 
-TEST(MisspeltPlaces, AreThoseInOneRowOfATrace)
+TEST(MisspeltPlaces, AreRefusedInATraceUnlessASecondRowHasThem)
 {
-    const auto warningsWith = [](const std::string& name) {
-        std::string text = "time,from,to,rtt_ms\n0," + name + ",Graz,19\n";
+    const auto refusalWith = [](const std::string& rows) {
+        std::string text = "time,from,to,rtt_ms\n" + rows;
         for (const std::string time : {"1", "2", "3"})
         {
             text += time + ",Lyon,Graz,19\n" + time + ",Graz,Porto,43\n";
         }
-        return WarningsOn(text);
+        return RefusalOf(text);
     };
-    EXPECT_EQ(warningsWith("Lyon"), "");
-    EXPECT_NE(warningsWith("Lyon.").find("'Lyon.' is named in only one row"), std::string::npos);
-    EXPECT_NE(warningsWith("LYS").find("'LYS' is named in only one row"), std::string::npos);
+    EXPECT_EQ(refusalWith("0,Lyon.,Graz,19\n"),
+              "net.csv: 'Lyon.' is named in only one row, expected 'Lyon', or a second row if it "
+              "is a place of its own");
+    EXPECT_EQ(refusalWith("0,Lion,Graz,19\n3,Lion,Graz,19\n"), "");
+    EXPECT_EQ(refusalWith("0,Oslo,Graz,19\n"), "");
 }
 
-TEST(MisspeltPlaces, ResembleAnotherNameInAnEdgeList)
+TEST(MisspeltPlaces, AreRefusedInAnEdgeListUnlessBothDirectionsHaveThem)
 {
-    const auto warns = [](const std::string& usual, const std::string& rare) {
-        return WarningsOn("from,to,delay\n" + usual + ",b,1ms\n" + usual + ",c,1ms\n" + rare +
-                          ",c,1ms\n")
-                   .find("'" + rare + "' is named in only one row") != std::string::npos;
+    const auto isRefused = [](const std::string& usual, const std::string& rare) {
+        const std::string text =
+            "from,to,delay\n" + usual + ",b,1ms\n" + usual + ",c,1ms\n" + rare + ",c,1ms\n";
+        EXPECT_EQ(RefusalOf(text + "c," + rare + ",1ms\n"), "");
+        return RefusalOf(text).find("'" + rare + "' is named in only one row") != std::string::npos;
     };
-    EXPECT_TRUE(warns("Lyon", "Lyon."));
-    EXPECT_TRUE(warns("Lyon", "Lion"));
-    EXPECT_TRUE(warns("Porto", "Proto"));
-    EXPECT_TRUE(warns("Zürich", "Zurich"));
-    EXPECT_FALSE(warns("rack-a", "rack-b"));
-    EXPECT_FALSE(warns("r1-core", "r2-core"));
-    EXPECT_FALSE(warns("dc-east", "dc-west"));
-    EXPECT_FALSE(warns("ab", "abc"));
+    EXPECT_TRUE(isRefused("Lyon", "Lyon."));
+    EXPECT_TRUE(isRefused("Lyon", "Lion"));
+    EXPECT_TRUE(isRefused("Porto", "Proto"));
+    EXPECT_TRUE(isRefused("Zürich", "Zurich"));
+    EXPECT_FALSE(isRefused("rack-a", "rack-b"));
+    EXPECT_FALSE(isRefused("r1-core", "r2-core"));
+    EXPECT_FALSE(isRefused("dc-east", "dc-west"));
+    EXPECT_FALSE(isRefused("ab", "abc"));
 }
 
 } // namespace

@@ -44,7 +44,8 @@ PrintTo(const BadFile& bad, std::ostream* os)
 
 const std::string HEADERS =
     "expected a header, from,to,delay,rate,loss, us|ms|s,one-way|rtt,NAME,NAME,... or "
-    "time,from,to,delay|rtt,loss; neural-consensus import-network reads other forms";
+    "time,from,to,delay|rtt,loss; neural-consensus import-network reads other forms, and "
+    "import-recording reads pings";
 const std::string DELAY = "expected a time with its unit such as 5ms, 0 to 60s";
 const std::string LATENCY = "expected a number of ms from 0 to 60 s, or nothing";
 
@@ -276,14 +277,11 @@ TEST(TopologyFiles, MeanTheSameInEveryFormInWhichPeopleHaveThem)
     }
 }
 
-TEST(TopologyFiles, HaveANoteIfAServerIsWrittenWithADecimalPoint)
+TEST(TopologyFiles, MayWriteServersWithADecimalPoint)
 {
-    std::istringstream in(EDGES + "1.0,2.0,5ms,,\n");
-    TopologyParser parser(in, "net.csv", 2, 0);
-    EXPECT_FALSE(parser.Parse().NamesHosts());
-    EXPECT_EQ(
-        parser.Notes(),
-        std::vector<std::string>{"1.0 is taken for the name of a place: write 1 for server 1"});
+    EXPECT_EQ(Parse(EDGES + "1.0,2.0,5ms,,\n", 2).places, (std::vector<std::string>{"1", "2"}));
+    EXPECT_FALSE(Parse(EDGES + "1.0,1.1,5ms,,\n", 2).NamesHosts()) << "a rack and a slot";
+    EXPECT_THROW(Parse(EDGES + "1,2,5ms,,\n1.0,2,5ms,,\n", 2), std::invalid_argument);
 }
 
 TEST(TopologyFiles, HaveANoteIfServersShareThePlacesOfATrace)

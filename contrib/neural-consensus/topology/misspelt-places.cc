@@ -35,31 +35,20 @@ IsSlip(const std::string& one, const std::string& other)
 
 } // namespace
 
-std::string
-MisspeltPlaces(const std::vector<std::string>& places,
-               const std::vector<std::size_t>& rows,
-               bool isRepeated)
+std::optional<std::pair<std::string, std::string>>
+MisspeltPlace(const std::vector<std::string>& places, const std::vector<std::size_t>& rows)
 {
-    std::vector<std::string> rare;
     for (std::size_t place = 0; place < places.size(); ++place)
     {
-        bool isOdd = rows[place] == 1 && isRepeated;
-        for (std::size_t other = 0; rows[place] == 1 && !isOdd && other < places.size(); ++other)
+        for (std::size_t other = 0; rows[place] == 1 && other < places.size(); ++other)
         {
-            isOdd = rows[other] > 1 && IsSlip(places[place], places[other]);
-        }
-        if (isOdd)
-        {
-            rare.push_back(places[place]);
+            if (rows[other] > 1 && IsSlip(places[place], places[other]))
+            {
+                return std::pair(places[place], places[other]);
+            }
         }
     }
-    if (rare.empty())
-    {
-        return "";
-    }
-    return "'" + rare[0] + "' is named in only one row" +
-           (rare.size() > 1 ? ", as are " + std::to_string(rare.size() - 1) + " more" : "") +
-           ": if it is misspelt, correct it, or it becomes a place of its own";
+    return std::nullopt;
 }
 
 } // namespace ns3

@@ -3,23 +3,23 @@
 #define MISSPELT_PLACES_H
 
 #include <cstddef>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
 {
 
 /**
- * Finds names that may be misspelt, by the rules of importers/misspellings.py.
+ * Finds a name that only one row has, and that is a slip away from a more frequent name.
  * @param places the names in a topology file
  * @param rows how many rows have each name
- * @param isRepeated whether paths were measured repeatedly, so that any name in a single row stands
- *        out; otherwise it also has to be a slip away from a more frequent name
- * @return a warning, or nothing
+ * @return the rare name and the frequent one, or nothing
  */
-std::string MisspeltPlaces(const std::vector<std::string>& places,
-                           const std::vector<std::size_t>& rows,
-                           bool isRepeated);
+std::optional<std::pair<std::string, std::string>> MisspeltPlace(
+    const std::vector<std::string>& places,
+    const std::vector<std::size_t>& rows);
 
 } // namespace ns3
 

@@ -129,19 +129,14 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     std::error_code isPipe; // which has no size
     const std::uintmax_t size = std::filesystem::file_size(path, isPipe);
     TopologyParser parser(in, path, servers, isPipe ? 0 : size);
-    const bool hasRoundTrips = prefix == ROUND_TRIPS || prefix == RADIOS;
-    if (hasRoundTrips)
+    parser.SetComment(in.Comment());
+    if (prefix == ROUND_TRIPS || prefix == RADIOS)
     {
         parser.ExpectRoundTrips(prefix == RADIOS);
     }
     TopologyFile file = parser.Parse();
     const bool isRecording =
         file.form == TopologyFile::Form::RECORDING || file.form == TopologyFile::Form::RADIOS;
-    if (hasRoundTrips && !isRecording)
-    {
-        throw std::invalid_argument(path + ": no recording, expected the columns sent_s and "
-                                           "arrived_s");
-    }
     if (prefix == TRACE && file.form != TopologyFile::Form::TRACE)
     {
         throw std::invalid_argument(path + ": no trace, expected the header "

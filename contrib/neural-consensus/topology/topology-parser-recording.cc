@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Recordings of heartbeats as networks.
 
-#include "model/codec/recording-table.h"
+#include "model/codec/recording.h"
 #include "topology-parser.h"
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <list>
+#include <numeric>
 #include <optional>
 #include <sstream>
 #include <string>
@@ -99,6 +101,36 @@ RadioOf(const PlainSamples& samples)
             PeriodOf(samples)};
 }
 
+/**
+ * Each series has a time axis of its own, so it also leaves out the times in which only its own
+ * pair has no rows.
+ * @return the heartbeats of each pair; the delay of a lost one is negative
+ */
+std::vector<PlainSamples>
+SeriesOf(const codec::Recording& recording)
+{
+    std::vector<PlainSamples> series(recording.Pairs().size());
+    std::vector<int64_t> leftOut(series.size());
+    recording.ForEach([&](const codec::Recording::Heartbeat& beat) {
+        const codec::Recording::Pair& pair = recording.Pairs()[beat.pair];
+        PlainSamples& samples = series[beat.pair];
+        const int64_t sent = StepsIn(beat.sent);
+        if (samples.empty())
+        {
+            leftOut[beat.pair] = sent;
+        }
+        else if (const int64_t step = sent - leftOut[beat.pair] - samples.back().at;
+                 step - samples.back().delay > StepsIn(pair.LongestStep()))
+        {
+            leftOut[beat.pair] += step - StepsIn(pair.period);
+        }
+        samples.push_back({sent - leftOut[beat.pair],
+                           beat.arrived ? StepsIn(*beat.arrived - beat.sent) : -1,
+                           beat.arrived ? 0.0 : 1.0});
+    });
+    return series;
+}
+
 } // namespace
 
 /**
@@ -137,72 +169,44 @@ TopologyParser::HalveRoundTrips(std::vector<Sample>& samples)
     }
 }
 
-/** Each pair of the recording becomes a series of samples of its own, from its first heartbeat on.
- */
+/** @return a series for each pair, from its first heartbeat on, in the order of the names */
+std::vector<PlainSamples>
+TopologyParser::ReadSeries(const Row& header)
+{
+    codec::RecordingTable table(m_lines, m_table, header);
+    const codec::Recording recording(m_file.name, table, m_comment, [this] { CheckSize(); });
+    m_notes = recording.Notes();
+    if (recording.Pairs().empty())
+    {
+        Reject("no heartbeat, expected some");
+    }
+    const auto namesOf = [&recording](std::size_t pair) {
+        return std::pair(recording.Hosts()[recording.Pairs()[pair].observer].name.value_or(""),
+                         recording.Hosts()[recording.Pairs()[pair].target].name.value_or(""));
+    };
+    std::vector<std::size_t> order(recording.Pairs().size());
+    std::iota(order.begin(), order.end(), 0);
+    std::sort(order.begin(), order.end(), [&](auto a, auto b) { return namesOf(a) < namesOf(b); });
+    std::vector<PlainSamples> byPair = SeriesOf(recording);
+    std::vector<PlainSamples> series;
+    for (const std::size_t pair : order)
+    {
+        const auto [observer, target] = namesOf(pair);
+        CompleteSeries(byPair[pair], observer + " and " + target);
+        if (m_hasRoundTrips || recording.Pairs()[pair].kind == codec::Recording::Kind::ROUND_TRIP)
+        {
+            HalveRoundTrips(byPair[pair]);
+        }
+        series.push_back(std::move(byPair[pair]));
+    }
+    return series;
+}
+
 void
 TopologyParser::ParseRecording(const Row& header)
 {
     m_file.form = m_hasRadios ? TopologyFile::Form::RADIOS : TopologyFile::Form::RECORDING;
-    codec::RecordingTable table(m_lines, m_table, header);
-    std::vector<std::vector<Sample>> rows; // by pair of the table
-    for (codec::RecordingTable::Heartbeat beat; table.Next(beat);)
-    {
-        CheckSize();
-        Sample sample{};
-        sample.at = StepsIn(beat.sent);
-        sample.loss = beat.arrived ? 0.0 : 1.0;
-        sample.delay = beat.arrived ? StepsIn(*beat.arrived - beat.sent) : 0;
-        rows.resize(table.Pairs().size());
-        rows[beat.pair].push_back(sample);
-    }
-    m_notes = table.Notes();
-    std::map<std::pair<std::string, std::string>, std::vector<Sample>> pairs;
-    for (std::size_t i = 0; i < rows.size(); ++i)
-    {
-        pairs[{table.Pairs()[i].observer, table.Pairs()[i].target}] = std::move(rows[i]);
-    }
-    std::vector<std::vector<Sample>> series;
-    for (auto& [pair, samples] : pairs)
-    {
-        const auto arrives = [](const Sample& sample) { return sample.loss == 0.0; };
-        const auto count = std::count_if(samples.begin(), samples.end(), arrives);
-        if (samples.size() < 2 || count == 0)
-        {
-            Reject("fewer than two heartbeats between " + pair.first + " and " + pair.second +
-                   ", or none that arrived, expected some");
-        }
-        int64_t least = std::numeric_limits<int64_t>::max();
-        for (const Sample& sample : samples)
-        {
-            least = arrives(sample) ? std::min(least, sample.delay) : least;
-        }
-        for (Sample& sample : samples)
-        {
-            // Where clocks differ, the quickest heartbeat took no time.
-            sample.delay = arrives(sample) ? sample.delay - std::min<int64_t>(least, 0) : -1;
-        }
-        Order(samples);
-        if (samples.size() < 2 || std::none_of(samples.begin(), samples.end(), arrives))
-        {
-            Reject("heartbeats between " + pair.first + " and " + pair.second +
-                   " were sent at the same time, expected one after another");
-        }
-        const int64_t first = samples.front().at;
-        for (Sample& sample : samples)
-        {
-            sample.at -= first;
-            sample.delay = std::max(sample.delay, std::max<int64_t>(least, 0)); // lost at first
-        }
-        if (m_hasRoundTrips)
-        {
-            HalveRoundTrips(samples);
-        }
-        series.push_back(std::move(samples));
-    }
-    if (pairs.empty())
-    {
-        Reject("no heartbeat, expected some");
-    }
+    std::vector<PlainSamples> series = ReadSeries(header);
     if (m_hasRadios)
     {
         std::transform(series.begin(), series.end(), std::back_inserter(m_file.radios), RadioOf);
@@ -210,6 +214,33 @@ TopologyParser::ParseRecording(const Row& header)
     else
     {
         CutToShortest(series);
+    }
+}
+
+/** Checks the series of a pair, and gives its lost heartbeats a delay. */
+void
+TopologyParser::CompleteSeries(std::vector<Sample>& samples, const std::string& hosts) const
+{
+    const auto arrives = [](const Sample& sample) { return sample.loss == 0.0; };
+    int64_t least = std::numeric_limits<int64_t>::max();
+    for (const Sample& sample : samples)
+    {
+        least = arrives(sample) ? std::min(least, sample.delay) : least;
+    }
+    if (samples.size() < 2 || std::none_of(samples.begin(), samples.end(), arrives))
+    {
+        Reject("fewer than two heartbeats between " + hosts +
+               ", or none that arrived, expected some");
+    }
+    Order(samples);
+    if (samples.size() < 2 || std::none_of(samples.begin(), samples.end(), arrives))
+    {
+        Reject("heartbeats between " + hosts +
+               " were sent at the same time, expected one after another");
+    }
+    for (Sample& sample : samples)
+    {
+        sample.delay = std::max(sample.delay, least); // lost at first
     }
 }
 

@@ -110,9 +110,7 @@ TopologyParser::ParseTrace(const codec::TableColumns& columns, int64_t ways)
     {
         Reject("no way, expected at least one");
     }
-    NoteMisspelt(std::any_of(samples.begin(), samples.end(), [](const auto& way) {
-        return way.second.size() >= 3;
-    }));
+    RefuseMisspelt("a second row");
     for (auto& [way, measured] : samples)
     {
         Order(measured);

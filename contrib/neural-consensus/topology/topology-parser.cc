@@ -3,6 +3,7 @@
 
 #include "misspelt-places.h"
 #include "model/codec/recording-table.h"
+#include "model/codec/table-cells.h"
 #include "model/codec/text-letters.h"
 #include "model/codec/text-values.h"
 
@@ -80,6 +81,10 @@ TopologyParser::Reject(const std::string& what, std::size_t line) const
 void
 TopologyParser::RejectHeader(const Row& header) const
 {
+    if (m_hasRoundTrips)
+    {
+        Reject("no recording: " + codec::RecordingTable::ExpectedHeader());
+    }
     if (header.size() > 2 && header[0].empty())
     {
         Reject(
@@ -87,7 +92,8 @@ TopologyParser::RejectHeader(const Row& header) const
             std::string(header[1]) + ",...");
     }
     Reject("expected a header, from,to,delay,rate,loss, us|ms|s,one-way|rtt,NAME,NAME,... or "
-           "time,from,to,delay|rtt,loss; neural-consensus import-network reads other forms");
+           "time,from,to,delay|rtt,loss; neural-consensus import-network reads other forms, "
+           "and import-recording reads pings");
 }
 
 void
@@ -192,13 +198,41 @@ TopologyParser::Place(std::string_view text)
     return at->second;
 }
 
+/** @param remedy how to name a place in a second row */
 void
-TopologyParser::NoteMisspelt(bool isRepeated)
+TopologyParser::RefuseMisspelt(const std::string& remedy) const
 {
-    if (std::string note = MisspeltPlaces(m_file.places, m_mentions, isRepeated); !note.empty())
+    if (const auto names = MisspeltPlace(m_file.places, m_mentions))
     {
-        m_notes.push_back(std::move(note));
+        throw std::invalid_argument(m_file.name + ": '" + names->first +
+                                    "' is named in only one row, expected '" + names->second +
+                                    "', or " + remedy + " if it is a place of its own");
     }
+}
+
+/** Reads 1.0 as server 1, as pandas may write it, unless a name such as 1.5 shows a scheme. */
+void
+TopologyParser::DropDecimalPoints()
+{
+    std::vector<std::string> places = m_file.places;
+    for (std::string& place : places)
+    {
+        if (uint64_t number = 0; place.find('.') != std::string::npos && codec::ParseNumber(place))
+        {
+            if (!codec::ParseWholeCell(place, number))
+            {
+                return;
+            }
+            if (m_file.PlaceOf(number))
+            {
+                throw std::invalid_argument(m_file.name + ": both " + place + " and " +
+                                            std::to_string(number) +
+                                            ", expected one spelling for a place");
+            }
+            place = std::to_string(number);
+        }
+    }
+    m_file.places = std::move(places);
 }
 
 /** @return the delay of an edge, a path or a cell in nanoseconds */
@@ -249,6 +283,12 @@ TopologyParser::ExpectRoundTrips(bool areRadios)
     m_hasRadios = areRadios;
 }
 
+void
+TopologyParser::SetComment(std::string comment)
+{
+    m_comment = std::move(comment);
+}
+
 TopologyFile
 TopologyParser::Parse()
 {
@@ -265,7 +305,8 @@ TopologyParser::Parse()
                traceOf(header, "rtt").AreThere() || traceOf(header, "delay").AreThere();
     };
     Row header;
-    if (!m_table.ReadHeader(isHeader, header))
+    if (!m_table.ReadHeader(isHeader, header) ||
+        (m_hasRoundTrips && !recordingOf(header).AreThere()))
     {
         RejectHeader(header);
     }
@@ -284,7 +325,6 @@ TopologyParser::Parse()
     else if (recordingOf(header).AreThere())
     {
         m_mostBytes = TopologyFile::MAX_TRACE_BYTES;
-        checked(recordingOf(header));
         ParseRecording(header);
     }
     else if (traceOf(header, "rtt").AreThere() || traceOf(header, "delay").AreThere())
@@ -296,8 +336,9 @@ TopologyParser::Parse()
     else
     {
         ParseEdges(checked(edgesOf(header)));
-        NoteMisspelt(false);
+        RefuseMisspelt("a row for each direction of its link");
     }
+    DropDecimalPoints();
     for (uint32_t id = 1; m_file.NamesHosts() && id <= m_servers; ++id)
     {
         if (!m_file.PlaceOf(id))
@@ -309,10 +350,6 @@ TopologyParser::Parse()
                 ", expected all of 1 to " + std::to_string(m_servers) +
                 (id == 1 ? " or " + names : ", " + names + ", or " + fewer));
         }
-    }
-    if (!m_file.NamesHosts() && m_places.count(KeyOf("1.0")) > 0)
-    {
-        m_notes.emplace_back("1.0 is taken for the name of a place: write 1 for server 1");
     }
     if (m_file.form == TopologyFile::Form::TRACE && m_file.places.size() < m_servers)
     {

@@ -41,6 +41,9 @@ class TopologyParser
      */
     void ExpectRoundTrips(bool areRadios);
 
+    /** @param comment of the file's gzip data, which tells a recording of watch-hosts */
+    void SetComment(std::string comment);
+
     /** @return what the user should know of how the file was read */
     const std::vector<std::string>& Notes() const;
 
@@ -66,7 +69,8 @@ class TopologyParser
     std::string Canonical(const std::string& name) const;
     std::string KeyOf(const std::string& name) const;
     uint32_t Place(std::string_view text);
-    void NoteMisspelt(bool isRepeated);
+    void RefuseMisspelt(const std::string& remedy) const;
+    void DropDecimalPoints();
     int64_t Delay(const std::string& text);
     double Loss(const std::string& text);
 
@@ -82,6 +86,8 @@ class TopologyParser
     uint32_t RowPlace(const MatrixRow& row) const;
 
     void ParseRecording(const Row& header);
+    std::vector<std::vector<Sample>> ReadSeries(const Row& header);
+    void CompleteSeries(std::vector<Sample>& samples, const std::string& hosts) const;
     void CutToShortest(std::vector<std::vector<Sample>>& series);
     void CheckSize() const;
     void ParseTrace(const codec::TableColumns& columns, int64_t ways);
@@ -98,6 +104,7 @@ class TopologyParser
     uint64_t m_mostBytes{TopologyFile::MAX_BYTES};
     bool m_hasRoundTrips{false};
     bool m_hasRadios{false};
+    std::string m_comment;
     std::vector<std::string> m_notes;
     std::vector<std::size_t> m_mentions; //!< how often each place was named
     TopologyFile m_file;

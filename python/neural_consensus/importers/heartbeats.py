@@ -18,7 +18,7 @@ from .servers import Servers
 from .statuses import Statuses
 from .table import Row, read_rows
 from .times import refuse_times_in_header
-from .values import is_missing, plain, unit_in, words_of
+from .values import is_missing, kind_in, plain, unit_in, words_of
 
 WORDS = {
     "seq": ["seq", "sequence", "seqno", "seqnr", "seqnum"],
@@ -93,7 +93,9 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
     clock = Clock(units, separator, Dates(options.date_order))
     known = servers or Servers(next(iter(given.values()), None))
     has_pairs = "target" in columns or "target" in given
-    yield "observer,target,seq,sent_s,arrived_s" if has_pairs else "seq,sent_s,arrived_s"
+    kind = "," + (kind_in(header[columns["latency"]]) or "rtt") if trips else ""
+    stated = [column for column, name in enumerate(header) if name.lower() == "kind" and not trips][:1]
+    yield ",".join(OWN_NAMES[0 if has_pairs else 2:]) + (",kind" if kind or stated else "")
 
     pasts: defaultdict[Pair, _Past] = defaultdict(_Past)
     has_observer = "observer" in columns or "observer" in given
@@ -101,7 +103,7 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
               if not has_observer and name.lower() in HOSTS and column not in columns.values()]
     hosts: defaultdict[Pair, dict[int, str]] = defaultdict(lambda: dict.fromkeys(others, ""))
     with at_line(line):
-        used = {*columns.values(), *(trips.used if trips else ())}
+        used = {*columns.values(), *stated, *(trips.used if trips else ())}
         unused = ["" if column in used else name for column, name in enumerate(header)]
         statuses = Statuses(unused, options.lost_status)
 
@@ -144,7 +146,9 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         if arrived is not None:
             past.add(sent, arrived, len(arrival))
             statuses.add_answered(cells)
-        row = f"{number},{digits(sent)},{'' if arrived is None else digits(arrived)}"
+        row = f"{number},{digits(sent)},{'' if arrived is None else digits(arrived)}{kind}"
+        if stated:
+            row += f",{_kind(cells, stated[0])}"
         return f"{pair[0]},{pair[1]},{row}" if pair else row
 
     for line, cells in chain(head, rows):
@@ -237,6 +241,12 @@ def _check_hosts(header: list[str], cells: list[str], hosts: dict[int, str], has
 
 def _with_zeros(number: Decimal) -> str:
     return f"{number:f}"
+
+
+def _kind(cells: list[str], column: int) -> str:
+    """What a file says of its own times, such as an earlier output."""
+    kind = "".join(cells[column:column + 1]).lower()
+    return kind if kind in ("rtt", "one-way") else ""
 
 
 def _whole(text: str) -> int:

@@ -157,7 +157,7 @@ class Arrivals(NamedTuple):
 
     def are_impossible(self) -> bool:
         """Clocks may differ, but they run at about the same speed. So an arrival may seem to precede its
-        sending, but not by more and more. programs/replay/heartbeat-survey.cc has that rule, too."""
+        sending, but not by more and more. model/codec/recording.cc has that rule, too."""
         drifts = self.least_delay < 0 and self.greatest_delay - self.least_delay > self.sent_span / 2
         has_other_speed = not self.sent_span / 10 <= self.arrived_span <= self.sent_span * 100
         return drifts or (has_other_speed and self.heartbeats >= LEAST_ARRIVALS)

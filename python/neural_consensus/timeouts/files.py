@@ -27,6 +27,7 @@ APART = 0.15  # s from which on two clocks differ
 NO_FORM = re.compile("expected a header|expected latencies between places; |^no table")  # in a refusal
 OPTION = re.compile(r"--(?!leave-out|nodes)[a-z]")  # in a refusal: one that this tool lacks
 RECORDING = re.compile(r"arriv|receiv|\brx\b")
+OF_ROUND_TRIPS = re.compile(r"arrived_s\W+kind\W*\n.*\brtt\b")  # as import-recording marks them
 UNKNOWN = ("no known form, expected a recording of heartbeats, a log of ping, a trace or other network, the "
            "log of a JVM's collector, or a saved page /metrics of etcd; import-network converts other forms")
 
@@ -85,7 +86,7 @@ class _Reader:
 
     def _add_by_form(self, name: str, path: Path, start: str) -> None:
         head = re.sub(r"(?m)^#.*", "", start[:4096].lower())
-        if is_ping(start[:4096]) or name.startswith(ROUND_TRIPS):
+        if is_ping(start[:4096]) or name.startswith(ROUND_TRIPS) or OF_ROUND_TRIPS.search(head):
             self._add_recording(self._group(name, True), path)
         elif "sent_s" in head and "arrived_s" in head:  # whatever further columns are called
             self._add_recording(self._group("recordings"), path)

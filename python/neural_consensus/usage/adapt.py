@@ -14,7 +14,7 @@ doc/how-to/adapt.md has the rules. For example:
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
   neural-consensus adapt --topology=mine.csv --nodes=3 --model=lstm --out=mine.ncm
-  neural-consensus adapt --quick --topology=radios:pings.csv --out=phones.ncm
+  neural-consensus adapt --quick --topology=radios:heartbeats.csv --out=phones.ncm
   neural-consensus adapt --host-stalls=pauses.csv --out=jvm.ncm
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm
   neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""

@@ -14,7 +14,7 @@ of a leader, and lowers nothing from less than 24 hours.
 A FILE is one of these, and at least one has to be of the network:
   a recording of watch-hosts      best all files of each server, also rotated ones, with their .host
   a trace of measure-network      or any other one that consensus-scenario --topology=FILE takes
-  round-trips:FILE                a recording of pings from one host; a log of ping needs no prefix
+  round-trips:FILE                pings from one host; a log of ping or its import needs no prefix
   a page of etcd's metrics        tells how long its disk stood still; keep the date of the file
   a log of a JVM's collector      tells how long the server itself paused; or a table of import-pauses
   another network                 a matrix, an edge list, or a name as wan:frankfurt,dublin,virginia"""

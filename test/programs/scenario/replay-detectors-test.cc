@@ -268,7 +268,7 @@ TEST_F(ReplayDetectors, MeasuresEachPairAsIfItWereAloneInWhateverOrderTheRowsSta
               std::vector<Row>(other.begin() + 1, other.end()));
 }
 
-TEST_F(ReplayDetectors, FindsTheSameMistakesWhateverTheSkewBetweenTheClocksButForNfdS)
+TEST_F(ReplayDetectors, FindsTheSameMistakesWhateverTheSkewBetweenTheClocks)
 {
     const std::string header = "observer,target,seq,sent_s,arrived_s\n";
     const std::string detectors =
@@ -277,29 +277,28 @@ TEST_F(ReplayDetectors, FindsTheSameMistakesWhateverTheSkewBetweenTheClocksButFo
         "two-window:margin=0.05,dynatune:reliability=0.5,longest-silence:ceiling=0.3,"
         "chen-nfd-s:alpha=0.05";
     const auto straight = Qos(header + RandomRows(1, 2, 0), detectors);
+    const auto early = Qos(header + RandomRows(1, 2, -2), detectors);
     for (double shift : {-1000.25, -0.5, 3600.0})
     {
         const auto skewed = Qos(header + RandomRows(1, 2, shift), detectors);
         ASSERT_EQ(skewed.size(), straight.size());
         for (std::size_t row = 1; row < straight.size(); ++row)
         {
-            const bool nfdS = Field(straight, row, "detector") == "chen-nfd-s";
+            // NFD-S counts from the sending, which is known but for the least delay.
+            const bool isNfdS = Field(straight, row, "detector") == "chen-nfd-s";
+            const auto& expected = isNfdS ? early : straight;
             EXPECT_GT(std::stoul(Field(straight, row, "mistakes")), 0U) << row;
             for (const char* column : {"mistakes", "t_mr_mean_s", "t_m_mean_s", "p_a", "t_g_max_s"})
             {
-                const bool same = Field(skewed, row, column) == Field(straight, row, column);
-                EXPECT_NE(same, nfdS) << Field(straight, row, "detector") << " " << column;
+                EXPECT_EQ(Field(skewed, row, column), Field(expected, row, column))
+                    << Field(straight, row, "detector") << " " << column;
             }
         }
-        if (shift < 0)
-        {
-            // An arrival before its sending shows the skew, and detection times come out the same
-            // but for the shortest way.
-            const double difference = std::stod(Field(straight, 1, "t_d_mean_s")) -
-                                      std::stod(Field(skewed, 1, "t_d_mean_s"));
-            EXPECT_GT(difference, -1e-9);
-            EXPECT_LT(difference, 0.02);
-        }
+        // Detection times come out the same but for the least delay.
+        const double difference =
+            std::stod(Field(straight, 1, "t_d_mean_s")) - std::stod(Field(skewed, 1, "t_d_mean_s"));
+        EXPECT_GT(difference, -1e-9);
+        EXPECT_LT(difference, 0.02);
     }
 }
 

@@ -103,7 +103,7 @@ ReplayedRows(const std::string& folder, const std::set<std::string>& down, Time 
         setup.detectors.push_back(detection::ParseDetectorSpec(detector));
     }
     setup.at = {detection::Nanos(end.GetNanoSeconds())};
-    RecordingReplay replay(path, SurveyHeartbeats(path, nullptr), setup);
+    RecordingReplay replay(SurveyHeartbeats(path, nullptr), setup);
     std::vector<Change> rows;
     replay.OnSuspicion([&](const RecordingReplay::Pair& pair,
                            std::size_t detector,

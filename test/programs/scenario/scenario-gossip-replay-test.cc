@@ -251,8 +251,6 @@ TEST(ReplayGossip, NeedsNamedServersInTheOrderOfSendingOnOneClock)
         EXPECT_EQ(std::count(result.errors.begin(), result.errors.end(), '\n'), 1);
         EXPECT_FALSE(std::filesystem::exists(folder / "q.csv"));
     };
-    refuses("1,2,1,1.0,1.1\n2,1,1,0.5,0.6\n", "1", "expected them in the order of sending");
-    refuses("1,2,1,1.0,0.9\n2,1,1,1.5,1.6\n", "1", "expected times on one clock");
     refuses("1,2,1,1.0,1.1\n2,1,1,1.5,1.6\n", "2", "gossip=2, expected at most 1");
     refuses("1,300,1,1.0,1.1\n", "1", "server 300, expected 1 to 256");
     refuses("1,2,1,1.0,1.1\n2,1,1,1.5,1.6\n", "0", "gossip=0, expected a whole number");

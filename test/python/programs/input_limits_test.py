@@ -92,6 +92,14 @@ class Limits(Runs):
         for command, header in READERS.items():
             self.assert_refused(command, header + b"1" * (MIB + 1) + b"\n", "line is too long")
 
+    def test_a_line_of_exactly_one_mebibyte_is_read(self) -> None:
+        for end in (b"\n", b"\r\n"):
+            lines = [b"seq,sent_s,arrived_s", b"#" * MIB, b"1,1,1.5", b""]
+            (self.place / "long.csv").write_bytes(end.join(lines))
+            done = subprocess.run([PROGRAMS / "replay-detectors", "--detector=fixed-timeout",
+                                   f"--recording={self.place}/long.csv"], capture_output=True, text=True)
+            self.assertEqual((done.returncode, done.stdout[:11]), (0, "1 heartbeat"), done.stderr)
+
     def test_gzip_data_grows_200_times_at_most(self) -> None:
         empty_lines = gzip.compress(b"\n" * (20 * MIB))
         for command, header in READERS.items():

@@ -17,8 +17,8 @@ class Run(NamedTuple):
     said: str  # on stderr, with FILE for the name of the file
 
 
-def run(name, text, *options):
-    """Runs a tool on a text, or on bytes."""
+def run(name, text, *options, with_kind=False):
+    """Runs a tool on a text, or on bytes. The column kind of a recording is left out unless asked for."""
     module = importlib.import_module("neural_consensus." + name.replace("-", "_"))
     program.forget_notes()
     out, said, status = io.StringIO(), io.StringIO(), 0
@@ -31,7 +31,10 @@ def run(name, text, *options):
                 module.main()
             except SystemExit as ended:
                 status = ended.code
-        return Run(status, out.getvalue().splitlines(), said.getvalue().replace(file.name, "FILE"))
+        lines = out.getvalue().splitlines()
+        if lines and lines[0].endswith(",arrived_s,kind") and not with_kind:
+            lines = [line.rpartition(",")[0] for line in lines]
+        return Run(status, lines, said.getvalue().replace(file.name, "FILE"))
 
 
 class Importing(unittest.TestCase):

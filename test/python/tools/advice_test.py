@@ -130,6 +130,13 @@ class Situations(Measuring):
         self.assertEqual(self.advice([f"round-trips:{calm}", f"round-trips:{silent}"])[0], alone[0])
         self.assertIn("two rows of one pair", self.refusal([calm, silent]))
 
+    def test_imported_pings_are_round_trips_without_a_prefix(self):
+        plain = self.recording(1, "pings.csv", lost={2: PAUSES, 3: PAUSES})
+        expected = self.advice([f"round-trips:{plain}"])
+        text = gzip.decompress(Path(plain).read_bytes())
+        marked = text.replace(b"\n", b",rtt\n").replace(b"rtt", b"kind", 1)
+        self.assertEqual(self.advice([self.write("pings.csv", marked)]), expected)
+
     def test_a_restart_is_left_out_and_named(self):
         for seconds in (6, 600):
             with self.subTest(seconds):

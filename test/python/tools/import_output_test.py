@@ -107,8 +107,8 @@ class Outputs(unittest.TestCase):
     def test_a_measured_recording_has_each_host_as_a_target(self):
         done = self.start("measure-network", "--recording", "--minutes=0.0034", "b", "d", "c")
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertEqual(done.stdout, "observer,target,seq,sent_s,arrived_s\n1,2,1,100.000000,100.010000\n"
-                         "1,3,1,100.000000,100.010000\n")
+        self.assertEqual(done.stdout, "observer,target,seq,sent_s,arrived_s,kind\n"
+                         "1,2,1,100.000000,100.010000,rtt\n1,3,1,100.000000,100.010000,rtt\n")
         done = self.start("measure-network", "--recording", "--minutes=0.0034", "c")
         self.assertEqual((done.returncode, done.stdout), (2, ""))
         self.assertIn("measure-network: no answer from c", done.stderr)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Tables of times and round trips as recordings."""
 
+import csv
 import tempfile
 import unittest
 from pathlib import Path
@@ -45,6 +46,14 @@ class RoundTrips(Importing):
         self.gives(table("time,rtt", "12.5 ms", "", "0.02s"), EXPECTED)
         self.gives(table("time,rtt_ms").replace(",", ";").replace(".", ","), EXPECTED)
         self.gives("date,rtt_ms\n2025-06-15 15:06:40,12.5\n", EXPECTED[:2])
+
+    def test_the_output_says_whether_it_has_round_trips(self) -> None:
+        for text, kind in [(table("time,rtt_ms"), "rtt"), (table("time,latency_ms"), "rtt"),
+                           (table("time,delay_ms"), "one-way"), ("sent_s,arrived_s\n1,1.5\n", ""),
+                           ("sent_s,arrived_s,kind\n1,1.5,rtt\n", "rtt"),
+                           ("[1750000000.1] 64 bytes from 192.0.2.7: icmp_seq=1 ttl=64 time=3 ms\n", "rtt")]:
+            rows = csv.DictReader(run(self.program, text, with_kind=True).lines)
+            self.assertEqual({row.get("kind", "") for row in rows}, {kind}, text)
 
     def test_options_name_columns_and_units(self) -> None:
         self.gives(table("a,b"), EXPECTED, "--sent=a --latency=b --unit=ms")

@@ -54,12 +54,12 @@ class MeasureNetwork(unittest.TestCase):
         with contextlib.redirect_stderr(said):
             network.write_measured_recording({"c": [], "b": replies}, out)
         self.assertEqual(out.getvalue().splitlines(), [
-            "observer,target,seq,sent_s,arrived_s",
-            "1,3,1,100.000000,",
-            "1,3,2,100.200000,100.250000",
-            "1,3,3,100.403750,",
-            "1,3,4,100.607500,100.660000",
-            "1,3,5,100.807500,",
+            "observer,target,seq,sent_s,arrived_s,kind",
+            "1,3,1,100.000000,,rtt",
+            "1,3,2,100.200000,100.250000,rtt",
+            "1,3,3,100.403750,,rtt",
+            "1,3,4,100.607500,100.660000,rtt",
+            "1,3,5,100.807500,,rtt",
         ])
         self.assertIn("no answer from c: left out", said.getvalue())
         self.assertIn("1 is this host, 3 is b", said.getvalue())

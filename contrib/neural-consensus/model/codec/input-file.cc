@@ -66,6 +66,11 @@ class InputFile::Buffer : public std::streambuf
         return m_parts ? m_parts->WorstFlaw() : Flaw::NONE;
     }
 
+    std::string Comment() const
+    {
+        return m_parts ? m_parts->Comment() : "";
+    }
+
     Flaw allowed{Flaw::NONE};
 
   private:
@@ -169,6 +174,12 @@ InputFile::Gaps() const
     default:
         return "a damaged part of the gzip data is left out";
     }
+}
+
+std::string
+InputFile::Comment() const
+{
+    return m_buffer->Comment();
 }
 
 uint64_t

@@ -34,6 +34,9 @@ class InputFile : public std::istream
     /** @return what a user should know of such a place in the text so far; empty without one */
     std::string Gaps() const;
 
+    /** @return the comment of the last whole part of gzip data so far; empty without one */
+    std::string Comment() const;
+
   private:
     class Buffer;
 

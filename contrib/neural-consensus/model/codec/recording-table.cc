@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "recording-table.h"
 
+#include "clock-offsets.h"
 #include "table-cells.h"
+#include "text-letters.h"
 #include "text-values.h"
 
 #include <algorithm>
 #include <cctype>
+#include <regex>
 #include <stdexcept>
 
 namespace ns3::codec
@@ -23,17 +26,6 @@ TellsHeap(const TextTable::Row& header)
     return TableColumns(header, {"young", "old"}).AreThere();
 }
 
-/** @return whether the name of a column suggests that it tells hosts apart */
-bool
-MayNameHosts(std::string_view cell)
-{
-    const std::string name = LowerCase(cell);
-    const auto has = [&](auto... parts) { return ((name.find(parts) != name.npos) || ...); };
-    return has("observer", "target", "host", "server", "node", "peer", "instance", "addr") ||
-           has("source", "src", "sender", "dest", "dst", "receiver", "url", "_ip") ||
-           name == "from" || name == "to" || name == "ip";
-}
-
 /** @return whether a cell contains one of these parts, in any letter case */
 template <typename... Parts>
 bool
@@ -43,30 +35,47 @@ Mentions(std::string_view cell, Parts... parts)
     return ((text.find(parts) != text.npos) || ...);
 }
 
-/** The whole cell counts, since "0 lost" and "failover" are no failures. */
+/** @return whether a cell is one of these words, in any letter case */
+template <typename... Words>
 bool
-NamesFailure(std::string_view cell)
+IsAmong(std::string_view cell, Words... words)
 {
-    static const std::vector<std::string> failures{"timeout",
-                                                   "timedout",
-                                                   "requesttimeout",
-                                                   "requesttimedout",
-                                                   "deadlineexceeded",
-                                                   "lost",
-                                                   "dropped",
-                                                   "noreply",
-                                                   "noresponse",
-                                                   "unreachable",
-                                                   "hostunreachable",
-                                                   "destinationhostunreachable",
-                                                   "fail",
-                                                   "failed",
-                                                   "failure",
-                                                   "error"};
-    std::string letters = LowerCase(cell);
-    const auto isOther = [](unsigned char sign) { return std::isalnum(sign) == 0; };
-    letters.erase(std::remove_if(letters.begin(), letters.end(), isOther), letters.end());
-    return std::find(failures.begin(), failures.end(), letters) != failures.end();
+    const std::string text = LowerCase(cell);
+    return ((text == words) || ...);
+}
+
+/** @return whether the name of a column suggests that it tells hosts apart */
+bool
+MayNameHosts(std::string_view name)
+{
+    return Mentions(name, "observer", "target", "host", "server", "node", "peer", "instance") ||
+           Mentions(name, "addr", "source", "src", "sender", "dest", "dst", "receiver", "url") ||
+           Mentions(name, "_ip") || IsAmong(name, "from", "to", "ip");
+}
+
+/** @return whether the name of a column suggests that it marks or counts lost heartbeats */
+bool
+MayTellLosses(std::string_view name)
+{
+    static const std::regex statuses(
+        "status|state|result|outcome|response|repl(y|ies)|answer|error|fail|time.?out|timed|"
+        "lost|loss|drop|offline|success|alive|reachable|online|received|rcvd|recv|"
+        "(^|[^a-z]|is|probe)(ok|up|down|rx|plr)($|[^a-z])");
+    return std::regex_search(LowerCase(name.substr(0, 100)), statuses);
+}
+
+/** @return the known columns that a recording with this header has, or might have */
+TableColumns::Names
+RecordedNames(const TextTable::Row& header)
+{
+    TableColumns::Names names(RECORDED.begin(),
+                              TellsHeap(header) ? RECORDED.end()
+                                                : RECORDED.begin() + RecordingTable::YOUNG);
+    if (TableColumns(header, {"kind"}).AreThere())
+    {
+        names.emplace_back("kind");
+    }
+    return names;
 }
 
 } // namespace
@@ -75,27 +84,39 @@ TableColumns
 RecordingTable::ColumnsOf(const TextTable::Row& header)
 {
     return {header,
-            {RECORDED.begin(), TellsHeap(header) ? RECORDED.end() : RECORDED.begin() + YOUNG},
+            RecordedNames(header),
             {RECORDED.begin(), RECORDED.begin() + SENT},
             TableColumns(header, {"seq"}).AreThere() &&
                 std::none_of(header.begin(), header.end(), MayNameHosts)};
+}
+
+std::string
+RecordingTable::ExpectedHeader()
+{
+    return "expected the header observer,target,seq,sent_s,arrived_s or seq,sent_s,arrived_s; "
+           "neural-consensus import-recording reads other columns";
 }
 
 RecordingTable::RecordingTable(TextLines& lines, TextTable& table, const TextTable::Row& header)
     : m_lines(lines),
       m_table(table),
       m_columns(ColumnsOf(header)),
+      m_kind(header, {"kind"}, {"kind"}),
       m_width(header.size()),
       m_sentName(m_columns.Cell(header, SENT)),
       m_hasHeap(TellsHeap(header))
 {
-    for (std::size_t place = 0; place < m_width; ++place)
+    if (const auto status = std::find_if(header.begin(), header.end(), MayTellLosses);
+        status != header.end())
     {
-        const std::string_view name = header[place];
-        if (Mentions(name, "status", "state", "result", "outcome", "response", "reply", "error"))
-        {
-            m_statuses.push_back(place);
-        }
+        m_lines.Refuse("the column " + QuotedCell(*status) +
+                       " may mark losses: expected an empty arrived_s for each; neural-consensus "
+                       "import-recording reads such a table");
+    }
+    if (!m_columns.WhatIsWrong().empty())
+    {
+        const std::string& wrong = m_columns.WhatIsWrong();
+        m_lines.Refuse(wrong.substr(0, wrong.rfind(", expected")) + ": " + ExpectedHeader());
     }
 }
 
@@ -110,6 +131,7 @@ RecordingTable::Next(Heartbeat& heartbeat)
         }
     } while (m_row.size() == m_width && m_columns.Cell(m_row, SENT) == m_sentName);
     const bool mayBeCut = !m_lines.Unfinished().empty() && !m_pairs.empty();
+    const std::size_t hosts = m_hosts.size();
     const std::size_t pairs = m_pairs.size();
     try
     {
@@ -122,6 +144,7 @@ RecordingTable::Next(Heartbeat& heartbeat)
         {
             throw;
         }
+        m_hosts.resize(hosts);
         m_pairs.resize(pairs);
         m_isCut = true;
         return false;
@@ -136,29 +159,26 @@ RecordingTable::Read(Heartbeat& heartbeat, bool mayBeCut)
         m_lines.Refuse("a row of " + std::to_string(m_row.size()) + " cells: expected " +
                        std::to_string(m_width) + " as in the header");
     }
+    heartbeat.line = m_lines.Number();
     heartbeat.pair = FindPair();
-    Pair& pair = m_pairs[heartbeat.pair];
-    heartbeat.sequence = pair.count;
+    if (m_kind.Has(0) && KindOfRow() != m_pairs[heartbeat.pair].kind)
+    {
+        m_lines.Refuse("kind is " + QuotedCell(m_kind.Cell(m_row, 0)) +
+                       ": expected the kind of the pair's earlier rows");
+    }
+    Past& past = m_pasts[heartbeat.pair];
+    heartbeat.sequence = past.count;
     if (m_columns.Has(SEQUENCE) &&
         !ParseWholeCell(m_columns.Cell(m_row, SEQUENCE), heartbeat.sequence))
     {
         RefuseCell(SEQUENCE, "a whole number from 0 up");
     }
     heartbeat.sent = Time(SENT);
-    const bool goesBack = pair.count > 0 && heartbeat.sent < pair.sent;
-    if (goesBack && heartbeat.sequence >= pair.sequence)
-    {
-        RefuseCell(SENT, "rows of a pair in the order of their sending, or seq in that order");
-    }
+    CheckOrder(heartbeat, past);
     const std::string_view arrived = m_columns.Cell(m_row, ARRIVED);
-    const bool hasFailed = !arrived.empty() && HasFailed();
-    m_hasFailures = m_hasFailures || hasFailed;
-    heartbeat.arrived = arrived.empty() || hasFailed ? std::nullopt : std::optional(Time(ARRIVED));
+    heartbeat.arrived = arrived.empty() ? std::nullopt : std::optional(Time(ARRIVED));
     const Nanos delay = heartbeat.arrived.value_or(heartbeat.sent) - heartbeat.sent;
-    if (mayBeCut &&
-        (arrived.empty() ? std::isalnum(static_cast<unsigned char>(m_lines.Unfinished().back())) ||
-                               m_lines.Unfinished().back() == '.'
-                         : arrived.size() < pair.digits && delay < pair.least))
+    if (mayBeCut && LacksEnd(delay, past))
     {
         RefuseCell(ARRIVED, "all of it");
     }
@@ -168,44 +188,102 @@ RecordingTable::Read(Heartbeat& heartbeat, bool mayBeCut)
     {
         heartbeat.heap = {Share(YOUNG), Share(OLD)};
     }
-    if (delay < Nanos(0) && pair.arrived >= Nanos(0) &&
+    if (delay < Nanos(0) && past.arrived >= Nanos(0) &&
         (heartbeat.arrived == Nanos(0) || heartbeat.arrived == -std::chrono::seconds(1)))
     {
         heartbeat.arrived.reset();
-        m_hasMarks = true;
     }
-    m_isInOrder = m_isInOrder && !goesBack;
-    ++pair.count;
-    pair.sequence = heartbeat.sequence;
-    pair.sent = heartbeat.sent;
+    if (heartbeat.arrived && std::chrono::abs(delay) > LARGEST_CLOCK_OFFSET)
+    {
+        RefuseCell(ARRIVED, "clocks that are at most 2000000000 s apart");
+    }
+    m_isInOrder = m_isInOrder && (past.count == 0 || heartbeat.sent >= past.sent);
+    ++past.count;
+    past.sequence = heartbeat.sequence;
+    past.sent = heartbeat.sent;
     if (heartbeat.arrived)
     {
-        pair.arrived = *heartbeat.arrived;
-        pair.digits = arrived.size();
-        pair.least = std::min(pair.least, delay);
+        past.arrived = *heartbeat.arrived;
+        past.digits = arrived.size();
+        past.least = std::min(past.least, delay);
     }
 }
 
-bool
-RecordingTable::HasFailed() const
+void
+RecordingTable::CheckOrder(const Heartbeat& heartbeat, const Past& past) const
 {
-    return std::any_of(m_statuses.begin(), m_statuses.end(), [this](std::size_t place) {
-        return NamesFailure(m_row[place]);
-    });
+    if (past.count == 0)
+    {
+        return;
+    }
+    if (heartbeat.sent < past.sent && heartbeat.sequence >= past.sequence)
+    {
+        RefuseCell(SENT, "rows of a pair in the order of their sending, or seq in that order");
+    }
+    if (!m_columns.Has(OBSERVER) && !m_columns.Has(TARGET) && heartbeat.sequence == past.sequence)
+    {
+        RefuseCell(SEQUENCE,
+                   "each number once; if the rows are of several hosts, name their column target");
+    }
+}
+
+/** @return whether the last line, which has no line end, is cut off before its arrival is whole */
+bool
+RecordingTable::LacksEnd(Nanos delay, const Past& past) const
+{
+    const std::string_view arrived = m_columns.Cell(m_row, ARRIVED);
+    if (!arrived.empty())
+    {
+        return arrived.size() < past.digits && delay < past.least;
+    }
+    const auto last = static_cast<unsigned char>(m_lines.Unfinished().back());
+    return (std::isalnum(last) != 0 || last == '.') && m_kind.Cell(m_row, 0).empty();
+}
+
+RecordingTable::Kind
+RecordingTable::KindOfRow() const
+{
+    const std::string kind = LowerCase(m_kind.Cell(m_row, 0));
+    return kind == "rtt" ? Kind::ROUND_TRIP : kind == "one-way" ? Kind::ONE_WAY : Kind::UNSTATED;
+}
+
+std::size_t
+RecordingTable::FindHost(Column column)
+{
+    const std::string cell(m_columns.Cell(m_row, column));
+    uint64_t number = 0;
+    const std::string key = !m_columns.Has(column)         ? '\n' + RECORDED[column]
+                            : ParseWholeCell(cell, number) ? std::to_string(number)
+                            : ParseAs<double>(cell)        ? cell
+                                                           : SpellingKey(cell);
+    const auto [found, isNew] = m_hostIndices.try_emplace(key, m_hosts.size());
+    if (isNew)
+    {
+        m_hosts.push_back(
+            {m_columns.Has(column) ? std::optional(cell) : std::nullopt, m_lines.Number()});
+    }
+    return found->second;
 }
 
 std::size_t
 RecordingTable::FindPair()
 {
-    const std::string_view observer = m_columns.Cell(m_row, OBSERVER);
-    const std::string_view target = m_columns.Cell(m_row, TARGET);
-    m_key.assign(observer).append(1, '\n').append(target);
-    const auto [found, isNew] = m_indices.try_emplace(m_key, m_pairs.size());
+    m_key.assign(m_columns.Cell(m_row, OBSERVER))
+        .append(1, '\n')
+        .append(m_columns.Cell(m_row, TARGET));
+    if (const auto known = m_byCells.find(m_key); known != m_byCells.end())
+    {
+        return known->second;
+    }
+    const std::size_t observer = FindHost(OBSERVER);
+    const std::size_t target = FindHost(TARGET);
+    const auto [found, isNew] = m_byHosts.try_emplace({observer, target}, m_pairs.size());
     if (isNew)
     {
-        m_pairs.push_back({std::string(observer), std::string(target)});
+        m_pairs.push_back({observer, target, KindOfRow()});
+        m_pasts.emplace_back();
     }
-    return found->second;
+    return m_byCells[m_key] = found->second;
 }
 
 RecordingTable::Nanos
@@ -240,6 +318,12 @@ RecordingTable::RefuseCell(Column column, const std::string& expected) const
                    ": expected " + expected);
 }
 
+const std::vector<RecordingTable::Host>&
+RecordingTable::Hosts() const
+{
+    return m_hosts;
+}
+
 const std::vector<RecordingTable::Pair>&
 RecordingTable::Pairs() const
 {
@@ -252,27 +336,10 @@ RecordingTable::IsInOrder() const
     return m_isInOrder;
 }
 
-std::vector<std::string>
-RecordingTable::Notes() const
+bool
+RecordingTable::IsCutOff() const
 {
-    std::vector<std::string> notes;
-    if (!m_columns.Has(OBSERVER) && !m_columns.Has(TARGET) && m_width > (m_hasHeap ? 5U : 3U))
-    {
-        notes.emplace_back("further columns are ignored, and all rows count as those of one pair");
-    }
-    if (m_hasFailures)
-    {
-        notes.emplace_back("rows with a status such as Timeout count as lost");
-    }
-    if (m_hasMarks)
-    {
-        notes.emplace_back("arrivals at 0 or -1 count as lost");
-    }
-    if (m_isCut)
-    {
-        notes.emplace_back("the last row is cut off, and left out");
-    }
-    return notes;
+    return m_isCut;
 }
 
 } // namespace ns3::codec

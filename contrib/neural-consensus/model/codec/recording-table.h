@@ -9,22 +9,23 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace ns3::codec
 {
 
 /**
- * The rows of a recording of heartbeats (doc/reference/files.md), for replays and for networks
- * alike. python/neural_consensus/recording.py reads by the same rules:
+ * The rows of a recording of heartbeats as they are written. Recording says what they mean.
  *
  * - A heartbeat is lost where its arrival is empty, or 0 or -1 and before its sending. The latter
  *   is a time only after an arrival before 0.
- * - It is also lost where a column such as `status` has a word such as `Timeout`.
+ * - A table with a column such as `status` or `lost` is refused: import-recording reads those.
  * - The sendings of a pair may go back if its numbers do, too. Otherwise a clock was set back.
  * - The header may come again, as where files were put one behind the other.
  * - A last line without an end is left out if it is no good, or its arrival lacks digits: that is
@@ -38,6 +39,7 @@ class RecordingTable
     /** A row. */
     struct Heartbeat
     {
+        std::size_t line{0};                      //!< of the file
         std::size_t pair{0};                      //!< index in Pairs()
         uint64_t sequence{0};                     //!< counted where the table has none
         Nanos sent{};                             //!< by the target's clock
@@ -45,17 +47,27 @@ class RecordingTable
         std::optional<std::array<float, 2>> heap; //!< young and old, where the row has them
     };
 
-    /** An observer and a target, and what their rows have told so far. */
+    /** What the column `kind` says of the time from sending to arrival. */
+    enum class Kind
+    {
+        UNSTATED, //!< two clocks may have taken the times
+        ONE_WAY,  //!< a delay on one clock
+        ROUND_TRIP
+    };
+
+    /** A server. All spellings of its name or number are one. */
+    struct Host
+    {
+        std::optional<std::string> name; //!< as first written; nothing if its column is missing
+        std::size_t line{0};             //!< in which it first appears
+    };
+
+    /** An observer and a target. */
     struct Pair
     {
-        std::string observer;      //!< as it is written; empty without that column
-        std::string target;        //!< likewise
-        uint64_t count{0};         //!< of rows
-        uint64_t sequence{0};      //!< of the last row
-        Nanos sent{};              //!< likewise
-        Nanos arrived{};           //!< of the last row that has an arrival
-        std::size_t digits{0};     //!< of that arrival
-        Nanos least{Nanos::max()}; //!< of the delays
+        std::size_t observer{0};   //!< index in Hosts()
+        std::size_t target{0};     //!< index in Hosts()
+        Kind kind{Kind::UNSTATED}; //!< of all its rows
     };
 
     /** Positions in ColumnsOf(). */
@@ -73,10 +85,14 @@ class RecordingTable
     /** @return the columns of a recording in this header; only the two times have to be there */
     static TableColumns ColumnsOf(const TextTable::Row& header);
 
+    /** @return the end of a message on a header without these columns */
+    static std::string ExpectedHeader();
+
     /**
      * @param lines of the table; outlive this
      * @param table whose header was read last; outlives this
-     * @param header that header, with nothing wrong in ColumnsOf()
+     * @param header that header
+     * @throws std::runtime_error `name:line: what` where the header is not that of a recording
      */
     RecordingTable(TextLines& lines, TextTable& table, const TextTable::Row& header);
 
@@ -87,18 +103,35 @@ class RecordingTable
      */
     bool Next(Heartbeat& heartbeat);
 
-    /** @return those of the rows so far, in the order in which they appeared */
+    /** @return the hosts of the rows so far, in the order in which they appeared */
+    const std::vector<Host>& Hosts() const;
+
+    /** @return the pairs of the rows so far, in the order in which they appeared */
     const std::vector<Pair>& Pairs() const;
 
     /** @return whether the rows of each pair were in the order of their sending so far */
     bool IsInOrder() const;
 
-    /** @return what the user should know of how the rows so far were read, a sentence each */
-    std::vector<std::string> Notes() const;
+    /** @return whether the last row was cut off, and left out */
+    bool IsCutOff() const;
 
   private:
+    /** What the rows of a pair have told so far. */
+    struct Past
+    {
+        uint64_t count{0};         //!< of rows
+        uint64_t sequence{0};      //!< of the last row
+        Nanos sent{};              //!< of the last row
+        Nanos arrived{};           //!< of the last row that has an arrival
+        std::size_t digits{0};     //!< of that arrival
+        Nanos least{Nanos::max()}; //!< of the delays
+    };
+
     void Read(Heartbeat& heartbeat, bool mayBeCut);
-    bool HasFailed() const;
+    void CheckOrder(const Heartbeat& heartbeat, const Past& past) const;
+    bool LacksEnd(Nanos delay, const Past& past) const;
+    Kind KindOfRow() const;
+    std::size_t FindHost(Column column);
     std::size_t FindPair();
     Nanos Time(Column column);
     float Share(Column column);
@@ -107,18 +140,20 @@ class RecordingTable
     TextLines& m_lines;
     TextTable& m_table;
     TableColumns m_columns;
+    TableColumns m_kind;    //!< only that column
     std::size_t m_width;    //!< cells in the header
     std::string m_sentName; //!< one of them
     bool m_hasHeap;
-    std::vector<std::size_t> m_statuses; //!< places of the columns that may name a failure
-    bool m_hasFailures{false};           //!< in rows that have an arrival
     TextTable::Row m_row;
+    std::vector<Host> m_hosts;
     std::vector<Pair> m_pairs;
-    std::unordered_map<std::string, std::size_t> m_indices; //!< by the cells of a pair
-    std::string m_key;                                      //!< of the last row; keeps its memory
+    std::vector<Past> m_pasts;                                            //!< by pair
+    std::map<std::string, std::size_t> m_hostIndices;                     //!< by SpellingKey()
+    std::map<std::pair<std::size_t, std::size_t>, std::size_t> m_byHosts; //!< indices of pairs
+    std::unordered_map<std::string, std::size_t> m_byCells;               //!< indices of pairs
+    std::string m_key; //!< the cells of the last row's pair; keeps its memory
     bool m_isInOrder{true};
-    bool m_hasMarks{false}; //!< of lost heartbeats
-    bool m_isCut{false};    //!< the last row
+    bool m_isCut{false}; //!< the last row
 };
 
 } // namespace ns3::codec

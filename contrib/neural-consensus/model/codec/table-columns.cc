@@ -76,6 +76,8 @@ TableColumns::TableColumns(const Row& header, Names names, const Names& optional
     else if (m_wrong.empty() && !allowsOthers && !m_unknown.empty() && !missing.empty())
     {
         // It may be the missing one by another name.
+        const auto isControl = [](unsigned char sign) { return sign < ' '; };
+        std::replace_if(m_unknown.begin(), m_unknown.end(), isControl, '?');
         m_wrong = "the column " + m_unknown + " is not known and " + missing +
                   " is missing, expected " + missing + " or known columns only";
     }

@@ -46,7 +46,7 @@ IsUtf8(std::string_view text)
 TextLines::TextLines(std::istream& in, std::string name)
     : m_in(in),
       m_name(std::move(name)),
-      m_buffer(LONGEST)
+      m_buffer(LONGEST + 2) // with CR LF
 {
 }
 
@@ -76,14 +76,14 @@ TextLines::Next(std::string_view& line)
     const char* const begin = m_buffer.data() + m_begin;
     const std::size_t length = found ? static_cast<const char*>(found) - begin : m_end - m_begin;
     m_begin += length + (found ? 1 : 0);
-    if (!found && length >= m_buffer.size())
-    {
-        Refuse("this line is too long: expected 1 MiB at most");
-    }
     line = std::string_view(begin, length);
     if (!line.empty() && line.back() == '\r')
     {
         line.remove_suffix(1);
+    }
+    if (line.size() > LONGEST)
+    {
+        Refuse("this line is too long: expected 1 MiB at most");
     }
     if (!m_isAscii && !IsAscii(line) && !IsUtf8(line))
     {

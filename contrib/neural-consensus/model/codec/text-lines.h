@@ -19,7 +19,7 @@ namespace ns3::codec
 class TextLines
 {
   public:
-    /// A line with its end is no longer: a text without line ends must not fill the memory.
+    /// A line without its end is no longer: a text without line ends must not fill the memory.
     static constexpr std::size_t LONGEST = 1U << 20;
 
     /**

@@ -2,7 +2,6 @@
 
 #include "model/codec/missing-file.h"
 
-#include <algorithm>
 #include <stdexcept>
 
 namespace ns3
@@ -37,28 +36,10 @@ LineReader::Lines()
     return m_lines;
 }
 
-codec::InputFile&
-LineReader::File()
-{
-    return m_file;
-}
-
 uint64_t
 LineReader::Number() const
 {
     return m_lines.Number();
-}
-
-uint64_t
-LineReader::Position() const
-{
-    return std::min(m_lines.Position(), Size());
-}
-
-uint64_t
-LineReader::Size() const
-{
-    return m_file.Size();
 }
 
 } // namespace ns3

@@ -38,16 +38,8 @@ class LineReader
     /** @return the lines, for what reads them as a table */
     codec::TextLines& Lines();
 
-    /** @return the file below the lines */
-    codec::InputFile& File();
-
     /** @return number of the line that was read last, from 1 */
     uint64_t Number() const;
-
-    /** @return bytes taken so far, at most Size() */
-    uint64_t Position() const;
-    /** @return bytes of the whole text, 0 for a pipe */
-    uint64_t Size() const;
 
   private:
     codec::InputFile m_file;

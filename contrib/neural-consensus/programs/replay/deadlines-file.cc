@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "deadlines-file.h"
 
+#include "model/codec/table-cells.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
@@ -155,7 +156,7 @@ DeadlinesFile::DeadlinesFile(const std::string& path, bool hasPairs)
     const std::size_t width = row.size();
     const auto whole = [&](std::size_t column) {
         uint64_t number = 0;
-        if (column < keys.size() && !ParseWholeCell(columns.Cell(row, column), number))
+        if (column < keys.size() && !codec::ParseWholeCell(columns.Cell(row, column), number))
         {
             lines.Refuse(keys[column] + " is \"" + std::string(columns.Cell(row, column)) + '"',
                          "a whole number");
@@ -175,7 +176,7 @@ DeadlinesFile::DeadlinesFile(const std::string& path, bool hasPairs)
         {
             const std::string_view cell = columns.Cell(row, keys.size() + i);
             const auto wait =
-                codec::IsMissing(cell) ? std::nullopt : ParseTimeCell(table, cell, "");
+                codec::IsMissing(cell) ? std::nullopt : codec::ParseTimeCell(table, cell, "");
             if (!codec::IsMissing(cell) && (!wait || *wait < Nanos(0) || *wait > LONGEST_WAIT))
             {
                 lines.Refuse(

@@ -137,8 +137,7 @@ PairReplay::SetCrash(Nanos until)
 {
     const uint64_t last = m_next - 1;
     Open& open = At(last);
-    open.crash = CrashTime(m_settings.phase, last / m_settings.crashEvery, open.sent, until) +
-                 m_settings.skew;
+    open.crash = CrashTime(m_settings.phase, last / m_settings.crashEvery, open.sent, until);
     open.crashKnown = true;
 }
 

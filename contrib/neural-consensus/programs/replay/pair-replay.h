@@ -20,7 +20,6 @@ struct PairReplaySettings
     uint64_t warmUp{0};                     //!< heartbeats that do not count
     uint64_t crashEvery{1};                 //!< heartbeats from one assumed crash to the next
     Nanos period{DEFAULT_HEARTBEAT_PERIOD}; //!< stands in where the next sending is not known
-    Nanos skew{0}; //!< what the observer's clock shows less than the sender's; added to crash times
 };
 
 /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "recorded-samples.h"
 
-#include "heartbeat-reader.h"
 #include "recording-replay.h"
 
 #include <algorithm>
@@ -33,7 +32,7 @@ ReadSamples(const std::string& path,
                 return samples;
             });
     };
-    RecordingReplay replay(path, SurveyHeartbeats(path, progress), std::move(setup));
+    RecordingReplay replay(SurveyHeartbeats(path, progress), std::move(setup));
     replay.Run(progress);
     samples.Finish();
     return samples;
@@ -48,20 +47,13 @@ ReadPaths(const std::string& path)
     {
         paths.push_back({pair.period, {}});
     }
-    HeartbeatReader reader(path);
-    if (survey.needsSorting)
-    {
-        reader.Sort();
-    }
-    HeartbeatPairs indices;
-    for (RecordedHeartbeat beat; reader.Next(beat);)
-    {
-        std::vector<forecast::Heard>& heard = paths.at(indices.IndexOf(beat)).heartbeats;
+    survey.recording->ForEach([&paths](const codec::Recording::Heartbeat& beat) {
         if (beat.arrived)
         {
-            heard.push_back({1, beat.sequence, beat.sent, *beat.arrived, beat.heap});
+            paths[beat.pair].heartbeats.push_back(
+                {1, beat.sequence, beat.sent, *beat.arrived, HeapOf(beat)});
         }
-    }
+    });
     for (forecast::Observed& each : paths)
     {
         std::stable_sort(each.heartbeats.begin(), each.heartbeats.end(), [](auto& a, auto& b) {

@@ -10,20 +10,10 @@ namespace ns3
 
 using detection::Nanos;
 
-namespace
-{
-
-/** Rows between two reports of progress. */
-constexpr uint64_t REPORT_ROWS = 1U << 14;
-
-} // namespace
-
-RecordingReplay::RecordingReplay(std::string path, const HeartbeatSurvey& survey, ReplaySetup setup)
-    : m_path(std::move(path)),
+RecordingReplay::RecordingReplay(const HeartbeatSurvey& survey, ReplaySetup setup)
+    : m_recording(survey.recording),
       m_setup(std::move(setup)),
-      m_rows(survey.heartbeats),
-      m_needsSorting(survey.needsSorting),
-      m_slack(survey.least - survey.disorder)
+      m_disorder(survey.disorder)
 {
     std::vector<std::size_t> order(survey.pairs.size());
     for (std::size_t i = 0; i < order.size(); ++i)
@@ -66,8 +56,6 @@ RecordingReplay::AddPair(const HeartbeatSurvey::Pair& known,
     settings.warmUp = m_setup.warmUp;
     settings.crashEvery = m_setup.crashEvery;
     settings.period = known.period;
-    // An arrival before its sending proves that the clocks differ by that much at least.
-    settings.skew = std::min(known.least, Nanos(0));
     m_pairs.push_back(
         {known.observer, known.target, std::make_unique<detection::PairReplay>(settings)});
     Pair* const pair = &m_pairs.back();
@@ -85,10 +73,7 @@ RecordingReplay::AddPair(const HeartbeatSurvey::Pair& known,
                                                                        known.period,
                                                                        &memories[i]),
                                   [this, pair, i](Nanos time, bool suspected, double level) {
-                                      if (m_suspicionListener)
-                                      {
-                                          m_suspicionListener(*pair, i, time, suspected, level);
-                                      }
+                                      Tell(*pair, i, time, suspected, level);
                                   });
     }
     if (m_setup.listener)
@@ -115,16 +100,11 @@ RecordingReplay::AddGossip(const HeartbeatSurvey& survey)
     {
         return;
     }
-    const auto insist = [this](bool holds, const char* what, const char* expected) {
-        if (!holds)
-        {
-            throw std::runtime_error(m_path + ": " + what + ": expected " + expected +
-                                     ", as a detector gossips");
-        }
-    };
-    insist(survey.hasPairs, "no observers and targets", "them");
-    insist(survey.disorder == Nanos(0), "rows out of order", "them in the order of sending");
-    insist(survey.least >= Nanos(0), "an arrival before its sending", "times on one clock");
+    if (!survey.hasPairs)
+    {
+        throw std::runtime_error(m_recording->Name() + ": no observers and targets: expected them, "
+                                                       "as a detector gossips");
+    }
     std::vector<Nanos> periods;
     for (const HeartbeatSurvey::Pair& pair : survey.pairs)
     {
@@ -138,18 +118,15 @@ RecordingReplay::AddGossip(const HeartbeatSurvey& survey)
     settings.phase = m_setup.crashPhase;
     settings.warmUp = m_setup.warmUp;
     settings.crashEvery = m_setup.crashEvery;
-    m_slack = Nanos(0); // nothing is handled before all that was sent until then
+    m_sorts = std::exchange(m_disorder, Nanos(0)) > Nanos(0);
     m_gossip = std::make_unique<detection::GossipReplay>(
         std::move(settings),
         [this, detectors](const detection::GossipReplay::Turn& turn) {
-            if (m_suspicionListener)
-            {
-                m_suspicionListener(PairOf(turn.observer, turn.target),
-                                    detectors[turn.detector],
-                                    turn.time,
-                                    turn.suspected,
-                                    turn.votes);
-            }
+            Tell(PairOf(turn.observer, turn.target),
+                 detectors[turn.detector],
+                 turn.time,
+                 turn.suspected,
+                 turn.votes);
         });
 }
 
@@ -162,6 +139,19 @@ RecordingReplay::PairOf(uint32_t observer, uint32_t target) const
                              [](const Pair& pair, const auto& key) {
                                  return std::tie(pair.observer, pair.target) < key;
                              });
+}
+
+void
+RecordingReplay::Tell(const Pair& pair,
+                      std::size_t detector,
+                      Nanos time,
+                      bool suspected,
+                      double level) const
+{
+    if (m_suspicionListener)
+    {
+        m_suspicionListener(pair, detector, m_recording->Gaps().Recorded(time), suspected, level);
+    }
 }
 
 void
@@ -200,7 +190,7 @@ RecordingReplay::Look(const Pair& pair, std::size_t detector, Nanos time) const
                 m_gossip->Suspected(pair.observer, pair.target, place.index)};
     }
     const detection::DetectorReplay& replay = pair.replay->Detector(place.index);
-    return {replay.Level(time), replay.Suspected()};
+    return {replay.Level(m_recording->Gaps().Joined(time)), replay.Suspected()};
 }
 
 bool
@@ -210,44 +200,46 @@ RecordingReplay::IsLater(const Arrival& a, const Arrival& b)
 }
 
 void
+RecordingReplay::ForEachHeartbeat(const codec::Recording::Visitor& visit,
+                                  const ReadingProgress& progress) const
+{
+    if (!m_sorts)
+    {
+        m_recording->ForEach(visit, progress);
+        return;
+    }
+    std::vector<codec::Recording::Heartbeat> all;
+    m_recording->ForEach([&all](const auto& beat) { all.push_back(beat); }, progress);
+    std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) {
+        return a.sent < b.sent;
+    });
+    std::for_each(all.begin(), all.end(), visit);
+}
+
+void
 RecordingReplay::Run(const ReadingProgress& progress)
 {
-    HeartbeatReader reader(m_path);
-    if (m_needsSorting)
-    {
-        reader.Sort();
-    }
-    HeartbeatPairs indices;
-    RecordedHeartbeat beat;
+    uint64_t row = 0;
     Nanos latest = Nanos::min();
-    for (uint64_t row = 0; row < m_rows && reader.Next(beat); ++row)
-    {
-        const std::size_t index = indices.IndexOf(beat);
-        if (index >= m_places.size())
-        {
-            throw std::runtime_error(m_path + " changed while it was read");
-        }
+    const auto send = [&](const codec::Recording::Heartbeat& beat) {
         latest = std::max(latest, beat.sent);
-        Release(latest + m_slack);
+        Release(latest - m_disorder); // no heartbeat further down arrives earlier
+        const std::size_t place = m_places[beat.pair];
+        const Pair& pair = m_pairs[place];
         if (m_gossip)
         {
             LookBefore(beat.sent);
-            m_gossip->OnSent(beat.observer, beat.target, beat.sequence, beat.sent, beat.arrived);
+            m_gossip->OnSent(pair.observer, pair.target, beat.sequence, beat.sent, beat.arrived);
         }
-        const std::size_t place = m_places[index];
-        const uint64_t heartbeat =
-            m_pairs[place].replay->OnSent(beat.sequence, beat.sent, !beat.arrived);
+        const uint64_t heartbeat = pair.replay->OnSent(beat.sequence, beat.sent, !beat.arrived);
         if (beat.arrived)
         {
             m_waiting.push_back(
-                {*beat.arrived, row, place, heartbeat, beat.sequence, beat.sent, beat.heap});
+                {*beat.arrived, row++, place, heartbeat, beat.sequence, beat.sent, HeapOf(beat)});
             std::push_heap(m_waiting.begin(), m_waiting.end(), IsLater);
         }
-        if (progress && row % REPORT_ROWS == 0)
-        {
-            progress(reader.Lines().Position(), reader.Lines().Size());
-        }
-    }
+    };
+    ForEachHeartbeat(send, progress);
     Release(Nanos::max());
     LookBefore(Nanos::max());
     for (const Pair& pair : m_pairs)
@@ -288,15 +280,20 @@ RecordingReplay::Handle(const Arrival& arrival)
 void
 RecordingReplay::LookBefore(Nanos time)
 {
-    for (; m_looks < m_setup.at.size() && m_setup.at[m_looks] < time; ++m_looks)
+    for (; m_looks < m_setup.at.size(); ++m_looks)
     {
+        const Nanos look = m_recording->Gaps().Joined(m_setup.at[m_looks]);
+        if (look >= time)
+        {
+            return;
+        }
         for (const Pair& pair : m_pairs)
         {
-            pair.replay->AdvanceTo(m_setup.at[m_looks]);
+            pair.replay->AdvanceTo(look);
         }
         if (m_gossip)
         {
-            m_gossip->AdvanceTo(m_setup.at[m_looks]);
+            m_gossip->AdvanceTo(look);
         }
         if (m_lookListener)
         {

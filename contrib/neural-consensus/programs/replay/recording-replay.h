@@ -36,7 +36,8 @@ struct ReplaySetup
 /**
  * Replays a recording of heartbeats to detectors, all pairs at once, in the order of arrival.
  * Memory does not grow with the file: heartbeats wait only until nothing further down can have
- * arrived before them.
+ * arrived before them. Only detectors that gossip need all rows in the order of sending, and hold a
+ * file in memory that is not. Times that go in and out include the gaps between sessions.
  */
 class RecordingReplay
 {
@@ -71,14 +72,12 @@ class RecordingReplay
     using LookListener = std::function<void(detection::Nanos time)>;
 
     /**
-     * @param path of the recording
-     * @param survey of it
+     * @param survey of the recording
      * @param setup what to replay
      * @throws std::invalid_argument where a detector cannot be
-     * @throws std::runtime_error where detectors gossip and the recording is not one of named
-     *         pairs, in the order of sending, on one clock
+     * @throws std::runtime_error where detectors gossip and the recording names no servers
      */
-    RecordingReplay(std::string path, const HeartbeatSurvey& survey, ReplaySetup setup);
+    RecordingReplay(const HeartbeatSurvey& survey, ReplaySetup setup);
 
     /** @param listener hears every change of mind */
     void OnSuspicion(SuspicionListener listener);
@@ -129,16 +128,21 @@ class RecordingReplay
                  std::vector<detection::ObserverMemory>& memories);
     void AddGossip(const HeartbeatSurvey& survey);
     const Pair& PairOf(uint32_t observer, uint32_t target) const;
+    void Tell(const Pair& pair,
+              std::size_t detector,
+              detection::Nanos time,
+              bool suspected,
+              double level) const;
+    void ForEachHeartbeat(const codec::Recording::Visitor& visit,
+                          const ReadingProgress& progress) const;
     void Release(detection::Nanos until);
     void Handle(const Arrival& arrival);
     void LookBefore(detection::Nanos time);
 
-    std::string m_path;
+    std::shared_ptr<const codec::Recording> m_recording;
     ReplaySetup m_setup;
-    uint64_t m_rows;     //!< that the survey saw
-    bool m_needsSorting; //!< as it found
-    detection::Nanos
-        m_slack; //!< what arrives further down is later than the latest sending by that
+    detection::Nanos m_disorder;       //!< of the heartbeats as they are taken
+    bool m_sorts{false};               //!< whether they are sorted first
     std::vector<Pair> m_pairs;         //!< by observer and target
     std::vector<std::size_t> m_places; //!< in m_pairs, by the order in which they appear
     std::vector<Arrival> m_waiting;    //!< heap, the earliest first

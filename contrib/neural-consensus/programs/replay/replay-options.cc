@@ -1,12 +1,13 @@
 #include "replay-options.h"
 
 #include "deadlines-file.h"
-#include "heartbeat-reader.h"
+#include "model/codec/table-cells.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
 #include "model/detector/neural/detector-request.h"
 #include "model/detector/neural/shipped-file.h"
+#include "programs/files/line-reader.h"
 #include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/option-values.h"
@@ -85,6 +86,10 @@ Describe(RawOptions& raw, ReplayOptions& options)
         Text(options.inputs, "FILE"),
         "CSV file to write: the inputs of the forecast after each heartbeat, and how late the "
         "next one was");
+    add("heartbeats",
+        Text(options.heartbeats, "FILE"),
+        "CSV file to write: the recording as it is read, on one clock, with a row for each lost "
+        "heartbeat and without the gaps between sessions");
     add("at",
         Text(raw.at, "FILE"),
         "times by the observer's clock, one in seconds a line; with --levels");
@@ -108,7 +113,8 @@ HelpText(const po::options_description& described)
            "FILE is a heartbeats.csv, as consensus-scenario --heartbeat-trace writes it, with the\n"
            "columns observer,target,seq,sent_s,arrived_s in the order of sending; the first two\n"
            "may be left out where there is one pair. arrived_s is empty where a heartbeat was\n"
-           "lost. The two clocks may differ.\n\n"
+           "lost, and a missing number counts as lost. Clocks that differ are aligned, and gaps\n"
+           "between sessions are left out (doc/reference/files.md).\n\n"
            "Detectors and keys:\n";
     for (const std::string& name : detection::FailureDetectorNames())
     {
@@ -118,8 +124,7 @@ HelpText(const po::options_description& described)
     help
         << "In a replay, adr uses only its timeout.\n"
            "All of them take gossip=K, which suspects a peer when K of its observers report a\n"
-           "suspicion. The rows must then be in the order of sending, with all times on one "
-           "clock.\n"
+           "suspicion.\n"
            "period, and first of phi, are by default the pair's median time between two sendings;\n"
            "floor is 1.1 times that.\n"
            "Times have a unit (500ms, 2s) or are seconds. In doc/reference, detectors.md\n"
@@ -202,7 +207,7 @@ ReadTimes(const std::string& path)
                 continue;
             }
         }
-        const auto time = ParseTimeCell(marks, line, unit);
+        const auto time = codec::ParseTimeCell(marks, line, unit);
         if (!time)
         {
             lines.Refuse("\"" + std::string(line.substr(0, 40)) + "\" is no time",
@@ -245,6 +250,7 @@ CheckOutputs(const RawOptions& raw, const ReplayOptions& options)
     files.Write("qos", options.qos);
     files.Write("levels", options.levels);
     files.Write("inputs", options.inputs);
+    files.Write("heartbeats", options.heartbeats);
     files.Write("suspicions", options.suspicions);
 }
 
@@ -264,8 +270,9 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
             throw std::invalid_argument("option --detector: deadlines needs --deadlines=FILE");
         }
     }
-    if (options.setup.detectors.empty() && options.deadlines.empty() &&
-        (options.inputs.empty() || !raw.equalRates.empty()))
+    const bool onlyConverts = !(options.inputs + options.heartbeats).empty() &&
+                              (raw.equalRates + options.qos + options.suspicions + raw.at).empty();
+    if (options.setup.detectors.empty() && options.deadlines.empty() && !onlyConverts)
     {
         throw std::invalid_argument("option --detector: expected one detector at least, as "
                                     "fixed-timeout:timeout=500ms");
@@ -293,6 +300,12 @@ ReadSetup(const RawOptions& raw, ReplayOptions& options)
 }
 
 } // namespace
+
+bool
+ReplayOptions::Replays() const
+{
+    return !setup.detectors.empty() || !deadlines.empty() || !inputs.empty();
+}
 
 std::vector<detection::DetectorSpec>
 ReadSweeps(const std::vector<std::string>& texts)

@@ -21,8 +21,12 @@ struct ReplayOptions
     std::string suspicions;         //!< file to write, empty for none
     bool quiet{false};              //!< neither progress nor table
     std::string inputs;             //!< file to write, empty for none
+    std::string heartbeats;         //!< file to write, empty for none
     std::string deadlines;          //!< file to read, empty for none
     std::vector<double> equalRates; //!< at which detectors are compared, an hour of a pair
+
+    /** @return whether anything is asked for that needs a replay */
+    bool Replays() const;
 };
 
 /**

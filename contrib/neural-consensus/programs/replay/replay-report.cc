@@ -127,7 +127,7 @@ ReplayIntoFiles(const ReplayOptions& options, const HeartbeatSurvey& survey, Rep
     {
         qosFile = std::make_unique<QosFile>(options.qos);
     }
-    RecordingReplay replay(options.trace, survey, std::move(setup));
+    RecordingReplay replay(survey, std::move(setup));
     if (!options.levels.empty())
     {
         levelsFile = std::make_unique<OpinionsFile>(options.levels, detectors);
@@ -186,7 +186,7 @@ Compare(const ReplayOptions& options, const HeartbeatSurvey& survey, const Repla
             ReplaySetup trial = setup;
             trial.detectors = settings;
             trial.at.clear();
-            RecordingReplay replay(options.trace, survey, std::move(trial));
+            RecordingReplay replay(survey, std::move(trial));
             replay.Run(WatchPass(options.quiet, "tuned in round " + std::to_string(++round)));
             return Pool(replay, settings.size());
         });
@@ -216,6 +216,14 @@ ReplayDetectors(const ReplayOptions& options, std::ostream& out)
     WarnOfBorrowedForecasts(options.setup.detectors);
     const HeartbeatSurvey survey =
         SurveyHeartbeats(options.trace, WatchPass(options.quiet, "read"));
+    if (!options.heartbeats.empty())
+    {
+        WriteHeartbeats(survey, options.heartbeats);
+    }
+    if (!options.Replays())
+    {
+        return;
+    }
     ReplaySetup setup = options.setup;
     std::optional<DeadlinesFile> deadlines;
     if (!options.deadlines.empty())

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace ns3::detection
+namespace ns3::codec
 {
 
 namespace
@@ -143,10 +143,10 @@ PassMedian::NextOccupied(std::size_t bucket) const
     return m_above;
 }
 
-Nanos
+PassMedian::Nanos
 PassMedian::Median() const
 {
     return Nanos(m_lower + (m_upper - m_lower) / 2);
 }
 
-} // namespace ns3::detection
+} // namespace ns3::codec

@@ -1,11 +1,11 @@
-#include "programs/replay/pass-median.h"
+#include "model/codec/pass-median.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>
 #include <random>
 #include <vector>
 
-namespace ns3::detection
+namespace ns3::codec
 {
 
 namespace
@@ -21,7 +21,7 @@ MedianOf(const std::vector<int64_t>& values)
     {
         for (int64_t value : values)
         {
-            median.Add(Nanos(value));
+            median.Add(PassMedian::Nanos(value));
         }
         ++passes;
     } while (median.EndPass() && passes < 100);
@@ -91,4 +91,4 @@ TEST(PassMedian, IsExactWhateverTheValuesAre)
     }
 }
 
-} // namespace ns3::detection
+} // namespace ns3::codec

@@ -1,12 +1,11 @@
 #ifndef PASS_MEDIAN_H
 #define PASS_MEDIAN_H
 
-#include "ns3/peer-arrival.h"
-
+#include <chrono>
 #include <cstdint>
 #include <vector>
 
-namespace ns3::detection
+namespace ns3::codec
 {
 
 /**
@@ -18,6 +17,8 @@ namespace ns3::detection
 class PassMedian
 {
   public:
+    using Nanos = std::chrono::nanoseconds;
+
     /** Takes a span, at least 0; in every pass the same ones, in any order. */
     void Add(Nanos span);
 
@@ -50,6 +51,6 @@ class PassMedian
     int64_t m_upper{0};              //!< and the upper one
 };
 
-} // namespace ns3::detection
+} // namespace ns3::codec
 
 #endif /* PASS_MEDIAN_H */

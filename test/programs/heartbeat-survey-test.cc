@@ -1,4 +1,4 @@
-#include "programs/replay/heartbeat-reader.h"
+#include "model/codec/table-cells.h"
 #include "programs/replay/heartbeat-survey.h"
 #include "support/temporary-folder.h"
 
@@ -15,6 +15,7 @@
 namespace ns3
 {
 
+using codec::ParseFileTime;
 using detection::Nanos;
 using nctest::TemporaryFolder;
 
@@ -35,6 +36,18 @@ class HeartbeatFile : public testing::Test
     HeartbeatSurvey Survey(const std::string& text) const
     {
         return SurveyHeartbeats(Write(text), nullptr);
+    }
+
+    static std::vector<codec::Recording::Heartbeat> RowsOf(const HeartbeatSurvey& survey)
+    {
+        std::vector<codec::Recording::Heartbeat> rows;
+        survey.recording->ForEach([&rows](const auto& row) { rows.push_back(row); });
+        return rows;
+    }
+
+    static Nanos DelayOf(const codec::Recording::Heartbeat& row)
+    {
+        return row.arrived.value() - row.sent;
     }
 
     /** What is said about a file, without its path. */
@@ -105,26 +118,27 @@ TEST_F(HeartbeatFile, IsReadWhereBgzipPutAnEmptyPartAtItsEnd)
 
 TEST_F(HeartbeatFile, IsReadRowByRowWithOrWithoutPairs)
 {
-    HeartbeatReader named(Write(HEADER + "1,2,7,0.1,0.2\n1,3,0,0.3,\n"));
-    RecordedHeartbeat beat;
-    ASSERT_TRUE(named.Next(beat));
-    EXPECT_TRUE(named.HasPairs());
-    EXPECT_EQ(beat.observer, 1U);
-    EXPECT_EQ(beat.target, 2U);
-    EXPECT_EQ(beat.sequence, 7U);
-    EXPECT_EQ(beat.sent, Nanos(100000000));
-    EXPECT_EQ(beat.arrived, Nanos(200000000));
-    ASSERT_TRUE(named.Next(beat));
-    EXPECT_EQ(beat.target, 3U);
-    EXPECT_FALSE(beat.arrived.has_value());
-    EXPECT_FALSE(named.Next(beat));
+    const HeartbeatSurvey named = Survey(HEADER + "1,2,7,0.1,0.2\n1,3,0,0.3,\n");
+    EXPECT_TRUE(named.hasPairs);
+    auto rows = RowsOf(named);
+    ASSERT_EQ(rows.size(), 2U);
+    EXPECT_EQ(named.pairs[rows[0].pair].observer, 1U);
+    EXPECT_EQ(named.pairs[rows[0].pair].target, 2U);
+    EXPECT_EQ(rows[0].sequence, 7U);
+    EXPECT_EQ(rows[0].sent, Nanos(100000000));
+    EXPECT_EQ(rows[0].arrived, Nanos(200000000));
+    EXPECT_EQ(named.pairs[rows[1].pair].target, 3U);
+    EXPECT_FALSE(rows[1].arrived.has_value());
 
-    HeartbeatReader plain(Write("seq,sent_s,arrived_s\n18446744073709551615,-0.1,0.2"));
-    ASSERT_TRUE(plain.Next(beat));
-    EXPECT_FALSE(plain.HasPairs());
-    EXPECT_EQ(beat.sequence, UINT64_MAX);
-    EXPECT_EQ(beat.sent, Nanos(-100000000));
-    EXPECT_FALSE(plain.Next(beat));
+    const HeartbeatSurvey plain = Survey("seq,sent_s,arrived_s\n18446744073709551615,-0.1,0.2");
+    EXPECT_FALSE(plain.hasPairs);
+    rows = RowsOf(plain);
+    ASSERT_EQ(rows.size(), 1U);
+    EXPECT_EQ(rows[0].sequence, UINT64_MAX);
+    EXPECT_EQ(rows[0].sent, Nanos(-100000000));
+
+    const HeartbeatSurvey targets = Survey("target,sent_s,arrived_s\n1,0,0.1\n4,0,0.1\n");
+    EXPECT_EQ(targets.pairs.at(0).observer, 5U) << "a further server";
 }
 
 TEST_F(HeartbeatFile, MayEndItsLinesEitherWayAndItsLastOneNotAtAll)
@@ -164,7 +178,7 @@ TEST_F(HeartbeatFile, IsReadOnAcrossTheReadersBuffer)
     const HeartbeatSurvey survey = Survey(text);
     EXPECT_EQ(survey.heartbeats, 100000U);
     EXPECT_EQ(survey.pairs[0].period, Nanos(1000000000));
-    EXPECT_EQ(survey.pairs[0].least, Nanos(125000000));
+    EXPECT_EQ(DelayOf(RowsOf(survey).back()), Nanos(125000000));
 }
 
 TEST_F(HeartbeatFile, MeansTheSameInEveryFormInWhichPeopleHaveIt)
@@ -185,7 +199,7 @@ TEST_F(HeartbeatFile, MeansTheSameInEveryFormInWhichPeopleHaveIt)
         const HeartbeatSurvey survey = Survey(text);
         EXPECT_EQ(survey.heartbeats, 2U) << text;
         EXPECT_EQ(survey.pairs[0].period, Nanos(1000000000)) << text;
-        EXPECT_EQ(survey.pairs[0].least, Nanos(250000000)) << text;
+        EXPECT_EQ(DelayOf(RowsOf(survey).at(0)), Nanos(250000000)) << text;
     }
     const HeartbeatSurvey further =
         Survey("note,observer,target,seq,sent_s,arrived_s\nx,1,2,1,0,1\n");
@@ -194,14 +208,15 @@ TEST_F(HeartbeatFile, MeansTheSameInEveryFormInWhichPeopleHaveIt)
 
 TEST_F(HeartbeatFile, OfOnePairMayHaveFurtherColumnsUnlessTheyNameHosts)
 {
-    HeartbeatReader reader(Write("sent_s,seq,arrived_s,note\n0,4,0.01,\n0.1,5,0.11,moved\n"));
-    RecordedHeartbeat beat;
-    ASSERT_TRUE(reader.Next(beat) && reader.Next(beat));
-    EXPECT_EQ(beat.sequence, 5U);
-    EXPECT_EQ(beat.sent, Nanos(100000000));
-    EXPECT_EQ(beat.arrived, Nanos(110000000));
-    EXPECT_EQ(reader.Notes().at(0).find("further columns are ignored"), 0U);
-    for (const std::string name : {"Host", "peer_id", "to", "target"})
+    const auto rows = RowsOf(Survey("sent_s,seq,arrived_s,note\n0,4,0.01,\n0.1,5,0.11,moved\n"));
+    ASSERT_EQ(rows.size(), 2U);
+    EXPECT_EQ(rows[1].sequence, 5U);
+    EXPECT_EQ(rows[1].sent, Nanos(100000000));
+    EXPECT_EQ(rows[1].arrived, Nanos(110000000));
+    EXPECT_EQ(ErrorOf("sent_s,seq,arrived_s,site\n0,4,0.01,a\n0.05,4,0.07,b\n")
+                  .find(":3: seq is \"4\": expected each number once"),
+              0U);
+    for (const std::string name : {"Host", "peer_id", "to"})
     {
         EXPECT_NE(ErrorOf("sent_s,seq,arrived_s," + name + "\n0,0,1,2\n").find("import-recording"),
                   std::string::npos)
@@ -234,8 +249,7 @@ TEST_F(HeartbeatFile, IsRefusedByLineWhereARowIsNoGood)
          "sender restarted"},
         {"1,2,4,1.0,1.2", "seq is 4 after 5 of the same pair: expected"},
         {"1,2,6,1.1,2100000000",
-         "arrived_s is 2100000000.000000000 and sent_s 1.100000000: "
-         "expected clocks that are at most 2000000000 s apart"},
+         "arrived_s is \"2100000000\": expected clocks that are at most 2000000000 s apart"},
     };
     for (const auto& [row, message] : bad)
     {
@@ -279,20 +293,21 @@ TEST_F(HeartbeatFile, MayNumberAnewWhereTheSenderRestarted)
 
 TEST_F(HeartbeatFile, TellsPeriodDelayAndDisorderOfEachPair)
 {
-    const HeartbeatSurvey survey = Survey(HEADER + "1,2,1,10,10.5\n"
-                                                   "2,1,1,9,8.25\n"
-                                                   "1,2,2,12,12.25\n"
+    const HeartbeatSurvey survey = Survey(HEADER + "1,2,1,10,10.9\n"
+                                                   "2,1,1,9,8.75\n"
+                                                   "1,2,2,12,12.75\n"
                                                    "2,1,2,11,\n"
                                                    "3,1,1,20,\n");
     ASSERT_EQ(survey.pairs.size(), 3U);
     EXPECT_EQ(survey.pairs[0].observer, 1U);
     EXPECT_EQ(survey.pairs[0].period, Nanos(2000000000));
-    EXPECT_EQ(survey.pairs[0].least, Nanos(250000000));
-    EXPECT_EQ(survey.pairs[1].least, Nanos(-750000000));
     EXPECT_EQ(survey.pairs[2].period, detection::DEFAULT_HEARTBEAT_PERIOD);
-    EXPECT_EQ(survey.pairs[2].least, Nanos(0));
-    EXPECT_EQ(survey.least, Nanos(-750000000));
-    EXPECT_EQ(survey.disorder, Nanos(1000000000));
+    // The least delays, 0.75 s and -0.25 s, show that the clock of server 2 is 0.5 s behind.
+    const auto rows = RowsOf(survey);
+    EXPECT_EQ(DelayOf(rows.at(1)), Nanos(250000000));
+    EXPECT_EQ(DelayOf(rows.at(2)), Nanos(250000000));
+    EXPECT_EQ(rows.at(2).arrived, Nanos(12750000000)) << "by the first observer's clock";
+    EXPECT_EQ(survey.disorder, Nanos(1500000000));
 }
 
 TEST_F(HeartbeatFile, KeepsTheExactMedianOfLongRecordings)
