@@ -58,6 +58,12 @@ def of_faults(summary: dict[str, Any], key: str) -> list[Any]:
     return [fault[key] for fault in summary.get("faults", []) if fault.get(key) is not None]
 
 
+def of_failovers(summary: dict[str, Any], key: str) -> list[float]:
+    """The times of the failovers that have ended. Older summaries also have times for the others."""
+    return [fault[key] for fault in summary.get("faults", [])
+            if fault.get(key) is not None and fault.get("failover_done", True)]
+
+
 def mean_of(values: list[float]) -> float | None:
     return sum(values) / len(values) if values else None
 
@@ -68,13 +74,13 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
     clients = summary.get("clients") or {}
     latency = clients.get("latency_s") or {}
     servers = summary.get("raft") or summary.get("cluster") or summary.get("tendermint") or {}
-    pauses, failovers = of_faults(summary, "no_writes_s"), of_faults(summary, "failover_s")
+    pauses, failovers = of_faults(summary, "no_writes_s"), of_failovers(summary, "failover_s")
     verdict = is_linearizable(folder)
     of_run = {
         "failover_s": mean_of(failovers),
         "failover_max_s": max(failovers, default=None),
-        "failover_detection_s": mean_of(of_faults(summary, "detection_s")),
-        "failover_election_s": mean_of(of_faults(summary, "election_s")),
+        "failover_detection_s": mean_of(of_failovers(summary, "detection_s")),
+        "failover_election_s": mean_of(of_failovers(summary, "election_s")),
         **{name: servers.get(name) for name in ("uptime", "downtime_s", "startup_s")},
         "no_writes_s": mean_of(pauses),
         "no_writes_max_s": max(pauses, default=None),
@@ -128,12 +134,10 @@ def notes_of(summaries: Iterable[dict[str, Any]]) -> list[str]:
 
 def unfinished(summaries: Iterable[dict[str, Any]]) -> str:
     """A line about the failovers that the end of a run cut off; empty without any."""
-    done = [fault.get("failover_done", True) for summary in summaries for fault in summary.get("faults", [])
-            if fault.get("failover_s") is not None]
+    done = [each for summary in summaries for each in of_faults(summary, "failover_done")]
     if all(done):
         return ""
-    return (f"{done.count(False)} of {len(done)} failovers had not ended with their run. They count until "
-            "its end, so failover_s is a lower bound.")
+    return f"{done.count(False)} of {len(done)} failovers had not ended with their run, and have no time."
 
 
 def tidy(runs: list[tuple[dict[str, str], int, Path]]) -> pd.DataFrame:

@@ -73,6 +73,12 @@ class Failover(InFolder):
                                          "failover_detection_s": 1.5, "failover_election_s": 0.5,
                                          "lost_s_per_hour": 7})
 
+    def test_a_failover_that_has_not_ended_has_no_time(self) -> None:
+        stored, cut_off = failover(0.5, 0, False), {**self.NO_LEADER_LOST, "failover_done": False}
+        runs = self.runs({"faults": [failover(1, 1), stored]}, {"faults": [stored]}, {"faults": [cut_off]})
+        times = tidy(runs).filter(like="failover").fillna(-1)
+        self.assertEqual(times.values.tolist(), [[2, 2, 1, 1], [-1] * 4, [-1] * 4])
+
     def test_simulated_and_real_servers_have_the_same_columns(self) -> None:
         table = tidy(self.runs({"raft": self.CLUSTER}, {"cluster": self.CLUSTER},
                                {"tendermint": {"startup_s": 2}}, {"faults": [{"no_writes_s": 1}]}))
@@ -81,7 +87,7 @@ class Failover(InFolder):
 
     def test_notes_and_unfinished_failovers_are_told_once(self) -> None:
         done = {"faults": [failover(1, 1), self.NO_LEADER_LOST], "notes": ["One.", "Two."]}
-        cut_off = {"faults": [failover(1, 1, False)], "notes": ["Two."]}
+        cut_off = {"faults": [{**self.NO_LEADER_LOST, "failover_done": False}], "notes": ["Two."]}
         for summaries, lines in (((done, done), 0), ((done, cut_off, cut_off, {}), 1)):
             with contextlib.redirect_stdout(io.StringIO()) as printed:
                 main.write(self.runs(*summaries), plan.Plot("", [], ""), Path())

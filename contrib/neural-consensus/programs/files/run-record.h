@@ -89,6 +89,7 @@ struct RequestRecord
     bool isAnswered{false};
     bool isWrite{false};
     bool isCutOff{false}; //!< still under way when its client stopped
+    uint32_t client{0};
 };
 
 /** A server found a proof against another one. */

@@ -271,7 +271,8 @@ RunRecorder::OnOperation(const ClientOperation& operation)
                            ToNanos(end - operation.call),
                            operation.known,
                            operation.put,
-                           operation.cutOff});
+                           operation.cutOff,
+                           operation.client});
     if (m_files.keepsOperations && operation.call >= WarmUpEnd())
     {
         m_record.operations.push_back(operation);

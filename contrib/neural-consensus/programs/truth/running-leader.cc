@@ -60,13 +60,13 @@ CanLead(const FaultHistory& history,
            });
 }
 
-Nanos
-TimeLed(const FaultHistory& history,
-        const std::vector<Leadership>& leaderships,
-        const std::vector<Membership>& memberships,
-        Nanos begin,
-        Nanos end,
-        const StalledDisks& disks)
+std::vector<Span>
+TimesLed(const FaultHistory& history,
+         const std::vector<Leadership>& leaderships,
+         const std::vector<Membership>& memberships,
+         Nanos begin,
+         Nanos end,
+         const StalledDisks& disks)
 {
     // Nothing changes between two of these moments.
     std::set<Nanos> moments{begin, end};
@@ -88,7 +88,7 @@ TimeLed(const FaultHistory& history,
     }
     const SpanIndex<Leadership> leaders(leaderships);
     const SpanIndex<PauseSpan> stalls(disks.spans);
-    Nanos led{};
+    std::vector<Span> led;
     for (auto at = moments.find(begin); *at < end; ++at)
     {
         const Nanos t = *at;
@@ -99,7 +99,10 @@ TimeLed(const FaultHistory& history,
             return Runs(history, t, each.server) && (!disks.holdLeader || writes(each.server)) &&
                    HasQuorum(history, t, each.server, MembershipAt(t, memberships), writes);
         });
-        led += isLed ? *std::next(at) - t : Nanos(0);
+        if (isLed)
+        {
+            led.push_back({t, *std::next(at)});
+        }
     }
     return led;
 }

@@ -47,14 +47,14 @@ bool CanLead(const FaultHistory& history,
  * @param memberships in the order of time; before the first one, a leader needs nobody else
  * @param begin of the time to look at; @param end of it
  * @param disks whose stalls count, too
- * @return for how much of it there was a running leader
+ * @return the parts of it with a running leader, in order and each with an end
  */
-Nanos TimeLed(const FaultHistory& history,
-              const std::vector<Leadership>& leaderships,
-              const std::vector<Membership>& memberships,
-              Nanos begin,
-              Nanos end,
-              const StalledDisks& disks = {});
+std::vector<Span> TimesLed(const FaultHistory& history,
+                           const std::vector<Leadership>& leaderships,
+                           const std::vector<Membership>& memberships,
+                           Nanos begin,
+                           Nanos end,
+                           const StalledDisks& disks = {});
 
 } // namespace ns3::faults
 

@@ -22,7 +22,7 @@ from neural_consensus.sweep.runner import warnings_of
 UNUSED_TYPE = "has no effect: the run has no"  # only some runs have neural detectors, or act on them
 # These notes are about figures that a comparison does not use or options that it uses itself, or repeat a
 # warning.
-NEEDLESS = ("Clients retry after", "Gaps between requests", "Requests went unanswered",
+NEEDLESS = ("Clients retry after", "Gaps between requests",
             "The run or its servers ended before", f"--{TARGET_OPTION} has no effect",
             f"{NO_ANOMALY_SCORES.partition('=')[0]} has no effect")
 

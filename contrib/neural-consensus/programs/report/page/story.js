@@ -48,7 +48,10 @@ function succession(run, fault) {
 /** The time until the next leader's first commit, of a fault in the summary: 1.30 s: 1.20 s + 0.10 s. */
 function failoverOf({ failover_s: all, detection_s: detection, election_s: election, failover_done: isDone }) {
   const seconds = (value) => inWords(value * SECOND);
-  return all ? `${isDone ? "" : "over "}${seconds(all)}: ${seconds(detection)} + ${seconds(election)}` : "";
+  if (isDone === false) {
+    return "not before the end of the run";
+  }
+  return all ? `${seconds(all)}: ${seconds(detection)} + ${seconds(election)}` : "";
 }
 
 /** How long clients waited for what they asked for, or still waited for, during a fault. */
@@ -104,7 +107,7 @@ function tellFaults(place, run, course) {
   }
   const MOST = 100; // rows that somebody reads
   const classifiers = run.incidents ? [] : Object.keys(run.verdicts);
-  const hasFailovers = run.summary.faults.some((fault) => fault.failover_s);
+  const hasFailovers = run.summary.faults.some((fault) => fault.failover_s || fault.failover_done === false);
   const head = [
     "Fault",
     "At",
@@ -140,7 +143,7 @@ function figuresOf({ summary, detectors, cluster, begin }) {
   const plain = (value) => String(+value.toPrecision(4));
   const percent = (value) => `${+(100 * value).toFixed(2)} %`;
   const { clients = { latency_s: {} } } = summary;
-  const failovers = summary.faults.map((fault) => fault.failover_s).filter(Boolean);
+  const failovers = summary.faults.filter((fault) => fault.failover_done !== false).map((fault) => fault.failover_s);
   const figures = [
     ["Uptime", cluster.uptime, percent],
     ["Longest failover", d3.max(failovers), seconds],

@@ -165,23 +165,31 @@ CommittingOf(const std::vector<faults::Tenure>& tenures,
     return committing;
 }
 
-/** @return the parts of leaderships in which clients were not kept waiting */
-std::vector<faults::Leadership>
-Answering(const std::vector<faults::Leadership>& leaderships,
-          const judge::TimeSet& unanswered,
-          faults::Nanos end)
+/**
+ * With a twin, an earlier leader may still lead. Its clients then wait for no failover.
+ * @param answered times in which writes were answered although no leader seemed able to commit
+ */
+void
+DropNeedlessFailovers(const std::vector<faults::Tenure>& tenures,
+                      const judge::TimeSet& answered,
+                      std::vector<std::optional<faults::Failover>>& failovers)
 {
-    std::vector<faults::Leadership> answering;
-    for (const auto& [span, server] : leaderships)
+    for (std::optional<faults::Failover>& failover : failovers)
     {
-        const judge::TimeSet parts =
-            judge::TimeSet({span.start, span.end.value_or(end)}).Without(unanswered);
-        for (const judge::TimeSpan& part : parts.Spans())
+        if (!failover ||
+            !answered.Overlaps({failover->start, failover->start + failover->Length()}))
         {
-            answering.push_back({{part.start, part.end}, server});
+            continue;
+        }
+        const auto stillCommits = [start = failover->start](const faults::Tenure& tenure) {
+            return tenure.lastCommit > start;
+        };
+        const auto lost = tenures.begin() + static_cast<std::ptrdiff_t>(failover->tenure);
+        if (!failover->isDone || std::any_of(tenures.begin(), lost, stillCommits))
+        {
+            failover.reset();
         }
     }
-    return answering;
 }
 
 /** @return what keeps servers from running or from each other, with the stalls of healthy hosts */
@@ -243,9 +251,14 @@ MeasureOutages(const RunRecord& record,
 {
     faults::LabelOptions cluster;
     cluster.servers = std::max(voters, 1U);
-    const std::vector<faults::Leadership> leaderships = LeadershipsOf(record.standings);
-    const std::vector<LeaderCommits> commits =
-        setting.protocol.isRegistered ? WithoutStaleLeaders(record) : record.leaders;
+    const bool isChain = setting.protocol.kind == ProtocolTraits::Kind::CHAIN;
+    std::vector<faults::Leadership> leaderships;
+    std::vector<LeaderCommits> commits;
+    if (!isChain) // whose proposers take turns
+    {
+        leaderships = LeadershipsOf(record.standings);
+        commits = setting.protocol.isRegistered ? WithoutStaleLeaders(record) : record.leaders;
+    }
     const faults::Succession succession{TenuresOf(leaderships, commits),
                                         CampaignsOf(record.standings),
                                         MembershipsOf(voters, setting.quorum, operations),
@@ -253,40 +266,46 @@ MeasureOutages(const RunRecord& record,
                                         SpansOf(operations)};
     const faults::FaultLog withStalls = WithStalls(log, setting.stalls);
     const faults::FaultHistory history(withStalls, cluster);
-    const auto timeNotLed = [&](const std::vector<faults::Leadership>& spans,
-                                Time from,
-                                const faults::StalledDisks& disks) {
-        return span.end - from -
-               ToTime(faults::TimeLed(history,
-                                      spans,
-                                      succession.memberships,
-                                      ToNanos(from),
-                                      ToNanos(span.end),
-                                      disks));
+    const auto timesNotLed = [&](const std::vector<faults::Leadership>& spans,
+                                 Time from,
+                                 const faults::StalledDisks& disks) {
+        const judge::TimeSpan all{ToNanos(from), ToNanos(span.end)};
+        judge::TimeSet led;
+        for (const faults::Span& each :
+             faults::TimesLed(history, spans, succession.memberships, all.start, all.end, disks))
+        {
+            led.Add({each.start, each.end.value_or(all.end)});
+        }
+        return judge::TimeSet(all).Without(led);
     };
 
     ClusterOutages outages;
+    outages.needsLeader = setting.protocol.isRegistered
+                              ? !leaderships.empty() || (setting.hasLog && !record.firstCommit)
+                              : !isChain;
+    outages.isDowntimeKnown = outages.needsLeader || record.requests.Size() > 0;
     outages.failovers =
         faults::FindFailovers(faults::FaultHistory(log, cluster), succession, ToNanos(span.end));
-    outages.leaderless = timeNotLed(leaderships, span.begin, {});
+    outages.leaderless = ToTime(timesNotLed(leaderships, span.begin, {}).Length());
     // The other servers of a user's protocol may commit before its leader does.
     const bool waitsForLeader = setting.protocol.isRegistered && !record.leaders.empty();
     const auto ready = waitsForLeader ? record.leaders.front().first : record.firstCommit;
     const Time from = outages.endOfStartUp = EndOfStartUp(ready, log, span, setting);
-    std::vector<faults::Leadership> committing =
-        CommittingOf(succession.tenures, outages.failovers);
-    // What a user's protocol says of its quorum and its leader may be wrong, so its clients count.
-    judge::TimeSet unanswered;
-    if (setting.protocol.isRegistered)
+
+    judge::TimeSet down;
+    if (outages.needsLeader)
     {
-        outages.needsLeader = !leaderships.empty() || (setting.hasLog && !record.firstCommit);
-        unanswered = UnansweredTimes(record, setting).Within({ToNanos(from), ToNanos(span.end)});
-        committing = Answering(committing, unanswered, ToNanos(span.end));
+        down = timesNotLed(CommittingOf(succession.tenures, outages.failovers),
+                           from,
+                           StalledDisksOf(log, setting));
+        const judge::TimeSet answered = AnsweredTimes(record, setting, down);
+        DropNeedlessFailovers(succession.tenures, answered, outages.failovers);
+        down = down.Without(answered);
     }
-    outages.downtime = outages.needsLeader
-                           ? timeNotLed(committing, from, StalledDisksOf(log, setting))
-                           : ToTime(unanswered.Length());
-    if (from < span.end)
+    down.Add({faults::Nanos(0), ToNanos(Min(from, ready.value_or(from)))}); // the start-up
+    down.Add(UnansweredTimes(record, log, setting, down));
+    outages.downtime = ToTime(down.Within({ToNanos(from), ToNanos(span.end)}).Length());
+    if (from < span.end && outages.isDowntimeKnown)
     {
         outages.uptime = 1 - outages.downtime.GetSeconds() / (span.end - from).GetSeconds();
     }

@@ -17,11 +17,12 @@ namespace ns3
 /** How long a cluster was down (doc/results/method.md). */
 struct ClusterOutages
 {
-    bool needsLeader{true};       //!< false for a user's protocol that works without one
+    bool needsLeader{true};       //!< false for a chain of blocks, or a user's protocol without one
+    bool isDowntimeKnown{true};   //!< false if there is neither a leader nor a request to judge by
     Time leaderless;              //!< without a running leader, the start-up included
     Time endOfStartUp;            //!< see EndOfStartUp()
-    Time downtime;                //!< after the start-up, in which no entry could be committed
-    std::optional<double> uptime; //!< share of the time after the start-up in which one could
+    Time downtime;                //!< after the start-up, in which the cluster did not serve
+    std::optional<double> uptime; //!< share of the time after the start-up in which it did
     std::vector<std::optional<faults::Failover>> failovers; //!< by the place in the log of faults
 };
 

@@ -5,58 +5,202 @@
 #include "programs/files/latency-record.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <vector>
 
 namespace ns3
 {
 
-judge::TimeSet
-UnansweredTimes(const RunRecord& record, const RunSetting& setting)
+namespace
 {
-    using faults::Nanos;
-    std::vector<Nanos> answers; // ascending, as the requests end
-    LatencyRecord latencies;
-    record.requests.ForEach([&](const RequestRecord& request) {
-        if (request.isAnswered)
-        {
-            answers.push_back(request.call + request.waited);
-            latencies.Add(ToTime(request.waited));
-        }
-    });
-    const Nanos usualWait =
-        ToNanos(setting.healthyWait + 2 * latencies.Percentile(0.5).value_or(Time(0)));
-    const Nanos retryTimeout = ToNanos(setting.retryTimeout.value_or(Seconds(1)));
-    const Nanos waitForRetry = usualWait + retryTimeout;
 
-    /** The time between two answers. */
-    struct Gap
+using faults::Nanos;
+using judge::TimeSet;
+using judge::TimeSpan;
+
+constexpr std::chrono::seconds USUAL_RETRY_TIMEOUT{1};
+
+/** The time between two answers. */
+struct Gap
+{
+    TimeSpan span;
+    Nanos lastAnswer{}; //!< the earliest of the last answers that the waiting clients have got
+    TimeSet waits;      //!< of the requests that took unusually long
+    int overdue{0};     //!< tries that were made in it, and got no answer in the usual time
+};
+
+/** Finds the gaps between answers that are no accident. */
+class GapFinder
+{
+  public:
+    enum class Requests : uint8_t
     {
-        judge::TimeSet waits;
-        int overdue{0}; //!< tries that were made in it, and got no answer in the usual time
+        ALL,
+        WRITES
     };
 
-    std::map<Nanos, Gap> gaps; // by the answer that ends each
+    GapFinder(const RunRecord& record, const RunSetting& setting, Requests requests)
+        : m_healthyWait(ToNanos(setting.healthyWait)),
+          m_retryTimeout(setting.retryTimeout ? ToNanos(*setting.retryTimeout)
+                                              : USUAL_RETRY_TIMEOUT)
+    {
+        const auto forEach = [&](const auto& visit) {
+            record.requests.ForEach([&](const RequestRecord& request) {
+                if (request.isWrite || requests == Requests::ALL)
+                {
+                    visit(request);
+                }
+            });
+        };
+        LatencyRecord latencies;
+        Nanos last{};
+        forEach([&](const RequestRecord& request) {
+            if (request.isAnswered)
+            {
+                latencies.Add(ToTime(request.waited));
+                AddGap({last, request.call + request.waited});
+                last = request.call + request.waited;
+            }
+        });
+        AddGap({last, Nanos::max()});
+        m_usualWait = m_healthyWait + 2 * ToNanos(latencies.Percentile(0.5).value_or(Time(0)));
+        forEach([this](const RequestRecord& request) { AddWaits(request); });
+        const auto isAccident = [this](const Gap& gap) {
+            return gap.overdue <= 1 || gap.waits.Length() <= m_retryTimeout;
+        };
+        m_gaps.erase(std::remove_if(m_gaps.begin(), m_gaps.end(), isAccident), m_gaps.end());
+    }
+
+    const std::vector<Gap>& Gaps() const
+    {
+        return m_gaps;
+    }
+
+    /** @return how long a request can take that is answered without a retry */
+    Nanos UsualWait() const
+    {
+        return m_usualWait;
+    }
+
+  private:
+    /** Keeps only gaps that are long enough to count, so that long runs need no more memory. */
+    void AddGap(TimeSpan span)
+    {
+        if (span.Length() > m_retryTimeout)
+        {
+            m_gaps.push_back({span, span.start, {}, 0});
+        }
+    }
+
+    void AddWaits(const RequestRecord& request)
+    {
+        // If few requests are answered, their median can exceed the wait of those that are not.
+        const bool isGivenUp = !request.isAnswered && !request.isCutOff;
+        const Nanos usual = isGivenUp ? m_healthyWait : m_usualWait;
+        const Nanos end = request.call + request.waited;
+        Nanos& lastAnswer = m_lastAnswers[request.client];
+        auto gap = std::partition_point(m_gaps.begin(), m_gaps.end(), [&](const Gap& each) {
+            return each.span.end <= request.call;
+        });
+        for (; request.waited > usual && gap != m_gaps.end() && gap->span.start < end; ++gap)
+        {
+            const TimeSpan wait{std::max(request.call, gap->span.start),
+                                std::min(end, gap->span.end)};
+            gap->waits.Add(wait);
+            gap->overdue += wait.start == request.call && wait.Length() > usual ? 1 : 0;
+            gap->overdue += wait.Length() > usual + m_retryTimeout ? 1 : 0;
+            gap->lastAnswer = std::min(gap->lastAnswer, lastAnswer);
+        }
+        lastAnswer = request.isAnswered ? end : lastAnswer;
+    }
+
+    Nanos m_healthyWait;
+    Nanos m_retryTimeout;
+    Nanos m_usualWait{};
+    std::vector<Gap> m_gaps;
+    std::map<uint32_t, Nanos> m_lastAnswers; //!< by client
+};
+
+/** @return for how long a client may stay with a server that does not answer */
+Nanos
+PatienceOf(const RunSetting& setting)
+{
+    const Time timeout = setting.clientTimeout.value_or(Time(0));
+    const Time retry = Min(setting.retryTimeout.value_or(timeout), timeout);
+    return std::max<Nanos>(ToNanos(retry), USUAL_RETRY_TIMEOUT);
+}
+
+/** @return how many silent servers a client may ask: the old leader, and one for each fault */
+int64_t
+MostSilentServers(const faults::FaultLog& log, const RunSetting& setting, TimeSpan time)
+{
+    const auto isActive = [time](const faults::FaultRecord& fault) {
+        return fault.span.start < time.end && fault.span.end.value_or(Nanos::max()) > time.start;
+    };
+    return std::min<int64_t>(1 + std::count_if(log.faults.begin(), log.faults.end(), isActive),
+                             setting.servers);
+}
+
+} // namespace
+
+TimeSet
+AnsweredTimes(const RunRecord& record, const RunSetting& setting, const TimeSet& outages)
+{
+    // A write that was sent before an outage, or answered after it, may have been committed then.
+    std::map<Nanos, TimeSpan> answers; // from the first to the last, by the start of their outage
     record.requests.ForEach([&](const RequestRecord& request) {
         const Nanos end = request.call + request.waited;
-        for (Nanos from = request.call; request.waited > usualWait && from < end;)
+        const auto outage =
+            std::partition_point(outages.Spans().begin(),
+                                 outages.Spans().end(),
+                                 [end](const TimeSpan& each) { return each.end <= end; });
+        if (request.isWrite && request.isAnswered && outage != outages.Spans().end() &&
+            outage->start <= request.call)
         {
-            const auto next = std::upper_bound(answers.begin(), answers.end(), from);
-            const Nanos answer = next == answers.end() ? Nanos::max() : *next;
-            const judge::TimeSpan wait{from, std::min(answer, end)};
-            Gap& gap = gaps[answer];
-            gap.waits.Add(wait);
-            gap.overdue += from == request.call && wait.Length() > usualWait ? 1 : 0;
-            gap.overdue += wait.Length() > waitForRetry ? 1 : 0;
-            from = wait.end;
+            answers.try_emplace(outage->start, TimeSpan{end, end}).first->second.end = end;
         }
     });
-    judge::TimeSet unanswered;
-    for (const auto& [answer, gap] : gaps)
+    TimeSet answered;
+    for (const auto& [start, span] : answers)
     {
-        if (gap.overdue > 1 && gap.waits.Length() > retryTimeout)
+        answered.Add(span);
+    }
+    if (answered.IsEmpty())
+    {
+        return answered;
+    }
+    const GapFinder writes(record, setting, GapFinder::Requests::WRITES);
+    TimeSet unanswered;
+    for (const Gap& gap : writes.Gaps())
+    {
+        unanswered.Add(gap.waits);
+    }
+    return answered.Without(unanswered);
+}
+
+TimeSet
+UnansweredTimes(const RunRecord& record,
+                const faults::FaultLog& log,
+                const RunSetting& setting,
+                const TimeSet& outages)
+{
+    const GapFinder finder(record, setting, GapFinder::Requests::ALL);
+    const Nanos oneTry = PatienceOf(setting) + finder.UsualWait();
+    TimeSet unanswered;
+    for (const Gap& gap : finder.Gaps())
+    {
+        const TimeSet known = outages.Overlapping({gap.lastAnswer, gap.span.end});
+        const TimeSet unexplained = gap.waits.Without(known);
+        const TimeSet before = unexplained.Within({Nanos(0), known.Hull().start});
+        const Nanos search = unexplained.Length() - before.Length();
+        if (known.IsEmpty() || search > MostSilentServers(log, setting, gap.waits.Hull()) * oneTry)
         {
             unanswered.Add(gap.waits);
+        }
+        else if (before.Length() > USUAL_RETRY_TIMEOUT + finder.UsualWait())
+        {
+            unanswered.Add(before);
         }
     }
     return unanswered;

@@ -184,11 +184,6 @@ NotesOn(const RunRecord& record,
                            "hits a random server");
     }
     NoteFailedTransfers(record.failedTransfers, notes);
-    if (clients.availability.value_or(1) < outages->uptime.value_or(1) - 0.05)
-    {
-        notes.emplace_back("Requests went unanswered although a leader had its majority. Uptime "
-                           "does not see loss, delay and lies: see the clients' figures");
-    }
     NoteErrorModel(setting, clients, log.faults.empty() ? 1 : outages->uptime.value_or(1), notes);
     return notes;
 }

@@ -39,26 +39,27 @@ TellLimits(const ReasonCounts::Counts& suspicions)
 }
 
 std::string
-TellCluster(const ProtocolTraits& protocol,
-            const RunRecord& record,
-            const RunSpan& span,
-            const ClusterOutages* outages)
+TellCluster(const RunSummary& summary, const ClusterOutages& outages)
 {
+    const ProtocolTraits& protocol = summary.GetSetting().protocol;
+    const RunRecord& record = summary.GetRecord();
+    const RunSpan& span = summary.GetQos().GetSpan();
     const ClusterFigures cluster = MeasureCluster(record, span);
     const std::string length = RoundedSeconds(span.end - span.begin);
-    if (outages == nullptr)
+    const std::string downtime =
+        outages.isDowntimeKnown ? " and " + RoundedSeconds(outages.downtime) + " of downtime" : "";
+    if (protocol.kind == ProtocolTraits::Kind::CHAIN)
     {
         const bool hasHalted = record.leastMargin && *record.leastMargin <= 0;
-        return protocol.title + ": " + CountedCommits(protocol, cluster.commits) + " in " + length +
+        return protocol.title + ": " + CountedCommits(protocol, cluster.commits) +
+               (record.firstCommit ? downtime : "") + " in " + length +
                ", with a longest pause of " + RoundedSeconds(cluster.longestPause) + "." +
                (hasHalted ? " It HALTED without a quorum." : "");
     }
     return protocol.title + ": " +
-           (outages->needsLeader ? Counted(cluster.elections, "election", "elections")
-                                 : "no leader") +
-           " and " +
-           (record.firstCommit ? RoundedSeconds(outages->downtime) + " of downtime" : "NO COMMIT") +
-           " in " + length + ".";
+           (outages.needsLeader ? Counted(cluster.elections, "election", "elections")
+                                : "no leader") +
+           (record.firstCommit ? downtime : " and NO COMMIT") + " in " + length + ".";
 }
 
 std::string
@@ -334,9 +335,8 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     }
     if (protocol.kind != ProtocolTraits::Kind::NONE)
     {
-        PrintWrapped(
-            out,
-            TellCluster(protocol, summary.GetRecord(), summary.GetQos().GetSpan(), outages));
+        PrintWrapped(out,
+                     TellCluster(summary, measured ? *measured : summary.GetOutages(operations)));
     }
     if (outages != nullptr)
     {

@@ -96,14 +96,15 @@ DescribeClients(const ClientFigures& clients, const RunSpan& span, Time limit)
           {"max", SecondsOf(latencies.Percentile(1))}}}};
 }
 
-/** Adds the keys of a failover to those of its fault; they are null where no leader was removed. */
+/** Adds the keys of a failover to those of its fault. Only one that has ended has times. */
 void
 AddFailover(const std::optional<faults::Failover>& failover, Json& fault)
 {
     const Json none(nullptr);
-    fault["failover_s"] = failover ? SecondsOf(std::optional(failover->Length())) : none;
-    fault["detection_s"] = failover ? SecondsOf(std::optional(failover->detection)) : none;
-    fault["election_s"] = failover ? SecondsOf(std::optional(failover->election)) : none;
+    const bool isDone = failover && failover->isDone;
+    fault["failover_s"] = isDone ? SecondsOf(std::optional(failover->Length())) : none;
+    fault["detection_s"] = isDone ? SecondsOf(std::optional(failover->detection)) : none;
+    fault["election_s"] = isDone ? SecondsOf(std::optional(failover->election)) : none;
     fault["failover_done"] = failover ? Json(failover->isDone) : none;
 }
 
@@ -117,21 +118,26 @@ PerCommit(uint64_t amount, const ClusterFigures& cluster)
 }
 
 Json
-DescribeLog(const RunRecord& run, const RunSpan& span, const std::optional<ClusterOutages>& outages)
+DescribeDowntime(const ClusterOutages& outages)
+{
+    return {{"downtime_s",
+             outages.isDowntimeKnown ? SecondsOf(std::optional(outages.downtime)) : Json()},
+            {"uptime", outages.uptime ? Json(*outages.uptime) : Json()}};
+}
+
+Json
+DescribeLog(const RunRecord& run, const RunSpan& span, const ClusterOutages& outages)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
-    return {
-        {"elections_won", cluster.elections},
-        {"candidacies", cluster.candidacies},
-        {"highest_term", cluster.highestAttempt},
-        {"commits", cluster.commits},
-        {"messages_per_commit", PerCommit(run.messages, cluster)},
-        {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
-        {"leaderless_s",
-         outages && outages->needsLeader ? SecondsOf(std::optional(outages->leaderless)) : Json()},
-        {"startup_s", SecondsOf(cluster.startUp)},
-        {"downtime_s", outages ? SecondsOf(std::optional(outages->downtime)) : Json()},
-        {"uptime", outages && outages->uptime ? Json(*outages->uptime) : Json(nullptr)}};
+    return {{"elections_won", cluster.elections},
+            {"candidacies", cluster.candidacies},
+            {"highest_term", cluster.highestAttempt},
+            {"commits", cluster.commits},
+            {"messages_per_commit", PerCommit(run.messages, cluster)},
+            {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
+            {"leaderless_s",
+             outages.needsLeader ? SecondsOf(std::optional(outages.leaderless)) : Json()},
+            {"startup_s", SecondsOf(cluster.startUp)}};
 }
 
 Json
@@ -265,9 +271,10 @@ WriteSummaryJson(std::ostream& out,
     const std::optional<ClusterOutages> outages = run.GetOutagesOfLeaders();
     if (protocol.kind != ProtocolTraits::Kind::NONE)
     {
-        summary[protocol.summaryKey] = protocol.kind == ProtocolTraits::Kind::CHAIN
-                                           ? DescribeChain(run.GetRecord(), span)
-                                           : DescribeLog(run.GetRecord(), span, outages);
+        Json& cluster = summary[protocol.summaryKey];
+        cluster = outages ? DescribeLog(run.GetRecord(), span, *outages)
+                          : DescribeChain(run.GetRecord(), span);
+        cluster.update(DescribeDowntime(outages ? *outages : run.GetOutages(operations)));
     }
     if (!run.GetSetting().actsOn.empty())
     {

@@ -113,13 +113,13 @@ PrintCluster(std::ostream& out, const RunSummary& summary, const ClusterOutages*
                     ? "Warm-up: until " + Rounded(span.begin.GetSeconds())
                     : "Start-up: first commit after " + Rounded(cluster.startUp->GetSeconds()))
             << " s";
-        if (outages != nullptr && outages->uptime)
+        if (const ClusterOutages down = outages != nullptr ? *outages : summary.GetOutages({});
+            down.uptime)
         {
-            const bool isCut = outages->endOfStartUp < span.begin + *cluster.startUp;
-            out << "; since "
-                << (isCut ? Rounded(outages->endOfStartUp.GetSeconds()) + " s" : "then")
-                << " down for " << Rounded(outages->downtime.GetSeconds()) << " s, uptime "
-                << Rounded(100 * *outages->uptime) << " %";
+            const bool isCut = down.endOfStartUp < span.begin + *cluster.startUp;
+            out << "; since " << (isCut ? Rounded(down.endOfStartUp.GetSeconds()) + " s" : "then")
+                << " down for " << Rounded(down.downtime.GetSeconds()) << " s, uptime "
+                << Rounded(100 * *down.uptime) << " %";
         }
         out << '\n';
     }
