@@ -47,7 +47,7 @@ declare -A may=(
   [real]="ns3 codec neural host net topology"
   [slow-disk]=""
   [report]="codec neural files options features"
-  [setup]="ns3 codec classical neural raft tendermint host net stalls server observer leadership faults
+  [setup]="ns3 codec classical neural store plugin raft tendermint host net stalls server observer leadership faults
            topology helper files options real truth features diagnosis"
   [figures]="ns3 judge classical forecast neural host net server observer faults topology files options truth
              diagnosis setup"

@@ -30,7 +30,7 @@ class Verdict(NamedTuple):
 def verdict_on(protocol: str, scenario: int, run: Path) -> Verdict:
     summary = json.loads((run / "summary.json").read_text())
     return Verdict(protocol, scenario, summary["cluster"]["elections_won"], summary["cluster"]["commits"],
-                   is_linearizable(run) is True, any("UNSAFE" in note for note in summary["notes"]))
+                   is_linearizable(run) is True, summary["safety"]["agreement"] is False)
 
 
 def rows_of(verdicts: pd.DataFrame, heading: str = "protocol") -> list[list[str]]:

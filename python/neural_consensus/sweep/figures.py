@@ -1,6 +1,7 @@
 """What a sweep keeps of each run: a row with the figures of its summary.json and qos.csv that matter."""
 
 import json
+from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
@@ -36,6 +37,7 @@ FIGURES = {
     "bytes_per_commit": "bytes per commit (protocol only, no detector)",
     "throughput_per_s": "answers per second",
     "availability": "operations answered (share)",
+    "safe": "checked runs that are safe (share)",
     "linearizable": "histories that are linearizable (share)",
     "lost_s_per_hour": "time that clients lose (s per hour)",
     "latency_p50_s": "median latency (s)",
@@ -44,6 +46,7 @@ FIGURES = {
     "protocol_bytes_per_s": "a server's traffic for the protocol (bytes/s, without headers)",
     "detector_bytes_per_s": "a server's traffic for the detector (bytes/s, with headers)",
 }
+VERDICT = "safety"  # the column with the verdict in words
 # In the picture, if the file names none.
 USUAL = ["detection_s", "mistakes_per_hour", "latency_p99_s"]
 USUAL_WITHOUT_DETECTOR = ["failover_s", "uptime", "latency_p99_s"]
@@ -68,6 +71,11 @@ def mean_of(values: list[float]) -> float | None:
     return sum(values) / len(values) if values else None
 
 
+def verdict_of(summary: dict[str, Any]) -> str:
+    """On safety. Older summaries have none."""
+    return str(summary.get("safety", {}).get("verdict", "not checked"))
+
+
 def rows_of(folder: Path) -> list[dict[str, Any]]:
     """A row for each detector of a run, or a single one without any; what does not exist is missing."""
     summary = json.loads((folder / "summary.json").read_text())
@@ -75,7 +83,10 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
     latency = clients.get("latency_s") or {}
     servers = summary.get("raft") or summary.get("cluster") or summary.get("tendermint") or {}
     pauses, failovers = of_faults(summary, "no_writes_s"), of_failovers(summary, "failover_s")
-    verdict = is_linearizable(folder)
+    verdict = verdict_of(summary)
+    linearizable = summary.get("safety", {}).get("linearizable")
+    if linearizable is None:
+        linearizable = is_linearizable(folder)
     of_run = {
         "failover_s": mean_of(failovers),
         "failover_max_s": max(failovers, default=None),
@@ -91,7 +102,9 @@ def rows_of(folder: Path) -> list[dict[str, Any]]:
         "protocol_bytes_per_s": protocol_bytes_per_s(summary),
         "throughput_per_s": clients.get("throughput_per_s"),
         "availability": clients.get("availability"),
-        "linearizable": None if verdict is None else int(verdict),
+        VERDICT: verdict.replace("unsafe", "UNSAFE"),
+        "safe": {"safe": 1, "unsafe": 0}.get(verdict),
+        "linearizable": None if linearizable is None else int(linearizable),
         "lost_s_per_hour": clients.get("lost_s_per_hour"),
         **{f"latency_{name}_s": latency.get(name) for name in ("p50", "p99", "max")},
     }
@@ -140,9 +153,17 @@ def unfinished(summaries: Iterable[dict[str, Any]]) -> str:
     return f"{done.count(False)} of {len(done)} failovers had not ended with their run, and have no time."
 
 
+def safety_of(summaries: Iterable[dict[str, Any]]) -> str:
+    """A line with the number of runs that have each verdict."""
+    counts = Counter(map(verdict_of, summaries))
+    found = [f"{words} in {counts[verdict]}" for verdict, words in
+             (("unsafe", "UNSAFE"), ("safe", "safe"), ("not checked", "not checked")) if counts[verdict]]
+    return f"{', '.join(found)} of {sum(counts.values())} runs"
+
+
 def tidy(runs: list[tuple[dict[str, str], int, Path]]) -> pd.DataFrame:
-    """A row for each run: the options that vary, the seed, and the figures that any run has. A run with
-    several detectors has a row for each."""
+    """A row for each run: the options that vary, the seed, the verdict on safety, and the figures that any
+    run has. A run with several detectors has a row for each."""
     rows = []
     for labels, seed, folder in runs:
         found = rows_of(folder)
@@ -152,7 +173,8 @@ def tidy(runs: list[tuple[dict[str, str], int, Path]]) -> pd.DataFrame:
             name = label if len(found) == 1 or label == own else f"{label}: {own}"
             rows.append({**labels, "detector": name, "seed": seed, **row})
     vary = list(runs[0][0])
-    table = pd.DataFrame(rows).reindex(columns=[*dict.fromkeys([*vary, "detector"]), "seed", *FIGURES])
+    columns = [*dict.fromkeys([*vary, "detector"]), "seed", VERDICT, *FIGURES]
+    table = pd.DataFrame(rows).reindex(columns=columns)
     if "detector" not in vary and table.detector.nunique() == 1:
         table = table.drop(columns="detector")
     if not table.detector_bytes_per_s.fillna(0).any():  # 0 only stands beside runs with a detector

@@ -82,7 +82,7 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
           also: str = "png") -> None:
     # These load pandas and matplotlib, which takes longer than all that is above.
     from neural_consensus.deciders import note_of_runs
-    from neural_consensus.sweep.figures import notes_of, tidy, unfinished
+    from neural_consensus.sweep.figures import notes_of, safety_of, tidy, unfinished
     from neural_consensus.sweep.means import means_of, page_of, save
     from neural_consensus.sweep.plot import draw
 
@@ -90,6 +90,7 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
         return (json.loads((place / "summary.json").read_text()) for _, _, place in runs)
 
     deciders, cut_off = note_of_runs(summaries()), unfinished(summaries())
+    safety = safety_of(summaries())
     warnings = Counter(line for _, _, place in runs for line in warnings_of(place))
     notes = list(filter(None, [*notes_of(summaries()), cut_off]))
     ignored = [line for line in warnings if "has no effect" in line]
@@ -99,14 +100,15 @@ def write(runs: list[tuple[dict[str, str], int, Path]], wanted: plan.Plot, folde
     means = means_of(table)
     save(table, folder / "runs.csv")
     save(means, folder / "means.csv")
-    paragraphs = ["\n".join(page_of(means)), *map(without_markup, [*notes, deciders])]
+    paragraphs = ["\n".join(page_of(means)), *map(without_markup, [f"Safety: {safety}.", *notes, deciders])]
     (folder / "means.md").write_text("\n\n".join(paragraphs).rstrip() + "\n")
     seeds = table.seed.nunique()
     shown = f": means of {seeds} runs with 95 % intervals, and the runs" if seeds > 1 else ""
-    remark = f"{cut_off} {deciders}".strip()
+    remark = " ".join(filter(None, [f"{safety}." if "UNSAFE" in safety else "", cut_off, deciders]))
     draw(table, means, wanted, folder.name + shown, folder / "means.png", remark, also)
     for note in notes:
         print(f"Note:    {note}")
+    print(f"Safety:  {safety}")
     print(f"Runs:    {folder}/runs.csv\nMeans:   {folder}/means.csv, means.md")
     print(f"Picture: {folder}/means.{also}")
 

@@ -7,13 +7,13 @@ import pandas as pd
 
 from neural_consensus.importers.cells import as_text
 from neural_consensus.intervals import mean_interval
-from neural_consensus.sweep.figures import FIGURES, is_share
+from neural_consensus.sweep.figures import FIGURES, VERDICT, is_share
 from neural_consensus.texts import markdown, without_markup
 
 
 def means_of(table: pd.DataFrame) -> pd.DataFrame:
     """A row for each combination of options and each figure; `runs` have the figure."""
-    vary = [name for name in table.columns if name not in FIGURES and name != "seed"]
+    vary = [name for name in table.columns if name not in (*FIGURES, "seed", VERDICT)]
     groups = table.groupby(vary if len(vary) > 1 else vary[0], sort=False) if vary else [((), table)]
     rows = []
     for labels, group in groups:

@@ -33,7 +33,8 @@ TEST(ScenarioSummary, ARunWithoutDetectorsOrFaultsEndsWithHowTheClusterAndItsCli
         << result.output;
     EXPECT_TRUE(HasLine(result.output, "Start-up: .* down for 0.000 s, uptime 100.000 %"));
     EXPECT_TRUE(HasLine(result.output, "Clients lose 0 s an hour .*"));
-    EXPECT_EQ(std::count(result.output.begin(), result.output.end(), '\n'), 6);
+    EXPECT_TRUE(HasLine(result.output, "Safety: not checked, .*"));
+    EXPECT_EQ(std::count(result.output.begin(), result.output.end(), '\n'), 7);
     EXPECT_EQ(result.errors, "");
 }
 

@@ -69,12 +69,13 @@ class Paxos(Runs):
                          (self.place / "again/history.ndjson").read_bytes())
 
     def test_a_broken_rule_is_found_by_the_run_and_by_the_check(self):
-        self.assertEqual(self.simulate(*LOST_WRITES)["notes"], [])
+        self.assertEqual(self.simulate(*LOST_WRITES)["safety"]["verdict"], "safe")
         self.assertEqual(self.check_history(), 0)
 
         run = self.call(*LOST_WRITES, "--protocol=broken-paxos", "--quiet", "--out=run")
         self.assertIn("warning: broken-paxos is unsafe", run.stderr)
-        self.assertIn("UNSAFE", json.loads((self.place / "run/summary.json").read_text())["notes"][0])
+        safety = json.loads((self.place / "run/summary.json").read_text())["safety"]
+        self.assertEqual((safety["verdict"], safety["agreement"]), ("unsafe", False))
         self.assertEqual(self.check_history(), 1)
         stopped = self.call(*LOST_WRITES, "--protocol=broken-paxos", "--check-invariants")
         self.assertEqual(stopped.returncode, 2)

@@ -41,6 +41,7 @@ class Pbft(OwnProgram):
                 self.simulate(f"--nodes={servers}", "--duration=6s", "--check-invariants",
                               *(f"--fault=byzantine-false-replies@2s:node={2 + i}" for i in range(liars)))
                 self.assertEqual(self.is_linearizable(), expected)
+                self.assertEqual("UNSAFE: honest servers agree, and" not in self.printed, expected)
 
     def test_an_equivocating_primary_is_replaced_and_diagnosed(self) -> None:
         summary = self.simulate("--nodes=4", "--duration=15s", "--detector=neural", "--check-invariants",
@@ -120,6 +121,7 @@ class Registers(OwnProgram):
         self.assertGreater(summary["clients"]["answered"], 150)
         self.assertEqual((summary["cluster"]["uptime"], summary["cluster"]["leaderless_s"]), (1, None))
         self.assertEqual(summary["detectors"]["neural"]["diagnosis"]["correct"], 1)
+        self.assertEqual((summary["safety"]["agreement"], summary["safety"]["linearizable"]), (None, True))
         self.assertIn("registers: no leader and 0 s of downtime", self.printed)
         self.assertTrue(self.is_linearizable())
 

@@ -123,6 +123,19 @@ class Report(unittest.TestCase):
                                ("#legend", "candidate")]:
                 self.assertEqual(word in self.text(part), has_leaders, (protocol, word))
 
+    def test_has_the_verdict_on_safety_and_opens_a_summary_without_one(self):
+        folder = simulate(self.place / "unsafe", "--seed=2", "--clients=3", "--duration=10s",
+                          "--fault=byzantine-equivocating@3s:node=leader",
+                          "--fault=host-crash@6s:node=leader")
+        self.open(folder / "report.html")
+        self.assertRegex(self.text("#safety"), "^UNSAFE: .* First evidence: ")
+        summary = json.loads((folder / "summary.json").read_text())
+        del summary["safety"]
+        (folder / "summary.json").write_text(json.dumps(summary))
+        self.assertEqual(run(PROGRAMS / "run-report", folder).returncode, 0)
+        self.open(folder / "report.html")
+        self.assertEqual(self.text("#safety"), "Safety: not checked.")
+
     def test_tells_each_fault_as_the_files_do(self):
         self.open(self.crash / "report.html")
         told = self.table("#faults")

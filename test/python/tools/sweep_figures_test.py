@@ -69,9 +69,9 @@ class Failover(InFolder):
     def test_only_faults_that_removed_a_leader_count(self) -> None:
         faults = [failover(0.75, 0.25), self.NO_LEADER_LOST, failover(2.25, 0.75)]
         row = tidy(self.runs({"faults": faults, "clients": {"lost_s_per_hour": 7}})).iloc[0]
-        self.assertEqual(row.to_dict(), {"seed": 0, "failover_s": 2, "failover_max_s": 3,
-                                         "failover_detection_s": 1.5, "failover_election_s": 0.5,
-                                         "lost_s_per_hour": 7})
+        self.assertEqual(row.to_dict(), {"seed": 0, "safety": "not checked", "failover_s": 2,
+                                         "failover_max_s": 3, "failover_detection_s": 1.5,
+                                         "failover_election_s": 0.5, "lost_s_per_hour": 7})
 
     def test_a_failover_that_has_not_ended_has_no_time(self) -> None:
         stored, cut_off = failover(0.5, 0, False), {**self.NO_LEADER_LOST, "failover_done": False}
@@ -94,6 +94,16 @@ class Failover(InFolder):
             for text in (printed.getvalue(), Path("means.md").read_text()):
                 counts = [text.count(part) for part in ("One.", "Two.", "had not ended", "2 of 3 failovers")]
                 self.assertEqual(counts, [1, 1, lines, lines])
+
+    def test_each_run_has_its_verdict_on_safety_and_a_stored_one_was_not_checked(self) -> None:
+        checked = [{"safety": {"verdict": verdict}} for verdict in ("safe", "unsafe", "not checked")]
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            main.write(self.runs(*checked, {}), plan.Plot("", [], ""), Path())
+        self.assertEqual(list(pd.read_csv("runs.csv").safety), ["safe", "UNSAFE", *["not checked"] * 2])
+        means = pd.read_csv("means.csv")
+        self.assertEqual(means[["figure", "runs", "mean"]].values.tolist(), [["safe", 2, 0.5]])
+        for text in (printed.getvalue(), Path("means.md").read_text()):
+            self.assertIn("UNSAFE in 1, safe in 1, not checked in 2 of 4 runs", text)
 
     def test_the_picture_is_also_written_in_the_wanted_format(self) -> None:
         with contextlib.redirect_stdout(io.StringIO()) as printed:
@@ -148,7 +158,7 @@ class Rows(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             place = written(folder, "a", 20.0, "phi,,1,2,1,1,0.1,0.1\nphi,,3,0,4,3,0.3,0.5\n")
             row = tidy([({"loss": "0"}, 1, place)]).iloc[0]
-        self.assertEqual(list(row.index[:3]), ["loss", "seed", "detection_s"])
+        self.assertEqual(list(row.index[:4]), ["loss", "seed", "safety", "detection_s"])
         self.assertAlmostEqual(row.detection_s, 0.25)
         self.assertEqual((row.detection_max_s, row.mistakes_per_hour, row.throughput_per_s), (0.5, 0.5, 20))
         self.assertAlmostEqual(row.undetected, 0.2)

@@ -102,6 +102,7 @@ ReadRun(const fs::path& summary, const fs::path& study, const fs::path& page, Fi
             {"command", run.value("command", "")},
             {"seed", run.at("seed").at("RngRun")},
             {"options", run.at("options")},
+            {"safety", run.value("safety", Json())},
             {"clients", run.value("clients", Json())}};
 }
 

@@ -29,6 +29,7 @@
 #include "programs/scenario/setup/cluster-observation.h"
 #include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/run-progress.h"
+#include "programs/scenario/setup/safety-check.h"
 
 #include "ns3/boolean.h"
 #include "ns3/fault-injector-helper.h"
@@ -93,6 +94,7 @@ class RunResults::Recording
     BusLoad m_buses;
     CongestionWatch m_congestion;
     RunDiagnosis m_diagnosis;
+    SafetyCheck m_safety;
     std::unique_ptr<PathWatch> m_paths; //!< if there are incidents to judge, or files to write
     Ptr<FaultInjector> m_injector;
     std::vector<FaultInjectorHelper::Installed> m_relays;
@@ -186,6 +188,12 @@ RunResults::Recording::Record()
         m_recorder->WatchLateness(m_topology.Servers());
     }
     m_cluster->Watch();
+    m_safety.Watch(m_injector, m_cluster->Clients());
+    m_cluster->WatchSafety(m_safety);
+    if (m_options.checkInvariants)
+    {
+        m_safety.Require();
+    }
     m_observation.Watch(*m_recorder);
 }
 
@@ -335,6 +343,7 @@ RunResults::Recording::Finish()
     m_silences.AddNote(log, span, setting);
     summary.SetIncidents(m_diagnosis.Judge(labels, silences, setting.congestion, run));
     summary.SetSetting(std::move(setting));
+    summary.SetSafety(m_safety.Finish());
     summary.SetModels(m_observation.Models());
     WarnOfUnfamiliarCluster(std::cerr, summary, m_observation.BlamingMostServers());
     if (!m_options.out.empty())

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
-#include <vector>
+#include <unordered_map>
 
 namespace ns3
 {
@@ -17,7 +17,7 @@ class AgreementCheck
   public:
     /**
      * @param server that applies a command
-     * @param position of the command, from 1 on and without gaps for each server
+     * @param position of the command in the sequence
      * @param command its bytes
      * @return a server that has applied another command there; only for the cluster's first
      * conflict
@@ -31,7 +31,7 @@ class AgreementCheck
         std::size_t hash{0};
     };
 
-    std::vector<Applied> m_sequence;
+    std::unordered_map<uint64_t, Applied> m_sequence; //!< by position
     bool m_hasFailed{false};
 };
 

@@ -183,7 +183,7 @@ class Checker
             {
                 continue;
             }
-            const auto [place, fresh] = places.emplace(operation->value, clusters.size());
+            const auto [place, fresh] = places.try_emplace(operation->value, clusters.size());
             if (fresh)
             {
                 clusters.emplace_back().value = operation->value;

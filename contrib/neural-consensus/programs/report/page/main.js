@@ -222,6 +222,7 @@ function start() {
     if (runs.length > 1) {
       d3.select("#faults").append("h3").text(each.name);
     }
+    tellSafety(byId("safety"), each, course);
     tellIncidents(byId("diagnoses"), each, course);
     tellFaults(byId("faults"), each, course);
     d3.select("#commands").append("pre").text(each.summary.command || "consensus-scenario --config=summary.json");

@@ -69,6 +69,12 @@ function felt(run, fault) {
   return [usual, lost > 0 ? `${lost} of ${asked.length} got no answer` : ""].filter(Boolean).join("; ");
 }
 
+/** The verdict on safety, which older summaries do not have. */
+function tellSafety(place, run, course) {
+  const { verdict = "not checked", text = "Safety: not checked." } = run.summary.safety ?? {};
+  d3.select(place).append("p").attr("data-verdict", verdict).text(course.runs.length > 1 ? `${run.name}: ${text}` : text);
+}
+
 /** What each detector makes of the verdicts of all observers, beside the truth. */
 function tellIncidents(place, run, course) {
   const MOST = 100;

@@ -17,17 +17,18 @@ function shortly(text) {
 
 function showRuns(place, runs) {
   const varied = variedIn(runs);
-  const head = ["Run", ...varied, "Seed", "Answers per second", "99th percentile of latency", "Command"];
+  const head = ["Run", ...varied, "Seed", "Safety", "Answers per second", "99th percentile of latency", "Command"];
   const keyOf = ({ options, seed }) => [...varied.map((name) => String(options[name])), seed];
   const sorted = [...runs].sort((a, b) => {
     const [ofA, ofB] = [keyOf(a), keyOf(b)];
     const i = ofA.findIndex((value, k) => value !== ofB[k]);
     return i < 0 ? 0 : String(ofA[i]).localeCompare(ofB[i], "en", { numeric: true });
   });
-  const rows = sorted.map(({ folder, report, command, seed, options, clients }) => [
+  const rows = sorted.map(({ folder, report, command, seed, options, safety, clients }) => [
     report ? { text: folder, link: report.split("/").map(encodeURIComponent).join("/") } : folder,
     ...varied.map((name) => [options[name] ?? ""].flat().join(" ")),
     seed,
+    safety?.verdict.replace("unsafe", "UNSAFE") ?? "not checked",
     clients?.throughput_per_s.toFixed(2) ?? "",
     clients?.latency_s.p99 == null ? "" : `${clients.latency_s.p99.toFixed(3)} s`,
     command,

@@ -181,6 +181,18 @@ RunSummary::SetSetting(RunSetting setting)
     m_setting = std::move(setting);
 }
 
+void
+RunSummary::SetSafety(SafetyVerdict verdict)
+{
+    m_safety = std::move(verdict);
+}
+
+const SafetyVerdict&
+RunSummary::GetSafety() const
+{
+    return m_safety;
+}
+
 ClusterOutages
 RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) const
 {

@@ -6,6 +6,7 @@
 #include "cluster-outages.h"
 #include "incident-table.h"
 #include "programs/scenario/setup/raft-operator.h"
+#include "programs/scenario/setup/safety-verdict.h"
 #include "run-qos.h"
 
 #include <cstdint>
@@ -80,6 +81,7 @@ class RunSummary
     void SetModels(std::map<std::string, ModelInUse> models);
 
     void SetSetting(RunSetting setting);
+    void SetSafety(SafetyVerdict verdict);
     void SetIncidents(std::vector<IncidentTable> tables);
 
     const RunRecord& GetRecord() const;
@@ -88,6 +90,7 @@ class RunSummary
     const std::vector<std::string>& GetClassifiers() const;
     const std::map<std::string, ModelInUse>& GetModels() const;
     const RunSetting& GetSetting() const;
+    const SafetyVerdict& GetSafety() const;
     const std::vector<FaultOutcome>& GetFaults() const;
     const std::vector<IncidentTable>& GetIncidents() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
@@ -126,6 +129,7 @@ class RunSummary
     std::map<std::string, ModelInUse> m_models;
     uint32_t m_voters;
     RunSetting m_setting;
+    SafetyVerdict m_safety;
     std::vector<IncidentTable> m_incidents;
     std::vector<FaultOutcome> m_faults;
     std::map<std::string, DetectorOutcome> m_detectors;

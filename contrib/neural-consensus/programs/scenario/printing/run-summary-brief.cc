@@ -7,6 +7,7 @@
 #include "programs/judge/incident-claims.h"
 #include "programs/scenario/figures/cluster-figures.h"
 #include "run-remarks.h"
+#include "safety-text.h"
 #include "summary-forms.h"
 
 #include <algorithm>
@@ -347,6 +348,10 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     if (clients.operations > 0)
     {
         PrintWrapped(out, TellClients(clients));
+    }
+    if (summary.GetSafety().isAtRisk && protocol.kind != ProtocolTraits::Kind::NONE)
+    {
+        PrintWrapped(out, TellSafety(summary.GetSafety()));
     }
     if (const Time length = summary.GetQos().GetSpan().end - summary.GetQos().GetSpan().begin;
         !detector.empty() && length.IsStrictlyPositive())

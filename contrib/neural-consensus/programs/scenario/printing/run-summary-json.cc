@@ -8,6 +8,7 @@
 #include "programs/scenario/figures/write-pauses.h"
 #include "real-time-summary.h"
 #include "run-remarks.h"
+#include "safety-text.h"
 #include "summary-forms.h"
 
 #include "ns3/rng-seed-manager.h"
@@ -153,6 +154,20 @@ DescribeChain(const RunRecord& run, const RunSpan& span)
             {"least_margin", run.leastMargin ? Json(*run.leastMargin) : Json(nullptr)}};
 }
 
+Json
+DescribeSafety(const SafetyVerdict& safety)
+{
+    const auto& evidence = safety.evidence;
+    return {{"verdict",
+             evidence             ? "unsafe"
+             : safety.IsChecked() ? "safe"
+                                  : "not checked"},
+            {"agreement", safety.agreement ? Json(*safety.agreement) : Json()},
+            {"linearizable", safety.linearizable ? Json(*safety.linearizable) : Json()},
+            {"violation_s", evidence ? SecondsOf(std::optional(evidence->time)) : Json()},
+            {"text", TellSafety(safety)}};
+}
+
 /** By name, the reasons that have occurred. */
 Json
 DescribeReasons(const ReasonCounts::Counts& counts)
@@ -285,6 +300,7 @@ WriteSummaryJson(std::ostream& out,
     {
         summary["clients"] = DescribeClients(clients, span, run.GetSetting().latencyLimit);
     }
+    summary["safety"] = DescribeSafety(run.GetSafety());
     summary["notes"] = Notes(run, clients, outages ? &*outages : nullptr);
     if (!run.GetRecord().lateness.empty())
     {

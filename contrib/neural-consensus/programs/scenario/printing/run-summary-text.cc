@@ -8,6 +8,7 @@
 #include "programs/files/print-table.h"
 #include "programs/scenario/figures/cluster-figures.h"
 #include "run-remarks.h"
+#include "safety-text.h"
 #include "summary-forms.h"
 
 #include <algorithm>
@@ -289,6 +290,10 @@ PrintVerbose(std::ostream& out, const RunSummary& summary)
     PrintCluster(out, summary, outages);
     const ClientFigures clients = summary.GetClients();
     PrintClients(out, summary, clients);
+    if (summary.GetSetting().protocol.kind != ProtocolTraits::Kind::NONE)
+    {
+        out << TellSafety(summary.GetSafety()) << '\n';
+    }
     for (const std::string& remark : Remarks(summary, Notes(summary, clients, outages)))
     {
         out << remark << '\n';

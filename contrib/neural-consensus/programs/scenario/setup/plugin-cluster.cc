@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "plugin-cluster.h"
 
-#include "programs/files/row-writer.h"
+#include "safety-check.h"
 #include "scenario-streams.h"
 
 #include "ns3/protocol-application.h"
 #include "ns3/protocol-helper.h"
 #include "ns3/raft-helper.h"
-#include "ns3/simulator.h"
 
 #include <stdexcept>
 
@@ -49,12 +48,31 @@ PluginCluster::Describe(Ptr<Application> server, ScenarioOptions& options)
 }
 
 void
-PluginCluster::Watch()
+PluginCluster::WatchSafety(SafetyCheck& check)
 {
-    for (auto server = m_servers.Begin(); server != m_servers.End(); ++server)
+    check.Require();
+    const auto onApply = [&check](uint32_t, uint64_t, const store::Command&) {
+        check.OnComparison();
+    };
+    const auto onDisagreement = [this, &check](uint32_t server, uint32_t other, uint64_t position) {
+        const std::string evidence = check.OnDisagreement(server, other, "command", position);
+        if (m_options.checkInvariants)
+        {
+            throw std::runtime_error(m_options.protocol + " is UNSAFE: " + evidence);
+        }
+    };
+    for (auto at = m_servers.Begin(); at != m_servers.End(); ++at)
     {
-        (*server)->TraceConnectWithoutContext("Disagreement",
-                                              MakeCallback(&PluginCluster::OnDisagreement, this));
+        const auto server = DynamicCast<ProtocolApplication>(*at);
+        if (server->GetProperties().hasLog)
+        {
+            server->TraceConnectWithoutContext(
+                "Apply",
+                Callback<void, uint32_t, uint64_t, const store::Command&>(onApply));
+            server->TraceConnectWithoutContext(
+                "Disagreement",
+                Callback<void, uint32_t, uint32_t, uint64_t>(onDisagreement));
+        }
     }
 }
 
@@ -68,28 +86,6 @@ std::string
 PluginCluster::ActsOn() const
 {
     return DynamicCast<ProtocolApplication>(m_servers.Get(0))->GetDetectorLabel();
-}
-
-std::vector<std::string>
-PluginCluster::Notes() const
-{
-    return m_notes;
-}
-
-void
-PluginCluster::OnDisagreement(uint32_t server, uint32_t other, uint64_t position)
-{
-    const std::string note =
-        m_options.protocol +
-        " is UNSAFE: servers have applied different commands. In this run: command " +
-        std::to_string(position) + " of server " + std::to_string(server) + " at " +
-        FormatFileTime(Simulator::Now()) + " s differs from " +
-        (other == server ? "its own before a restart" : "that of server " + std::to_string(other));
-    if (m_options.checkInvariants)
-    {
-        throw std::runtime_error(note);
-    }
-    m_notes.push_back(note);
 }
 
 } // namespace ns3

@@ -5,7 +5,6 @@
 #include "scenario-cluster.h"
 
 #include <string>
-#include <vector>
 
 namespace ns3
 {
@@ -23,16 +22,12 @@ class PluginCluster : public ScenarioCluster
     /** As ProtocolEntry::describe. */
     static void Describe(Ptr<Application> server, ScenarioOptions& options);
 
-    void Watch() override;
+    void WatchSafety(SafetyCheck& check) override;
     void ActOn(uint32_t server, detection::SuspicionSource& detector) override;
     std::string ActsOn() const override;
-    std::vector<std::string> Notes() const override;
 
   private:
-    void OnDisagreement(uint32_t server, uint32_t other, uint64_t position);
-
     const ScenarioOptions& m_options;
-    std::vector<std::string> m_notes;
 };
 
 } // namespace ns3

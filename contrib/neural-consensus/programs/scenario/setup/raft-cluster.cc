@@ -1,9 +1,11 @@
 #include "raft-cluster.h"
 
+#include "safety-check.h"
 #include "scenario-streams.h"
 
 #include "ns3/boolean.h"
 #include "ns3/raft-helper.h"
+#include "ns3/string.h"
 
 namespace ns3
 {
@@ -89,6 +91,27 @@ RaftCluster::Watch()
         if (m_invariants)
         {
             m_invariants->Watch(server);
+        }
+    }
+}
+
+void
+RaftCluster::WatchSafety(SafetyCheck& check)
+{
+    const auto onApply = [&check](uint32_t server, const raft::Applied& applied) {
+        const raft::Payload& command = applied.entry.command;
+        check.OnCommit(server, "entry", applied.index, command ? *command : std::string_view());
+    };
+    for (auto server = m_servers.Begin(); server != m_servers.End(); ++server)
+    {
+        (*server)->TraceConnectWithoutContext(
+            "Apply",
+            Callback<void, uint32_t, const raft::Applied&>(onApply));
+        StringValue readMode;
+        (*server)->GetAttribute("ReadMode", readMode);
+        if (readMode.Get() == "lease") // which needs right clocks, and a program may change any
+        {
+            check.Require();
         }
     }
 }

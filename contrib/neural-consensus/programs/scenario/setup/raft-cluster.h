@@ -25,6 +25,7 @@ class RaftCluster : public ScenarioCluster
     static void Describe(Ptr<Application> server, ScenarioOptions& options);
 
     void Watch() override;
+    void WatchSafety(SafetyCheck& check) override;
     void Commit() override;
     void ActOn(uint32_t server, detection::SuspicionSource& detector) override;
     std::string ActsOn() const override;

@@ -1,6 +1,7 @@
 #include "scenario-cluster.h"
 
 #include "protocol-registry.h"
+#include "safety-check.h"
 #include "scenario-streams.h"
 
 #include "ns3/double.h"
@@ -59,6 +60,12 @@ ScenarioCluster::Clients() const
 void
 ScenarioCluster::Watch()
 {
+}
+
+void
+ScenarioCluster::WatchSafety(SafetyCheck& check)
+{
+    check.Skip("the run simulates no consensus protocol");
 }
 
 void

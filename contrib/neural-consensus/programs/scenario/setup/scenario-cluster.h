@@ -17,6 +17,8 @@
 namespace ns3
 {
 
+class SafetyCheck;
+
 /**
  * The servers of a run and their clients, and what looks into them: each protocol has its own. All
  * else in a run knows them as ConsensusServer.
@@ -46,6 +48,9 @@ class ScenarioCluster
 
     /** Begins the trace of all steps and the check of invariants, where they are asked for. */
     virtual void Watch();
+
+    /** Shows the check what the servers commit. It lives until the run has ended. */
+    virtual void WatchSafety(SafetyCheck& check);
 
     /** Completes the trace. */
     virtual void Commit();

@@ -1,5 +1,6 @@
 #include "tendermint-cluster.h"
 
+#include "safety-check.h"
 #include "scenario-streams.h"
 
 #include "ns3/boolean.h"
@@ -89,6 +90,20 @@ TendermintCluster::Watch()
         {
             m_invariants->Watch(validator);
         }
+    }
+}
+
+void
+TendermintCluster::WatchSafety(SafetyCheck& check)
+{
+    const auto onDecision = [&check](uint32_t server, const tendermint::Commit& commit) {
+        check.OnCommit(server, "block", commit.height, std::to_string(commit.value));
+    };
+    for (auto server = m_servers.Begin(); server != m_servers.End(); ++server)
+    {
+        (*server)->TraceConnectWithoutContext(
+            "Decision",
+            Callback<void, uint32_t, const tendermint::Commit&>(onDecision));
     }
 }
 

@@ -24,6 +24,7 @@ class TendermintCluster : public ScenarioCluster
     static void Describe(Ptr<Application> server, ScenarioOptions& options);
 
     void Watch() override;
+    void WatchSafety(SafetyCheck& check) override;
     void Commit() override;
 
   private:
