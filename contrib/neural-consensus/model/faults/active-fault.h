@@ -30,6 +30,7 @@ struct FaultScene
     Ptr<UniformRandomVariable> random; //!< what this fault draws
     double timeCompression{1};         //!< of degradations
     std::function<void()> finish;      //!< for a fault that ends by itself: ends it now
+    uint32_t voters{1};                //!< servers that vote, which may be fewer than the site has
 };
 
 /**

@@ -11,6 +11,7 @@
 #include "ns3/event-id.h"
 #include "ns3/log.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <iostream>
@@ -48,6 +49,7 @@ struct FaultInjector::Planned
     std::size_t record{0};                 //!< row in the log's faults, unless it is composite
     std::string cause;                     //!< of a failure that the program has reported
     std::optional<double> timeCompression; //!< in place of the attribute
+    std::optional<uint32_t> voters;        //!< likewise
 };
 
 TypeId
@@ -70,6 +72,12 @@ FaultInjector::GetTypeId()
                           DoubleValue(DEFAULT_TIME_COMPRESSION),
                           MakeDoubleAccessor(&FaultInjector::m_timeCompression),
                           MakeDoubleChecker<double>(1e-3, 1e6))
+            .AddAttribute("Voters",
+                          "The servers that vote, of which minority-crash and cascade spare a "
+                          "majority; 0 for all",
+                          UintegerValue(0),
+                          MakeUintegerAccessor(&FaultInjector::m_voters),
+                          MakeUintegerChecker<uint32_t>())
             .AddTraceSource("FaultStart",
                             "A fault starts",
                             MakeTraceSourceAccessor(&FaultInjector::m_startTrace),
@@ -106,6 +114,11 @@ FaultInjector::DoDispose()
     for (const auto& fault : m_planned)
     {
         fault->next.Cancel();
+    }
+    for (const std::size_t index : std::exchange(m_waiting, {}))
+    {
+        std::cerr << "warning: no server became the leader, so "
+                  << FormatFault(m_planned[index]->spec) << " never began" << std::endl;
     }
     m_running.clear();
     m_planned.clear();
@@ -159,6 +172,7 @@ FaultInjector::AddPlan(const FaultPlan& plan, int64_t stream, Ptr<const FaultInj
             m_planned.back()->random->SetStream(stream++);
         }
         m_planned.back()->timeCompression = settings->m_timeCompression;
+        m_planned.back()->voters = settings->m_voters;
         Schedule(m_planned.size() - 1, settings->m_startJitter);
     }
 }
@@ -259,16 +273,11 @@ FaultInjector::GetLog() const
 }
 
 uint32_t
-FaultInjector::Resolve(const FaultTarget& target)
+FaultInjector::Leader() const
 {
-    if (target.role == FaultTarget::Role::ID)
-    {
-        return target.id;
-    }
-    std::vector<uint32_t> live = m_site->Live();
     uint32_t leader = 0;
     uint64_t latest = 0;
-    for (const uint32_t id : live)
+    for (const uint32_t id : m_site->Live())
     {
         const Ptr<ConsensusServer> server = m_site->Host(id).GetServer();
         const ConsensusProgress progress = server ? server->Progress() : ConsensusProgress{};
@@ -278,43 +287,113 @@ FaultInjector::Resolve(const FaultTarget& target)
             latest = progress.attempt;
         }
     }
+    return leader;
+}
+
+/** @return the server, or 0 for a leader while there is none */
+uint32_t
+FaultInjector::Resolve(const FaultTarget& target)
+{
+    if (target.role == FaultTarget::Role::ID)
+    {
+        return target.id;
+    }
     // One draw for each role, so that targets of later faults don't depend on who leads.
     const double draw = m_choice->GetValue(0, 1);
-    if (target.role == FaultTarget::Role::LEADER && leader != 0)
+    if (target.role == FaultTarget::Role::LEADER)
     {
-        return leader;
+        return Leader();
     }
+    std::vector<uint32_t> live = m_site->Live();
     if (target.role == FaultTarget::Role::FOLLOWER && live.size() > 1)
     {
-        live.erase(std::remove(live.begin(), live.end(), leader), live.end());
+        live.erase(std::remove(live.begin(), live.end(), Leader()), live.end());
     }
     const auto count = static_cast<double>(live.empty() ? m_site->Size() : live.size());
     const auto at = static_cast<std::size_t>(std::min(draw * count, count - 1));
-    const uint32_t drawn = live.empty() ? at + 1 : live[at];
-    if (target.role == FaultTarget::Role::LEADER)
-    {
-        std::cerr << "warning: node=leader at " << Simulator::Now().GetSeconds()
-                  << " s, but no server leads then; the fault hits server " << drawn << std::endl;
-    }
-    return drawn;
+    return live.empty() ? at + 1 : live[at];
 }
 
 void
 FaultInjector::Begin(std::size_t index)
 {
     NS_LOG_FUNCTION(this << index);
+    const FaultSpec& spec = m_planned[index]->spec;
+    if (IsComposite(spec.kind) || !spec.parameters.cuts.empty())
+    {
+        BeginAt(index, 0);
+    }
+    else if (const uint32_t node = Resolve(spec.parameters.node); node != 0)
+    {
+        BeginAt(index, node);
+    }
+    else
+    {
+        WatchElections();
+        m_waiting.push_back(index);
+    }
+}
+
+void
+FaultInjector::WatchElections()
+{
+    if (std::exchange(m_watchesElections, true))
+    {
+        return;
+    }
+    const auto wake = [this](uint32_t, const ConsensusStanding& standing) {
+        if (!standing.coordinator)
+        {
+            return;
+        }
+        // Not at once, since the new leader is in the middle of a step.
+        for (const std::size_t index : std::exchange(m_waiting, {}))
+        {
+            m_planned[index]->next =
+                Simulator::ScheduleNow(&FaultInjector::BeginAtLeader, this, index);
+        }
+    };
+    for (uint32_t id = 1; id <= m_site->Size(); ++id)
+    {
+        if (const Ptr<ConsensusServer> server = m_site->Host(id).GetServer())
+        {
+            server->TraceConnectWithoutContext(
+                "Standing",
+                Callback<void, uint32_t, const ConsensusStanding&>(wake));
+        }
+    }
+}
+
+/** Another fault that has waited may already have crashed the new leader. */
+void
+FaultInjector::BeginAtLeader(std::size_t index)
+{
+    if (const uint32_t leader = Leader(); leader != 0)
+    {
+        BeginAt(index, leader);
+    }
+    else
+    {
+        m_waiting.push_back(index);
+    }
+}
+
+void
+FaultInjector::BeginAt(std::size_t index, uint32_t node)
+{
     Planned& fault = *m_planned[index];
     const FaultSpec& spec = fault.spec;
     const KindDescription& kind = Describe(spec.kind);
     const double compression = fault.timeCompression.value_or(m_timeCompression);
-    FaultScene scene{*m_site, spec, index, 0, 0, fault.random, compression, {}};
+    FaultScene scene{*m_site, spec, index, node, 0, fault.random, compression, {}};
     scene.finish = [this, index] { End(index); };
+    const uint32_t voters = fault.voters.value_or(m_voters);
+    scene.voters = voters > 0 ? voters : m_site->Size();
     m_running.insert(index);
     if (!kind.isComposite)
     {
         const FaultParameters& p = spec.parameters;
         const bool isLink = !p.cuts.empty();
-        scene.node = isLink ? 0 : Resolve(p.node);
         fault.record = m_site->OpenRecord(
             {{},
              spec.kind,

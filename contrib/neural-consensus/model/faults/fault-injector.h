@@ -29,8 +29,9 @@ class FaultSite;
  *
  * Usage: by FaultInjectorHelper, and after the run GetLog(). Plans and the log number the
  * servers from 1, in the order of their container. Each HostProcess on them is taken down,
- * restarted and intercepted. Targets by role are resolved when a fault starts. A server that is
- * stopped is logged as a crashed process.
+ * restarted and intercepted. Targets by role are resolved when a fault starts. A fault at the
+ * leader waits until there is one, and its duration counts from then. A server that is stopped is
+ * logged as a crashed process.
  *
  * Faults may overlap, on one host too: each takes back only its own part. A crash of another cause
  * ends a degradation, for the restarted process begins with a fresh heap and the host with a fresh
@@ -40,7 +41,7 @@ class FaultSite;
  * fault's times depend neither on other faults nor on the traffic. Only a byzantine server's choice
  * of messages to deviate in is drawn message by message.
  *
- * Attributes: StartJitter, TimeCompression. Traces: FaultStart, FaultEnd.
+ * Attributes: StartJitter, TimeCompression, Voters. Traces: FaultStart, FaultEnd.
  */
 class FaultInjector : public Object
 {
@@ -108,19 +109,26 @@ class FaultInjector : public Object
     void Plan(const faults::FaultSpec& spec);
     void Schedule(std::size_t index, Time startJitter);
     void Begin(std::size_t index);
+    void BeginAtLeader(std::size_t index);
+    void BeginAt(std::size_t index, uint32_t node);
+    void WatchElections();
     void End(std::size_t index);
     void OnCrash(std::size_t key, uint32_t node);
+    uint32_t Leader() const;
     uint32_t Resolve(const faults::FaultTarget& target);
 
     Time m_startJitter;       //!< attribute StartJitter
     double m_timeCompression; //!< attribute TimeCompression
+    uint32_t m_voters;        //!< attribute Voters
     faults::FaultPlan m_plan;
     std::unique_ptr<faults::FaultSite> m_site;       //!< what is broken, and the log
     std::vector<std::unique_ptr<Planned>> m_planned; //!< by index in the plan
     std::set<std::size_t> m_running;                 //!< of them, those between Begin() and End()
+    std::vector<std::size_t> m_waiting;              //!< of them, those that wait for a leader
     Ptr<UniformRandomVariable> m_jitter;             //!< start jitter
     Ptr<UniformRandomVariable> m_choice;             //!< targets by role
     bool m_started{false};
+    bool m_watchesElections{false};
     TracedCallback<const faults::FaultRecord&> m_startTrace;
     TracedCallback<const faults::FaultRecord&> m_endTrace;
 };

@@ -69,7 +69,7 @@ struct FaultTarget
     enum class Role : uint8_t
     {
         ID,       //!< the server `id`
-        LEADER,   //!< the live leader with the highest term, or any live server if there is none
+        LEADER,   //!< the live leader with the highest term; without one, the fault waits for it
         FOLLOWER, //!< a live server that doesn't lead, at random
         RANDOM    //!< a live server, at random
     };

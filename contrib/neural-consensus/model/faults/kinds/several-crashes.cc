@@ -48,7 +48,7 @@ class SeveralCrashes : public ActiveFault
 
     std::size_t Minority() const
     {
-        return (m_scene.site.Size() - 1) / 2;
+        return (m_scene.voters - 1) / 2;
     }
 
     void CrashNext()

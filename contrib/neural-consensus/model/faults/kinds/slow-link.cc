@@ -76,7 +76,8 @@ const KindRegistration SLOW_LINK([] {
     slow.kind = FaultKind::SLOW_LINK;
     slow.name = "slow-link";
     slow.failureClass = "slow";
-    slow.keys = {keys::NODE, keys::CUT, keys::DELAY, keys::JITTER, keys::RAMP, keys::EXACT};
+    slow.keys =
+        {keys::NODE, keys::CUT, keys::GROUPS, keys::DELAY, keys::JITTER, keys::RAMP, keys::EXACT};
     slow.defaults.delay = std::chrono::milliseconds(50);
     slow.defaults.jitter = std::chrono::milliseconds(10);
     slow.weight = 2;
