@@ -4,6 +4,7 @@
 #include "atomic-file.h"
 #include "run-files.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
@@ -27,6 +28,7 @@ namespace
 constexpr const char* SUMMARY = "summary.json";
 constexpr const char* UNFINISHED = "consensus-scenario.part"; //!< folder of a run under way
 constexpr const char* REPLACED = "replaced.json"; //!< there: summary of the run that makes room
+constexpr const char* LABELS = "labels.csv";      //!< marks the remains of a run without a summary
 
 /** @return the regular files in a folder and all below it, by their paths from there */
 std::set<std::string>
@@ -125,13 +127,16 @@ FilesOfRun(const fs::path& folder, const fs::path& summary)
 std::set<std::string>
 FilesOfRunIn(const fs::path& folder)
 {
-    std::set<std::string> files = FilesOfRun(folder, folder / SUMMARY);
-    if (files.empty() && !fs::exists(folder / SUMMARY))
+    const bool hasSummary = fs::exists(folder / SUMMARY);
+    // A run that is killed while it removes the one before has taken that one's summary.
+    std::set<std::string> files =
+        FilesOfRun(folder, hasSummary ? folder / SUMMARY : folder / UNFINISHED / REPLACED);
+    if (files.empty() && !hasSummary)
     {
         // Tools for workflows delete the files that they know of before they repeat a run. Nobody
         // else writes such labels.
         std::string header;
-        std::getline(std::ifstream(folder / "labels.csv"), header);
+        std::getline(std::ifstream(folder / LABELS), header);
         if (header.rfind("time_s,observer,target,label,subtype,", 0) == 0)
         {
             files = NamedLikeRun(folder);
@@ -191,16 +196,12 @@ RunFolder::RunFolder(std::string path,
         Refuse("another run is writing to " + m_path + ": expected a folder of its own");
     }
     m_replaced = FilesOfRunIn(folder);
-    // A run that was killed while it took its place has moved files, and left others of the run
-    // before.
-    for (const char* summary : {REPLACED, SUMMARY})
+    // A run that was killed while it took its place has moved some of its files.
+    for (const std::string& file : FilesOfRun(folder, unfinished / SUMMARY))
     {
-        for (const std::string& file : FilesOfRun(folder, unfinished / summary))
+        if (!fs::exists(unfinished / file))
         {
-            if (!fs::exists(unfinished / file))
-            {
-                m_replaced.insert(file);
-            }
+            m_replaced.insert(file);
         }
     }
     try
@@ -329,7 +330,12 @@ void
 RunFolder::RemoveReplaced() const
 {
     const fs::path folder(m_path);
-    for (const std::string& file : m_replaced)
+    // The labels go last, so that the next run can clear away what a kill leaves.
+    std::vector<std::string> files(m_replaced.begin(), m_replaced.end());
+    std::stable_partition(files.begin(), files.end(), [](const std::string& file) {
+        return file != LABELS;
+    });
+    for (const std::string& file : files)
     {
         const fs::path old = folder / file;
         fs::remove(old);
