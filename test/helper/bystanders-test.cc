@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // A crash hits only the host that it names, on networks with ns-3's defaults, and hits it wholly.
 #include "adopted-fixture.h"
+#include "support/temporary-folder.h"
 
 #include "ns3/consensus-topology.h"
 #include "ns3/mobility-helper.h"
@@ -159,6 +160,32 @@ TEST_F(CrashedHost, IsMutedOnAllLinksOfWifi7)
         }
     }
 }
+
+// Versions of ns-3 with this header assign channels by frequency, and not by link.
+#if !__has_include("ns3/wifi-bandwidth-filter.h")
+TEST_F(CrashedHost, IsRecordedBesideWifi7WithAChannelForEachLink)
+{
+    const NodeContainer hosts = BuildUserNetwork("star", 3);
+    MobilityHelper().Install(hosts);
+    SpectrumWifiPhyHelper phy(2);
+    phy.SetChannel(0, CreateObject<MultiModelSpectrumChannel>());
+    phy.SetChannel(1, CreateObject<MultiModelSpectrumChannel>());
+    phy.Set(0, "ChannelSettings", StringValue("{36, 0, BAND_5GHZ, 0}"));
+    phy.Set(1, "ChannelSettings", StringValue("{1, 0, BAND_6GHZ, 0}"));
+    WifiHelper wifi;
+    wifi.SetStandard(WIFI_STANDARD_80211be);
+    WifiMacHelper mac;
+    mac.SetType("ns3::StaWifiMac");
+    wifi.Install(phy, mac, hosts.Get(0));
+    RaftHelper().InstallServers(hosts);
+    FaultInjectorHelper().InstallFault(hosts, "host-crash@3s:node=1");
+    const TemporaryFolder folder;
+    ConsensusResultsHelper(folder / "run").Enable("quiet").Install(ConsensusTopology::Adopt(hosts));
+    RunUntil(Seconds(4));
+    Simulator::Destroy();
+    EXPECT_NE(ReadAll(folder / "run/faults.csv").find("host-crash"), std::string::npos);
+}
+#endif
 
 TEST_F(CrashedHost, SendsNoProbesOfIpv6Neighbours)
 {

@@ -3,18 +3,15 @@
 #include "atomic-file.h"
 #include "cluster-flow-probe.h"
 #include "ip-packets.h"
+#include "model/environment/net/radio-links.h"
 #include "text-traces.h"
 
-#include "ns3/csma-helper.h"
 #include "ns3/csma-net-device.h"
 #include "ns3/ethernet-link-channel.h"
-#include "ns3/point-to-point-helper.h"
 #include "ns3/point-to-point-net-device.h"
-#include "ns3/simulator.h"
-#include "ns3/trace-helper.h"
 #ifdef NC_HAVE_WIFI
 #include "ns3/wifi-net-device.h"
-#include "ns3/yans-wifi-helper.h"
+#include "ns3/wifi-phy.h"
 #endif
 
 #include <filesystem>
@@ -28,67 +25,81 @@ namespace
 {
 
 // Link types of pcap. ns-3's names for them differ between its versions.
-constexpr auto LINK_ETHERNET = static_cast<PcapHelper::DataLinkType>(1);
-constexpr auto LINK_RAW_IP = static_cast<PcapHelper::DataLinkType>(101);
+constexpr uint32_t LINK_ETHERNET = 1;
+constexpr uint32_t LINK_PPP = 9;
+constexpr uint32_t LINK_RAW_IP = 101;
 
+/** Captures each packet of a trace source, whose further arguments are `Details`. */
+template <typename... Details>
 void
-WritePcapFrame(Ptr<PcapFileWrapper> file,
-               Ptr<const NetDevice> host,
-               Ptr<const Packet> frame,
-               Ptr<const NetDevice> seenAt)
+CaptureEach(Ptr<Object> object, const char* source, const CaptureFiles::Capture& capture)
 {
-    if (seenAt == host)
-    {
-        file->Write(Simulator::Now(), frame);
-    }
+    const auto write = [capture](Ptr<const Packet> packet, Details...) { capture(packet); };
+    object->TraceConnectWithoutContext(source,
+                                       Callback<void, Ptr<const Packet>, Details...>(write));
 }
 
+#ifdef NC_HAVE_WIFI
+/** A device with several links gets a file for each. */
 void
-CapturePcap(Ptr<NetDevice> device, const std::string& file)
+CaptureWifi(Ptr<WifiNetDevice> device, const std::string& stem, CaptureFiles& files)
 {
-    if (Ptr<EthernetLinkChannel> link = DynamicCast<EthernetLinkChannel>(device->GetChannel()))
+    constexpr uint32_t LINK_IEEE802_11 = 105;
+    for (uint8_t link = 0; link < device->GetNPhys(); ++link)
     {
-        Ptr<PcapFileWrapper> pcap = PcapHelper().CreateFile(file, std::ios::out, LINK_ETHERNET);
+        const std::string suffix = device->GetNPhys() > 1 ? "-" + std::to_string(link) : "";
+        const auto capture = files.OpenCapture(stem + suffix + ".pcap", LINK_IEEE802_11);
+        const Ptr<WifiPhy> phy = device->GetPhy(link);
+        CaptureEach<uint16_t, WifiTxVector, MpduInfo, uint16_t>(phy, "MonitorSnifferTx", capture);
+        CaptureEach<uint16_t, WifiTxVector, MpduInfo, SignalNoiseDbm, uint16_t>(phy,
+                                                                                "MonitorSnifferRx",
+                                                                                capture);
+    }
+}
+#endif
+
+/** ns-3's helpers would capture the same, but they don't tell when a write fails. */
+void
+CapturePcap(Ptr<NetDevice> device, const std::string& stem, CaptureFiles& files)
+{
+    const std::string file = stem + ".pcap";
+    if (const auto link = DynamicCast<EthernetLinkChannel>(ChannelOf(device)))
+    {
+        const auto write = [capture = files.OpenCapture(file, LINK_ETHERNET),
+                            host = PeekPointer(device)](Ptr<const Packet> frame,
+                                                        Ptr<const NetDevice> seenAt) {
+            if (PeekPointer(seenAt) == host)
+            {
+                capture(frame);
+            }
+        };
         link->TraceConnectWithoutContext(
             "Frame",
-            MakeBoundCallback(&WritePcapFrame, pcap, Ptr<const NetDevice>(device)));
+            Callback<void, Ptr<const Packet>, Ptr<const NetDevice>>(write));
     }
     else if (DynamicCast<PointToPointNetDevice>(device))
     {
-        PointToPointHelper().EnablePcap(file, device, false, true);
+        CaptureEach(device, "PromiscSniffer", files.OpenCapture(file, LINK_PPP));
     }
     else if (DynamicCast<CsmaNetDevice>(device))
     {
-        CsmaHelper().EnablePcap(file, device, false, true);
+        CaptureEach(device, "Sniffer", files.OpenCapture(file, LINK_ETHERNET));
     }
 #ifdef NC_HAVE_WIFI
-    else if (DynamicCast<WifiNetDevice>(device))
+    else if (const auto wifi = DynamicCast<WifiNetDevice>(device))
     {
-        YansWifiPhyHelper().EnablePcap(file, device, false, true);
+        CaptureWifi(wifi, stem, files);
     }
 #endif
     else
     {
-        const auto pcap = PcapHelper().CreateFile(file, std::ios::out, LINK_RAW_IP);
-        WatchIpPackets(device, [pcap](Ptr<const Packet> packet, bool) {
-            pcap->Write(Simulator::Now(), packet);
-        });
+        WatchIpPackets(device,
+                       [capture = files.OpenCapture(file, LINK_RAW_IP)](Ptr<const Packet> packet,
+                                                                        bool) { capture(packet); });
     }
 }
 
 } // namespace
-
-void
-RequireSpace(const std::string& folder)
-{
-    constexpr std::size_t BYTES = 1 << 20; // more than ns-3 holds back of all captures
-    AtomicFile probe(folder + "/space");
-    probe.Stream() << std::string(BYTES, '\0') << std::flush;
-    if (!probe.Stream())
-    {
-        throw std::runtime_error("cannot write captures to " + folder + ": the disk is full");
-    }
-}
 
 NetworkCaptures::NetworkCaptures(std::string folder)
     : m_folder(std::move(folder))
@@ -107,7 +118,8 @@ NetworkCaptures::EnablePcap(const ConsensusTopology& topology)
         for (uint32_t i = 0; i < devices.GetN(); ++i)
         {
             CapturePcap(devices.Get(i),
-                        folder + "/" + topology.HostName(host) + "-" + std::to_string(i) + ".pcap");
+                        folder + "/" + topology.HostName(host) + "-" + std::to_string(i),
+                        *m_files);
         }
     }
 }
@@ -115,7 +127,7 @@ NetworkCaptures::EnablePcap(const ConsensusTopology& topology)
 void
 NetworkCaptures::EnableAscii(const ConsensusTopology& topology)
 {
-    EnableTextTraces(topology, SubFolder("ascii"));
+    EnableTextTraces(topology, SubFolder("ascii"), m_files);
 }
 
 void
@@ -135,6 +147,12 @@ NetworkCaptures::WriteFlowMonitor()
         m_flows->GetMonitor()->SerializeToXmlStream(file.Stream(), 0, false, false);
         file.Commit();
     }
+}
+
+void
+NetworkCaptures::Close()
+{
+    m_files->Close();
 }
 
 Ptr<FlowMonitor>

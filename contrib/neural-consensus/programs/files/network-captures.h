@@ -1,25 +1,20 @@
 #ifndef NETWORK_CAPTURES_H
 #define NETWORK_CAPTURES_H
 
+#include "capture-files.h"
+
 #include "ns3/consensus-topology.h"
 #include "ns3/flow-monitor-helper.h"
 #include "ns3/flow-monitor.h"
 #include "ns3/ptr.h"
 
+#include <memory>
 #include <string>
 
 namespace ns3
 {
 
 class ClusterFlowProbe;
-
-/**
- * To be called after Simulator::Destroy(), which completes captures: ns-3 doesn't tell where it
- * could not write one.
- * @param folder of the captures
- * @throws std::runtime_error where its disk is full
- */
-void RequireSpace(const std::string& folder);
 
 /**
  * Captures of a topology's hosts as files with fixed names below an output folder. Call what is
@@ -59,6 +54,12 @@ class NetworkCaptures
      */
     void WriteFlowMonitor();
 
+    /**
+     * Completes the captures and text traces, after the run.
+     * @throws std::runtime_error that names the first one to which a write has failed
+     */
+    void Close();
+
     /** @return the flow monitor, null unless EnableFlowMonitor() was called. */
     Ptr<FlowMonitor> GetFlowMonitor() const;
 
@@ -66,6 +67,7 @@ class NetworkCaptures
     std::string SubFolder(const std::string& name) const;
 
     std::string m_folder;
+    std::shared_ptr<CaptureFiles> m_files{std::make_shared<CaptureFiles>()};
     Ptr<ClusterFlowProbe> m_flows;
 };
 

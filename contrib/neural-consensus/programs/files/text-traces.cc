@@ -4,6 +4,7 @@
 #include "text-traces.h"
 
 #include "ip-packets.h"
+#include "model/environment/net/radio-links.h"
 #include "packet-drops.h"
 
 #include "ns3/csma-net-device.h"
@@ -13,7 +14,6 @@
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/pointer.h"
 #include "ns3/simulator.h"
-#include "ns3/trace-helper.h"
 #ifdef NC_HAVE_WIFI
 #include "ns3/wifi-mac-trailer.h"
 #include "ns3/wifi-net-device.h"
@@ -24,6 +24,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -31,13 +32,13 @@ namespace ns3
 namespace
 {
 
-using TraceFile = Ptr<OutputStreamWrapper>;
+using TraceFile = std::shared_ptr<std::ostream>;
 
 /** @return the stream, after the event's letter and the time */
 std::ostream&
 BeginLine(const TraceFile& file, char event)
 {
-    return *file->GetStream() << event << ' ' << Simulator::Now().GetSeconds() << ' ';
+    return *file << event << ' ' << Simulator::Now().GetSeconds() << ' ';
 }
 
 /** Prints a line for each packet of a trace source, whose further arguments are `Details`. */
@@ -117,7 +118,7 @@ PrintWifi(Ptr<WifiNetDevice> device, const TraceFile& file)
 void
 PrintDevice(Ptr<NetDevice> device, const TraceFile& file)
 {
-    if (const auto link = DynamicCast<EthernetLinkChannel>(device->GetChannel()))
+    if (const auto link = DynamicCast<EthernetLinkChannel>(ChannelOf(device)))
     {
         PrintEthernetLink(link, PeekPointer(device), file);
     }
@@ -140,14 +141,17 @@ PrintDevice(Ptr<NetDevice> device, const TraceFile& file)
 }
 
 void
-PrintHost(const ConsensusTopology& topology, uint32_t host, const std::string& folder)
+PrintHost(const ConsensusTopology& topology,
+          uint32_t host,
+          const std::string& folder,
+          CaptureFiles& traces)
 {
     const NetDeviceContainer devices = topology.DevicesOf(host);
     std::map<const NetDevice*, TraceFile> files;
     for (uint32_t i = 0; i < devices.GetN(); ++i)
     {
         const std::string name = topology.HostName(host) + "-" + std::to_string(i) + ".tr";
-        const TraceFile file = AsciiTraceHelper().CreateFileStream(folder + "/" + name);
+        const TraceFile file = traces.OpenText(folder + "/" + name);
         PrintDevice(devices.Get(i), file);
         files[PeekPointer(devices.Get(i))] = file;
         files.emplace(nullptr, file); // the first one also has the drops without a device
@@ -165,13 +169,26 @@ PrintHost(const ConsensusTopology& topology, uint32_t host, const std::string& f
 } // namespace
 
 void
-EnableTextTraces(const ConsensusTopology& topology, const std::string& folder)
+PrepareTextTraces()
 {
+    if (!Simulator::Now().IsZero() && !Packet(1).BeginItem().HasNext())
+    {
+        throw std::invalid_argument("text traces cannot print the packets that are under way: "
+                                    "expected Packet::EnablePrinting() before Simulator::Run()");
+    }
     Packet::EnablePrinting();
+}
+
+void
+EnableTextTraces(const ConsensusTopology& topology,
+                 const std::string& folder,
+                 const std::shared_ptr<CaptureFiles>& files)
+{
+    PrepareTextTraces();
     std::set<Ptr<Node>> hosts;
     for (uint32_t host = 1; host <= topology.HostCount(); ++host)
     {
-        PrintHost(topology, host, folder);
+        PrintHost(topology, host, folder, *files);
         hosts.insert(topology.Host(host));
     }
     const auto file = std::make_shared<TraceFile>();
@@ -181,10 +198,10 @@ EnableTextTraces(const ConsensusTopology& topology, const std::string& folder)
         {
             continue;
         }
-        WatchDrops(*node, [file, folder, id = (*node)->GetId()](const PacketDrop& drop) {
+        WatchDrops(*node, [file, files, folder, id = (*node)->GetId()](const PacketDrop& drop) {
             if (!*file)
             {
-                *file = AsciiTraceHelper().CreateFileStream(folder + "/network.tr");
+                *file = files->OpenText(folder + "/network.tr");
             }
             BeginLine(*file, 'd') << "/NodeList/" << id << ' ' << *drop.packet << std::endl;
         });

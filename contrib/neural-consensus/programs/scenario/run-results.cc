@@ -8,6 +8,7 @@
 #include "programs/files/network-captures.h"
 #include "programs/files/replication-trace.h"
 #include "programs/files/run-recorder.h"
+#include "programs/files/text-traces.h"
 #include "programs/options/program.h"
 #include "programs/report/report-page.h"
 #include "programs/scenario/figures/bus-load.h"
@@ -399,6 +400,7 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
         m_replication->Commit();
     }
     m_captures.WriteFlowMonitor();
+    m_captures.Close();
     if (m_animation)
     {
         m_animation->Commit();
@@ -436,6 +438,10 @@ RunResults::RunResults(ScenarioOptions options)
     : m_options(std::move(options)),
       m_out(m_options.out)
 {
+    if (m_options.Writes("ascii/"))
+    {
+        PrepareTextTraces();
+    }
     if (m_options.Writes("report.html") && !TryForReport(CheckReportParts))
     {
         m_options.files.erase("report.html");
@@ -492,10 +498,6 @@ RunResults::Publish()
     if (m_folder)
     {
         const std::string& unfinished = m_options.out;
-        if (hasCaptures || m_options.Writes("ascii/"))
-        {
-            RequireSpace(unfinished);
-        }
         if (hasReport)
         {
             hasReport = TryForReport([&] {

@@ -3,6 +3,7 @@
 #include "departures.h"
 #include "host-down-error-model.h"
 #include "path-delay-tag.h"
+#include "radio-links.h"
 
 #include "ns3/boolean.h"
 #include "ns3/channel.h"
@@ -176,9 +177,9 @@ DataRate
 HostPort::GetRate() const
 {
     DataRateValue rate{DataRate(0)};
-    if (!m_device->GetAttributeFailSafe("DataRate", rate) && m_device->GetChannel())
+    if (!m_device->GetAttributeFailSafe("DataRate", rate) && ChannelOf(m_device))
     {
-        m_device->GetChannel()->GetAttributeFailSafe("DataRate", rate); // a shared medium
+        ChannelOf(m_device)->GetAttributeFailSafe("DataRate", rate); // a shared medium
     }
     return rate.Get();
 }

@@ -5,6 +5,7 @@
 #include "link-load.h"
 #include "node-addresses.h"
 #include "path-delay-tag.h"
+#include "radio-links.h"
 
 #include "ns3/channel.h"
 #include "ns3/csma-net-device.h"
@@ -220,7 +221,7 @@ DataRate
 RateOfDevice(const NetDevice& device)
 {
     DataRateValue rate(0);
-    if (const Ptr<Channel> channel = device.GetChannel())
+    if (const Ptr<Channel> channel = ChannelOf(&device))
     {
         channel->GetAttributeFailSafe("DataRate", rate); // of a bus
     }

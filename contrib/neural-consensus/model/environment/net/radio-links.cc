@@ -87,7 +87,7 @@ CellOf(Ptr<const Object> object)
 } // namespace
 
 Ptr<Channel>
-ChannelOf(Ptr<NetDevice> device)
+ChannelOf(Ptr<const NetDevice> device)
 {
     const auto channel = DynamicCast<Channel>(PartOf(PartOf(device, "Phy"), "Channel"));
     return channel ? channel : device->GetChannel();

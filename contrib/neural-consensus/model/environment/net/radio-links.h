@@ -15,7 +15,7 @@ namespace ns3
 {
 
 /** @return a device's channel, or that of its first link: GetChannel() aborts with several links */
-Ptr<Channel> ChannelOf(Ptr<NetDevice> device);
+Ptr<Channel> ChannelOf(Ptr<const NetDevice> device);
 
 /** @return whether a fault has silenced the node of a device */
 bool IsHostDown(Ptr<NetDevice> device);

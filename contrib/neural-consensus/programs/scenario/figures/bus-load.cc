@@ -2,6 +2,7 @@
 #include "bus-load.h"
 
 #include "model/environment/host/warm-up-end.h"
+#include "model/environment/net/radio-links.h"
 
 #include "ns3/csma-net-device.h"
 #include "ns3/simulator.h"
@@ -28,7 +29,7 @@ BusLoad::BusLoad(const ConsensusTopology& topology)
         const NetDeviceContainer devices = topology.DevicesOf(host);
         for (auto device = devices.Begin(); device != devices.End(); ++device)
         {
-            if (const auto bus = DynamicCast<CsmaChannel>((*device)->GetChannel()))
+            if (const auto bus = DynamicCast<CsmaChannel>(ChannelOf(*device)))
             {
                 m_busy[bus];
             }

@@ -5,6 +5,7 @@
 #include "model/environment/net/host-id.h"
 #include "model/environment/net/node-addresses.h"
 #include "model/environment/net/queue-waits.h"
+#include "model/environment/net/radio-links.h"
 #include "programs/judge/natural-silences.h"
 #include "topology/place-name.h"
 
@@ -235,7 +236,7 @@ CongestionWatch::Waits::QueueOf(const NetDevice& device)
     }
     queue.place = "the link from " + NameOf(device.GetNode());
     TimeValue delay;
-    if (const Ptr<Channel> channel = device.GetChannel())
+    if (const Ptr<Channel> channel = ChannelOf(&device))
     {
         channel->GetAttributeFailSafe("Delay", delay);
         if (channel->GetNDevices() == 2)
