@@ -1,102 +1,68 @@
 /**
  * @file
- * A topology of one's own: two racks, each with a router, and a slow link between them. A family of
- * topologies makes devices and channels from ns-3's parts and tells the builder which host reaches
- * which under what address; everything else (IPv4, impairments, cuts, captures) comes with it.
+ * consensus-scenario on a network of your own, with options of its own: racks whose routers are
+ * joined by slow trunks. doc/how-to/your-network.md explains it.
+ *
+ *     build/bin/a-topology-of-your-own --racks=3 --trunk-delay=20ms --fault=host-crash@20s
  */
 
-#include "ns3/command-line.h"
-#include "ns3/consensus-topology-builder.h"
-#include "ns3/consensus-topology.h"
-#include "ns3/ipv4-static-routing-helper.h"
-#include "ns3/ipv4.h"
+#include "ns3/core-module.h"
+#include "ns3/internet-module.h"
+#include "ns3/neural-consensus-module.h"
 #include "ns3/point-to-point-helper.h"
-#include "ns3/raft-application.h"
-#include "ns3/raft-helper.h"
-#include "ns3/simulator.h"
-#include "ns3/string.h"
-
-#include <iostream>
-#include <vector>
 
 using namespace ns3;
 
 namespace
 {
 
-const Ipv4Mask LINK_MASK("255.255.255.252");
-
-/** Addresses 10.RACK.HOST.1 (router) and .2 (host) for the link of a host. */
-Ipv4Address
-LinkAddress(uint32_t rack, uint32_t host, uint32_t end)
-{
-    return Ipv4Address((10U << 24) + (rack << 16) + (host << 8) + end);
-}
+// Each GlobalValue is an option of this program.
+GlobalValue g_racks("racks",
+                    "number of racks",
+                    UintegerValue(2),
+                    MakeUintegerChecker<uint32_t>(1, 16));
+GlobalValue g_trunkDelay("trunk-delay",
+                         "one-way delay between two racks",
+                         TimeValue(MilliSeconds(3)),
+                         MakeTimeChecker(Time(0)));
 
 ConsensusTopology
-BuildTwoRacks(const TopologyOptions& options)
+BuildRacks(const TopologyOptions& options)
 {
-    ConsensusTopologyBuilder builder(options);
-    const std::vector<Ptr<Node>> routers = {builder.AddRouter(), builder.AddRouter()};
-    const auto rackOf = [](uint32_t host) { return host % 2; };
-    Ipv4StaticRoutingHelper routing;
+    UintegerValue racks;
+    TimeValue trunkDelay;
+    g_racks.GetValue(racks);
+    g_trunkDelay.GetValue(trunkDelay);
 
-    // Between the racks: 100 Mbit/s and 3 ms.
-    PointToPointHelper trunk;
-    trunk.SetDeviceAttribute("DataRate", StringValue("100Mbps"));
-    trunk.SetChannelAttribute("Delay", StringValue("3ms"));
-    NetDeviceContainer trunkEnds = trunk.Install(routers[0], routers[1]);
-    for (uint32_t rack = 0; rack < 2; ++rack)
-    {
-        const uint32_t interface =
-            ConsensusTopologyBuilder::AddInterface(trunkEnds.Get(rack),
-                                                   LinkAddress(9, 0, rack + 1),
-                                                   LINK_MASK);
-        routing.GetStaticRouting(routers[rack]->GetObject<Ipv4>())
-            ->AddNetworkRouteTo(LinkAddress(1 - rack, 0, 0),
-                                Ipv4Mask("255.255.0.0"),
-                                LinkAddress(9, 0, 2 - rack),
-                                interface);
-        builder.AddOtherDevice(trunkEnds.Get(rack));
-    }
+    const NodeContainer servers(options.servers);
+    const NodeContainer clients(options.clients);
+    const NodeContainer hosts(servers, clients);
+    const NodeContainer routers(racks.Get());
+    InternetStackHelper().InstallAll();
 
-    // Within a rack: 10 Gbit/s and 2 us to the router.
+    // This applies --link-rate. Nothing reads options.linkDelay, so --link-delay is refused.
     PointToPointHelper cable;
-    cable.SetDeviceAttribute("DataRate", StringValue("10Gbps"));
-    cable.SetChannelAttribute("Delay", StringValue("2us"));
-    std::vector<Ptr<NetemQueueDisc>> discs;
-    for (uint32_t host = 1; host <= builder.HostCount(); ++host)
+    cable.SetDeviceAttribute("DataRate",
+                             DataRateValue(options.linkRate.value_or(DataRate("1Gbps"))));
+    Ipv4AddressHelper addresses("10.1.0.0", "255.255.255.252");
+    const auto connect = [&](Ptr<Node> from, Ptr<Node> to, Time delay) {
+        cable.SetChannelAttribute("Delay", TimeValue(delay));
+        addresses.Assign(cable.Install(from, to));
+        addresses.NewNetwork();
+    };
+    for (uint32_t i = 0; i < hosts.GetN(); ++i)
     {
-        const uint32_t rack = rackOf(host);
-        NetDeviceContainer ends = cable.Install(builder.Host(host), routers[rack]);
-        discs.push_back(
-            builder.AddHostDevice(host, ends.Get(0), LinkAddress(rack, host, 2), LINK_MASK));
-        ConsensusTopologyBuilder::AddInterface(ends.Get(1), LinkAddress(rack, host, 1), LINK_MASK);
-        builder.AddOtherDevice(ends.Get(1));
-        routing.GetStaticRouting(builder.Host(host)->GetObject<Ipv4>())
-            ->SetDefaultRoute(LinkAddress(rack, host, 1), 1);
+        connect(hosts.Get(i), routers.Get(i % routers.GetN()), MicroSeconds(2));
     }
-    for (uint32_t from = 1; from <= builder.HostCount(); ++from)
+    for (uint32_t i = 0; i < routers.GetN(); ++i)
     {
-        for (uint32_t to = 1; to <= builder.HostCount(); ++to)
+        for (uint32_t j = 0; j < i; ++j)
         {
-            if (from != to)
-            {
-                builder.Reach(from, to, LinkAddress(rackOf(to), to, 2), discs[from - 1]);
-            }
+            connect(routers.Get(i), routers.Get(j), trunkDelay.Get());
         }
     }
-    return builder.Finish();
-}
-
-void
-PrintLatency(const raft::Message& message, uint64_t)
-{
-    if (std::holds_alternative<raft::AppendEntriesReply>(message.body))
-    {
-        std::cout << Simulator::Now().As(Time::MS) << ": server " << message.to
-                  << " hears from server " << message.from << "\n";
-    }
+    Ipv4GlobalRoutingHelper::PopulateRoutingTables();
+    return ConsensusTopology::Adopt(servers, clients);
 }
 
 } // namespace
@@ -104,25 +70,6 @@ PrintLatency(const raft::Message& message, uint64_t)
 int
 main(int argc, char* argv[])
 {
-    CommandLine(__FILE__).Parse(argc, argv); // --RngRun=3, --PrintHelp, defaults of attributes
-
-    TopologyOptions options;
-    options.servers = 4;
-    options.clients = 0;
-    ConsensusTopology topology = BuildTwoRacks(options);
-    topology.AssignStreams(0);
-
-    RaftHelper raft;
-    ApplicationContainer servers = raft.InstallServers(topology.Servers());
-    RaftHelper::AssignStreams(servers, 1000);
-    for (uint32_t i = 0; i < servers.GetN(); ++i)
-    {
-        servers.Get(i)->TraceConnectWithoutContext("RxMessage", MakeCallback(&PrintLatency));
-    }
-
-    // The replies from the leader's own rack come 6 ms before those of the other one.
-    Simulator::Stop(Seconds(3.5));
-    Simulator::Run();
-    Simulator::Destroy();
-    return 0;
+    RegisterTopology("racks", &BuildRacks);
+    return ConsensusScenarioMain(argc, argv);
 }

@@ -48,7 +48,7 @@ declare -A may=(
   [slow-disk]=""
   [report]="codec neural files options features"
   [setup]="ns3 codec classical neural store plugin raft tendermint host net stalls server observer leadership faults
-           topology helper files options real truth features diagnosis"
+           byzantine topology helper files options real truth features diagnosis"
   [figures]="ns3 judge classical forecast neural host net server observer faults topology files options truth
              diagnosis setup"
   [printing]="ns3 codec judge classical forecast neural host faults files options truth diagnosis setup figures"

@@ -201,7 +201,8 @@ foreach(target IN ITEMS nc-test-scenario nc-test-compatibility)
     NC_PROGRAM_PREFIX="${nc_program_prefix}" NC_PROGRAM_SUFFIX="${nc_program_suffix}")
   add_dependencies(${target} check-history consensus-scenario election-trials replay-detectors
                    train-detector train-forecast adapt-detector evaluate-detector
-                   a-byzantine-protocol a-detector-of-your-own a-protocol-of-your-own)
+                   a-byzantine-protocol a-detector-of-your-own a-protocol-of-your-own
+                   a-topology-of-your-own)
   if(TARGET neural-consensus-torch)
     add_dependencies(${target} neural-consensus-torch)
   endif()
@@ -218,7 +219,7 @@ if(TARGET first-cluster)
   target_compile_definitions(nc-test-scenario PRIVATE
     NC_EXAMPLES="$<TARGET_FILE_DIR:first-cluster>")
   add_dependencies(nc-test-scenario first-cluster losing-the-leader attaching-a-detector
-                   a-fault-of-your-own a-topology-of-your-own an-election-policy-of-your-own)
+                   a-fault-of-your-own an-election-policy-of-your-own)
 endif()
 # The examples on networks of one's own run, and say what they are about.
 foreach(case IN ITEMS "a-wired-network:20[.0-9]+ +host-crash.*server . crashed.*right for 1 of 1.*report.html"

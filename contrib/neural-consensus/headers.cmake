@@ -13,6 +13,7 @@ set(nc_headers
   topology/consensus-topology-builder.h
   topology/consensus-topology-draw.h
   topology/consensus-topology.h
+  topology/topology-option.h
   model/codec/bytes.h
   model/consensus/plugin/consensus-protocol.h
   model/consensus/server/evidence-exchange.h

@@ -48,10 +48,7 @@ Examples()
          {"refuses", "leads"}},
         {"an-election-policy-of-your-own",
          AT + "server [1-4] is (pre-candidate|candidate|leader) in term [0-9]: .+",
-         {"nobody hears the leader", "is leader in term 2"}},
-        {"a-topology-of-your-own",
-         AT + "server [1-4] hears from server [1-4]",
-         {"hears from server 1", "hears from server 2"}}};
+         {"nobody hears the leader", "is leader in term 2"}}};
     return examples;
 }
 

@@ -180,7 +180,8 @@ Check(const TopologyOptions& options, const Family& family)
     {
         reject("the direct stack has no queue discs, expected ip");
     }
-    if (isDirect && (family.needsIp || options.tcpFlows > 0.0 || options.backgroundLoad > 0.0))
+    if (isDirect && (family.needsIp || options.tcpFlows.value_or(0) > 0 ||
+                     options.backgroundLoad.value_or(0) > 0))
     {
         reject("the direct stack has no shared media and no traffic of others, expected ip");
     }

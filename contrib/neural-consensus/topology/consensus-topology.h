@@ -1,6 +1,8 @@
 #ifndef CONSENSUS_TOPOLOGY_H
 #define CONSENSUS_TOPOLOGY_H
 
+#include "topology-option.h"
+
 #include "ns3/data-rate.h"
 #include "ns3/net-device-container.h"
 #include "ns3/netem-parameters.h"
@@ -24,14 +26,14 @@ struct TopologyFile;
 /** What a topology is built from. */
 struct TopologyOptions
 {
-    std::string name{"lan"};          ///< one of TopologyNames(), wan:REGION,... or a file
-    uint32_t servers{5};              ///< at least 1
-    uint32_t clients{1};              ///< at least 0
-    std::optional<DataRate> linkRate; ///< of every link, where the family does not say otherwise
-    std::optional<Time> linkDelay;    ///< one way, of every link; not for wan and wifi
-    NetemParameters impairment;       ///< of all that a host sends
-    std::optional<double> backgroundLoad; ///< of others' traffic, 0 to 1, where the family has it
-    bool random{false};                   ///< whether the family's parameters are drawn by the seed
+    std::string name{"lan"};           ///< one of TopologyNames(), wan:REGION,... or a file
+    uint32_t servers{5};               ///< at least 1
+    uint32_t clients{1};               ///< at least 0
+    TopologyOption<DataRate> linkRate; ///< of every link, where the family does not say otherwise
+    TopologyOption<Time> linkDelay;    ///< one way, of every link; not for wan and wifi
+    NetemParameters impairment;        ///< of all that a host sends
+    TopologyOption<double> backgroundLoad; ///< of others' traffic, 0 to 1, where the family has it
+    bool random{false}; ///< whether the family's parameters are drawn by the seed
 
     /** Impairments that hold as given, zero too, where the family would have others. */
     struct Fixed
@@ -46,7 +48,7 @@ struct TopologyOptions
 
     /// Of the first servers, where only these have a radio or dish and all other hosts are on
     /// wires.
-    std::optional<uint32_t> radios{};
+    TopologyOption<uint32_t> radios{};
 
     /** What carries the hosts' messages (doc/reference/topologies.md). */
     enum class Stack : uint8_t
@@ -56,12 +58,13 @@ struct TopologyOptions
     };
 
     Stack stack{Stack::IP};
-    std::optional<double> distanceMetres{}; ///< of wifi's stations from the access point, usually 5
+    TopologyOption<double>
+        distanceMetres{}; ///< of wifi's stations from the access point, usually 5
 
     /// Mean number of TCP downloads by other hosts through the bottleneck of dumbbell.
-    std::optional<double> tcpFlows{};
+    TopologyOption<double> tcpFlows{};
     /// Makes the QueueDisc at each end of that bottleneck. Without it, the devices hold the queue.
-    std::optional<ObjectFactory> queueDisc{};
+    TopologyOption<ObjectFactory> queueDisc{};
 };
 
 /**
@@ -220,7 +223,8 @@ using TopologyFactory = std::function<ConsensusTopology(const TopologyOptions& o
 /**
  * Makes a network known to BuildTopology(), and so to the option --topology of
  * ConsensusScenarioMain(), whose default the first such network is. Where `build` adopts its nodes,
- * the options' impairment is added at the IP layer; the other options are for `build` to use.
+ * the options' impairment is added at the IP layer; the other options are for `build` to use, and
+ * ConsensusScenarioMain() refuses those that it does not read.
  * The name consists of letters, digits, '-' and '_'.
  * @throws std::invalid_argument if the name has other characters, or is taken
  */

@@ -31,6 +31,20 @@ FindRegistered(const std::string& name)
     });
 }
 
+/** Calls a function with the name and the value of each option that a topology has to apply. */
+template <typename Visit>
+void
+ForEachTopologyOption(const TopologyOptions& options, const Visit& visit)
+{
+    visit("link-rate", options.linkRate);
+    visit("link-delay", options.linkDelay);
+    visit("radios", options.radios);
+    visit("distance", options.distanceMetres);
+    visit("background-load", options.backgroundLoad);
+    visit("tcp-flows", options.tcpFlows);
+    visit("queue-disc", options.queueDisc);
+}
+
 } // namespace
 
 void
@@ -72,6 +86,7 @@ ConsensusTopology
 BuildRegisteredTopology(const TopologyOptions& options)
 {
     options.impairment.Validate();
+    ForEachTopologyOption(options, [](const char*, const auto& option) { option.MarkUnread(); });
     ConsensusTopology topology = FindRegistered(options.name)->second(options);
     if (topology.Servers().GetN() != options.servers)
     {
@@ -89,6 +104,23 @@ BuildRegisteredTopology(const TopologyOptions& options)
         }
     }
     return topology;
+}
+
+std::vector<std::string>
+IgnoredOptions(const TopologyOptions& options, const ConsensusTopology& topology)
+{
+    std::vector<std::string> names;
+    ForEachTopologyOption(options, [&names](const char* name, const auto& option) {
+        if (option.IsIgnored())
+        {
+            names.emplace_back(name);
+        }
+    });
+    if (options.random && topology.Parameters().empty()) // which lists all that was drawn
+    {
+        names.emplace_back("random-network");
+    }
+    return names;
 }
 
 } // namespace ns3

@@ -5,6 +5,7 @@
 #include "consensus-topology.h"
 
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -17,6 +18,14 @@ bool IsRegisteredTopology(const std::string& name);
  * @throws std::invalid_argument if it makes other servers than were asked for
  */
 ConsensusTopology BuildRegisteredTopology(const TopologyOptions& options);
+
+/**
+ * @param options from which BuildTopology() has just built a registered topology
+ * @param topology that it has built
+ * @return the options that the user's function has not applied, by their names on the command line
+ */
+std::vector<std::string> IgnoredOptions(const TopologyOptions& options,
+                                        const ConsensusTopology& topology);
 
 } // namespace ns3
 

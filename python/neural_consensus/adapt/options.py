@@ -29,6 +29,7 @@ from neural_consensus.recording import RADIOS, read_recording
 from neural_consensus.sweep.inputs import options_behind
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Runner, has_other_results
+from neural_consensus.sweep.trials import ALLOW_UNUSED
 from neural_consensus.usage.adapt import parser
 
 MAGIC = b"NCMODEL"
@@ -87,7 +88,8 @@ def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str
     of_compare.check(case, given, [detector], own_faults)
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([given.simulator, *case.options, f"--detector={detector}", "--duration=1ms",
-                        "--stalls-stretch=0:1", f"--out={folder}"], check=True, capture_output=True)
+                        "--stalls-stretch=0:1", ALLOW_UNUSED, f"--out={folder}"],
+                       check=True, capture_output=True)
         return json.loads(Path(folder, "summary.json").read_bytes())
 
 
@@ -187,6 +189,7 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
     text = given.model if given.model in ("neural", "lstm") else f"neural:model={given.model}"
     text += BY_FORECAST * is_python(Path(given.model))
     summaries = {case.name: summary_of(case, given, text) for case in cases}
+    of_compare.refuse_unused(cases, given, [text])
     original = model_in(summaries[cases[0].name], given.simulator)
     if is_python(original):
         check_methods(original)

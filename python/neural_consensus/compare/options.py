@@ -19,7 +19,9 @@ from neural_consensus.programs import program, shipped_with, tree_in_use
 from neural_consensus.progress import say
 from neural_consensus.sweep import job_options, plan
 from neural_consensus.sweep.runner import own_program
+from neural_consensus.sweep.trials import Trials
 from neural_consensus.texts import seconds
+from neural_consensus.usage.compare import USUAL_FAULT_GAP
 
 NOT_IN_CONFIG = ("fault", "fault-file", "random-faults", "detector")
 OFF = (None, "", "false", "0")
@@ -75,7 +77,9 @@ def faults_of(given: argparse.Namespace) -> tuple[str, ...]:
         faults.append(f"--fault-file={given.fault_file}")
     if given.random_faults or not faults:
         faults.append("--random-faults")
-    return *faults, f"--fault-gap={given.fault_gap}"
+    if "--random-faults" in faults or given.fault_gap != USUAL_FAULT_GAP:
+        faults.append(f"--fault-gap={given.fault_gap}")
+    return tuple(faults)
 
 
 def cases_of(given: argparse.Namespace) -> list[Case]:
@@ -99,10 +103,27 @@ def cases_of(given: argparse.Namespace) -> list[Case]:
     return [dataclasses.replace(case, name=case.value_of("topology") or usual)]
 
 
+def observing_at_once(texts: Sequence[str]) -> list[str]:
+    """A run wants the detectors without keys first."""
+    return observing(sorted(dict.fromkeys(texts), key=lambda text: ":" in text))
+
+
+def options_of_trial(case: Case, given: argparse.Namespace, *more: str) -> list[str]:
+    return [*case.options, "--warm-up=1ns", f"--seed={case.rng_run(given.seed)}", *more]
+
+
 def complaint_about(case: Case, given: argparse.Namespace, *more: str, folder: str = "") -> str:
     """What the simulator refuses, or nothing. A `folder` keeps the files of its short run."""
-    options = [*case.options, "--warm-up=1ns", f"--seed={case.rng_run(given.seed)}", *more]
-    return plan.complaint_of(given.simulator, folder)(options)
+    return Trials(given.simulator, folder).complaint(options_of_trial(case, given, *more))
+
+
+def refuse_unused(found: Sequence[Case], given: argparse.Namespace, texts: Sequence[str]) -> None:
+    """Ends at an option or fault that has no effect in any case, not even in a run with all faults."""
+    faults = faults_of(given)
+    runs = (options_of_trial(case, given, *faults, *observing_at_once(texts)) for case in found)
+    if given.others or given.fault or given.fault_file:
+        if unused := Trials(given.simulator).unused_in_all([*given.others, *faults], runs):
+            stop(unused)
 
 
 def check(case: Case, given: argparse.Namespace, texts: list[str], faults: Sequence[str]) -> None:
@@ -116,8 +137,7 @@ def check(case: Case, given: argparse.Namespace, texts: list[str], faults: Seque
         for name in NOT_IN_CONFIG:
             if case.value_of(name) not in OFF:
                 stop(f"{where}{name}={case.value_of(name)}: expected on the command line")
-    in_order = sorted(texts, key=lambda text: ":" in text)  # a run wants those without keys first
-    if complaint := complaint_about(case, given, *faults, *observing(in_order)):
+    if complaint := complaint_about(case, given, *faults, *observing_at_once(texts)):
         stop(where + complaint)
 
 
@@ -176,7 +196,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
     settings = [each for text in texts if text not in dispensable for each in combinations_of(as_run[text])]
     faults = faults_of(given) if {"classes", "warnings"} & set(questions) else ()
     for case in found:
-        check(case, given, list(dict.fromkeys(settings)), faults)
+        check(case, given, settings, faults)
     for case in found:
         if given.cases and not given.program and case.value_of("topology") is None:
             note(f"the case {case.name} has no option topology, so it runs on lan")
@@ -194,6 +214,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
         if cause := max(complaint_about(case, given, f"--detector={name}") for case in with_each_profile):
             note(f"without {name}: {cause}")
             texts.remove(name)
+    refuse_unused(found, given, [combinations_of(as_run[text])[0] for text in texts])
     named = {name: as_run[text] for name, text in detectors.by_name(texts, given).items()}
     return Comparison(cases=tuple(found), detectors=named,
                       seeds=range(given.seed, given.seed + given.runs), questions=questions,

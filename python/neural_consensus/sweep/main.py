@@ -17,6 +17,7 @@ from neural_consensus.sweep import histories, job_options, plan
 from neural_consensus.sweep.runner import (
     Job, Runner, has_other_results, own_program, warnings_of,
 )
+from neural_consensus.sweep.trials import Trials
 from neural_consensus.texts import without_markup
 from neural_consensus.usage.sweep import parser
 
@@ -46,7 +47,9 @@ def read(path: Path, shown: Path) -> plan.Sweep:
     try:
         sweep = plan.read(read_settings(path))
         simulator = simulator_of(sweep)
-        plan.check(sweep, plan.complaint_of(simulator), shipped_with(simulator))
+        trials = Trials(simulator)
+        plan.check(sweep, trials.complaint, shipped_with(simulator))
+        plan.check_effects(sweep, trials, shipped_with(simulator))
     except OSError as error:
         stop(f"{shown}: {error.strerror}")
     except plan.Mistake as mistake:

@@ -6,8 +6,6 @@ import json
 import math
 import os
 import re
-import subprocess
-import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -20,6 +18,7 @@ from neural_consensus.importers.program import TOO_DEEP
 from neural_consensus.progress import say
 from neural_consensus.sweep.figures import FIGURES
 from neural_consensus.sweep.inputs import options_behind
+from neural_consensus.sweep.trials import Trials
 from neural_consensus.texts import seconds
 
 KEYS = ("options", "seeds", "plot", "program")
@@ -107,14 +106,9 @@ def settings_of(chosen: dict[str, Value]) -> Iterator[Setting]:
 
 
 def arguments(chosen: dict[str, Value]) -> list[str]:
-    """As consensus-scenario takes them: a switch without its value, unlike an attribute of ns-3. A sweep or a
-    case counts as a script, so its INI file may start code."""
-    found = []
-    for name, text, _ in settings_of(chosen):
-        if text not in ("true", "false") or "::" in name:
-            found.append(f"--{name}={text}")
-        elif text == "true":
-            found.append(f"--{name}")
+    """As consensus-scenario takes them. A switch has its value, too, since its default may be true. A sweep
+    or a case counts as a script, so its INI file may start code."""
+    found = [f"--{name}={text}" for name, text, _ in settings_of(chosen)]
     names = {setting.name for setting in settings_of(chosen)}
     if "config" in names and "allow-code" not in names:
         found.append("--allow-code")
@@ -367,24 +361,30 @@ def check(sweep: Sweep, complaint: Callable[[list[str]], str], shipped: Sequence
                 raise Mistake(f"{value.line}: {said}")
 
 
-def with_stack(options: list[str]) -> list[str]:
-    """Runs do without the IP stack wherever that applies, unless the sweep names a stack."""
-    is_named = any(option.startswith("--stack=") for option in options)
-    return options if is_named else ["--stack=auto", *options]
+def neighbours_of(chosen: dict[str, Value], sweep: Sweep, kept: str) -> Iterator[dict[str, Value]]:
+    """This combination, and those that differ from it in one option other than `kept`."""
+    yield chosen
+    for name in sweep.varying:
+        if name != kept:
+            yield from ({**chosen, name: value} for value in sweep.options[name][1:])
 
 
-def complaint_of(program: str, out: str = "") -> Callable[[list[str]], str]:
-    """What the program says of options that it cannot use, from a run that ends at once.
-    Its files are kept only in a folder `out`."""
+def check_effects(sweep: Sweep, trials: Trials, shipped: Sequence[Path] = ()) -> None:
+    """Refuses a value that has no effect, whichever value another option has."""
+    first = {name: values[0] for name, values in sweep.options.items()}
+    for name, values in sweep.options.items():
+        for value in values:
+            tried = neighbours_of({**first, name: value}, sweep, name)
+            runs = (without_times(chosen, shipped) for chosen in tried)
+            if said := trials.unused_in_all(arguments({name: value}), runs):
+                raise Mistake(f"{value.line}: {said}")
 
-    def complaint(options: list[str]) -> str:
-        with tempfile.TemporaryDirectory() as folder:
-            command = [program, "--quiet", "--duration=1ms", f"--out={out or folder}", *options]
-            done = subprocess.run(command, capture_output=True, text=True)
-        lines = done.stderr.strip().splitlines() or [f"{program} ended with status {done.returncode}"]
-        return lines[-1].removeprefix("consensus-scenario: ") if done.returncode else ""
 
-    return complaint
+def with_stack(options: list[str], shipped: Sequence[Path] = ()) -> list[str]:
+    """Runs do without the IP stack wherever that applies, unless an option or its file names a stack."""
+    given = [(name, text) for name, _, text in (each.removeprefix("--").partition("=") for each in options)]
+    given += [option for each in given for option in options_behind(each, shipped)]
+    return options if "stack" in dict(given) else ["--stack=auto", *options]
 
 
 @lru_cache(maxsize=None)

@@ -15,10 +15,12 @@ from typing import NamedTuple, NoReturn
 
 from neural_consensus import model_inputs
 from neural_consensus.importers.program import note, stop
+from neural_consensus.programs import shipped_with
 from neural_consensus.sweep import local_jobs, plan, slurm_jobs, used_files
 from neural_consensus.sweep.job_array import JobArray
 from neural_consensus.sweep.job_options import JOBS_ON_SLURM
 from neural_consensus.sweep.resources import resources_in
+from neural_consensus.sweep.trials import ALLOW_UNUSED
 
 HERE = Path(__file__).parent
 MOST_WARNINGS = 10  # of a run
@@ -178,7 +180,7 @@ class Runner:
 
     def _command_of(self, run: Job) -> list[str]:
         return ["bash", str(HERE / "run.sh"), str(run.place), shlex.join(run.then), self.simulator,
-                *plan.with_stack(run.options)]
+                ALLOW_UNUSED, *plan.with_stack(run.options, shipped_with(self.simulator))]
 
     def _make(self, label: str, runs: Sequence[Job]) -> tuple[bool, Mapping[Path, str]]:
         """Returns whether no interruption came, and by run why its job on Slurm has ended early."""

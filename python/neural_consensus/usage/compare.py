@@ -7,6 +7,7 @@ from neural_consensus.importers.options import Options
 from neural_consensus.sweep import job_options
 from neural_consensus.texts import seconds
 
+USUAL_FAULT_GAP = "5s"
 HELP = """\
 Compares the neural detectors, or your own, with timeouts, phi accrual and alert rules. It asks four
 questions:
@@ -43,7 +44,8 @@ def add_run_options(options: Options) -> None:
     add("--fault", action="append", default=[], help="to classify and predict; compare then has no others")
     add("--fault-file", metavar="FILE", help="the same from a file")
     add("--random-faults", action="store_true", help="random faults beside your own")
-    add("--fault-gap", default="5s", metavar="TIME", help="mean pause between random faults (default: 5s)")
+    add("--fault-gap", default=USUAL_FAULT_GAP, metavar="TIME",
+        help=f"mean pause between random faults (default: {USUAL_FAULT_GAP})")
     add("--seed", "--RngRun", type=int, default=1, metavar="N", help="first seed (default: 1)")
     add("--rerun", action="store_true", help="make all runs again, also those that are kept")
     job_options.add_to(options)

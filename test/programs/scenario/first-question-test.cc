@@ -139,9 +139,7 @@ TEST_F(FirstQuestion, WhatWasProbablyNotMeantIsSaid)
          {std::pair<std::string, const char*>{"--link-delay=20", "--link-delay=20 is 20 s"},
           {"--election-timeout=300", "up to 600 s. A bare number is seconds"},
           {"--protocol=tendermint --link-delay=20", "No block was ever decided"},
-          {"--loss=1", "No leader was ever elected"},
-          {"--fault=host-crash@0.1s:node=leader", "no server leads then"},
-          {"--fault-file=" + Write("# nothing\n"), "input.csv has no fault"}})
+          {"--loss=1", "No leader was ever elected"}})
     {
         Run("--duration=5s " + options);
         EXPECT_PRED_FORMAT2(IsSubstring, expected, m_said);

@@ -30,7 +30,7 @@ class LeaderChoice : public ::testing::Test
     {
         const nctest::ProgramResult result = nctest::RunProgramLine(
             "consensus-scenario --quiet --stack=direct --evidence=0 --out=" + (m_folder / "run") +
-            " --ns3::ElectionAdviser::OperatorHold=0s " + options);
+            " --allow-unused --ns3::ElectionAdviser::OperatorHold=0s " + options);
         EXPECT_EQ(result.status, 0) << result.errors;
         return nlohmann::json::parse(nctest::ReadAll(m_folder / "run/summary.json"));
     }

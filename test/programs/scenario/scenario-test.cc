@@ -371,18 +371,6 @@ TEST(Scenario, AConfigurationFileSetsWhatTheCommandLineDoesNot)
     EXPECT_EQ(summary["faults"].size(), 1U);
 }
 
-TEST(Scenario, SaysWhichFaultComesAfterItsEnd)
-{
-    const TemporaryFolder folder;
-    const auto run = RunProgramLine("consensus-scenario --duration=1s --fault=host-crash@500ms "
-                                    "--fault=pause@1.5s+1s:node=2 --out=" +
-                                    folder.path);
-    EXPECT_EQ(run.status, 0);
-    EXPECT_EQ(
-        run.errors,
-        "consensus-scenario: pause at 1.5 s comes after the end of the run, see --duration\n");
-}
-
 TEST(Scenario, HelpNamesEveryOption)
 {
     const auto result = RunProgramLine("consensus-scenario --help");

@@ -137,11 +137,12 @@ class Attributes(unittest.TestCase):
             with self.subTest(topology):
                 self.scenario(*self.on(topology))
                 plain = self.heartbeats()
-                notes = self.scenario(*self.on(topology), *(f"--ns3::{each}" for each in ignored))
+                notes = self.scenario(*self.on(topology), "--allow-unused",
+                                      *(f"--ns3::{each}" for each in ignored))
                 self.assertEqual(self.heartbeats(), plain)
                 for attribute, option in ignored.items():
                     self.assertRegex(notes, f"{attribute.split('=')[0]} has no effect: .*{option}")
-                notes = self.scenario(*self.on(topology),
+                notes = self.scenario(*self.on(topology), "--allow-unused",
                                       f"--ns3::PointToPointNetDevice::ReceiveErrorModel={BURSTS}")
                 self.assertEqual("use --error-model" in notes, self.heartbeats() == plain)
 

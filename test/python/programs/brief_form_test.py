@@ -106,7 +106,7 @@ class BriefForm(Runs):
 
     def test_a_fault_after_the_end_is_explained_by_the_warm_up(self):
         done = self.call("--warm-up=5s", "--duration=2s", "--fault=host-crash@6s")
-        self.assertIn("Times of faults count from the end of the warm-up", done.stderr)
+        self.assertIn("Its time counts from the end of the warm-up", done.stderr)
 
     def test_several_detectors_get_a_table(self):
         lines = self.brief(*CRASH, "--detector=fixed-timeout:timeout=2s,neural,neural:suspect-by=classifier")

@@ -61,11 +61,12 @@ class Deciders(unittest.TestCase):
                        f"--detector=neural:model={self.lstm},mistakes=3/30,neural")
         self.assertEqual((replayed.returncode, replayed.stderr.count("which is a pretrained one")), (0, 1))
 
-    def test_a_model_that_no_detector_uses_gets_a_warning(self):
-        for options, warnings in {"--detector=phi-gaussian": 1, "--detector=neural:model=models/core.ncm": 1,
+    def test_a_model_that_no_detector_uses_is_refused(self):
+        for options, refusals in {"--detector=phi-gaussian": 1, "--detector=neural:model=models/core.ncm": 1,
                                   "--detector=neural": 0, "--act-on=neural": 0}.items():
             done = run("consensus-scenario", "--quiet", "--duration=1s", f"--model={self.lstm}", options)
-            self.assertEqual((done.returncode, done.stderr.count("no detector uses --model")), (0, warnings))
+            self.assertEqual(done.returncode, 2 * refusals)
+            self.assertEqual(done.stderr.count("no detector uses it"), refusals)
 
     def test_a_study_judges_a_model_by_its_own_decisions_unless_asked_otherwise(self):
         asked = PROMISE | {"decides": "forecast"}

@@ -100,7 +100,7 @@ class Paxos(Runs):
             with self.subTest(protocol):
                 summary = self.simulate(f"--protocol={protocol}", "--random-faults", "--fault-gap=1s",
                                         "--fault-weights=byzantine-lying:100,byzantine-selective:100",
-                                        "--duration=60s")
+                                        "--duration=60s", "--allow-unused")
                 kinds = {fault["kind"] for fault in summary["faults"]}
                 self.assertTrue(kinds)
                 self.assertEqual(any("byzantine" in kind for kind in kinds), has_lies)

@@ -88,7 +88,7 @@ class Pbft(OwnProgram):
         faults = self.simulate("--nodes=4", "--random-faults", "--fault-gap=1s", "--duration=200s",
                                "--clients=0", "--ns3::ProtocolApplication::HeartbeatInterval=500ms",
                                "--fault-weights=byzantine-mute:50,byzantine-equivocating:50,"
-                               "byzantine-false-replies:0,byzantine-lying:50")["faults"]
+                               "byzantine-false-replies:0,byzantine-lying:50", "--allow-unused")["faults"]
         lies = [fault for fault in faults if fault["kind"].startswith("byzantine-")]
         self.assertEqual({lie["kind"] for lie in lies} - {"byzantine-selective", "byzantine-stale-replay"},
                          {"byzantine-mute", "byzantine-equivocating"})

@@ -182,7 +182,7 @@ class ResolvedDetectors(unittest.TestCase):
     def simulate(cls, options, folder="."):
         """The summary, or the message of a refusal."""
         done = subprocess.run([PROGRAMS / "consensus-scenario", "--quiet", "--nodes=3", "--duration=1s",
-                               "--out=run", *options.split()],
+                               "--allow-unused", "--out=run", *options.split()],
                               cwd=cls.place / folder, capture_output=True, text=True)
         if done.returncode != 0:
             return done.stderr

@@ -91,7 +91,7 @@ class Stages(unittest.TestCase):
 
         def pauses_with(*options):
             subprocess.run([workshop.runner.given.simulator, *options, "--duration=9s", "--detector=neural",
-                            "--heartbeat-trace", "--quiet", "--out=run"], check=True)
+                            "--heartbeat-trace", "--quiet", "--allow-unused", "--out=run"], check=True)
             pauses = pd.read_csv("run/pauses.csv")
             return pauses.assign(ms=(1000 * pauses.pause_s).round()).groupby("server")
 

@@ -112,8 +112,9 @@ class Command(InFolder):
 
     def test_a_users_protocol_has_its_own_name_and_hosts_without_one_have_no_waits(self):
         small = ["--question=speed,waits", "--runs=1", "--warm-up=5s", "--duration=20s", "--nodes=3",
-                 "--stack=direct", "--request-rate=10", ALONE, "--detector=phi-gaussian"]
-        printed = self.compare(*small, f"--program={PROGRAMS / 'a-protocol-of-your-own'}")
+                 "--stack=direct", ALONE, "--detector=phi-gaussian"]
+        printed = self.compare(*small, "--request-rate=10",
+                               f"--program={PROGRAMS / 'a-protocol-of-your-own'}")
         self.assertIn("with paxos alone", printed)
         self.assertNotIn("Raft", printed + Path("out/compare.md").read_text())
         waits = self.figure("crash_wait_s").value

@@ -70,7 +70,7 @@ class Cases(unittest.TestCase):
     def test_the_command_line_overrides_the_file(self):
         (case,) = cases.parse("mine: {nodes: 7, random-network: yes, loss: 0.1}")
         self.assertEqual(cases.with_options(case, ["--nodes=3"], []).options,
-                         ("--random-network", "--loss=0.1", "--nodes=3"))
+                         ("--random-network=true", "--loss=0.1", "--nodes=3"))
 
     def test_a_case_may_build_on_others(self):
         above = "a: &a {nodes: 3, loss: 0.1}\nb: &b\n  <<: *a\n  nodes: 7\n"

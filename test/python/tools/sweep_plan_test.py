@@ -13,6 +13,7 @@ from unittest import mock
 import yaml
 
 from neural_consensus.sweep import inputs, main, plan
+from neural_consensus.sweep.trials import Trials
 from sweeping import InFolder
 
 ROOT = Path(__file__).parents[3]
@@ -37,7 +38,7 @@ class File(unittest.TestCase):
     def test_all_values_are_combined_with_each_other_and_the_seeds(self):
         runs = list(plan.read(FILE).runs())
         self.assertEqual(len(runs), 8)
-        self.assertEqual(runs[0].options, ["--loss=0", "--random-faults", "--duration=5s", "--RngRun=1"])
+        self.assertEqual(runs[0].options, ["--loss=0", "--random-faults=true", "--duration=5s", "--RngRun=1"])
         self.assertEqual(runs[-1].labels, {"loss": "0.10", "fault": "two"})
         self.assertEqual(runs[-1].options[1:3], ["--fault=host-crash@1s", "--fault=host-crash@2s"])
 
@@ -46,7 +47,7 @@ class File(unittest.TestCase):
                 "    long: {a::Min: 2s, a::Max: 4s}\n")
         runs = list(plan.read(text).runs())
         self.assertEqual([run.labels for run in runs], [{"timeouts": "short"}, {"timeouts": "long"}])
-        self.assertEqual(runs[0].options, ["--a::Min=1s", "--a::Max=2s", "--report", "--RngRun=1"])
+        self.assertEqual(runs[0].options, ["--a::Min=1s", "--a::Max=2s", "--report=true", "--RngRun=1"])
         self.assertEqual(runs[1].options, ["--a::Min=2s", "--a::Max=4s", "--RngRun=1"])
 
     def test_a_list_in_a_group_gives_the_option_several_times(self) -> None:
@@ -61,9 +62,9 @@ class File(unittest.TestCase):
         for text in ("yes", "True", "on", "'true'"):
             with self.subTest(text):
                 runs = plan.read(f"options: {{oracle: {text}}}").runs()
-                self.assertEqual(next(runs).options, ["--oracle", "--RngRun=1"])
+                self.assertEqual(next(runs).options, ["--oracle=true", "--RngRun=1"])
         both = plan.read("options: {oracle: [on, off]}").runs()
-        self.assertEqual([run.options[:-1] for run in both], [["--oracle"], []])
+        self.assertEqual([run.options[:-1] for run in both], [["--oracle=true"], ["--oracle=false"]])
 
     def test_the_file_may_have_a_byte_order_mark(self):
         with tempfile.TemporaryDirectory() as folder, mock.patch.object(plan, "check"):
@@ -232,7 +233,7 @@ class LoadStart(InFolder):
             "{config: s.ini, load-start: 1s, duration: 2s}",
         ):
             with self.subTest(options):
-                plan.check(plan.read(f"options: {options}"), plan.complaint_of(str(simulator)))
+                plan.check(plan.read(f"options: {options}"), Trials(str(simulator)).complaint)
 
     def test_any_other_is_refused_with_its_line(self) -> None:
         for options, said in (

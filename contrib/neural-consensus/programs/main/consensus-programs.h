@@ -16,7 +16,7 @@ namespace ns3
 {
 
 /**
- * All that `consensus-scenario` does.
+ * All that `consensus-scenario` does. Each GlobalValue of the program is a further option.
  * @param argc as in main()
  * @param argv as in main()
  * @return what main() returns

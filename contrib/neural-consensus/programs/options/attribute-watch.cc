@@ -69,6 +69,23 @@ IsVaried(const std::string& name)
            name.rfind("ns3::NodeClock::", 0) == 0;
 }
 
+/** @return whether a run creates no further object of the type once it has begun */
+bool
+IsCreatedBeforeRun(TypeId type)
+{
+    static const std::set<std::string> bases{"ns3::Application",
+                                             "ns3::Channel",
+                                             "ns3::ElectionAdviser",
+                                             "ns3::NetDevice",
+                                             "ns3::NeuralFailureDetector",
+                                             "ns3::NeuralObserver"};
+    while (bases.count(type.GetName()) == 0 && type.HasParent())
+    {
+        type = type.GetParent();
+    }
+    return bases.count(type.GetName()) > 0;
+}
+
 /** @return one with empty texts if none matches */
 Remedy
 RemedyFor(const std::string& name, const Remedies& otherwise)
@@ -138,11 +155,26 @@ struct AttributeWatch::Usage
         }
     }
 
+    /** @return why the attribute has no effect on some or all objects */
+    std::string Reason() const
+    {
+        if (objects > 0)
+        {
+            return std::string("the scenario sets its own value; ") +
+                   RemedyFor(name, KEYS_FOR_VALUES).advice;
+        }
+        const std::string advice = RemedyFor(name, OPTIONS_FOR_TYPES).advice;
+        const bool isFollowed = sign && sign->objects > 0;
+        return "the run has no " + type.GetName() +
+               (advice.empty() || isFollowed ? "" : "; " + advice);
+    }
+
     std::string name;
     TypeId type;
     TypeId::AttributeInformation attribute;
     int objects{0};
     int overwritten{0};
+    bool isReported{false};
     std::shared_ptr<Usage> sign; //!< has no name, and only counts the objects of Remedy::sign
 };
 
@@ -255,25 +287,33 @@ AttributeWatch::AttributeWatch()
 }
 
 void
+AttributeWatch::ReportAtStart(const Listener& listener)
+{
+    for (const auto& usage : m_usages)
+    {
+        // After the checks of all objects.
+        Simulator::ScheduleNow([usage, listener] {
+            if (usage->overwritten == usage->objects && IsCreatedBeforeRun(usage->type))
+            {
+                usage->isReported = true;
+                listener(usage->name, usage->Reason());
+            }
+        });
+    }
+}
+
+void
 AttributeWatch::Warn(const std::string& program) const
 {
     for (const auto& usage : m_usages)
     {
-        const std::string start = program + ": --" + usage->name + " has no effect";
-        if (usage->objects == 0)
-        {
-            const std::string advice = RemedyFor(usage->name, OPTIONS_FOR_TYPES).advice;
-            const bool isFollowed = usage->sign && usage->sign->objects > 0;
-            std::cerr << start << ": the run has no " << usage->type.GetName()
-                      << (advice.empty() || isFollowed ? "" : "; " + advice) << std::endl;
-        }
-        else if (usage->overwritten > 0)
+        if (!usage->isReported && (usage->objects == 0 || usage->overwritten > 0))
         {
             const std::string some = " on " + std::to_string(usage->overwritten) + " of " +
                                      std::to_string(usage->objects) + " objects";
-            std::cerr << start << (usage->overwritten < usage->objects ? some : "")
-                      << ": the scenario sets its own value; "
-                      << RemedyFor(usage->name, KEYS_FOR_VALUES).advice << std::endl;
+            std::cerr << program << ": --" << usage->name << " has no effect"
+                      << (usage->overwritten < usage->objects ? some : "") << ": "
+                      << usage->Reason() << std::endl;
         }
     }
 }

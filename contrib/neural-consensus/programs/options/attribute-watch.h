@@ -2,6 +2,7 @@
 #ifndef ATTRIBUTE_WATCH_H
 #define ATTRIBUTE_WATCH_H
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -22,7 +23,16 @@ class AttributeWatch
     /** The type of the simulator has to be chosen by now. */
     AttributeWatch();
 
-    /** Prints a line for each such attribute, with the option that sets its value. */
+    /** Gets TYPE::ATTRIBUTE, and why it has no effect. */
+    using Listener = std::function<void(const std::string& name, const std::string& reason)>;
+
+    /**
+     * Reports such attributes of the types whose objects all exist before a run, such as devices
+     * and applications. To be called once they exist; the listener is called at time 0.
+     */
+    void ReportAtStart(const Listener& listener);
+
+    /** Prints a line for each other such attribute, with the option that sets its value. */
     void Warn(const std::string& program) const;
 
   private:

@@ -53,7 +53,7 @@ DefaultTextOf(const po::option_description& option)
     }
     // The only way to a default's text: Boost shows it as NAME (=DEFAULT).
     const std::string shown = option.semantic()->name();
-    const std::size_t begin = shown.find("(=");
+    const std::size_t begin = shown.rfind("(=");
     if (begin == std::string::npos)
     {
         return std::nullopt;

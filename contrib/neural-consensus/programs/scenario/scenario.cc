@@ -1,6 +1,7 @@
 #include "scenario.h"
 
 #include "model/environment/host/nanos.h"
+#include "model/faults/fault-kind.h"
 #include "model/faults/random-plan.h"
 #include "programs/options/attribute-watch.h"
 #include "programs/scenario/setup/cluster-observation.h"
@@ -8,14 +9,17 @@
 #include "programs/scenario/setup/error-models.h"
 #include "programs/scenario/setup/live-oracle.h"
 #include "programs/scenario/setup/node-spread.h"
-#include "programs/scenario/setup/protocol-registry.h"
+#include "programs/scenario/setup/quorum-margin.h"
 #include "programs/scenario/setup/run-progress.h"
 #include "programs/scenario/setup/scenario-cluster.h"
 #include "programs/scenario/setup/scenario-observation.h"
 #include "programs/scenario/setup/scenario-streams.h"
 #include "programs/scenario/setup/simulate-warm-up.h"
 #include "programs/scenario/setup/soon-first-scheduler.h"
+#include "programs/scenario/setup/unused-fault-keys.h"
+#include "programs/scenario/setup/unused-options.h"
 #include "run-results.h"
+#include "topology/registered-topologies.h"
 
 #include "ns3/boolean.h"
 #include "ns3/double.h"
@@ -64,13 +68,14 @@ class Scenario
     void Run();
 
   private:
+    void ReportIgnoredOptions();
     void RefuseSharedPort() const;
-    faults::RandomPlanOptions RandomPlanSettings() const;
+    faults::RandomPlanOptions RandomPlanSettings();
     void BuildFaults();
     void RequestAtFaults();
     void DriveElections();
 
-    const ScenarioOptions& m_options;
+    ScenarioOptions& m_options;
     ConsensusTopology m_topology;
     std::unique_ptr<ScenarioCluster> m_cluster; //!< until the results take it
     std::unique_ptr<ClusterObservation> m_observation;
@@ -82,6 +87,7 @@ Scenario::Scenario(RunResults& results)
     : m_options(results.Options()),
       m_topology(BuildTopology(m_options.topology))
 {
+    ReportIgnoredOptions();
     m_topology.AssignStreams(m_topology.IsAdopted() ? ADOPTED_STREAMS : NETWORK_STREAMS);
     InstallErrorModels(m_options.errorModel, ERROR_MODEL_STREAMS);
     SpreadNodes(m_topology.Servers(), m_options.nodeSpread, NODE_STREAM);
@@ -100,7 +106,21 @@ Scenario::Scenario(RunResults& results)
     {
         m_options.setUp(m_cluster->Servers());
     }
+    ReportUnusedFaultKeys(m_topology.Servers(), m_options);
     results.Watch(m_topology, std::move(m_cluster));
+}
+
+void
+Scenario::ReportIgnoredOptions()
+{
+    if (IsRegisteredTopology(m_topology.Name()))
+    {
+        for (const std::string& name : IgnoredOptions(m_options.topology, m_topology))
+        {
+            ReportUnused({name, "the topology " + m_topology.Name() + " does not apply it"},
+                         m_options);
+        }
+    }
 }
 
 void
@@ -125,25 +145,19 @@ Scenario::RefuseSharedPort() const
 }
 
 faults::RandomPlanOptions
-Scenario::RandomPlanSettings() const
+Scenario::RandomPlanSettings()
 {
     faults::RandomPlanOptions settings;
     settings.servers = m_options.topology.servers;
     settings.duration = ToNanos(m_options.duration);
-    settings.lanes = m_options.faultLanes;
+    const Ptr<Application> server = m_cluster->Servers().Get(0);
+    settings.lanes = m_options.faultLanes > 0 ? m_options.faultLanes
+                                              : std::max(1U, QuorumMargin(m_options, server));
     settings.splits = m_options.faultSplits;
-    if (TraitsOf(m_options).kind == ProtocolTraits::Kind::CHAIN && settings.lanes == 0)
-    {
-        settings.lanes = std::max(1U, (settings.servers - 1) / 3); // with more it stands still
-    }
-    const auto plugin = DynamicCast<ProtocolApplication>(m_cluster->Servers().Get(0));
-    if (plugin && settings.lanes == 0)
-    {
-        settings.lanes = std::max(1U, settings.servers - plugin->GetQuorum());
-    }
     settings.meanGap = ToNanos(m_options.faultGap);
     settings.weights = m_options.faultWeights;
     settings.addedWeights = m_options.addedFaultWeights;
+    const auto plugin = DynamicCast<ProtocolApplication>(server);
     const bool isHonest = plugin && plugin->GetProperties().lies.empty();
     const std::size_t builtIn = settings.weights.size();
     for (std::size_t kind = 0; kind < builtIn + settings.addedWeights.size(); ++kind)
@@ -152,7 +166,17 @@ Scenario::RandomPlanSettings() const
         if (!FaultInjectorHelper::Fits(each, m_topology.Servers()) ||
             !m_cluster->Refuse(each).empty() || (isHonest && faults::IsByzantine(each)))
         {
-            (kind < builtIn ? settings.weights[kind] : settings.addedWeights[kind - builtIn]) = 0;
+            double& weight =
+                kind < builtIn ? settings.weights[kind] : settings.addedWeights[kind - builtIn];
+            if (weight > 0 && weight != faults::Describe(each).weight)
+            {
+                ReportUnused({"fault-weights",
+                              "this cluster cannot have such faults",
+                              "",
+                              "the kind " + faults::FaultKindName(each)},
+                             m_options);
+            }
+            weight = 0;
         }
     }
     settings.heartbeatPeriod = ToNanos(m_observation->Period());
@@ -176,6 +200,7 @@ Scenario::BuildFaults()
     }
     FaultInjectorHelper faults;
     faults.SetAttribute("TimeCompression", DoubleValue(m_options.timeCompression));
+    faults.SetAttribute("Voters", UintegerValue(FewestVoters(m_options)));
     faults.SetAttribute("StartJitter", TimeValue(m_observation->Period()));
     m_injector = faults.Install(m_topology.Servers(), std::move(plan), FAULT_STREAMS);
 }
@@ -222,19 +247,6 @@ Scenario::DriveElections()
 void
 Scenario::Run()
 {
-    for (const faults::FaultSpec& fault : m_options.faults)
-    {
-        if (ToTime(fault.start) >= m_options.duration)
-        {
-            std::cerr << "consensus-scenario: " << faults::FaultKindName(fault.kind) << " at "
-                      << static_cast<double>(fault.start.count()) / 1e9
-                      << " s comes after the end of the run, see --duration"
-                      << (m_options.warmUp.IsZero()
-                              ? ""
-                              : ". Times of faults count from the end of the warm-up")
-                      << std::endl;
-        }
-    }
     if (m_topology.Repetition().IsStrictlyPositive() && m_options.End() > m_topology.Repetition())
     {
         std::cerr << "consensus-scenario: what was measured of the network lasts "
@@ -266,15 +278,18 @@ RunScenario(const ScenarioOptions& options)
     }
     ChooseScheduler();
     {
-        const AttributeWatch attributes;
+        AttributeWatch attributes;
         Scenario scenario(results);
+        attributes.ReportAtStart([&results](const std::string& name, const std::string& reason) {
+            ReportUnused({name, reason}, results.Options());
+        });
         scenario.Run();
         attributes.Warn("consensus-scenario");
         results.Finish();
     }
     if (!options.out.empty())
     {
-        Simulator::Destroy(); // whereupon ns-3 completes captures
+        Simulator::Destroy(); // which frees its memory for the report
     }
     results.Publish();
 }

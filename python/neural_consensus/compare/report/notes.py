@@ -18,8 +18,8 @@ from neural_consensus.compare.scoring.score import label_of, summary_of
 from neural_consensus.compare.settings import NO_CLASSIFIER, lists_in
 from neural_consensus.sweep.figures import notes_of as notes_in_summaries
 from neural_consensus.sweep.runner import warnings_of
+from neural_consensus.sweep.trials import NO_EFFECT, TOO_LATE
 
-UNUSED_TYPE = "has no effect: the run has no"  # only some runs have neural detectors, or act on them
 # These notes are about figures that a comparison does not use or options that it uses itself, or repeat a
 # warning.
 NEEDLESS = ("Clients retry after", "Gaps between requests",
@@ -148,8 +148,8 @@ def of_runs(made: list[tuple[Run, Path]]) -> Iterator[str]:
         in_all_runs[run.case.name] = warnings & in_all_runs.get(run.case.name, warnings)
     for run, place in made:
         for note in [*warnings_of(place), *notes_in_summaries([summary_of(place)])]:
-            if UNUSED_TYPE in note and note not in in_all_runs[run.case.name]:
-                continue
+            if NO_EFFECT in note and TOO_LATE not in note and note not in in_all_runs[run.case.name]:
+                continue  # only some runs have random faults or neural detectors
             note = note.removeprefix(f"{run.case.name}: ")  # a note on the network's file begins with it
             if not note.startswith(NEEDLESS):
                 first_of_shape.setdefault((run.case.name, re.sub(r"[\d.]+", "", note)), note)

@@ -8,7 +8,6 @@
 #include "ns3/neural-failure-detector.h"
 
 #include <algorithm>
-#include <iostream>
 #include <stdexcept>
 
 namespace ns3
@@ -100,15 +99,6 @@ ReadDetection(const RawScenarioOptions& raw, const TypedOptions& typed, Scenario
             throw std::invalid_argument("option --detector: " + detector.spec.name +
                                         " counts votes in blocks: expected --protocol=tendermint");
         }
-    }
-    const auto usesModel = [&](const DetectorRequest& detector) {
-        return detector.resolved.model == options.model;
-    };
-    if (!options.model.empty() &&
-        std::none_of(options.detectors.begin(), options.detectors.end(), usesModel))
-    {
-        std::cerr << "consensus-scenario: no detector uses --model=" << options.model
-                  << ": add --detector=neural, or name it as lstm:model=FILE" << std::endl;
     }
     if (raw.watch != "all")
     {

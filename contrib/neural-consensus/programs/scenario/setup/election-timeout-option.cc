@@ -7,15 +7,11 @@
 #include "ns3/nstime.h"
 #include "ns3/type-id.h"
 
-#include <iostream>
-
 namespace ns3
 {
 
 void
-ReadElectionTimeout(const std::string& text,
-                    const std::string& serverType,
-                    const std::vector<std::string>& forNs3)
+ReadElectionTimeout(const std::string& text, const std::string& serverType)
 {
     const std::size_t dots = text.find("..");
     const Time least = ReadTimeValue("election-timeout", text.substr(0, dots));
@@ -38,14 +34,6 @@ ReadElectionTimeout(const std::string& text,
                         serverType + "::HeartbeatInterval");
     }
     const std::string attribute = serverType + "::ElectionTimeout";
-    for (const std::string& argument : forNs3)
-    {
-        if (argument.rfind("--" + attribute, 0) == 0)
-        {
-            std::cerr << "consensus-scenario: --election-timeout replaces " << argument
-                      << std::endl;
-        }
-    }
     Config::SetDefault(attribute + "Min", TimeValue(least));
     Config::SetDefault(attribute + "Max", TimeValue(most));
 }

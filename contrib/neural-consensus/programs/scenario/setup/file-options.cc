@@ -14,12 +14,22 @@ namespace ns3
 void
 ChooseFiles(ScenarioOptions& options)
 {
+    options.diagnosesAll = options.Writes("incidents.csv");
+    options.recordsHeartbeats =
+        FirstThatNeeds(RunFile::Needs::HEARTBEATS, options.files) != nullptr;
     if (options.out.empty())
     {
-        if (!options.files.empty())
+        // A stored run may have had a folder. It runs as it did, but writes nothing.
+        const bool isStored = options.typed.count("config") > 0;
+        for (const RunFile& file : RunFiles())
         {
-            throw std::invalid_argument("option --out: expected a folder for the files asked for");
+            if (options.Writes(file.name) && (!isStored || options.typed.count(file.option) > 0))
+            {
+                throw std::invalid_argument(
+                    "option --out: expected a folder for the files asked for");
+            }
         }
+        options.files.clear();
         return;
     }
     const ProtocolTraits protocol = TraitsOf(options);
@@ -35,9 +45,6 @@ ChooseFiles(ScenarioOptions& options)
     }
     const bool hasClasses =
         std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
-    options.diagnosesAll = options.Writes("incidents.csv");
-    options.recordsHeartbeats =
-        FirstThatNeeds(RunFile::Needs::HEARTBEATS, options.files) != nullptr;
     // A report shows replication, and heartbeats if the run has any.
     const bool hasReport = options.Writes("report.html");
     const std::pair<const char*, bool> others[] = {

@@ -32,17 +32,6 @@ MayHaveLiars(const ScenarioOptions& options)
            });
 }
 
-/** @return whether detectors, evidence or a file that was asked for need heartbeats */
-bool
-NeedsHeartbeats(const ScenarioOptions& options)
-{
-    return options.areReal || !options.detectors.empty() ||
-           (options.actOn &&
-            (options.actOn->detector == "heap" || options.actOn->policy->NamesSuccessors())) ||
-           options.profile > neural::Profile::CORE || (options.evidence && MayHaveLiars(options)) ||
-           options.recordsHeartbeats;
-}
-
 void
 InstallMonitors(const ScenarioOptions& options, const ConsensusTopology& topology)
 {
@@ -107,6 +96,16 @@ InstallObservers(const ScenarioOptions& options, const NodeContainer& servers)
 }
 
 } // namespace
+
+bool
+NeedsHeartbeats(const ScenarioOptions& options)
+{
+    return options.areReal || !options.detectors.empty() ||
+           (options.actOn &&
+            (options.actOn->detector == "heap" || options.actOn->policy->NamesSuccessors())) ||
+           options.profile > neural::Profile::CORE || (options.evidence && MayHaveLiars(options)) ||
+           options.recordsHeartbeats;
+}
 
 void
 InstallObservation(const ScenarioOptions& options, const ConsensusTopology& topology)

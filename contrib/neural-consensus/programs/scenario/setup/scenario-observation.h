@@ -12,6 +12,9 @@
 namespace ns3
 {
 
+/** @return whether detectors, evidence or a file that was asked for need heartbeats */
+bool NeedsHeartbeats(const ScenarioOptions& options);
+
 /**
  * Installs the heartbeats and detectors that the options ask for on the topology's servers, to
  * start when the network is ready.

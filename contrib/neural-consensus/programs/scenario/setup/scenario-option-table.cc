@@ -4,6 +4,7 @@
 #include "programs/files/run-files.h"
 #include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
+#include "programs/options/own-options.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
 #include "protocol-registry.h"
@@ -128,6 +129,9 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"write-config",
           Switch(raw.writeConfig),
           "print such a file with all options and their defaults, and exit"},
+         {"allow-unused",
+          Switch(options.allowsUnused),
+          "only warn of an option or a key that has no effect, as of one in a file"},
          {"out",
           Text(options.out, "DIR"),
           "folder for results, made if missing (default: none are written)"},
@@ -325,6 +329,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     }
     AddGroup(all, "Further results in the output folder, which leave the run as it is", results);
     AddGroup(all, "Further results that switch heartbeats on", ofHeartbeats);
+    DescribeOwnOptions(all);
     return all;
 }
 

@@ -17,6 +17,7 @@
 #include "programs/options/nearest-option.h"
 #include "programs/options/ns3-options.h"
 #include "programs/options/option-values.h"
+#include "programs/options/own-options.h"
 #include "programs/options/program.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
@@ -27,6 +28,7 @@
 #include "scenario-record.h"
 #include "topology/registered-topologies.h"
 #include "topology/topology-file.h"
+#include "unused-options.h"
 
 #include "ns3/fault-plan.h"
 #include "ns3/queue-disc.h"
@@ -34,7 +36,6 @@
 #include <algorithm>
 #include <boost/program_options.hpp>
 #include <filesystem>
-#include <iostream>
 #include <map>
 #include <memory>
 #include <stdexcept>
@@ -148,10 +149,6 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
                         "a readable file with one fault a line" + codec::IfMissing(raw.faultFile));
         }
         const auto plan = faults::ParseFaultFile(file, raw.faultFile, options.topology.servers);
-        if (plan.empty())
-        {
-            std::cerr << "consensus-scenario: " << raw.faultFile << " has no fault" << std::endl;
-        }
         options.faults.insert(options.faults.end(), plan.begin(), plan.end());
     }
     if (raw.faultLanes != "minority")
@@ -176,6 +173,13 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
     {
         throw std::invalid_argument("option --random-faults: expected --nodes of at least 3");
     }
+    const bool isTyped = options.typed.count("random-faults") + options.typed.count("voters") > 0;
+    if (options.randomFaults && options.voters.value_or(3) < 3 && options.faultLanes == 0 &&
+        isTyped)
+    {
+        throw std::invalid_argument("option --random-faults: expected --voters of at least 3, or "
+                                    "--fault-lanes, since the quorum can spare no server");
+    }
 }
 
 /** @return the option that needs ns-3's own stack, empty if none does */
@@ -194,11 +198,11 @@ WhatNeedsIp(const RawScenarioOptions& raw, const ScenarioOptions& options)
     {
         return "--queue-disc";
     }
-    if (options.topology.tcpFlows > 0.0)
+    if (options.topology.tcpFlows.value_or(0) > 0)
     {
         return "--tcp-flows";
     }
-    if (options.topology.backgroundLoad > 0.0)
+    if (options.topology.backgroundLoad.value_or(0) > 0)
     {
         return "--background-load";
     }
@@ -226,6 +230,7 @@ OwnAttributes()
         {"--ns3::RaftClientApplication::Rate", "use --request-rate"},
         {"--ns3::RaftClientApplication::ShiftInterval", "use --load-shift"},
         {"--ns3::FaultInjector::TimeCompression", "use --time-compression"},
+        {"--ns3::FaultInjector::Voters", "use --voters"},
         {"--ns3::FaultInjector::StartJitter", "it is ns3::HeartbeatMonitor::Interval"}};
     return own;
 }
@@ -240,8 +245,8 @@ ParseScenarioOptions(int argc, char* argv[])
     ScenarioOptions options;
     const po::options_description description = DescribeScenarioOptions(raw, options);
     std::vector<std::string> unknown;
-    TypedOptions typed;
-    const po::variables_map values = ParseOptions(argc, argv, description, &unknown, &typed);
+    const po::variables_map values =
+        ParseOptions(argc, argv, description, &unknown, &options.typed);
 
     options.helpText = ScenarioHelp(description);
     if (raw.writeConfig)
@@ -259,7 +264,9 @@ ParseScenarioOptions(int argc, char* argv[])
             return OwnAttributes().count(argument.substr(0, argument.find('='))) > 0 ||
                    (raw.stack == "direct" && TunesIpStack(argument));
         });
-    std::vector<std::string> forNs3 = unknown;
+    const std::vector<std::string> own = ArgumentsOfOwnOptions(values);
+    std::vector<std::string> forNs3 = own;
+    forNs3.insert(forNs3.end(), unknown.begin(), unknown.end());
     forNs3.insert(forNs3.end(), ofVariable.begin(), ofVariable.end());
     PassToNs3(forNs3, argv[0], NamesOf(description));
     ReadTopology(raw, values, options);
@@ -292,20 +299,20 @@ ParseScenarioOptions(int argc, char* argv[])
         RefuseValue("transport", options.transport, "udp or tcp");
     }
     ReadProtocol(raw, options);
-    if (options.areReal && typed.count("servers") == 0)
+    if (options.areReal && options.typed.count("servers") == 0)
     {
         RequireAllowedCode(values, "servers", raw.servers);
     }
     if (!raw.electionTimeout.empty())
     {
-        ReadElectionTimeout(raw.electionTimeout, TraitsOf(options).serverType, unknown);
+        ReadElectionTimeout(raw.electionTimeout, TraitsOf(options).serverType);
     }
     if (!raw.latencyLimit.empty())
     {
         options.latencyLimit = ReadTimeValue("latency-limit", raw.latencyLimit);
     }
     ReadFaults(raw, options);
-    ReadDetection(raw, typed, options);
+    ReadDetection(raw, options.typed, options);
     options.inputs = {raw.faultFile, options.model};
     options.stalls = ReadStallSources(raw.hostStalls, options.topology.servers, raw.stallsStretch);
     for (const StallSource& source : options.stalls)
@@ -316,14 +323,16 @@ ParseScenarioOptions(int argc, char* argv[])
     {
         options.inputs.push_back(PathOfTopologyFile(raw.topology));
     }
+    const std::string needsIp = WhatNeedsIp(raw, options); // also for files that are not written
     ChooseFiles(options);
-    ReadStackValue(raw.stack, WhatNeedsIp(raw, options), forNs3, options.topology);
-    // consensus-scenario has neither.
-    if (IsRegisteredTopology(raw.topology) || TraitsOf(options).isRegistered)
+    ReadStackValue(raw.stack, needsIp, forNs3, options.topology);
+    // consensus-scenario has none of these.
+    if (IsRegisteredTopology(raw.topology) || TraitsOf(options).isRegistered || !own.empty())
     {
         options.command = std::filesystem::path(argv[0]).filename();
     }
-    RecordOptions(description, values, forNs3, options);
+    const std::set<std::string> changed = RecordOptions(description, values, forNs3, options);
+    ReportUnusedOptions(raw, changed, unknown, options);
     return options;
 }
 

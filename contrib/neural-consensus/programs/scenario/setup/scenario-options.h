@@ -4,6 +4,7 @@
 #include "election-options.h"
 #include "model/detector/neural/detector-request.h"
 #include "model/faults/random-plan.h"
+#include "programs/options/program.h"
 #include "raft-operator.h"
 #include "scenario-stalls.h"
 
@@ -70,6 +71,8 @@ struct ScenarioOptions
     bool quiet{false};               //!< no progress and no table
     bool brief{false};               //!< the closing text is for a person, also in a pipe
     bool verbose{false};             //!< it has all tables, also on a terminal or with `brief`
+    bool allowsUnused{false};        //!< an option without an effect only gets a warning
+    TypedOptions typed;              //!< what stood on the command line
     bool help{false};                //!< only print `helpText`
     std::string helpText;            //!< all options, as help or as an INI file
     /** Adds what is the user's to the servers, once they are installed; may be empty. */

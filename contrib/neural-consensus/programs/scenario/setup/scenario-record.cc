@@ -23,6 +23,7 @@ namespace
 const std::set<std::string> LEFT_OUT{"out",
                                      "config",
                                      "allow-code",
+                                     "allow-unused",
                                      "preset",
                                      "quiet",
                                      "brief",
@@ -87,7 +88,7 @@ ShellOption(const std::string& name, const std::string& value)
     return " --" + name + "=" + quoted;
 }
 
-void
+std::set<std::string>
 RecordOptions(const po::options_description& description,
               const po::variables_map& values,
               const std::vector<std::string>& forNs3,
@@ -116,7 +117,9 @@ RecordOptions(const po::options_description& description,
     const bool hasOtherCount =
         values.count("powers") > 0 || options.topology.name.rfind("wan:", 0) == 0;
     std::string& deployment = options.deployment.emplace();
+    std::set<std::string> changed;
     const auto addToCommands = [&](const std::string& name, const std::string& option) {
+        changed.insert(name);
         options.command += option;
         deployment += DescribesDeployment(name) ? option : "";
     };
@@ -150,6 +153,7 @@ RecordOptions(const po::options_description& description,
             addToCommands(name, ShellOption(name, argument.substr(equals + 1)));
         }
     }
+    return changed;
 }
 
 } // namespace ns3

@@ -6,6 +6,7 @@
 
 #include <boost/program_options/options_description.hpp>
 #include <boost/program_options/variables_map.hpp>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,11 +24,12 @@ std::string ShellOption(const std::string& name, const std::string& value);
  * @param values that they have
  * @param forNs3 what was handed on to ns3::CommandLine
  * @param options whose `record`, `command` and `deployment` are filled in
+ * @return the names of the options that differ from their defaults
  */
-void RecordOptions(const boost::program_options::options_description& description,
-                   const boost::program_options::variables_map& values,
-                   const std::vector<std::string>& forNs3,
-                   ScenarioOptions& options);
+std::set<std::string> RecordOptions(const boost::program_options::options_description& description,
+                                    const boost::program_options::variables_map& values,
+                                    const std::vector<std::string>& forNs3,
+                                    ScenarioOptions& options);
 
 } // namespace ns3
 

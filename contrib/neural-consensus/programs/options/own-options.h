@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: MIT
+#ifndef OWN_OPTIONS_H
+#define OWN_OPTIONS_H
+
+#include <boost/program_options/options_description.hpp>
+#include <boost/program_options/variables_map.hpp>
+#include <string>
+#include <vector>
+
+/**
+ * @file
+ * The options that a user's program adds: each GlobalValue that is not one of ns-3's.
+ */
+namespace ns3
+{
+
+/**
+ * Describes them in a group of their own, if there are any.
+ * @param all the other options, to which they are added
+ * @throws std::invalid_argument if one has the name of another option
+ */
+void DescribeOwnOptions(boost::program_options::options_description& all);
+
+/** @return --NAME=VALUE for PassToNs3(), of each one whose value is not its default */
+std::vector<std::string> ArgumentsOfOwnOptions(const boost::program_options::variables_map& values);
+
+} // namespace ns3
+
+#endif /* OWN_OPTIONS_H */
