@@ -38,7 +38,8 @@ def raft_options(settings: dict[str, Any], servers: int, run_s: float, draws: ra
     if draws.random() < settings["operations"]:
         server, start = draws.randint(1, servers), round(draws.uniform(0.1, 0.6) * run_s)
         for turn, kind in enumerate(draws.choice([["transfer"], ["remove", "add"]])):
-            options.append(f"--operation={kind}@{start + 20 * turn}s:node={server}")
+            if start + 20 * turn < run_s:
+                options.append(f"--operation={kind}@{start + 20 * turn}s:node={server}")
     return options
 
 
@@ -65,6 +66,10 @@ def draw_deployment(settings: dict[str, Any], topology: str, run_s: float, draws
     if clients > 0:
         options += [f"--request-rate={rate}", f"--ns3::RaftClientApplication::ValueSize={value_size}",
                     f"--ns3::RaftClientApplication::RetryTimeout={draws.choice(settings['retries_ms'])}ms"]
+    else:
+        options = [option for option in options if not option.startswith("--load-shift=")]
+    if protocol == "none":
+        options = [option for option in options if option != "--transport=tcp"]
     if disk_ms := draw_value(settings["disks_ms"], draws):
         options.append(f"--ns3::NodeDisk::MedianLatency={disk_ms}ms")
     if servers > MOST_FULLY_WATCHED or (servers > 3 and draws.random() < settings["partial_watch"]):

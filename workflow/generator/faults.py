@@ -4,6 +4,7 @@
 import random
 from typing import NamedTuple
 
+from workflow.generator.deployments import Deployment
 from workflow.generator.values import draw_value
 
 
@@ -54,7 +55,8 @@ KINDS = {
     "byzantine-stale-replay": Kind(0.5, [*LIE, ["", "age=0.3..10s"]], is_only_of_raft=True),
     "byzantine-vote-withholding": Kind(0.5, LIE),
 }
-KEYS_LEFT_OUT = {"exact": "starts are random already", "seed": "the run's seed decides"}
+KEYS_LEFT_OUT = {"exact": "starts are random already", "seed": "the run's seed decides",
+                 "groups": "they stand for cuts, so slow links do without them"}
 
 
 def places_of(server: int, servers: int, draws: random.Random) -> dict[str, str]:
@@ -81,3 +83,22 @@ def draw_keys(kind: str, server: int, servers: int, draws: random.Random,
     if "{peers}" not in keys and draws.random() < 1 / 3:
         places["node"] = "leader"
     return f":{keys.format(**places)}" if keys else ""
+
+
+def usable_keys(kind: str, keys: str, length_s: float, deployment: Deployment) -> str:
+    """The drawn keys without those that would have no effect, which the simulator refuses."""
+    given = dict(pair.split("=") for pair in keys.removeprefix(":").split(",") if pair)
+    options = " ".join(deployment.options)
+    minority = (deployment.servers - options.count("--operation=remove") - 1) // 2
+    if kind in ("minority-crash", "cascade") and minority == 0:
+        given.setdefault("count", "1")
+
+    def outlasts_fault(key: str) -> bool:
+        return float(given.get(key, "0s").removesuffix("s")) > length_s
+
+    unused = {"factor": kind == "slow-cpu" and "NodeCpu::MessageCost=" not in options,
+              "gap": kind == "cascade" and int(given.get("count", minority)) == 1,
+              "down": outlasts_fault("down") if kind == "cascade" else given.get("outcome") == "recover",
+              "until": outlasts_fault("until")}
+    kept = ",".join(f"{key}={value}" for key, value in given.items() if not unused.get(key))
+    return f":{kept}" if kept else ""

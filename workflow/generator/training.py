@@ -5,7 +5,7 @@ import random
 from typing import Any
 
 from workflow.generator.deployments import Deployment, draw_deployment
-from workflow.generator.faults import KINDS, draw_keys
+from workflow.generator.faults import KINDS, draw_keys, usable_keys
 from workflow.generator.values import draw_value
 
 FIRST_FAULT_S = 5  # after the first election
@@ -39,6 +39,7 @@ def faults_of(settings: dict[str, Any], deployment: Deployment, run_s: float,
         if deployment.protocol == "none":
             keys = keys.replace("node=leader", f"node={server}")
         length_s = length_of(kind, settings, draws)
+        keys = usable_keys(kind, keys, length_s, deployment)
         options.append(f"--fault={kind}@{start_s:.1f}s+{length_s:g}s{keys}")
         if f"node={server}" in keys and draws.random() < settings["on_two_servers"]:
             keys = keys.replace(f"node={server}", f"node={server % deployment.servers + 1}")

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from workflow.generator.deployments import Deployment, draw_deployment
-from workflow.generator.faults import KINDS, draw_keys
+from workflow.generator.faults import KINDS, draw_keys, usable_keys
 
 LOAD_START_S = 5  # after the first election, in which acting has no part
 
@@ -20,8 +20,10 @@ def fault_of(kind: str, settings: dict[str, Any], deployment: Deployment, draws:
         return [f"--fault=flapping@{start}s{keys}"]
     if draws.random() < settings["repeating"]:
         period, duty = draws.choice(settings["periods_s"]), draws.choice(settings["duties"])
+        keys = usable_keys(kind, keys, period * duty, deployment)
         return [f"--fault={kind}@{at}s+{period * duty:g}s{keys}" for at in range(int(start), run_s, period)]
-    return [f"--fault={kind}@{start}s+{draws.choice(settings['lengths_s'])}s{keys}"]
+    length_s = draws.choice(settings["lengths_s"])
+    return [f"--fault={kind}@{start}s+{length_s}s{usable_keys(kind, keys, length_s, deployment)}"]
 
 
 def with_seed(options: list[str], seed: int) -> list[str]:

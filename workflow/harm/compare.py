@@ -30,7 +30,8 @@ def mean_latency_ms(requests: list[dict[str, float]], run_s: float) -> float:
 
 def measure(options: list[str], run_s: float) -> dict[str, float]:
     with tempfile.TemporaryDirectory(prefix="harm-") as folder:
-        command = [f"{PROGRAMS}/consensus-scenario", *IN_BULK, *options, f"--out={folder}"]
+        # Lies in heartbeats have an effect only on the side that has heartbeats.
+        command = [f"{PROGRAMS}/consensus-scenario", *IN_BULK, "--allow-unused", *options, f"--out={folder}"]
         done = subprocess.run(command, capture_output=True, text=True)  # its warnings would fill the screen
         if done.returncode != 0:
             raise RuntimeError(f"{' '.join(command)}: {done.stderr}")

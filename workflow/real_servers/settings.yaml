@@ -10,9 +10,9 @@ real_servers:
     etcd: {name: etcd 3.4, options: --servers=etcd}
     simulated:
       name: simulated Raft with etcd's settings
-      options: >-
+      options: >- # it has the delay of slow-cpu in place of its factor
         --servers=raft --ns3::RaftApplication::PreVote=0 --ns3::RaftApplication::SilentWhileWriting=1
-        --ns3::RaftApplication::TickInterval=100ms
+        --ns3::RaftApplication::TickInterval=100ms --allow-unused
     ovsdb: {name: OVSDB 3.1, options: --servers=ovsdb}
     zookeeper: {name: "ZooKeeper 3.8, tick 0.2 s", options: --servers=zookeeper:tick=200}
     nats: {name: NATS 2.9 JetStream, options: --servers=nats, gap_s: 26, lasts_s: 18}

@@ -12,7 +12,8 @@ from pathlib import Path
 import yaml
 
 from workflow.corpus.plan import runs_of
-from workflow.generator.faults import KEYS_LEFT_OUT, KINDS, draw_keys
+from workflow.generator.deployments import Deployment
+from workflow.generator.faults import KEYS_LEFT_OUT, KINDS, draw_keys, usable_keys
 from workflow.models.recipes import corpora_of
 from workflow.shared.settings import overlaid
 
@@ -40,15 +41,21 @@ class Generator(unittest.TestCase):
         self.assertEqual(kinds, set(KINDS))
         self.assertEqual(kinds - set(trained), set(CONFIG["generator"]["unlearned"]))
         for kind, keys in trained.items():
-            self.assertEqual(keys, listed_for(f"{kind}@1s:unknown=1") - set(KEYS_LEFT_OUT), kind)
+            self.assertLessEqual(listed_for(f"{kind}@1s:unknown=1") - keys, set(KEYS_LEFT_OUT), kind)
 
     def test_the_simulator_takes_the_drawn_keys(self):
         draws = random.Random(1)
         for servers in (3, 7):
-            faults = [f"--fault={kind}@5s+1s{draw_keys(kind, 2, servers, draws)}" for kind in [*KINDS] * 30]
-            run = subprocess.run([SIMULATOR, f"--nodes={servers}", "--duration=5.01s", *faults],
+            cluster = Deployment([], servers, "raft", 2)
+            drawn = [(kind, draw_keys(kind, 2, servers, draws)) for kind in [*KINDS] * 30]
+            faults = [f"--fault={kind}@5s+1s{usable_keys(kind, keys, 1, cluster)}" for kind, keys in drawn]
+            run = subprocess.run([SIMULATOR, f"--nodes={servers}", "--duration=5.21s", *faults],
                                  capture_output=True, text=True)
             self.assertEqual(run.returncode, 0, run.stderr)
+
+    def test_a_processor_gets_a_factor_only_where_messages_have_a_cost(self):
+        with_factor = [run for run in TRAINING if re.search(r"slow-cpu@\S*factor=", run)]
+        self.assertEqual({"MessageCost=" in run for run in with_factor}, {True})
 
     def test_troubles_occur_together(self):
         for parts in (["--loss=", "--host-stalls="], ["tendermint", "--burst-loss="], ["--watch=", "--loss="],
