@@ -232,6 +232,38 @@ TEST(RaftHealth, AProvenLiarGetsNoVoteWhateverADetectorThinksOfItLater)
     }
 }
 
+TEST(RaftHealth, ALeaderTakesNoTermFromALiarWhileAMajorityAnswers)
+{
+    Driver leader = Driver::AsLeader(Minding(3, std::make_shared<HealthPolicy>()), 1);
+    Tell(leader, 3, Health::BYZANTINE);
+    leader.now = Ms(2800);
+    leader.Receive(2, 1, Holds(1));
+    leader.Receive(3, 7, Holds(1));
+    EXPECT_EQ(leader.core.GetRole(), Role::LEADER);
+    EXPECT_EQ(leader.core.GetTerm(), 1U);
+
+    leader.now = Ms(3800);
+    leader.Receive(3, 7, Holds(1));
+    EXPECT_EQ(leader.core.GetTerm(), 7U) << "server 2 is silent, so the liar is needed";
+}
+
+TEST(RaftHealth, ByDefaultALiarGetsAVoteOnlyIfTheCorrectServersElectNoLeader)
+{
+    const auto grants = [](bool isLeaderSuspected, int at) {
+        Config config = Minding(3, std::make_shared<HealthPolicy>());
+        config.preVote = true;
+        Driver voter = MakeFollower(config);
+        Tell(voter, 3, Health::BYZANTINE);
+        voter.Tick(Ms(1100)); // its election timeout passes
+        Tell(voter, 2, isLeaderSuspected ? Health::CRASHED : Health::HEALTHY);
+        voter.now = Ms(at);
+        return Grants(voter.Receive(3, 2, RequestVote{1, 1, false}));
+    };
+    EXPECT_FALSE(grants(false, 2099));
+    EXPECT_TRUE(grants(false, 2100)) << "the longest election timeout has passed";
+    EXPECT_TRUE(grants(true, 1200)) << "the correct servers are no majority";
+}
+
 TEST(RaftHealth, ALeaderThatLiesAndFallsSilentIsReplacedForItsSilence)
 {
     const auto policy =

@@ -399,7 +399,7 @@ ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
         return false;
     }
     const auto didBetter = [&](const ServerRecord* other) {
-        return other->IsAwake(now) && other->asLeader.IsKnown(now) &&
+        return !other->hasLied && other->IsAwake(now) && other->asLeader.IsKnown(now) &&
                peer.asLeader.ExcessOver(other->asLeader, now) > FAILED_EXCESS &&
                LastingLoss(*other, now).Total() < LastingLoss(peer, now).Total() + CLEARLY_LESS;
     };

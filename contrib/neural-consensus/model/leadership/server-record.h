@@ -95,7 +95,8 @@ class ServerRecord
     /** @return the loss by its failures of late */
     double FailureLoss(Nanos now) const;
 
-    bool votes{true}; //!< false for a learner, or a server that was removed
+    bool votes{true};    //!< false for a learner, or a server that was removed
+    bool hasLied{false}; //!< the own server has a proof against it
     TrackRecord asLeader;
     Fitness fitness; //!< as it told last
     //! What the observer's detector reports of it

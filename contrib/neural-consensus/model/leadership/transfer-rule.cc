@@ -110,7 +110,7 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
             // The delays would move with the leadership, and so would the late requests.
             estimated.slowness += std::max(0.0, estimate.Own().DelayLoss() - peer.DelayLoss());
         }
-        if (!peer.votes || !peer.IsAwake(now) || !pays(here, estimated))
+        if (!peer.votes || peer.hasLied || !peer.IsAwake(now) || !pays(here, estimated))
         {
             continue;
         }

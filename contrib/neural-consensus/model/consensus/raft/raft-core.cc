@@ -205,7 +205,8 @@ RaftCore::OnReceive(const Message& message)
     if (!fault)
     {
         NoteDissent(message);
-        fault = WhyIgnore(message);
+        const char* lies = WhyIgnoreLiar(message);
+        fault = lies ? lies : WhyIgnore(message);
     }
     if (fault)
     {
@@ -222,6 +223,23 @@ RaftCore::OnReceive(const Message& message)
                                   : "a message of a higher term (5.1)");
     }
     Dispatch(message);
+}
+
+/** A higher term in any answer deposes a leader, so a liar could depose each new one at once. */
+const char*
+RaftCore::WhyIgnoreLiar(const Message& message) const
+{
+    if (!HasProofAgainst(message.from) || ComesFromLeader(message.body) || !CanDoWithoutLiars())
+    {
+        return nullptr;
+    }
+    if (std::holds_alternative<RequestVote>(message.body))
+    {
+        return "a server that has lied asks for a vote";
+    }
+    return message.term > m_term && CarriesItsTerm(message.body)
+               ? "a server that has lied claims a higher term"
+               : nullptr;
 }
 
 void
@@ -276,6 +294,7 @@ RaftCore::BecomeFollower(Term term, ServerId leader, const char* reason)
     if (m_role == Role::LEADER)
     {
         ResetElectionTimer(); // a leader has none running
+        m_ledUntil = m_now;
     }
     m_role = Role::FOLLOWER;
     m_leader = leader;

@@ -72,6 +72,8 @@ class RaftCore
     ServerId GetTransferee() const;
     /** @return whether it has a policy, and its detector finds a server crashed or cut off */
     bool Suspects(ServerId id) const;
+    /** @return whether it has a policy, and a proof that a server is byzantine */
+    bool HasProofAgainst(ServerId id) const;
 
     /**
      * @return what is thought of a server, this one included; healthy unless told otherwise, and
@@ -126,6 +128,7 @@ class RaftCore
     // raft-core.cc: dispatch and roles
     void OnTick();
     void OnReceive(const Message& message);
+    const char* WhyIgnoreLiar(const Message& message) const;
     void Dispatch(const Message& message);
     void AdoptTerm(Term term);
     void BecomeFollower(Term term, ServerId leader, const char* reason);
@@ -174,6 +177,8 @@ class RaftCore
     const char* WhyReplace(ServerId leader) const;
     const char* WhyShun(ServerId server) const; // for proven lies, whatever else is thought of it
     const char* WhyAvoid(ServerId server) const;
+    const char* WhySpare(ServerId server) const;
+    bool CanDoWithoutLiars() const;
     const char* WhyIgnoreForHealth(ServerId candidate, const RequestVote& request) const;
     void ReviewLeader();
     void StandAgainstLeader();
@@ -331,6 +336,7 @@ class RaftCore
     TimePoint m_boundUntil{TimePoint::min()}; //!< by what it may have promised before it started
     std::optional<TimePoint> m_heardAt; //!< latest word from a leader; it was promised time then
     ServerId m_heardFrom{NO_SERVER};    //!< that leader, if known
+    TimePoint m_ledUntil{TimePoint::min()};      //!< when this server last stopped leading
     TimePoint m_standDeadline{TimePoint::max()}; //!< follower: stands against its leader
     bool m_hasYielded{false}; //!< to another pre-candidate, since it last heard from a leader
     TimePoint m_mayStandAt{}; //!< from when on it may do so again

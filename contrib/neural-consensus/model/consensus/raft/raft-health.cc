@@ -47,13 +47,19 @@ RaftCore::HealthOf(ServerId id) const
     {
         return known->second;
     }
-    return m_liars.count(id) > 0 ? Health::BYZANTINE : Health::HEALTHY;
+    return HasProofAgainst(id) ? Health::BYZANTINE : Health::HEALTHY;
 }
 
 bool
 RaftCore::Suspects(ServerId id) const
 {
     return HealthOf(id) == Health::CRASHED || HealthOf(id) == Health::PARTITIONED;
+}
+
+bool
+RaftCore::HasProofAgainst(ServerId id) const
+{
+    return m_liars.count(id) > 0;
 }
 
 bool
@@ -70,23 +76,50 @@ RaftCore::WhyReplace(ServerId leader) const
         return nullptr;
     }
     const char* reason =
-        m_liars.count(leader) > 0 ? m_config.policy->WhyReplace(Health::BYZANTINE) : nullptr;
+        HasProofAgainst(leader) ? m_config.policy->WhyReplace(Health::BYZANTINE) : nullptr;
     return reason ? reason : m_config.policy->WhyReplace(HealthOf(leader));
 }
 
 const char*
 RaftCore::WhyShun(ServerId server) const
 {
-    return m_config.policy && m_liars.count(server) > 0
-               ? m_config.policy->WhyAvoid(Health::BYZANTINE)
-               : nullptr;
+    return HasProofAgainst(server) ? m_config.policy->WhyAvoid(Health::BYZANTINE) : nullptr;
 }
 
+/** @return why a server should lead only if no other one can */
 const char*
 RaftCore::WhyAvoid(ServerId server) const
 {
+    return HasProofAgainst(server) ? "the server lies" : WhySpare(server);
+}
+
+/** @return what the policy holds against a follower */
+const char*
+RaftCore::WhySpare(ServerId server) const
+{
     const char* reason = WhyShun(server);
     return reason || !m_config.policy ? reason : m_config.policy->WhyAvoid(HealthOf(server));
+}
+
+/**
+ * A proven liar may be the only server that can win an election, or its vote may be needed and its
+ * term really be the highest. So it is ignored only while that cannot block the cluster.
+ * @return whether there is a leader, or the correct servers may still elect one in time
+ */
+bool
+RaftCore::CanDoWithoutLiars() const
+{
+    if (m_leader != NO_SERVER)
+    {
+        return m_role != Role::LEADER || !HasLostQuorum();
+    }
+    const std::vector<ServerId>& voters = GetMembership().voters;
+    const auto correct = std::count_if(voters.begin(), voters.end(), [this](ServerId id) {
+        return !HasProofAgainst(id) && !Suspects(id);
+    });
+    const TimePoint leaderlessSince = std::max(m_heardAt.value_or(m_ledUntil), m_ledUntil);
+    return static_cast<std::size_t>(correct) >= GetMembership().QuorumSize() &&
+           m_now < leaderlessSince + m_config.electionTimeoutMax;
 }
 
 const char*
@@ -98,7 +131,7 @@ RaftCore::WhyIgnoreForHealth(ServerId candidate, const RequestVote& request) con
     }
     // All others had the time to stand before: an unfit leader is better than none.
     const bool hasRivals = m_heardAt && m_now < *m_heardAt + m_config.electionTimeoutMax;
-    return request.preVote && hasRivals ? WhyAvoid(candidate) : nullptr;
+    return request.preVote && hasRivals ? WhySpare(candidate) : nullptr;
 }
 
 void
@@ -189,7 +222,7 @@ RaftCore::ReviewFollowers()
 {
     for (Peer& peer : m_peers)
     {
-        const char* reason = WhyAvoid(peer.id);
+        const char* reason = WhySpare(peer.id);
         const bool spared = reason && CanSpare(peer);
         if (spared && !peer.spared)
         {
@@ -208,7 +241,7 @@ RaftCore::CanSpare(const Peer& peer) const
 {
     // It counts for every majority as before, so it may wait only while there is one without it.
     auto others = std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& other) {
-        return other.voter && other.id != peer.id && !WhyAvoid(other.id) &&
+        return other.voter && other.id != peer.id && !WhySpare(other.id) &&
                m_now - other.heardAt < m_config.electionTimeoutMin;
     });
     others += GetMembership().IsVoter(m_config.id) ? 1 : 0;

@@ -226,6 +226,10 @@ RaftCore::WhyNoTransfer(ServerId target) const
     {
         return "the server to hand over to is no other voter";
     }
+    if (HasProofAgainst(target))
+    {
+        return "the server to hand over to has lied";
+    }
     return Suspects(target) && !HasDissented(*peer) ? "the server to hand over to is suspected"
                                                     : nullptr;
 }
@@ -250,7 +254,7 @@ RaftCore::FindHeir() const
     const Peer* best = nullptr;
     for (const Peer& peer : m_peers)
     {
-        if (peer.voter && (!best || merit(peer) > merit(*best)))
+        if (peer.voter && !HasProofAgainst(peer.id) && (!best || merit(peer) > merit(*best)))
         {
             best = &peer;
         }

@@ -59,12 +59,12 @@ RaftCore::OnTransferTimeout()
     m_isOwnTransfer = true;
 }
 
-/** @return whether the voters that answer are a majority without this server */
+/** @return whether the correct voters that answer are a majority without this server */
 bool
 RaftCore::CanOthersElect() const
 {
     const auto others = std::count_if(m_peers.begin(), m_peers.end(), [this](const Peer& peer) {
-        return peer.voter && !Suspects(peer.id) &&
+        return peer.voter && !Suspects(peer.id) && !HasProofAgainst(peer.id) &&
                m_now - peer.heardAt < m_config.electionTimeoutMin;
     });
     return static_cast<std::size_t>(others) >= GetMembership().QuorumSize();
@@ -77,7 +77,8 @@ RaftCore::FindMostAdvanced() const
     const Peer* best = nullptr;
     for (const Peer& peer : m_peers)
     {
-        if (peer.voter && !Suspects(peer.id) && (!best || peer.matchIndex > best->matchIndex))
+        if (peer.voter && !Suspects(peer.id) && !HasProofAgainst(peer.id) &&
+            (!best || peer.matchIndex > best->matchIndex))
         {
             best = &peer;
         }

@@ -101,7 +101,7 @@ RaftCore::PublishSuccession()
     {
         const bool isFit = HealthOf(peer.id) == Health::HEALTHY && peer.matchIndex >= m_termStart &&
                            m_now - peer.heardAt < m_config.electionTimeoutMin;
-        if (peer.voter)
+        if (peer.voter && !HasProofAgainst(peer.id))
         {
             ranked.emplace_back(!isFit, PlaceIn(m_preference, peer.id), peer.roundTrip, peer.id);
             farthest = isFit ? std::max(farthest, peer.roundTrip) : farthest;
@@ -253,7 +253,7 @@ RaftCore::CountTurnsBefore() const
         WhyAvoid(m_config.id) ? 1 + m_succession.order.size() : placeOf(m_config.id);
     return std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
         const Dissent* dissent = DissentOf(peer);
-        if (!peer.voter || placeOf(peer.id) >= place)
+        if (!peer.voter || HasProofAgainst(peer.id) || placeOf(peer.id) >= place)
         {
             return false;
         }
