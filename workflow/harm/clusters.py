@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: MIT
-"""Draws the clusters of the search: any deployment, with one or two faults at its most tempting server."""
+"""Draws the clusters of the search: any deployment, with one or two faults at its most tempting server.
+Some also have a server that lies from early on."""
 
 import random
 from pathlib import Path
 from typing import Any
 
 from workflow.generator.deployments import Deployment, draw_deployment
-from workflow.generator.faults import KINDS, draw_keys, usable_keys
+from workflow.generator.faults import KINDS, NODE, TO, draw_keys, usable_keys
 
 LOAD_START_S = 5  # after the first election, in which acting has no part
 
@@ -26,6 +27,16 @@ def fault_of(kind: str, settings: dict[str, Any], deployment: Deployment, draws:
     return [f"--fault={kind}@{start}s+{length_s}s{usable_keys(kind, keys, length_s, deployment)}"]
 
 
+def early_lie(settings: dict[str, Any], deployment: Deployment, draws: random.Random) -> str:
+    """The leader or a follower lies until the run ends. It picks its own victims, as its id is not known."""
+    kind = draws.choice([kind for kind in KINDS if kind.startswith("byzantine-")])
+    start = round(LOAD_START_S + draws.uniform(0, settings["early_lies_within_s"]), 1)
+    own_keys = [["node=leader", "node=follower"]]
+    own_keys += [entries for entries in KINDS[kind].keys if entries not in (NODE, TO)]
+    keys = draw_keys(kind, deployment.tempting, deployment.servers, draws, own_keys)
+    return f"--fault={kind}@{start}s{keys}"
+
+
 def with_seed(options: list[str], seed: int) -> list[str]:
     """The seed also draws the first leader, which would otherwise differ with and without acting."""
     (servers,) = [int(option.removeprefix("--nodes=")) for option in options if option.startswith("--nodes=")]
@@ -43,4 +54,6 @@ def draw_cluster(settings: dict[str, Any], number: int, networks: Path) -> list[
     kinds = settings["fault_kinds"] or list(KINDS)
     for kind in draws.sample(kinds, min(len(kinds), draws.randint(0 if topology == "uneven" else 1, 2))):
         options += fault_of(kind, settings, deployment, draws)
+    if draws.random() < settings["early_lies"]:
+        options.append(early_lie(settings, deployment, draws))
     return options

@@ -2,7 +2,7 @@
 
 harm:
   clusters: 300
-  first_seed: 75000000
+  first_seed: 76000000
   run_s: 300
   acting: --act-on=neural --ns3::ElectionAdviser::OperatorHold=0s # a transfer places the first leader
 
@@ -33,6 +33,8 @@ harm:
   repeating: 0.4 # share of the faults that come again and again, each time for a part of the period
   periods_s: [4, 8, 15, 40]
   duties: [0.1, 0.25, 0.5]
+  early_lies: 0.33 # share of the clusters in which the leader or a follower also lies until the end
+  early_lies_within_s: 10 # after the clients have begun
 
   # Acting harms if it raises the mean latency or the lost time by more than this factor. A cluster
   # that seems harmed runs again with so many other seeds, which then decide.

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """How the search for harm draws its clusters and judges their runs."""
 
+import re
 import tempfile
 import unittest
 from pathlib import Path
@@ -32,6 +33,16 @@ class Harm(unittest.TestCase):
             self.assertTrue(any(part in option for options in clusters for option in options), part)
         for link in (r",\d+bps,", r",0.02\n", r"client-\d+,\d,.*,1\n"):
             self.assertRegex(networks, link)
+
+    def test_leaders_and_followers_lie_from_early_on_until_the_end(self):
+        settings = {**SETTINGS, "early_lies": 1}
+        with tempfile.TemporaryDirectory() as folder:
+            lies = [draw_cluster(settings, number, Path(folder))[-1] for number in range(100)]
+        drawn = [re.match(r"--fault=(.*)@([\d.]+)s:node=(\w+)", lie).groups() for lie in lies]
+        self.assertEqual({(kind, node) for kind, _, node in drawn},
+                         {(kind, node) for kind in KINDS if kind.startswith("byzantine-")
+                          for node in ("leader", "follower")})
+        self.assertLessEqual(max(float(start) for _, start, _ in drawn), 15)
 
     def test_a_request_without_an_answer_counts_with_its_wait(self):
         requests = [{"call": 10, "ret": 10.5}, {"call": 20, "ret": -1}, {"call": 59.5, "ret": -1}]
