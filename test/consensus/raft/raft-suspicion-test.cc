@@ -192,7 +192,10 @@ TEST(RaftSuspicion, OfEverybodyAtRandomStopsNoProgressForGood)
         {
             const auto observer = static_cast<ServerId>(1 + dice() % 5);
             const auto about = static_cast<ServerId>(1 + dice() % 5);
-            cluster.Tell(observer, Opinion{about, static_cast<Health>(dice() % 6)});
+            // No detector finds a server byzantine: that takes a proof, and is never withdrawn.
+            const auto health = static_cast<Health>(dice() % 6);
+            cluster.Tell(observer,
+                         Opinion{about, health == Health::BYZANTINE ? Health::HEALTHY : health});
             cluster.RunFor(Ms(10));
         }
         EXPECT_GT(cluster.GetTally().overthrows, 20U);

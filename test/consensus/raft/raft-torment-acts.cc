@@ -241,7 +241,7 @@ Torment::StarveFollowers()
     // time between two acts, so the next one comes at any moment before or after its resignation.
     const ServerId leader = m_cluster.FindLeader();
     if (leader == NO_SERVER || !m_cluster.GetCore(leader).GetConfig().policy ||
-        m_cluster.GetCore(leader).GetMembership().voters.size() < 3 || !m_dice.OnceIn(20))
+        m_cluster.GetCore(leader).GetMembership().voters.size() < 3 || !m_dice.OnceIn(10))
     {
         return;
     }
