@@ -57,6 +57,13 @@ class Acting(unittest.TestCase):
                            "--fault=slow-disk@1s:node=1,bout=4s,gap=8s,factor=1500", detector="none")
         self.assertLessEqual(len(changes), 10)
 
+    def test_a_leader_whose_disk_stalls_leaves_only_if_commits_wait_for_that_disk(self):
+        stall = ["--duration=20s", "--fault=disk-stall@10s+3s:node=2", NO_HOLD]
+        self.assertEqual(self.act(BESIDE_TWO, *stall), [])
+        self.assertEqual(self.summary["clients"]["lost_s_per_hour"], 0)
+        changes = self.act(BESIDE_TWO, *stall, "--ns3::RaftApplication::LeaderWritesFirst=true")
+        self.assertNotEqual(changes, [])
+
     def test_a_leader_leaves_for_a_farther_server_before_its_crash_or_until_it_recovers(self):
         def changes(outcome, detector="neural"):
             return self.act(BESIDE_TWO, NO_HOLD, "--duration=80s",

@@ -53,6 +53,14 @@ constexpr Nanos TRIAL = std::chrono::seconds(20);
 constexpr int JUDGED_REPORTS = 2;
 constexpr double FAILED_EXCESS = 0.01;
 
+/** @return the time at this place, counted from 0, if the times were sorted */
+Nanos
+NthShortest(std::vector<Nanos> times, std::ptrdiff_t place)
+{
+    std::nth_element(times.begin(), times.begin() + place, times.end());
+    return times[place];
+}
+
 } // namespace
 
 ClusterEstimate::ClusterEstimate(const Settings& settings,
@@ -194,7 +202,7 @@ ClusterEstimate::Answers(const ServerRecord& peer, Nanos now) const
     return peer.LastMessage() && now - *peer.LastMessage() < ANSWERS_WITHIN * m_settings.period;
 }
 
-/** @return the time until the own disk and those of the quickest peers have an entry */
+/** @return the time until the disks that a commit needs have an entry */
 Nanos
 ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
 {
@@ -219,9 +227,13 @@ ClusterEstimate::CommitTime(Nanos now, Nanos write, bool countsLeader) const
         return m_watchesAll ? NO_MAJORITY : write;
     }
     const auto needed = static_cast<std::ptrdiff_t>(m_watchesAll ? (times.size() - 1) / 2 : 0);
-    const auto last = times.begin() + needed;
-    std::nth_element(times.begin(), last, times.end());
-    return std::max(write, *last);
+    if (m_watchesAll && !m_settings.needsLeadersDisk)
+    {
+        // The own disk is one of many, and the next peer can take its place in the majority.
+        times.push_back(write);
+        return NthShortest(std::move(times), needed + 1);
+    }
+    return std::max(write, NthShortest(std::move(times), needed));
 }
 
 /** @return what the detectors of a majority of the cluster report of this server */
@@ -383,7 +395,8 @@ ClusterEstimate::StandsOut(const ServerRecord& peer, Nanos now) const
 bool
 ClusterEstimate::IsStuckLeader(const ServerRecord& peer, Nanos now) const
 {
-    return peer.Leads() && peer.fitness.write >= HANGING_WRITE && MayChange(now) &&
+    const bool blocksCommits = m_settings.needsLeadersDisk || peer.fitness.commit >= HANGING_WRITE;
+    return peer.Leads() && peer.fitness.write >= HANGING_WRITE && blocksCommits && MayChange(now) &&
            LossOfDelay(m_own.fitness.write) <= CLEARLY_BETTER * LossOfDelay(peer.fitness.write);
 }
 

@@ -35,8 +35,9 @@ struct Settings
     Nanos changeInterval{};                      //!< least time between two changes
     Nanos operatorHold{std::chrono::minutes(5)}; //!< for which a transfer by the operator holds
     Nanos clientRetry{}; //!< until clients ask another server; 0 where a new leader tells them
-    bool namesSuccessors{true}; //!< otherwise any server may win an election
-    float heapLimit{0.7F};      //!< of AdviseByHeap()
+    bool namesSuccessors{true};  //!< otherwise any server may win an election
+    bool needsLeadersDisk{true}; //!< otherwise the disks of any majority commit an entry
+    float heapLimit{0.7F};       //!< of AdviseByHeap()
 };
 
 /** Clients hardly notice a shorter silence, and timers of busy hosts are that late. */

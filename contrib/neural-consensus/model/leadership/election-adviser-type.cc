@@ -4,6 +4,7 @@
 #include "election-adviser.h"
 #include "model/environment/host/nanos.h"
 
+#include "ns3/boolean.h"
 #include "ns3/consensus-server.h"
 #include "ns3/double.h"
 #include "ns3/heartbeat-monitor.h"
@@ -92,6 +93,14 @@ ElectionAdviser::MakeSettings() const
         settings.clientRetry = retry.IsZero() ? leadership::FAILOVER : ToNanos(retry);
     }
     settings.namesSuccessors = raft && raft->GetPolicy() && raft->GetPolicy()->NamesSuccessors();
+    if (raft)
+    {
+        BooleanValue writesFirst;
+        BooleanValue isSilent;
+        raft->GetAttribute("LeaderWritesFirst", writesFirst);
+        raft->GetAttribute("SilentWhileWriting", isSilent);
+        settings.needsLeadersDisk = writesFirst.Get() || isSilent.Get();
+    }
     settings.heapLimit = static_cast<float>(m_heapLimit);
     return settings;
 }
