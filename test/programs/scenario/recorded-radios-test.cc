@@ -97,7 +97,7 @@ TEST_F(ScenarioOnRadios, BadInputGetsOneLineWithItsCause)
     for (const auto& [options, cause] :
          {std::pair{"--topology=radios:", "readable file"},
           {"--topology=radios:missing.csv", "'missing.csv'"},
-          {"--topology=radios:edges.csv", "edges.csv: no recording"},
+          {"--topology=radios:edges.csv", "edges.csv:1: no recording"},
           {"--topology=radios:steady.csv --link-delay=1ms", "link delay given"},
           {"--topology=radios:run/round-trips.csv --round-trip-trace --out=run",
            "round-trips.csv"}})

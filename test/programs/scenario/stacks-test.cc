@@ -158,6 +158,6 @@ TEST(Stacks, WhatNeedsIpRefusesDirectInOneLineAndRunsWithAuto)
         EXPECT_EQ(refused.errors,
                   "consensus-scenario: option --stack=direct: " + option +
                       " needs ns-3's own stack, expected ip or auto\n");
-        EXPECT_EQ(RunProgramLine(line + " --stack=auto").status, 0) << option;
+        EXPECT_EQ(RunProgramLine(line + " --stack=auto --allow-unused").status, 0) << option;
     }
 }

@@ -115,7 +115,7 @@ class EqualRates(Replaying):
     def test_a_given_cost_is_not_tuned(self):
         write_hour(self.trace)
         table = table_in(self.replay("--detector=neural:cost=1000", "--equal-rates=1000"))
-        self.assertNotIn("cost", table["quickest setting"][0])
+        self.assertEqual(table["quickest setting"][0], "cost=1000")
 
     def test_values_that_are_given_compete_as_they_are(self):
         write_hour(self.trace)

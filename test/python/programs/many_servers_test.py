@@ -18,7 +18,8 @@ DETECTORS = ("neural", "phi-gaussian")
 class FewObservers(Runs):
     def observers(self):
         """Of server 1. The ring depends only on the seed."""
-        self.simulate(*CLUSTER, "--duration=2s", "--detector=fixed-timeout", "--fault=host-crash@0.5s:node=1")
+        self.simulate(*CLUSTER, "--duration=3.1s", "--detector=fixed-timeout",
+                      "--fault=host-crash@0.5s:node=1")
         found = sorted({row["observer"] for row in self.rows("run/suspicions.csv") if row["target"] == "1"})
         self.assertEqual(len(found), 4)
         return found

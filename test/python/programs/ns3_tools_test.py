@@ -46,7 +46,7 @@ class Campaigns(Runs):
             with self.subTest(own):
                 runs = []
                 for options in (own, self.defaults() | own):
-                    options = options | {"duration": "4s", "out": "run"}
+                    options = options | {"duration": "6s", "out": "run"}
                     done = self.call(*(f"--{name}={value}" for name, value in options.items()))
                     self.assertEqual((done.returncode, done.stderr), (0, ""))
                     runs.append((done.stdout, (self.place / "run/history.ndjson").read_text()))

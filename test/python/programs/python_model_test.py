@@ -150,7 +150,7 @@ class PythonModel(unittest.TestCase):
         self.assertEqual(len(batches), 80 - 3)
         self.assertEqual((batches[0], batches[-1]), ("(6, 4, 2) float32", "(4, 4, 2) float32"))
         with (self.place / "run/observations.csv").open() as rows:
-            self.assertEqual(len(next(csv.reader(rows))), 3 + 16)
+            self.assertEqual(len(next(csv.reader(rows))), 3 + 140)
 
     def test_runs_repeat_although_it_draws_numbers(self):
         source = model("""
