@@ -12,11 +12,14 @@ class Downtime(Runs):
     stack = "auto"
 
     def test_a_cluster_that_answers_every_write_is_up_and_needs_no_failover(self):
-        summary = self.simulate("--seed=2", "--duration=30s", "--fault=byzantine-twin@5s:node=leader",
-                                "--fault=host-crash@15s+3s:node=leader")
-        self.assertLess(summary["clients"]["latency_s"]["max"], 0.01)
-        self.assertLess(summary["raft"]["downtime_s"], 0.5)
-        self.assertIsNone(summary["faults"][1]["failover_done"])
+        for duration in ("30s", "60s"):
+            with self.subTest(duration):
+                summary = self.simulate("--seed=2", f"--duration={duration}",
+                                        "--fault=byzantine-twin@5s:node=leader",
+                                        "--fault=host-crash@15s+3s:node=leader")
+                self.assertLess(summary["clients"]["latency_s"]["max"], 0.01)
+                self.assertLess(summary["raft"]["downtime_s"], 0.001, "one election, after the twin's start")
+                self.assertIsNone(summary["faults"][1]["failover_done"])
 
     def test_a_cluster_that_answers_almost_nothing_is_down(self):
         for more in ([], ["--fault=pause@10s+10ms:node=leader"], ["--protocol=tendermint"]):
@@ -53,3 +56,31 @@ class Downtime(Runs):
         (crash,) = self.simulate("--duration=5.5s", CRASH)["faults"]
         self.assertEqual([crash[key] for key in ("failover_s", "detection_s", "election_s", "failover_done")],
                          [None, None, None, False])
+
+    def test_a_fault_that_waits_for_the_first_leader_has_no_note(self):
+        self.assertEqual(self.simulate("--duration=5s", "--fault=host-crash@0.5s:node=leader")["notes"], [])
+
+    def test_a_leader_that_was_paused_as_it_was_elected_hides_no_later_failover(self):
+        summary = self.simulate("--duration=14s", "--fault=pause@0.5s+3s:node=leader",
+                                "--fault=host-crash@8s+5s:node=leader")
+        crash = float(self.rows("run/faults.csv")[1]["start_s"])
+        elected = [float(row["time_s"]) for row in self.rows("run/roles.csv") if row["role"] == "leader"]
+        self.assertAlmostEqual(summary["faults"][1]["failover_s"], elected[-1] - crash, delta=0.01)
+
+    def test_clients_that_give_up_before_they_retry_see_downtime(self):
+        summary = self.simulate("--duration=30s", *OVERLOAD, f"{CLIENT}RetryTimeout=30s")
+        self.assertLess(summary["clients"]["availability"], 0.1)
+        self.assertLess(summary["raft"]["uptime"], 0.2)
+
+    def test_a_time_without_answers_lasts_until_the_next_answer(self):
+        chain = self.simulate("--protocol=tendermint", "--nodes=4", "--duration=30s",
+                              f"{CLIENT}ClosedLoop=true",
+                              "--fault=partition@5s+15s:groups=1.2|3.4")["tendermint"]
+        self.assertAlmostEqual(chain["downtime_s"], chain["longest_pause_s"], delta=0.01)
+
+    def test_a_disturbed_start_up_ends_at_its_limit(self):
+        for option in ("--loss=1", "--fault=host-crash@0.5s:node=leader"):
+            with self.subTest(option):
+                raft = self.simulate("--duration=10s", option)["raft"]
+                self.assertAlmostEqual(raft["downtime_s"], (raft["startup_s"] or 10) - 2.1, delta=0.01)
+                self.assertAlmostEqual(raft["uptime"], 1 - raft["downtime_s"] / (10 - 2.1), delta=0.01)

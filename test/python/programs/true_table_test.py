@@ -57,6 +57,27 @@ class TrueTable(Runs):
                 first = next(row for row in self.rows("run/suspicions.csv") if row["target"] == "2")
                 self.assertIn(f"of server 2 {float(first['time_s']) - 5:.2f} s", self.printed)
 
+    def test_a_fault_does_not_get_the_suspicion_of_a_later_one(self):
+        for later in ("host-crash@8s:node=2", "partition@8s:groups=1.2|3.4.5", "pause@8s+2s:node=2",
+                      "slow-link@8s+3s:node=2,delay=2s"):
+            with self.subTest(later):
+                summary = self.simulate("--detector=fixed-timeout", "--duration=12s",
+                                        "--fault=clock-skew@3s:node=2", f"--fault={later}")
+                skew, other = (fault["suspected"]["fixed-timeout"]["median_s"]
+                               for fault in summary["faults"])
+                self.assertIsNone(skew)
+                self.assertLess(other, 1)
+
+    def test_a_congested_chain_with_all_its_validators_has_not_lost_its_quorum(self):
+        for form in [], ["--brief"]:
+            with self.subTest(form):
+                self.simulate("--protocol=tendermint", "--nodes=4", "--topology=star", "--link-delay=20ms",
+                              "--link-rate=4Mbps", "--block-size=1000000", "--transport=tcp",
+                              "--duration=60s", *form)
+                printed = " ".join(self.printed.lower().split())
+                self.assertIn("votes were late or lost", printed)
+                self.assertNotIn("without a quorum", printed)
+
     def test_a_cluster_whose_servers_are_really_slow_is_not_called_unfamiliar(self):
         for options in (["--topology=multi-az", "--nodes=4", "--duration=50s", "--detector=neural",
                          "--fault=slow-link@10s+30s:cut=1-3/1-4/2-3/2-4,delay=600ms", "--warm-up=2min"],

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "cluster-figures.h"
 
+#include "model/faults/fault-kind.h"
+
 #include <algorithm>
 
 namespace ns3
@@ -29,6 +31,16 @@ MeasureCluster(const RunRecord& run, const RunSpan& span)
         figures.startUp = Max(*run.firstCommit - span.begin, Time(0));
     }
     return figures;
+}
+
+bool
+CouldAllVote(const faults::FaultLog& log)
+{
+    const auto isByzantine = [](const faults::FaultRecord& fault) {
+        return std::string(faults::Describe(fault.kind).failureClass) == "byzantine";
+    };
+    return log.downs.empty() && log.pauses.empty() && log.cuts.empty() &&
+           std::none_of(log.faults.begin(), log.faults.end(), isByzantine);
 }
 
 } // namespace ns3

@@ -23,6 +23,9 @@ struct ClusterFigures
 
 ClusterFigures MeasureCluster(const RunRecord& run, const RunSpan& span);
 
+/** @return whether every validator ran, had a path to the others, and was honest throughout */
+bool CouldAllVote(const faults::FaultLog& log);
+
 } // namespace ns3
 
 #endif /* CLUSTER_FIGURES_H */

@@ -93,6 +93,10 @@ WithoutStaleLeaders(const RunRecord& record)
     return kept;
 }
 
+/**
+ * A leader that was paused as it was elected may first commit when it wakes, long after it was
+ * replaced. That is no tenure.
+ */
 std::vector<faults::Tenure>
 TenuresOf(const std::vector<faults::Leadership>& leaderships,
           const std::vector<LeaderCommits>& commits)
@@ -107,7 +111,11 @@ TenuresOf(const std::vector<faults::Leadership>& leaderships,
         {
             latest[leadership->server] = &*leadership;
         }
-        tenures.push_back({*latest.at(commit.server), time, ToNanos(commit.last)});
+        const faults::Leadership& own = *latest.at(commit.server);
+        if (tenures.empty() || own.span.start >= tenures.back().leadership.span.start)
+        {
+            tenures.push_back({own, time, ToNanos(commit.last)});
+        }
     }
     return tenures;
 }

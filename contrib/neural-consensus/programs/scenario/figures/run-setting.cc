@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "run-setting.h"
 
-#include "model/environment/host/nanos.h"
 #include "programs/scenario/setup/error-models.h"
 #include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/scenario-options.h"
@@ -77,15 +76,6 @@ SettingOf(const ScenarioOptions& options,
         // Pre-votes, votes, the first commit, and a client's session and request.
         setting.longestStartUp =
             *setting.electionTimeoutMax + 7 * setting.roundTrip + MilliSeconds(100);
-    }
-    for (const faults::FaultSpec& fault : options.faults)
-    {
-        if (fault.parameters.node.role == faults::FaultTarget::Role::LEADER)
-        {
-            const Time start = options.warmUp + ToTime(fault.start);
-            setting.firstFaultOfLeader =
-                std::min(start, setting.firstFaultOfLeader.value_or(start));
-        }
     }
     if (!options.areReal)
     {

@@ -39,7 +39,6 @@ struct RunSetting
     Time longestStartUp{Seconds(10)};       //!< of a healthy cluster
     std::optional<Time> electionTimeoutMin; //!< of simulated servers
     std::optional<Time> electionTimeoutMax; //!< likewise
-    std::optional<Time> firstFaultOfLeader; //!< that was planned with node=leader
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
     std::optional<Time> clientTimeout;      //!< after which simulated clients give a request up
     Time healthyWait;                       //!< that a request may need without any fault

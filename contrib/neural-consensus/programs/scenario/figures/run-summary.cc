@@ -69,6 +69,44 @@ ClassOf(const faults::FaultRecord& fault)
     return isOnlySlow ? "slow" : faults::Describe(fault.kind).failureClass;
 }
 
+/** A link concerns both of its ends, whichever way it is hurt; other faults a node's observers. */
+bool
+Concerns(const faults::FaultRecord& fault, ObserverPair pair)
+{
+    const auto joinsPair = [pair](const faults::Cut& link) {
+        return pair == ObserverPair{link.from, link.to} || pair == ObserverPair{link.to, link.from};
+    };
+    return fault.links.empty() ? pair.second == fault.node
+                               : std::any_of(fault.links.begin(), fault.links.end(), joinsPair);
+}
+
+bool
+Silences(const faults::FaultRecord& fault)
+{
+    return faults::Describe(fault.kind).isUnreachable || fault.kind == faults::FaultKind::PAUSE;
+}
+
+bool
+Slows(const faults::FaultRecord& fault)
+{
+    return fault.kind == faults::FaultKind::DEGRADE || ClassOf(fault) == "slow";
+}
+
+/** @return whether a suspicion of a pair is rather due to another fault, while that one is felt */
+bool
+TakesOver(const faults::FaultRecord& other, const faults::FaultRecord& fault, ObserverPair pair)
+{
+    if (other.span.start <= fault.span.start)
+    {
+        return false;
+    }
+    if (Silences(other))
+    {
+        return Concerns(other, pair) || other.node == pair.first;
+    }
+    return Concerns(other, pair) && Slows(other) && !Slows(fault) && !Silences(fault);
+}
+
 } // namespace
 
 RunSummary::RunSummary(const RunRecord& record,
@@ -225,14 +263,7 @@ RunSummary::JudgeFault(std::size_t place)
     outcome.expectedClass = ClassOf(fault);
     for (const ObserverPair& pair : m_qos.GetPairs())
     {
-        // A link concerns both of its ends, whichever way it is hurt; other faults those who watch
-        // the node.
-        const bool isEnd =
-            std::any_of(fault.links.begin(), fault.links.end(), [&](const faults::Cut& link) {
-                return pair == ObserverPair{link.from, link.to} ||
-                       pair == ObserverPair{link.to, link.from};
-            });
-        if (fault.links.empty() ? pair.second == fault.node : isEnd)
+        if (Concerns(fault, pair))
         {
             outcome.pairs.push_back(pair);
         }
@@ -258,6 +289,7 @@ RunSummary::JudgeFault(std::size_t place)
 /** @param cutOff after which the observer's mind does not count */
 std::optional<detection::Nanos>
 RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
+                            ObserverPair pair,
                             const std::vector<SuspicionChange>& mind,
                             detection::Nanos cutOff) const
 {
@@ -273,9 +305,16 @@ RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
         const auto qos = detection::MeasureQos(changes, {{start, end}}, detection::Nanos(0), end);
         return qos.detectionTimes.empty() ? std::nullopt : qos.detectionTimes.front();
     }
+    const detection::Nanos grace = ToNanos(m_qos.GetSpan().grace);
+    const auto isDueToAnother = [&](detection::Nanos time) {
+        return std::any_of(m_log.faults.begin(), m_log.faults.end(), [&](const auto& other) {
+            return other.span.start <= time && time <= other.span.end.value_or(time) + grace &&
+                   TakesOver(other, fault, pair);
+        });
+    };
     const auto first =
         std::find_if(changes.begin(), changes.end(), [&](const SuspicionChange& change) {
-            return change.suspected && change.time >= start;
+            return change.suspected && change.time >= start && !isDueToAnother(change.time);
         });
     return first == changes.end() ? std::nullopt : std::make_optional(first->time - start);
 }
@@ -314,7 +353,7 @@ RunSummary::Notice(const FaultOutcome& outcome, const std::string& detector) con
         {
             continue;
         }
-        const auto time = TimeToSuspicion(fault, mind, cutOff);
+        const auto time = TimeToSuspicion(fault, pair, mind, cutOff);
         if (time)
         {
             times.push_back(ToTime(*time));
@@ -347,7 +386,8 @@ RunSummary::NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector
     {
         const auto& mind = m_record.MindOf(detector, pair);
         const auto until = UndisturbedUntil(pair, end);
-        if (until <= end || !TimeToSuspicion(outcome.fault, mind, ToNanos(m_qos.GetSpan().end)))
+        if (until <= end ||
+            !TimeToSuspicion(outcome.fault, pair, mind, ToNanos(m_qos.GetSpan().end)))
         {
             continue; // something else is wrong still, or nothing was ever noticed
         }

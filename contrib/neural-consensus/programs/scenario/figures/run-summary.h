@@ -112,6 +112,7 @@ class RunSummary
     DetectorOutcome JudgeDetector(const std::string& detector) const;
     std::optional<detection::Nanos> TimeToSuspicion(
         const faults::FaultRecord& fault,
+        ObserverPair pair,
         const std::vector<detection::SuspicionChange>& mind,
         detection::Nanos cutOff) const;
     detection::Nanos RunsUntil(uint32_t observer, detection::Nanos from) const;

@@ -21,12 +21,21 @@ using judge::TimeSpan;
 
 constexpr std::chrono::seconds USUAL_RETRY_TIMEOUT{1};
 
+/** @return after how long a client sends a request again, or gives it up if that is sooner */
+Nanos
+LengthOfTry(const RunSetting& setting)
+{
+    const Time retry = setting.retryTimeout.value_or(ToTime(USUAL_RETRY_TIMEOUT));
+    return ToNanos(Min(retry, setting.clientTimeout.value_or(retry)));
+}
+
 /** The time between two answers. */
 struct Gap
 {
     TimeSpan span;
     Nanos lastAnswer{}; //!< the earliest of the last answers that the waiting clients have got
-    TimeSet waits;      //!< of the requests that took unusually long
+    TimeSet waits;      //!< of all requests
+    TimeSet longWaits;  //!< of those that took unusually long
     int overdue{0};     //!< tries that were made in it, and got no answer in the usual time
 };
 
@@ -42,8 +51,7 @@ class GapFinder
 
     GapFinder(const RunRecord& record, const RunSetting& setting, Requests requests)
         : m_healthyWait(ToNanos(setting.healthyWait)),
-          m_retryTimeout(setting.retryTimeout ? ToNanos(*setting.retryTimeout)
-                                              : USUAL_RETRY_TIMEOUT)
+          m_retryTimeout(LengthOfTry(setting))
     {
         const auto forEach = [&](const auto& visit) {
             record.requests.ForEach([&](const RequestRecord& request) {
@@ -67,7 +75,7 @@ class GapFinder
         m_usualWait = m_healthyWait + 2 * ToNanos(latencies.Percentile(0.5).value_or(Time(0)));
         forEach([this](const RequestRecord& request) { AddWaits(request); });
         const auto isAccident = [this](const Gap& gap) {
-            return gap.overdue <= 1 || gap.waits.Length() <= m_retryTimeout;
+            return gap.overdue <= 1 || gap.longWaits.Length() <= m_retryTimeout;
         };
         m_gaps.erase(std::remove_if(m_gaps.begin(), m_gaps.end(), isAccident), m_gaps.end());
     }
@@ -83,31 +91,42 @@ class GapFinder
         return m_usualWait;
     }
 
+    /** @return beyond which this request has waited unusually long */
+    Nanos UsualWaitOf(const RequestRecord& request) const
+    {
+        // If few requests are answered, their median can exceed the wait of those that are not.
+        const bool isGivenUp = !request.isAnswered && !request.isCutOff;
+        return isGivenUp ? m_healthyWait : m_usualWait;
+    }
+
   private:
     /** Keeps only gaps that are long enough to count, so that long runs need no more memory. */
     void AddGap(TimeSpan span)
     {
         if (span.Length() > m_retryTimeout)
         {
-            m_gaps.push_back({span, span.start, {}, 0});
+            m_gaps.push_back({span, span.start, {}, {}, 0});
         }
     }
 
     void AddWaits(const RequestRecord& request)
     {
-        // If few requests are answered, their median can exceed the wait of those that are not.
-        const bool isGivenUp = !request.isAnswered && !request.isCutOff;
-        const Nanos usual = isGivenUp ? m_healthyWait : m_usualWait;
+        const Nanos usual = UsualWaitOf(request);
         const Nanos end = request.call + request.waited;
         Nanos& lastAnswer = m_lastAnswers[request.client];
         auto gap = std::partition_point(m_gaps.begin(), m_gaps.end(), [&](const Gap& each) {
             return each.span.end <= request.call;
         });
-        for (; request.waited > usual && gap != m_gaps.end() && gap->span.start < end; ++gap)
+        for (; gap != m_gaps.end() && gap->span.start < end; ++gap)
         {
             const TimeSpan wait{std::max(request.call, gap->span.start),
                                 std::min(end, gap->span.end)};
             gap->waits.Add(wait);
+            if (request.waited <= usual)
+            {
+                continue;
+            }
+            gap->longWaits.Add(wait);
             gap->overdue += wait.start == request.call && wait.Length() > usual ? 1 : 0;
             gap->overdue += wait.Length() > usual + m_retryTimeout ? 1 : 0;
             gap->lastAnswer = std::min(gap->lastAnswer, lastAnswer);
@@ -171,6 +190,30 @@ AnsweredTimes(const RunRecord& record, const RunSetting& setting, const TimeSet&
         return answered;
     }
     const GapFinder writes(record, setting, GapFinder::Requests::WRITES);
+    TimeSet longWaits;
+    record.requests.ForEach([&](const RequestRecord& request) {
+        if (request.isWrite && request.waited > writes.UsualWaitOf(request))
+        {
+            longWaits.Add({request.call, request.call + request.waited});
+        }
+    });
+    // Before the first answer and after the last one, there may just have been no write.
+    for (const TimeSpan& outage : outages.Spans())
+    {
+        const TimeSet served = answered.Within(outage);
+        if (served.IsEmpty())
+        {
+            continue;
+        }
+        for (const TimeSpan edge :
+             {TimeSpan{outage.start, served.Hull().start}, TimeSpan{served.Hull().end, outage.end}})
+        {
+            if (!longWaits.Overlaps(edge))
+            {
+                answered.Add(edge);
+            }
+        }
+    }
     TimeSet unanswered;
     for (const Gap& gap : writes.Gaps())
     {

@@ -173,15 +173,9 @@ NotesOn(const RunRecord& record,
         return notes;
     }
     const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
-    const auto elected = std::find_if(record.standings.begin(), record.standings.end(), leads);
-    if (elected == record.standings.end())
+    if (std::none_of(record.standings.begin(), record.standings.end(), leads))
     {
         return {"No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting)};
-    }
-    if (setting.firstFaultOfLeader && *setting.firstFaultOfLeader < elected->time)
-    {
-        notes.emplace_back("A fault with node=leader was due before the first election, when it "
-                           "hits a random server");
     }
     NoteFailedTransfers(record.failedTransfers, notes);
     NoteErrorModel(setting, clients, log.faults.empty() ? 1 : outages->uptime.value_or(1), notes);

@@ -52,10 +52,13 @@ TellCluster(const RunSummary& summary, const ClusterOutages& outages)
     if (protocol.kind == ProtocolTraits::Kind::CHAIN)
     {
         const bool hasHalted = record.leastMargin && *record.leastMargin <= 0;
+        const char* halt = CouldAllVote(summary.GetLog())
+                               ? " All validators were up, but votes were LATE OR LOST."
+                               : " It HALTED without a quorum.";
         return protocol.title + ": " + CountedCommits(protocol, cluster.commits) +
                (record.firstCommit ? downtime : "") + " in " + length +
                ", with a longest pause of " + RoundedSeconds(cluster.longestPause) + "." +
-               (hasHalted ? " It HALTED without a quorum." : "");
+               (hasHalted ? halt : "");
     }
     return protocol.title + ": " +
            (outages.needsLeader ? Counted(cluster.elections, "election", "elections")

@@ -97,7 +97,10 @@ PrintCluster(std::ostream& out, const RunSummary& summary, const ClusterOutages*
             << Rounded(cluster.longestPause.GetSeconds()) << " s";
         if (record.leastMargin && *record.leastMargin <= 0)
         {
-            out << "; halted without a quorum, with the votes of "
+            out << (CouldAllVote(summary.GetLog())
+                        ? "; all validators were up, but votes were late or lost, and a step waited"
+                        : "; halted without a quorum,")
+                << " with the votes of "
                 << std::lround(1000 * (*record.leastMargin + 2.0 / 3)) / 10.0
                 << " % of the voting power where it needs over two thirds";
         }
