@@ -35,11 +35,11 @@ def read_table(text: str, options: Namespace) -> Network:
 
 
 def read_markdown(text: str, options: Namespace) -> Network:
-    return read_latencies(web_tables.read_markdown(text), "", options)
+    return read_latencies(web_tables.read_markdown(text, options.table), "", options)
 
 
 def read_html(text: str, options: Namespace) -> Network:
-    return read_latencies(web_tables.read_html(text), "", options)
+    return read_latencies(web_tables.read_html(text, options.table), "", options)
 
 
 FORMS: list[tuple[Callable[[str], bool], Callable[[str, Namespace], Network]]] = [

@@ -67,8 +67,9 @@ def _import(path: Path | str, imported: Path) -> None:
     except Refusal as refusal:
         if " --" not in str(refusal):
             raise
-        raise Refusal(f"{refusal}; convert the file with import-recording, which has such options",
-                      refusal.line) from None
+        cause, _, remedy = str(refusal).partition(", expected ")
+        advice = "convert the file with import-recording" + (f", which expects {remedy}" if remedy else "")
+        raise Refusal(f"{cause}; {advice}", refusal.line) from None
 
 
 def _imported_lines(path: Path | str, servers: Servers) -> Iterator[str]:

@@ -2,6 +2,7 @@
 """Dates in any spelling that dateutil knows. They are in UTC unless they have an offset."""
 
 import re
+from collections.abc import Iterable
 from datetime import datetime
 from decimal import Decimal
 from functools import lru_cache
@@ -22,10 +23,11 @@ def is_date(text: str) -> bool:
 
 
 class Dates:
-    """Reads the dates of one file. The first one such as 31/05/2025 tells the order of all others."""
+    """Reads the dates of one file. The first one such as 31/05/2025 tells the order of all others. It may be
+    among the cells that are known `ahead`."""
 
-    def __init__(self, order: str | None = None) -> None:
-        self._order = order
+    def __init__(self, order: str | None = None, ahead: Iterable[str] = ()) -> None:
+        self._order, self._ahead = order, ahead
 
     def read(self, text: str, among_words: bool = False) -> Decimal | None:
         """Returns the seconds since 1970 with all their digits, and nothing for what is no date."""
@@ -33,13 +35,19 @@ class Dates:
             return None
         hours, seconds = parts
         if not self._order and len(set(hours.values())) > 1:
-            raise Refusal(f"{text!r} may begin with the day or with the month, expected --date-order=dmy or "
-                          "--date-order=mdy")
+            self._order = self._order_ahead(text)
         if not self._order and len(hours) == 1:
             (self._order,) = hours
         if (hour := hours.get(self._order or "dmy")) is None:
             raise Refusal(f"{text!r} among dates in the order {self._order}, expected one order")
         return hour + seconds
+
+    def _order_ahead(self, unclear: str) -> str:
+        for text in self._ahead:
+            if (parts := _parts(text, False)) and len(parts[0]) == 1:
+                return next(iter(parts[0]))
+        raise Refusal(f"{unclear!r} may begin with the day or with the month, expected --date-order=dmy or "
+                      "--date-order=mdy")
 
 
 def _parts(text: str, among_words: bool) -> tuple[dict[str, int], Decimal] | None:

@@ -1,5 +1,6 @@
 """Recordings of heartbeats or probes: a table with a row for each."""
 
+import re
 from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -28,6 +29,9 @@ WORDS = {
     "target": ["target"],
 }
 OWN_NAMES = ("observer", "target", "seq", "sent_s", "arrived_s")
+# The letters of a cell in the column kind, as model/codec/recording-table.cc reads them.
+KINDS = {"rtt": "rtt", "roundtrip": "rtt", "twoway": "rtt", "ping": "rtt", "oneway": "one-way",
+         "owd": "one-way"}
 # Columns that tell whose heartbeats are whose, if the user says so.
 HOSTS = {"host", "hostname", "server", "node", "peer", "instance", "url", "address", "ip", "from", "to",
          "source", "src", "sender", "destination", "dest", "dst", "receiver"}
@@ -198,6 +202,9 @@ def _columns(header: list[str], head: list[Row], options: Namespace) -> tuple[di
                                                       if name != "arrived"})
         columns = of_pings if "latency" in of_pings else columns
     has_latency = "latency" in columns
+    if has_time and not (has_latency or {"sent", "arrived"} & columns.keys()):
+        raise Refusal(f"no round trips among {listed(header)}, expected --latency=COLUMN, names such as "
+                      "rtt_paris and rtt_oslo for several hosts, or --sent=COLUMN --arrived=COLUMN")
     needed = ["sent", "latency" if has_latency else "arrived"]
     if (given or "target" in columns or "observer" in columns) and not (has_latency and "target" in columns):
         needed += [name for name in ("observer", "target") if name not in given]
@@ -245,8 +252,7 @@ def _with_zeros(number: Decimal) -> str:
 
 def _kind(cells: list[str], column: int) -> str:
     """What a file says of its own times, such as an earlier output."""
-    kind = "".join(cells[column:column + 1]).lower()
-    return kind if kind in ("rtt", "one-way") else ""
+    return KINDS.get(re.sub("[^a-z]", "", "".join(cells[column:column + 1]).lower()), "")
 
 
 def _whole(text: str) -> int:

@@ -13,7 +13,7 @@ from .matrix import read_matrix
 from .names import source_in
 from .pair_list import PairList
 from .program import Refusal, note
-from .statuses import is_failure, is_status
+from .statuses import is_failure, is_status, names_truth
 from .table import HEAD, Row
 from .times import refuse_times_in_header
 from .trace import Trace
@@ -120,7 +120,8 @@ def _time_of_one_path(rows: list[Row], options: Namespace) -> str | None:
     time = options.time or (header[0] if _is_series(rows) else times[0] if times else None)
     numbers = [name for column, name in enumerate(header)
                if LIKE_A_LATENCY.fullmatch(first_latency(rest, slice(column, column + 1))[0])]
-    latencies = {name for name in numbers if names_latency(name) and not HOST_NAME.fullmatch(name)}
+    latencies = {name for name in numbers if names_latency(name)
+                 and not (HOST_NAME.fullmatch(name) or names_truth(name))}
     words = {word for name in header if name not in latencies for word in words_of(name)}
     if time is None or words & {*FROM, *HOST} or options.start or options.end in header:
         return None
@@ -200,10 +201,13 @@ def _pairs_of_series(rows: list[Row], options: Namespace) -> list[Row]:
     units = [unit_of_host(host, options) for host in hosts]
     pairs = [(line, [cells[0], source, host, f"{cell}{unit}" if cell[-1].isdigit() else cell])
              for line, cells in rows for host, unit, column in zip(hosts, units, kept[1:])
-             if not is_missing(cell := cells[column]) or is_failure(cell, None)]
-    if any(cells[-1][-1].isdigit() for _, cells in pairs):
-        note(f"each column is taken for a host: {listed(hosts[:5])}{', ...' * (len(hosts) > 5)}; "
-             "--latency=COLUMN takes one for the latency of a single path")
+             if not is_missing(cell := cells[column]) or is_failure(cell)]
+    bare = {cells[2] for _, cells in pairs if cells[-1][-1].isdigit()}
+    unclear = [host for host in hosts if host in bare
+               and not (HOST_NAME.fullmatch(host) or names_latency(host))]
+    if unclear and not options.host_columns:
+        raise Refusal(f"{listed(unclear[:5])} may be hosts or measures of one path, expected --host-columns "
+                      "for hosts, or --latency=COLUMN for one path", first)
     return [(first, [name or "time", "from", "to", "latency"]), *pairs]
 
 

@@ -49,7 +49,7 @@ def is_mtr(text: str) -> bool:
 def read_mtr(text: str, options: Namespace) -> Trace:
     spellings = Spellings()
     trace = Trace("rtt", {})
-    for hop in _of_json(text) if text.lstrip().startswith("{") else _last_hops(text):
+    for hop in _of_json(text) if text.lstrip().startswith("{") else _last_hops(text, options):
         source = options.source or hop.source or source_in(options)
         with at_line(hop.line or 1):
             share = loss(hop.lost.rstrip("%") + "%")
@@ -62,8 +62,9 @@ def read_mtr(text: str, options: Namespace) -> Trace:
     return trace
 
 
-def _last_hops(text: str) -> Iterator[Hop]:
-    return _of_csv(text) if re.search(r"^Mtr_Version,", text, re.MULTILINE) else _of_text(text)
+def _last_hops(text: str, options: Namespace) -> Iterator[Hop]:
+    is_csv = re.search(r"^Mtr_Version,", text, re.MULTILINE)
+    return _of_csv(text) if is_csv else _of_text(text, options.last_hop_is_target)
 
 
 def _of_csv(text: str) -> Iterator[Hop]:
@@ -88,7 +89,7 @@ def _of_csv(text: str) -> Iterator[Hop]:
     yield from hops.values()
 
 
-def _of_text(text: str) -> Iterator[Hop]:
+def _of_text(text: str, ends_at_target: bool) -> Iterator[Hop]:
     """A report has its time, a header that names the source, and a line for each hop."""
     time, source, names = Decimal(0), "", [""]
     last: Hop | None = None
@@ -99,9 +100,10 @@ def _of_text(text: str) -> Iterator[Hop]:
         elif line.startswith("HOST: "):
             if last and last.target == SILENT:
                 note("left out reports whose last hop never answered, as they do not name their target")
+            elif last and not ends_at_target:
+                raise Refusal(f"the last hop {last.target} may be the target or a router before it, expected "
+                              "--last-hop-is-target, or a report of mtr --csv or --json", last.line)
             elif last:
-                note("a report as text does not name its target, so its last hop ({}) is taken for it; if "
-                     "the target never answered, that is a router before it", last.target)
                 yield last
             source, names, last = fields[1], fields[2:], None
         elif re.match(r"\s*\d+\.", line) and len(fields) > len(names):

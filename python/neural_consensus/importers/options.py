@@ -62,7 +62,7 @@ class Parser(Options):
         add("--loss-unit", choices=["percent", "share"], help="whether a loss of 0.4 is 0.4 %% or 40 %%")
         add("--lost-status", action="append", metavar="TEXT",
             help="value of a column such as status or error, or message of Windows' ping, that marks a lost "
-                 "ping; any number")
+                 "ping; COLUMN=TEXT for one of several such columns; any number")
         add("--date-order", choices=["dmy", "mdy"], help="whether 01/02/2025 begins with day or month")
         add("--interval", metavar="SECONDS", type=_interval,
             help="time between pings, where a log does not tell it or is of ns-3")

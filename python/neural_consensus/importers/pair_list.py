@@ -34,6 +34,7 @@ class PairList:
         names, taken = self._without(self._header, start, end), chosen_columns(options)
         self._time = column_of(names, TIME, options.time, "--time", taken)
         self._times = Times("" if self._time is None else names[self._time], options, numbers,
+                            (cell_in(cells, self._time) for _, cells in self._rows),
                             any(small[:4] == own[:4] for own in OWN_HEADERS))
         loss = column_of(names, LOSS, options.loss, "--loss", taken)
         self._rate = column_of(without_traffic(self._without(names, loss), options), RATE, options.rate,

@@ -101,7 +101,8 @@ class RoundTrips:
         self._columns, self._numbers = columns, Numbers(separator)
         time, name = header[columns["sent"]], header[columns["latency"]]
         self._of_times = Numbers(separator)  # or their point would make 12,436 ms twelve seconds
-        self._times = Times(time, options, self._of_times)
+        self._times = Times(time, options, self._of_times,
+                            (cell_in(cells, columns["sent"]) for _, cells in head))
         self._first = self._last = Decimal(0)
         self._unit = chosen_unit(name, unit_in(name), options.unit)
         if not options.latency:

@@ -2,6 +2,7 @@
 """The times of a table of latencies, in the unit that the user, the header or the numbers tell."""
 
 from argparse import Namespace
+from collections.abc import Iterable
 from decimal import Decimal
 
 from .columns import chosen_unit
@@ -34,10 +35,11 @@ def refuse_times_in_header(header: Row) -> None:
 class Times:
     """Reads the cells of one column. The project's own header means seconds, or any unit since 1970."""
 
-    def __init__(self, name: str, options: Namespace, numbers: Numbers, is_own: bool = False) -> None:
+    def __init__(self, name: str, options: Namespace, numbers: Numbers, ahead: Iterable[str],
+                 is_own: bool = False) -> None:
         self._name, self._is_chosen, self._numbers, self._is_own = name, options.time_unit, numbers, is_own
         self._unit = chosen_unit(name, unit_in(name, TIME_UNITS), options.time_unit)
-        self._dates = Dates(options.date_order)
+        self._dates = Dates(options.date_order, ahead)
         self._least, self._most = Decimal("Infinity"), Decimal(0)
         self._epochs: set[str | None] = set()  # the units in which the numbers are times since 1970
 

@@ -39,6 +39,7 @@ RATE = re.compile(r"(?P<number>(?:[eE]-|[\d.,eE+])+)\s*(?P<prefix>[kKmMgGtT]?)(?
                   r"(?P<unit>[Bb]ytes?|[Bb]its?|[Bb]?)(ps|/s|/sec)?")
 RATE_UNIT = re.compile(r"(?<![^\W_])[kKmMgGtT]?i?(?:[Bb](?:ps|/s|/sec)|(?:[Bb]its?|[Bb]ytes?)(?:ps|/s|/sec)?)"
                        r"(?![^\W_])", re.IGNORECASE)
+COMPACT_DATE = re.compile(r"(20\d\d)([01]\d)([0-3]\d)([0-2]\d)([0-5]\d)([0-5]\d)")
 LONGEST = 60_000  # ms, which is what a topology file may have
 LATEST = 9_000_000_000  # seconds since 1970, in the year 2255
 YEAR = 365 * 86400  # s
@@ -217,8 +218,13 @@ def moment_of(text: str, unit: str | None, numbers: Numbers, dates: Dates | None
 def seconds_of(time: Decimal, unit: str) -> Decimal:
     seconds = time if unit == "s" else time * MS_PER_TIME[unit] / 1000
     if seconds > LATEST:
-        raise Refusal(f"time '{time}' in {unit}, expected at most {LATEST} s; the unit belongs in the name "
-                      "of the column, as in time_ms")
+        if date := COMPACT_DATE.fullmatch(str(time)):
+            spelt = "{}-{}-{} {}:{}:{}".format(*date.groups())
+            raise Refusal(f"time '{time}' in {unit}, expected a date with separators, as {spelt}, or "
+                          "--time-unit if it is no date")
+        hint = ("the unit belongs in the name of the column, as in time_ms" if unit == "s" else
+                "--time-unit names another unit")
+        raise Refusal(f"time '{time}' in {unit}, expected at most {LATEST} s; {hint}")
     return seconds
 
 

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterable
 
-from .program import Refusal, note
+from .program import Refusal
 from .table import Row
+from .values import LIKE_A_LATENCY
 
 DASHES = r"[ \t]*:?-+:?[ \t]*"
 RULE = re.compile(rf"^(?:[ \t]*\|)?{DASHES}(?:\|{DASHES})+(?:\|[ \t]*)?$", re.MULTILINE)
@@ -14,7 +15,7 @@ def is_markdown(text: str) -> bool:
     return RULE.search(text) is not None
 
 
-def read_markdown(text: str) -> list[Row]:
+def read_markdown(text: str, chosen: int | None) -> list[Row]:
     tables: list[list[Row]] = [[]]
     for number, line in enumerate(text.split("\n"), 1):
         if "|" not in line:
@@ -22,7 +23,7 @@ def read_markdown(text: str) -> list[Row]:
         elif not RULE.match(line):
             cells = re.split(r"(?<!\\)\|", re.sub(r"^\s*\||(?<!\\)\|\s*$", "", line))
             tables[-1].append((number, [_plain(cell) for cell in cells]))
-    return _longest(tables)
+    return _chosen(tables, chosen)
 
 
 def _plain(cell: str) -> str:
@@ -35,12 +36,12 @@ def is_html(text: str) -> bool:
     return re.search(r"<table\b", text, re.IGNORECASE) is not None
 
 
-def read_html(text: str) -> list[Row]:
+def read_html(text: str, chosen: int | None) -> list[Row]:
     import lxml.html  # which takes long to load
 
     page = lxml.html.fromstring(text.encode(), parser=lxml.html.HTMLParser(encoding="utf-8"))
-    return _longest([[(row.sourceline, [_text(cell.itertext()) for cell in row.xpath("th|td")])
-                      for row in table.iter("tr")] for table in page.iter("table")])
+    return _chosen([[(row.sourceline, [_text(cell.itertext()) for cell in row.xpath("th|td")])
+                     for row in table.iter("tr")] for table in page.iter("table")], chosen)
 
 
 def _text(parts: Iterable[str]) -> str:
@@ -63,14 +64,18 @@ def _joined(tables: list[list[Row]]) -> list[list[Row]]:
     return [*joined.values(), *rest]
 
 
-def _longest(tables: list[list[Row]]) -> list[Row]:
+def _chosen(tables: list[list[Row]], number: int | None) -> list[Row]:
+    """A table without any latency, such as a legend, does not count beside one that has some."""
     tables = _joined([table for table in tables if len(table) > 1])
     if not tables:
         raise Refusal("no table with two rows, expected latencies between places")
-    longest = max(tables, key=len)
-    if rivals := [table for table in tables if table is not longest and len(table) == len(longest)]:
-        raise Refusal(f"a table as long as that in line {longest[0][0]}, expected only one: remove the other",
-                      rivals[0][0][0])
-    if len(tables) > 1:
-        note(f"took the longest of {len(tables)} tables")
-    return longest
+    with_numbers = [table for table in tables
+                    if any(LIKE_A_LATENCY.fullmatch(cell) for _, cells in table[1:] for cell in cells)]
+    tables = sorted(with_numbers or tables[:1], key=lambda table: table[0][0])
+    if number is None and len(tables) == 1:
+        return tables[0]
+    if number is None or not 1 <= number <= len(tables):
+        lines = ", ".join(str(table[0][0]) for table in tables[:10])
+        raise Refusal(f"tables with numbers begin in lines {lines}, expected --table=N with N from 1 to "
+                      f"{len(tables)}")
+    return tables[number - 1]

@@ -32,7 +32,8 @@ forms, with an example each for neural-consensus; all print to stdout, so add > 
   list of pings from one host, as CSV    import-network --source=Paris --kind=rtt pings.csv
   output of ping (any system) or fping   import-network --source=Paris ping.log
   output of ns-3's Ping or V4Ping        import-network --source=Paris ns3.log
-  mtr, as a report, CSV or JSON          import-network --source=Paris mtr.csv
+  mtr, as CSV or JSON                    import-network --source=Paris mtr.csv
+  mtr, as a report                       import-network --last-hop-is-target mtr.txt
   output of irtt                         import-network --source=Paris --interval=1 irtt.log
   one path over time, as a dish has it   import-network --source=dish --to=pop --kind=rtt \\
                                            --loss-unit=share history.csv
@@ -57,6 +58,9 @@ def parser() -> Parser:
     add("--time-unit", choices=TIME_UNITS, help="unit of times that are numbers")
     usage.add_options_of_pings()
     add("--source", metavar="NAME", help="host that sent all pings")
+    add("--host-columns", action="store_true", help="each column beside the time has latencies to a host")
+    add("--last-hop-is-target", action="store_true", help="each report of mtr as text has reached its target")
+    add("--table", metavar="N", type=int, help="which table with numbers to read from a web page, from 1")
     add = usage.add_argument_group("columns of a list, or attributes of links in GML and GraphML, where "
                                    "their names do not tell them").add_argument
     add("--from", metavar="COLUMN", dest="start", help="place that sent")

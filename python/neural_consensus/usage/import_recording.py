@@ -27,6 +27,7 @@ A heartbeat was lost where its arrival is empty, or a text such as -, X, NA, nan
 are numbers, or dates such as 2020-09-13T12:26:40.000100Z. Without a column for the number of a heartbeat,
 heartbeats are counted from 0. Names of servers become numbers, which a note on stderr lists.
 A row is also lost where a column such as status says Timeout. A note names the columns that are left out.
+A latency is a round trip, unless its column has a name with delay, one_way or owd.
 In a table of round trips, the time is that of sending. Columns such as lost or received also mark a loss
 there, and columns such as from, to or host name the pair. Each of several columns such as rtt_paris and
 rtt_oslo is a target. A file that can be read in two ways is refused, with the option that decides.

@@ -143,10 +143,20 @@ class Columns(Importing):
                  "\n## East\n\n| ms | pond |\n|---|---|\n| hill | 4 |\n| lake | 3 |\n| pond | |\n")
         matrix = ["ms,rtt,hill,lake,pond", "hill,,9,4", "lake,8,,3", "pond,5,6,"]
         self.check(parts, "--kind=rtt", matrix)
-        self.check(parts + "\n| a | b |\n|---|---|\n| c | d |\n", "--kind=rtt", matrix, ["longest of 2"])
+        self.check(parts + "\n| a | b |\n|---|---|\n| c | d |\n", "--kind=rtt", matrix)
         done = run(self.program, parts + parts.replace("9", "7"), "--kind=rtt")
         self.assertEqual((done.status, done.lines), (2, []))
-        self.assertIn("a table as long as that in line 3", done.said)
+        self.assertIn("--table=N", done.said)
+
+    def test_one_of_several_tables_with_numbers_has_to_be_chosen(self):
+        page = ("| from | to | rtt_ms |\n|---|---|---|\n| a | b | 9 |\n\n"
+                "| from | to | rtt_ms |\n|---|---|---|\n| a | b | 70 |\n| b | a | 80 |\n")
+        for options in ([], ["--table=0"], ["--table=3"]):
+            done = run(self.program, page, *options)
+            self.assertEqual((done.status, done.lines), (2, []))
+            self.assertIn("lines 1, 5, expected --table=N", done.said)
+        self.check(page, "--table=1", ["ms,rtt,a,b", "a,,9", "b,,"])
+        self.check(page, "--table=2", ["ms,rtt,a,b", "a,,70", "b,80,"])
 
     def test_places_that_never_answered_disturb_no_others(self):
         left_out = "left out places without a latency to any other: lake"

@@ -56,6 +56,7 @@ class CommentedHeader(unittest.TestCase):
                 self.assertEqual(result(NETWORK, text, options), result(NETWORK, clean, options))
 
     def test_a_comment_above_a_header_changes_nothing(self):
+        hosts = f"--source=me --host-columns {MATRIX}"
         for program, table, options in [
                 (NETWORK, "src,dst,rtt_ms\nhill,lake,5\n", ""),
                 (NETWORK, "from,to,rtt_ms,2024\nhill,lake,5,6\n", ""),
@@ -66,8 +67,8 @@ class CommentedHeader(unittest.TestCase):
                 (NETWORK, ",4G,5G\nhill,4,5\nlake,6,7\n", MATRIX),
                 (NETWORK, "ms,rtt,1,2\n1,0,5\n2,6,0\n", ""),
                 (NETWORK, "RTT (ms),101,102\nhill,4,5\nlake,6,7\n", ""),
-                (NETWORK, "Time,1,2\n2024-05-31 12:00,4,5\n2024-05-31 12:01,6,7\n", f"--source=me {MATRIX}"),
-                (NETWORK, "Datum,1,2\n2024-05-31 12:00,4,5\n2024-05-31 12:01,6,7\n", f"--source=me {MATRIX}"),
+                (NETWORK, "Time,1,2\n2024-05-31 12:00,4,5\n2024-05-31 12:01,6,7\n", hosts),
+                (NETWORK, "Datum,1,2\n2024-05-31 12:00,4,5\n2024-05-31 12:01,6,7\n", hosts),
                 (RECORDING, "seq,arrived_s,sent_s\n0,1.6,1.5\n", "")]:
             clean = result(program, table, options)
             self.assertEqual(clean.status, 0, clean.said)

@@ -56,7 +56,8 @@ class Counts(Importing):
                      "time_s,b\n0,{}\n1,4\n"):
             for mark in ("-1", "-1.000", "-1 ms"):
                 with self.subTest(text=text, mark=mark):
-                    done = run(self.program, text.format(mark), "--source=a", "--unit=ms", "--kind=one-way")
+                    done = run(self.program, text.format(mark), "--source=a", "--unit=ms", "--kind=one-way",
+                               "--host-columns")
                     self.assertEqual([line.replace("there", "b") for line in done.lines],
                                      [TRACE, "0,a,b,,1", "1,a,b,4ms,"], done.said)
         done = run(self.program, "from,to,delay_ms\na,b,-1\na,b,4\n")

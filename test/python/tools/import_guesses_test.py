@@ -121,8 +121,7 @@ class Columns(Network):
 
     def test_hosts_may_have_names_like_measures(self):
         text = DISH.format("speed.example.com,ping-1,us-east", "1,2,3", "1,2,3")
-        found = self.column(text, "--source=a --unit=ms --kind=rtt", 2, "each column is taken for a host",
-                            "3 of 6 pairs were not measured")
+        found = self.column(text, "--source=a --unit=ms --kind=rtt", 2, "3 of 6 pairs were not measured")
         self.assertEqual(found[:3], ["speed.example.com", "ping-1", "us-east"])
 
     def test_a_column_of_a_host_may_have_a_unit(self):
@@ -133,7 +132,8 @@ class Columns(Network):
 
     def test_several_pings_are_hosts_beside_other_hosts(self):
         text = DISH.format("ping paris,ping oslo,gateway", "1,2,3", "1,2,3")
-        found = self.column(text, "--source=a --unit=ms --kind=rtt", 2, "each column is taken for a host",
+        self.refuses(text, "--source=a --unit=ms --kind=rtt", "gateway may be hosts or measures")
+        found = self.column(text, "--source=a --unit=ms --kind=rtt --host-columns", 2,
                             "3 of 6 pairs were not measured")
         self.assertEqual(found[:3], ["ping paris", "ping oslo", "gateway"])
 

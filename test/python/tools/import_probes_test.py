@@ -63,7 +63,8 @@ class Probes(Importing):
                      "FILE:1: only a summary for hill, expected a line for each answer")
 
     def test_mtr_tells_the_latency_of_the_last_hop_only(self):
-        self.check(MTR.format("hill"), "", REPORT, ["if the target never answered, that is a router"])
+        self.refuses(MTR.format("hill"), "expected --last-hop-is-target")
+        self.check(MTR.format("hill"), "--last-hop-is-target", REPORT)
         self.check(MTR_CSV, "--source=office", REPORT)
         report = {"report": {"mtr": {"src": "office", "dst": "hill"},
                              "hubs": [{"host": "gate", "Loss%": 0.0, "Avg": 0.5},
@@ -72,9 +73,9 @@ class Probes(Importing):
 
     def test_reports_of_mtr_one_behind_the_other(self):
         later = MTR.format("hill").replace("12:00:00", "12:01:00")
-        self.check(MTR.format("hill") + later + MTR.format("???"), "",
+        self.check(MTR.format("hill") + later + MTR.format("???"), "--last-hop-is-target",
                    [*REPORT, "1717156860,office,hill,12.5ms,0.1"],
-                   ["(hill) is taken", "last hop never answered"])
+                   ["last hop never answered"])
         self.check(MTR_CSV + MTR_CSV.replace("1717156800", "1717156860"), "--source=office",
                    [*REPORT, "1717156860,office,hill,12.5ms,0.1"])
 

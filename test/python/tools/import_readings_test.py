@@ -69,6 +69,39 @@ class Tables(Case):
             self.lost(text, ["--lost-status=nothing"], [])
             self.lost(text.replace(",21,", ",,"), [], [1])
 
+    def test_truth_values_of_a_ping_mark_lost_rows(self):
+        for name, good, bad in [("ping_success", "true", "false"), ("ping_ok", "1", "0"),
+                                ("drop", "no", "yes"),
+                                ("ping_failed", "false", "true"), ("connected", "1", "0"),
+                                ("connection_status", "connected", "disconnected"), ("received", "1", "0")]:
+            self.lost(table(f"rtt_ms,{name}", f"20,{good}", f"21,{bad}", f"22,{good}"), [], [1])
+            beats = f"seq,sent_s,arrived_s,{name}\n0,1,1.5,{good}\n1,2,2.5,{bad}\n2,3,3.5,{good}\n"
+            self.assertEqual(self.pings(RECORDING, beats), [(1, False), (2, True), (3, False)], name)
+
+    def test_truth_values_that_may_be_about_something_else_need_an_option(self):
+        text = table("rtt_ms,gateway_reachable", "20,1", "21,0", "22,1")
+        self.refused(text, [], "--lost-status")
+        self.lost(text, ["--lost-status=0"], [1])
+
+    def test_a_status_may_mean_a_loss_in_only_one_column(self):
+        text = table("rtt_ms,status,error", "20,1,0", "21,0,0", "22,1,0")
+        self.refused(text, [], "--lost-status=status=TEXT")
+        self.refused(text, ["--lost-status=0"], "--lost-status=status=0")
+        self.lost(text, ["--lost-status=status=0"], [1])
+
+    def test_columns_that_may_be_no_hosts_need_an_option(self):
+        self.refused(table("download,upload", "93,38", "91,37"), ["--unit=ms", "--kind=rtt"],
+                     "--host-columns", [NETWORK])
+
+    def test_a_later_date_tells_the_order(self):
+        text = "time,rtt_ms\n5/12/2025 00:00:00,20\n5/13/2025 00:00:00,20\n"
+        for tool in BOTH:
+            self.assertEqual(self.pings(tool, text), self.pings(tool, text, "--date-order=mdy"))
+
+    def test_a_date_without_separators_is_shown_with_them(self):
+        for name in ("time", "time_ms"):
+            self.refused(f"{name},rtt_ms\n20250521093010,20\n20250521093011,20\n", [], "2025-05-21 09:30:10")
+
     def test_lost_with_a_text_that_is_only_a_status_is_refused(self):
         for first in ("0", "11010"):
             self.refused(f"sent_s,arrived_s,status\n1,1.5,{first}\n2,3,11010\n", ["--lost=11010"],

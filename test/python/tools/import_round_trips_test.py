@@ -91,7 +91,8 @@ class RoundTrips(Importing):
                 (long_table("a,b"), "--sent=a", "or --latency=COLUMN"),
                 (long_table("a,b_ms"), "--sent=a --arrived=b_ms", "arrivals span 0.006 s and their sendings"),
                 (table("a,b", "12", "60", "15"), "--sent=a --arrived=b", "or --latency=COLUMN"),
-                (table("timestamp,time_ms"), "", "or --latency=COLUMN"),
+                (table("timestamp,time_ms"), "", "expected --latency=COLUMN"),
+                (table("timestamp,a,b"), "", "names such as rtt_paris and rtt_oslo"),
                 (table("time,rtt"), "", "has no unit, expected --unit=ms, or another of s, ms, us, ns"),
                 ("time;rtt_ms\n0.000;12,436\n0.500;12,674\n", "", "expected one mark"),
                 ("time,site,rtt_ms\n0,a,2\n0,b,9\n1,a,2\n1,b,9\n", "", "or --target=COLUMN"),
@@ -110,7 +111,7 @@ class RoundTrips(Importing):
         rows = "".join(f"1,2,{row},{100 + row},0.0{12 + row % 7}\n" for row in range(30))
         with self.assertRaisesRegex(Refusal, "arrivals span 0.006 s"):
             self.read(f"observer,target,{HEAD}\n{rows}")
-        with self.assertRaisesRegex(Refusal, "--unit=ms.*import-recording"):
+        with self.assertRaisesRegex(Refusal, "import-recording, which expects --unit=ms"):
             self.read(table("time,rtt"))
 
 

@@ -53,6 +53,9 @@ CLEAN = file_of(rows())
 FIRST, SECOND = gzip.compress(file_of(rows()[:600])), gzip.compress(file_of(rows()[600:], ""))
 FORMS = {
     "comments": file_of([*rows()[:50], "# a remark\n", "\n", *rows()[50:]], "# from db-1\n" + HEAD),
+    "a title with a date": b"Pings of May 21, 2025\n" + CLEAN,
+    "a title with a comma": b"Ping test, office\n\n" + CLEAN,
+    "a column of traffic": file_of([row[:-1] + ",64\n" for row in rows()], HEAD[:-1] + ",rx_bytes\n"),
     "names of hosts": file_of(rows(hosts=["db-1", "db-2", "db-3"])),
     "lost as 0": file_of(rows("0")),
     "lost as -1": file_of(rows("-1")),
@@ -156,6 +159,14 @@ class Readers(unittest.TestCase):
                               (["1,2,0,5,7,one-way"], [2]), (["1,2,0,5,7,rtt"], [2])]:
             self.file.write_bytes(file_of([f"{line}\n" for line in lines], HEAD[:-1] + ",kind\n"))
             self.assertEqual(list(read_recording(self.file).eval("arrived_s - sent_s").round(6)), delays)
+
+    def test_a_kind_may_have_other_spellings(self):
+        for kind, expected in [("round-trip", "rtt"), ("Ping", "rtt"), ("one way", "one-way")]:
+            text = f"seq,sent_s,arrived_s,kind\n0,5,7,{kind}\n"
+            self.file.write_text(text)
+            beats = read_recording(self.file)
+            self.assertEqual((beats.arrived_s[0], beats.kind[0]), (7, expected))
+            self.assertEqual(run("import-recording", text, with_kind=True).lines[1], f"0,5,7,{expected}")
 
     def test_imported_pings_keep_their_round_trips_and_their_losses(self):
         answered = [seq for seq in range(600) if seq % 10 not in (3, 4, 7)]

@@ -59,9 +59,10 @@ MayTellLosses(std::string_view name)
 {
     static const std::regex statuses(
         "status|state|result|outcome|response|repl(y|ies)|answer|error|fail|time.?out|timed|"
-        "lost|loss|drop|offline|success|alive|reachable|online|received|rcvd|recv|"
+        "lost|loss|drop|offline|success|alive|reachable|online|connected|received|rcvd|recv|"
         "(^|[^a-z]|is|probe)(ok|up|down|rx|plr)($|[^a-z])");
-    return std::regex_search(LowerCase(name.substr(0, 100)), statuses);
+    const bool isTraffic = Mentions(name, "byte", "bps") && !Mentions(name, "lost", "loss", "drop");
+    return !isTraffic && std::regex_search(LowerCase(name.substr(0, 100)), statuses);
 }
 
 /** @return the known columns that a recording with this header has, or might have */
@@ -243,8 +244,14 @@ RecordingTable::LacksEnd(Nanos delay, const Past& past) const
 RecordingTable::Kind
 RecordingTable::KindOfRow() const
 {
-    const std::string kind = LowerCase(m_kind.Cell(m_row, 0));
-    return kind == "rtt" ? Kind::ROUND_TRIP : kind == "one-way" ? Kind::ONE_WAY : Kind::UNSTATED;
+    std::string kind = LowerCase(m_kind.Cell(m_row, 0));
+    const auto isMark = [](unsigned char sign) { return std::isalpha(sign) == 0; };
+    kind.erase(std::remove_if(kind.begin(), kind.end(), isMark), kind.end());
+    if (kind == "rtt" || kind == "roundtrip" || kind == "twoway" || kind == "ping")
+    {
+        return Kind::ROUND_TRIP;
+    }
+    return kind == "oneway" || kind == "owd" ? Kind::ONE_WAY : Kind::UNSTATED;
 }
 
 std::size_t

@@ -97,6 +97,21 @@ IsNumeric(std::string_view cell)
     return first != std::string_view::npos && IsDigit(cell[first]);
 }
 
+/** @return whether the commas of a line are those of a phrase, as in "Pings of May 21, 2025" */
+bool
+IsPhrase(std::string_view line, const TextTable::Row& cells)
+{
+    for (std::size_t at = line.find(','); at < line.size() - 1; at = line.find(',', at + 1))
+    {
+        if (line[at + 1] != ' ' && line[at + 1] != ',')
+        {
+            return false;
+        }
+    }
+    const bool hasWords = cells.size() == 2 || cells[0].find(' ') != std::string_view::npos;
+    return hasWords && !std::all_of(cells.begin(), cells.end(), &IsNumeric);
+}
+
 /** @return the text behind the # that begins it, or else all of it */
 std::string_view
 Uncommented(std::string_view text)
@@ -226,7 +241,9 @@ TextTable::ReadHeader(const std::function<bool(const Row&)>& isHeader, Row& head
         const auto filled = std::count_if(header.begin(), header.end(), [](std::string_view cell) {
             return !cell.empty();
         });
-        if (filled > 1 && m_separator != BLANKS) // a title may have several words
+        const bool isTitle =
+            filled <= 1 || m_separator == BLANKS || (m_separator == ',' && IsPhrase(line, header));
+        if (!isTitle)
         {
             break;
         }

@@ -114,7 +114,8 @@ HelpText(const po::options_description& described)
            "columns observer,target,seq,sent_s,arrived_s in the order of sending; the first two\n"
            "may be left out where there is one pair. arrived_s is empty where a heartbeat was\n"
            "lost, and a missing number counts as lost. Clocks that differ are aligned, and gaps\n"
-           "between sessions are left out (doc/reference/files.md).\n\n"
+           "between sessions are left out (doc/reference/files.md). If only one direction is\n"
+           "recorded, a clock offset of under 1 s cannot be told from a delay, and stays.\n\n"
            "Detectors and keys:\n";
     for (const std::string& name : detection::FailureDetectorNames())
     {
