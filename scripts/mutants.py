@@ -78,7 +78,7 @@ def first_failure(folder, objects, include, protocol, mutant, seeds):
     compile_one(source, mutated, include, protocol, seeds)
     program = folder / "torment"
     linked = [mutated if n == name else o for n, o in objects.items()]
-    subprocess.run(["g++", *map(str, linked), "-lz", "-o", str(program)], check=True)
+    subprocess.run(["g++", *map(str, linked), "-lz", "-lutf8proc", "-o", str(program)], check=True)
     run = subprocess.run([str(program), f"--seeds={seeds}", "--quiet", "--fail-fast"],
                          capture_output=True, text=True, check=False)
     if run.returncode not in (0, 1):
