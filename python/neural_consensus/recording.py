@@ -7,7 +7,6 @@ import itertools
 import re
 import subprocess
 import tempfile
-from argparse import Namespace
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
@@ -21,14 +20,13 @@ from neural_consensus.importers.program import Refusal, note
 from neural_consensus.importers.servers import Servers
 from neural_consensus.importers.text import decoded, read_log_or_lines, unpacking
 from neural_consensus.programs import program
+from neural_consensus.usage import import_recording
 
 KINDS = {"observer": "int32", "target": "int32", "seq": "int64", "sent_s": "float64", "arrived_s": "float64"}
 HEADER = ",".join(KINDS).encode() + b"\n"
 PAIR = ["observer", "target"]
 RADIOS = "radios:"  # before a recording in --topology, whose series are then the radios of servers
-NO_OPTIONS = Namespace(**dict.fromkeys(
-    "sent arrived latency seq observer target unit time_unit lost lost_status interval loss loss_unit "
-    "date_order".split()))
+NO_OPTIONS = import_recording.parser().parse_args(["-"])
 ROWS = 200_000  # of a piece
 BYTES = 50 * ROWS
 

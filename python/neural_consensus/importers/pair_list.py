@@ -56,7 +56,7 @@ class PairList:
                         for _, cells in self._rows]
         if PING_SUMMARY <= {name.lower() for name in names} and not options.unit:
             note("min, avg, max and mdev are those of ping: round trips in ms")
-            options = Namespace(unit="ms", kind=options.kind or "rtt")
+            options = Namespace(**vars(options) | {"unit": "ms", "kind": options.kind or "rtt"})
         if unread := statuses.left_out():
             note(f"columns that are left out: {listed(unread)}; --latency, --loss, --rate and --time of "
                  "import-network name those to read")

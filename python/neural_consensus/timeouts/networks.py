@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Heartbeats on networks that are given as --topology takes them: traces, and all others by simulation."""
 
-from argparse import Namespace
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -18,14 +17,13 @@ from neural_consensus.recording import ROWS, read_recording
 from neural_consensus.timeouts.paths import FINE
 from neural_consensus.timeouts.periods import moment_text, span_text
 from neural_consensus.timeouts.runs import output_of
+from neural_consensus.usage import import_network
 
 SIMULATED_S = 3600
 PERIOD = 0.1  # s between the heartbeats that are sent through a trace
 LONGEST_LOSS = 60  # s without rows that are taken for an outage
 LONGEST_ROW = 31 * 86400  # s for which a row may apply
-NO_OPTIONS = Namespace(**dict.fromkeys(
-    "unit kind rate_unit time_unit loss_unit lost_status source start end latency time loss rate "
-    "date_order".split()))
+NO_OPTIONS = import_network.parser().parse_args(["-"])
 
 
 def read_trace(path: Path) -> Trace | None:

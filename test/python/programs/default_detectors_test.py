@@ -47,12 +47,12 @@ class Neural(Runs):
     def test_a_single_observer_reports_a_crashed_liar_as_crashed(self):
         self.assertEqual(self.classes_of_a_liar_that_crashes_and_is_cut_off()[25], "crashed")
 
-    def test_observations_keep_16_features_also_when_a_summary_is_repeated(self):
+    def test_observations_have_all_features_also_when_a_summary_is_repeated(self):
         first = self.simulate("--detector=neural", "--observations", "--duration=5s")
         again = self.simulate("--config=run/summary.json", out="again")
         self.assertEqual(list(first["models"]), ["models/vitals.ncm"])
         self.assertEqual(again["models"], first["models"])
-        self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + 16)
+        self.assertEqual(len(self.rows("run/observations.csv")[0]), 3 + 140)
         self.assertEqual(self.rows("again/observations.csv"), self.rows("run/observations.csv"))
 
     def test_terminal_summary_and_sweeps_have_the_same_totals(self):
@@ -132,7 +132,7 @@ class Lstm(Runs):
         summary = self.simulate("--detector=lstm:model=mine.ncm", "--duration=3s")
         self.assertIn("classifier of mine.ncm", summary["detectors"]["lstm"]["decided_by"])
         for text, cause in {"lstm:model=models/core.ncm": "expected the type lstm-autoencoder",
-                            "lstm:model=mine.ncm,mistakes=3": "its classifier decides",
+                            "lstm:model=mine.ncm,mistakes=3,threshold=0.5": "expected only one of them",
                             "neural:model=lstm": "the detector lstm"}.items():
             refused = self.call(f"--detector={text}")
             self.assertEqual((refused.returncode, refused.stderr.count("\n")), (2, 1), text)

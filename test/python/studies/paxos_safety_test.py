@@ -23,5 +23,5 @@ class RandomScenarios(Runs):
             self.assertGreater(verdict.commits, 200, verdict)
 
     def test_the_same_check_fails_with_a_broken_rule(self):
-        (verdict,) = self.verdicts("broken-paxos", [17])
+        (verdict,) = self.verdicts("broken-paxos", [7])
         self.assertTrue(verdict.is_warned_of and not verdict.is_linearizable, verdict)
