@@ -168,7 +168,7 @@ NetemSeries::Bound(double share) const
     if (m_bounds.count(share) == 0)
     {
         std::vector<Part> parts = Arriving();
-        std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) {
+        std::sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) {
             return std::tie(a.delay, a.share) < std::tie(b.delay, b.share);
         });
         double within = 0.0;
