@@ -3,7 +3,8 @@
 python3 -m workflow.corpus.make SHARD THINNING ATTRIBUTES BUILD OPTION...
 
 Shards are kept outside of the checkout, in ~/.cache/neural-consensus/corpus (or below
-XDG_CACHE_HOME), by what they follow from: the options of the run, the build, and the scripts that pack it.
+XDG_CACHE_HOME), by what they follow from: the options of the run, its recorded radios, the build, and the
+scripts that pack it.
 """
 
 import hashlib
@@ -17,6 +18,7 @@ from pathlib import Path
 
 from neural_consensus.programs import IN_BULK
 from workflow.corpus import pack
+from workflow.corpus.plan import radios_in
 from workflow.shared import shard
 
 PROGRAM = "build/bin/consensus-scenario"
@@ -42,7 +44,7 @@ def put(path, write):
 
 def make(path, thinning, attributes, build, options):
     scripts = [Path(module.__file__).read_text() for module in (pack, shard)]
-    recipe = [thinning, attributes, options, build, scripts]
+    recipe = [thinning, attributes, options, build, scripts, *map(shard.sha256_of, radios_in(options))]
     kept = cache() / f"{hashlib.sha256(json.dumps(recipe).encode()).hexdigest()}.h5"
     if not kept.exists():
         with tempfile.TemporaryDirectory() as folder:

@@ -15,6 +15,7 @@ PARTS = ["faults", "fault-free", "degradations"]
 SEEDS_OF_FAMILY = 100_000
 SEEDS_OF_PART = 30_000
 SEEDS_OF_SPLIT = 10_000
+RADIOS = "--topology=radios:"
 
 
 def count_of(runs, family, settings):
@@ -90,6 +91,11 @@ def runs_of(settings):
                     )
                     turn += 1
     return runs
+
+
+def radios_in(options: list[str]) -> list[str]:
+    """The files of recorded radios that a run reads."""
+    return [option.removeprefix(RADIOS) for option in options if option.startswith(RADIOS)]
 
 
 def digest_of(settings):

@@ -72,6 +72,7 @@ rule corpus_varied:
 
 rule corpus_shard:
     input:
+        radios=lambda wildcards: corpus_plan.radios_in(run_of(wildcards)["options"].split()),
         scripts=["workflow/corpus/pack.py", "workflow/shared/shard.py"],
     output:
         shard="results/{corpus}/{run}.h5",

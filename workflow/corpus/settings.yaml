@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 12         # of this configuration: raise it whenever a corpus made by it would change
+  version: 13         # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -103,14 +103,15 @@ corpus_smoke:
 # The keys clusters, fault_mixes, fault_lanes, network, draws and fault_gap count only for runs that are not drawn.
 #
 # These stay out of all training and tuning of the classifiers, so that they can show whether a model carries over:
-# ns-3's ad hoc Wi-Fi (a-swarm) and LTE (a-cell), recordings of networks, logs of JVMs, real servers, protocols
-# that a program adds, and bottlenecks with FqCoDel or RED. But `lte-driving` is fitted to recorded drives.
+# ns-3's ad hoc Wi-Fi (a-swarm) and LTE (a-cell), the recordings that are not `taught` in workflow/recordings, logs
+# of JVMs, real servers, protocols that a program adds, and bottlenecks with FqCoDel or RED.
 corpus_varied:
   first_seed: 40000000
   families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, star, mesh, dumbbell, csma,
              leaf-spine, wifi, bottleneck, thin-links, busy-links, busy-processors, slow-heartbeats, no-protocol,
              many-servers, light-loss, worn-disks, slow-leaks, three-servers, slow-disks, idle-disks, liars-in-turn,
-             twin-leaders]
+             twin-leaders, dense-faults, healthy, dense-on-radios, healthy-radios, dense-in-queues, healthy-pauses,
+             noisy-disks]
   run_s: 240
   thinning: 1
   observers: 2 # of each peer are kept; the others see much the same
@@ -331,6 +332,81 @@ corpus_varied:
         fault_keys: {byzantine-twin: [["node=leader"]]}
         gaps_s: [35..50]
         lengths_s: [8..25]
+
+    # Faults of all strengths and lengths in quick succession, and the same deployments without any.
+    dense-faults:
+      number: 32
+      drawn: true
+      topologies: &simulated [lan, wan, internet, lte, starlink, multi-az, shifting, lte-driving, lan, wan]
+      share: 1.8
+      generator: &dense
+        regime: dense
+        servers: [3, 4, 5, 5, 5, 5]
+        warm_ups_s: [10..100, 100..310, 310]
+        clients: [1]
+        request_rates: [20, 20, 5..40]
+    healthy:
+      number: 33
+      drawn: true
+      topologies: *simulated
+      share: 0.5
+      generator: &healthy {<<: *dense, regime: healthy}
+    # Each server is behind a recorded radio, whose delays are multiplied by the factor in the file's name.
+    dense-on-radios:
+      number: 34
+      like: lte
+      drawn: true
+      topologies: &radios
+        - radios:results/recordings/radios/drives-2023-times-0.3.csv
+        - radios:results/recordings/radios/drives-2023-times-0.6.csv
+        - radios:results/recordings/radios/drives-2023-times-1.csv
+        - radios:results/recordings/radios/drives-2023-times-2.csv
+        - radios:results/recordings/radios/test-site-times-1.csv
+        - radios:results/recordings/radios/test-site-times-3.csv
+      share: 1.1
+      generator:
+        <<: *dense
+        stalls: &seldom [none, none, none, none, none, random]
+        conditions: &recorded
+          random-network: {share: 0}
+          error-model: {share: 0}
+          transport: {share: 0}
+          jitter: {share: 0.05}
+          loss: {share: 0.25}
+          burst-loss: {share: 0.25}
+    healthy-radios:
+      number: 35
+      like: lte
+      drawn: true
+      topologies: *radios
+      share: 1
+      generator: {<<: *healthy, stalls: *seldom, conditions: *recorded}
+    dense-in-queues:
+      number: 36
+      like: lan
+      drawn: true
+      topologies: [star]
+      share: 0.2
+      generator:
+        <<: *dense
+        value_sizes: [16]
+        conditions: {link-rate: {share: 1, values: [220..900kbps]}, link-delay: {share: 1, values: [1..30ms]}}
+    healthy-pauses:
+      number: 37
+      drawn: true
+      topologies: *wired
+      share: 0.7
+      generator: {<<: *healthy, servers: [3, 3, 4, 5], stalls: [random, random, random, some, others]}
+    noisy-disks:
+      number: 38
+      drawn: true
+      topologies: *wired
+      share: 0.6
+      generator:
+        <<: *slow_disks
+        fault_keys: {slow-disk: [["node={node}"], ["factor=30..120"]]}
+        gaps_s: [15..25]
+        conditions: {"ns3::HostVitals::Noise": {share: 1, values: [2..4]}}
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:

@@ -39,6 +39,7 @@ generator:
     "ns3::HostVitals::Noise": {share: 0.35, values: [0.3..1, 1..4, 2..4]}
 
   # The faults of a training run. workflow/generator/faults.py has their kinds and keys.
+  regime: mixed # by the keys below; dense: only those of python/neural_consensus/training_faults.py; healthy: none
   plans: 0.7 # share of the runs with --random-faults
   plan_gaps_s: [5..25]
   plan_weights: [] # of --fault-weights
@@ -49,6 +50,3 @@ generator:
   gaps_s: [12..100] # between the starts of the other faults, on average
   lengths_s: [0.3..4, 0.3..4, 4..40, 4..40, 4..40, 4..40, 4..40, 4..40, 4..40, 60..240]
   degradations_s: [10..60] # no resource runs out in a moment
-  unlearned: # kinds that training leaves out, and why
-    byzantine-selective: lost packets have the same symptoms, and an honest server must not be accused
-    byzantine-vote-withholding: lost votes have the same symptoms

@@ -4,6 +4,7 @@
 import random
 from typing import Any
 
+from neural_consensus.training_faults import UNLEARNED, dense_faults
 from workflow.generator.deployments import Deployment, draw_deployment
 from workflow.generator.faults import KINDS, draw_keys, usable_keys
 from workflow.generator.values import draw_value
@@ -27,7 +28,7 @@ def can_happen(kind: str, protocol: str) -> bool:
 def faults_of(settings: dict[str, Any], deployment: Deployment, run_s: float,
               draws: random.Random) -> list[str]:
     weights = {name: kind.weight for name, kind in KINDS.items()
-               if name not in settings["unlearned"] and can_happen(name, deployment.protocol)}
+               if name not in UNLEARNED and can_happen(name, deployment.protocol)}
     weights = settings["kinds"] or weights
     gap_s = float(draw_value(settings["gaps_s"], draws))
     options = []
@@ -53,9 +54,11 @@ def draw_training_run(settings: dict[str, Any], topology: str, run_s: float, see
     network."""
     draws = random.Random(seed)
     deployment = draw_deployment(settings, topology, run_s, draws)
+    if settings["regime"] != "mixed":
+        return [*deployment.options, *{"dense": dense_faults(), "healthy": []}[settings["regime"]]]
     options = [*deployment.options, *faults_of(settings, deployment, run_s, draws)]
     if draws.random() < settings["plans"]:
-        weights = [*settings["plan_weights"], *(f"{kind}:0" for kind in settings["unlearned"])]
+        weights = [*settings["plan_weights"], *(f"{kind}:0" for kind in UNLEARNED)]
         options += ["--random-faults", f"--fault-gap={draw_value(settings['plan_gaps_s'], draws)}s",
                     f"--fault-weights={','.join(weights)}"]
         if settings["plan_splits"]:

@@ -54,3 +54,13 @@ rule public_recording:
     shell:
         "{sys.executable} -m workflow.recordings.sources {params.source[form]} {input.clone}/{params.source[folder]:q}"
         " {params.files:q} {output.recording}"
+
+
+# For --topology=radios:FILE.
+rule radios_of_measurement:
+    input:
+        lambda wildcards: [f"results/recordings/{key}.csv" for key in public_recordings(source=wildcards.measurement)],
+    output:
+        "results/recordings/radios/{measurement}-times-{factor}.csv",
+    script:
+        "radios.py"

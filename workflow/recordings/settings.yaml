@@ -33,7 +33,27 @@ recordings:
       commit: 1996e5bb69b9ba4d25060cbc14838ddedf65cff2
       folder: logs
       form: ros
-  # The recordings that are made of them. The forecast is trained on those with `taught`, and the study `phones`
+    starlink-lossy:
+      url: https://github.com/clarkzjw/LEOViz
+      commit: 6c14d4df348a7340b5ea8b6f82aff65f99c775d3
+      folder: tests/sample-data/latency
+      form: ping
+    starlink-2023:
+      url: https://github.com/clarkzjw/mmsys24-starlink-livestreaming-data
+      commit: bcf33b9a75680847b6fd53c3c14cfead4cce8e81
+      folder: src/latency
+      form: waiting
+    oneweb-iowa:
+      url: https://github.com/clarkzjw/LEOLiveStreaming
+      commit: aa159d3289598c08d8f8be3fc2a567b314b70aa4
+      folder: shaper
+      form: answers
+    robot-wifi:
+      url: https://github.com/uncore-team/marginal_rtt_modeling
+      commit: 31a5eb2ca4bc7e99960ff88c88b25919d104f8c7
+      folder: src/dataset
+      form: requests
+  # The recordings that are made of them. The models are trained on those with `taught`, and the study `phones`
   # replays those with `phones`.
   public:
     ATT-2022: {name: AT&T 2022, source: drives-2022, files: '_to_.*/R5CR', phones: true}
@@ -52,3 +72,8 @@ recordings:
       taught: true
     # Without a run in which a clock jumps.
     Wi-Fi: {name: Wi-Fi shipyard, source: shipyard, files: '^(?!.*ax_80mhz_5ghz_run2_loc3)log_perama_site_.*_loc\d\.json$'}
+    Starlink-lossy: {name: Starlink with losses, source: starlink-lossy, files: 'ping-10ms-2025-05-29-23-20-13'}
+    Seattle: {name: Starlink Seattle, source: starlink-2023, files: '^no-isl-ping-gw-seattle-230911-170535'}
+    Lagos: {name: Starlink Lagos, source: starlink-2023, files: '^isl-ping-gw-lagos-230911-172603'}
+    OneWeb: {name: OneWeb Iowa, source: oneweb-iowa, files: '^oneweb_iowa_latency'}
+    Robot: {name: Wi-Fi robot, source: robot-wifi, files: '^tyrell_roundtrip011'}

@@ -70,9 +70,52 @@ def ros(files: list[Path]) -> Iterator[str]:
             yield f"{last:.6f},{message['timestamp'] / 1e9 + shift + skew:.6f}"
 
 
+def waiting(files: list[Path]) -> Iterator[str]:
+    """Lines with the end of a ping in s, its number, and its round trip in ms, which is negative for a loss.
+    The logger waited after each loss, and these waits are cut out."""
+    wait, waited = 5, 0
+    (file,) = files
+    yield "sent_s,arrived_s"
+    for end, _, round_trip in (map(float, line.split()) for line in file.read_text().splitlines()):
+        waited += wait * (round_trip < 0)
+        end -= waited
+        yield f"{end:.4f}," if round_trip < 0 else f"{end - round_trip / 1000:.4f},{end:.4f}"
+
+
+def answers(files: list[Path]) -> Iterator[str]:
+    """Lines with the time of an answer in ns, and its round trip in ms, many a period. Each period takes the
+    first ping that was sent at its beginning, and is lost if there is none."""
+    period, beginning = 100, 30  # ms
+    (file,) = files
+    rows = [line.split(",") for line in file.read_text().splitlines()]
+    pings = sorted((int(end) / 1e6 - float(round_trip), float(round_trip)) for end, round_trip in rows)
+    round_trips: dict[int, float] = {}
+    for sent, round_trip in pings:
+        number, offset = divmod(sent - pings[0][0], period)
+        if offset < beginning:
+            round_trips.setdefault(int(number), round_trip)
+    yield "sent_ms,arrived_ms"
+    for sent in range(0, (max(round_trips) + 1) * period, period):
+        yield f"{sent},{sent + round_trips[sent // period]}" if sent // period in round_trips else f"{sent},"
+
+
+def requests(files: list[Path]) -> Iterator[str]:
+    """Round trips in ms, each of a request that followed the last answer. Every fifth hour is kept."""
+    hour, step = 3_600_000, 5
+    (file,) = files
+    yield "sent_ms,arrived_ms"
+    elapsed = kept = 0
+    for round_trip in map(int, file.read_text().split()):
+        if elapsed // hour % step == 0:
+            yield f"{kept},{kept + round_trip}"
+            kept += round_trip
+        elapsed += round_trip
+
+
 # Logs of ping need none.
 CONVERTERS: dict[str, Callable[[list[Path]], Iterator[str]]] = {
-    "logcat": logcat, "echoes": echoes, "ros": ros,
+    "logcat": logcat, "echoes": echoes, "ros": ros, "waiting": waiting, "answers": answers,
+    "requests": requests,
 }
 
 

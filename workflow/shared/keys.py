@@ -15,7 +15,7 @@ from workflow.shared.settings import overlaid
 OPEN = {
     "acts", "catalogue", "conditions", "detectors", "draws", "evaluations", "fault_keys", "faults", "few",
     "files", "kinds", "known", "levels", "logs", "networks", "neural", "presets", "protocols", "public",
-    "readings", "recordings", "sizes", "sources", "sweeps", "systems", "targets", "unlearned", "unusual",
+    "readings", "recordings", "sizes", "sources", "sweeps", "systems", "targets", "unusual",
 }
 # Further tables whose entries are of one kind, so that each may have the keys of all.
 ALIKE = {"parts", "real_servers"}

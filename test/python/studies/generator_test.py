@@ -11,6 +11,7 @@ from pathlib import Path
 
 import yaml
 
+from neural_consensus.training_faults import UNLEARNED, dense_faults
 from workflow.corpus.plan import runs_of
 from workflow.generator.deployments import Deployment
 from workflow.generator.faults import KEYS_LEFT_OUT, KINDS, draw_keys, usable_keys
@@ -39,7 +40,7 @@ class Generator(unittest.TestCase):
             trained[kind] |= set(re.findall(r"(\w+)=", keys))
         kinds = listed_for("?@1s")
         self.assertEqual(kinds, set(KINDS))
-        self.assertEqual(kinds - set(trained), set(CONFIG["generator"]["unlearned"]))
+        self.assertEqual(kinds - set(trained), set(UNLEARNED))
         for kind, keys in trained.items():
             self.assertLessEqual(listed_for(f"{kind}@1s:unknown=1") - keys, set(KEYS_LEFT_OUT), kind)
 
@@ -71,18 +72,26 @@ class Generator(unittest.TestCase):
                         r"--nodes=3.*(slow-\w+@\S+:)node=\d\S* --fault=\1"):
             self.assertTrue(any(re.search(pattern, run) for run in TRAINING), pattern)
 
+    def test_radios_and_hosts_that_pause_come_with_dense_faults_and_without_any(self):
+        for deployment in ("--topology=radios:", "--host-stalls=", "--topology=starlink"):
+            runs = [run for run in TRAINING if deployment in run]
+            self.assertTrue(any(" ".join(dense_faults()) in run for run in runs), deployment)
+            self.assertTrue(any("fault" not in run for run in runs), deployment)
+
     def test_hosts_without_a_protocol_have_no_liar_and_no_leader(self):
         refused = "protocol=none.*(--fault=byzantine|node=leader)"
         self.assertEqual([run for run in TRAINING if re.search(refused, run)], [])
 
-    def test_no_model_is_trained_on_a_recording_a_log_or_moving_radios(self):
+    def test_no_model_is_trained_on_a_log_moving_radios_or_a_recording_without_a_licence(self):
         models = CONFIG["models"]
         corpora = {corpus for name in models["shipped"] for corpus in corpora_of(models, name)}
         self.assertEqual(corpora, {"corpus", "corpus_varied"})
         options = " ".join(run["options"] for each in (CONFIG["corpus"], VARIED) for run in runs_of(each))
         self.assertEqual(set(re.findall(r"--host-stalls=(?:\d+=)?(\S+)", options)), {"random"})
         # A file has a dot or a slash. Moving radios need the programs a-swarm and a-cell.
-        self.assertEqual(re.findall(r"--topology=(?:\S*[./:]|swarm|cell)\S*", options), [])
+        others = set(re.findall(r"--topology=(?:\S*[./:]|swarm|cell)\S*", options))
+        self.assertEqual({each.partition("-times-")[0].rpartition("/")[2] for each in others},
+                         {"drives-2023", "test-site"})
         self.assertEqual(re.findall("FqCoDel|RedQueue|--servers=|paxos", options), [])
 
 

@@ -5,7 +5,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from workflow.recordings.sources import echoes, logcat, ros
+from workflow.recordings.sources import answers, echoes, logcat, requests, ros, waiting
 
 
 def converted(convert, *texts):
@@ -36,6 +36,20 @@ class Sources(unittest.TestCase):
             + "\n" for number, sent in ((7, 10**9), (9, 2 * 10**9))
         )
         self.assertEqual(converted(ros, text)[1:], ["0.000000,0.110000", "0.500000,", "1.000000,1.110000"])
+
+    def test_the_wait_of_a_logger_after_a_loss_is_cut_out(self):
+        self.assertEqual(converted(waiting, "10.05\t1\t50\n15.15\t2\t-1\n15.3\t3\t40\n")[1:],
+                         ["10.0000,10.0500", "10.1500,", "10.2600,10.3000"])
+
+    def test_a_period_without_a_ping_at_its_beginning_is_lost(self):
+        sent_and_round_trips = ((0, 90), (15, 70), (160, 80), (210, 60), (225, 99))
+        text = "".join(f"{(sent + delay) * 10**6},{delay}\n" for sent, delay in sent_and_round_trips)
+        self.assertEqual(converted(answers, text)[1:], ["0,90.0", "100,", "200,260.0"])
+
+    def test_requests_follow_each_other_in_every_fifth_hour(self):
+        half_hours = "1800000\n" * 10
+        self.assertEqual(converted(requests, half_hours + "70\n")[1:],
+                         ["0,1800000", "1800000,3600000", "3600000,3600070"])
 
 
 if __name__ == "__main__":
