@@ -9,6 +9,7 @@ another, a period apart.
 from __future__ import annotations
 
 import json
+import math
 import re
 import subprocess
 import sys
@@ -72,13 +73,13 @@ def ros(files: list[Path]) -> Iterator[str]:
 
 def waiting(files: list[Path]) -> Iterator[str]:
     """Lines with the end of a ping in s, its number, and its round trip in ms, which is negative for a loss.
-    The logger waited after each loss, and these waits are cut out."""
-    wait, waited = 5, 0
+    The logger waited after most losses, and these waits are cut out."""
+    wait, waited, before = 5, 0, math.inf
     (file,) = files
     yield "sent_s,arrived_s"
-    for end, _, round_trip in (map(float, line.split()) for line in file.read_text().splitlines()):
-        waited += wait * (round_trip < 0)
-        end -= waited
+    for logged, _, round_trip in (map(float, line.split()) for line in file.read_text().splitlines()):
+        waited += wait * (round_trip < 0 and logged - before >= wait)
+        before, end = logged, logged - waited
         yield f"{end:.4f}," if round_trip < 0 else f"{end - round_trip / 1000:.4f},{end:.4f}"
 
 
@@ -100,13 +101,13 @@ def answers(files: list[Path]) -> Iterator[str]:
 
 
 def requests(files: list[Path]) -> Iterator[str]:
-    """Round trips in ms, each of a request that followed the last answer. Every fifth hour is kept."""
-    hour, step = 3_600_000, 5
+    """Round trips in ms, each of a request that followed the last answer. Five hours of the day are kept."""
+    hour, hours = 3_600_000, range(0, 24, 5)
     (file,) = files
     yield "sent_ms,arrived_ms"
     elapsed = kept = 0
     for round_trip in map(int, file.read_text().split()):
-        if elapsed // hour % step == 0:
+        if elapsed // hour in hours:
             yield f"{kept},{kept + round_trip}"
             kept += round_trip
         elapsed += round_trip

@@ -38,8 +38,9 @@ class Sources(unittest.TestCase):
         self.assertEqual(converted(ros, text)[1:], ["0.000000,0.110000", "0.500000,", "1.000000,1.110000"])
 
     def test_the_wait_of_a_logger_after_a_loss_is_cut_out(self):
-        self.assertEqual(converted(waiting, "10.05\t1\t50\n15.15\t2\t-1\n15.3\t3\t40\n")[1:],
-                         ["10.0000,10.0500", "10.1500,", "10.2600,10.3000"])
+        text = "10.05 1 50\n15.15 2 -1\n15.3 3 40\n15.4 4 -1\n"
+        self.assertEqual(converted(waiting, text)[1:],
+                         ["10.0000,10.0500", "10.1500,", "10.2600,10.3000", "10.4000,"])
 
     def test_a_period_without_a_ping_at_its_beginning_is_lost(self):
         sent_and_round_trips = ((0, 90), (15, 70), (160, 80), (210, 60), (225, 99))
