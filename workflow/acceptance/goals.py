@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """What a model has to reach, and whether it is worse than the shipped one."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 import numpy as np
@@ -13,6 +13,21 @@ CONFIDENCE = 0.975
 RUN = ["group", "case", "seed"]
 
 
+Goal = Callable[[float], float]  # of the shipped model's value
+
+
+def fixed(value: float) -> Goal:
+    return lambda _: value
+
+
+def times(factor: float) -> Goal:
+    return lambda shipped: factor * shipped
+
+
+def plus(gain: float) -> Goal:
+    return lambda shipped: shipped + gain
+
+
 class Measure(NamedTuple):
     """`groups`, `figures` and `cases` are patterns for the scores. Several figures give their mean."""
 
@@ -20,55 +35,56 @@ class Measure(NamedTuple):
     groups: str
     figures: str
     better: int
-    goal: float | None = None
+    goal: Goal | None = None
     cases: str = ".*"
-    of_worst_case: bool = False
-    is_relative: bool = False  # the goal is a multiple of what the shipped model has
-    by: str = "case"  # or `kind` of fault, of which the worst one counts
+    worst_of: str = ""  # `case`, `figure`, or `kind` of a listed fault: only the worst one counts
 
 
-OF_COMPARE = "healthy (standard|rough|congested)"
-HARD = ("noisy-hosts", "thin-link", "slow-heartbeats")
 MEASURES = [
-    Measure("false incidents an hour: standard, rough and congested cases", OF_COMPARE, "baseless", FEWER, 1),
-    Measure("false incidents an hour: worst of these", OF_COMPARE, "baseless", FEWER, 6, of_worst_case=True),
-    *(Measure(f"false incidents an hour: {case}", "healthy .*", "baseless", FEWER, 6, case) for case in HARD),
-    Measure("all incidents an hour: standard, rough and congested cases", OF_COMPARE, "incidents", FEWER),
-    Measure("all incidents an hour: worst of these", OF_COMPARE, "incidents", FEWER, of_worst_case=True),
-    *(Measure(f"all incidents an hour: {case}", "healthy .*", "incidents", FEWER, cases=case)
-      for case in HARD),
-    Measure("seconds of false incidents an hour, in all of these", "healthy .*", "baseless_s", FEWER, 0.5,
-            is_relative=True),
-    Measure("faults named: standard and rough cases", "standard|rough", "faults_named", MORE, 0.77),
-    Measure("lost packets and worn disks named, over the oracle's", "faint", "of_oracle", MORE, 0.8),
-    Measure("listed faults named: the kind that loses most", "listed|lasting", "named", MORE, 0.9,
-            of_worst_case=True, is_relative=True, by="kind"),
-    Measure("failing leaders that leave in time", "standard|rough", "left_in_time", MORE, 0.9),
-    Measure("false incidents an hour: recordings and JVM logs", "recordings", "baseless", FEWER, 3),
-    Measure("false incidents an hour: worst of those", "recordings", "baseless", FEWER, 10,
-            of_worst_case=True),
-    Measure("all incidents an hour: recordings and JVM logs", "recordings", "incidents", FEWER),
-    Measure("all incidents an hour: worst of those", "recordings", "incidents", FEWER, of_worst_case=True),
-    Measure("seconds of false incidents an hour, in those", "recordings", "baseless_s", FEWER),
-    Measure("link faults named: recordings", "recorded links", "named", MORE),
-    Measure("false incidents in a run with random faults", "faint", "baseless", FEWER),
-    Measure("runs without a liar that accuse a server", "listed|lasting", "accused", FEWER, 0.01),
-    Measure("healthy runs of Tendermint that accuse a server", "healthy rough|validators", "accused", FEWER,
-            0.01, ".*validators"),
-    Measure("listed faults named", "listed", "named", MORE, 0.9),
-    Measure("listed faults named: worst fault", "listed", "named", MORE, 0.7, of_worst_case=True),
-    Measure("listed faults named: the fault that loses most", "listed", "named", MORE, of_worst_case=True,
-            is_relative=True),
-    Measure("mean F1: standard cases", "standard", "f1_.*", MORE, 0.71),
-    Measure("wrong reports per observer-hour: internet", "standard", "wrong_reports", FEWER, 20, "internet"),
-    Measure("listed liars found", "listed", "liar_found", MORE),
-    Measure("F1 of byzantine", "standard|rough", "f1_byzantine", MORE),
-    Measure("crashes warned of", "standard|rough", "warned", MORE),
-    Measure("warnings that are true", "standard|rough", "precision", MORE),
-    Measure("lasting faults named to their end", "lasting", "named_to_the_end", MORE),
-    Measure("faults named: a-swarm", "swarm", "faults_named", MORE),
+    Measure("faults diagnosed: recordings", "random recorded", "faults_named", MORE, plus(0.06)),
+    Measure("faults diagnosed: simulated networks", "random simulated", "faults_named", MORE, plus(0.06)),
+    Measure("faults diagnosed: the network that loses most", "random .*", "faults_named", MORE, plus(-0.03),
+            worst_of="case"),
+    Measure("lost packets diagnosed: recordings", "random recorded", "kind omission", MORE),
+    Measure("lost packets diagnosed: simulated networks", "random simulated", "kind omission", MORE,
+            times(1.5)),
+    Measure("faults diagnosed: the kind that loses most", "random .*", "kind .*", MORE, worst_of="figure"),
+    Measure("false incidents in an hour with random faults", "random .*", "baseless", FEWER),
+    Measure("incidents of slowness in a healthy hour: recordings", "healthy recorded", "slowness", FEWER,
+            times(0.5)),
+    Measure("false incidents in a healthy hour: recordings", "healthy recorded", "baseless", FEWER, fixed(2)),
+    Measure("false incidents in a healthy hour: the worst recording", "healthy recorded", "baseless", FEWER,
+            fixed(10), worst_of="case"),
+    Measure("all incidents in a healthy hour: recordings", "healthy recorded", "incidents", FEWER),
+    Measure("all incidents in a healthy hour: simulated networks", "healthy simulated", "incidents", FEWER,
+            times(1)),
+    Measure("all incidents in a healthy hour: hosts that pause", "healthy simulated", "incidents", FEWER,
+            times(1), ".*-pauses"),
+    Measure("false incidents in a healthy hour: simulated networks", "healthy simulated", "baseless", FEWER,
+            fixed(1)),
+    Measure("false incidents in a healthy hour: the worst simulated network", "healthy (simulated|unusual)",
+            "baseless", FEWER, fixed(6), worst_of="case"),
+    Measure("seconds of false incidents in a healthy hour", "healthy .*", "baseless_s", FEWER),
+    Measure("slow disks diagnosed on noisy hosts", "noisy disks", "faults_named", MORE, fixed(20 / 24)),
+    Measure("false incidents in a run with those disks", "noisy disks", "baseless", FEWER, times(1)),
+    Measure("runs without a lie that accuse a server", "listed|lasting|healthy .*|noisy disks", "accused",
+            FEWER, fixed(0)),
+    Measure("listed faults diagnosed", "listed", "named", MORE, fixed(0.9)),
+    Measure("listed faults diagnosed: the worst one", "listed", "named", MORE, fixed(0.7), worst_of="case"),
+    Measure("listed faults diagnosed: the kind that loses most", "listed|lasting", "named", MORE, times(0.9),
+            worst_of="kind"),
+    Measure("listed lies found", "listed", "liar_found", MORE),
+    Measure("lasting faults diagnosed to their end", "lasting", "named_to_the_end", MORE),
+    Measure("failing leaders that leave in time", "compare", "left_in_time", MORE, fixed(0.9)),
+    Measure("macro-F1: standard cases", "compare", "f1_.*", MORE, fixed(0.71)),
+    Measure("wrong reports per observer-hour: internet", "compare", "wrong_reports", FEWER, fixed(20),
+            "internet"),
+    Measure("F1 of byzantine", "compare", "f1_byzantine", MORE),
+    Measure("crashes warned of", "compare", "warned", MORE),
+    Measure("warnings that are true", "compare", "precision", MORE),
+    Measure("faults diagnosed: a-swarm", "swarm", "faults_named", MORE),
     Measure("false incidents in a run: a-swarm", "swarm", "baseless", FEWER),
-    Measure("faults named: real etcd", "etcd", "faults_named", MORE),
+    Measure("faults diagnosed: real etcd", "etcd", "faults_named", MORE),
     Measure("false incidents in a run: real etcd", "etcd", "baseless", FEWER),
 ]
 
@@ -77,11 +93,12 @@ class Verdict(NamedTuple):
     measure: str
     shipped: float
     new: float
+    margin: float  # of their difference, at 95 %
     goal: float | None
     misses_goal: bool
     is_worse: bool  # beyond chance
     runs: int
-    worst_case: str  # of the new model, if the measure asks for it
+    worst_case: str  # if the measure asks for it
 
 
 def mean_ratios(parts: np.ndarray, wholes: np.ndarray) -> np.ndarray:
@@ -90,9 +107,10 @@ def mean_ratios(parts: np.ndarray, wholes: np.ndarray) -> np.ndarray:
     return np.asarray(ratios.sum(-1) / np.maximum((wholes > 0).sum(-1), 1))
 
 
-def pooled(scores: pd.DataFrame) -> tuple[float, np.ndarray]:
+def pooled(scores: pd.DataFrame, runs: pd.Index | None = None) -> tuple[float, np.ndarray]:
     """The value of all runs, and the values without each one of them."""
     sums = scores.groupby([*RUN, "figure"])[["part", "whole"]].sum().unstack(fill_value=0)
+    sums = sums.reindex(runs, fill_value=0)
     parts, wholes = sums.part.to_numpy(float), sums.whole.to_numpy(float)
     return (float(mean_ratios(parts.sum(0), wholes.sum(0))),
             mean_ratios(parts.sum(0) - parts, wholes.sum(0) - wholes))
@@ -104,29 +122,26 @@ def margin_of(differences: np.ndarray) -> float:
     return float(stats.t.ppf(CONFIDENCE, others) * np.sqrt(others * differences.var())) if others else np.inf
 
 
-def worst_of(measure: Measure, sides: list[pd.DataFrame]) -> tuple[float, float, str]:
-    """The values of the shipped and the new model, and where the new one is worst. A relative measure
-    compares them there, and any other each with its own worst."""
-    shipped, new = (pd.Series({name: pooled(own)[0] for name, own in side.groupby(measure.by)})
+def worst_of(measure: Measure, sides: list[pd.DataFrame]) -> str:
+    """Where the new model is furthest behind its goal, or without one behind the shipped model."""
+    shipped, new = (pd.Series({name: pooled(own)[0] for name, own in side.groupby(measure.worst_of)})
                     for side in sides)
-    worst = (measure.better * (new / shipped if measure.is_relative else new)).fillna(np.inf).idxmin()
-    before = worst if measure.is_relative else (measure.better * shipped).idxmin()
-    return shipped[before], new[worst], str(worst)
+    return str((measure.better * (new - shipped.map(measure.goal or times(1)))).idxmin())
 
 
 def verdict_of(measure: Measure, scores: pd.DataFrame) -> Verdict:
     scores = scores.assign(kind=scores.case.str.partition(":")[0])
     sides = [scores[scores.side == side] for side in ("shipped", "new")]
-    if measure.of_worst_case:
-        shipped, new, case = worst_of(measure, sides)
-        margin = np.inf
-    else:
-        (shipped, shipped_without), (new, new_without) = map(pooled, sides)
-        case, margin = "", margin_of(new_without - shipped_without)
-    goal = measure.goal * shipped if measure.goal is not None and measure.is_relative else measure.goal
+    worst = worst_of(measure, sides) if measure.worst_of else ""
+    if worst:
+        sides = [side[side[measure.worst_of] == worst] for side in sides]
+    runs = pd.concat(sides).groupby(RUN).size().index
+    (shipped, shipped_without), (new, new_without) = (pooled(side, runs) for side in sides)
+    margin = margin_of(new_without - shipped_without)
+    goal = measure.goal(shipped) if measure.goal else None
     misses_goal = goal is not None and measure.better * (new - goal) < 0
-    return Verdict(measure.name, shipped, new, goal, misses_goal,
-                   measure.better * (shipped - new) > margin, scores.groupby(RUN).ngroups, case)
+    return Verdict(measure.name, shipped, new, margin, goal, misses_goal,
+                   measure.better * (shipped - new) > margin, len(runs), worst.removeprefix("kind "))
 
 
 def scores_of(measure: Measure, scores: pd.DataFrame) -> pd.DataFrame:
@@ -134,23 +149,8 @@ def scores_of(measure: Measure, scores: pd.DataFrame) -> pd.DataFrame:
                   & scores.figure.str.fullmatch(measure.figures)]
 
 
-def eased_for_lstm(measure: Measure, of_gru: pd.DataFrame) -> Measure:
-    """The LSTM may have twice the false incidents, except on recordings. Of a hundred faults, it may name
-    three fewer than the new GRU on the same runs, or else than the GRU's goal."""
-    if measure.goal is not None and measure.figures == "baseless" and measure.groups != "recordings":
-        return measure._replace(goal=2 * measure.goal)
-    if measure.goal is not None and measure.figures == "faults_named":
-        own = scores_of(measure, of_gru[of_gru.side == "new"])
-        return measure._replace(goal=(measure.goal if own.empty else pooled(own)[0]) - 0.03)
-    return measure
-
-
-def verdicts_of(scores: pd.DataFrame, detector: str = "neural") -> Iterator[Verdict]:
+def verdicts_of(scores: pd.DataFrame) -> Iterator[Verdict]:
     """Of one detector, for the measures that have runs."""
-    own = scores[scores.detector == detector]
-    of_gru = scores[scores.detector == "neural"].merge(own[RUN].drop_duplicates())
     for measure in MEASURES:
-        if detector == "lstm":
-            measure = eased_for_lstm(measure, of_gru)
-        if not scores_of(measure, own).empty:
-            yield verdict_of(measure, scores_of(measure, own))
+        if not (own := scores_of(measure, scores)).empty:
+            yield verdict_of(measure, own)

@@ -17,6 +17,8 @@ COLOURS = {"shipped": "#aaaaaa", "new": "#0072b2"}
 
 def cell_of(verdict: Any) -> str:
     values = f"{verdict.shipped:.3g} to {verdict.new:.3g}"
+    if verdict.runs > 1:
+        values += f" ±{verdict.margin:.2g}"
     notes = [] if pd.isna(verdict.goal) else [f"goal {verdict.goal:.3g}"]
     if verdict.worst_case:
         notes.append(verdict.worst_case)
@@ -35,7 +37,7 @@ def table_of(verdicts: pd.DataFrame) -> list[list[str]]:
 
 
 def draw(by_case: pd.DataFrame, path: Path) -> None:
-    healthy = by_case[by_case.group.str.fullmatch("healthy .*|recordings")]
+    healthy = by_case[by_case.group.str.fullmatch("healthy .*")]
     detectors = healthy.detector.unique()
     figure, (panels,) = plt.subplots(1, len(detectors), figsize=(10, 9), sharex=True, sharey=True,
                                      squeeze=False)
@@ -59,15 +61,15 @@ def draw(by_case: pd.DataFrame, path: Path) -> None:
 def main(snakemake: Any) -> None:
     folder = Path(snakemake.output.tables).parent
     scores = pd.concat(map(pd.read_csv, snakemake.input))
-    verdicts = pd.concat(pd.DataFrame(verdicts_of(scores, detector)).assign(detector=detector)
-                         for detector in scores.detector.unique())
+    verdicts = pd.concat(pd.DataFrame(verdicts_of(own)).assign(detector=detector)
+                         for detector, own in scores.groupby("detector", sort=False))
     by_case = scores.groupby(["detector", "group", "case", "figure", "side"], sort=False, as_index=False)
     sums = by_case[["part", "whole"]].sum()
     presets.write_tables(folder, {"acceptance.csv": verdicts, "cases.csv": sums})
-    recordings = ", ".join(scores.case[scores.group == "recordings"].unique())
+    recordings = ", ".join(scores.case[scores.group == "random recorded"].unique()) or "none"
     presets.write_page(folder, {"acceptance": table_of(verdicts)}, [
-        "A cell leads from the pretrained model to the new one. *Worse* means beyond chance on the same "
-        f"runs. The recordings and JVM logs are: {recordings}."])
+        "A cell leads from the pretrained model to the new one, and ± is the 95 % margin of their "
+        f"difference on the same runs. *Worse* means beyond that margin. The recordings are: {recordings}."])
     draw(sums, folder / "acceptance.png")
 
 

@@ -1,11 +1,14 @@
 # Whether new models reach their goals, and are no worse than the shipped ones: scripts/workflow.sh acceptance.
-# The target `models` ends with it.
+# The target `models` ends with it. held_out does the same on the recordings that are kept for a final test.
+
+from workflow.acceptance.trials import radios_of
 
 
 configfile: "workflow/acceptance/settings.yaml"
 
 
 ACCEPTANCES = sizes_of(config, "acceptance")
+ACCEPTANCES["held_out"] = numbers_in(overlaid(config["acceptance"], config["held_out"]))
 ACCEPTED_MODELS = {"neural": "vitals.ncm", "lstm": "lstm-vitals.ncm"}
 
 
@@ -19,13 +22,17 @@ def model_to_accept(side):
 
 
 def scores_to_accept(wildcards):
-    runs = ACCEPTANCES[wildcards.acceptance]["runs"]
-    return [f"results/{wildcards.acceptance}/{name}.csv" for name in ACCEPTED_MODELS if runs[name] > 0]
+    return [f"results/{wildcards.acceptance}/{name}.csv" for name in ACCEPTANCES[wildcards.acceptance]["detectors"]]
 
 
 rule acceptance:
     input:
         "results/acceptance/tables.md",
+
+
+rule held_out:
+    input:
+        "results/held_out/tables.md",
 
 
 rule acceptance_smoke:
@@ -37,6 +44,7 @@ rule measure_acceptance:
     input:
         new=model_to_accept("new"),
         shipped=model_to_accept("shipped"),
+        radios=lambda wildcards: [radios_of(name) for name in ACCEPTANCES[wildcards.acceptance]["recorded"]],
     output:
         scores="results/{acceptance}/{accepted}.csv",
     params:

@@ -14,11 +14,9 @@ from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES, observing
 from neural_consensus.compare.scoring.incidents import false_seconds, faults_in, rows_of, spells_of
-from neural_consensus.compare.scoring.score import ORACLE
 from neural_consensus.sweep.runner import Job, Runner
 from neural_consensus.texts import labels_of
-from workflow.acceptance.trials import (Trial, healthy_trials, trials_beside_oracle, trials_of_faults,
-                                        trials_on_radios)
+from workflow.acceptance.trials import Trial, long_trials, trials_of_faults, trials_of_noisy_disks
 from workflow.shared.presets import Settings, case_of, runner_of, seeds_of
 from workflow.shared.programs import PROGRAMS
 
@@ -32,13 +30,6 @@ def named_in(rows: pd.DataFrame) -> set[int]:
     return faults_in(rows[rows.outcome == "right"])
 
 
-def faint_faults(run: Path) -> set[int]:
-    """The numbers of the lost packets and of the disks that wear out."""
-    faults = pd.read_csv(run / "faults.csv", keep_default_na=False)
-    wears_out = (faults.kind == "degrade") & faults.detail.str.contains("resource=disk")
-    return set(faults.index[(faults.kind == "omission") | wears_out] + 1)
-
-
 def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float, float]]:
     """Each with its part and its whole. Of a listed fault the first rows count, not a crash that follows."""
     rows, spells = rows_of(run, label), spells_of(run, label)
@@ -50,13 +41,14 @@ def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float
     yield "liar_found" if is_liar else "accused", int(accuses), 1
     yield "baseless", spells.baseless.sum(), trial.hours or 1
     yield "incidents", len(spells), trial.hours or 1
+    yield "slowness", spells["class"].isin(["slow", "pre-failure"]).sum(), trial.hours or 1
     yield "baseless_s", false_seconds(spells), trial.hours or 1
     yield "faults_named", len(named), len(faults_in(rows))
     yield "named", int(is_named), 1
     yield "named_to_the_end", int(is_named and len(incidents) == len(rows)), 1
-    if trial.group == "faint":
-        faint = faint_faults(run)
-        yield "of_oracle", len(named & faint), len(named_in(rows_of(run, ORACLE)) & faint)
+    faults = pd.read_csv(run / "faults.csv").rename(lambda row: row + 1).loc[sorted(faults_in(rows))]
+    for kind, own in faults.groupby("kind"):
+        yield f"kind {kind}", own.index.isin(named).sum(), len(own)
 
 
 def scores_of_trials(title: str, runner: Runner, trials: list[Trial], sides: Sides) -> pd.DataFrame:
@@ -77,36 +69,37 @@ def scores_of_trials(title: str, runner: Runner, trials: list[Trial], sides: Sid
                         columns=COLUMNS)
 
 
-def scores_of_cases(group: str, runner: Runner, settings: Settings, seeds: range,
-                    sides: Sides) -> pd.DataFrame:
+def scores_of_compare(runner: Runner, settings: Settings, seeds: range, sides: Sides) -> pd.DataFrame:
     """The runs of compare with random faults, without its baselines. In further ones, leaders fail."""
-    own = tuple(cases.of_file(group))
+    own = tuple(cases.of_file("standard"))
     engine = Engine(Comparison(own, sides, seeds, warm_up_s=settings["warm_up_s"],
                                duration_s=settings["duration_s"]), runner)
     runs = [run for sample in engine.samples for run in sample.faults_of(sample.detectors)]
-    if group in settings["acting_cases"]:
-        runs += [sample.foresight(text, [f"--act-on={text}"]) for sample in engine.samples
-                 for text in sample.detectors]
-    engine.simulate(f"The {group} cases", runs)
+    runs += [sample.foresight(text, [f"--act-on={text}"]) for sample in engine.samples
+             for text in sample.detectors]
+    engine.simulate("The standard cases", runs)
     scores = engine.scores.rename(columns={"network": "case"})
-    return pd.concat(scores[scores.detector == text].assign(group=group, side=side)
+    return pd.concat(scores[scores.detector == text].assign(group="compare", side=side)
                      for side, text in sides.items())[COLUMNS]
 
 
 def measure(settings: Settings, sides: Sides, seeds: range, folder: Path, cores: int) -> pd.DataFrame:
-    runner = runner_of(folder, cores)
-    tables = [scores_of_trials("Healthy clusters", runner, list(healthy_trials(settings, seeds)), sides),
-              scores_of_trials("Listed faults", runner, list(trials_of_faults(settings, seeds)), sides),
-              scores_of_trials("Recorded links", runner, list(trials_on_radios(settings, seeds)), sides),
-              scores_of_trials("Faint faults", runner, list(trials_beside_oracle(settings, seeds)), sides),
-              *(scores_of_cases(group, runner, settings, seeds, sides) for group in settings["cases"])]
-    if settings["etcd"] and shutil.which("etcd"):
-        trials = [Trial("etcd", case_of("etcd", settings["etcd"]), seed) for seed in seeds]
-        tables.append(scores_of_trials("Real etcd, in real time", runner, trials, sides))
-    if settings["swarm"]:
-        trials = [Trial("swarm", case_of("a-swarm", settings["swarm"]), seed) for seed in seeds]
+    runner, parts = runner_of(folder, cores), settings["parts"]
+    etcd, swarm = case_of("etcd", settings["etcd"]), case_of("a-swarm", settings["swarm"])
+    trials = {"random": long_trials(settings, "random"),
+              "healthy": long_trials(settings, "healthy"),
+              "noisy-disks": trials_of_noisy_disks(settings),
+              "probe": trials_of_faults(settings, seeds)}
+    if shutil.which("etcd"):
+        trials["etcd"] = (Trial("etcd", etcd, seed) for seed in seeds)
+    tables = [scores_of_trials(f"The part {part}", runner, list(own), sides)
+              for part, own in trials.items() if part in parts]
+    if "compare" in parts:
+        tables.append(scores_of_compare(runner, settings, seeds, sides))
+    if "swarm" in parts:
         runner = runner_of(folder / "swarm", cores, f"{PROGRAMS}/a-swarm")
-        tables.append(scores_of_trials("The swarm", runner, trials, sides))
+        tables.append(scores_of_trials("The swarm", runner, [Trial("swarm", swarm, seed) for seed in seeds],
+                                       sides))
     return pd.concat(tables)
 
 

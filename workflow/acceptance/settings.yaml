@@ -3,41 +3,28 @@
 acceptance:
   new: results/models # folders with vitals.ncm and lstm-vitals.ncm
   shipped: models
-  first_seed: 7100 # try a recipe on other seeds, and without the cases that training leaves out (doc/design/corpus.md)
-  # Of each case and listed fault. A run of lstm takes three times as long, and its limits are twice as high.
-  runs: {neural: 4, lstm: 2}
+  first_seed: 7300 # try a recipe on other seeds, and without the cases that training leaves out (doc/design/corpus.md)
+  detectors: [neural, lstm]
+  parts: [random, healthy, noisy-disks, probe, compare, etcd, swarm]
   warm_up_s: 310 # features remember five minutes
-  duration_s: 300 # of a run with random faults
-  healthy_s: 900
 
-  # The cases of compare: with random faults, without any, and with leaders that run out of a resource.
-  cases: [standard, rough]
-  healthy_cases: [standard, rough, congested]
-  acting_cases: [standard]
-  unusual:
+  # The parts `random` and `healthy`: long runs with random faults, and without any. Each of the two kinds of
+  # networks gets over 2,000 faults.
+  long_s: 1200
+  cases: [standard, rough, congested] # of compare
+  runs_of_case: 1
+  recorded: [drives-2024, pings-2022, starlink-lossy] # measurements of workflow/recordings, as radios
+  runs_of_recording: 7
+  unusual: # only healthy
     noisy-hosts: --topology=lan --ns3::HostVitals::Noise=3
     slow-heartbeats: --topology=lte-driving --ns3::HeartbeatMonitor::Interval=1s
-  faint: --random-faults --fault-gap=5s --fault-weights=omission:4 # beside the oracle; "" leaves it out
+    validators: --topology=wan --servers=tendermint --nodes=7 --jitter=20ms
 
-  # Healthy deployments of a kind that training leaves out. A case with {data} needs that folder.
-  data: ""
-  recordings:
-    zookeeper: --host-stalls=examples/zookeeper-pauses.csv.gz
-    server1: --topology=multi-az --nodes=3 --host-stalls={data}/pauses/server1.csv
-    apptio: --host-stalls={data}/pauses/apptio.csv
-    rightmove: --topology=wan --host-stalls={data}/pauses/rightmove.csv
-    phone-drives: --topology=radios:examples/phone-drives.csv.gz
-    us-drive: --topology=radios:{data}/recordings/us-drive.csv.gz
-    china-5g: --topology=radios:{data}/recordings/china-5g.csv.gz
-    starlink-lossy: --topology=radios:{data}/recordings/starlink-lossy.csv.gz
-  # Each has runs of its own on each of the recordings with radios, after the full warm-up.
-  link_faults:
-    - slow-link:node=2
-    - slow-link:cut=2-1/2-3/2-4/2-5,delay=25ms,jitter=5ms # the same round trips, but symmetric
-    - slow-link:cut=2-3,delay=100ms
-    - omission:node=2
-  validators: --topology=wan --servers=tendermint --nodes=7 --jitter=20ms
-  swarm: --nodes=5 --warm-up=30s --duration=120s --random-faults # of the program a-swarm; "" leaves it out
+  # The other parts have so many runs of each case and listed fault. A run of lstm takes three times as long.
+  runs: {neural: 4, lstm: 2}
+  noisy_disks: {options: "--ns3::HostVitals::Noise=3", faults: 8, runs: 6} # each fault has the default strength
+  duration_s: 300 # of the runs of compare on its standard cases, with random faults and with failing leaders
+  swarm: --nodes=5 --warm-up=30s --duration=120s --random-faults # of the program a-swarm
   # Only where scripts/install-deps.sh --real has installed it.
   etcd: --servers=etcd --nodes=3 --duration=75s --fault=slow-disk@15s+7s:node=1,factor=100
     --fault=slow-cpu@27s+7s:node=2,factor=100 --fault=partition@39s+7s:cut=1-3 --fault=disk-stall@51s+7s:node=3
@@ -107,17 +94,25 @@ acceptance:
   lasting: ["slow-cpu:node=2", "slow-disk:node=2", "slow-link:node=2", "omission:node=2",
             "degrade:node=2,outcome=recover"]
 
+# Recordings that no model is trained or chosen on. Measure a model on them once, and do not change it afterwards.
+held_out:
+  first_seed: 7400
+  parts: [random, healthy]
+  cases: []
+  recorded: [starlink-2023, oneweb-iowa, robot-wifi]
+  unusual: {noisy-hosts: "", slow-heartbeats: "", validators: ""}
+
 acceptance_smoke:
   new: results/models_smoke
-  runs: {neural: 2, lstm: 0}
+  detectors: [neural]
+  parts: [random, healthy, noisy-disks, probe, compare]
+  runs: {neural: 2}
   warm_up_s: 5
-  duration_s: 20
-  healthy_s: 20
+  long_s: 30
   cases: [standard]
-  healthy_cases: [standard]
-  link_faults: ["slow-link:node=2"]
-  swarm: ""
-  etcd: ""
+  recorded: []
+  noisy_disks: {faults: 1, runs: 1}
+  duration_s: 20
   topologies: [lan]
   least_probe_runs: 1
   listed: ["host-crash:node=2", "byzantine-lying:node=2"]

@@ -2,12 +2,13 @@
 """The runs of the acceptance of which only the incidents count."""
 
 from collections.abc import Iterator
+from itertools import product
 from typing import NamedTuple
 
 from neural_consensus.compare import cases
-from neural_consensus.compare.comparison import Case
+from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.recording import RADIOS
-from workflow.shared.presets import Settings, case_of
+from workflow.shared.presets import Settings, case_of, seeds_of
 
 SHORT_WARM_UP_S = 15
 BEFORE_FAULT_S, AFTER_FAULT_S = 3, 5
@@ -17,26 +18,40 @@ class Trial(NamedTuple):
     group: str
     case: Case
     seed: int
-    hours: float = 0  # of a healthy run
+    hours: float = 0  # of a long run
 
 
-def recordings_of(settings: Settings) -> list[Case]:
-    """Those whose files are at hand."""
-    return [Case(name, tuple(option.format(data=settings["data"]) for option in text.split()))
-            for name, text in settings["recordings"].items()
-            if text and (settings["data"] or "{data}" not in text)]
+def radios_of(measurement: str) -> str:
+    """The file that the study `recordings` makes."""
+    return f"results/recordings/radios/{measurement}-times-1.csv"
 
 
-def healthy_trials(settings: Settings, seeds: range) -> Iterator[Trial]:
-    groups = {f"healthy {group}": cases.of_file(group) for group in settings["healthy_cases"]}
-    groups |= {"healthy unusual": [case_of(name, text) for name, text in settings["unusual"].items() if text],
-               "recordings": recordings_of(settings),
-               "validators": [case_of("validators", settings["validators"])]}
-    times = (f"--warm-up={settings['warm_up_s']}s", f"--duration={settings['healthy_s']}s")
+def long_trials(settings: Settings, part: str) -> Iterator[Trial]:
+    """The part is `random`, with the faults of compare, or `healthy`."""
+    groups = {"simulated": [case for file in settings["cases"] for case in cases.of_file(file)],
+              "recorded": [case_of(name, f"--topology={RADIOS}{radios_of(name)}")
+                           for name in settings["recorded"]]}
+    options = (f"--warm-up={settings['warm_up_s']}s", f"--duration={settings['long_s']}s")
+    if part == "random":
+        options += Comparison.faults
+    else:
+        groups["unusual"] = [case_of(name, text) for name, text in settings["unusual"].items() if text]
     for group, own in groups.items():
-        for case in own:
-            for seed in seeds:
-                yield Trial(group, Case(case.name, case.options + times), seed, settings["healthy_s"] / 3600)
+        runs = settings["runs_of_recording" if group == "recorded" else "runs_of_case"]
+        for case, seed in product(own, seeds_of(settings, runs)):
+            seeded = Case(case.name, case.options + options, seed_key=f"{part} {case.name}")
+            yield Trial(f"{part} {group}", seeded, seed, settings["long_s"] / 3600)
+
+
+def trials_of_noisy_disks(settings: Settings) -> Iterator[Trial]:
+    """The disks of five servers turn slow one after the other."""
+    disks, turn_s = settings["noisy_disks"], 2 * settings["fault_s"]
+    faults = [f"--fault=slow-disk@{5 + turn * turn_s}s+{settings['fault_s']}s:node={turn % 5 + 1}"
+              for turn in range(disks["faults"])]
+    case = case_of("noisy-disks", disks["options"], f"--warm-up={settings['warm_up_s']}s",
+                   f"--duration={len(faults) * turn_s}s", *faults)
+    for seed in seeds_of(settings, disks["runs"]):
+        yield Trial("noisy disks", case, seed)
 
 
 def option_of(word: str, length_s: float) -> str:
@@ -65,21 +80,3 @@ def trials_of_faults(settings: Settings, seeds: range) -> Iterator[Trial]:
                     warm_up_s = SHORT_WARM_UP_S if group == "listed" and seed % 2 else settings["warm_up_s"]
                     options = (*network, *options_of(fault, warm_up_s, length_s))
                     yield Trial(group, Case(fault, options, seed_key=f"{fault} {topology}"), seed)
-
-
-def trials_on_radios(settings: Settings, seeds: range) -> Iterator[Trial]:
-    """Faults of links on recorded networks, where a model that is calm may also be blind."""
-    for case in recordings_of(settings):
-        for fault in settings["link_faults"] if (case.value_of("topology") or "").startswith(RADIOS) else []:
-            options = case.options + options_of(fault, settings["warm_up_s"], settings["fault_s"])
-            for seed in seeds_of_probe(settings, seeds):
-                yield Trial("recorded links", Case(f"{fault} on {case.name}", options), seed)
-
-
-def trials_beside_oracle(settings: Settings, seeds: range) -> Iterator[Trial]:
-    """Random faults on the standard cases, with many of those that are easily missed."""
-    options = (*settings["faint"].split(), "--oracle", "--incidents", f"--warm-up={settings['warm_up_s']}s",
-               f"--duration={settings['duration_s']}s")
-    for case in cases.of_file("standard") if settings["faint"] else []:
-        for seed in seeds:
-            yield Trial("faint", Case(case.name, case.options + options, seed_key=f"faint {case.name}"), seed)

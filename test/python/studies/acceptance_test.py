@@ -14,7 +14,7 @@ import yaml
 from neural_consensus.sweep.runner import Runner
 from workflow.acceptance.goals import verdicts_of
 from workflow.acceptance.runs import COLUMNS, scores_of_trials
-from workflow.acceptance.trials import Trial, healthy_trials, trials_of_faults, trials_on_radios
+from workflow.acceptance.trials import Trial, long_trials, trials_of_faults
 from workflow.models.card import header_of
 from workflow.models.recipes import training_of
 from workflow.shared.presets import case_of
@@ -23,7 +23,8 @@ from workflow.shared.shard import sha256_of
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 MODELS = yaml.safe_load((ROOT / "workflow/models/settings.yaml").read_text())["models"]
-ACCEPTANCE = yaml.safe_load((ROOT / "workflow/acceptance/settings.yaml").read_text())["acceptance"]
+SIZES = yaml.safe_load((ROOT / "workflow/acceptance/settings.yaml").read_text())
+ACCEPTANCE = SIZES["acceptance"]
 
 
 class Recipes(unittest.TestCase):
@@ -41,8 +42,8 @@ class Recipes(unittest.TestCase):
                              header_of((ROOT / f"models/{name}.ncm").read_bytes())["report_rules"])
 
 
-def scores_in(rows, detector="neural"):
-    return pd.DataFrame(rows, columns=COLUMNS).assign(detector=detector)
+def verdicts_in(rows):
+    return list(verdicts_of(pd.DataFrame(rows, columns=COLUMNS)))
 
 
 class Verdicts(unittest.TestCase):
@@ -51,18 +52,19 @@ class Verdicts(unittest.TestCase):
                                                     ([9, 8, 9, 7], [5, 4, 5, 4], True, False),
                                                     ([0, 0, 0, 0], [1, 1, 1, 1], False, True),
                                                     ([0, 1, 0, 1], [0, 0, 0, 4], False, False)]:
-            rows = [("healthy rough", "lossy", seed, side, "baseless", count, 1)
+            rows = [("healthy simulated", "lossy", seed, side, "baseless", count, 1)
                     for side, counts in (("shipped", shipped), ("new", new))
                     for seed, count in enumerate(counts)]
-            verdict = next(verdicts_of(scores_in(rows)))
+            verdict = verdicts_in(rows)[0]
             self.assertEqual((verdict.new, verdict.misses_goal, verdict.is_worse),
                              (sum(new) / 4, misses_goal, is_worse), new)
 
-    def test_the_worst_healthy_case_may_be_a_standard_one(self):
-        rows = [(trial.group, trial.case.name, 1, side, "baseless", 60 * (trial.case.name == "shifting"), 1)
-                for trial in healthy_trials(ACCEPTANCE, range(1, 2)) for side in ("shipped", "new")]
-        missed = [each for each in verdicts_of(scores_in(rows)) if each.misses_goal]
-        self.assertEqual([(each.worst_case, each.new) for each in missed], [("", 3), ("shifting", 60)])
+    def test_a_gain_is_measured_from_the_shipped_model_and_no_network_may_lose(self):
+        named = {"shipped": {"lan": 70, "wan": 70}, "new": {"lan": 90, "wan": 66}}
+        rows = [("random simulated", case, 1, side, "faults_named", count, 100)
+                for side, counts in named.items() for case, count in counts.items()]
+        self.assertEqual([(each.worst_case, each.new, each.misses_goal) for each in verdicts_in(rows)],
+                         [("", 0.78, False), ("wan", 0.66, True)])
 
     def test_the_probe_fails_if_one_kind_loses_over_a_tenth_whatever_the_others_gain(self):
         shipped = {"omission:node=2": 2, "pause:node=2": 0, "slow-link:node=2": 10, "slow-link:cut=2-3": 10}
@@ -71,7 +73,7 @@ class Verdicts(unittest.TestCase):
             rows = [("listed", case, 1, side, "named", count, 10)
                     for side, counts in (("shipped", shipped), ("new", new))
                     for case, count in counts.items()]
-            verdict = next(verdicts_of(scores_in(rows)))
+            verdict = verdicts_in(rows)[-1]
             self.assertEqual((verdict.worst_case, verdict.misses_goal), ("slow-link", misses_goal))
 
     def test_a_model_with_one_run_is_still_probed_before_and_after_a_warm_up(self):
@@ -85,32 +87,17 @@ class Verdicts(unittest.TestCase):
             wanted = {"--fault=slow-disk@3s+15s:node=2", f"--ns3::HostVitals::Noise={noise}"}
             self.assertTrue(any(wanted <= options for options in probed), noise)
 
-    def test_each_recorded_network_is_laid_on_hosts_and_gets_faults_of_links(self):
-        settings = ACCEPTANCE | {"data": "data"}
-        networks = {trial.case.value_of("topology") for trial in healthy_trials(settings, range(1, 2))
-                    if ".csv" in (trial.case.value_of("topology") or "")}
-        trials = list(trials_on_radios(settings, range(1, 2)))
-        self.assertEqual({trial.case.value_of("topology") for trial in trials}, networks)
-        self.assertEqual([name.partition(":")[0] for name in networks], ["radios"] * 4)
-        rows = [(trial.group, trial.case.name, trial.seed, side, "named", side == "shipped", 1)
-                for trial in trials for side in ("shipped", "new")]
-        self.assertEqual([(each.measure, each.is_worse) for each in verdicts_of(scores_in(rows))],
-                         [("link faults named: recordings", True)])
+    def test_recordings_are_trained_on_or_chosen_on_or_held_out(self):
+        recordings = yaml.safe_load((ROOT / "workflow/recordings/settings.yaml").read_text())["recordings"]
+        public = recordings["public"]
+        taught = {each["source"] for each in public.values() if each.get("taught")}
+        uses = [*taught, *ACCEPTANCE["recorded"], *SIZES["held_out"]["recorded"]]
+        self.assertEqual(len(uses), len(set(uses)))
+        self.assertLessEqual(set(uses), {each["source"] for each in public.values()})
 
-    def test_the_lstm_may_have_twice_the_false_incidents_except_on_recordings(self):
-        for group, count, misses in [("healthy rough", 2, [True, False]), ("recordings", 4, [True, True])]:
-            rows = [(group, "lossy", 1, side, "baseless", count, 1) for side in ("shipped", "new")]
-            self.assertEqual([next(verdicts_of(scores_in(rows, name), name)).misses_goal
-                              for name in ("neural", "lstm")], misses, group)
-
-    def test_the_lstm_stays_within_three_points_of_the_new_gru_on_their_common_runs(self):
-        def rows_of(named_by_seed):
-            return [("standard", "lan", seed, side, "faults_named", named if side == "new" else 50, 100)
-                    for seed, named in enumerate(named_by_seed) for side in ("shipped", "new")]
-
-        for of_gru, of_lstm, misses_goal in [([82, 60], [78], True), ([72, 99], [70], False)]:
-            scores = pd.concat([scores_in(rows_of(of_gru)), scores_in(rows_of(of_lstm), "lstm")])
-            self.assertEqual(next(verdicts_of(scores, "lstm")).misses_goal, misses_goal, of_lstm)
+    def test_each_long_run_has_its_own_seed(self):
+        trials = [trial for part in ("random", "healthy") for trial in long_trials(ACCEPTANCE, part)]
+        self.assertEqual(len({trial.case.rng_run(trial.seed) for trial in trials}), len(trials))
 
 
 class ShippedModels(unittest.TestCase):
@@ -130,7 +117,8 @@ class ShippedModels(unittest.TestCase):
         settings = {"listed": listed, "fault_s": 15, "lasting": [], "lasting_s": 0, "topologies": ["lan"],
                     "least_probe_runs": 1}
         sums = self.sums_of(trials_of_faults(settings, range(1, 2)))
-        self.assertEqual([set(sums[name]) for name in ("named", "accused", "liar_found")], [{3}, {0}, {1}])
+        self.assertEqual([set(sums[name]) for name in ("named", "kind omission", "accused", "liar_found")],
+                         [{3}, {2}, {0}, {1}])
 
     def test_they_are_calm_on_hosts_that_pause_and_lose_packets(self):
         case = case_of("rough", "--host-stalls=examples/zookeeper-pauses.csv.gz --loss=0.03 --duration=150s")
