@@ -1,114 +1,27 @@
 # SPDX-License-Identifier: MIT
 """The report of a run, in a browser: what it shows is what the run's files say."""
 
-import csv
 import io
 import json
 import os
 import shlex
 import shutil
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).parents[3]
-PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
+from browsing import Browsing, rows, run, simulate
+from simulating import PROGRAMS, ROOT
+
 CRASH = ["--topology=wan", "--duration=40s", "--fault=host-crash@12s+8s:node=leader",
          "--fault=partition@26s+6s:groups=1.2.3|4.5", "--detector=phi-gaussian,fixed-timeout:timeout=130ms"]
 
 
-def why_not():
-    """Why there is no browser to test with, None where there is one."""
-    try:
-        import selenium  # noqa: F401
-    except ImportError:
-        return "python3-selenium is missing"
-    for program in ("chromium", "chromedriver"):
-        if not shutil.which(program):
-            return f"{program} is missing"
-    if not (PROGRAMS / "run-report").exists():
-        return "the programs are not built"
-    return None
-
-
-def rows(file):
-    with open(file, newline="") as table:
-        return list(csv.DictReader(table))
-
-
-def run(*command, **more):
-    return subprocess.run([str(part) for part in command], capture_output=True, text=True, **more)
-
-
-def simulate(folder, *options):
-    done = run(PROGRAMS / "consensus-scenario", f"--out={folder}", "--quiet", "--report", *options, cwd=ROOT)
-    assert done.returncode == 0, done.stderr
-    return folder
-
-
-@unittest.skipIf(why_not(), why_not())
-class Report(unittest.TestCase):
+class Report(Browsing):
     @classmethod
     def setUpClass(cls):
-        from selenium import webdriver
-        from selenium.webdriver.chrome.service import Service
-        folder = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(folder.cleanup)
-        cls.place = Path(folder.name)
+        super().setUpClass()
         cls.crash = simulate(cls.place / "crash", *CRASH)
-        options = webdriver.ChromeOptions()
-        options.binary_location = shutil.which("chromium")
-        for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync",
-                     "disable-background-networking", "disable-component-update", "window-size=1280,1400",
-                     "hide-scrollbars", f"user-data-dir={cls.place}/browser"):
-            options.add_argument(f"--{each}")
-        if os.geteuid() == 0:
-            options.add_argument("--no-sandbox")  # without which it refuses to start
-        cls.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
-        cls.addClassCleanup(cls.browser.quit)
-
-    def open(self, file):
-        self.browser.get(file.as_uri())
-        errors = [line["message"] for line in self.browser.get_log("browser") if line["level"] == "SEVERE"]
-        self.assertEqual(errors, [])
-
-    def text(self, selector):
-        from selenium.webdriver.common.by import By
-        return self.browser.find_element(By.CSS_SELECTOR, selector).text
-
-    def table(self, selector):
-        """Its rows as lines."""
-        return self.browser.execute_script("""
-            const rows = [...document.querySelectorAll(`${arguments[0]} tr`)];
-            return rows.map((row) => [...row.cells].map((cell) => cell.textContent).join(" "));""", selector)
-
-    def move_slider(self, time):
-        self.browser.execute_script("""
-            const slider = document.getElementById("moment");
-            slider.value = arguments[0] * 1e6;
-            slider.dispatchEvent(new Event("input"));""", time)
-
-    def press(self, keys):
-        from selenium.webdriver.common.action_chains import ActionChains
-        ActionChains(self.browser).send_keys(keys).perform()
-
-    def click(self, row, time, server, observer):
-        """Clicks on a server's lane in a row of the drawing, at a time and on an observer's line."""
-        from selenium.webdriver.common.action_chains import ActionChains
-        canvas = self.browser.find_element("css selector", "canvas")
-        x, y = self.browser.execute_script("""
-            const [title, time, server, observer] = arguments;
-            const [timeline] = course.timelines;
-            const row = timeline.rows.find((each) => String(each.title).startsWith(title));
-            const line = observer - (observer > server ? 2 : 1);
-            const thickness = (timeline.lane - 2) / (timeline.run.count - 1);
-            const top = row.top + (server - 1) * timeline.lane;
-            return [timeline.x(time * 1e6), top + (line + 0.5) * thickness];
-            """, row, time, server, observer)
-        size = canvas.size
-        ActionChains(self.browser).move_to_element_with_offset(
-            canvas, round(x - size["width"] / 2), round(y - size["height"] / 2)).click().perform()
 
     def test_names_a_users_protocol_and_leaves_out_what_hosts_without_one_lack(self):
         for protocol, servers, has_leaders in [("paxos", "5 paxos servers", True),
@@ -118,10 +31,12 @@ class Report(unittest.TestCase):
                        f"--out={self.place / protocol}")
             self.assertEqual(done.returncode, 0, done.stderr)
             self.open(self.place / protocol / "report.html")
-            self.assertIn(servers, self.text("#setting"))
-            for part, word in [("#faults", "Leader"), ("#faults", "Clients"), ("#numbers", "Leaders elected"),
-                               ("#legend", "candidate")]:
+            self.assertIn(servers, self.text("h1"))
+            for part, word in [("#faults", "New leader"), ("#verdicts", "Clients"),
+                               ("#numbers", "Leaders elected")]:
                 self.assertEqual(word in self.text(part), has_leaders, (protocol, word))
+            legends = self.script("return course.timelines[0].rows.map(({ legend }) => legend).flat(2)")
+            self.assertEqual("candidate" in legends, has_leaders)
 
     def test_has_the_verdict_on_safety_and_opens_a_summary_without_one(self):
         folder = simulate(self.place / "unsafe", "--seed=2", "--clients=3", "--duration=10s",
@@ -129,6 +44,7 @@ class Report(unittest.TestCase):
                           "--fault=host-crash@6s:node=leader")
         self.open(folder / "report.html")
         self.assertRegex(self.text("#safety"), "^UNSAFE: .* First evidence: ")
+        self.assertLess(self.element("#safety").rect["y"], self.element("#verdicts").rect["y"])
         summary = json.loads((folder / "summary.json").read_text())
         del summary["safety"]
         (folder / "summary.json").write_text(json.dumps(summary))
@@ -138,16 +54,17 @@ class Report(unittest.TestCase):
 
     def test_tells_each_fault_as_the_files_do(self):
         self.open(self.crash / "report.html")
-        told = self.table("#faults")
-        for fault in rows(self.crash / "faults.csv"):
-            line = next(each for each in told if each.startswith(fault["kind"]))
-            self.assertIn(f"{float(fault['start_s']):.2f} s", line)
-        self.assertTrue(any(line.startswith("partition 1 2 3 | 4 5") for line in told), told)
+        for row, fault in zip(self.faults(), rows(self.crash / "faults.csv"), strict=True):
+            self.assertEqual(row["At"], f"{float(fault['start_s']):.1f} s")
+            self.assertEqual(row["Fault"].split()[0], fault["kind"])
+        self.assertEqual(self.faults()[1]["Fault"], "partition 1.2.3|4.5")
+        self.element("#faults tbody button").click()
         crash = json.loads((self.crash / "summary.json").read_text())["faults"][0]
         notice = crash["suspected"]["fixed-timeout"]
-        self.assertIn(f"{notice['median_s']:.2f} s; {1000 * notice['first_s']:.1f} ms", told[1])
+        self.assertIn(f"fixed-timeout 4 of 4 {1000 * notice['first_s']:.1f} ms {notice['median_s']:.2f} s",
+                      self.table("#details"))
         mistakes = [row["detector"] for row in rows(self.crash / "mistakes.csv")].count("fixed-timeout")
-        self.assertIn(f"False positives of fixed-timeout\n{mistakes}", self.text("#numbers"))
+        self.assertIn(f"False positives of fixed-timeout {mistakes}", self.text("#numbers"))
 
     def test_the_picture_in_the_manual_has_the_figures_of_its_command(self):
         """Browsers draw differently, so the picture carries the text that it shows."""
@@ -157,17 +74,16 @@ class Report(unittest.TestCase):
         blocks = (ROOT / "README.md").read_text().replace("\\\n", " ").split("\n\n")
         _, *options, _ = shlex.split(next(block for block in blocks if "--out=results/faults" in block))
         folder = simulate(self.place / "faults", *(each for each in options if each != "--report"))
+        self.resize(1400)
         self.open(folder / "report.html")
         first = rows(folder / "suspicions.csv")[0]
-        self.click("Suspected by lstm", float(first["time_s"]) + 3, int(first["target"]),
-                   int(first["observer"]))
-        parts = ("#diagnoses", "#faults", "#numbers", "#details")
-        shown = " ".join(" ".join(map(self.text, parts)).split())
+        self.click_suspicion("lstm", float(first["time_s"]) + 3, int(first["target"]), int(first["observer"]))
+        shown = " ".join(map(self.text, ("header", "#story", "#details")))
         picture = ROOT / "doc/images/report.png"
         if os.environ.get("NC_UPDATE_PICTURES"):
             texts = PngImagePlugin.PngInfo()
             texts.add_text("Description", shown)
-            bottom = self.browser.execute_script("return legend.getBoundingClientRect().bottom")
+            bottom = self.script("return look.getBoundingClientRect().bottom")
             whole = Image.open(io.BytesIO(self.browser.get_screenshot_as_png()))
             whole.crop((0, 0, whole.width, bottom + 10)).save(picture, pnginfo=texts, optimize=True)
         with Image.open(picture) as published:
@@ -190,7 +106,7 @@ class Report(unittest.TestCase):
         simulate(folder, "--stack=direct", "--detector=neural", "--duration=60s",
                  "--fault=pause@5s+5s:node=2", "--fault=degrade@12s+40s:node=4,resource=heap,outcome=crash")
         self.open(folder / "report.html")
-        self.assertIn("2 paused", self.text("#diagnoses"))
+        self.assertIn("2 paused", self.text("#faults"))
         leak = next(row for row in rows(folder / "incident-log.csv") if row["time_left_s"])
         empty = f"4 slow: memory, empty in {float(leak['time_left_s']):.0f} s at this rate"
         step = 0.06  # of the slider, which rounds to a thousandth of the run
@@ -199,22 +115,26 @@ class Report(unittest.TestCase):
             self.move_slider(time)
             self.assertIn(words, self.text("#networks"))
 
-    def test_says_that_a_reopened_incident_has_breaks(self):
+    def test_draws_a_reopened_incident_with_its_breaks(self):
         folder = self.place / "flapping"
         simulate(folder, "--stack=direct", "--nodes=3", "--detector=fixed-timeout", "--incidents",
                  "--duration=20s", "--fault=flapping@3s+15s:cut=1-2,period=5s,duty=0.4")
         self.open(folder / "report.html")
-        self.assertIn("s, in 3 spells", self.text("#diagnoses"))
+        spells = rows(folder / "incident-spells.csv")
+        self.assertEqual(len(spells), 3)
+        drawn = self.script("""
+            const { lanes } = course.timelines[0].rows.find(({ title }) => title.startsWith("Incidents"));
+            return lanes.flatMap(({ things }) => things).map(({ end }) => end);""")
+        self.assertEqual(sorted(drawn), [round(1e6 * float(spell["end_s"])) for spell in spells])
 
-    def test_draws_congestion_below_the_faults(self):
+    def test_draws_congestion(self):
         folder = self.place / "congested"
         simulate(folder, "--topology=dumbbell", "--nodes=3", "--link-rate=2Mbps", "--tcp-flows=2",
                  "--detector=fixed-timeout", "--incidents", "--duration=10s", "--fault=pause@5s+1s:node=3")
         self.open(folder / "report.html")
-        drawn = self.browser.execute_script(
-            "return course.timelines[0].rows.slice(1, 3).map(({ title, spans }) => [title, spans?.length])")
-        self.assertEqual(drawn, [["Faults", None], ["Congestion of the link from router 1 to router 2",
-                                                    len(rows(folder / "congestion.csv"))]])
+        drawn = self.script("return course.timelines[0].rows.map((row) => [row.title, row.spans?.length])")
+        spans = rows(folder / "congestion.csv")
+        self.assertIn(["Congestion of the link from router 1 to router 2", len(spans)], drawn)
 
     def test_goes_from_event_to_event_by_keyboard(self):
         self.open(self.crash / "report.html")
@@ -224,9 +144,9 @@ class Report(unittest.TestCase):
                 break
             self.press("n")
         self.assertEqual(self.text("#clock"), f"{float(end):.3f} s")
-        before = self.browser.execute_script("return course.window")
+        before = self.script("return course.window")
         self.press("+")
-        after = self.browser.execute_script("return course.window")
+        after = self.script("return course.window")
         self.assertAlmostEqual((before[1] - before[0]) / 2, after[1] - after[0])
 
     def test_a_click_on_a_suspicion_shows_it_with_the_heartbeats_before(self):
@@ -236,7 +156,7 @@ class Report(unittest.TestCase):
                    if row["target"] == crash["target"] and row["detector"] == "phi-gaussian"
                    and row["suspected"] == "1" and float(row["time_s"]) > float(crash["start_s"]))
         target, observer = int(row["target"]), int(row["observer"])
-        self.click("Suspected by phi-gaussian", float(row["time_s"]) + 3, target, observer)
+        self.click_suspicion("phi-gaussian", float(row["time_s"]) + 3, target, observer)
         told = self.text("#details")
         self.assertIn(f"Server {row['observer']} suspects server {row['target']}", told)
         self.assertIn(f"{float(row['time_s']):.6f} s", told)
@@ -246,15 +166,11 @@ class Report(unittest.TestCase):
         silence = float(row["time_s"]) - last
         self.assertIn(f"had arrived {silence:.2f} s before" if silence >= 0.1 else "ms before", told)
 
-    def test_shows_an_operation_on_its_way_through_the_servers(self):
-        self.open(self.crash / "report.html")
+    def test_a_key_shows_the_next_operation_on_its_way_through_the_servers(self):
         copies = [row for row in rows(self.crash / "replication.csv") if float(row["call_s"]) > 22][:5]
         self.assertEqual({row["call_s"] for row in copies}, {copies[0]["call_s"]})
-        self.browser.execute_script("""
-            const [run] = course.runs;
-            const time = Math.round(arguments[0] * 1e6);
-            const operation = run.operations.find(({ call }) => call === time);
-            course.choose(run, operation, operation.call);""", float(copies[0]["call_s"]))
+        self.open(self.crash / "report.html", f"#at={float(copies[0]['call_s']) - 1e-5}")
+        self.press(".")
         told = self.table("#details")[1:]
         expected = [[row["server"], row["index"]] for row in copies]
         self.assertEqual([line.split()[:2] for line in told], expected)
@@ -275,12 +191,15 @@ class Report(unittest.TestCase):
         done = run(PROGRAMS / "run-report", self.crash, acting)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.open(Path(done.stdout.strip()))
+        self.assertEqual([title.text for title in self.browser.find_elements("css selector", "#verdicts h3")],
+                         ["crash: 5 Raft servers in the network wan",
+                          "acting: 5 Raft servers in the network wan, acting on phi-gaussian"])
         a, b = (json.loads((folder / "summary.json").read_text())["raft"]["leaderless_s"]
                 for folder in (self.crash, acting))
         line = next(line for line in self.table("#numbers") if line.startswith("Time without a leader"))
         sign = "−" if b < a else "+"
         self.assertEqual(line, f"Time without a leader {a:.2f} s {b:.2f} s {sign}{abs(b - a):.2f} s")
-        self.assertFalse(self.browser.execute_script("""
+        self.assertFalse(self.script("""
             const table = document.querySelector("#numbers .wide");
             return table.scrollHeight > table.clientHeight;"""), "the table does not fit")
 
@@ -319,11 +238,11 @@ class Report(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual(run(PROGRAMS / "run-report", out).returncode, 0)
         self.open(out / "report.html")
-        self.assertEqual(self.browser.execute_script("return document.images[0].naturalWidth > 100"), True)
+        self.assertEqual(self.script("return document.images[0].naturalWidth > 100"), True)
         self.assertIn("loss", self.table("#runs")[0])
         self.browser.find_element("css selector", "#runs a").click()
-        self.assertIn("5 Raft servers", self.text("#setting"))
-        self.assertRegex(self.text("h1"), "^[0-9a-f]{16}$")  # the run's name, as in runs/
+        self.assertIn("5 Raft servers", self.text("h1"))
+        self.assertRegex(self.text("#setting"), "^Run [0-9a-f]{16}:")  # the run's name, as in runs/
 
     def test_names_from_files_stay_text(self):
         hostile = "<img src=x onerror=document.title='taken'>"
@@ -331,17 +250,17 @@ class Report(unittest.TestCase):
         edges.write_text(f"from,to,delay\n{hostile},b,5ms\n{hostile},c,5ms\nb,c,5ms\n")
         folder = simulate(self.place / "<b>names", f"--topology={edges}", "--nodes=3", "--duration=10s")
         self.open(folder / "report.html")
-        self.assertEqual(self.text("h1"), "<b>names")
-        self.assertIn(hostile, self.browser.execute_script("return course.runs[0].hosts.join()"))
-        self.assertEqual(self.browser.execute_script("return document.images.length"), 0)
+        self.assertIn("Run <b>names:", self.text("#setting"))
+        self.assertIn(hostile, self.script("return course.runs[0].hosts.join()"))
+        self.assertEqual(self.script("return document.images.length"), 0)
 
     def test_shows_a_server_that_is_alone(self):
         folder = simulate(self.place / "alone", "--nodes=1", "--duration=5s")
         done = run(PROGRAMS / "run-report", f"{folder}/")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.open(folder / "report.html")
-        self.assertEqual(self.text("h1"), "alone")
-        self.assertIn("1 Raft server ", self.text("#setting"))
+        self.assertIn("Run alone:", self.text("#setting"))
+        self.assertIn("1 Raft server ", self.text("h1"))
 
     def test_without_heartbeats_the_network_shows_the_faults(self):
         folder = simulate(self.place / "plain", "--nodes=3", "--duration=15s",
@@ -351,12 +270,10 @@ class Report(unittest.TestCase):
         for time, states in [(2, ["no fault"] * 3), (5, ["partition", "partition", "no fault"]),
                              (9, ["slow-link", "no fault", "slow-link"]),
                              (13, ["no fault", "a server is down", "a server is down"])]:
-            shown = self.browser.execute_script("""
-                const slider = document.getElementById("moment");
-                slider.value = arguments[0] * 1e6;
-                slider.dispatchEvent(new Event("input"));
+            self.move_slider(time)
+            shown = self.script("""
                 const titles = [...document.querySelectorAll("#networks line title")];
-                return titles.map((each) => each.textContent);""", time)
+                return titles.map((each) => each.textContent);""")
             self.assertEqual([text.split(": ")[1] for text in shown], states, time)
         self.assertIn("--heartbeat-trace", self.text("#networks"))
 
@@ -364,9 +281,9 @@ class Report(unittest.TestCase):
         folder = simulate(self.place / "blocks", "--protocol=tendermint", "--powers=3,1,1,1,1,1,1",
                           "--duration=20s", "--fault=host-crash@8s+4s:node=2")
         self.open(folder / "report.html")
-        self.assertIn("7 Tendermint servers", self.text("#setting"))
+        self.assertIn("7 Tendermint servers", self.text("h1"))
         margins = [round(1000 * float(row["margin"])) for row in rows(folder / "votes.csv")]
-        self.assertEqual(self.browser.execute_script("return course.runs[0].votes.margin"), margins)
+        self.assertEqual(self.script("return course.runs[0].votes.margin"), margins)
         self.assertIn("Longest pause between blocks", self.text("#numbers"))
 
 

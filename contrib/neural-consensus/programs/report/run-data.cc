@@ -6,9 +6,10 @@
 #include "model/codec/text-values.h"
 #include "programs/files/history-reader.h"
 #include "programs/files/line-reader.h"
+#include "programs/files/short-words.h"
 #include "run-heartbeats.h"
-
-#include "ns3/neural-types.h"
+#include "run-verdicts.h"
+#include "stored-brief.h"
 
 #include <algorithm>
 #include <array>
@@ -16,6 +17,7 @@
 #include <cmath>
 #include <filesystem>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <utility>
@@ -39,6 +41,7 @@ ReadFaults(const std::string& path)
                           {"end", MicrosOf(table, 1)},
                           {"kind", table.Cell(2)},
                           {"target", table.Cell(3)},
+                          {"title", WordsOfFault(table.Cell(2), table.Cell(3))},
                           {"detail", table.Cell(4)}});
     }
     return faults;
@@ -135,37 +138,57 @@ ReadMistakes(const std::string& path)
     return mistakes;
 }
 
-/** @param areNumbered whether the rows have the number of their incident, which older ones lack */
+/** Reads incidents.csv, or incident-spells.csv. Stored runs may lack the last columns. */
 Json
-ReadIncidents(const std::string& path, bool areNumbered)
+ReadIncidents(const std::string& path)
 {
-    std::vector<std::string> columns{"start_s",
-                                     "end_s",
-                                     "detector",
-                                     "target",
-                                     "proven",
-                                     "diagnosis",
-                                     "outcome",
-                                     "truth"};
-    if (areNumbered)
-    {
-        columns.emplace_back("incident");
-    }
-    codec::CsvTable table(path, columns);
+    codec::CsvTable table(path,
+                          {"start_s",
+                           "end_s",
+                           "detector",
+                           "class",
+                           "target",
+                           "proven",
+                           "diagnosis",
+                           "outcome",
+                           "truth",
+                           "baseless",
+                           "faults",
+                           "known_s",
+                           "congested"},
+                          {"cause", "incident", "opened_s", "closed_s", "false_s"},
+                          {"baseless", "faults", "known_s", "congested"});
     Json incidents = Json::array();
     while (table.Next())
     {
-        incidents.push_back({{"start", MicrosOf(table, 0)},
-                             {"end", MicrosOf(table, 1)},
-                             {"detector", table.Cell(2)},
-                             {"target", table.Cell(3)},
-                             {"proven", table.Cell(4) == "1"},
-                             {"diagnosis", table.Cell(5)},
-                             {"outcome", table.Cell(6)},
-                             {"truth", table.Cell(7)},
-                             {"incident", areNumbered ? table.Cell(8) : ""}});
+        const bool isBaseless = table.Cell(9) == "1";
+        const bool isCongested = table.Cell(12) == "1";
+        incidents.push_back(
+            {{"start", MicrosOf(table, 0)},
+             {"end", MicrosOf(table, 1)},
+             {"detector", table.Cell(2)},
+             {"failureClass", table.Cell(3)},
+             {"target", table.Cell(4)},
+             {"proven", table.Cell(5) == "1"},
+             {"title", WordsOfIncident(table.Cell(6), table.Cell(7), isBaseless)},
+             {"outcome", isBaseless && table.Cell(7) == "wrong" ? "false" : table.Cell(7)},
+             {"why", ExplainTruth(table.Cell(8))},
+             {"origin", OriginOfIncident(isBaseless, isCongested)},
+             {"faults", table.Cell(10)},
+             {"known", MicrosOf(table, 11)}});
     }
     return incidents;
+}
+
+/** @return the spells of a run, and the missed faults, which only its incidents have */
+Json
+WithMisses(Json spells, const Json& incidents)
+{
+    std::copy_if(incidents.begin(),
+                 incidents.end(),
+                 std::back_inserter(spells),
+                 [](const Json& incident) { return incident["outcome"] == "missed"; });
+    return spells;
 }
 
 Json
@@ -188,7 +211,7 @@ ReadIncidentLog(const std::string& path)
                           {"detector", table.Cell(1)},
                           {"incident", table.Cell(2)},
                           {"change", table.Cell(3)},
-                          {"diagnosis", table.Cell(4)},
+                          {"diagnosis", WordsOfIncident(table.Cell(4), "", false)},
                           {"timeLeft", table.Cell(5).empty() ? Json() : Json(MicrosOf(table, 5))},
                           {"target", table.Cell(6)},
                           {"cause", table.Cell(7)},
@@ -223,85 +246,6 @@ ReadMargins(const std::string& path)
         margins.push_back(std::lround(1000 * table.Number<double>(1)));
     }
     return {{"time", times.Take()}, {"margin", std::move(margins)}};
-}
-
-/** Probabilities of the classes in percent, and the anomaly score, by detector and pair. */
-Json
-ReadVerdicts(const std::string& path, const PassListener& progress)
-{
-    using Percents = std::array<int, detection::CLASS_COUNT>;
-
-    struct Verdicts
-    {
-        Steps times;
-        Json percents = Json::array(); // class by class of one time, then of the next
-        std::optional<Percents> last;
-        Steps anomalyTimes;
-        Json anomalies = Json::array(); // in eighths of an octave
-    };
-
-    constexpr int TOLERANCE = 2; // percentage points
-    std::vector<std::string> columns{"time_s", "observer", "target", "detector", "anomaly"};
-    for (std::string name : neural::FailureClassNames())
-    {
-        std::replace(name.begin(), name.end(), '-', '_');
-        columns.push_back("p_" + name);
-    }
-    codec::CsvTable table(path, columns);
-    table.Watch(progress);
-    std::map<std::string, std::map<WatchedPair, Verdicts>, std::less<>> detectors;
-    while (table.Next())
-    {
-        auto detector = detectors.find(table.Cell(3));
-        if (detector == detectors.end())
-        {
-            detector = detectors.try_emplace(std::string(table.Cell(3))).first;
-        }
-        Verdicts& verdicts =
-            detector->second[{table.Number<uint32_t>(1), table.Number<uint32_t>(2)}];
-        if (const auto anomaly = table.Number<double>(4); anomaly > 0)
-        {
-            const long eighths = std::lround(8 * std::log2(anomaly));
-            if (verdicts.anomalies.empty() ||
-                std::abs(eighths - verdicts.anomalies.back().get<long>()) > 1)
-            {
-                verdicts.anomalyTimes.Add(MicrosOf(table, 0));
-                verdicts.anomalies.push_back(eighths);
-            }
-        }
-        Percents percents{};
-        for (std::size_t i = 0; i < percents.size(); ++i)
-        {
-            percents[i] = static_cast<int>(std::lround(100 * table.Number<double>(5 + i)));
-        }
-        const bool isSame =
-            verdicts.last &&
-            std::equal(percents.begin(), percents.end(), verdicts.last->begin(), [](int a, int b) {
-                return std::abs(a - b) <= TOLERANCE;
-            });
-        if (!isSame)
-        {
-            verdicts.last = percents;
-            verdicts.times.Add(MicrosOf(table, 0));
-            for (const int percent : percents)
-            {
-                verdicts.percents.push_back(percent);
-            }
-        }
-    }
-    Json result = Json::object();
-    for (auto& [name, pairs] : detectors)
-    {
-        Json& each = result[name] = Json::object();
-        for (auto& [pair, verdicts] : pairs)
-        {
-            each[NameOf(pair)] = {{"time", verdicts.times.Take()},
-                                  {"percent", std::move(verdicts.percents)},
-                                  {"anomaly_time", verdicts.anomalyTimes.Take()},
-                                  {"anomaly", std::move(verdicts.anomalies)}};
-        }
-    }
-    return result;
 }
 
 /** Key of an operation in replication.csv: its client and when it was called. */
@@ -430,10 +374,11 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     {
         run["mistakes"] = ReadMistakes(path("mistakes.csv"));
     }
-    if (exists("incidents.csv"))
-    {
-        run["incidents"] = ReadIncidents(path("incidents.csv"), exists("incident-spells.csv"));
-    }
+    const Json incidents =
+        exists("incidents.csv") ? ReadIncidents(path("incidents.csv")) : Json::array();
+    run["incidents"] = exists("incident-spells.csv")
+                           ? WithMisses(ReadIncidents(path("incident-spells.csv")), incidents)
+                           : incidents;
     if (exists("incident-log.csv"))
     {
         run["incidentLog"] = ReadIncidentLog(path("incident-log.csv"));
@@ -464,6 +409,10 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     {
         run["replication"] =
             ReadReplication(path("replication.csv"), calls, watch("replication.csv"));
+    }
+    if (!summary.contains("brief"))
+    {
+        run["summary"]["brief"] = BriefOfStoredRun(run, incidents);
     }
     return run;
 }

@@ -19,8 +19,7 @@ nlohmann::ordered_json ReadSummary(const std::string& path);
  * Reads what a report shows of a run from the files that the run left.
  *
  * All times are whole microseconds, and each list of times has the first time and then the steps
- * from one to the next, which is shorter; page/run.js reads both. A detector's probabilities are
- * written anew as soon as one of them is 3 percentage points off.
+ * from one to the next, which is shorter; page/run.js reads both.
  *
  * @param folder of the run, with its summary.json
  * @param name of the run

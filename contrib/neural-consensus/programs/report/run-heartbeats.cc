@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 
 namespace ns3
 {
@@ -62,6 +63,82 @@ class LinkHistory
     Json m_losses = Json::array();
 };
 
+/** The heartbeats of one pair around its suspicions, from before the silence that led to each. */
+class BeatsAroundAlarms
+{
+  public:
+    struct Beat
+    {
+        int64_t sent{0};
+        uint32_t sequence{0};
+        int64_t delay{0}; //!< -1 for a lost heartbeat
+    };
+
+    /** @param alarms when the observer began to suspect the target, in order */
+    explicit BeatsAroundAlarms(const std::vector<int64_t>& alarms)
+        : m_alarms(alarms.begin(), alarms.end())
+    {
+    }
+
+    /** @param beat in the order of sending */
+    void Add(const Beat& beat)
+    {
+        constexpr int64_t BEFORE = 2 * SECOND; // the last arrival
+        constexpr int64_t AFTER = SECOND;      // the alarm
+        constexpr std::size_t FEWEST = 5;
+        for (; !m_alarms.empty() && m_alarms.front() < beat.sent; m_alarms.pop_front())
+        {
+            m_keptUntil = m_alarms.front() + AFTER;
+            KeepRecent();
+        }
+        if (beat.sent <= m_keptUntil)
+        {
+            Keep(beat);
+        }
+        else if (!m_alarms.empty())
+        {
+            m_recent.push_back(beat);
+            const bool isInTime = beat.delay >= 0 && beat.sent + beat.delay <= m_alarms.front();
+            while (isInTime && m_recent.size() > FEWEST &&
+                   m_recent.front().sent < beat.sent - BEFORE)
+            {
+                m_recent.pop_front();
+            }
+        }
+    }
+
+    Json Take()
+    {
+        KeepRecent();
+        return {{"sent", m_sent.Take()},
+                {"sequence", std::move(m_sequences)},
+                {"delay", std::move(m_delays)}};
+    }
+
+  private:
+    void Keep(const Beat& beat)
+    {
+        m_sent.Add(beat.sent);
+        m_sequences.push_back(beat.sequence);
+        m_delays.push_back(beat.delay);
+    }
+
+    void KeepRecent()
+    {
+        for (; !m_recent.empty(); m_recent.pop_front())
+        {
+            Keep(m_recent.front());
+        }
+    }
+
+    std::deque<int64_t> m_alarms; //!< that are still to come
+    std::deque<Beat> m_recent;    //!< which the next alarm will keep
+    int64_t m_keptUntil{-1};
+    Steps m_sent;
+    Json m_sequences = Json::array();
+    Json m_delays = Json::array();
+};
+
 } // namespace
 
 std::string
@@ -82,59 +159,37 @@ ReadHeartbeats(const std::string& path,
                const Alarms& alarms,
                const PassListener& progress)
 {
-    constexpr int64_t BEFORE = 5 * SECOND;
-    constexpr int64_t AFTER = SECOND;
-
-    struct Beats
-    {
-        std::size_t alarm{0}; // first one that heartbeats from here on may belong to
-        Steps sent;
-        Json sequences = Json::array();
-        Json delays = Json::array();
-        LinkHistory link;
-    };
-
     codec::CsvTable table(path, {"observer", "target", "seq", "sent_s", "arrived_s"});
     table.Watch(progress);
-    std::map<WatchedPair, Beats> all;
+    std::map<WatchedPair, LinkHistory> links;
+    std::map<WatchedPair, BeatsAroundAlarms> suspected;
+    for (const auto& [pair, times] : alarms)
+    {
+        suspected.emplace(pair, times);
+    }
     while (table.Next())
     {
         const WatchedPair pair{table.Number<uint32_t>(0), table.Number<uint32_t>(1)};
-        Beats& beats = all[pair];
         const int64_t sent = MicrosOf(table, 3);
         const int64_t arrived = MicrosOf(table, 4);
         const int64_t delay = arrived < 0 ? -1 : arrived - sent;
         if (sent >= begin)
         {
-            beats.link.Add(sent - begin, delay);
+            links[pair].Add(sent - begin, delay);
         }
-        const auto alarm = alarms.find(pair);
-        if (alarm == alarms.end())
+        if (const auto beats = suspected.find(pair); beats != suspected.end())
         {
-            continue;
-        }
-        const std::vector<int64_t>& times = alarm->second;
-        while (beats.alarm < times.size() && times[beats.alarm] + AFTER < sent)
-        {
-            ++beats.alarm;
-        }
-        if (beats.alarm < times.size() && sent >= times[beats.alarm] - BEFORE)
-        {
-            beats.sent.Add(sent);
-            beats.sequences.push_back(table.Number<uint32_t>(2));
-            beats.delays.push_back(delay);
+            beats->second.Add({sent, table.Number<uint32_t>(2), delay});
         }
     }
     Json result = Json::object();
-    for (auto& [pair, beats] : all)
+    for (auto& [pair, link] : links)
     {
-        result["links"][NameOf(pair)] = beats.link.Take();
-        if (!beats.delays.empty())
-        {
-            result["heartbeats"][NameOf(pair)] = {{"sent", beats.sent.Take()},
-                                                  {"sequence", std::move(beats.sequences)},
-                                                  {"delay", std::move(beats.delays)}};
-        }
+        result["links"][NameOf(pair)] = link.Take();
+    }
+    for (auto& [pair, beats] : suspected)
+    {
+        result["heartbeats"][NameOf(pair)] = beats.Take();
     }
     return result;
 }

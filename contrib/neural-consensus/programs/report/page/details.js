@@ -1,31 +1,93 @@
 // SPDX-License-Identifier: MIT
 
-// What is known of the thing that was chosen: a suspicion with the heartbeats before it, an operation
-// with its way through the servers, or a fault.
+// What is known of the thing that was chosen: a fault, an incident, a server, a suspicion with the
+// heartbeats before it, or an operation with its way through the servers.
+
+const exactly = (time, decimals = 6) => `${(time / SECOND).toFixed(decimals)} s`;
+const during = ({ start, end, run }, decimals) =>
+  `from ${exactly(start, decimals)} on, ${end < run.end ? `for ${inWords(end - start)}` : "to the end of the run"}`;
 
 class Details {
-  constructor(place) {
+  constructor(place, course) {
     this.place = d3.select(place);
+    this.course = course;
   }
 
-  show(run, thing) {
+  draw() {
+    const { choice, runs } = this.course;
     this.place.selectAll("*").remove();
-    if (!thing) {
-      return;
-    }
-    if (thing.detector) {
-      this.#showSuspicion(run, thing);
-    } else if (thing.copies) {
-      this.#showOperation(run, thing);
+    const shows = {
+      fault: this.#showFault,
+      incident: this.#showIncident,
+      suspicion: this.#showSuspicion,
+      mistake: this.#showMistake,
+      operation: this.#showOperation,
+      server: this.#showServer,
+    };
+    if (choice?.type) {
+      this.heading = this.place.append("h2");
+      this.#say(runs.length > 1 && `In the run ${choice.run.name}.`);
+      shows[choice.type].call(this, choice.run, choice);
     } else {
-      this.#showFault(run, thing);
+      this.#say("Click on a row of the table, a server or anything in the timeline to see its details here. " +
+        "Drag the timeline to move it, and zoom with Ctrl and the wheel.");
     }
   }
 
-  #say(title, ...sentences) {
-    this.place.append("h2").text(title);
-    for (const sentence of sentences.filter(Boolean)) {
-      this.place.append("p").text(sentence);
+  #say(...sentences) {
+    sentences.filter(Boolean).forEach((sentence) => this.place.append("p").text(sentence));
+  }
+
+  #showFault(run, fault) {
+    const { detector, rows } = run.tableOf(this.course.detector);
+    const row = rows.find(({ number }) => number === fault.number) ?? {};
+    const figures = run.summary.faults[run.injected.indexOf(fault)] ?? {};
+    const { suspected = {}, failover_s: failover, detection_s: detection } = figures;
+    const seconds = (value) => (value == null ? "–" : inWords(value * SECOND));
+    const overlaps = run.overlapsOf(fault).map(({ number, title }) => `${title} (${number})`);
+    const settings = fault.detail.replace(/\d+\.\d{5,}/g, (number) => +(+number).toPrecision(4)).replaceAll(",", ", ");
+    this.heading.text(`Fault ${fault.number}: ${fault.title}`);
+    this.#say(
+      `It holds ${during(fault, 3)}.${settings && ` Settings: ${settings}.`}`,
+      ...(row.incidents ?? []).map(({ diagnosis, why }) => `Diagnosis by ${detector}: ${diagnosis}. ${why}`),
+      failover && detection != null &&
+        `The failover took ${seconds(failover)}, of which ${seconds(detection)} passed until a server asked for votes.`,
+      overlaps.length > 0 && `It overlaps ${overlaps.slice(0, 8).join(", ")}${overlaps.length > 8 ? " and more" : ""}.`,
+    );
+    const notices = Object.entries(suspected).filter(([, { observers }]) => observers > 0).map(([name, notice]) => {
+      return [name, `${notice.noticed} of ${notice.observers}`, seconds(notice.first_s), seconds(notice.median_s)];
+    });
+    if (notices.length > 0) {
+      tableOf(this.place.node(), ["Suspected by", "pairs", "first", "median"], notices);
+    }
+  }
+
+  #showIncident(run, incident) {
+    const { detector, title, outcome, why, known, faults } = incident;
+    const titles = faults.split("/").flatMap((number) => run.faults[number - 1]?.title ?? []).join(", ");
+    this.heading.text(outcome === "missed" ? `MISSED: ${titles}` : title);
+    this.#say(
+      `The detector ${detector} ${outcome === "missed" ? "misses" : "reports"} this ${during(incident, 1)}.`,
+      known >= 0 && `The incident got these words at ${exactly(known, 1)}.`,
+      outcome !== "missed" && titles && `It is ${outcome === "repeated" ? "a repetition" : outcome} about ${titles}.`,
+      why,
+    );
+  }
+
+  #showServer(run, { server }) {
+    const { moment, observer: chosen } = this.course;
+    const { detector } = run.tableOf(this.course.detector);
+    const faults = run.faultsAt(moment).filter((fault) => fault.server === server || fault.links.flat().includes(server));
+    this.heading.text(`Server ${server} at ${exactly(moment, 3)}`);
+    this.#say(`Role: ${run.roleAt(server, moment).role}. Faults: ${faults.map(({ title }) => title).join(", ") || "none"}.`);
+    const watching = run.servers.filter((id) => run.verdicts[detector]?.[`${id}>${server}`]);
+    const rows = [["all live", watching], ...watching.map((id) => [`server ${id}`, [id]])].map(([name, observers]) => {
+      const verdict = run.verdictAt(detector, server, observers, moment);
+      return [name, likeliestOf(verdict)[0] ?? "down or paused", verdict.anomaly?.toPrecision(2) ?? "–"];
+    });
+    if (watching.length > 0) {
+      const table = tableOf(this.place.node(), ["Observer", `Likeliest by ${detector}`, "Anomaly"], rows);
+      table.selectAll("tbody tr").style("font-weight", (_, i) => (watching[i - 1] === chosen ? 600 : null));
     }
   }
 
@@ -39,61 +101,60 @@ class Details {
     return { svg, x };
   }
 
-  #showSuspicion(run, suspicion) {
-    const { detector, observer, target, start, end, level, reason } = suspicion;
-    const mistake = run.mistakeIn(suspicion);
-    const faults = run.faultsAt(start).map((fault) => {
-      return `${fault.title}, which began ${inWords(start - fault.start)} before`;
-    });
-    const lasts = end < run.end ? `for ${inWords(end - start)}` : "to the end of the run";
+  #showMistake(run, mistake) {
+    const { observer, target, start } = mistake;
+    const suspicion = Run.overlapIn(run.suspicions, mistake) ?? mistake;
+    this.heading.text(`False positive: server ${observer} suspects server ${target}`);
     this.#say(
-      `Server ${observer} suspects server ${target}`,
-      `The detector ${detector} suspects it from ${(start / SECOND).toFixed(6)} s on, ${lasts}.`,
-      reason ? `The suspicion was decided by the ${reason}.` : `The detector's suspicion level had reached ${level}.`,
-      `Faults at this moment: ${faults.join(", ") || "none"}.`,
-      mistake && `A false positive${mistake.start > start ? ` after ${inWords(mistake.start - start)}` : ""}: server ${target} was up, and could be reached.`,
+      `This is wrong ${during(mistake)}: server ${target} was up, and could be reached.`,
+      suspicion.start < start && `The suspicion had begun ${inWords(start - suspicion.start)} before.`,
     );
-    const beats = run.heartbeats.get(`${observer}>${target}`);
-    const shown = beats ? this.#beatsBefore(beats, start) : [];
-    if (shown.length === 0) {
-      this.#say("", "The run has no record of the heartbeats before (--heartbeat-trace).");
+    this.#explain(run, suspicion);
+  }
+
+  #showSuspicion(run, suspicion) {
+    const mistake = Run.overlapIn(run.mistakes, suspicion);
+    this.heading.text(`Server ${suspicion.observer} suspects server ${suspicion.target}`);
+    this.#say(
+      `It does so ${during(suspicion)}.`,
+      mistake && `From ${exactly(mistake.start, 3)} on, this is a false positive.`,
+    );
+    this.#explain(run, suspicion);
+  }
+
+  /** Says what led to a suspicion, and draws the heartbeats from before the last one that arrived. */
+  #explain(run, { detector, observer, target, start, level, reason }) {
+    const faults = run.faultsAt(start).map((fault) => `${fault.title}, begun ${inWords(start - fault.start)} before`);
+    this.#say(
+      reason ? `The ${reason} of ${detector} decided it.` : `The level of ${detector} had reached ${level}.`,
+      `Faults at its start: ${faults.join("; ") || "none"}.`,
+    );
+    const beats = run.heartbeatsOf(observer, target);
+    const arrived = beats.filter(({ sent, delay }) => delay >= 0 && sent + delay <= start);
+    const arrivals = arrived.map(({ sent, delay }) => sent + delay).sort(d3.ascending);
+    if (arrivals.length === 0) {
+      this.#say(run.hasHeartbeats ? "No heartbeat had arrived." : "The run has no heartbeats (--heartbeat-trace).");
       return;
     }
-    const arrived = shown.filter(({ arrival }) => arrival !== null && arrival <= start);
-    const gaps = d3.pairs(arrived.map(({ arrival }) => arrival)).map(([a, b]) => b - a);
-    if (gaps.length > 0) {
-      const silence = inWords(start - arrived[arrived.length - 1].arrival);
-      this.place.append("p").text(
-        `The last heartbeat had arrived ${silence} before; usual gaps were ${inWords(d3.median(gaps))}.`,
-      );
-    }
-    this.#drawBeats(shown, start);
+    const usual = d3.median(d3.pairs(arrivals.slice(-20), (a, b) => b - a));
+    const silence = start - arrivals.at(-1);
+    this.#say(`The last heartbeat had arrived ${inWords(silence)} before${usual ? `; usual gaps were ${inWords(usual)}` : ""}.`);
+    const before = Math.max(2 * SECOND, 1.4 * silence);
+    this.#drawBeats(beats.filter(({ sent }) => sent >= start - before && sent <= start + SECOND / 2), start, before);
   }
 
-  #beatsBefore({ sent, sequence, delay }, start) {
-    const shown = [];
-    for (let i = d3.bisectLeft(sent, start - 2 * SECOND); i < sent.length; ++i) {
-      if (sent[i] > start + SECOND / 2) {
-        break;
-      }
-      const arrival = delay[i] < 0 ? null : sent[i] + delay[i];
-      shown.push({ sent: sent[i], sequence: sequence[i], arrival });
-    }
-    return shown;
-  }
-
-  #drawBeats(beats, start) {
-    const { svg, x } = this.#chart(-2 * SECOND, SECOND / 2, 90, { size: SECOND, name: "s" });
+  #drawBeats(beats, start, before) {
+    const { svg, x } = this.#chart(-before, before / 4, 90, { size: SECOND, name: "s" });
     for (const [y, text] of [[14, "sent"], [50, "arrived"]]) {
       svg.append("text").attr("y", y + 4).attr("font-size", 11).text(text);
     }
-    for (const { sent, sequence, arrival } of beats) {
+    for (const { sent, sequence, delay } of beats) {
       const line = svg.append("line").attr("x1", x(sent - start)).attr("y1", 14);
-      const isLost = arrival === null;
-      line.attr("x2", x((isLost ? sent : arrival) - start)).attr("y2", isLost ? 28 : 50);
+      const isLost = delay < 0;
+      line.attr("x2", x(sent + Math.max(delay, 0) - start)).attr("y2", isLost ? 28 : 50);
       line.attr("stroke", isLost ? COLOUR.ink : COLOUR.data).attr("stroke-width", 1.5);
       line.attr("stroke-dasharray", isLost ? "2 2" : null);
-      line.append("title").text(`${sequence}: ${isLost ? "lost" : `took ${inWords(arrival - sent)}`}`);
+      line.append("title").text(`${sequence}: ${isLost ? "lost" : `took ${inWords(delay)}`}`);
     }
     svg.append("line").attr("x1", x(0)).attr("x2", x(0)).attr("y1", 4).attr("y2", 70).attr("stroke", COLOUR.ink);
     svg.append("text").attr("x", x(0) + 3).attr("y", 66).attr("font-size", 11).text("suspected");
@@ -102,14 +163,11 @@ class Details {
   #showOperation(run, { call, took, isPut, key, client, copies }) {
     const open = run.isOpen({ call, took });
     const asked = `${isPut ? "writes" : "reads"} ${key}`;
-    this.#say(
-      `Client ${client} ${asked}`,
-      `Asked at ${(call / SECOND).toFixed(6)} s, ${took >= 0 ? `answered after ${inWords(took)}` : open ? "not answered before the run ended" : "never answered"}.`,
-    );
+    const answer = took >= 0 ? `answered after ${inWords(took)}` : open ? "not answered before the run ended" : "never answered";
+    this.heading.text(`Client ${client} ${asked}`);
+    this.#say(`Asked at ${exactly(call)}, ${answer}.`);
     if (copies.length === 0) {
-      this.place.append("p").text(
-        isPut ? "The run has no record of how it reached the servers." : "A read needs no entry in the servers' logs.",
-      );
+      this.#say(isPut ? "The run has no record of how it reached the servers." : "A read needs no entry in the servers' logs.");
       return;
     }
     const height = 40 + 18 * run.count;
@@ -137,19 +195,8 @@ class Details {
     if (took >= 0) {
       svg.append("line").attr("x1", x(took)).attr("x2", x(took)).attr("y1", 2).attr("y2", height - 20).attr("stroke", COLOUR.ink);
     }
-    const table = this.place.append("table");
-    table.append("tr").selectAll("th").data(["server", "entry", ...marks.map(([, text]) => text)]).enter().append("th").text((text) => text);
-    for (const copy of copies) {
-      const cells = [copy.server, copy.index, ...marks.map(([each]) => (copy[each] < 0 ? "" : inWords(copy[each])))];
-      table.append("tr").selectAll("td").data(cells).enter().append("td").text((text) => text);
-    }
-  }
-
-  #showFault(run, { title, detail, start, end }) {
-    this.#say(
-      title,
-      `From ${(start / SECOND).toFixed(6)} s ${end < 0 ? "to the end of the run" : `for ${inWords(end - start)}`}.`,
-      detail ? `Settings: ${detail}.` : "",
-    );
+    const timesAt = (copy) => marks.map(([station]) => (copy[station] < 0 ? "" : inWords(copy[station])));
+    const rows = copies.map((copy) => [copy.server, copy.index, ...timesAt(copy)]);
+    tableOf(this.place.node(), ["server", "entry", ...marks.map(([, text]) => text)], rows);
   }
 }

@@ -1,235 +1,234 @@
 // SPDX-License-Identifier: MIT
 
-// The page: one window of time, one moment and one choice for all that is drawn.
+// The page: one window of time, one moment and one choice for all that is drawn. The page's address
+// holds them, as in #from=600&to=650&at=612.5&server=3&choice=0.fault.2.
 
 const byId = (id) => document.getElementById(id);
+const clamp = (value, least, most) => Math.min(Math.max(value, least), most);
 
 class Course {
   constructor(runs) {
     this.runs = runs;
     this.whole = [d3.min(runs, (run) => run.begin), d3.max(runs, (run) => run.end)];
-    this.window = this.whole;
-    const first = d3.min(runs.flatMap((run) => run.faults), (fault) => fault.start);
-    this.moment = Math.min((first ?? d3.mean(this.whole)) + SECOND, this.whole[1]);
-    this.pairs = new Map();
-    for (const run of runs) {
-      this.look(run, run.faults.find(({ server }) => server > 0)?.server ?? 1);
-    }
-    this.details = new Details(byId("details"));
-    this.timelines = runs.map((run) => new Timeline(this.#placeOf("timelines", run), run, this));
-    this.networks = runs.map((run) => new Network(this.#placeOf("networks", run), run, this));
-    this.events = this.#listEvents();
-    this.#listen();
+    this.servers = d3.range(1, d3.max(runs, (run) => run.count) + 1);
+    this.details = new Details(byId("details"), this);
+    this.timelines = runs.map((run) => {
+      const canvas = d3.select("#timelines").append("canvas").attr("role", "img");
+      canvas.attr("aria-label", `Faults, incidents, leaders, suspicions and answers of ${run.name}`);
+      return new Timeline(canvas.node(), run, this);
+    });
+    this.networks = runs.map((run) => new Network(byId("networks"), run, this));
+    this.events = runs.flatMap((run) => run.events).sort((a, b) => a.time - b.time);
+    this.#listenToControls();
+    this.#listenToTimelines();
+  }
+
+  /** Shows what the address holds. What it lacks, or what these runs do not have, is as at first. */
+  readAddress() {
+    const given = new URLSearchParams(location.hash.slice(1));
+    const time = (name, usual) => (Number.isFinite(parseFloat(given.get(name))) ? parseFloat(given.get(name)) * SECOND : usual);
+    const server = (name) => this.servers.find((id) => String(id) === given.get(name));
+    const { faults } = this.runs[0];
+    const from = time("from", this.whole[0]);
+    this.#move(from, time("to", this.whole[1]) - from);
+    this.moment = clamp(time("at", faults[0] ? momentIn(faults[0]) : d3.mean(this.whole)), ...this.whole);
+    this.detector = given.get("detector");
+    this.server = server("server") ?? faults.find((fault) => fault.server > 0)?.server ?? 1;
+    this.observer = server("observer");
+    const [run, type, index] = (given.get("choice") ?? "").split(".");
+    this.choice = this.runs[+run]?.things[type]?.[+index];
+    tellStory(this);
     this.draw();
-  }
-
-  #placeOf(id, run) {
-    const place = byId(id).appendChild(document.createElement("div"));
-    if (this.runs.length > 1) {
-      place.appendChild(document.createElement("h3")).textContent = run.name;
-    }
-    return place;
-  }
-
-  /** Moments worth a look: faults, their ends, new leaders, and the first to suspect somebody. */
-  #listEvents() {
-    const events = [];
-    for (const run of this.runs) {
-      for (const fault of run.faults) {
-        events.push({ run, time: fault.start, thing: fault });
-        if (fault.end >= 0) {
-          events.push({ run, time: fault.end, thing: fault });
-        }
-      }
-      if (run.hasLeaders) {
-        events.push(...run.elections.map(({ time }) => ({ run, time })));
-      }
-      const until = new Map(); // a server is suspected by its first observer to its last
-      for (const span of run.suspicions) {
-        const key = `${span.detector} ${span.target}`;
-        if (span.start > (until.get(key) ?? -1)) {
-          events.push({ run, time: span.start, thing: span });
-        }
-        until.set(key, Math.max(until.get(key) ?? -1, span.end));
-      }
-    }
-    return events.sort((a, b) => a.time - b.time);
-  }
-
-  /** Observer and target whose verdicts are shown. */
-  pairOf(run) {
-    return this.pairs.get(run);
-  }
-
-  /** Shows what is thought of a server, by the first other one. */
-  look(run, target, observer = target === 1 ? 2 : 1) {
-    this.pairs.set(run, [observer, target]);
-    if (this.timelines) {
-      this.draw();
+    if (given.has("at")) {
+      this.reveal(true);
     }
   }
 
-  /** Goes to a moment and shows what is known of a thing; with `isFar`, also has the window there. */
-  choose(run, thing, time, isFar = false) {
-    this.moment = Math.min(Math.max(time, this.whole[0]), this.whole[1]);
-    if (thing?.detector) {
-      this.moment = thing.start;
-      this.pairs.set(run, [thing.observer, thing.target]);
-    } else if (thing?.server > 0) {
-      this.pairs.set(run, [thing.server === 1 ? 2 : 1, thing.server]);
-    }
-    this.details.show(run, thing);
-    const [from, to] = this.window;
-    if (isFar || this.moment < from || this.moment > to) {
-      this.#move(this.moment - (to - from) / 4, to - from);
-    }
+  #writeAddress() {
+    const { window: [from, to], moment, detector, server, observer, choice } = this;
+    const seconds = (time) => +(time / SECOND).toFixed(6);
+    const chosen = choice && `${this.runs.indexOf(choice.run)}.${choice.type}.${choice.index}`;
+    const values = { from: seconds(from), to: seconds(to), at: seconds(moment), detector, server, observer, choice: chosen };
+    history.replaceState(null, "", `#${new URLSearchParams(Object.entries(values).filter(([, value]) => value != null))}`);
+  }
+
+  /** Draws after a change. Browsers limit changes of the address, so it waits for a drag to end. */
+  update(isDragging = false) {
     this.draw();
+    clearTimeout(this.timer);
+    if (isDragging) {
+      this.timer = setTimeout(() => this.#writeAddress(), 100);
+    } else {
+      this.#writeAddress();
+    }
+  }
+
+  shows(time) {
+    return time >= this.window[0] && time <= this.window[1];
+  }
+
+  /** Goes to a moment, and shows what is known of a thing, if there is one. */
+  choose(thing, time, isFromAfar = false) {
+    this.choice = thing;
+    this.moment = clamp(time, ...this.whole);
+    if (thing?.observer) {
+      [this.server, this.observer] = [thing.target, thing.observer];
+    } else if (thing?.server > 0 && (thing.server !== this.server || thing.type !== "server")) {
+      [this.server, this.observer] = [thing.server, undefined];
+    }
+    const length = this.window[1] - this.window[0];
+    if (!this.shows(this.moment)) {
+      this.#move(this.moment - length / 2, length);
+    }
+    this.update();
+    if (thing) {
+      this.reveal(isFromAfar);
+    }
+  }
+
+  /** Scrolls to the details, and from afar also to the top of the timeline. */
+  reveal(isFromAfar) {
+    if (isFromAfar) {
+      (this.runs.indexOf(this.choice?.run) > 0 ? this.timelines[1].canvas : byId("look")).scrollIntoView();
+    }
+    byId("details").scrollIntoView({ block: "nearest" });
+  }
+
+  chooseDetector(name) {
+    this.detector = name;
+    this.choice = this.choice?.type === "incident" ? undefined : this.choice;
+    tellStory(this);
+    this.update();
   }
 
   /** Has the window begin at a time, as far as the run goes. */
   #move(from, length) {
     const [first, last] = this.whole;
-    const most = last - first;
-    const size = Math.min(Math.max(length, 1000), most);
-    const start = Math.min(Math.max(from, first), last - size);
+    const size = clamp(length, 1000, last - first);
+    const start = clamp(from, first, last - size);
     this.window = [start, start + size];
-    for (const { canvas } of this.timelines) {
-      const width = canvas.clientWidth - gutterOf(canvas.clientWidth) - 8;
-      const scale = most / size;
-      canvas.__zoom = d3.zoomIdentity.translate(((first - start) / most) * width * scale, 0).scale(scale);
-    }
   }
 
   zoom(factor) {
     const [from, to] = this.window;
-    const length = (to - from) / factor;
-    const isShown = this.moment >= from && this.moment <= to;
-    const centre = isShown ? this.moment : (from + to) / 2;
-    this.#move(centre - ((centre - from) / (to - from)) * length, length);
-    this.draw();
+    const centre = this.shows(this.moment) ? this.moment : (from + to) / 2;
+    this.#move(centre - (centre - from) / factor, (to - from) / factor);
+    this.update();
   }
 
-  step(direction) {
-    const ahead = direction > 0
-      ? this.events.find(({ time }) => time > this.moment)
-      : this.events.filter(({ time }) => time < this.moment).pop();
-    if (ahead) {
-      this.choose(ahead.run, ahead.thing, ahead.time);
-      this.moment = ahead.time;
-      this.draw();
+  /** Chooses the next of these {time, thing}, or the one before. */
+  #step(stops, direction) {
+    const stop = direction > 0 ? stops.find(({ time }) => time > this.moment) : stops.findLast(({ time }) => time < this.moment);
+    if (stop) {
+      this.choose(stop.thing, stop.time);
     }
   }
 
-  #listen() {
-    const [first, last] = this.whole;
-    const zoom = d3.zoom().scaleExtent([1, (last - first) / 1000]);
-    zoom.filter((given) => {
-      const event = d3.event || given; // of D3 5, or later
-      return event.type === "wheel" ? event.ctrlKey : event.touches ? event.touches.length > 1 : !event.button;
-    });
-    const course = this;
-    zoom.on("zoom", function () {
-      const { k, x } = d3.zoomTransform(this);
-      const width = this.clientWidth - gutterOf(this.clientWidth) - 8;
-      const length = (last - first) / k;
-      course.#move(first + (-x / k / width) * (last - first), length);
-      course.draw();
-    });
-    for (const { canvas } of this.timelines) {
-      d3.select(canvas).call(zoom).on("dblclick.zoom", null);
+  /** Downloads the timelines as they are zoomed, with three times the pixels of a screen. */
+  #save() {
+    const parts = this.runs.map((run) => new Timeline(document.createElement("canvas"), run, this));
+    parts.forEach((part) => part.draw(1000, 3, true));
+    const margin = 30;
+    const picture = document.createElement("canvas");
+    picture.width = parts[0].canvas.width + 2 * margin;
+    picture.height = d3.sum(parts, ({ canvas }) => canvas.height + margin);
+    const pen = Object.assign(picture.getContext("2d"), { fillStyle: "#fff" });
+    pen.fillRect(0, 0, picture.width, picture.height);
+    let top = 0;
+    for (const { canvas } of parts) {
+      pen.drawImage(canvas, margin, top);
+      top += canvas.height + margin;
     }
-    byId("moment").addEventListener("input", ({ target }) => {
-      this.moment = +target.value;
-      this.draw();
-    });
-    const actions = {
-      earlier: () => this.step(-1),
-      later: () => this.step(1),
-      closer: () => this.zoom(2),
-      farther: () => this.zoom(0.5),
-      whole: () => this.zoom(1e-9),
-    };
-    for (const [id, action] of Object.entries(actions)) {
-      byId(id).addEventListener("click", action);
-    }
-    const keys = { p: "earlier", n: "later", "+": "closer", "=": "closer", "-": "farther", 0: "whole" };
-    document.addEventListener("keydown", (event) => {
-      const action = actions[keys[event.key.toLowerCase()]];
-      if (action && !event.ctrlKey && !event.metaKey && !event.altKey) {
-        action();
+    const download = `${this.runs.map(({ name }) => name).join("-")}-timeline.png`;
+    picture.toBlob((blob) => Object.assign(document.createElement("a"), { download, href: URL.createObjectURL(blob) }).click());
+  }
+
+  #listenToControls() {
+    const requests = () => (this.choice?.run ?? this.runs[0]).operations.map((thing) => ({ time: thing.call, thing }));
+    const actions = [
+      ["earlier", "p", () => this.#step(this.events, -1)],
+      ["later", "n", () => this.#step(this.events, 1)],
+      ["previous", ",", () => this.#step(requests(), -1)],
+      ["next", ".", () => this.#step(requests(), 1)],
+      ["closer", "+=", () => this.zoom(2)],
+      ["farther", "-", () => this.zoom(0.5)],
+      ["whole", "0", () => this.zoom(1e-9)],
+      ["save", "", () => this.#save()],
+    ];
+    actions.forEach(([id, , action]) => byId(id).addEventListener("click", action));
+    document.addEventListener("keydown", ({ key, target, ctrlKey, metaKey, altKey }) => {
+      if (!ctrlKey && !metaKey && !altKey && target.tagName !== "SELECT") {
+        actions.find(([, keys]) => [...keys].includes(key.toLowerCase()))?.[2]();
       }
     });
+    byId("requests").hidden = this.runs.every(({ operations }) => operations.length === 0);
+    byId("observer").parentElement.hidden = this.runs.every(({ verdicts }) => Object.keys(verdicts).length === 0);
+    byId("moment").addEventListener("input", ({ target }) => {
+      this.moment = +target.value;
+      this.choice = this.choice?.type === "server" ? this.choice : undefined; // whose details follow the moment
+      this.update(true);
+    });
+    byId("server").append(...this.servers.map((id) => new Option(id)));
+    byId("observer").append(new Option("all live observers", ""), ...this.servers.map((id) => new Option(`server ${id}`, id)));
+    const look = () => {
+      this.server = +byId("server").value;
+      this.observer = this.servers.find((id) => id === +byId("observer").value && id !== this.server);
+      this.choose((this.choice?.run ?? this.runs[0]).things.server[this.server - 1], this.moment);
+    };
+    ["server", "observer"].forEach((id) => byId(id).addEventListener("change", look));
+    window.addEventListener("hashchange", () => this.readAddress());
     window.addEventListener("resize", () => this.draw());
-    window.addEventListener("beforeprint", () => this.draw());
+    window.addEventListener("beforeprint", () => this.timelines.forEach((each) => each.draw(1000, 3, true)));
+    window.addEventListener("afterprint", () => this.draw());
+  }
+
+  #listenToTimelines() {
+    for (const timeline of this.timelines) {
+      const { canvas } = timeline;
+      const zoom = d3.zoom().scaleExtent([1, (this.whole[1] - this.whole[0]) / 1000]).clickDistance(3);
+      zoom.filter((given) => {
+        const event = d3.event || given; // of D3 5, or later
+        return event.type === "wheel" ? event.ctrlKey : event.touches ? event.touches.length > 1 : !event.button;
+      });
+      zoom.on("zoom", () => {
+        const [from, to] = d3.zoomTransform(canvas).rescaleX(timeline.x.copy().domain(this.whole)).domain();
+        this.#move(from, to - from);
+        this.update(true);
+      });
+      d3.select(canvas).call(zoom).on("dblclick.zoom", null);
+      canvas.addEventListener("click", ({ offsetX, offsetY }) => {
+        const thing = timeline.sheet.thingAt(offsetX, offsetY);
+        const time = offsetX < timeline.sheet.left ? this.moment : timeline.x.invert(offsetX);
+        this.choose(thing, thing?.call ?? (thing?.end ? clamp(time, thing.start, thing.end) : time));
+      });
+    }
   }
 
   draw() {
     const slider = byId("moment");
     [slider.min, slider.max] = this.window;
-    slider.value = this.moment;
     slider.step = (this.window[1] - this.window[0]) / 1000;
+    slider.value = this.moment;
     byId("clock").textContent = `${(this.moment / SECOND).toFixed(3)} s`;
-    for (const picture of [...this.timelines, ...this.networks]) {
-      picture.draw();
+    byId("server").value = this.server;
+    byId("observer").value = this.observer ?? "";
+    d3.selectAll("#faults tbody tr").classed("chosen", (thing) => thing === this.choice);
+    for (const timeline of this.timelines) {
+      timeline.draw(byId("timelines").clientWidth, window.devicePixelRatio || 1);
+      const [left, right] = this.whole.map(timeline.x); // D3's zoom goes on from this window
+      const scale = (right - left) / (timeline.sheet.right - timeline.sheet.left);
+      timeline.canvas.__zoom = d3.zoomIdentity.translate(left - scale * timeline.sheet.left, 0).scale(scale);
     }
-  }
-}
-
-/** Says row by row what colours and marks mean. */
-function explainColours(runs) {
-  const { title, verb } = runs[0].roleWords;
-  const roles = verb
-    ? [[COLOUR.leader, verb], [COLOUR.follower, "follows"], [COLOUR.candidate, "candidate"]]
-    : [[COLOUR.follower, "up"]];
-  const rows = {
-    [title]: [...roles, [null, "— down"]],
-    Suspected: [[COLOUR.suspicion, "correctly"], [COLOUR.falsePositive, "▼ false positive"]],
-  };
-  if (runs.some((run) => run.faults.length + Object.keys(run.verdicts).length > 0)) {
-    rows["Faults and classes"] = CLASSES.map((each) => [each.colour, each.name]);
-  }
-  if (runs.some((run) => run.summary.clients)) {
-    rows.Latency = [[null, "✕ no answer (grey: still awaited when the run ended)"]];
-  }
-  rows.Network = runs.every((run) => run.hasHeartbeats)
-    ? [[colourOf("slow"), "slow heartbeats"], [null, "- - no heartbeats"]]
-    : [[colourOf("slow"), "slow or lossy"], [null, "- - cut or down"]];
-  for (const [title, entries] of Object.entries(rows)) {
-    const line = d3.select("#legend").append("p");
-    line.append("b").text(`${title}: `);
-    for (const [colour, text] of entries) {
-      const entry = line.append("span");
-      if (colour) {
-        entry.append("i").style("background", colour);
-      }
-      entry.append("span").text(text);
-    }
+    this.networks.forEach((network) => network.draw());
+    this.details.draw();
   }
 }
 
 function start() {
   const runs = JSON.parse(byId("data").textContent).map((data) => new Run(data));
-  const [run] = runs;
-  const names = runs.map(({ name }) => name).join(" and ");
-  document.title = `${names} · neural-consensus`;
-  byId("title").textContent = names;
-  const noun = run.count === 1 ? "server" : "servers";
-  const servers = run.system ? `${run.system} ${noun}` : `${noun} without a protocol`;
-  const { topology } = run.summary.options;
-  byId("setting").textContent = `${run.count} ${servers} in the network ${topology}, ${inWords(run.end - run.begin)} of ${run.summary.real_time ? "real" : "simulated"} time${run.begin > 0 ? ` after a warm-up of ${inWords(run.begin)}` : ""}`;
-  const course = new Course(runs);
-  for (const each of runs) {
-    if (runs.length > 1) {
-      d3.select("#faults").append("h3").text(each.name);
-    }
-    tellSafety(byId("safety"), each, course);
-    tellIncidents(byId("diagnoses"), each, course);
-    tellFaults(byId("faults"), each, course);
-    d3.select("#commands").append("pre").text(each.summary.command || "consensus-scenario --config=summary.json");
-  }
-  tellNumbers(byId("numbers"), runs);
-  explainColours(runs);
-  window.course = course; // for tests and the curious
+  tellRuns(runs);
+  window.course = new Course(runs); // for tests and the curious
+  window.course.readAddress();
 }
 
 start();

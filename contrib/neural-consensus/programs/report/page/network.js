@@ -21,13 +21,16 @@ class Network {
     this.run = run;
     this.course = course;
     this.figure = place.appendChild(document.createElement("figure"));
+    if (course.runs.length > 1) {
+      d3.select(this.figure).append("h3").text(run.name);
+    }
     const size = 300;
     const radius = 104;
     this.places = run.servers.map((id, i) => {
       const angle = (2 * Math.PI * i) / run.count;
       return { id, x: size / 2 + radius * Math.sin(angle), y: size / 2 - radius * Math.cos(angle) };
     });
-    this.svg = d3.select(this.figure).append("svg").attr("viewBox", `-30 0 ${size + 60} ${size}`);
+    this.svg = d3.select(this.figure).append("svg").attr("viewBox", `-30 22 ${size + 60} ${size - 20}`);
     this.svg.attr("role", "img").attr("aria-label", `Servers of ${run.name} at the chosen moment`);
     this.caption = this.figure.appendChild(document.createElement("figcaption"));
   }
@@ -66,7 +69,7 @@ class Network {
     const look = ROLE[role] || { colour: COLOUR.follower, text: "" };
     const fault = faults.find(({ server }) => server === id);
     const group = this.svg.append("g").attr("transform", `translate(${x},${y})`);
-    group.style("cursor", "pointer").on("click", () => this.course.look(this.run, id));
+    group.style("cursor", "pointer").on("click", () => this.course.choose(this.run.things.server[id - 1], time, true));
     const circle = group.append("circle").attr("r", size).attr("fill", look.colour);
     circle.attr("stroke", fault ? colourOf(fault.failureClass) : COLOUR.quiet).attr("stroke-width", fault ? 4 : 1);
     const isDark = look.colour === COLOUR.leader;
@@ -79,7 +82,7 @@ class Network {
     const observers = new Set(suspicions.filter((each) => each.target === id).map((each) => each.observer));
     const texts = [look.text, observers.size > 0 ? `suspected by ${observers.size} of ${this.run.count - 1}` : ""].filter(Boolean);
     texts.forEach((text, i) => {
-      const line = group.append("text").attr("text-anchor", "middle").attr("y", size + 13 + 12 * i);
+      const line = group.append("text").attr("text-anchor", "middle").attr("y", size + 14 + 13 * i);
       line.attr("class", "note").text(text);
     });
   }
@@ -96,22 +99,21 @@ class Network {
       broken ? `Broken: ${broken}.` : "Nothing is broken.",
       run.detectors.length === 0 ? "No detector watches."
         : suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",
-      ...(run.incidentLog ? this.#diagnosesAt(time) : []),
-      ...(run.hasHeartbeats ? [] : ["The lines show injected faults; with --heartbeat-trace, they show delays."]),
+      ...(run.incidentLog ? [this.#diagnosisAt(time)] : []),
       ...(liars.size > 0 ? [`Proven liars: ${[...liars].join(", ")}.`] : []),
+      ...(run.hasHeartbeats ? [] : ["The lines show injected faults; with --heartbeat-trace, they show delays."]),
     ].join(" ");
   }
 
-  /** A sentence for each detector, in the words that it had at a time. */
-  #diagnosesAt(time) {
+  /** The open incidents of the chosen detector, in the words that they had at a time. */
+  #diagnosisAt(time) {
     const wordsOf = (event) => {
       const left = Math.round(Math.max(event.time + event.timeLeft - time, 0) / SECOND);
       const end = event.cause === "memory" ? "empty" : "exhausted";
-      const words = withServer(event.diagnosis);
-      return event.timeLeft === null ? words : `${words}, ${end} in ${left} s at this rate`;
+      return event.timeLeft === null ? event.diagnosis : `${event.diagnosis}, ${end} in ${left} s at this rate`;
     };
-    const open = d3.group(this.run.openIncidentsAt(time), ({ detector }) => detector);
-    return open.size === 0 ? ["No incident is open."]
-      : [...open].map(([detector, events]) => `Diagnosis by ${detector}: ${events.map(wordsOf).join("; ")}.`);
+    const { detector } = this.run.tableOf(this.course.detector);
+    const open = this.run.openIncidentsAt(time).filter((event) => event.detector === detector);
+    return open.length === 0 ? "No incident is open." : `Diagnosis by ${detector}: ${open.map(wordsOf).join("; ")}.`;
   }
 }

@@ -26,8 +26,17 @@ function inWords(micros) {
 const CUTTING_FAULTS = ["partition", "blackout"];
 const IMPAIRING_FAULTS = ["slow-link", "omission", "flapping"];
 
-/** "3 crashed" becomes "server 3 crashed", and "1, 2 cut off" becomes "servers 1, 2 cut off". */
-const withServer = (diagnosis) => diagnosis.replace(/^\d+(,?)/, (id, more) => `${more ? "servers" : "server"} ${id}`);
+/** The brief form writes the errors of a detector in capitals. */
+const isError = (words) => /^[A-Z]{5}/.test(words);
+
+/** A moment at which a fault or an incident has had time to show. */
+const momentIn = ({ start, end }) => start + Math.min((end - start) / 2, 10 * SECOND);
+
+/** The classes of a verdict that have at least 3 %, the likeliest first: ["crashed 71 %", ...]. */
+function likeliestOf(verdict) {
+  const shares = (verdict?.shares ?? []).map((share, i) => [Math.round(share), CLASSES[i].name]);
+  return shares.filter(([share]) => share >= 3).sort(([a], [b]) => b - a).map(([share, name]) => `${name} ${share} %`);
+}
 
 /** The class that a detector should report for a fault. */
 function classOf({ kind, detail }) {
@@ -44,6 +53,8 @@ function classOf({ kind, detail }) {
 }
 
 class Run {
+  #lastVerdicts;
+
   constructor(data) {
     this.name = data.name;
     this.summary = data.summary;
@@ -57,20 +68,23 @@ class Run {
     this.hasLeaders = !tendermint && this.system !== "" && this.cluster.leaderless_s !== null;
     this.roleWords = tendermint ? { title: "Proposer", verb: "proposes" }
       : this.hasLeaders ? { title: "Leader", verb: "leads" } : { title: "Running" };
-    this.faults = data.faults.map((fault) => {
-      const place = Run.#placeOf(fault.target);
-      const groups = this.#groupsWithout(place.links);
-      const isLong = fault.target.length > 40;
-      const where = groups.length > 1
-        ? groups.map((group) => group.join(" ")).join(" | ")
-        : isLong ? `of ${place.links.length} paths between servers` : fault.target;
-      const title = `${fault.kind} ${place.server > 0 ? `of server ${place.server}` : where}`;
-      return { ...fault, ...place, title, failureClass: classOf(fault) };
-    });
+    const noun = this.count === 1 ? "server" : "servers";
+    const servers = this.system ? `${this.system} ${noun}` : `${noun} without a protocol`;
+    const acting = data.summary.acts_on ? `, acting on ${data.summary.acts_on}` : "";
+    this.title = `${this.count} ${servers} in the network ${data.summary.options.topology}${acting}`;
+    this.faults = data.faults.map((fault, i) => ({
+      ...fault,
+      ...Run.#placeOf(fault.target),
+      end: fault.end < 0 ? this.end : fault.end,
+      isEndless: fault.end < 0,
+      number: i + 1,
+      failureClass: classOf(fault),
+    }));
+    this.injected = this.faults.filter(({ detail }) => detail !== "cause=no-path"); // those of the summary
+    this.incidents = data.incidents.map((each) => ({ ...each, server: +each.target })).sort((a, b) => a.start - b.start);
     this.verdicts = data.verdicts || {};
     for (const verdicts of Object.values(this.verdicts).flatMap(Object.values)) {
-      verdicts.time = timesOf(verdicts.time);
-      verdicts.anomalyTime = timesOf(verdicts.anomaly_time);
+      [verdicts.live, verdicts.time, verdicts.anomalyTime] = [verdicts.live, verdicts.time, verdicts.anomaly_time].map(timesOf);
       verdicts.anomaly = verdicts.anomaly.map((eighths) => 2 ** (eighths / 8));
     }
     this.votes = data.votes && { time: timesOf(data.votes.time), margin: data.votes.margin };
@@ -86,11 +100,78 @@ class Run {
       span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
     }
     this.congestion = data.congestion ?? [];
-    this.incidents = data.incidents; // older runs have none
-    this.incidentLog = data.incidentLog; // likewise
+    this.incidentLog = data.incidentLog; // older runs have none
     this.mistakes = data.mistakes || [];
-    this.#readHeartbeats(data.heartbeats || {});
+    this.heartbeats = data.heartbeats ?? {};
     this.#readOperations(data.operations, data.replication);
+    this.#listThings();
+  }
+
+  /** Gives all that a reader can choose a type and an index, by which an address names it. */
+  #listThings() {
+    this.things = {
+      fault: this.faults,
+      incident: this.incidents,
+      suspicion: this.suspicions,
+      mistake: this.mistakes,
+      operation: this.operations,
+      server: this.servers.map((server) => ({ server })),
+    };
+    for (const [type, things] of Object.entries(this.things)) {
+      things.forEach((thing, index) => Object.assign(thing, { run: this, type, index }));
+    }
+  }
+
+  /** The verdicts and rows of a detector, or those of the main one if it has none in this run. */
+  tableOf(detector) {
+    return this.summary.brief.find((table) => table.detector === detector) ?? this.summary.brief[0];
+  }
+
+  /** The other faults that held at some time of this one. */
+  overlapsOf(fault) {
+    return this.faults.filter((other) => other !== fault && other.start < fault.end && fault.start < other.end);
+  }
+
+  /** Of those observers that give verdicts at a time: the mean probabilities, and the median score. */
+  verdictAt(detector, target, observers, time) {
+    const pairs = observers.map((id) => this.verdicts[detector]?.[`${id}>${target}`]);
+    const live = pairs.filter((pair) => pair && lastAt(pair.live, time) % 2 === 0);
+    const rows = live.map((pair) => lastAt(pair.time, time) * CLASSES.length);
+    const shares = CLASSES.map((_, i) => d3.mean(live, ({ percent }, k) => percent[rows[k] + i]) ?? 0);
+    const anomaly = d3.median(live, (pair) => pair.anomaly[lastAt(pair.anomalyTime, time)]);
+    return { time, observers: live.length, shares, anomaly };
+  }
+
+  /** Each change of that verdict, by one observer or by all. */
+  verdictsOn(detector, target, observer) {
+    const key = [detector, target, observer].join();
+    if (this.#lastVerdicts?.key !== key) {
+      const observers = observer ? [observer] : this.servers;
+      const pairs = observers.flatMap((id) => this.verdicts[detector][`${id}>${target}`] ?? []);
+      const changes = new Set(pairs.flatMap(({ live, time, anomalyTime }) => live.concat(time, anomalyTime)));
+      const times = [...changes].sort(d3.ascending);
+      const verdicts = times.map((time) => this.verdictAt(detector, target, observers, time));
+      this.#lastVerdicts = { key, times, verdicts };
+    }
+    return this.#lastVerdicts;
+  }
+
+  /** Moments worth a look: faults, their ends, new leaders, and the first to suspect a server. */
+  get events() {
+    const events = this.faults.flatMap((thing) => [thing.start, thing.end].map((time) => ({ time, thing })));
+    for (const [server, { time, role }] of this.hasLeaders ? this.roles : []) {
+      const elected = time.filter((_, i) => Run.leads(role[i]) && !Run.leads(role[i - 1]));
+      events.push(...elected.map((each) => ({ time: each, thing: this.things.server[server - 1] })));
+    }
+    const until = new Map(); // a server is suspected by its first observer to its last
+    for (const span of this.suspicions) {
+      const key = `${span.detector} ${span.target}`;
+      if (span.start > (until.get(key) ?? -1)) {
+        events.push({ time: span.start, thing: span });
+      }
+      until.set(key, Math.max(until.get(key) ?? -1, span.end));
+    }
+    return events.filter(({ time }) => time >= this.begin && time < this.end);
   }
 
   /** The last event of each incident that was open at a time. */
@@ -104,8 +185,8 @@ class Run {
 
   /** The servers that were known to have lied at a time. */
   provenLiarsAt(time) {
-    const known = this.incidentLog?.filter((event) => event.time <= time) ?? this.incidents?.filter(({ start }) => start <= time);
-    return new Set((known ?? []).filter(({ proven }) => proven).map(({ target }) => target));
+    const known = this.incidentLog?.filter((event) => event.time <= time) ?? this.incidents.filter(({ start }) => start <= time);
+    return new Set(known.filter(({ proven }) => proven).map(({ target }) => target));
   }
 
   /** Which servers, or which paths between servers, a fault is at: 5, or 1>2/3-4. */
@@ -118,18 +199,6 @@ class Run {
       }
     }
     return { server: links.length > 0 ? 0 : +target, links };
-  }
-
-  /** Which servers still reach each other, over others too, where these ways are cut. */
-  #groupsWithout(links) {
-    const cut = new Set(links.map((way) => way.join()));
-    const groups = [];
-    for (const id of this.servers) {
-      const near = groups.filter((group) => group.some((other) => !cut.has([id, other].join())));
-      const joined = [...near.flat(), id].sort(d3.ascending);
-      groups.splice(0, Infinity, ...groups.filter((group) => !near.includes(group)), joined);
-    }
-    return groups;
   }
 
   #readRoles(roles) {
@@ -177,14 +246,6 @@ class Run {
     return Infinity;
   }
 
-  #readHeartbeats(pairs) {
-    this.heartbeats = new Map();
-    for (const [pair, { sent, sequence, delay }] of Object.entries(pairs)) {
-      const times = timesOf(sent);
-      this.heartbeats.set(pair, { sent: times, sequence, delay });
-    }
-  }
-
   #readOperations(operations, replication) {
     this.operations = [];
     if (!operations) {
@@ -207,6 +268,12 @@ class Run {
         });
       });
     }
+  }
+
+  /** The heartbeats around the suspicions of a pair, with the delay -1 if they were lost. */
+  heartbeatsOf(observer, target) {
+    const { sent = [], sequence, delay } = this.heartbeats[`${observer}>${target}`] ?? {};
+    return timesOf(sent).map((time, i) => ({ sent: time, sequence: sequence[i], delay: delay[i] }));
   }
 
   /** When the first server knew each write to be committed, or the client did, in order. */
@@ -241,38 +308,23 @@ class Run {
     return role === "leader" || role === "proposer";
   }
 
-  /** Moments at which a server becomes leader, in order: {time, server}. */
-  get elections() {
-    const elections = [];
-    for (const [server, { time, role }] of this.roles) {
-      role.forEach((each, i) => {
-        if (Run.leads(each) && !Run.leads(role[i - 1]) && time[i] > this.begin) {
-          elections.push({ time: time[i], server });
-        }
-      });
-    }
-    return elections.sort((a, b) => a.time - b.time);
-  }
-
   /** Whether somebody still waited for an answer when the run ended. */
   isOpen({ call, took }) {
     return took < 0 && call > this.end - 5 * SECOND; // for which clients wait
   }
 
   faultsAt(time) {
-    return this.faults.filter(({ start, end }) => start <= time && (end < 0 || time < end));
+    return this.faults.filter(({ start, end, isEndless }) => start <= time && (time < end || isEndless));
   }
 
   suspicionsAt(time) {
     return this.suspicions.filter(({ start, end }) => start <= time && time < end);
   }
 
-  /** The first part of a suspicion in which it was wrong, undefined of none. */
-  mistakeIn({ detector, observer, target, start, end }) {
-    return this.mistakes.find((mistake) => {
-      const isSame = mistake.detector === detector && mistake.observer === observer;
-      return isSame && mistake.target === target && mistake.start < end && mistake.end > start;
-    });
+  /** The first of these suspicions or false positives that overlaps one of the same observer. */
+  static overlapIn(spans, { detector, observer, target, start, end }) {
+    const isSame = (span) => span.detector === detector && span.observer === observer && span.target === target;
+    return spans.find((span) => isSame(span) && span.start < end && span.end > start);
   }
 
   /** The state of the path between two servers at a moment, and its description. */

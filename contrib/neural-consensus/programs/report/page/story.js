@@ -1,146 +1,150 @@
 // SPDX-License-Identifier: MIT
 
-// What happened in words and numbers: each fault with who noticed it and what clients felt, and the
-// figures of a run, beside those of a second one.
+// What happened, in the verdicts and rows that the run has stored, and the figures of a run beside
+// those of a second one.
 
-/** How soon observers suspected the server: 0.21 s (4 of 4). */
-function noticed(notice) {
-  if (!notice || notice.observers === 0) {
-    return "";
-  }
-  const count = `${notice.noticed} of ${notice.observers}`;
-  return notice.first_s === null ? "not at all" : `${inWords(notice.first_s * SECOND)} (${count})`;
-}
+/** What a reader looks for in a verdict. Words in capitals are errors. */
+const KEY_PHRASES = new RegExp(`(${[
+  /right for \d+ of \d+ faults|\d+ false incidents?|\d+ suspicions?/,
+  /[\d.]+ m?s of downtime|(?:the longest|open for) [\d.]+ m?s/,
+  /\b[A-Z]{2,}(?: [A-Z]{2,})+|\b[A-Z]{6,}/,
+].map(({ source }) => source).join("|")})`);
 
-/** The same with the median observer first, as a run prints it: 0.30 s; 0.21 s (4 of 4). Slow is not down. */
-function suspectedBy(run, name, fault, notice) {
-  const median = notice?.median_s == null ? "–" : inWords(notice.median_s * SECOND);
-  const text = notice?.noticed > 0 ? `${median}; ${noticed(notice)}` : noticed(notice);
-  const isMistake = run.mistakes.some(({ detector, target, start }) => {
-    return detector === name && target === fault.server && start >= fault.start && (fault.end < 0 || start < fault.end);
+/** The columns of the table, as head and key. One that no row has is left out. */
+const COLUMNS = [
+  ["No.", "number"],
+  ["At", "at"],
+  ["For", "length"],
+  ["Fault", "fault"],
+  ["Suspected\nafter", "suspected_after"],
+  ["Diagnosis, and when it was known", "incidents"],
+  ["Right?", "outcome"],
+  ["New leader\nafter", "new_leader_after"],
+  ["Failover", "failover"],
+  ["Longest pause\nof writes", "no_writes"],
+  ["Late\nrequests", "late_requests"],
+  ["Longest\nwait", "longest_wait"],
+  ["Overlaps\nno.", "overlaps"],
+];
+
+function tellVerdict(place, verdict) {
+  const card = place.append("p");
+  const split = verdict.indexOf(": ") + 2;
+  card.append("span").text(verdict.slice(0, split));
+  verdict.slice(split).split(KEY_PHRASES).forEach((part, i) => {
+    card.append(i % 2 === 1 ? "b" : "span").classed("error", i % 2 === 1 && /^[A-Z]/.test(part)).text(part);
   });
-  return text && notice.first_s !== null && isMistake ? `${text}, a false positive` : text;
 }
 
-/** The class that observers reported longest, and how soon if it was the right one. */
-function namedBy(notice) {
-  if (!notice?.reported) {
-    return noticed(notice); // older summaries have only the time
-  }
-  if (notice.reported !== notice.class) {
-    return `${notice.reported} (wrong)`;
-  }
-  return `${notice.reported} ${notice.first_s === null ? "already before" : `after ${noticed(notice)}`}`;
-}
-
-/** Who led when a fault began, and who took over. */
-function succession(run, fault) {
-  const before = run.leaderAt(fault.start - 1);
-  const end = fault.end < 0 ? run.end : Math.min(fault.end + 5 * SECOND, run.end);
-  const next = run.elections.find(({ time }) => time > fault.start && time < end);
-  const led = before ? `server ${before}` : "none";
-  if (next) {
-    return `${led}, then server ${next.server} after ${inWords(next.time - fault.start)}`;
-  }
-  return run.leaderAt(end - 1) === before ? `${led}, all along` : `${led}, then none`;
-}
-
-/** The time until the next leader's first commit, of a fault in the summary: 1.30 s: 1.20 s + 0.10 s. */
-function failoverOf({ failover_s: all, detection_s: detection, election_s: election, failover_done: isDone }) {
-  const seconds = (value) => inWords(value * SECOND);
-  if (isDone === false) {
-    return "not before the end of the run";
-  }
-  return all ? `${seconds(all)}: ${seconds(detection)} + ${seconds(election)}` : "";
-}
-
-/** How long clients waited for what they asked for, or still waited for, during a fault. */
-function felt(run, fault) {
-  const end = fault.end < 0 ? run.end : fault.end;
-  const asked = run.operations.filter((each) => {
-    return each.call < end && (each.took < 0 ? each.call >= fault.start : each.call + each.took > fault.start);
-  });
-  const answered = asked.map(({ took }) => took).filter((took) => took >= 0);
-  if (asked.length === 0) {
-    return "";
-  }
-  const lost = asked.filter((each) => each.took < 0 && !run.isOpen(each)).length;
-  const usual = answered.length > 0 ? `${inWords(d3.median(answered))}, up to ${inWords(d3.max(answered))}` : "";
-  return [usual, lost > 0 ? `${lost} of ${asked.length} got no answer` : ""].filter(Boolean).join("; ");
-}
-
-/** The verdict on safety, which older summaries do not have. */
-function tellSafety(place, run, course) {
-  const { verdict = "not checked", text = "Safety: not checked." } = run.summary.safety ?? {};
-  d3.select(place).append("p").attr("data-verdict", verdict).text(course.runs.length > 1 ? `${run.name}: ${text}` : text);
-}
-
-/** What each detector makes of the verdicts of all observers, beside the truth. */
-function tellIncidents(place, run, course) {
-  const MOST = 100;
-  for (const name of new Set((run.incidents ?? []).map(({ detector }) => detector))) {
-    // The truth knows no change of a route, so an incident without a fault need not be wrong.
-    const own = run.incidents.filter(({ detector }) => detector === name)
-      .map((row) => row.truth === "wrong: no fault" ? { ...row, outcome: "", truth: "no injected fault" } : row);
-    const openings = (run.incidentLog ?? []).filter(({ detector, change }) => detector === name && change === "opened");
-    const spells = d3.group(openings, ({ incident }) => incident);
-    const rows = own.slice(0, MOST).map(({ start, end, diagnosis, truth, incident }) => {
-      const count = spells.get(incident)?.length;
-      const breaks = count > 1 ? `, in ${count} spells` : "";
-      const text = `${(start / SECOND).toFixed(1)} to ${(end / SECOND).toFixed(1)} s${breaks}`;
-      return [{ text, choose: () => course.choose(run, undefined, start, true) }, diagnosis ? withServer(diagnosis) : "–", truth];
-    });
-    if (own.length > MOST) {
-      rows.push(["", `${own.length - MOST} more are in incidents.csv`, ""]);
+/** A line for each incident of a row. Where a fault has no incident, it says why. */
+function tellIncidents(cell, { incidents = [], outcome }) {
+  for (const { diagnosis, known_after: known, why } of incidents) {
+    const line = cell.append("div").attr("class", "incident");
+    const words = line.append("span");
+    words.append("span").classed("error", isError(diagnosis)).text(diagnosis);
+    if (diagnosis.startsWith("MISSED") || ["not scored", "false"].includes(outcome)) {
+      words.append("span").attr("class", "quiet").text(` ${why && `– ${why}`}`);
     }
-    const table = tableOf(place, [course.runs.length > 1 ? run.name : "Time", `Diagnosis by ${name}`, "Right or wrong"], rows);
-    table.selectAll("tbody tr").attr("data-outcome", (_, i) => own[i].outcome);
+    line.append("span").attr("class", "quiet").text(known === "-" ? "" : `after ${known}`);
   }
+}
+
+/** What the table says of a stored row, and the thing that a click on it chooses. */
+function rowOf(run, detector, row) {
+  const opened = run.incidents.filter((each) => each.detector === detector && Math.abs(each.start - row.start_s * SECOND) < 1);
+  const isTold = ({ title }) => row.incidents[0].diagnosis.startsWith(title);
+  const thing = run.faults[row.number - 1] ?? opened.find(isTold) ?? opened[0];
+  const overlaps = row.number ? run.overlapsOf(thing).map(({ number }) => number) : [];
+  const isTrue = !row.number && ["right", "repeated"].includes(row.outcome); // and no fault to be right about
+  return {
+    ...row,
+    thing,
+    at: `${row.start_s.toFixed(1)} s`,
+    length: thing.isEndless ? "the rest" : `${((row.end_s ?? thing.end / SECOND) - row.start_s).toFixed(1)} s`,
+    outcome: isTrue ? "true" : row.outcome,
+    overlaps: overlaps.length > 3 ? `${overlaps.length} faults` : overlaps.join(", ") || undefined,
+  };
 }
 
 function tellFaults(place, run, course) {
-  // The summary scores injected faults only, in their order.
-  const injected = run.faults.filter(({ detail }) => detail !== "cause=no-path");
-  const partitions = run.faults.length - injected.length;
-  if (partitions > 0) {
-    d3.select(place).append("p").text(
-      `The network itself left servers without a path ${partitions === 1 ? "once" : `${partitions} times`}, ` +
-      "as when they are out of range or a relay is down. The drawing below shows these partitions.");
+  const { detector, rows: stored, remarks } = run.tableOf(course.detector);
+  const rows = stored.map((row) => rowOf(run, detector, row));
+  const columns = COLUMNS.filter(([, key]) => rows.some((row) => row[key] != null));
+  const fillers = {
+    fault: (cell, { fault }) => cell.append("button").attr("type", "button").attr("class", "link").text(fault),
+    incidents: tellIncidents,
+    outcome: (cell, { outcome }) => cell.attr("class", "outcome").append("span").text(outcome),
+  };
+  const fillFigure = (cell, row, key) => {
+    cell.attr("class", isError(row[key]) ? "figure error" : "figure").text(row[key] === "-" ? "–" : row[key]);
+  };
+  const cellsOf = (row) => columns.map(([, key]) => (cell) => (fillers[key] ?? fillFigure)(cell, row, key));
+  if (rows.length > 0) {
+    const table = tableOf(place.node(), columns.map(([head]) => head), rows.map(cellsOf));
+    table.node().parentElement.classList.toggle("long", rows.length > 60);
+    table.selectAll("th").classed("figure", (_, i) => !fillers[columns[i][1]]);
+    table.selectAll("tbody tr").data(rows.map(({ thing }) => thing)).attr("data-outcome", (_, i) => rows[i].outcome)
+      .each((thing, i, lines) => lines[i].addEventListener("click", () => course.choose(thing, momentIn(thing), true)));
   }
-  if (injected.length === 0) {
-    d3.select(place).append("p").text(partitions > 0 ? "No fault was injected." : "Nothing was broken in this run.");
-    return;
-  }
-  const MOST = 100; // rows that somebody reads
-  const classifiers = run.incidents ? [] : Object.keys(run.verdicts);
-  const hasFailovers = run.summary.faults.some((fault) => fault.failover_s || fault.failover_done === false);
-  const head = [
-    "Fault",
-    "At",
-    "For",
-    ...run.detectors.map((name) => `Suspected by ${name} after: median; first`),
-    ...classifiers.map((name) => `Class reported by ${name}`),
-    ...(run.hasLeaders ? ["Leader"] : []),
-    ...(hasFailovers ? [`Failover: until ${run.system} asks for votes + election`] : []),
-    ...(run.summary.clients ? ["Clients' wait: median, longest"] : []),
+  const [hasCosts, limit] = [rows.some((row) => row.late_requests), run.summary.clients?.latency_limit_s];
+  const explanations = [
+    run.injected.length === 0 && "No fault was injected.",
+    rows.some((row) => row.suspected_after === "MISSED") && "A suspicion is MISSED if no observer had one in time.",
+    hasCosts && `A request is late if it fails or waits over ${inWords(limit * SECOND)}.`,
+    hasCosts && rows.some((row) => row.overlaps) &&
+      "Where faults overlap, it counts for the one that removed the leader, or else for the latest.",
   ];
-  const rows = injected.slice(0, MOST).map((fault, i) => {
-    const { suspected = {}, named, named_by: by } = run.summary.faults[i] ?? {};
-    return [
-      { text: fault.title, choose: () => course.choose(run, fault, fault.start, true) },
-      `${(fault.start / SECOND).toFixed(2)} s`,
-      fault.end < 0 ? "the rest" : inWords(fault.end - fault.start),
-      ...run.detectors.map((name) => suspectedBy(run, name, fault, suspected[name])),
-      ...classifiers.map((name) => namedBy(by ? by[name] : named)),
-      ...(run.hasLeaders ? [succession(run, fault)] : []),
-      ...(hasFailovers ? [failoverOf(run.summary.faults[i] ?? {})] : []),
-      ...(run.summary.clients ? [felt(run, fault)] : []),
-    ];
+  [explanations.filter(Boolean).join(" "), ...remarks].forEach((text) => place.append("p").text(text));
+}
+
+/** The verdicts and the table of each run, for the chosen detector. */
+function tellStory(course) {
+  const hadFocus = document.activeElement.name;
+  d3.selectAll("#verdicts > *, #faults > *").remove();
+  course.runs.forEach((run, i) => {
+    const { detector, verdicts } = run.tableOf(course.detector);
+    const [column, place] = [d3.select("#verdicts").append("div"), d3.select("#faults").append("div")];
+    if (course.runs.length > 1) {
+      column.append("h3").text(`${run.name}: ${run.title}`);
+    }
+    const cards = column.append("div").attr("class", "cards");
+    verdicts.forEach((each) => tellVerdict(cards, each));
+    const heading = place.append("h3").text(`The faults${course.runs.length > 1 ? ` of ${run.name}` : ""}`);
+    if (run.summary.brief.length > 1) {
+      const select = heading.append("label").text(", as seen by ").append("select").attr("name", `detector-${i}`).node();
+      select.append(...run.summary.brief.map((each) => new Option(each.detector)));
+      select.value = detector;
+      select.addEventListener("change", () => course.chooseDetector(select.value));
+    } else if (detector) {
+      heading.append("span").text(`, as seen by ${detector}`);
+    }
+    tellFaults(place, run, course);
   });
-  tableOf(place, head, rows);
-  if (injected.length > MOST) {
-    d3.select(place).append("p").text(`${injected.length - MOST} more faults are in the drawing below.`);
+  document.getElementsByName(hadFocus)[0]?.focus();
+}
+
+/** What is the same for all detectors: the title, safety, notes, figures and commands. */
+function tellRuns(runs) {
+  const [run] = runs;
+  const title = runs.length > 1 ? runs.map(({ name }) => name).join(" and ") : run.title;
+  document.title = `${title} · neural-consensus`;
+  d3.select("#title").text(title);
+  const seconds = (time) => `${+(time / SECOND).toFixed(2)} s`;
+  const time = `${seconds(run.end - run.begin)} of ${run.summary.real_time ? "real" : "simulated"} time`;
+  const warmUp = run.begin > 0 ? ` after a warm-up of ${seconds(run.begin)}` : "";
+  const watching = run.detectors.length > 0 ? `, watched by ${run.detectors.join(", ")}` : "";
+  const acting = watching && !run.summary.acts_on ? " No detector acts." : "";
+  const setting = `Run ${run.name}: ${time}${warmUp}${watching}.${acting}`;
+  d3.select("#setting").text(runs.length > 1 ? "Two runs side by side." : setting);
+  for (const { name, summary } of runs) {
+    const { verdict = "not checked", text = "Safety: not checked." } = summary.safety ?? {};
+    d3.select("#safety").append("p").attr("data-verdict", verdict).text(runs.length > 1 ? `${name}: ${text}` : text);
+    d3.select("#commands").append("pre").text(summary.command || "consensus-scenario --config=summary.json");
   }
+  const told = runs.flatMap(({ summary }) => summary.brief[0].remarks);
+  const notes = new Set(runs.flatMap(({ summary }) => summary.notes ?? []).map((note) => `Note: ${note}`));
+  [...notes].filter((note) => !told.includes(note)).forEach((note) => d3.select("#notes").append("p").text(note));
+  tellNumbers(document.getElementById("numbers"), runs);
 }
 
 /** Figures of a run: name, value, and how to write it. */
@@ -171,13 +175,6 @@ function figuresOf({ summary, detectors, cluster, begin }) {
   return figures.filter(([, value]) => value !== undefined && value !== null);
 }
 
-/** What would mislead a reader of the figures, each note once. */
-function tellNotes(place, runs) {
-  for (const note of new Set(runs.flatMap(({ summary }) => summary.notes ?? []))) {
-    d3.select(place).append("p").text(`${note}.`);
-  }
-}
-
 /** One run's figures one beside the other, two runs' in a table with the differences. */
 function tellNumbers(place, runs) {
   const all = runs.map(figuresOf);
@@ -188,7 +185,6 @@ function tellNumbers(place, runs) {
       item.append("dt").text(name);
       item.append("dd").text(write(value));
     }
-    tellNotes(place, runs);
     return;
   }
   const names = [...new Set(all.flat().map(([name]) => name))];
@@ -205,5 +201,4 @@ function tellNumbers(place, runs) {
     return [name, ...cells, sign + a[2](Math.abs(difference))];
   });
   tableOf(place, ["", ...runs.map(({ name }) => name), "Difference"], rows);
-  tellNotes(place, runs);
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 
-// A run over time, drawn row by row on a canvas: what broke, who led, who was suspected, and what
-// clients noticed.
+// A run over time, drawn row by row: what broke, what the detector said, who led, who was
+// suspected, and what clients noticed. Each row has its legend beside its title.
 
 // A colour has one meaning, here and in the pictures: see python/neural_consensus/plot_style.py.
 const COLOUR = {
   ink: "#1b1b1b",
-  quiet: "#767676",
+  quiet: "#595959",
   line: "#dcdcdc",
   data: "#555555",
   leader: "#009e73",
@@ -14,6 +14,8 @@ const COLOUR = {
   follower: "#cfe9df",
   suspicion: "#d55e00",
   falsePositive: "#7a2e00",
+  error: "#a32400",
+  open: "#a0a0a0",
 };
 const CLASSES = [
   { name: "healthy", colour: "#e8eef2" },
@@ -26,488 +28,309 @@ const CLASSES = [
 
 /** So many congested links and processors get a row. */
 const MOST_QUEUES = 4;
+/** Height of a lane of faults or incidents, and how many lanes their labels may ask for. */
+const [LABELLED_LANE, MOST_LABELLED_LANES] = [22, 9];
 
 const colourOf = (failureClass) => CLASSES.find(({ name }) => name === failureClass).colour;
-
-/** The thing with the least distance, undefined of none. */
-function nearest(things, distance) {
-  const distances = things.map(distance);
-  return things[distances.indexOf(d3.min(distances))];
-}
-
-/** Part of the page's width that names the rows. */
-const gutterOf = (width) => (width < 600 ? 78 : 150);
+const legendOf = (classes) => classes.map(({ name, colour }) => [null, colour, name]);
 
 class Timeline {
   /**
-   * @param {HTMLElement} place in which it draws
+   * @param {HTMLCanvasElement} canvas on which it draws
    * @param {Run} run
    * @param {Course} course window of time, moment and choice that all timelines share
    */
-  constructor(place, run, course) {
-    this.run = run;
-    this.course = course;
-    this.canvas = place.appendChild(document.createElement("canvas"));
-    this.canvas.setAttribute("role", "img");
-    this.canvas.setAttribute("aria-label", `Faults, leaders, suspicions and answers of ${run.name}`);
-    const isMany = run.count > 10;
-    this.lane = isMany ? 7 : 14;
-    this.rows = this.#makeRows();
-    this.canvas.addEventListener("click", (event) => this.#choose(event));
+  constructor(canvas, run, course) {
+    Object.assign(this, { canvas, run, course });
+    this.lane = run.count <= 10 ? 14 : run.count <= 30 ? 11 : 7;
   }
 
-  #makeRows() {
+  get x() {
+    return this.sheet.x;
+  }
+
+  /** A picture to pass on has the run's title, and nothing about the moment or the choice. */
+  draw(width, ratio, isPicture = false) {
+    const { run, course } = this;
+    const sheet = new Sheet(this.canvas, width, course.window);
+    Object.assign(this, { sheet, isPicture });
+    this.rows = this.#makeRows(isPicture || course.runs.length > 1 ? `${run.name}: ${run.title}` : "");
+    let bottom = 0;
+    for (const row of this.rows) {
+      row.entries = sheet.flow(row.title ?? "", row.legend ?? []);
+      row.titleY = bottom + 17;
+      row.top = row.title ? row.titleY + 13 + 16 * (row.entries.at(-1)?.line ?? 0) : bottom + 2;
+      bottom = row.top + row.height;
+    }
+    sheet.clear(bottom + 6, ratio);
+    const ticks = sheet.x.ticks(Math.max(2, (sheet.right - sheet.left) / 90));
+    for (const row of this.rows) {
+      sheet.text(row.title ?? "", 0, row.titleY, { colour: COLOUR.ink, font: FONT.title });
+      row.entries.forEach((entry) => sheet.explain(entry, row.titleY + 16 * entry.line));
+      ticks.forEach((tick) => sheet.box(sheet.x(tick), row.top, 0.5, row.height, row.isAxis ? "#fff" : COLOUR.line));
+      row.draw.call(this, row, ticks);
+      if (!isPicture && !row.isAxis) {
+        sheet.bar({ start: course.moment, end: course.moment }, row.top - 2, row.height + 4, "#1b1b1b99");
+      }
+    }
+    if (!isPicture && course.choice?.type !== "server") {
+      sheet.outline(course.choice);
+    }
+  }
+
+  #makeRows(title) {
     const { run } = this;
-    const rows = [{ title: "", height: 22, draw: this.#drawAxis }];
-    this.faultLanes = Timeline.#stack(run.faults, run.end);
-    this.nextInLane = Timeline.#successors(run.faults, this.faultLanes);
-    if (run.faults.length > 0) {
-      const height = 16 * (1 + d3.max(this.faultLanes));
-      rows.push({ title: "Faults", height, draw: this.#drawFaults, pick: this.#pickFault });
-    }
-    const queues = this.#busiestQueues();
-    for (const [place, spans] of queues.slice(0, MOST_QUEUES)) {
-      const others = place === queues[MOST_QUEUES - 1]?.[0] ? queues.length - MOST_QUEUES : 0;
-      const trouble = place.startsWith("the path ") ? "Natural slowness" : "Congestion";
-      const title = `${trouble} of ${place}${others > 0 ? ` (congestion.csv has ${others} more)` : ""}`;
-      rows.push({ title, height: 12, spans, draw: this.#drawCongestion });
-    }
-    const height = run.count * this.lane;
-    rows.push({ title: run.roleWords.title, height, lanes: run.servers, draw: this.#drawRoles });
-    if (run.votes) {
-      const title = "Voting power that could still fail";
-      rows.push({ title, height: 40, name: this.#nameMargins, draw: this.#drawMargins });
-    }
-    for (const detector of run.detectors) {
-      const wrong = run.summary.detectors[detector].mistakes;
-      const title = `Suspected by ${detector} (${wrong} ${wrong === 1 ? "false positive" : "false positives"})`;
-      const spans = run.suspicions.filter((span) => span.detector === detector);
-      const mistakes = run.mistakes.filter((mistake) => mistake.detector === detector);
-      const draw = this.#drawSuspicions;
-      const pick = this.#pickSuspicion;
-      rows.push({ title, height, lanes: run.servers, spans, mistakes, draw, pick });
-    }
-    for (const detector of Object.keys(run.verdicts)) {
-      const title = () => {
-        const [observer, target] = this.course.pairOf(run);
-        return `Class of server ${target}, by ${detector} on server ${observer}`;
-      };
-      rows.push({ title, height: 60, detector, draw: this.#drawVerdicts });
-      const threshold = run.summary.detectors[detector]?.anomaly_threshold;
-      if (threshold) {
-        const y = d3.scaleLog([threshold / 20, threshold * 50], [44, 2]).clamp(true);
-        const [name, draw] = [this.#nameThreshold, this.#drawAnomalies];
-        rows.push({ title: `Anomaly score of that server, by ${detector}`, height: 46, detector, threshold, y, name, draw });
-      }
-    }
-    if (run.operations.length > 0) {
-      const height = 90;
-      const y = Timeline.#heightsOf(run.operations, height);
-      const [name, draw, pick] = [this.#nameTimes, this.#drawOperations, this.#pickOperation];
-      rows.push({ title: "Latency", height, y, name, draw, pick });
-    }
-    if (run.commits.length > 0) {
-      rows.push({ title: "Writes committed per second", height: 34, draw: this.#drawCommits });
-    }
-    return rows;
+    const { detector } = run.tableOf(this.course.detector);
+    const axis = { height: 18, isAxis: true, draw: this.#drawAxis };
+    const incidents = run.incidents.filter((each) => each.detector === detector);
+    return [
+      { ...axis, title },
+      run.faults.length > 0 && this.#labelledRow("Faults", run.faults),
+      incidents.length > 0 && this.#labelledRow(`Incidents of ${detector}`, incidents),
+      ...(run.verdicts[detector] ? this.#verdictRows(detector) : []),
+      this.#roleRow(),
+      run.votes && { title: "Voting power that could still fail", height: 40, draw: this.#drawMargins },
+      ...run.detectors.map((name, i) => this.#suspicionRow(name, i === 0)),
+      ...this.#congestionRows(),
+      run.operations.length > 0 && this.#latencyRow(),
+      run.commits.length > 0 && { title: "Writes committed per second", height: 34, draw: this.#drawCommits },
+      axis,
+    ].filter(Boolean);
   }
 
-  /** Each congested place with its spans, the longest first. */
-  #busiestQueues() {
-    const lengthOf = (spans) => d3.sum(spans, ({ start, end }) => end - start);
-    const queues = d3.group(this.run.congestion, ({ place }) => place);
-    return [...queues].sort(([, a], [, b]) => lengthOf(b) - lengthOf(a));
-  }
-
-  /** Lanes so that faults at one time lie one below the other. */
-  static #stack(faults, duration) {
-    const ends = [];
-    return faults.map(({ start, end }) => {
-      let lane = ends.findIndex((taken) => taken <= start);
-      lane = lane < 0 ? ends.length : lane;
-      ends[lane] = end < 0 ? duration : end;
-      return lane;
-    });
-  }
-
-  static #successors(faults, lanes) {
-    const following = []; // by lane
-    const successors = new Array(faults.length);
-    for (let i = faults.length - 1; i >= 0; --i) {
-      successors[i] = following[lanes[i]];
-      following[lanes[i]] = faults[i];
-    }
-    return successors;
-  }
-
-  draw() {
-    const width = this.canvas.parentElement.clientWidth;
-    const gap = 20; // in which a row's title stands
-    let top = 0;
-    for (const row of this.rows) {
-      row.top = top + (row.title ? gap : 0);
-      top = row.top + row.height;
-    }
-    const height = top + 6;
-    const ratio = window.devicePixelRatio || 1;
-    this.canvas.width = width * ratio;
-    this.canvas.height = height * ratio;
-    this.canvas.style.height = `${height}px`;
-    this.gutter = gutterOf(width);
-    this.width = width;
-    this.x = d3.scaleLinear(this.course.window, [this.gutter, width - 8]);
-
-    const pen = this.canvas.getContext("2d");
-    this.pen = pen;
-    pen.scale(ratio, ratio);
-    pen.font = "12px system-ui, sans-serif";
-    for (const row of this.rows) {
-      pen.fillStyle = COLOUR.ink;
-      pen.textAlign = "left";
-      pen.textBaseline = "alphabetic";
-      pen.font = "600 12px system-ui, sans-serif";
-      pen.fillText(typeof row.title === "string" ? row.title : row.title(), 0, row.top - 6);
-      pen.font = "12px system-ui, sans-serif";
-      if (row.lanes) {
-        this.#nameLanes(row);
-      }
-      row.name?.call(this, row);
-      pen.save();
-      pen.beginPath();
-      pen.rect(this.gutter, row.top - 1, width - 8 - this.gutter, row.height + 2);
-      pen.clip();
-      row.draw.call(this, row);
-      pen.restore();
-    }
-    const moment = this.x(this.course.moment);
-    if (moment >= this.gutter) {
-      pen.fillStyle = COLOUR.ink;
-      pen.fillRect(Math.round(moment), 0, 1, height);
-    }
-  }
-
-  #nameLanes(row) {
-    const { pen } = this;
-    pen.textBaseline = "middle";
-    row.lanes.forEach((id, i) => {
-      const y = row.top + i * this.lane;
-      if (this.lane >= 12 || i % 5 === 4 || i === 0) {
-        const name = this.run.hosts[id - 1];
-        pen.fillStyle = COLOUR.quiet;
-        pen.fillText(this.gutter < 100 ? name.split(" ")[0] : name, 0, y + this.lane / 2, this.gutter - 6);
-      }
-      pen.fillStyle = COLOUR.line;
-      pen.fillRect(this.gutter, y + this.lane - 1, this.width, 0.5);
-    });
-  }
-
-  /** Left end and width of a span, at least wide enough to be seen. */
-  #span(start, end) {
-    const left = Math.max(this.x(start), this.gutter - 1);
-    return [left, Math.max(Math.min(this.x(end), this.width) - left, 1.5)];
-  }
-
-  #isInView(start, end) {
-    const [from, to] = this.course.window;
-    return start <= to && end >= from;
-  }
-
-  #drawAxis(row) {
-    const { pen } = this;
-    const ticks = this.x.ticks(Math.max(2, (this.width - this.gutter) / 90));
+  #drawAxis({ top }, ticks) {
+    const { sheet } = this;
     const decimals = Math.max(0, -Math.floor(Math.log10((ticks[1] - ticks[0]) / SECOND + 1e-9)));
-    pen.textBaseline = "middle";
     for (const tick of ticks) {
-      const isLast = this.x(tick) > this.width - 30;
-      pen.textAlign = isLast ? "right" : this.x(tick) < this.gutter + 20 ? "left" : "center";
-      pen.fillStyle = COLOUR.quiet;
-      pen.fillText(`${(tick / SECOND).toFixed(decimals)} s`, this.x(tick), row.top + 9);
-      pen.fillRect(this.x(tick), row.top + 17, 1, 5);
+      const align = sheet.x(tick) > sheet.width - 30 ? "right" : "center";
+      sheet.text(`${(tick / SECOND).toFixed(decimals)} s`, sheet.x(tick), top + 10, { align });
     }
   }
 
-  #drawFaults(row) {
-    const { pen } = this;
-    pen.textBaseline = "middle";
-    this.run.faults.forEach((fault, i) => {
-      const end = fault.end < 0 ? this.run.end : fault.end;
-      if (!this.#isInView(fault.start, end)) {
-        return;
-      }
-      const [left, width] = this.#span(fault.start, end);
-      const y = row.top + 16 * this.faultLanes[i];
-      pen.fillStyle = colourOf(fault.failureClass);
-      pen.fillRect(left, y, width, 14);
-      const lengthOf = (words) => pen.measureText(words).width + 8;
-      const text = [fault.title, fault.kind].find((words) => lengthOf(words) < width) ?? fault.kind;
-      const length = lengthOf(text);
-      const next = this.nextInLane[i];
-      if (length < width) {
-        pen.fillStyle = ["crashed", "partitioned"].includes(fault.failureClass) ? "#fff" : COLOUR.ink;
-        pen.fillText(text, left + 4, y + 7.5);
-      } else if (!next || this.x(next.start) > left + width + length) {
-        pen.fillStyle = COLOUR.ink;
-        pen.fillText(text, left + width + 4, y + 7.5);
-      }
-    });
+  /** Where the label of a bar begins and ends, so that it is whole. */
+  #placeOfLabel({ start, title }, x) {
+    const width = this.sheet.widthOf(title);
+    const left = Math.min(Math.max(x(start), this.sheet.left), this.sheet.right - width);
+    return [left, left + width];
   }
 
-  #drawCongestion(row) {
-    this.pen.fillStyle = COLOUR.data;
-    for (const { start, end } of row.spans.filter((span) => this.#isInView(span.start, span.end))) {
-      const [left, width] = this.#span(start, end);
-      this.pen.fillRect(left, row.top, width, row.height - 2);
+  /** Stacks faults or incidents so that their labels fit in the whole run. Zooming keeps the lanes. */
+  #labelledRow(title, things) {
+    const x = this.sheet.x.copy().domain(this.course.whole);
+    const lanes = [];
+    for (const thing of things) {
+      const [left, right] = this.#placeOfLabel(thing, x);
+      const free = lanes.filter(({ end }) => end <= thing.start);
+      let lane = free.find((each) => each.right + 6 < left);
+      if (!lane && (lanes.length < MOST_LABELLED_LANES || free.length === 0)) {
+        lanes.push((lane = { things: [] }));
+      }
+      lane ??= free.sort((a, b) => a.right - b.right)[0];
+      Object.assign(lane, { right: Math.max(right, x(thing.end)), end: thing.end }).things.push(thing);
     }
+    const legend = legendOf(CLASSES.filter(({ name }) => things.some((each) => each.failureClass === name)));
+    if (things.some(({ outcome }) => outcome === "missed")) {
+      legend.push([null, COLOUR.line, "missed"]);
+    }
+    return { title, legend, lanes, height: LABELLED_LANE * lanes.length, draw: this.#drawLabelled };
   }
 
-  #pickFault(row, time, y) {
-    const lane = Math.floor(y / 16);
-    const near = this.#reach();
-    return this.run.faults.find(({ start, end }, i) => {
-      const isOver = start - near <= time && (end < 0 || time <= end + near);
-      return this.faultLanes[i] === lane && isOver;
-    });
-  }
-
-  #drawRoles(row) {
-    const { pen, run } = this;
-    row.lanes.forEach((id, lane) => {
-      const { time, role } = run.roles.get(id);
-      const y = row.top + lane * this.lane;
-      time.forEach((start, i) => {
-        const end = time[i + 1] ?? run.end;
-        if (!this.#isInView(start, end)) {
-          return;
+  /** A label that would stand over another bar is left out, until the reader zooms in. */
+  #drawLabelled({ top, lanes }) {
+    const { sheet } = this;
+    lanes.forEach(({ things }, lane) => {
+      const y = top + LABELLED_LANE * lane;
+      let taken = 0; // by the last label or bar
+      things.filter(({ start, end }) => end >= sheet.x.domain()[0] && start <= sheet.x.domain()[1]).forEach((thing, i, shown) => {
+        const [left, right] = this.#placeOfLabel(thing, sheet.x);
+        const end = Math.min(sheet.x(thing.end), sheet.right);
+        sheet.bar(thing, y + 13, 7, thing.outcome === "missed" ? COLOUR.line : colourOf(thing.failureClass), thing);
+        if (left >= taken && right <= sheet.x(shown[i + 1]?.start ?? Number.MAX_SAFE_INTEGER)) {
+          sheet.text(thing.title, left, y + 7, { colour: isError(thing.title) ? COLOUR.error : COLOUR.ink });
+          sheet.note(thing, left, y + 2, Math.max(right, end) - left, 18);
+          taken = right;
         }
-        const [left, width] = this.#span(start, end);
-        if (Run.leads(role[i])) {
-          pen.fillStyle = COLOUR.leader;
-          pen.fillRect(left, y, width, this.lane - 2);
-        } else if (role[i].endsWith("candidate")) {
-          pen.fillStyle = COLOUR.candidate;
-          pen.fillRect(left, y, width, this.lane - 2);
-        } else if (role[i] === "down") {
-          pen.fillStyle = COLOUR.ink;
-          pen.fillRect(left, y + this.lane / 2 - 1, width, 1);
-        } else {
-          pen.fillStyle = COLOUR.follower;
-          pen.fillRect(left, y + this.lane / 4, width, this.lane / 2 - 2);
-        }
+        taken = Math.max(taken, end);
       });
     });
   }
 
-  /** Each target has a lane, in which each observer has a line. */
-  #drawSuspicions(row) {
-    for (const span of row.spans) {
-      this.#drawLine(row, span, COLOUR.suspicion);
-    }
-    for (const mistake of row.mistakes) {
-      this.#drawLine(row, mistake, COLOUR.falsePositive);
-    }
+  #congestionRows() {
+    const { congestion } = this.run;
+    const queues = [...new Set(congestion.map(({ place }) => place))]
+      .map((place) => ({ place, spans: congestion.filter((span) => span.place === place) }));
+    const lengthOf = ({ spans }) => d3.sum(spans, ({ start, end }) => end - start);
+    return queues.sort((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MOST_QUEUES).map(({ place, spans }, i) => {
+      const others = i === MOST_QUEUES - 1 ? queues.length - MOST_QUEUES : 0;
+      const trouble = place.startsWith("the path ") ? "Natural slowness" : "Congestion";
+      const title = `${trouble} of ${place}${others > 0 ? ` (congestion.csv has ${others} more)` : ""}`;
+      const draw = ({ top }) => spans.forEach((span) => this.sheet.bar(span, top, 7, COLOUR.data));
+      return { title, spans, height: 7, draw };
+    });
   }
 
-  #drawLine(row, span, colour) {
-    if (!this.#isInView(span.start, span.end)) {
-      return;
-    }
-    const { pen } = this;
-    const thickness = (this.lane - 2) / Math.max(1, this.run.count - 1);
-    const top = row.top + (span.target - 1) * this.lane;
-    const [left, width] = this.#span(span.start, span.end);
-    pen.fillStyle = colour;
-    pen.fillRect(left, top + Timeline.#lineOf(span) * thickness, width, Math.max(thickness, 1));
-    if (colour === COLOUR.falsePositive && this.lane >= 12) {
-      pen.beginPath(); // a mark that needs no colour
-      pen.moveTo(left - 4, top);
-      pen.lineTo(left + 4, top);
-      pen.lineTo(left, top + 6);
-      pen.fill();
-    }
+  #verdictRows(detector) {
+    const { server, observer, window: [from, to] } = this.course;
+    const { times, verdicts } = this.run.verdictsOn(detector, server, observer);
+    const inView = verdicts.slice(Math.max(lastAt(times, from), 0), lastAt(times, to) + 2);
+    const now = this.isPicture || this.sheet.left < 100 ? undefined : verdicts[lastAt(times, this.course.moment)];
+    const title = `Class of server ${server}, by ${detector} on ${observer ? `server ${observer}` : "its live observers"}`;
+    const hasGap = !(inView[0]?.time <= from + SECOND / 4) || inView.some(({ time, observers }) => observers === 0 && time < to);
+    const legend = [...legendOf(CLASSES), ...(hasGap ? [["▨", COLOUR.quiet, "no verdict"]] : [])];
+    const threshold = this.run.summary.detectors[detector]?.anomaly_threshold;
+    const ofAnomalies = threshold && {
+      title: `Anomaly score of server ${server}`,
+      legend: [["—", COLOUR.error, `threshold ${+threshold.toPrecision(2)}`]],
+      height: 40,
+      draw: (row) => this.#drawAnomalies(row, inView, now, threshold),
+    };
+    return [{ title, legend, height: 50, draw: (row) => this.#drawClasses(row, inView, now) }, ofAnomalies];
   }
 
-  #nameMargins(row) {
-    const { pen } = this;
-    pen.fillStyle = COLOUR.quiet;
-    pen.textAlign = "right";
-    pen.textBaseline = "middle";
-    pen.fillText("33 %", this.gutter - 6, row.top + 3);
-    pen.fillText("0 %", this.gutter - 6, row.top + row.height - 3);
-    pen.textAlign = "left";
+  /** An area or a line whose value lasts from one verdict to the next. */
+  #stepsOf(generator) {
+    const x = this.sheet.x.copy().clamp(true);
+    return generator.curve(d3.curveStepAfter).x(({ time }) => x(time));
+  }
+
+  /** Stacks the probabilities, with healthy on top, over a hatching that shows where none is known. */
+  #drawClasses({ top, height }, verdicts, now) {
+    const { sheet, run } = this;
+    const y = d3.scaleLinear([0, 100], [top + height, top]).clamp(true);
+    [0, 50, 100].forEach((percent) => sheet.level(`${percent} %`, y(percent)));
+    for (const x of d3.range(sheet.left, sheet.right - 8, 6)) {
+      sheet.shape(d3.line(), [[x, y(0) - 1], [x + 8, y(100) + 1]], "#bdbdbd", "stroke");
+    }
+    CLASSES.forEach(({ colour }, i) => {
+      const upTo = ({ observers, shares }) => (i === 0 && observers > 0 ? 100 : d3.sum(shares.slice(i)));
+      sheet.shape(this.#stepsOf(d3.area()).y0(y(0)).y1((each) => y(upTo(each))), verdicts, colour);
+    });
+    sheet.note(run.things.server[this.course.server - 1], sheet.left, top, sheet.right - sheet.left, height);
+    const shares = now?.observers > 0 ? likeliestOf(now).slice(0, 2) : ["no verdict"];
+    const lines = now ? [`at ${exactly(this.course.moment, 1)}:`, ...shares] : [];
+    lines.forEach((text, i) => sheet.text(text, 0, top + 11 + 14 * i, { colour: COLOUR.ink }));
+  }
+
+  #drawAnomalies({ top, height }, verdicts, now, threshold) {
+    const { sheet, run } = this;
+    const y = d3.scaleLog([threshold / 10, threshold * 10], [top + height, top]).clamp(true);
+    for (const [sign, score] of [["≤ ", threshold / 10], ["", threshold], ["≥ ", threshold * 10]]) {
+      sheet.level(`${sign}${+score.toPrecision(2)}`, y(score));
+    }
+    sheet.box(sheet.left, y(threshold), sheet.right - sheet.left, 1, COLOUR.error);
+    const line = this.#stepsOf(d3.line()).y(({ anomaly }, i) => y(anomaly ?? verdicts[i - 1].anomaly));
+    sheet.shape(line.defined(({ anomaly }, i) => anomaly ?? verdicts[i - 1]?.anomaly), verdicts, COLOUR.data, "stroke");
+    sheet.note(run.things.server[this.course.server - 1], sheet.left, top, sheet.right - sheet.left, height);
+    sheet.text(now?.anomaly ? `about ${+now.anomaly.toPrecision(2)}` : "", 0, top + height / 2, { colour: COLOUR.ink });
+  }
+
+  /** Names the lane of each server. A click on a name chooses that server. */
+  #nameLanes(top) {
+    const { sheet, run, lane } = this;
+    run.servers.forEach((id, i) => {
+      if (lane >= 11 || id % 5 === 0 || id === 1) {
+        const name = sheet.left < 100 ? run.hosts[i].split(" ")[0] : run.hosts[i];
+        sheet.text(name, 0, top + (i + 0.5) * lane, { most: sheet.left - 6 });
+      }
+      sheet.note(run.things.server[i], 0, top + i * lane, sheet.left - 10, lane);
+      sheet.box(sheet.left, top + (i + 1) * lane - 1, sheet.right - sheet.left, 0.5, COLOUR.line);
+    });
+  }
+
+  #roleRow() {
+    const { title, verb } = this.run.roleWords;
+    const roles = verb ? { leader: verb, follower: "follows", candidate: "candidate" } : { follower: "up" };
+    const legend = [...Object.entries(roles).map(([role, text]) => [null, COLOUR[role], text]), ["—", COLOUR.ink, "down"]];
+    return { title, legend, height: this.run.count * this.lane, draw: this.#drawRoles };
+  }
+
+  #drawRoles({ top }) {
+    const { sheet, run, lane } = this;
+    this.#nameLanes(top);
+    for (const [id, { time, role }] of run.roles) {
+      const changes = d3.range(time.length).filter((i) => role[i] !== role[i - 1]);
+      changes.forEach((i, k) => {
+        const [colour, height] = Run.leads(role[i]) ? [COLOUR.leader, lane - 2]
+          : role[i].endsWith("candidate") ? [COLOUR.candidate, lane - 2]
+          : role[i] === "down" ? [COLOUR.ink, 1] : [COLOUR.follower, lane / 2 - 2];
+        const span = { start: time[i], end: time[changes[k + 1]] ?? run.end };
+        sheet.bar(span, top + (id - 0.5) * lane - 1 - height / 2, height, colour, run.things.server[id - 1]);
+      });
+    }
   }
 
   /** Each height lasts until the next one is decided; none is shown while the chain stands still. */
-  #drawMargins(row) {
-    const { pen, run } = this;
+  #drawMargins({ top, height }) {
+    const { sheet, run } = this;
     const { time, margin } = run.votes;
     const usual = d3.median(d3.pairs(time), ([a, b]) => b - a) ?? SECOND;
-    pen.fillStyle = COLOUR.data;
+    sheet.level("33 %", top);
+    sheet.level("0 %", top + height);
     margin.forEach((each, i) => {
-      const start = time[i - 1] ?? run.begin;
-      if (this.#isInView(start, time[i])) {
-        const [left, width] = this.#span(Math.max(start, time[i] - 2 * usual), time[i]);
-        const height = Math.max((each / 333) * row.height, 1);
-        pen.fillRect(left, row.top + row.height - height, width, height);
-      }
+      const start = Math.max(time[i - 1] ?? run.begin, time[i] - 2 * usual);
+      const size = Math.max((each / 333) * height, 1);
+      sheet.bar({ start, end: time[i] }, top + height - size, size, COLOUR.data);
     });
   }
 
-  #pickSuspicion(row, time, y) {
-    const target = 1 + Math.floor(y / this.lane);
-    const thickness = (this.lane - 2) / Math.max(1, this.run.count - 1);
-    const line = Math.floor((y % this.lane) / thickness);
-    const near = this.#reach();
-    const under = row.spans.filter(({ target: each, start, end }) => {
-      return each === target && start - near <= time && time <= end + near;
-    });
-    return nearest(under, (span) => Math.abs(Timeline.#lineOf(span) - line));
+  #suspicionRow(detector, hasLegend) {
+    const wrong = this.run.summary.detectors[detector].mistakes;
+    const title = `Suspected by ${detector} (${wrong} ${wrong === 1 ? "false positive" : "false positives"})`;
+    const legend = [[null, COLOUR.suspicion, "correctly"], ["▼", COLOUR.falsePositive, "false positive"]];
+    return { title, detector, legend: hasLegend ? legend : [], height: this.run.count * this.lane, draw: this.#drawSuspicions };
   }
 
-  /** Position of a suspicion's observer among all who watch the target. */
-  static #lineOf({ observer, target }) {
-    return observer - (observer > target ? 2 : 1);
-  }
-
-  #drawVerdicts(row) {
-    const { pen, run } = this;
-    const verdicts = run.verdicts[row.detector][this.course.pairOf(run).join(">")];
-    if (!verdicts) {
-      return;
-    }
-    const times = verdicts.time;
-    for (let i = Math.max(0, lastAt(times, this.course.window[0])); i < times.length; ++i) {
-      if (times[i] > this.course.window[1]) {
-        break;
+  /** Each target has a lane, in which each observer has a line. A triangle needs no colour. */
+  #drawSuspicions({ top, detector }) {
+    const { sheet, run, lane } = this;
+    this.#nameLanes(top);
+    const thickness = (lane - 2) / Math.max(1, run.count - 1);
+    for (const span of [...run.suspicions, ...run.mistakes].filter((each) => each.detector === detector)) {
+      const { type, observer, target, start } = span;
+      const [x, y] = [sheet.x(start), top + (target - 1) * lane];
+      const colour = type === "mistake" ? COLOUR.falsePositive : COLOUR.suspicion;
+      const line = observer - (observer > target ? 2 : 1);
+      if (sheet.bar(span, y + line * thickness, Math.max(thickness, 1), colour, span) && type === "mistake" && x >= sheet.left) {
+        sheet.shape(d3.line(), [[x - 4, y], [x + 4, y], [x, y + 6]], colour);
+        sheet.note(span, x - 4, y, 8, 6, true);
       }
-      const [left, width] = this.#span(times[i], times[i + 1] ?? run.end);
-      let y = row.top;
-      CLASSES.forEach(({ colour }, each) => {
-        const height = (verdicts.percent[i * CLASSES.length + each] / 100) * row.height;
-        pen.fillStyle = colour;
-        pen.fillRect(left, y, width + 0.5, height);
-        y += height;
-      });
     }
   }
 
-  #nameThreshold(row) {
-    const { pen } = this;
-    pen.fillStyle = COLOUR.quiet;
-    pen.textAlign = "right";
-    pen.textBaseline = "middle";
-    const text = `threshold ${+row.threshold.toPrecision(2)}`;
-    pen.fillText(text, this.gutter - 6, row.top + row.y(row.threshold), this.gutter - 6);
-    pen.textAlign = "left";
+  #latencyRow() {
+    const legend = [["▪", COLOUR.data, "request"], ["×", COLOUR.ink, "no answer"], ["×", COLOUR.open, "still awaited"]];
+    return { title: "Latency", legend, height: 90, draw: this.#drawOperations };
   }
 
-  /** On a logarithmic scale, as a bar from the threshold up or down. */
-  #drawAnomalies(row) {
-    const { pen, run } = this;
-    const verdicts = run.verdicts[row.detector][this.course.pairOf(run).join(">")];
-    const { anomalyTime: times = [], anomaly: scores } = verdicts ?? {};
-    const limit = row.y(row.threshold);
-    times.forEach((start, i) => {
-      const end = times[i + 1] ?? run.end;
-      if (this.#isInView(start, end)) {
-        const [left, width] = this.#span(start, end);
-        pen.fillStyle = scores[i] > row.threshold ? COLOUR.data : COLOUR.line;
-        pen.fillRect(left, row.top + limit, width + 0.5, row.y(scores[i]) - limit);
-      }
-    });
-    pen.fillStyle = COLOUR.ink;
-    pen.fillRect(this.gutter, row.top + limit, this.width, 1);
-  }
-
-  /** Heights in the row of the times that clients waited. */
-  static #heightsOf(operations, height) {
-    const took = operations.map((operation) => operation.took).filter((each) => each >= 0);
-    const domain = [Math.max(1, d3.min(took) ?? 1), Math.max(10, d3.max(took) ?? 10)];
-    return d3.scaleLog(domain, [height - 3, 14]);
-  }
-
-  #nameTimes(row) {
-    const { pen } = this;
-    const isRound = (tick, ...digits) => digits.includes(+tick.toExponential()[0]);
-    const tens = row.y.ticks().filter((tick) => isRound(tick, 1));
-    pen.textAlign = "right";
-    pen.textBaseline = "middle";
-    for (const tick of tens.length > 1 ? tens : row.y.ticks().filter((each) => isRound(each, 2, 5))) {
-      const y = row.top + row.y(tick);
-      pen.fillStyle = COLOUR.line;
-      pen.fillRect(this.gutter, y, this.width, 0.5);
-      pen.fillStyle = COLOUR.quiet;
-      pen.fillText(tick < SECOND ? `${tick / 1000} ms` : `${tick / SECOND} s`, this.gutter - 6, y);
+  #drawOperations({ top, height }) {
+    const { sheet, run } = this;
+    const [shortest, longest] = d3.extent(run.operations, ({ took }) => (took < 0 ? undefined : took));
+    const scale = d3.scaleLog([Math.max(1, shortest ?? 1), Math.max(10, longest ?? 10)], [top + height - 3, top + 14]);
+    const ticksOf = (...digits) => scale.ticks().filter((tick) => digits.includes(+tick.toExponential()[0]));
+    for (const tick of ticksOf(1).length > 1 ? ticksOf(1) : ticksOf(1, 2, 5)) {
+      sheet.level(tick < SECOND ? `${tick / 1000} ms` : `${tick / SECOND} s`, scale(tick));
     }
-    pen.textAlign = "left";
-  }
-
-  #drawOperations(row) {
-    const { pen, run } = this;
-    const yOf = (took) => row.top + (took < 0 ? 5 : row.y(Math.max(took, 1)));
-    const [from, to] = this.course.window;
-    for (const operation of run.operations) {
-      const { call, took } = operation;
-      if (call < from || call > to) {
-        continue;
-      }
-      const [x, y] = [this.x(call), yOf(took)];
-      if (took < 0) {
-        pen.strokeStyle = run.isOpen(operation) ? COLOUR.quiet : COLOUR.ink;
-        pen.lineWidth = 1.5;
-        pen.beginPath();
-        pen.moveTo(x - 3, y - 3);
-        pen.lineTo(x + 3, y + 3);
-        pen.moveTo(x - 3, y + 3);
-        pen.lineTo(x + 3, y - 3);
-        pen.stroke();
+    for (const operation of run.operations.filter(({ call }) => this.course.shows(call))) {
+      const [x, y] = [sheet.x(operation.call), operation.took < 0 ? top + 5 : scale(Math.max(operation.took, 1))];
+      if (operation.took < 0) {
+        sheet.text("×", x, y, { colour: run.isOpen(operation) ? COLOUR.open : COLOUR.ink, align: "center", font: FONT.title });
       } else {
-        pen.fillStyle = COLOUR.data;
-        pen.fillRect(x - 1, y - 1, 2.5, 2.5);
+        sheet.box(x - 1, y - 1, 2, 2, COLOUR.data);
       }
+      sheet.note(operation, x - 2, y - 2, 4, 4, true);
     }
   }
 
   /** How many writes were committed in each short time, as a rate. */
-  #drawCommits(row) {
-    const { pen, run } = this;
+  #drawCommits({ top, height }) {
     const [from, to] = this.course.window;
     const size = Math.max((to - from) / 120, SECOND / 10);
-    const bins = d3.histogram().domain([from, to]).thresholds(d3.range(from, to, size))(run.commits);
+    const bins = d3.histogram().domain([from, to]).thresholds(d3.range(from, to, size))(this.run.commits);
     const most = d3.max(bins, (bin) => bin.length);
-    pen.fillStyle = COLOUR.data;
-    for (const bin of bins.filter((each) => each.length > 0)) {
-      const height = (bin.length / most) * (row.height - 2);
-      pen.fillRect(this.x(bin.x0), row.top + row.height - height, this.x(bin.x1) - this.x(bin.x0) - 0.5, height);
+    this.sheet.level(+((most * SECOND) / size).toPrecision(2), top);
+    for (const { x0, x1, length } of bins.filter((bin) => bin.length > 0)) {
+      const bar = (length / most) * height;
+      this.sheet.box(this.x(x0), top + height - bar, Math.max(this.x(x1) - this.x(x0) - 0.5, 0), bar, COLOUR.data);
     }
-    pen.fillStyle = COLOUR.quiet;
-    pen.textAlign = "left";
-    pen.textBaseline = "middle";
-    pen.fillText(`${+((most * SECOND) / size).toPrecision(2)}`, this.gutter + 2, row.top + 5);
-  }
-
-  #pickOperation(row, time, y) {
-    const near = this.#reach();
-    const under = this.run.operations.filter(({ call }) => Math.abs(call - time) <= near);
-    const distance = ({ call, took }) => {
-      const height = took < 0 ? 5 : row.y(Math.max(took, 1));
-      return Math.hypot(this.x(call) - this.x(time), height - y);
-    };
-    return nearest(under, distance);
-  }
-
-  /** Time that a click may be off. */
-  #reach() {
-    return this.x.invert(5) - this.x.invert(0);
-  }
-
-  #choose(event) {
-    const [left, top] = [event.offsetX, event.offsetY];
-    if (left < this.gutter) {
-      return;
-    }
-    const time = this.x.invert(left);
-    const row = this.rows.find((each) => top >= each.top && top < each.top + each.height);
-    const thing = row?.pick?.call(this, row, time, top - row.top);
-    this.course.choose(this.run, thing, time);
   }
 }

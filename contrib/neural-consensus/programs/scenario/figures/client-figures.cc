@@ -39,7 +39,8 @@ ClientFigures
 MeasureClients(const RunRecord& record,
                const faults::FaultLog& log,
                const RunSpan& span,
-               const RunSetting& setting)
+               const RunSetting& setting,
+               const WaitListener& listener)
 {
     const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
     const faults::Nanos end = ToNanos(span.end);
@@ -71,8 +72,13 @@ MeasureClients(const RunRecord& record,
         // Requests at random moments are a sample of the time. In a closed loop, a client that
         // waits sends nothing, so its time counts.
         const uint64_t weight = setting.thinkTime ? waited.count() : 1;
-        lost += !request.isAnswered || waited > longest ? weight : 0;
+        const bool isLate = !request.isAnswered || waited > longest;
+        lost += isLate ? weight : 0;
         all += weight + ToNanos(setting.thinkTime.value_or(Time(0))).count();
+        if (listener)
+        {
+            listener(request.call, waited, isLate);
+        }
     });
     figures.availability = Share(answered, answered + givenUp);
     figures.lostShare = Share(lost, all);

@@ -8,6 +8,7 @@
 #include "run-setting.h"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 namespace ns3
@@ -24,11 +25,15 @@ struct ClientFigures
     LatencyRecord latencies;            //!< of one without an answer, for how long it waited
 };
 
+/** Hears of a request that the latencies count, and whether it failed or waited over the limit. */
+using WaitListener = std::function<void(faults::Nanos call, faults::Nanos waited, bool isLate)>;
+
 /** A request that is cut off under way before the latency limit is left out. */
 ClientFigures MeasureClients(const RunRecord& record,
                              const faults::FaultLog& log,
                              const RunSpan& span,
-                             const RunSetting& setting);
+                             const RunSetting& setting,
+                             const WaitListener& listener = {});
 
 } // namespace ns3
 

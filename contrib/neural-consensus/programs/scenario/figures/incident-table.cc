@@ -3,26 +3,34 @@
 
 #include "incident-spells.h"
 #include "model/environment/host/nanos.h"
-
-#include <set>
+#include "programs/files/short-words.h"
 
 namespace ns3
 {
 
+std::map<std::size_t, std::string>
+OutcomesOfFaults(const IncidentTable& table)
+{
+    std::map<std::size_t, std::string> outcomes;
+    for (const judge::JudgedIncident& judged : table.rows)
+    {
+        for (const std::size_t place : judged.faults)
+        {
+            outcomes[place] = BetterOutcome(outcomes[place], judged.outcome);
+        }
+    }
+    return outcomes;
+}
+
 DiagnosisCounts
 CountsOf(const IncidentTable& table)
 {
-    std::set<std::size_t> all;
-    std::set<std::size_t> correct;
-    for (const judge::JudgedIncident& judged : table.rows)
+    DiagnosisCounts counts;
+    for (const auto& [place, outcome] : OutcomesOfFaults(table))
     {
-        all.insert(judged.faults.begin(), judged.faults.end());
-        if (judged.outcome == "right")
-        {
-            correct.insert(judged.faults.begin(), judged.faults.end());
-        }
+        ++counts.faults;
+        counts.correct += outcome == "right" ? 1 : 0;
     }
-    DiagnosisCounts counts{all.size(), correct.size()};
     for (const JudgedSpell& spell : table.spells)
     {
         counts.congested += spell.isCongested ? 1 : 0;

@@ -6,6 +6,8 @@
 
 #include "ns3/cluster-diagnosis.h"
 
+#include <map>
+
 namespace ns3
 {
 
@@ -42,6 +44,9 @@ struct DiagnosisCounts
     std::size_t openings{0};
     faults::Nanos overstay{}; //!< the part of `falseTime` in which incidents outlasted their causes
 };
+
+/** @return by its place in the log, the best outcome of each fault that can be missed */
+std::map<std::size_t, std::string> OutcomesOfFaults(const IncidentTable& table);
 
 DiagnosisCounts CountsOf(const IncidentTable& table);
 

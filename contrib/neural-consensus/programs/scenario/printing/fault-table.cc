@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "fault-table.h"
 
-#include "incident-cells.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
 
 #include <algorithm>
-#include <map>
-#include <utility>
+#include <set>
 
 namespace ns3
 {
@@ -19,7 +17,8 @@ namespace
 constexpr const char* NOTHING = "-";
 constexpr std::size_t MOST_ROWS_WITHOUT_FAULT = 10;
 
-struct Row
+/** The cells of one printed line. */
+struct Line
 {
     std::string time;
     std::string fault;
@@ -28,9 +27,6 @@ struct Row
     std::string known;
     std::string newLeader;
 };
-
-/** Rows by their time. Those of one fault stay together, since they have the same key. */
-using Rows = std::multimap<faults::Nanos, Row>;
 
 /** Any fault may raise a suspicion, but only a crash or a cut has to. */
 std::string
@@ -65,73 +61,45 @@ NewLeaderAfter(const FaultOutcome& outcome, const ClusterOutages* outages)
     return (failover->isDone ? "" : "none in ") + RoundedSeconds(ToTime(delay));
 }
 
-void
-AddFault(Rows& rows,
-         const FaultOutcome& outcome,
-         const FaultColumns& columns,
-         const std::vector<IncidentCells>& incidents)
+IncidentCells
+CellsWithoutIncident(const FaultOutcome& outcome, faults::Nanos end)
 {
     const faults::Nanos start = outcome.fault.span.start;
-    const bool isCutShort =
-        !outcome.expectedClass.empty() && judge::IsCutShort(outcome.fault, start, columns.end);
-    Row row{judge::InTenths(start),
-            WordsOfFault(outcome.fault),
-            SuspectedAfter(outcome, columns.detector),
-            isCutShort ? "the run ended first" : "none expected",
-            NOTHING,
-            NewLeaderAfter(outcome, columns.outages)};
-    if (incidents.empty())
+    if (!outcome.expectedClass.empty() && judge::IsCutShort(outcome.fault, start, end))
     {
-        rows.emplace(start, row);
+        return {{start, start}, "the run ended first", "", "It began in the last 5 s of the run."};
     }
-    for (const IncidentCells& cells : incidents)
-    {
-        row.diagnosis = cells.diagnosis;
-        row.known = cells.delay ? RoundedSeconds(ToTime(*cells.delay)) : NOTHING;
-        rows.emplace(start, std::exchange(row, {}));
-    }
-}
-
-void
-AddIncidentsWithoutFault(Rows& rows, const std::vector<IncidentCells>& incidents)
-{
-    for (std::size_t i = 0; i < std::min(incidents.size(), MOST_ROWS_WITHOUT_FAULT); ++i)
-    {
-        const auto& [start, diagnosis, delay, origin] = incidents[i];
-        rows.emplace(start,
-                     Row{judge::InTenths(start), origin, NOTHING, diagnosis, NOTHING, NOTHING});
-    }
-    if (incidents.size() > MOST_ROWS_WITHOUT_FAULT)
-    {
-        const std::size_t more = incidents.size() - MOST_ROWS_WITHOUT_FAULT;
-        rows.emplace(faults::Nanos::max(),
-                     Row{"", "", "", "and " + std::to_string(more) + " more", "", ""});
-    }
+    return {{start, start},
+            "none expected",
+            "",
+            outcome.expectedClass.empty()
+                ? "A fault of this kind has no class."
+                : "It was too brief, other faults hid it, or its server was removed."};
 }
 
 std::vector<std::string>
-CellsOf(const Row& row, const FaultColumns& columns)
+CellsOf(const Line& line, const FaultColumns& columns)
 {
-    std::vector<std::string> cells{row.time, row.fault};
+    std::vector<std::string> cells{line.time, line.fault};
     if (!columns.detector.empty())
     {
-        cells.push_back(row.suspected);
+        cells.push_back(line.suspected);
     }
     if (columns.diagnosis != nullptr)
     {
-        cells.insert(cells.end(), {row.diagnosis, row.known});
+        cells.insert(cells.end(), {line.diagnosis, line.known});
     }
     if (columns.outages != nullptr)
     {
-        cells.push_back(row.newLeader);
+        cells.push_back(line.newLeader);
     }
     return cells;
 }
 
 } // namespace
 
-TextTable
-TableOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& columns)
+std::vector<FaultRow>
+RowsOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& columns)
 {
     std::set<std::size_t> injected;
     for (const FaultOutcome& outcome : faults)
@@ -140,19 +108,64 @@ TableOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& colum
     }
     DiagnosisCells cells =
         columns.diagnosis ? CellsOfDiagnosis(*columns.diagnosis, injected) : DiagnosisCells();
-    Rows rows;
+    std::vector<FaultRow> rows;
     for (const FaultOutcome& outcome : faults)
     {
-        AddFault(rows, outcome, columns, cells.ofFault[outcome.place]);
+        std::vector<IncidentCells>& incidents = cells.ofFault[outcome.place];
+        if (incidents.empty())
+        {
+            incidents.push_back(CellsWithoutIncident(outcome, columns.end));
+        }
+        rows.push_back(
+            {outcome.fault.span.start,
+             outcome.place,
+             WordsOfFault(faults::FaultKindName(outcome.fault.kind), outcome.fault.target),
+             SuspectedAfter(outcome, columns.detector),
+             NewLeaderAfter(outcome, columns.outages),
+             incidents});
     }
-    AddIncidentsWithoutFault(rows, cells.withoutFault);
+    for (const IncidentCells& each : cells.withoutFault)
+    {
+        rows.push_back({each.span.start, std::nullopt, each.origin, NOTHING, NOTHING, {each}});
+    }
+    std::stable_sort(rows.begin(), rows.end(), [](const FaultRow& a, const FaultRow& b) {
+        return a.start < b.start;
+    });
+    return rows;
+}
 
+std::string
+KnownAfter(const IncidentCells& cells)
+{
+    return cells.delay ? RoundedSeconds(ToTime(*cells.delay)) : NOTHING;
+}
+
+TextTable
+TableOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& columns)
+{
     TextTable table{CellsOf(
         {"time, s", "fault", "suspected after", "diagnosis", "known after", "new leader after"},
         columns)};
-    for (const auto& [time, row] : rows)
+    std::size_t withoutFault = 0;
+    for (const FaultRow& row : RowsOfFaults(faults, columns))
     {
-        table.push_back(CellsOf(row, columns));
+        if (!row.place && ++withoutFault > MOST_ROWS_WITHOUT_FAULT)
+        {
+            continue;
+        }
+        Line line{judge::InTenths(row.start), row.fault, row.suspected, "", "", row.newLeader};
+        for (const IncidentCells& cells : row.incidents)
+        {
+            line.diagnosis = cells.diagnosis;
+            line.known = KnownAfter(cells);
+            table.push_back(CellsOf(line, columns));
+            line = {};
+        }
+    }
+    if (withoutFault > MOST_ROWS_WITHOUT_FAULT)
+    {
+        const std::string more = std::to_string(withoutFault - MOST_ROWS_WITHOUT_FAULT);
+        table.push_back(CellsOf({"", "", "", "and " + more + " more", "", ""}, columns));
     }
     return table;
 }

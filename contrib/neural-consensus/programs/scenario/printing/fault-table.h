@@ -2,6 +2,7 @@
 #ifndef FAULT_TABLE_H
 #define FAULT_TABLE_H
 
+#include "incident-cells.h"
 #include "programs/scenario/figures/run-summary.h"
 #include "wrapped-text.h"
 
@@ -17,10 +18,27 @@ struct FaultColumns
     faults::Nanos end{};                     //!< of the run
 };
 
+/** A fault with what became of it, or an incident without a fault. A cell with nothing is "-". */
+struct FaultRow
+{
+    faults::Nanos start{};
+    std::optional<std::size_t> place; //!< of the fault in the log
+    std::string fault;
+    std::string suspected;
+    std::string newLeader;
+    std::vector<IncidentCells> incidents; //!< at least one, which may say that none was expected
+};
+
+/** @return the rows by their start. Errors of the detector are in capitals. */
+std::vector<FaultRow> RowsOfFaults(const std::vector<FaultOutcome>& faults,
+                                   const FaultColumns& columns);
+
+/** @return the cell with the time from a fault until its incident was known */
+std::string KnownAfter(const IncidentCells& cells);
+
 /**
- * @return the main table of a run's brief form. It has a row for each fault, for each further
- *         incident of a fault, and for the first incidents without a fault. Errors of the detector
- *         are in capitals.
+ * @return the main table of a run's brief form. It has a line for each fault, for each further
+ *         incident of a fault, and for the first incidents without a fault.
  */
 TextTable TableOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& columns);
 

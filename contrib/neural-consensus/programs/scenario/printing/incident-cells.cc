@@ -14,24 +14,14 @@ namespace
 {
 
 using Spells = std::vector<const JudgedSpell*>;
-using Misses = std::vector<neural::TimeSpan>;
-
-std::string
-MarkOf(const JudgedSpell& spell)
-{
-    if (spell.outcome == "wrong")
-    {
-        return spell.isBaseless ? "FALSE: " : "WRONG: ";
-    }
-    return spell.outcome == "partly right" ? "PARTLY RIGHT: " : "";
-}
+using Misses = std::vector<const judge::JudgedIncident*>;
 
 std::string
 WordsOfSpell(const JudgedSpell& spell, uint32_t times)
 {
     neural::Incident counted = spell.incident;
     counted.times = times;
-    return MarkOf(spell) + WordsOfIncident(counted);
+    return WordsOfIncident(neural::Describe(counted), spell.outcome, spell.isBaseless);
 }
 
 /** @return the spells with equal words and marks together, in the order of their first ones */
@@ -47,13 +37,6 @@ GroupByWords(const Spells& spells)
         (isNew ? groups.emplace_back() : groups[place->second]).push_back(spell);
     }
     return groups;
-}
-
-/** Without a fault, a healthy host may still pause, and a network may fail by itself. */
-const char*
-OriginOf(const JudgedSpell& spell)
-{
-    return spell.isBaseless ? "none" : spell.isCongested ? "congested" : "not injected";
 }
 
 /** @return in brackets, how early a warning was, or what is true in place of a spell's words */
@@ -77,10 +60,18 @@ CellsOfGroup(const Spells& group)
     {
         times += first.isBaseless || first.isCongested ? 1 : spell->addedTimes;
     }
-    return {first.incident.span.start,
+    return {{first.incident.span.start, group.back()->incident.span.end},
             WordsOfSpell(first, std::max(times, 1U)) + RemarkOn(first),
+            first.isBaseless ? "false" : first.outcome,
+            ExplainTruth(first.truth),
             std::nullopt,
-            OriginOf(first)};
+            OriginOfIncident(first.isBaseless, first.isCongested)};
+}
+
+IncidentCells
+CellsOfMiss(const judge::JudgedIncident& miss, const std::string& when)
+{
+    return {miss.incident.span, "MISSED" + when, miss.outcome, ExplainTruth(miss.truth)};
 }
 
 std::vector<IncidentCells>
@@ -105,17 +96,20 @@ CellsOfOneFault(std::size_t place, const Spells& spells, const Misses& misses)
         }
     }
     // A wrong spell of a right incident leaves its fault missed, and has a row that says more.
-    const auto isUntold = [&told](neural::TimeSpan miss) { return !told.Overlaps(miss); };
+    const auto isUntold = [&told](const judge::JudgedIncident* miss) {
+        return !told.Overlaps(miss->incident.span);
+    };
     const auto first = std::find_if(misses.begin(), misses.end(), isUntold);
     if (first != misses.end())
     {
         const auto count = std::count_if(first, misses.end(), isUntold);
-        const std::string start = judge::InTenths(first->start) + " s";
+        const faults::Nanos from = (*first)->incident.span.start;
+        const std::string start = judge::InTenths(from) + " s";
         const std::string when = count > 1
                                      ? " " + std::to_string(count) + " times, first at " + start
-                                 : first->start < told.Hull().end ? " once, at " + start
-                                                                  : " from " + start + " on";
-        rows.push_back({first->start, "MISSED" + (rows.empty() ? "" : when), std::nullopt});
+                                 : from < told.Hull().end ? " once, at " + start
+                                                          : " from " + start + " on";
+        rows.push_back(CellsOfMiss(**first, rows.empty() ? "" : when));
     }
     return rows;
 }
@@ -153,16 +147,16 @@ CellsOfDiagnosis(const IncidentTable& table, const std::set<std::size_t>& inject
     {
         for (const std::size_t place : row.IsMissed() ? row.concerns : std::set<std::size_t>())
         {
-            missesOfFault[place].push_back(row.incident.span);
+            missesOfFault[place].push_back(&row);
             if (injected.count(place) == 0) // a partition that the network has made
             {
-                cells.withoutFault.push_back({row.incident.span.start, "MISSED", std::nullopt});
+                cells.withoutFault.push_back(CellsOfMiss(row, ""));
             }
         }
     }
     std::stable_sort(cells.withoutFault.begin(),
                      cells.withoutFault.end(),
-                     [](const auto& a, const auto& b) { return a.start < b.start; });
+                     [](const auto& a, const auto& b) { return a.span.start < b.span.start; });
     for (const std::size_t place : injected)
     {
         cells.ofFault[place] = CellsOfOneFault(place, spellsOfFault[place], missesOfFault[place]);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The brief form of a run's summary: a row for each fault, and a few sentences.
 
+#include "fault-rows-json.h"
 #include "fault-table.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <iomanip>
+#include <nlohmann/json.hpp>
 #include <numeric>
 #include <sstream>
 
@@ -230,23 +232,36 @@ TellDiagnosis(const DiagnosisCounts& counts)
     return text;
 }
 
-void
-PrintErrorsOf(std::ostream& out, const RunSummary& summary, const std::string& detector)
+/** @return a sentence on the detector's diagnosis, and one on its suspicions, if it has these */
+std::vector<std::string>
+TellErrorsOf(const RunSummary& summary, const std::string& detector)
 {
+    std::vector<std::string> sentences;
     if (const IncidentTable* diagnosis = summary.DiagnosisOf(detector))
     {
-        PrintWrapped(out, TellDiagnosis(CountsOf(*diagnosis)));
+        sentences.push_back(TellDiagnosis(CountsOf(*diagnosis)));
     }
-    const DetectorOutcome& outcome = summary.GetDetectors().at(detector);
-    out << "False positives: "
-        << Counted(outcome.mistakes - outcome.mistakesOfImpaired,
-                   "suspicion of a healthy server",
-                   "suspicions of healthy servers");
-    if (outcome.mistakesOfImpaired > 0)
+    if (const auto at = summary.GetDetectors().find(detector); at != summary.GetDetectors().end())
     {
-        out << ", and " << outcome.mistakesOfImpaired << " of a slow or byzantine one";
+        const std::size_t impaired = at->second.mistakesOfImpaired;
+        sentences.push_back(
+            "False positives: " +
+            Counted(at->second.mistakes - impaired,
+                    "suspicion of a healthy server",
+                    "suspicions of healthy servers") +
+            (impaired > 0 ? ", and " + std::to_string(impaired) + " of a slow or byzantine one."
+                          : "."));
     }
-    out << ".\n";
+    return sentences;
+}
+
+FaultColumns
+ColumnsOf(const RunSummary& summary, const std::string& detector, const ClusterOutages* outages)
+{
+    return {summary.GetDetectors().count(detector) > 0 ? detector : "", // the oracle suspects none
+            summary.DiagnosisOf(detector),
+            outages != nullptr && outages->needsLeader ? outages : nullptr,
+            ToNanos(summary.GetQos().GetSpan().end)};
 }
 
 void
@@ -305,11 +320,8 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     const ClusterOutages* outages = measured ? &*measured : nullptr;
     const std::string detector = MainDetector(summary);
     PrintModels(out, summary);
-    const TextTable faults = TableOfFaults(summary.GetFaults(),
-                                           {detector,
-                                            summary.DiagnosisOf(detector),
-                                            measured && measured->needsLeader ? outages : nullptr,
-                                            ToNanos(summary.GetQos().GetSpan().end)});
+    const TextTable faults =
+        TableOfFaults(summary.GetFaults(), ColumnsOf(summary, detector, outages));
     if (faults.size() == 1)
     {
         out << "No fault was injected.\n";
@@ -328,9 +340,12 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
         PrintDetectorTable(out, summary);
         out << '\n';
     }
-    else if (!detector.empty())
+    else
     {
-        PrintErrorsOf(out, summary, detector);
+        for (const std::string& sentence : TellErrorsOf(summary, detector))
+        {
+            PrintWrapped(out, sentence);
+        }
     }
 
     if (!summary.GetIncidents().empty())
@@ -371,6 +386,49 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     {
         PrintWrapped(out, remark);
     }
+}
+
+nlohmann::ordered_json
+DescribeBrief(const RunSummary& summary,
+              const ClientFigures& clients,
+              const ClusterOutages* outages)
+{
+    std::vector<std::string> ofCluster;
+    if (summary.GetSetting().protocol.kind != ProtocolTraits::Kind::NONE)
+    {
+        ofCluster.push_back(TellCluster(
+            summary,
+            outages != nullptr ? *outages : summary.GetOutages(summary.GetSetting().operations)));
+    }
+    if (clients.operations > 0)
+    {
+        ofCluster.push_back(TellClients(clients));
+    }
+    std::vector<std::string> detectors{MainDetector(summary)};
+    for (const IncidentTable& diagnosis : summary.GetIncidents())
+    {
+        if (diagnosis.detector != detectors.front())
+        {
+            detectors.push_back(diagnosis.detector);
+        }
+    }
+    const std::vector<FaultCost> costs =
+        clients.operations > 0 ? MeasureFaultCosts(summary, outages) : std::vector<FaultCost>();
+    const std::vector<std::string> remarks =
+        Remarks(summary, Notes(summary, clients, outages, Floors::LEFT_OUT));
+    nlohmann::ordered_json tables = nlohmann::ordered_json::array();
+    for (const std::string& detector : detectors)
+    {
+        std::vector<std::string> verdicts = TellErrorsOf(summary, detector);
+        verdicts.insert(verdicts.end(), ofCluster.begin(), ofCluster.end());
+        tables.push_back(
+            {{"detector", detector},
+             {"verdicts", verdicts},
+             {"remarks", remarks},
+             {"rows",
+              DescribeRows(summary.GetFaults(), ColumnsOf(summary, detector, outages), costs)}});
+    }
+    return tables;
 }
 
 } // namespace ns3

@@ -411,6 +411,7 @@ WriteSummaryJson(std::ostream& out,
             }
         }
     }
+    summary["brief"] = DescribeBrief(run, clients, outages ? &*outages : nullptr);
     summary["files"] = files;
     out << summary.dump(2) << '\n';
 }

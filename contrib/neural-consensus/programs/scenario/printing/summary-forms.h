@@ -5,6 +5,7 @@
 #include "programs/scenario/figures/run-summary.h"
 #include "programs/scenario/setup/scenario-options.h"
 
+#include <nlohmann/json_fwd.hpp>
 #include <ostream>
 #include <string>
 #include <vector>
@@ -14,6 +15,17 @@ namespace ns3
 
 /** Prints a run for a person: a row for each fault, and a few sentences. */
 void PrintBrief(std::ostream& out, const RunSummary& summary);
+
+/**
+ * @param summary of the run
+ * @param clients of that summary
+ * @param outages of that summary; null for a protocol without a leader
+ * @return the brief form's verdicts and rows for summary.json: those of the main detector, and
+ *         then those of each other one that has a diagnosis
+ */
+nlohmann::ordered_json DescribeBrief(const RunSummary& summary,
+                                     const ClientFigures& clients,
+                                     const ClusterOutages* outages);
 
 /**
  * Prints how cluster and clients fared, which operations were not done, and when each detector

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: MIT
+#include "fault-rows-json.h"
+
+#include "model/environment/host/nanos.h"
+#include "programs/files/short-words.h"
+
+#include <nlohmann/json.hpp>
+
+namespace ns3
+{
+
+namespace
+{
+
+using Json = nlohmann::ordered_json;
+
+double
+InSeconds(faults::Nanos time)
+{
+    return std::chrono::duration<double>(time).count();
+}
+
+/** @param outcomes of the faults that are scored, by their places */
+void
+AddDiagnosis(const FaultRow& row, const std::map<std::size_t, std::string>& outcomes, Json& cells)
+{
+    if (row.place)
+    {
+        const auto outcome = outcomes.find(*row.place);
+        cells["outcome"] = outcome != outcomes.end() ? outcome->second : "not scored";
+    }
+    else
+    {
+        cells["end_s"] = InSeconds(row.incidents.front().span.end);
+        cells["outcome"] = row.incidents.front().outcome;
+    }
+    for (const IncidentCells& each : row.incidents)
+    {
+        cells["incidents"].push_back(
+            {{"diagnosis", each.diagnosis}, {"known_after", KnownAfter(each)}, {"why", each.why}});
+    }
+}
+
+void
+AddCost(const FaultCost& cost, Json& cells)
+{
+    cells["late_requests"] = OutOf(cost.late, cost.requests);
+    cells["longest_wait"] = cost.requests > 0 ? RoundedSeconds(ToTime(cost.longestWait)) : "-";
+}
+
+} // namespace
+
+Json
+DescribeRows(const std::vector<FaultOutcome>& faults,
+             const FaultColumns& columns,
+             const std::vector<FaultCost>& costs)
+{
+    const auto outcomes = columns.diagnosis != nullptr ? OutcomesOfFaults(*columns.diagnosis)
+                                                       : std::map<std::size_t, std::string>();
+    Json rows = Json::array();
+    for (const FaultRow& row : RowsOfFaults(faults, columns))
+    {
+        Json cells = {{"start_s", InSeconds(row.start)},
+                      {"number", row.place ? Json(*row.place + 1) : Json()},
+                      {"fault", row.fault}};
+        if (!columns.detector.empty())
+        {
+            cells["suspected_after"] = row.suspected;
+        }
+        if (columns.diagnosis != nullptr)
+        {
+            AddDiagnosis(row, outcomes, cells);
+        }
+        if (columns.outages != nullptr)
+        {
+            cells["new_leader_after"] = row.newLeader;
+        }
+        if (row.place && !costs.empty())
+        {
+            AddCost(costs[*row.place], cells);
+        }
+        rows.push_back(std::move(cells));
+    }
+    return rows;
+}
+
+} // namespace ns3
