@@ -1,5 +1,5 @@
 """A scenario, server by server: faults, leader, suspicions and, where the neural detector ran,
-verdicts over time; below, where the run's history is given, what clients got.
+verdicts and incidents over time; below, where the run's history is given, what clients got.
 
 neural-consensus timeline DIR draws any run."""
 
@@ -30,6 +30,11 @@ CANDIDATE = {"marker": "D", "markersize": 4, "markerfacecolor": RUN_COLOURS["can
 VERDICT_COLUMNS = {"time_s", "target", "detector", "class"}
 TICK_S = 0.1  # for which a verdict holds
 
+MARKS = {"wrong": "WRONG: ", "partly right": "PARTLY RIGHT: "}  # as a run prints them
+WRONG = "//////"  # the hatching of a wrong incident
+LETTER = 0.0052  # share of a panel's width that a letter of an incident takes
+DARK = {CLASS_COLOURS["crashed"], CLASS_COLOURS["partitioned"]}
+
 OPERATIONS = [("put", "#555555", "writes answered"), ("get", "#bbbbbb", "reads answered")]
 
 if "snakemake" in globals():
@@ -39,7 +44,8 @@ if "snakemake" in globals():
 else:
     folder = Path(sys.argv[1])
     names = {"summary": "summary.json", "history": "history.ndjson"}
-    names |= {name: f"{name}.csv" for name in ("faults", "roles", "suspicions", "verdicts")}
+    names |= {name: f"{name}.csv" for name in ("faults", "roles", "suspicions", "verdicts", "incidents")}
+    names["spells"] = "incident-spells.csv"
     files = {name: folder / file for name, file in names.items() if (folder / file).exists()}
     picture = folder / "timeline.png"
     also = sys.argv[2] if len(sys.argv) > 2 else "png"
@@ -49,6 +55,9 @@ roles = pd.read_csv(files["roles"])
 suspicions = pd.read_csv(files["suspicions"])
 verdicts = pd.read_csv(files["verdicts"], usecols=VERDICT_COLUMNS.__contains__) if "verdicts" in files else None
 history = files.get("history")
+incidents = pd.read_csv(files["incidents"], dtype={"target": str}) if "incidents" in files else None
+if "spells" in files:  # which leave out the breaks of an incident, and the missed faults
+    incidents = pd.concat([pd.read_csv(files["spells"], dtype={"target": str}), incidents[incidents.outcome == "missed"]])
 
 servers = int(summary["options"]["nodes"])
 detectors = list(summary["detectors"])
@@ -58,8 +67,14 @@ elif "detector" in verdicts and verdicts.detector.nunique() > 1:
     classifiers = {f"class by {name}": own for name, own in verdicts.groupby("detector", sort=False)}
 else:
     classifiers = {"class": verdicts}
+if incidents is None or incidents.empty:
+    diagnoses = {}
+elif incidents.detector.nunique() > 1 or len(classifiers) > 1:
+    diagnoses = {f"incidents of {name}": own for name, own in incidents.groupby("detector", sort=False)}
+else:
+    diagnoses = {"incidents": incidents}
 has_protocol = summary.get("system") != "none"
-tracks = ["fault", *(["leader"] if has_protocol else []), *detectors, *classifiers]
+tracks = ["fault", *(["leader"] if has_protocol else []), *detectors, *classifiers, *diagnoses]
 begin = seconds(summary["options"].get("warm-up", "0s"))
 end = begin + seconds(summary["options"]["duration"]) if verdicts is None else float(verdicts.time_s.max())
 
@@ -114,6 +129,24 @@ def class_spans(seen):
         starts = at[np.diff(at, prepend=-np.inf) > 1.001 * TICK_S]
         ends = at[np.diff(at, append=np.inf) > 1.001 * TICK_S] + TICK_S
         yield name, list(zip(starts, ends - starts))
+
+
+def plot_incidents(axes, level, own):
+    """A bar for each incident, with its words in it or behind it where they fit."""
+    own = own.sort_values("start_s").rename(columns={"class": "failure_class"})
+    for row, next_start, last_end in zip(own.itertuples(), [*own.start_s.iloc[1:], end], own.end_s.cummax()):
+        colour = CLASS_COLOURS[row.failure_class]
+        is_filled = row.outcome not in ("missed", "wrong")
+        axes.barh(level, row.end_s - row.start_s, left=row.start_s, height=0.8, linewidth=0.6, edgecolor=colour,
+                  facecolor=colour if is_filled else "none", hatch=WRONG if row.outcome == "wrong" else None)
+        mark = "FALSE: " if row.outcome == "wrong" and getattr(row, "baseless", 0) else MARKS.get(row.outcome, "")
+        words = "MISSED" if row.outcome == "missed" else mark + row.diagnosis
+        length = (len(words) + 1) * LETTER * (end - begin)
+        if row.outcome != "wrong" and row.start_s + length < min(row.end_s, next_start):
+            ink = "white" if is_filled and colour in DARK else "black"
+            axes.text(row.start_s, level, f" {words}", fontsize=6, va="center", color=ink)
+        elif row.end_s == last_end and row.end_s + length < next_start:
+            axes.text(row.end_s, level, f" {words}", fontsize=6, va="center")
 
 
 def plot_answers(axes):
@@ -174,6 +207,9 @@ for server, axes in zip(range(1, servers + 1), panels[:, 0]):
     for track, own in classifiers.items():
         for name, spans in class_spans(own[own.target == server]):
             axes.broken_barh(spans, (level[track] - 0.4, 0.8), color=CLASS_COLOURS[name])
+    for track, own in diagnoses.items():
+        is_hit = [target == "all" or server in servers_in(target) for target in own.target]
+        plot_incidents(axes, level[track], own[is_hit])
     axes.set_yticks([level[track] for track in tracks], [plain(track) for track in tracks], fontsize=6)
     axes.set_ylim(-0.6, len(tracks) + 0.1)
     axes.set_ylabel(f"server {server}")
@@ -182,8 +218,11 @@ panels[-1, 0].set_xlim(begin, end)
 panels[-1, 0].set_xlabel("simulated time (s)")
 shown = CLASSES
 title = "faults, leaders and suspicions" if has_protocol else "faults and suspicions"
+if diagnoses:
+    title = title.replace(" and ", ", incidents and ")
 if verdicts is None:
-    shown = [name for name in CLASSES if name in set(map(fault_class, faults.itertuples()))]
+    drawn = {*map(fault_class, faults.itertuples()), *(incidents["class"] if diagnoses else [])}
+    shown = [name for name in CLASSES if name in drawn]
 else:
     title += ", and the class that most observers reported"
 handles = [Patch(color=CLASS_COLOURS[name], label=name) for name in shown]
@@ -191,6 +230,9 @@ if has_protocol:
     handles.append(Patch(color=RUN_COLOURS["leader"], label="leads"))
     handles.append(Line2D([], [], label="candidate", **CANDIDATE))
 handles.append(Patch(color=RUN_COLOURS["suspicion"], label="suspected by (share of observers)"))
+for outcome, label, hatch in [("wrong", "wrong incident", WRONG), ("missed", "missed fault", None)]:
+    if diagnoses and (incidents.outcome == outcome).any():
+        handles.append(Patch(facecolor="none", edgecolor="#555555", hatch=hatch, label=label))
 if history:
     plot_answers(panels[-1, 0])
     handles += [Patch(color=colour, label=name) for _, colour, name in OPERATIONS]

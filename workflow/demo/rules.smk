@@ -39,6 +39,8 @@ rule live:
         "results/{size}/live/roles.csv",
         "results/{size}/live/suspicions.csv",
         "results/{size}/live/verdicts.csv",
+        "results/{size}/live/incidents.csv",
+        "results/{size}/live/incident-spells.csv",
     params:
         build=BUILD,
         folder=folder_of_output,
@@ -63,6 +65,8 @@ rule plot_timeline:
         roles="results/{size}/live/roles.csv",
         suspicions="results/{size}/live/suspicions.csv",
         verdicts="results/{size}/live/verdicts.csv",
+        incidents="results/{size}/live/incidents.csv",
+        spells="results/{size}/live/incident-spells.csv",
     output:
         picture="results/{size}/timeline.png",
     script:

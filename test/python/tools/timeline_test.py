@@ -46,6 +46,19 @@ class Timeline(Runs):
         (_, crash_length), (_, slow_length) = self.bar_of("crashed"), self.bar_of("slow")
         self.assertAlmostEqual(crash_length / slow_length, 2, delta=0.1)
 
+    def test_incidents_are_drawn_with_their_words_also_where_the_class_is_healthy(self):
+        self.simulate("--nodes=4", "--duration=20s", "--clients=0", "--detector=neural")
+        self.draw()
+        self.assertLess(self.bar_of("byzantine")[1], 50, "only in the legend")
+        for name in ("incidents.csv", "incident-spells.csv"):
+            with (self.place / "run" / name).open("a") as file:
+                file.write("2,12,neural,byzantine,1,none,0,1 byzantine,right\n"
+                           "5,7,neural,slow,3,disk,0,3 slow: disk,wrong,wrong: no fault,1\n")
+        self.draw("--format=svg")
+        self.assertGreater(self.bar_of("byzantine")[1], 500)
+        for words in ("1 byzantine", "FALSE: 3 slow: disk", "wrong incident"):
+            self.assertIn(words, (self.place / "run/timeline.svg").read_text())
+
     def test_leaders_are_left_out_without_a_protocol(self):
         for protocol, has_leaders in [("raft", True), ("none", False)]:
             self.simulate("--nodes=2", "--duration=3s", f"--protocol={protocol}")
