@@ -28,8 +28,9 @@ const CLASSES = [
 
 /** So many congested links and processors get a row. */
 const MOST_QUEUES = 4;
-/** Height of a lane of faults or incidents, and how many lanes their labels may ask for. */
-const [LABELLED_LANE, MOST_LABELLED_LANES] = [22, 9];
+/** So many lanes of faults or incidents have room for labels. Further ones are thin. */
+const LABELLED_LANES = 9;
+const topOfLane = (lane) => 22 * Math.min(lane, LABELLED_LANES) + 3 * Math.max(lane - LABELLED_LANES, 0);
 
 const colourOf = (failureClass) => CLASSES.find(({ name }) => name === failureClass).colour;
 const legendOf = (classes) => classes.map(({ name, colour }) => [null, colour, name]);
@@ -120,32 +121,36 @@ class Timeline {
     const lanes = [];
     for (const thing of things) {
       const [left, right] = this.#placeOfLabel(thing, x);
-      const free = lanes.filter(({ end }) => end <= thing.start);
+      const isFree = ({ end }) => end <= thing.start;
+      const free = lanes.slice(0, LABELLED_LANES).filter(isFree);
       let lane = free.find((each) => each.right + 6 < left);
-      if (!lane && (lanes.length < MOST_LABELLED_LANES || free.length === 0)) {
+      if (lanes.length >= LABELLED_LANES) {
+        lane ??= free.sort((a, b) => a.right - b.right)[0] ?? lanes.find(isFree);
+      }
+      if (!lane) {
         lanes.push((lane = { things: [] }));
       }
-      lane ??= free.sort((a, b) => a.right - b.right)[0];
       Object.assign(lane, { right: Math.max(right, x(thing.end)), end: thing.end }).things.push(thing);
     }
     const legend = legendOf(CLASSES.filter(({ name }) => things.some((each) => each.failureClass === name)));
     if (things.some(({ outcome }) => outcome === "missed")) {
       legend.push([null, COLOUR.line, "missed"]);
     }
-    return { title, legend, lanes, height: LABELLED_LANE * lanes.length, draw: this.#drawLabelled };
+    return { title, legend, lanes, height: topOfLane(lanes.length), draw: this.#drawLabelled };
   }
 
   /** A label that would stand over another bar is left out, until the reader zooms in. */
   #drawLabelled({ top, lanes }) {
     const { sheet } = this;
     lanes.forEach(({ things }, lane) => {
-      const y = top + LABELLED_LANE * lane;
+      const [y, isThin] = [top + topOfLane(lane), lane >= LABELLED_LANES];
       let taken = 0; // by the last label or bar
       things.filter(({ start, end }) => end >= sheet.x.domain()[0] && start <= sheet.x.domain()[1]).forEach((thing, i, shown) => {
         const [left, right] = this.#placeOfLabel(thing, sheet.x);
         const end = Math.min(sheet.x(thing.end), sheet.right);
-        sheet.bar(thing, y + 13, 7, thing.outcome === "missed" ? COLOUR.line : colourOf(thing.failureClass), thing);
-        if (left >= taken && right <= sheet.x(shown[i + 1]?.start ?? Number.MAX_SAFE_INTEGER)) {
+        const colour = thing.outcome === "missed" ? COLOUR.line : colourOf(thing.failureClass);
+        sheet.bar(thing, isThin ? y : y + 13, isThin ? 2 : 7, colour, thing);
+        if (!isThin && left >= taken && right <= sheet.x(shown[i + 1]?.start ?? Number.MAX_SAFE_INTEGER)) {
           sheet.text(thing.title, left, y + 7, { colour: isError(thing.title) ? COLOUR.error : COLOUR.ink });
           sheet.note(thing, left, y + 2, Math.max(right, end) - left, 18);
           taken = right;
