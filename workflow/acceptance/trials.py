@@ -31,7 +31,7 @@ def long_trials(settings: Settings, part: str) -> Iterator[Trial]:
     groups = {"simulated": [case for file in settings["cases"] for case in cases.of_file(file)],
               "recorded": [case_of(name, f"--topology={RADIOS}{radios_of(name)}")
                            for name in settings["recorded"]]}
-    options = (f"--warm-up={settings['warm_up_s']}s", f"--duration={settings['long_s']}s")
+    options: tuple[str, ...] = (f"--warm-up={settings['warm_up_s']}s", f"--duration={settings['long_s']}s")
     if part == "random":
         options += Comparison.faults
     else:

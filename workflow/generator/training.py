@@ -54,8 +54,10 @@ def draw_training_run(settings: dict[str, Any], topology: str, run_s: float, see
     network."""
     draws = random.Random(seed)
     deployment = draw_deployment(settings, topology, run_s, draws)
-    if settings["regime"] != "mixed":
-        return [*deployment.options, *{"dense": dense_faults(), "healthy": []}[settings["regime"]]]
+    if settings["regime"] == "healthy":
+        return deployment.options
+    if settings["regime"] == "dense":
+        return [*deployment.options, *dense_faults()]
     options = [*deployment.options, *faults_of(settings, deployment, run_s, draws)]
     if draws.random() < settings["plans"]:
         weights = [*settings["plan_weights"], *(f"{kind}:0" for kind in UNLEARNED)]
