@@ -52,6 +52,7 @@ class Answer(Browsing):
         for detector in ("neural", "alert-rules"):
             self.select("#faults select", detector)
             self.assert_counts_as_the_summary(detector)
+            self.assertIn(f"Diagnosis of {detector}:", self.text("#verdicts"))
 
     def test_a_failover_and_its_waits_belong_to_one_fault_and_overlaps_are_marked(self):
         self.open(self.folder / "report.html")
@@ -86,6 +87,36 @@ class Answer(Browsing):
         self.element("#faults tbody button").click()
         self.assertRegex(self.text("#details"), "^FALSE: .* Neither a fault nor")
 
+    @unittest.skipUnless((PROGRAMS / "a-swarm").exists(), "the example a-swarm is not built")
+    def test_partitions_that_the_network_made_have_their_numbers_and_add_up_to_the_verdict(self):
+        folder = self.place / "swarm"
+        run(PROGRAMS / "a-swarm", "--duration=18s", "--detector=neural", f"--out={folder}", check=True)
+        summary = json.loads((folder / "summary.json").read_text())
+        counts = summary["detectors"]["neural"]["diagnosis"]
+        self.assertGreater(counts["faults"], 1)
+        for is_stored in (False, True):
+            if is_stored:
+                del summary["brief"]
+                (folder / "summary.json").write_text(json.dumps(summary))
+            self.report_of(folder)
+            found = {(number, row["Right?"]) for row in self.faults() for number in row["No."].split(", ")}
+            scored = {number for number, _ in found if number}
+            right = {number for number, outcome in found if outcome == "right"}
+            self.assertEqual((len(right), len(scored)), (counts["correct"], counts["faults"]))
+
+    def test_rows_that_begin_together_lead_each_to_its_own_missed_partition(self):
+        folder = simulate(self.place / "twice", "--duration=10s", "--detector=fixed-timeout", "--incidents")
+        summary = json.loads((folder / "summary.json").read_text())
+        del summary["brief"]
+        (folder / "summary.json").write_text(json.dumps(summary))
+        with (folder / "faults.csv").open("a") as faults, (folder / "incidents.csv").open("a") as misses:
+            for number, link in enumerate(("1-2", "3-4"), 1):
+                faults.write(f"3,5,partition,{link},cause=no-path\n")
+                misses.write(f"3,5,fixed-timeout,partitioned,{link},none,0,,missed,missed,0,{number},,,0\n")
+        self.report_of(folder)
+        self.browser.find_elements("css selector", "#faults tbody button")[1].click()
+        self.assertIn("MISSED: partition 3-4", self.text("#details"))
+
     def test_the_whole_table_of_the_demo_is_in_sight(self):
         folder = simulate(self.place / "demo", "--config=configs/live-five-regions.ini", "--stack=direct",
                           "--warm-up=10s")
@@ -107,6 +138,20 @@ class Answer(Browsing):
         self.assertEqual([[row[name] for name in columns] for row in self.faults() if row["No."]], expected)
         self.assert_counts_as_the_summary("neural")
         self.assertNotIn("Late requests", self.faults()[0])
+
+    def test_a_stored_run_tells_of_a_failover_that_never_ended_and_of_failed_requests(self):
+        stored = shutil.copytree(self.folder, self.place / "unfinished")
+        summary = json.loads((stored / "summary.json").read_text())
+        del summary["brief"]
+        summary["faults"][1]["failover_done"] = False  # with times up to the run's end, as it was stored
+        summary["clients"] |= {"operations": 800, "answered": 600, "availability": 0.75}
+        (stored / "summary.json").write_text(json.dumps(summary))
+        self.report_of(stored)
+        self.assertEqual([row["Failover"] for row in self.faults() if row["No."] == "2"], ["unfinished"])
+        self.browser.find_element("xpath", "//button[starts-with(., 'host-crash')]").click()
+        self.assertNotIn("The failover took", self.text("#details"))
+        self.assertNotIn("Longest failover", self.text("#numbers"))
+        self.assertIn("600 of 800 requests answered. Some were GIVEN UP.", self.text("#verdicts"))
 
     def test_stored_runs_have_a_row_for_each_fault(self):
         folders = sorted(path.parent for path in ROOT.glob("test/compatibility/*/run/faults.csv"))

@@ -203,6 +203,20 @@ class Report(Browsing):
             const table = document.querySelector("#numbers .wide");
             return table.scrollHeight > table.clientHeight;"""), "the table does not fit")
 
+    def test_tells_apart_runs_of_one_name_and_finds_a_server_that_only_the_second_has(self):
+        other = simulate(self.place / "other/crash", "--nodes=7", "--duration=5s")
+        done = run(PROGRAMS / "run-report", self.crash, other)
+        self.open(Path(done.stdout.strip()))
+        self.assertEqual(self.text("h1"), "crash and crash#2")
+        self.select("#server", "7")
+        self.assertIn("Server 7 at", self.text("#details"))
+
+    def test_counts_no_observers_that_do_not_watch_a_server(self):
+        folder = simulate(self.place / "few", "--nodes=7", "--watch=2", "--duration=8s",
+                          "--detector=fixed-timeout", "--fault=host-crash@3s:node=4")
+        self.open(folder / "report.html", "#at=7")
+        self.assertIn("suspected by 2 peers", self.text("#networks svg"))
+
     def test_calls_runs_equal_whose_difference_is_too_small_to_read(self):
         other = self.place / "nearly"
         shutil.copytree(self.crash, other)

@@ -61,7 +61,7 @@ class Timeline(Browsing):
         shares, scores = ([float(row[column]) for row in verdicts] for column in ("p_byzantine", "anomaly"))
         self.assertAlmostEqual(share, 100 * statistics.mean(shares), delta=3)
         self.assertAlmostEqual(anomaly / statistics.median(scores), 1, delta=0.2)
-        self.assertEqual(dead, "server 1 down or paused –")
+        self.assertEqual(dead, "server 1 no verdict –")
 
     def test_each_triangle_leads_to_its_false_positive(self):
         mistakes = [row for row in rows(self.folder / "mistakes.csv") if row["detector"] == "neural"]
@@ -113,8 +113,17 @@ class Timeline(Browsing):
     def test_an_address_that_means_nothing_opens_the_whole_run(self):
         self.open(self.page)
         first = self.view()
-        self.open(self.page, "#from=x&to=1e99&server=77&observer=0&detector=<b>&choice=0.fault.99")
-        self.assertEqual(self.view(), first)
+        for address in ("#from=x&to=1e99&server=77&observer=0&detector=<b>&choice=0.fault.99",
+                        "#from=20&to=10", "#server=1&observer=1"):
+            self.open(self.page, address)
+            self.assertEqual(self.view(), first, address)
+
+    def test_a_narrow_window_keeps_the_buttons_in_sight_with_the_details(self):
+        self.resize(800, width=640)
+        self.open(self.page)
+        self.script("look.scrollIntoView()")
+        self.element("#later").click()
+        self.assertTrue(self.is_in_sight("#details h2") and self.is_in_sight("#controls"))
 
     def test_the_keyboard_chooses_a_server(self):
         self.open(self.page)

@@ -68,8 +68,8 @@ class Browsing(unittest.TestCase):
         errors = [line["message"] for line in self.browser.get_log("browser") if line["level"] == "SEVERE"]
         self.assertEqual(errors, [])
 
-    def resize(self, height):
-        size = {"width": 1280, "height": height, "deviceScaleFactor": 1, "mobile": False}
+    def resize(self, height, width=1280):
+        size = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
         self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", size)
 
     def open(self, file, address=""):

@@ -135,7 +135,9 @@ WriteReport(const std::vector<std::string>& folders, const std::string& file)
     nlohmann::ordered_json runs = nlohmann::ordered_json::array();
     for (const std::string& folder : folders)
     {
-        runs.push_back(ReadRunData(folder, NameOfRun(folder), false));
+        const std::string name = NameOfRun(folder);
+        const bool isTaken = !runs.empty() && runs.front()["name"] == name;
+        runs.push_back(ReadRunData(folder, isTaken ? name + "#2" : name, false));
     }
     WriteRuns(std::move(runs), file);
 }

@@ -138,6 +138,21 @@ ReadMistakes(const std::string& path)
     return mistakes;
 }
 
+/** @return the numbers of a cell such as 1/2 */
+Json
+NumbersIn(std::string_view cell)
+{
+    Json numbers = Json::array();
+    for (const std::string_view part : codec::Split(cell, '/'))
+    {
+        if (const auto number = codec::ParseAs<uint32_t>(part))
+        {
+            numbers.push_back(*number);
+        }
+    }
+    return numbers;
+}
+
 /** Reads incidents.csv, or incident-spells.csv. Stored runs may lack the last columns. */
 Json
 ReadIncidents(const std::string& path)
@@ -174,7 +189,7 @@ ReadIncidents(const std::string& path)
              {"outcome", isBaseless && table.Cell(7) == "wrong" ? "false" : table.Cell(7)},
              {"why", ExplainTruth(table.Cell(8))},
              {"origin", OriginOfIncident(isBaseless, isCongested)},
-             {"faults", table.Cell(10)},
+             {"faults", NumbersIn(table.Cell(10))},
              {"known", MicrosOf(table, 11)}});
     }
     return incidents;
@@ -412,6 +427,13 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     }
     if (!summary.contains("brief"))
     {
+        for (Json& fault : run["summary"].at("faults"))
+        {
+            if (fault["failover_done"] == false) // which was stored with the time to the run's end
+            {
+                fault["failover_s"] = nullptr;
+            }
+        }
         run["summary"]["brief"] = BriefOfStoredRun(run, incidents);
     }
     return run;

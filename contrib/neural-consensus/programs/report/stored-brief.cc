@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "stored-brief.h"
 
-#include "model/codec/text-values.h"
 #include "programs/files/short-words.h"
 
 #include <algorithm>
@@ -97,18 +96,21 @@ VerdictsOf(const Json& summary, const std::string& detector)
             verdicts.push_back(title + (": " + InWords(downtime)) + " of downtime.");
         }
     }
-    if (const Json& answered = Find(summary, {"clients", "answered"}); !answered.is_null())
+    if (const Json& all = Find(summary, {"clients", "operations"}); all > 0)
     {
-        verdicts.push_back("Clients: " + Counted(answered, "request", "requests") + " answered.");
+        const Json& share = Find(summary, {"clients", "availability"}); // of the finished requests
+        verdicts.push_back("Clients: " + OutOf(Find(summary, {"clients", "answered"}), all) +
+                           " requests answered." +
+                           (share.is_number() && share < 1 ? " Some were GIVEN UP." : ""));
     }
     return verdicts;
 }
 
 /** @return the rows of the injected faults by their numbers, as yet without a diagnosis */
-std::map<std::string, Json, std::less<>>
+std::map<std::size_t, Json>
 RowsOfFaults(const Json& summary, const Json& faults, const std::string& detector)
 {
-    std::map<std::string, Json, std::less<>> rows;
+    std::map<std::size_t, Json> rows;
     const Json& injected = summary.at("faults"); // without the partitions that the network made
     for (std::size_t i = 0; i < faults.size() && rows.size() < injected.size(); ++i)
     {
@@ -117,7 +119,7 @@ RowsOfFaults(const Json& summary, const Json& faults, const std::string& detecto
         {
             continue;
         }
-        Json& row = rows[std::to_string(i + 1)];
+        Json& row = rows[i + 1];
         row = {{"start_s", InSeconds(faults[i]["start"])},
                {"number", i + 1},
                {"fault", faults[i]["title"]}};
@@ -135,6 +137,10 @@ RowsOfFaults(const Json& summary, const Json& faults, const std::string& detecto
             {
                 row[key] = InWords(time);
             }
+        }
+        if (Find(figures, {"failover_done"}) == false)
+        {
+            row["failover"] = "unfinished";
         }
     }
     return rows;
@@ -164,10 +170,9 @@ RowsOf(const Json& summary, const Json& faults, const Json& incidents, const std
             continue;
         }
         bool hasFault = false;
-        const std::string numbers = incident["faults"];
-        for (const std::string_view number : codec::Split(numbers, '/'))
+        for (const Json& number : incident["faults"])
         {
-            if (const auto row = ofFaults.find(number); row != ofFaults.end())
+            if (const auto row = ofFaults.find(number.get<std::size_t>()); row != ofFaults.end())
             {
                 AddIncident(incident, row->second);
                 hasFault = true;
@@ -178,6 +183,7 @@ RowsOf(const Json& summary, const Json& faults, const Json& incidents, const std
             rows.push_back({{"start_s", InSeconds(incident["start"])},
                             {"end_s", InSeconds(incident["end"])},
                             {"number", nullptr},
+                            {"faults", incident["faults"]},
                             {"fault", incident["origin"]}});
             AddIncident(incident, rows.back());
         }

@@ -3,7 +3,6 @@
 // What is known of the thing that was chosen: a fault, an incident, a server, a suspicion with the
 // heartbeats before it, or an operation with its way through the servers.
 
-const exactly = (time, decimals = 6) => `${(time / SECOND).toFixed(decimals)} s`;
 const during = ({ start, end, run }, decimals) =>
   `from ${exactly(start, decimals)} on, ${end < run.end ? `for ${inWords(end - start)}` : "to the end of the run"}`;
 
@@ -43,7 +42,6 @@ class Details {
     const row = rows.find(({ number }) => number === fault.number) ?? {};
     const figures = run.summary.faults[run.injected.indexOf(fault)] ?? {};
     const { suspected = {}, failover_s: failover, detection_s: detection } = figures;
-    const seconds = (value) => (value == null ? "–" : inWords(value * SECOND));
     const overlaps = run.overlapsOf(fault).map(({ number, title }) => `${title} (${number})`);
     const settings = fault.detail.replace(/\d+\.\d{5,}/g, (number) => +(+number).toPrecision(4)).replaceAll(",", ", ");
     this.heading.text(`Fault ${fault.number}: ${fault.title}`);
@@ -51,11 +49,11 @@ class Details {
       `It holds ${during(fault, 3)}.${settings && ` Settings: ${settings}.`}`,
       ...(row.incidents ?? []).map(({ diagnosis, why }) => `Diagnosis by ${detector}: ${diagnosis}. ${why}`),
       failover && detection != null &&
-        `The failover took ${seconds(failover)}, of which ${seconds(detection)} passed until a server asked for votes.`,
+        `The failover took ${secondsInWords(failover)}, of which ${secondsInWords(detection)} passed until a server asked for votes.`,
       overlaps.length > 0 && `It overlaps ${overlaps.slice(0, 8).join(", ")}${overlaps.length > 8 ? " and more" : ""}.`,
     );
     const notices = Object.entries(suspected).filter(([, { observers }]) => observers > 0).map(([name, notice]) => {
-      return [name, `${notice.noticed} of ${notice.observers}`, seconds(notice.first_s), seconds(notice.median_s)];
+      return [name, `${notice.noticed} of ${notice.observers}`, secondsInWords(notice.first_s), secondsInWords(notice.median_s)];
     });
     if (notices.length > 0) {
       tableOf(this.place.node(), ["Suspected by", "pairs", "first", "median"], notices);
@@ -64,7 +62,7 @@ class Details {
 
   #showIncident(run, incident) {
     const { detector, title, outcome, why, known, faults } = incident;
-    const titles = faults.split("/").flatMap((number) => run.faults[number - 1]?.title ?? []).join(", ");
+    const titles = faults.flatMap((number) => run.faults[number - 1]?.title ?? []).join(", ");
     this.heading.text(outcome === "missed" ? `MISSED: ${titles}` : title);
     this.#say(
       `The detector ${detector} ${outcome === "missed" ? "misses" : "reports"} this ${during(incident, 1)}.`,
@@ -83,7 +81,7 @@ class Details {
     const watching = run.servers.filter((id) => run.verdicts[detector]?.[`${id}>${server}`]);
     const rows = [["all live", watching], ...watching.map((id) => [`server ${id}`, [id]])].map(([name, observers]) => {
       const verdict = run.verdictAt(detector, server, observers, moment);
-      return [name, likeliestOf(verdict)[0] ?? "down or paused", verdict.anomaly?.toPrecision(2) ?? "–"];
+      return [name, likeliestOf(verdict)[0] ?? "no verdict", verdict.anomaly?.toPrecision(2) ?? "–"];
     });
     if (watching.length > 0) {
       const table = tableOf(this.place.node(), ["Observer", `Likeliest by ${detector}`, "Anomaly"], rows);

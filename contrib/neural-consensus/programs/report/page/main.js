@@ -29,12 +29,11 @@ class Course {
     const time = (name, usual) => (Number.isFinite(parseFloat(given.get(name))) ? parseFloat(given.get(name)) * SECOND : usual);
     const server = (name) => this.servers.find((id) => String(id) === given.get(name));
     const { faults } = this.runs[0];
-    const from = time("from", this.whole[0]);
-    this.#move(from, time("to", this.whole[1]) - from);
+    const [from, to] = [time("from", this.whole[0]), time("to", this.whole[1])];
+    this.#move(from, to > from ? to - from : Infinity);
     this.moment = clamp(time("at", faults[0] ? momentIn(faults[0]) : d3.mean(this.whole)), ...this.whole);
     this.detector = given.get("detector");
-    this.server = server("server") ?? faults.find((fault) => fault.server > 0)?.server ?? 1;
-    this.observer = server("observer");
+    this.#lookAt(server("server") ?? faults.find((fault) => fault.server > 0)?.server ?? 1, server("observer"));
     const [run, type, index] = (given.get("choice") ?? "").split(".");
     this.choice = this.runs[+run]?.things[type]?.[+index];
     tellStory(this);
@@ -63,6 +62,11 @@ class Course {
     }
   }
 
+  /** Without an observer, all live ones look at the server. No server observes itself. */
+  #lookAt(server, observer) {
+    [this.server, this.observer] = [server, observer && observer !== server ? observer : undefined];
+  }
+
   shows(time) {
     return time >= this.window[0] && time <= this.window[1];
   }
@@ -72,9 +76,9 @@ class Course {
     this.choice = thing;
     this.moment = clamp(time, ...this.whole);
     if (thing?.observer) {
-      [this.server, this.observer] = [thing.target, thing.observer];
+      this.#lookAt(thing.target, thing.observer);
     } else if (thing?.server > 0 && (thing.server !== this.server || thing.type !== "server")) {
-      [this.server, this.observer] = [thing.server, undefined];
+      this.#lookAt(thing.server);
     }
     const length = this.window[1] - this.window[0];
     if (!this.shows(this.moment)) {
@@ -171,9 +175,9 @@ class Course {
     byId("server").append(...this.servers.map((id) => new Option(id)));
     byId("observer").append(new Option("all live observers", ""), ...this.servers.map((id) => new Option(`server ${id}`, id)));
     const look = () => {
-      this.server = +byId("server").value;
-      this.observer = this.servers.find((id) => id === +byId("observer").value && id !== this.server);
-      this.choose((this.choice?.run ?? this.runs[0]).things.server[this.server - 1], this.moment);
+      this.#lookAt(+byId("server").value, +byId("observer").value);
+      const run = [this.choice?.run, ...this.runs].find((each) => each?.count >= this.server);
+      this.choose(run.things.server[this.server - 1], this.moment);
     };
     ["server", "observer"].forEach((id) => byId(id).addEventListener("change", look));
     window.addEventListener("hashchange", () => this.readAddress());
@@ -209,7 +213,7 @@ class Course {
     [slider.min, slider.max] = this.window;
     slider.step = (this.window[1] - this.window[0]) / 1000;
     slider.value = this.moment;
-    byId("clock").textContent = `${(this.moment / SECOND).toFixed(3)} s`;
+    byId("clock").textContent = exactly(this.moment, 3);
     byId("server").value = this.server;
     byId("observer").value = this.observer ?? "";
     d3.selectAll("#faults tbody tr").classed("chosen", (thing) => thing === this.choice);

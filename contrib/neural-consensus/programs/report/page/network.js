@@ -80,7 +80,7 @@ class Network {
       return;
     }
     const observers = new Set(suspicions.filter((each) => each.target === id).map((each) => each.observer));
-    const texts = [look.text, observers.size > 0 ? `suspected by ${observers.size} of ${this.run.count - 1}` : ""].filter(Boolean);
+    const texts = [look.text, observers.size > 0 && `suspected by ${counted(observers.size, "peer")}`].filter(Boolean);
     texts.forEach((text, i) => {
       const line = group.append("text").attr("text-anchor", "middle").attr("y", size + 14 + 13 * i);
       line.attr("class", "note").text(text);

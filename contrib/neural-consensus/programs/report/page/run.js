@@ -23,6 +23,10 @@ function inWords(micros) {
   return `${(micros / SECOND).toFixed(size < 100 * SECOND ? 2 : 1)} s`;
 }
 
+const secondsInWords = (seconds) => (seconds == null ? "–" : inWords(seconds * SECOND));
+const exactly = (time, decimals = 6) => `${(time / SECOND).toFixed(decimals)} s`;
+const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
 const CUTTING_FAULTS = ["partition", "blackout"];
 const IMPAIRING_FAULTS = ["slow-link", "omission", "flapping"];
 
@@ -68,10 +72,10 @@ class Run {
     this.hasLeaders = !tendermint && this.system !== "" && this.cluster.leaderless_s !== null;
     this.roleWords = tendermint ? { title: "Proposer", verb: "proposes" }
       : this.hasLeaders ? { title: "Leader", verb: "leads" } : { title: "Running" };
-    const noun = this.count === 1 ? "server" : "servers";
-    const servers = this.system ? `${this.system} ${noun}` : `${noun} without a protocol`;
+    const servers = this.system ? counted(this.count, `${this.system} server`)
+      : `${counted(this.count, "server")} without a protocol`;
     const acting = data.summary.acts_on ? `, acting on ${data.summary.acts_on}` : "";
-    this.title = `${this.count} ${servers} in the network ${data.summary.options.topology}${acting}`;
+    this.title = `${servers} in the network ${data.summary.options.topology}${acting}`;
     this.faults = data.faults.map((fault, i) => ({
       ...fault,
       ...Run.#placeOf(fault.target),

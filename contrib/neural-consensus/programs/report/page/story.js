@@ -27,11 +27,13 @@ const COLUMNS = [
   ["Overlaps\nno.", "overlaps"],
 ];
 
-function tellVerdict(place, verdict) {
+/** If a detector is given, the verdicts on it bear its name. */
+function tellVerdict(place, verdict, detector) {
   const card = place.append("p");
-  const split = verdict.indexOf(": ") + 2;
-  card.append("span").text(verdict.slice(0, split));
-  verdict.slice(split).split(KEY_PHRASES).forEach((part, i) => {
+  const [, topic, text] = verdict.match(/(.*?): (.*)/);
+  const isOnDetector = detector && ["Diagnosis", "False positives"].includes(topic);
+  card.append("span").text(isOnDetector ? `${topic} of ${detector}: ` : `${topic}: `);
+  text.split(KEY_PHRASES).forEach((part, i) => {
     card.append(i % 2 === 1 ? "b" : "span").classed("error", i % 2 === 1 && /^[A-Z]/.test(part)).text(part);
   });
 }
@@ -52,13 +54,17 @@ function tellIncidents(cell, { incidents = [], outcome }) {
 /** What the table says of a stored row, and the thing that a click on it chooses. */
 function rowOf(run, detector, row) {
   const opened = run.incidents.filter((each) => each.detector === detector && Math.abs(each.start - row.start_s * SECOND) < 1);
-  const isTold = ({ title }) => row.incidents[0].diagnosis.startsWith(title);
+  const natural = row.faults ?? []; // partitions that the network made
+  const isTold = ({ title, faults }) => row.incidents[0].diagnosis.startsWith(title) &&
+    (natural.length === 0 || faults.some((number) => natural.includes(number)));
   const thing = run.faults[row.number - 1] ?? opened.find(isTold) ?? opened[0];
   const overlaps = row.number ? run.overlapsOf(thing).map(({ number }) => number) : [];
-  const isTrue = !row.number && ["right", "repeated"].includes(row.outcome); // and no fault to be right about
+  const number = row.number ?? (natural.join(", ") || undefined);
+  const isTrue = !number && ["right", "repeated"].includes(row.outcome); // and no fault to be right about
   return {
     ...row,
     thing,
+    number,
     at: `${row.start_s.toFixed(1)} s`,
     length: thing.isEndless ? "the rest" : `${((row.end_s ?? thing.end / SECOND) - row.start_s).toFixed(1)} s`,
     outcome: isTrue ? "true" : row.outcome,
@@ -90,7 +96,7 @@ function tellFaults(place, run, course) {
   const explanations = [
     run.injected.length === 0 && "No fault was injected.",
     rows.some((row) => row.suspected_after === "MISSED") && "A suspicion is MISSED if no observer had one in time.",
-    hasCosts && `A request is late if it fails or waits over ${inWords(limit * SECOND)}.`,
+    hasCosts && `A request is late if it fails or waits over ${secondsInWords(limit)}.`,
     hasCosts && rows.some((row) => row.overlaps) &&
       "Where faults overlap, it counts for the one that removed the leader, or else for the latest.",
   ];
@@ -108,7 +114,8 @@ function tellStory(course) {
       column.append("h3").text(`${run.name}: ${run.title}`);
     }
     const cards = column.append("div").attr("class", "cards");
-    verdicts.forEach((each) => tellVerdict(cards, each));
+    const isAlone = run.detectors.every((name) => name === detector);
+    verdicts.forEach((each) => tellVerdict(cards, each, isAlone ? "" : detector));
     const heading = place.append("h3").text(`The faults${course.runs.length > 1 ? ` of ${run.name}` : ""}`);
     if (run.summary.brief.length > 1) {
       const select = heading.append("label").text(", as seen by ").append("select").attr("name", `detector-${i}`).node();
@@ -149,25 +156,23 @@ function tellRuns(runs) {
 
 /** Figures of a run: name, value, and how to write it. */
 function figuresOf({ summary, detectors, cluster, begin }) {
-  const seconds = (value) => inWords(value * SECOND);
   const plain = (value) => String(+value.toPrecision(4));
   const percent = (value) => `${+(100 * value).toFixed(2)} %`;
   const { clients = { latency_s: {} } } = summary;
-  const failovers = summary.faults.filter((fault) => fault.failover_done !== false).map((fault) => fault.failover_s);
   const figures = [
     ["Uptime", cluster.uptime, percent],
-    ["Longest failover", d3.max(failovers), seconds],
+    ["Longest failover", d3.max(summary.faults, (fault) => fault.failover_s), secondsInWords],
     ["Finished requests answered", clients.availability, percent],
     ["Answers per second", clients.throughput_per_s, plain],
-    ["Median latency", clients.latency_s.p50, seconds],
-    ["99th percentile of latency", clients.latency_s.p99, seconds],
-    ["Longest latency", clients.latency_s.max, seconds],
+    ["Median latency", clients.latency_s.p50, secondsInWords],
+    ["99th percentile of latency", clients.latency_s.p99, secondsInWords],
+    ["Longest latency", clients.latency_s.max, secondsInWords],
     ["Time that clients lose", clients.lost_s_per_hour, (value) => percent(value / 3600)],
-    ["Latency that counts as lost time", clients.latency_limit_s, seconds],
-    ["Start-up", begin > 0 && cluster.startup_s === 0 ? null : cluster.startup_s, seconds],
-    ["Time without a leader", cluster.leaderless_s, seconds],
+    ["Latency that counts as lost time", clients.latency_limit_s, secondsInWords],
+    ["Start-up", begin > 0 && cluster.startup_s === 0 ? null : cluster.startup_s, secondsInWords],
+    ["Time without a leader", cluster.leaderless_s, secondsInWords],
     ["Leaders elected", cluster.elections_won, String],
-    ["Longest pause between blocks", cluster.longest_pause_s, seconds],
+    ["Longest pause between blocks", cluster.longest_pause_s, secondsInWords],
   ];
   for (const name of detectors) {
     figures.push([`False positives of ${name}`, summary.detectors[name].mistakes, String]);

@@ -104,7 +104,7 @@ class Timeline {
     const decimals = Math.max(0, -Math.floor(Math.log10((ticks[1] - ticks[0]) / SECOND + 1e-9)));
     for (const tick of ticks) {
       const align = sheet.x(tick) > sheet.width - 30 ? "right" : "center";
-      sheet.text(`${(tick / SECOND).toFixed(decimals)} s`, sheet.x(tick), top + 10, { align });
+      sheet.text(exactly(tick, decimals), sheet.x(tick), top + 10, { align });
     }
   }
 
@@ -280,7 +280,7 @@ class Timeline {
 
   #suspicionRow(detector, hasLegend) {
     const wrong = this.run.summary.detectors[detector].mistakes;
-    const title = `Suspected by ${detector} (${wrong} ${wrong === 1 ? "false positive" : "false positives"})`;
+    const title = `Suspected by ${detector} (${counted(wrong, "false positive")})`;
     const legend = [[null, COLOUR.suspicion, "correctly"], ["▼", COLOUR.falsePositive, "false positive"]];
     return { title, detector, legend: hasLegend ? legend : [], height: this.run.count * this.lane, draw: this.#drawSuspicions };
   }

@@ -33,6 +33,10 @@ AddDiagnosis(const FaultRow& row, const std::map<std::size_t, std::string>& outc
     {
         cells["end_s"] = InSeconds(row.incidents.front().span.end);
         cells["outcome"] = row.incidents.front().outcome;
+        for (const std::size_t place : row.incidents.front().concerns)
+        {
+            cells["faults"].push_back(place + 1);
+        }
     }
     for (const IncidentCells& each : row.incidents)
     {

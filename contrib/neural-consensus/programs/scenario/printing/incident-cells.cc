@@ -56,16 +56,19 @@ CellsOfGroup(const Spells& group)
 {
     const JudgedSpell& first = *group.front();
     uint32_t times = 0;
+    std::set<std::size_t> concerns;
     for (const JudgedSpell* spell : group)
     {
         times += first.isBaseless || first.isCongested ? 1 : spell->addedTimes;
+        concerns.insert(spell->concerns.begin(), spell->concerns.end());
     }
     return {{first.incident.span.start, group.back()->incident.span.end},
             WordsOfSpell(first, std::max(times, 1U)) + RemarkOn(first),
             first.isBaseless ? "false" : first.outcome,
             ExplainTruth(first.truth),
             std::nullopt,
-            OriginOfIncident(first.isBaseless, first.isCongested)};
+            OriginOfIncident(first.isBaseless, first.isCongested),
+            concerns};
 }
 
 IncidentCells
@@ -150,7 +153,7 @@ CellsOfDiagnosis(const IncidentTable& table, const std::set<std::size_t>& inject
             missesOfFault[place].push_back(&row);
             if (injected.count(place) == 0) // a partition that the network has made
             {
-                cells.withoutFault.push_back(CellsOfMiss(row, ""));
+                cells.withoutFault.emplace_back(CellsOfMiss(row, "")).concerns = {place};
             }
         }
     }

@@ -16,6 +16,7 @@ struct IncidentCells
     std::string why;                      //!< it is not right, in sentences
     std::optional<faults::Nanos> delay{}; //!< from the fault until the first spell was known
     const char* origin{"not injected"};   //!< for the column of faults, if no fault has the row
+    std::set<std::size_t> concerns{};     //!< the places of its faults in the log
 };
 
 /** The spells and misses of a diagnosis, in rows that say nothing twice. */
