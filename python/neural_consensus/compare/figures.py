@@ -45,6 +45,9 @@ FIGURES = {
 # These are merged over the observers.
 OF_WHOLE_CLUSTER = ("false_warnings", "healthy_incidents", "healthy_baseless", "healthy_congested",
                     "healthy_slow")
+# By question, the errors that decide whether two detectors get a verdict.
+COMPARED_ERRORS = {"speed": ("false_positives",), "classes": ("healthy_slow", "healthy_baseless")}
+OF_REFERENCE = "reference_share_of_"  # begins the figure that compares such errors
 
 
 class Estimate(NamedTuple):
@@ -160,6 +163,20 @@ def difference_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
     return Estimate(value, low, high, events)
 
 
+def share_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Estimate | None:
+    """Our share of the errors of two detectors on the same seeds. A rough run raises the errors of both, and
+    leaves the share as it is. The interval is at least that of the independent events."""
+    both = pd.concat([ours, theirs])
+    errors = both.part.sum()
+    if errors == 0 or set(ours.seed) != set(theirs.seed):
+        return None
+    value, low, high = jackknife_interval(by_run(ours, "part"), by_run(both, "part"))
+    events = round(errors ** 2 / max(both.squares.sum(), errors))
+    least, most = wilson(round(value * events), events)
+    low, high = np.clip([np.fmin(low, min(least, value)), np.fmax(high, max(most, value))], 0, 1)
+    return Estimate(value, low, high, errors)
+
+
 def percentile_99(samples: pd.DataFrame) -> Estimate | None:
     if samples.empty:
         return None
@@ -181,6 +198,10 @@ def estimates_of(question: str, scores: pd.DataFrame, reference: pd.DataFrame | 
         kind = FIGURES[question].get(figure.partition(":")[0])
         if kind and own.whole.sum() > 0:
             yield figure, estimate_of(own, kind, 0 if figure in OF_WHOLE_CLUSTER else observers)
+    if reference is not None:
+        for figure in COMPARED_ERRORS.get(question, ()):
+            yield OF_REFERENCE + figure, share_of(reference[reference.figure == figure],
+                                                  scores[scores.figure == figure])
     if question == "classes":
         yield "mean_f1", mean_f1(scores)
     if question == "classes" and reference is not None:

@@ -4,7 +4,10 @@
 import math
 import unittest
 
+import pandas as pd
+
 from neural_consensus.compare.comparison import Case, Comparison
+from neural_consensus.compare import engine
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, Result
 from neural_consensus.compare.figures import Estimate, Figure, Figures
 from neural_consensus.compare.report.answers import against_rule
@@ -116,6 +119,39 @@ class Diagnoses(unittest.TestCase):
     def test_have_none_either_if_false_incidents_of_another_class_differ_so(self):
         conclusion, _ = said_of(diagnoses((0.4, 0.3, 0.5), (99, 80, 120), QUIET, FALSE), "classes")
         self.assertIn("no verdict on lan. On lan, mine clearly has more false incidents", conclusion)
+
+
+def scored(reference, **detectors):
+    """Each detector has, by run, its right diagnoses of 100 and its incidents of slowness in 20 minutes."""
+    rows = [(name, seed, *score, False) for name, runs in detectors.items()
+            for seed, (right, slow) in enumerate(runs)
+            for score in [("faults_named", right, 100, 0), (FALSE, 0, 1 / 3, 0),
+                          ("healthy_slow", slow, 1 / 3, slow), ("healthy_incidents", slow, 1 / 3, slow)]]
+    scores = pd.DataFrame(rows, columns="detector seed figure part whole squares is_capped".split())
+    names = {name: name for name in (reference, *detectors)}
+    comparison = Comparison((Case("lan", ()),), names, range(3), questions=("classes",))
+    figures = Figures(engine.figures_of(comparison, "lan", scores, names))
+    return " ".join(" ".join(conclusion_of(Result(comparison, {}, {}, figures))).split())
+
+
+class PairedRuns(unittest.TestCase):
+    NEURAL = [(50, 4), (70, 8), (90, 20)]
+
+    def test_a_users_model_is_set_against_neural(self):
+        mine = [(59, 4), (80, 9), (100, 19)]
+        self.assertRegex(scored("mine", mine=mine, neural=self.NEURAL),
+                         r"Against neural, mine wins on lan. Its share minus that of neural is \+9.7 ")
+        self.assertIn("Against mine, neural loses on lan", scored("neural", mine=mine, neural=self.NEURAL))
+        self.assertNotIn("Against", scored("neural", lstm=mine, neural=self.NEURAL))
+
+    def test_four_times_the_incidents_in_each_run_are_clearly_more_however_the_runs_differ(self):
+        mine = [(59, 16), (80, 32), (100, 80)]
+        for reference in ("mine", "neural"):
+            self.assertRegex(scored(reference, mine=mine, neural=self.NEURAL),
+                             "no verdict on lan.* mine clearly has more incidents .*: 128 against 32")
+
+    def test_more_incidents_in_one_run_only_are_not(self):
+        self.assertIn("mine wins", scored("mine", mine=[(59, 2), (80, 8), (100, 60)], neural=self.NEURAL))
 
 
 class Warnings(unittest.TestCase):

@@ -5,8 +5,9 @@ import math
 from collections.abc import Mapping
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
+from neural_consensus.compare.comparison import WITH_FEATURES
 from neural_consensus.compare.engine import ALL_CASES, OPERATOR, WITHOUT_CLASSES, alone_in
-from neural_consensus.compare.figures import Figures
+from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report.fairness import (is_clearly_more, unequal_diagnoses, unequal_speeds,
                                                       verdict_on_diagnoses, verdict_on_speed)
 from neural_consensus.compare.report.verdicts import NO_VERDICT, outcome_of, verdict_on_shares
@@ -80,15 +81,36 @@ def classes(figures: Figures, reference: str) -> str:
             f"servers faulty for {percent_of(figures, reference, 'healthy_called_faulty')} of the time.")
 
 
-def against_control(figures: Figures, reference: str) -> str:
-    """What the classifier adds to the diagnoses, without the last full stop. A reference without healthy
-    incidents has no classifier."""
-    cases = [case for case in figures.by_case(NO_CLASSIFIER, "named_minus_this")
-             if all(figures.get(case, name, "healthy_slow") for name in (reference, NO_CLASSIFIER))]
-    verdicts = {case: verdict_on_diagnoses(figures, case, reference) for case in cases}
-    reasons = sentences_of(figures, {case: unequal_diagnoses(figures, case, reference) for case in cases})
-    outcomes = outcomes_of(cases_by_words(figures, verdicts))
-    return outcomes and f"Against {in_sentence(NO_CLASSIFIER)}, {reference} {outcomes}{reasons}"
+def in_points(difference: Estimate) -> str:
+    """Of two shares. A single run gives no interval."""
+    value, low, high = (f"{100 * share:+.1f}" for share in difference[:3])
+    return f"{value} percentage points" + f" ({low} to {high})" * math.isfinite(difference.high)
+
+
+def against_classifier(figures: Figures, reference: str, baseline: str) -> str:
+    """On the diagnoses, without the last full stop. A detector without healthy incidents has no
+    classifier."""
+    differences = {case: each for case, each in figures.by_case(baseline, "named_minus_this").items()
+                   if all(figures.get(case, name, "healthy_slow") for name in (reference, baseline))}
+    if not differences:
+        return ""
+    verdicts = {case: verdict_on_diagnoses(figures, case, reference, baseline) for case in differences}
+    answer = f"Against {in_sentence(baseline)}, {reference} {outcomes_of(cases_by_words(figures, verdicts))}"
+    names = short_names(figures.cases)
+    sizes = [f"{in_points(difference)} on {names[case]}" for case, difference in differences.items()
+             if verdicts[case] != NO_VERDICT]
+    if sizes and baseline != NO_CLASSIFIER:
+        answer += f". Its share minus that of {baseline} is {listed(sizes)}"
+    return answer + sentences_of(figures, {case: unequal_diagnoses(figures, case, reference, baseline)
+                                           for case in differences})
+
+
+def against_classifiers(figures: Figures, reference: str) -> str:
+    """What the classifier adds to the diagnoses, and how a user's model compares with neural."""
+    own = [name for name in figures.detectors_with("named_minus_this")
+           if name not in (*WITH_FEATURES, NO_CLASSIFIER)]
+    baselines = [NO_CLASSIFIER, *(own if reference == "neural" else ["neural"])]
+    return ". ".join(filter(None, (against_classifier(figures, reference, name) for name in baselines)))
 
 
 def incidents(figures: Figures, reference: str) -> str:
@@ -102,7 +124,7 @@ def incidents(figures: Figures, reference: str) -> str:
                          "false.")
     if figures.by_case(ORACLE, "faults_named"):
         sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}.")
-    if verdict := against_control(figures, reference):
+    if verdict := against_classifiers(figures, reference):
         sentences.append(f"{verdict}.")
     return " ".join(sentences)
 
@@ -138,10 +160,8 @@ def against_rule(warnings: Figures, reference: str) -> str:
         return "Too few runs had such a crash to say which warns of more."
     if reason := unequal_warnings(warnings, reference):
         return f"{reference} has {NO_VERDICT}: {reason} than the rule's."
-    value, low, high = (f"{100 * share:+.1f}" for share in difference[:3])
     verdict = outcome_of(verdict_on_shares(difference, rule.value))
-    return (f"{reference} {verdict}: its share minus the rule's is {value} percentage points "
-            f"({low} to {high}).")
+    return f"{reference} {verdict}: its share minus the rule's is {in_points(difference)}."
 
 
 def waits(figures: Figures, reference: str) -> str:

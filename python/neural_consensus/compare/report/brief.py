@@ -10,7 +10,7 @@ from neural_consensus.compare.baselines import BEST_PHI, BEST_SINGLE, BEST_TIMEO
 from neural_consensus.compare.engine import OPERATOR, Result, alone_in, untuned_name
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
-from neural_consensus.compare.report.answers import (against_control, cases_by_verdict, outcomes_of,
+from neural_consensus.compare.report.answers import (against_classifiers, cases_by_verdict, outcomes_of,
                                                      percent_of, span_of, why_no_verdict)
 from neural_consensus.compare.report.fairness import (allowed_in, has_more_false_positives, target_of,
                                                       unequal_speeds, verdict_on_speed)
@@ -174,7 +174,7 @@ def classes(result: Result) -> str:
     congested = [total_of(figures, name, "healthy_congested") for name in own]
     if any(congested):
         sentence += f". Congestion or natural slowness explains {listed(list(map(str, congested)))} incidents"
-    return ". ".join(filter(None, [sentence, against_control(figures, result.comparison.reference)]))
+    return ". ".join(filter(None, [sentence, against_classifiers(figures, result.comparison.reference)]))
 
 
 def warnings(result: Result) -> str:

@@ -6,10 +6,9 @@ import math
 from itertools import permutations, product
 
 from neural_consensus.compare.comparison import DEFAULT_TARGET
-from neural_consensus.compare.figures import TARGET, Estimate, Figures
+from neural_consensus.compare.figures import OF_REFERENCE, TARGET, Estimate, Figures
 from neural_consensus.compare.report.verdicts import NO_VERDICT, UNDECIDED, verdict_of, verdict_on_shares
 from neural_consensus.compare.report.words import in_sentence, number
-from neural_consensus.compare.settings import NO_CLASSIFIER
 
 FAR = 2  # so many times a limit exceeds it clearly, however wide the interval of two or three runs is
 MOST_SUSPECTED = 0.01  # share of the time in which a healthy peer may be suspected
@@ -22,6 +21,17 @@ def is_clearly_more(ours: Estimate, theirs: Estimate) -> bool:
     (Zou and Donner, 2008)."""
     margin = math.hypot(ours.value - ours.low, theirs.high - theirs.value)
     return ours.value - theirs.value > margin or ours.value > FAR * theirs.high
+
+
+def errs_clearly_more(figures: Figures, case: str, one: str, other: str, figure: str) -> bool:
+    """One of the two is the reference. Its share of their errors shows what the paired runs add to the two
+    rates."""
+    ours, theirs = (figures.by_case(name, figure)[case] for name in (one, other))
+    if share := figures.get(case, other, OF_REFERENCE + figure):
+        return share.low > 0.5 or is_clearly_more(ours, theirs)
+    if share := figures.get(case, one, OF_REFERENCE + figure):
+        return share.high < 0.5 or is_clearly_more(ours, theirs)
+    return is_clearly_more(ours, theirs)
 
 
 def target_of(figures: Figures, case: str, reference: str) -> float:
@@ -41,7 +51,7 @@ def has_more_false_positives(figures: Figures, case: str, one: str, other: str, 
     if not ours or not theirs:
         return False
     misses_target = ours.low > target or ours.value > FAR * max(target, theirs.high)
-    return misses_target and is_clearly_more(ours, theirs)
+    return misses_target and errs_clearly_more(figures, case, one, other, "false_positives")
 
 
 def unequal_speeds(figures: Figures, case: str, reference: str, baseline: str) -> str:
@@ -71,20 +81,21 @@ def verdict_on_speed(figures: Figures, case: str, reference: str, baseline: str)
     return verdict_of(figures.by_case(baseline, "neural_over_this")[case])
 
 
-def unequal_diagnoses(figures: Figures, case: str, reference: str) -> str:
-    """Why the diagnoses get no verdict against the control, or nothing. All incidents of slowness count,
-    since real slowness excuses many that were raised at random."""
-    for figure, pair in product(INCIDENTS, permutations((reference, NO_CLASSIFIER))):
-        ours, theirs = (figures.get(case, name, figure) for name in pair)
-        if ours and theirs and ours.value > MOST_INCIDENTS and is_clearly_more(ours, theirs):
-            return (f"{in_sentence(pair[0])} clearly has more {INCIDENTS[figure]} in a healthy hour: "
+def unequal_diagnoses(figures: Figures, case: str, reference: str, baseline: str) -> str:
+    """Why the diagnoses get no verdict, or nothing. All incidents of slowness count, since real slowness
+    excuses many that were raised at random."""
+    for figure, (one, other) in product(INCIDENTS, permutations((reference, baseline))):
+        ours, theirs = (figures.get(case, name, figure) for name in (one, other))
+        is_noisy = ours and ours.value > MOST_INCIDENTS
+        if ours and theirs and is_noisy and errs_clearly_more(figures, case, one, other, figure):
+            return (f"{in_sentence(one)} clearly has more {INCIDENTS[figure]} in a healthy hour: "
                     f"{number(ours.value)} against {number(theirs.value)}")
     return ""
 
 
-def verdict_on_diagnoses(figures: Figures, case: str, reference: str) -> str:
-    """The control needs the figure named_minus_this."""
-    if unequal_diagnoses(figures, case, reference):
+def verdict_on_diagnoses(figures: Figures, case: str, reference: str, baseline: str) -> str:
+    """The baseline needs the figure named_minus_this."""
+    if unequal_diagnoses(figures, case, reference, baseline):
         return NO_VERDICT
-    theirs = figures.by_case(NO_CLASSIFIER, "faults_named")[case].value
-    return verdict_on_shares(figures.by_case(NO_CLASSIFIER, "named_minus_this")[case], theirs)
+    theirs = figures.by_case(baseline, "faults_named")[case].value
+    return verdict_on_shares(figures.by_case(baseline, "named_minus_this")[case], theirs)
