@@ -18,14 +18,16 @@ class Outcome:
     part: str
     is_adapted: bool
     reason: str
-    trials: Sequence[Trial] = ()  # the last one has decided
+    trials: Sequence[Trial] = ()  # the last one is drawn
     scores: pd.DataFrame | None = None  # of the original, and of the model that the user gets
-    rejected: Path | None = None  # the candidate of the last trial, if it gains despite its rejection
+    deciding: Trial | None = None  # whose figures the reason gives
 
 
 def rejection(part: Part, decision: Decision, trials: Sequence[Trial] = ()) -> Outcome:
+    """The decision is that of the last trial, if there is one."""
     advice = f". To decide, it takes about {part.more_data(decision.more_data)}" if decision.more_data else ""
-    return Outcome(part.name, False, decision.reason + advice, trials)
+    return Outcome(part.name, False, decision.reason + advice, trials,
+                   deciding=trials[-1] if trials else None)
 
 
 def adapt_part(part: Part) -> tuple[Path, Outcome]:
@@ -34,20 +36,16 @@ def adapt_part(part: Part) -> tuple[Path, Outcome]:
     trials = part.judge(part.first_stage, candidates)
     passed = [trial for trial in trials if trial.decision.is_adapted]
     if not passed:
-        if not (trades := [trial for trial in trials if trial.decision.has_gain]):
-            shown = [*trials[1:], trials[0]]  # the fine-tuned one comes first
-            return part.workshop.original, rejection(part, trials[0].decision, shown)
-        best = part.best_of(trades)
-        outcome = rejection(part, best.decision, sorted(trials, key=lambda trial: trial is best))
-        return part.workshop.original, replace(outcome, rejected=candidates[best.candidate])
+        shown = [*trials[1:], trials[0]]  # the fine-tuned one comes first
+        return part.workshop.original, rejection(part, trials[0].decision, shown)
     best = part.best_of(passed)
-    if best.stage is TEST:
-        return candidates[best.candidate], Outcome(part.name, True, best.decision.reason, [best])
-    test = part.final_test(best, candidates[best.candidate])
-    if objection := contradiction(best.decision, test.decision):
-        trade = candidates[best.candidate] if test.decision.forgone else None
-        return part.workshop.original, Outcome(part.name, False, objection, [*trials, test], rejected=trade)
-    return candidates[best.candidate], Outcome(part.name, True, best.decision.reason, [*trials, test])
+    model = candidates[best.candidate]
+    if best.stage is not TEST:
+        (test,) = part.judge(TEST, {best.candidate: model})
+        trials.append(test)
+        if objection := contradiction(best.decision, test.decision):
+            return part.workshop.original, Outcome(part.name, False, objection, trials, deciding=test)
+    return model, Outcome(part.name, True, best.decision.reason, trials, deciding=best)
 
 
 def adapt(workshop: Workshop, parts: Sequence[Part]) -> tuple[Path, list[Outcome]]:
@@ -60,6 +58,6 @@ def adapt(workshop: Workshop, parts: Sequence[Part]) -> tuple[Path, list[Outcome
         stage, scores = outcome.trials[-1].stage, outcome.trials[-1].scores
         final = scores[scores.detector == (AFTER if outcome.is_adapted else BEFORE)].assign(detector=AFTER)
         if start != workshop.original:
-            scores = part.all_scores(stage, {BEFORE: workshop.original})
+            scores = part.scores(stage, {BEFORE: workshop.original})
         outcomes.append(replace(outcome, scores=pd.concat([scores[scores.detector == BEFORE], final])))
     return model, outcomes

@@ -1,52 +1,87 @@
 # SPDX-License-Identifier: MIT
 """The card of an adapted model: its origin, and the figures behind each decision."""
 
+import math
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
-from neural_consensus.adapt import holds
+import pandas as pd
+
 from neural_consensus.adapt.adaptation import Outcome
-from neural_consensus.adapt.changes import AFTER, AS_QUIET, BEFORE, SingleFigure, change_of
+from neural_consensus.adapt.changes import AFTER, BEFORE, SingleFigure, change_of, pooled
 from neural_consensus.adapt.decisions import MOST_LOST, kinds_of
 from neural_consensus.adapt.paired import SIGNIFICANCE, paired
 from neural_consensus.adapt.parts import Trial
 from neural_consensus.adapt.report import Row, is_replayed, rows_of, sentences_of, table_of
-from neural_consensus.compare.scoring.diagnoses import DELAY
+from neural_consensus.compare.scoring.diagnoses import DELAY, OF_KIND, OF_RANDOM_KIND
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.texts import code, markdown, without_markup
 
 NOTE = ("Elsewhere the model may be worse than the original. Each table below sets a candidate beside the "
         f"model from which it was trained. A change is significant if p is below {SIGNIFICANCE}, or if it "
         "exceeds its 95 % margin. The candidate *halfway back* is the mean of the original and the "
-        "fine-tuned weights. Diagnoses are those of random faults, and of a *probe* that injects each kind "
-        "in turn. The column *as quiet* is the original with the holds that make it as quiet as the "
-        f"candidate. A kind of fault that loses more than {MOST_LOST} diagnoses, and over half of them, is a "
+        "fine-tuned weights. A gain counts only among random faults. The *probe* injects each kind of fault "
+        f"in turn. A kind that loses more than {MOST_LOST} diagnoses in either, and over half of them, is a "
         "veto.")
+KINDS = {OF_RANDOM_KIND: "correct diagnoses of random faults", OF_KIND: "correct diagnoses in the probe"}
+AT_EQUAL_RATES = "lone_s_at_equal_rates"  # the name of the only figure that is no single one
 
 
-def evidence_of(row: Row, trial: Trial) -> dict[str, str]:
-    """By the title of its column."""
+class Evidence(NamedTuple):
+    """Either a paired test, or the margin of the change."""
+
+    out_of: float = math.nan
+    p: float = math.nan
+    margin: float = math.nan
+
+
+def evidence_of(row: Row, trial: Trial) -> Evidence:
     if row.measure == SingleFigure(DELAY):  # the models have diagnosed other faults, so nothing pairs
-        return {"hours, faults or crashes": "-", "p": "-"}
+        return Evidence()
     if isinstance(row.measure, SingleFigure) and not is_replayed(trial.scores):
         change = paired(trial.scores, row.measure.name)
-        return {"hours, faults or crashes": f"{round(change.out_of, 2):g}", "p": f"{change.p_value:.4f}"}
-    return {"margin of the change": row.cell(change_of(trial.scores, row.measure).margin)}
+        return Evidence(change.out_of, change.p_value)
+    return Evidence(margin=change_of(trial.scores, row.measure).margin)
 
 
-def section_of(part: str, trial: Trial, target: float) -> Iterator[str]:
-    rows = list(rows_of(part, trial.scores, target))
-    evidence = [evidence_of(row, trial) for row in rows]
-    yield from ["", f"## {part.capitalize()}, {trial.candidate}: {trial.stage.name}", ""]
+def cells_of(row: Row, trial: Trial) -> list[str]:
+    out_of, p, margin = evidence_of(row, trial)
+    if is_replayed(trial.scores):
+        return [row.cell(margin)]
+    return ["-", "-"] if math.isnan(p) else [f"{round(out_of, 2):g}", f"{p:.4f}"]
+
+
+def section_of(outcome: Outcome, trial: Trial, target: float) -> Iterator[str]:
+    heads = ["margin of the change"] if is_replayed(trial.scores) else ["hours, faults or crashes", "p"]
+    mark = ", which has decided" * (trial is outcome.deciding)
+    yield from ["", f"## {outcome.part.capitalize()}, {trial.candidate}: {trial.stage.name}{mark}", ""]
     yield from [f"Result: {without_markup(trial.decision.reason)}.", ""]
-    yield from markdown([["", BEFORE, AFTER, *evidence[0]],
-                         *([*row.cells(trial.scores), *own.values()] for row, own in zip(rows, evidence))])
-    if not (kinds := kinds_of(trial.scores)).empty:
-        kinds.insert(1, AS_QUIET, kinds_of(trial.scores, AS_QUIET)[BEFORE])
-        yield from ["", f"Holds of the candidate: {holds.in_words(trial.holds) or 'none'}. "
-                        f"Holds of *as quiet*: {holds.in_words(trial.holds_of_original) or 'none'}.", ""]
-        yield from markdown([["correct diagnoses", *kinds.columns],
-                             *(list(map(str, kind)) for kind in kinds.itertuples())])
+    yield from markdown([["", BEFORE, AFTER, *heads],
+                         *([*row.cells(trial.scores), *cells_of(row, trial)]
+                           for row in rows_of(outcome.part, trial.scores, target))])
+    for prefix, title in KINDS.items():
+        if not (kinds := kinds_of(trial.scores, prefix)).empty:
+            yield from ["", *markdown([[title, *kinds.columns], *kinds.itertuples()])]
+
+
+def figures_in(part: str, trial: Trial, target: float) -> Iterator[tuple[object, ...]]:
+    for row in rows_of(part, trial.scores, target):
+        values = row.measure(pooled(trial.scores))
+        name = row.measure.name if isinstance(row.measure, SingleFigure) else AT_EQUAL_RATES
+        yield name, values[BEFORE], values[AFTER], *evidence_of(row, trial)
+    for prefix in KINDS:
+        for kind, before, after, faults in kinds_of(trial.scores, prefix).itertuples():
+            yield prefix + kind, before / faults, after / faults, *Evidence(faults)
+
+
+def figures_of(outcomes: Sequence[Outcome], target: float) -> pd.DataFrame:
+    """Those of the card, as a table for programs."""
+    rows = [(outcome.part, trial.candidate, trial.stage.name, int(trial is outcome.deciding), *figure)
+            for outcome in outcomes for trial in outcome.trials
+            for figure in figures_in(outcome.part, trial, target)]
+    return pd.DataFrame(rows, columns=["part", "candidate", "stage", "decides", "figure", BEFORE, AFTER,
+                                       *Evidence._fields])
 
 
 def card_of(model: Path, original: Path, command: str, outcomes: Sequence[Outcome], target: float) -> str:
@@ -59,5 +94,5 @@ def card_of(model: Path, original: Path, command: str, outcomes: Sequence[Outcom
         lines += ["", *markdown(table), "", NOTE]
     for outcome in outcomes:
         for trial in outcome.trials:
-            lines += section_of(outcome.part, trial, target)
+            lines += section_of(outcome, trial, target)
     return "\n".join(lines) + "\n"

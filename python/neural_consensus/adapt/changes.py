@@ -10,11 +10,9 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.compare.figures import FIGURES, OF_WHOLE_CLUSTER, Kind
-from neural_consensus.compare.scoring.truth import CLASSES
 from neural_consensus.intervals import clustered_rate_interval, mean_interval
 
 BEFORE, AFTER = "before", "after"  # in the column `detector` of the scores
-AS_QUIET = "as quiet"  # likewise: the model before, with the holds that make it as quiet as the one after
 RUN = ["network", "seed"]
 RATES = (1, 10 / 3, 10)  # times the false-positive target, at which detection times are compared
 ERROR_RATES = {"lone_false_positives",
@@ -80,14 +78,6 @@ def figure(name: str) -> Measure:
     return SingleFigure(name)
 
 
-def classes_in(figures: pd.DataFrame) -> list[str]:
-    return [name for name in CLASSES if figures.loc[f"moments_{name}", BEFORE] > 0]
-
-
-def mean_f1(figures: pd.DataFrame) -> pd.Series:
-    return figures.loc[[f"f1_{name}" for name in classes_in(figures)]].mean()
-
-
 def curve_of(figures: pd.Series) -> pd.Series:
     """Of one model: by rising false positives, the shortest detection time with at most so many."""
     settings = [name.removeprefix("lone_s:") for name in figures.dropna().index if name.startswith("lone_s:")]
@@ -96,12 +86,19 @@ def curve_of(figures: pd.Series) -> pd.Series:
     return times.groupby(level=0).min().cummin()
 
 
+def equal_rates(figures: pd.DataFrame, target: float) -> np.ndarray:
+    """RATES for the models in these columns. One that a model cannot reach is raised for all."""
+    return np.maximum(target * np.array(RATES), max(curve_of(figures[model]).index[0] for model in figures))
+
+
+def time_at(rates: np.ndarray, figures: pd.Series) -> float:
+    """Of one model: the geometric mean of its detection times at these false positives."""
+    curve = curve_of(figures)
+    return float(np.exp(np.interp(np.log1p(rates), np.log1p(curve.index), np.log(curve)).mean()))
+
+
 def time_at_equal_rates(target: float) -> Measure:
-    """The geometric mean over RATES. One that a model cannot reach is raised for both."""
     def measure(figures: pd.DataFrame) -> pd.Series:
-        curves = {model: curve_of(figures[model]) for model in (BEFORE, AFTER)}
-        rates = np.maximum(target * np.array(RATES), max(curve.index[0] for curve in curves.values()))
-        logs = {model: np.interp(np.log1p(rates), np.log1p(curve.index), np.log(curve)).mean()
-                for model, curve in curves.items()}
-        return np.exp(pd.Series(logs))
+        rates = equal_rates(figures[[BEFORE, AFTER]], target)
+        return pd.Series({model: time_at(rates, figures[model]) for model in (BEFORE, AFTER)})
     return measure

@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from neural_consensus.adapt import holds
 from neural_consensus.adapt.parts import Trial
 from neural_consensus.adapt.report import groups_of
 from neural_consensus.compare.figures import Kind, estimate_of
@@ -65,8 +64,8 @@ def draw(figure: Any, trial: Trial, names: Mapping[str, str], colours: Mapping[s
     scores, models = trial.scores, list(colours)
     panels = figure.subplot_mosaic([["diagnoses", "incidents"], ["diagnoses", "delay"]],
                                    gridspec_kw={"width_ratios": [1.5, 1], "height_ratios": [3, 1]})
-    draw_rows(panels["diagnoses"], bars_of_diagnoses(scores, models), "Faults diagnosed correctly, %", names,
-              colours)
+    draw_rows(panels["diagnoses"], bars_of_diagnoses(scores, models), "Random faults diagnosed correctly, %",
+              names, colours)
     panels["diagnoses"].set_xlim(0, 100)
     incidents = {title: {model: bar_of(scores, model, name, Kind.RATE) for model in models}
                  for title, name in INCIDENTS.items()}
@@ -74,7 +73,5 @@ def draw(figure: Any, trial: Trial, names: Mapping[str, str], colours: Mapping[s
     draw_rows(panels["incidents"], incidents, f"Incidents an hour, in {60 * hours:.0f} healthy minutes",
               names, colours)
     panels["incidents"].legend(loc="upper right")
-    held = "\n".join(holds.in_words(trial.holds).split(", "))
-    title = f"any cause; the\nnew holds are\n{held}" if held else "any cause"
-    delay = {title: {model: bar_of(scores, model, DELAY, Kind.TIME) for model in models}}
+    delay = {"any cause": {model: bar_of(scores, model, DELAY, Kind.TIME) for model in models}}
     draw_rows(panels["delay"], delay, "Seconds until slowness is diagnosed", names, colours)

@@ -1,21 +1,20 @@
 # SPDX-License-Identifier: MIT
 """The rule by which each part is kept, on paired runs of the whole cluster."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt.changes import AFTER, AS_QUIET, BEFORE
-from neural_consensus.adapt.holds import MORE_NATURAL_SLOWNESS
-from neural_consensus.adapt.paired import SIGNIFICANCE, Paired, paired
+from neural_consensus.adapt.changes import AFTER, BEFORE
+from neural_consensus.adapt.paired import Paired, paired
 from neural_consensus.compare.figures import Kind, estimate_of
 from neural_consensus.compare.scoring.diagnoses import (DIAGNOSED, FALSE_AMONG_FAULTS, FALSE_SECONDS,
                                                         FALSE_WHEN_HEALTHY, NOISE, OF_KIND, OF_RANDOM_KIND)
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 
 NAMES = {FALSE_WHEN_HEALTHY: "false incidents", FALSE_AMONG_FAULTS: "false incidents among faults",
-         DIAGNOSED: "correct diagnoses", FALSE_SECONDS: "the seconds of false incidents",
+         DIAGNOSED: "correct diagnoses of random faults", FALSE_SECONDS: "the seconds of false incidents",
          NOISE: "incidents that are false or of natural slowness"}
 OF_QUIET = (FALSE_WHEN_HEALTHY, NOISE)
 OF_FORECAST = (DETECTION, FALSE_POSITIVES)
@@ -24,7 +23,8 @@ LEAST_FAULTS = 100
 LEAST_FALSE_POSITIVES = 5  # that the target allows in the held-out hours
 # A kind of fault has a veto if it loses more diagnoses than both of these.
 MOST_LOST, MOST_LOST_SHARE = 2, 0.5
-MORE_FALSE_SECONDS = 360  # in an hour; holds do nothing against incidents that never close
+MOST_LOST_POINTS = 2  # of the share of random faults, whether or not the loss is significant
+FEW_INCIDENTS = 10  # an hour, which earn a diagnosis by chance for about one fault in a hundred
 UNUSABLE_NOISE = 60  # incidents an hour
 
 
@@ -34,30 +34,40 @@ class Decision(NamedTuple):
     setbacks: frozenset[str] = frozenset()  # the figures that got worse, if only by chance
     is_harmful: bool = False
     more_data: float = 0  # how many times as much held-out data would decide, if that is what lacks
-    forgone: frozenset[str] = frozenset()  # the figures in which a rejected classifier gains significantly
 
     @property
     def is_adapted(self) -> bool:
         return bool(self.gains)
-
-    @property
-    def has_gain(self) -> bool:
-        return bool(self.gains or self.forgone)
 
 
 def contradiction(choice: Decision, test: Decision) -> str:
     """How the test contradicts the choice, or nothing. It need not prove the gain a second time."""
     if test.is_harmful:
         return f"in the final test, {test.reason}"
-    return "in the final test, its gain turns into a loss" if choice.gains <= test.setbacks else ""
+    is_reversed = choice.gains <= test.setbacks
+    return f"in the final test, its gain turns into a loss ({test.reason})" if is_reversed else ""
 
 
 def gain_of(figure: str, change: Paired) -> float:
     return change.after - change.before if figure == DIAGNOSED else change.before - change.after
 
 
+def evidence_of(figure: str, change: Paired) -> str:
+    """The figures of a test, with its result."""
+    if figure == DIAGNOSED:
+        counts = (f"{change.before * change.out_of:.0f} to {change.after * change.out_of:.0f} "
+                  f"of {change.out_of:.0f}")
+    elif figure == DETECTION:
+        counts = f"{change.before:.3f} to {change.after:.3f} s"
+    else:
+        unit = "per pair-hour" if figure == FALSE_POSITIVES else "an hour"
+        counts = f"{change.before:.1f} to {change.after:.1f} {unit}"
+    return f"from {counts} (p = {change.p_value:.2g})"
+
+
 def in_words(figure: str, change: Paired) -> str:
-    return f"{NAMES[figure]} {'rise' if change.after > change.before else 'fall'}"
+    verb = "rise" if change.after > change.before else "fall" if change.after < change.before else "go"
+    return f"{NAMES[figure]} {verb}{' significantly' * change.is_significant} {evidence_of(figure, change)}"
 
 
 def setbacks_in(changes: dict[str, Paired]) -> frozenset[str]:
@@ -75,95 +85,70 @@ def networks_of(scores: pd.DataFrame) -> Iterator[tuple[str, pd.DataFrame]]:
         yield f"on {network} " if scores.network.nunique() > 1 else "", own
 
 
-def kinds_of(scores: pd.DataFrame, before: str = BEFORE) -> pd.DataFrame:
-    """By kind of fault, in the probe and among the random faults together: the correct diagnoses before and
-    after, and the number of `faults`."""
-    pair = scores[scores.detector.isin([before, AFTER])]
-    own = pair[pair.figure.str.startswith((OF_KIND, OF_RANDOM_KIND))]
-    kinds = own.groupby([own.figure.map(lambda figure: figure.partition(":")[2]), "detector"])
-    table = kinds.part.sum().unstack(fill_value=0).reindex(columns=[before, AFTER])
-    faults = kinds.size().groupby(level=0).max()
-    return table.set_axis([BEFORE, AFTER], axis=1).assign(faults=faults).astype(int)
+def kinds_of(scores: pd.DataFrame, prefix: str) -> pd.DataFrame:
+    """By kind of fault, in the probe or among the random faults: the correct diagnoses before and after, and
+    the number of `faults`."""
+    own = scores[scores.figure.str.startswith(prefix)]
+    kinds = own.groupby([own.figure.map(lambda figure: figure.removeprefix(prefix)), "detector"])
+    table = kinds.part.sum().unstack(fill_value=0).reindex(columns=[BEFORE, AFTER])
+    return table.assign(faults=kinds.size().groupby(level=0).max()).astype(int)
 
 
-def diagnoses_of(scores: pd.DataFrame, before: str) -> Paired:
-    """Fault by fault, in the probe and among the random faults together."""
-    figures = [prefix + kind for kind in kinds_of(scores).index for prefix in (OF_KIND, OF_RANDOM_KIND)]
-    return paired(scores, *figures, before=before)
+def lost_kinds(scores: pd.DataFrame) -> Iterator[str]:
+    """The probe and the random faults count apart, so that a gain in one hides no loss in the other."""
+    for prefix, where in (OF_KIND, "of the probe"), (OF_RANDOM_KIND, "among the random ones"):
+        for kind, before, after, faults in kinds_of(scores, prefix).itertuples():
+            if before - after > max(MOST_LOST, MOST_LOST_SHARE * before):
+                yield f"the candidate diagnoses {after} of {faults} {kind} faults {where} instead of {before}"
 
 
-def largest_loss(kinds: pd.DataFrame) -> str:
-    lost = kinds[BEFORE] - kinds[AFTER]
-    if not (lost > 0).any():
-        return ""
-    before, after, faults = kinds.loc[lost.idxmax()]
-    return f"the candidate diagnoses {after} of {faults} {lost.idxmax()} faults instead of {before}"
+def more_incidents(scores: pd.DataFrame) -> Iterator[str]:
+    """A model that reports more also diagnoses more by chance. A far higher rate counts even if its incidents
+    come in too few minutes to be significant."""
+    for figure in (*OF_QUIET, FALSE_SECONDS):
+        change = paired(scores, figure)
+        is_far_more = figure != FALSE_SECONDS and change.after > 2 * change.before + FEW_INCIDENTS
+        if is_far_more or (change.is_significant and change.after > change.before):
+            yield in_words(figure, change)
+    change = paired(scores, FALSE_AMONG_FAULTS)
+    if change.is_significant and change.after > change.before + FEW_INCIDENTS:
+        yield in_words(FALSE_AMONG_FAULTS, change)
 
 
-def losses_against(before: str, scores: pd.DataFrame) -> Iterator[str]:
-    """The vetoes and the significant losses of diagnoses, on each network and on all."""
+def fewer_diagnoses(scores: pd.DataFrame) -> Iterator[str]:
+    """An unusable model owes diagnoses to chance, so a usable one may have fewer."""
+    noise, change = paired(scores, NOISE), paired(scores, DIAGNOSED)
+    lost_points = round(100 * (change.before - change.after), 6)
+    is_loss = lost_points > MOST_LOST_POINTS or (lost_points > 0 and change.is_significant)
+    if is_loss and not noise.before > UNUSABLE_NOISE >= noise.after:
+        yield in_words(DIAGNOSED, change)
+
+
+def harms_of_classifier(scores: pd.DataFrame) -> Iterator[str]:
+    """On each network, and on all."""
     for where, own in dict([*networks_of(scores), ("", scores)]).items():
-        kinds = kinds_of(own, before)
-        lost = kinds[BEFORE] - kinds[AFTER]
-        if veto := largest_loss(kinds[(lost > MOST_LOST) & (lost > MOST_LOST_SHARE * kinds[BEFORE])]):
-            yield where + veto
-        if lost.sum() > 0 and diagnoses_of(own, before).is_significant:
-            yield f"{where}correct diagnoses fall significantly"
+        for find in (lost_kinds, fewer_diagnoses, more_incidents):
+            yield from (where + harm for harm in find(own))
 
 
-def rises_of(figures: Iterable[str], scores: pd.DataFrame, allowed: float = 0) -> Iterator[str]:
-    """The significant ones by more than is `allowed`, on each network and on all."""
-    for where, own in dict([*networks_of(scores), ("", scores)]).items():
-        for figure in figures:
-            change = paired(own, figure)
-            if change.is_significant and change.after > change.before + allowed:
-                yield f"{where}{in_words(figure, change)} significantly"
-
-
-def gain_in_diagnoses(scores: pd.DataFrame) -> str:
-    """At equal quiet, in all or in one kind of the probe, whose faults are alike. Each kind gets an equal
-    share of the significance level."""
-    total, kinds = diagnoses_of(scores, AS_QUIET), kinds_of(scores, AS_QUIET)
-    if not total.after > total.before:
-        return ""
-    probed = kinds_of(scores[scores.figure.str.startswith(OF_KIND)], AS_QUIET)
-    for kind in probed.index[probed[AFTER] > probed[BEFORE]]:
-        is_significant = paired(scores, OF_KIND + kind, before=AS_QUIET).p_value * len(probed) < SIGNIFICANCE
-        if is_significant and kinds[AFTER][kind] > kinds[BEFORE][kind]:
-            return f"correct diagnoses of {kind} faults rise significantly"
-    return "correct diagnoses rise significantly" if total.is_significant else ""
-
-
-def on_classifier(scores: pd.DataFrame, chosen_for: frozenset[str] = frozenset()) -> Decision:
-    """A candidate may gain in diagnoses at equal quiet, or in quiet without a loss against the original as it
-    is. The final test asks only whether it is harmful on the way that it was `chosen_for`."""
-    quiet = {figure: paired(scores, figure) for figure in OF_QUIET}
-    quieter, more_diagnoses = gains_in(quiet), gain_in_diagnoses(scores)
-    setbacks = setbacks_in({**quiet, DIAGNOSED: diagnoses_of(scores, AS_QUIET)})
-    gains = {figure: f"{in_words(figure, quiet[figure])} significantly" for figure in quieter}
-    gains = ({DIAGNOSED: more_diagnoses} if more_diagnoses else {}) | gains
-    at_equal_quiet = [*losses_against(AS_QUIET, scores), *rises_of([NOISE], scores, MORE_NATURAL_SLOWNESS),
-                      *rises_of([FALSE_SECONDS], scores, MORE_FALSE_SECONDS)]
-    as_it_is = [*losses_against(BEFORE, scores),
-                *rises_of([*OF_QUIET, FALSE_AMONG_FAULTS, FALSE_SECONDS], scores)]
-    harms = {figure: at_equal_quiet if figure == DIAGNOSED else as_it_is
-             for figure in [*sorted(chosen_for)] or gains or [DIAGNOSED]}
-    if all(harms.values()):
-        reason = next(iter(harms.values()))[0]
-        return Decision(with_largest_loss(reason, scores), is_harmful=True, forgone=frozenset(gains))
-    seeds, faults = scores.seed.nunique(), kinds_of(scores).faults.sum()
-    if (times := max(LEAST_SEEDS / seeds, LEAST_FAULTS / max(faults, 1))) > 1:
-        reason = f"{faults:.0f} faults of {seeds} seed{'s' * (seeds > 1)} prove nothing"
-        return Decision(reason, setbacks=setbacks, more_data=times, forgone=frozenset(gains))
-    if kept_for := [figure for figure in gains if figure in harms and not harms[figure]]:
-        return Decision(gains[kept_for[0]], frozenset(kept_for), setbacks)
-    return Decision(with_largest_loss("no significant gain in false incidents or correct diagnoses", scores),
-                    setbacks=setbacks)
-
-
-def with_largest_loss(reason: str, scores: pd.DataFrame) -> str:
-    loss = "" if "the candidate diagnoses" in reason else largest_loss(kinds_of(scores))
-    return f"{reason}. In its largest loss, {loss}" if loss else reason
+def on_classifier(scores: pd.DataFrame) -> Decision:
+    """It may gain in the diagnoses of random faults, or in quiet. The probe can only veto."""
+    seeds = scores.seed.nunique()
+    faults = scores.whole[(scores.figure == DIAGNOSED) & (scores.detector == BEFORE)].sum()
+    times = max(LEAST_SEEDS / seeds, LEAST_FAULTS / max(faults, 1))
+    lack = f"{faults:.0f} random faults of {seeds} seed{'s' * (seeds > 1)} prove nothing"
+    if not faults:
+        return Decision(lack, more_data=times)
+    changes = {figure: paired(scores, figure) for figure in (DIAGNOSED, *OF_QUIET)}
+    harm, gains, setbacks = next(harms_of_classifier(scores), ""), gains_in(changes), setbacks_in(changes)
+    if times > 1:
+        return Decision(lack, setbacks=setbacks, is_harmful=bool(harm), more_data=times)
+    if harm:
+        return Decision(harm, is_harmful=True)
+    if gains:
+        return Decision(in_words(gains[0], changes[gains[0]]), frozenset(gains), setbacks)
+    tests = ", and ".join(in_words(figure, changes[figure]) for figure in (DIAGNOSED, NOISE))
+    return Decision(f"no significant gain: {tests}", setbacks=setbacks)
 
 
 def lack_of_hours(hours: float, target: float) -> Decision | None:
@@ -189,7 +174,7 @@ def harms_of_forecast(scores: pd.DataFrame, target: float) -> Iterator[str]:
             yield (f"{where}the candidate's {errors.after:.1f} false positives per pair-hour exceed the "
                    f"target of {target:g}")
         if time.is_significant and time.after > time.before and errors.before <= target:
-            yield f"{where}the cluster detects crashes significantly later"
+            yield f"{where}the cluster detects crashes significantly later, {evidence_of(DETECTION, time)}"
 
 
 def on_forecast(scores: pd.DataFrame, target: float) -> Decision:
@@ -199,8 +184,11 @@ def on_forecast(scores: pd.DataFrame, target: float) -> Decision:
         return lack
     if harm := next(harms_of_forecast(scores, target), ""):
         return Decision(harm, is_harmful=True)
+    time, errors = (evidence_of(figure, changes[figure]) for figure in OF_FORECAST)
     if DETECTION in gains:
-        return Decision("the cluster detects crashes significantly sooner", frozenset([DETECTION]), setbacks)
+        return Decision(f"the cluster detects crashes significantly sooner, {time}", frozenset([DETECTION]),
+                        setbacks)
     if FALSE_POSITIVES in gains and any(misses_target(own, BEFORE, target) for _, own in networks_of(scores)):
-        return Decision("false positives return to their target", frozenset([FALSE_POSITIVES]), setbacks)
-    return Decision("the cluster does not detect crashes significantly sooner", setbacks=setbacks)
+        return Decision(f"false positives return to their target, {errors}", frozenset([FALSE_POSITIVES]),
+                        setbacks)
+    return Decision(f"the cluster does not detect crashes significantly sooner, {time}", setbacks=setbacks)

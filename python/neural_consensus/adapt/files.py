@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Writes the model with its card and its picture, and spares the user's own files."""
+"""Writes the model with its card, its figures and its picture, and spares the user's own files."""
 
-import itertools
-import os
 import shlex
 import shutil
 import sys
@@ -10,12 +8,12 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from neural_consensus.adapt.adaptation import Outcome
-from neural_consensus.adapt.card import card_of
+from neural_consensus.adapt.card import card_of, figures_of
 from neural_consensus.adapt.python_file import PythonModel, is_python, weights_of
 from neural_consensus.adapt.report import is_replayed, warning_of
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.compare.report.words import listed, short_names
-from neural_consensus.importers.output import output, set_aside
+from neural_consensus.importers.output import output, replacing_result, set_aside
 from neural_consensus.sweep import job_options
 
 COMMAND = "neural-consensus adapt"
@@ -27,9 +25,10 @@ def is_own_card(card: Path) -> bool:
 
 
 def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], picture_format: str) -> str:
-    """With its picture. Returns the line that names them."""
+    """With its figures and its picture. Returns the line that names them."""
     card, drawing, shown = Path(f"{out}.md"), Path(f"{out}.png"), Path(f"{out}.{picture_format}")
-    taken = [path for path in (card, drawing, shown) if path.exists()]
+    table = Path(f"{out}.csv")
+    taken = [path for path in (card, table, drawing, shown) if path.exists()]
     if taken and not is_own_card(card):
         return f"No card is written, since {taken[0]} exists and is not from adapt."
     command = f"{COMMAND} {shlex.join(job_options.left_out_of(sys.argv[1:]))}"
@@ -39,15 +38,18 @@ def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], pictu
     for path in (drawing, shown):
         path.unlink(missing_ok=True)
     tried = [outcome for outcome in outcomes if outcome.trials]
-    if not tried:
-        return f"Card: {card}"
+    with replacing_result(table):
+        table.unlink(missing_ok=True)
+        if not tried:
+            return f"Card: {card}"
+        figures_of(tried, workshop.target).to_csv(table, index=False, float_format="%.6g")
     from neural_consensus.adapt import picture  # matplotlib takes half a second to load
 
     networks = listed(list(short_names([case.name for case in workshop.comparison.cases]).values()))
     is_recorded = any(is_replayed(outcome.trials[-1].scores) for outcome in tried)
     subject = workshop.original.name + ("" if is_recorded else f" on {networks}")
     picture.draw(tried, workshop.target, subject, drawing, picture_format)
-    return f"Card: {card}, picture: {shown}"
+    return f"Card: {card}, figures: {table}, picture: {shown}"
 
 
 def content_at(model: Path, file: Path) -> bytes:
@@ -63,37 +65,15 @@ def copy(model: Path, file: Path) -> None:
         written.buffer.write(content_at(model, file))
 
 
-def write_rejected(model: Path, out: Path) -> Path:
-    """Beside `out`. It replaces no other model, since the user may have chosen an earlier one."""
-    for number in itertools.count(1):
-        file = out.with_stem(f"{out.stem}-rejected{f'-{number}' * (number > 1)}")
-        if not (os.path.lexists(file) or weights_of(file).exists()):
-            copy(model, file)
-        if file.is_file() and file.read_bytes() == content_at(model, file):
-            break
-    return file
-
-
 def write(model: Path, out: Path, workshop: Workshop, outcomes: Sequence[Outcome],
           picture_format: str) -> list[str]:
     """Returns the lines that say what was written. The last one has the option that adapt advises, or says
     that it advises none."""
-    def option_for(file: Path) -> str:
-        return shlex.quote(f"--detector={workshop.text_of(file)}")
-
     is_kept = model == workshop.original and out.is_file()
     has_other = is_kept and out.read_bytes() != content_at(model, out)
     has_card = is_kept and is_own_card(Path(f"{out}.md"))
     warning = warning_of(outcomes)
-    advice = warning or f"Use the model with {option_for(out)}"
-    if rejected := next((outcome.rejected for outcome in outcomes if outcome.rejected), None):
-        file = write_rejected(rejected, out)
-        if not has_other:
-            copy(model, out)
-        if model == workshop.original and not warning:
-            advice = f"Otherwise, keep the original: {option_for(workshop.original if has_other else out)}"
-        return [write_card(file if has_other or has_card else out, workshop, outcomes, picture_format),
-                f"To accept this trade, use {option_for(file)}", advice]
+    advice = warning or "Use the model with " + shlex.quote(f"--detector={workshop.text_of(out)}")
     if has_other:
         return [f"Nothing is written: {out} has another model, which only an adapted one replaces.",
                 *filter(None, [warning])]

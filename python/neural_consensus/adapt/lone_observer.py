@@ -40,6 +40,9 @@ def on_forecast(scores: pd.DataFrame, target: float) -> Decision:
     # A few silences move the time at equal rates, but hardly that of the default setting.
     is_default_faster = default.difference + default.margin < -LARGE_GAIN * default.before
     if gain > margin or (gain >= LARGE_GAIN and is_default_faster):
-        return Decision("it is faster at equal false positives", frozenset([DETECTION]))
-    return Decision(f"a gain of {100 * gain:.0f} % may be chance",
+        return Decision(f"it is faster at equal false positives, by {100 * gain:.0f} ±{100 * margin:.0f} %, "
+                        f"and by {-100 * default.difference / default.before:.0f} "
+                        f"±{100 * default.margin / default.before:.0f} % with its default setting",
+                        frozenset([DETECTION]))
+    return Decision(f"a gain of {100 * gain:.0f} ±{100 * margin:.0f} % may be chance",
                     more_data=2 * (margin / gain) ** 2 if math.isfinite(margin) else 2)

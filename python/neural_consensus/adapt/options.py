@@ -15,12 +15,11 @@ import pandas as pd
 from neural_consensus.adapt import probe
 from neural_consensus.adapt.adaptation import Outcome, rejection
 from neural_consensus.adapt.decisions import LEAST_FALSE_POSITIVES
-from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part, QuickClassifier
+from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
 from neural_consensus.adapt.python_file import is_adapted_file, is_python, weights_of
-from neural_consensus.adapt.python_model import (BY_FORECAST, PythonClassifier, PythonWorkshop,
-                                                 QuickPythonClassifier, check_methods)
+from neural_consensus.adapt.python_model import check_methods
 from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
-from neural_consensus.adapt.workshop import CHOICE, STRETCH_OPTIONS, Workshop
+from neural_consensus.adapt.workshop import BY_FORECAST, CHOICE, STRETCH_OPTIONS, Workshop
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.program import Refusal, note, stop
@@ -76,14 +75,20 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     return given
 
 
+def detector_of(model: str) -> str:
+    """As --detector takes it."""
+    text = model if model in ("neural", "lstm") else f"neural:model={model}"
+    return text + BY_FORECAST * is_python(Path(model))
+
+
 def summary_of(case: Case, given: argparse.Namespace, detector: str) -> dict[str, Any]:
     """Of a run that ends at once. Options that cannot be used end the program."""
     config = case.value_of("config") or ""
     for name in (*STRETCH_OPTIONS, "detector"):  # the detectors of a preset give way
         if any(option.startswith(f"--{name}=") for option in case.options):
-            stop(f"--{name}: adapt sets this option itself")
+            stop(f"--{name}: this tool sets this option itself")
         if dict(options_behind(("config", config), shipped_with(given.simulator))).get(name):
-            stop(f"{config}: {name}: adapt sets this option itself")
+            stop(f"{config}: {name}: this tool sets this option itself")
     own_faults = [option for option in of_compare.faults_of(given) if option != "--random-faults"]
     of_compare.check(case, given, [detector], own_faults)
     with tempfile.TemporaryDirectory() as folder:
@@ -100,6 +105,21 @@ def model_in(summary: dict[str, Any], simulator: str) -> Path:
         if digest_of(str(folder / name)) == model["sha256"]:
             return folder / name
     stop(f"cannot find the simulator's {name}: name its file with --model")
+
+
+def trainable(model: Path, option: str) -> Path:
+    """The model that this option names, unless it cannot be trained further, which ends the program."""
+    if is_python(model):
+        check_methods(model)
+    elif not is_model(model):
+        stop(f"{option}: expected {model} to be a model file, as train-detector writes it, or a model in "
+             "Python")
+    return model
+
+
+def is_measured(summary: dict[str, Any]) -> bool:
+    """Whether its network replays a recording or a trace."""
+    return bool(OF_REPLAYS & set(summary["network"]["parameters"]))
 
 
 def heartbeats_behind(cases: tuple[Case, ...]) -> pd.DataFrame | None:
@@ -146,7 +166,7 @@ def forecast_of(workshop: Workshop, given: argparse.Namespace, summaries: dict[s
         return Outcome(FORECAST, False, "a model in Python uses the pretrained one")
     if recorded is not None:
         beats = recorded
-    elif any(OF_REPLAYS & set(summary["network"]["parameters"]) for summary in summaries.values()):
+    elif any(map(is_measured, summaries.values())):
         beats = heartbeats_behind(workshop.comparison.cases)
     elif reason := lack_of_pauses(files_of_pauses(summaries.values()), workshop.target):
         return Outcome(FORECAST, False, reason)
@@ -166,36 +186,33 @@ def probe_faults(case: Case, given: argparse.Namespace, servers: int) -> list[st
     return list(probe.FAULTS if are_possible(*probe.FAULTS) else filter(are_possible, probe.FAULTS))
 
 
+def obstacle_to_classifier(cases: Sequence[Case], given: argparse.Namespace, needs_libtorch: bool) -> str:
+    """Why no classifier can be trained on these cases, or nothing."""
+    for case in cases:
+        if complaint := of_compare.complaint_about(case, given, *of_compare.faults_of(given)):
+            return f"it learns from random faults, which {case.name} cannot have ({complaint})"
+    if needs_libtorch and of_compare.complaint_about(cases[0], given, "--detector=lstm"):
+        return "its training needs LibTorch, which this build lacks"
+    return ""
+
+
 def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: bool) -> Part | Outcome:
-    case = workshop.comparison.cases[0]
-    if given.recording and not (given.program or given.cases or case.value_of("topology") or has_pauses):
+    cases = workshop.comparison.cases
+    if given.recording and not (given.program or given.cases or cases[0].value_of("topology") or has_pauses):
         return Outcome(CLASSIFIER, False, "a recording has no faults to learn from")
-    for each in workshop.comparison.cases:
-        if complaint := of_compare.complaint_about(each, given, *workshop.comparison.faults):
-            return Outcome(CLASSIFIER, False,
-                           f"it learns from random faults, which {each.name} cannot have ({complaint})")
-    kind: type[Classifier] = QuickClassifier if given.quick else Classifier
-    if is_python(workshop.original):
-        kind = QuickPythonClassifier if given.quick else PythonClassifier
-    elif of_compare.complaint_about(case, given, "--detector=lstm"):
-        return Outcome(CLASSIFIER, False, "its training needs LibTorch, which this build lacks")
-    return kind(workshop, {each.name: probe_faults(each, given, workshop.servers[each.name])
-                           for each in workshop.comparison.cases})
+    if obstacle := obstacle_to_classifier(cases, given, not is_python(workshop.original)):
+        return Outcome(CLASSIFIER, False, obstacle)
+    probes = {case.name: probe_faults(case, given, workshop.servers[case.name]) for case in cases}
+    return Classifier(workshop, probes, given.quick)
 
 
 def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
     """A part that cannot be adapted already has its outcome."""
     cases = of_compare.cases_of(given)
-    text = given.model if given.model in ("neural", "lstm") else f"neural:model={given.model}"
-    text += BY_FORECAST * is_python(Path(given.model))
+    text = detector_of(given.model)
     summaries = {case.name: summary_of(case, given, text) for case in cases}
     of_compare.refuse_unused(cases, given, [text])
-    original = model_in(summaries[cases[0].name], given.simulator)
-    if is_python(original):
-        check_methods(original)
-    elif not is_model(original):
-        stop(f"--model: expected {given.model} to be a model file, as train-detector writes it, or a model "
-             "in Python")
+    original = trainable(model_in(summaries[cases[0].name], given.simulator), "--model")
     if original.resolve() == given.out.resolve():
         stop(f"--out: expected another file than the original, {given.out}")
     if has_other_results(given.work):
@@ -206,9 +223,8 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
                             faults=of_compare.faults_of(given))
     servers = {case: int(summary["options"]["nodes"]) for case, summary in summaries.items()}
     recorded = read_recordings(given.recording) if given.recording else None  # before anything is written
-    kind = PythonWorkshop if is_python(original) else Workshop
-    workshop = kind(original, text.partition(":")[0], comparison, servers, given.minutes,
-                    Runner(given.work, given.simulator, given))
+    workshop = Workshop(original, text.partition(":")[0], comparison, servers, given.minutes,
+                        Runner(given.work, given.simulator, given))
     if reason := obstacle_in(summaries.values(), workshop.detector):
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
     has_pauses = bool(files_of_pauses(summaries.values()))

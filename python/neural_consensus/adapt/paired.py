@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Tests whether two models differ on the same minutes, or on the same crashes."""
+"""Tests whether two models differ on the same faults, crashes or minutes. An incident counts as a whole for
+the minute in which it begins, so a long one is a single piece of evidence."""
 
 from typing import NamedTuple
 
@@ -33,12 +34,12 @@ def p_value_of(differences: np.ndarray) -> float:
                                         batch=1000, random_state=SEED).pvalue)
 
 
-def paired(scores: pd.DataFrame, *figures: str, before: str = BEFORE) -> Paired:
+def paired(scores: pd.DataFrame, figure: str) -> Paired:
     """Within a run, the first score of one model pairs with the first of the other, and so on."""
-    own = scores[scores.figure.isin(figures) & scores.detector.isin([before, AFTER])]
+    own = scores[(scores.figure == figure) & scores.detector.isin([BEFORE, AFTER])]
     sums = own.groupby("detector")[["part", "whole"]].sum()
     values = sums.part / sums.whole
-    turn = own.groupby([*RUN, "figure", "detector"]).cumcount()
-    parts = own.set_index([*RUN, "figure", turn, "detector"]).part.unstack().dropna()
-    differences = (parts[AFTER] - parts[before]).to_numpy(float)
-    return Paired(values[before], values[AFTER], sums.whole[before], p_value_of(differences))
+    turn = own.groupby([*RUN, "detector"]).cumcount()
+    parts = own.set_index([*RUN, turn, "detector"]).part.unstack().dropna()
+    differences = (parts[AFTER] - parts[BEFORE]).to_numpy(float)
+    return Paired(values[BEFORE], values[AFTER], sums.whole[BEFORE], p_value_of(differences))

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 """The file of an adapted model in Python. It runs the user's file, which stays as it is, loads the
-weights that are in a folder beside it, and sets the holds."""
+weights that are in a folder beside it, and sets any holds that a stored file has."""
 
 import ast
 import hashlib

@@ -11,9 +11,9 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.adapt import decisions, lone_observer, recipes
+from neural_consensus.adapt import decisions, lone_observer
 from neural_consensus.adapt.decisions import Decision
-from neural_consensus.adapt.parts import FORECAST, Models, Part
+from neural_consensus.adapt.parts import Forecast, Models
 from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage
 from neural_consensus.compare.scoring.forecasts import replayed
 from neural_consensus.compare.scoring.score import Score
@@ -41,9 +41,10 @@ def read_recordings(files: Sequence[str]) -> pd.DataFrame:
 
 
 @dataclass(frozen=True)
-class RecordedForecast(Part):
-    name = FORECAST
+class RecordedForecast(Forecast):
     recording: pd.DataFrame
+    minutes: float = math.inf  # of each pair, that it is trained on at most
+    blocks: range = range(BLOCKS)  # those that are scored, of as many as its end says
 
     @cached_property
     def beats(self) -> pd.DataFrame:
@@ -63,29 +64,37 @@ class RecordedForecast(Part):
         periods_s = pairs.sent_s.diff().groupby([self.beats.observer, self.beats.target]).median()
         return max((periods_s * pairs.size()).sum(), 1) / 3600
 
+    @cached_property
+    def first_half(self) -> pd.DataFrame:
+        return self.beats[self.share < TRAINING.stretch[1]]
+
+    @cached_property
+    def minutes_before(self) -> pd.Series:
+        """For each heartbeat of the first half, the time since the first one of its pair."""
+        return (self.first_half.sent_s - self.first_half.groupby(PAIR).sent_s.transform("first")) / 60
+
     def lack(self) -> Decision | None:
         """Known before any training."""
         begin, end = CHOICE.stretch
         lacks = [decisions.lack_of_hours((end - begin) * self.hours, self.workshop.target)]
-        arrivals = self.beats[self.share < TRAINING.stretch[1]].groupby(PAIR).arrived_s.count()
+        arrivals = self.first_half.groupby(PAIR).arrived_s.count()
         samples = (arrivals - 1).clip(lower=0).sum()  # each is the time from one arrival to the next
         times = max(LEAST_SAMPLES / max(samples, 1), LEAST_WARM_UP / max(arrivals.max(), 1))
         if times > 1:
             lacks.append(Decision(f"{self.beats.arrived_s.count()} heartbeats are too few", more_data=times))
         return max(lacks, key=lambda lack: lack.more_data if lack else 0)
 
-    def train(self, *ways: str) -> list[Path]:
+    def train(self, *starts: Path | None) -> list[Path]:
         path = self.workshop.runner.folder / "training.csv"
-        self.beats[self.share < TRAINING.stretch[1]].to_csv(path, index=False, float_format="%.9f")
-        options = [[*recipes.of_forecast(way), f"--recording={path}"] for way in ways]
-        models = self.workshop.trained(self.name, options)
+        self.first_half[self.minutes_before < self.minutes].to_csv(path, index=False, float_format="%.9f")
+        models = self.workshop.trained(self.name, list(map(self.recipe_of, starts)), [f"--recording={path}"])
         path.unlink()
         return models
 
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
-        say(f"Forecast, {stage.name}: replaying {BLOCKS} blocks")
+        say(f"{self.workshop.label_of(self.name)}, {stage.name}: replaying {len(self.blocks)} blocks")
         files = {name: str(file) for name, file in models.items()}
-        edges = np.linspace(*stage.stretch, BLOCKS + 1)
+        edges = np.linspace(*stage.stretch, self.blocks.stop + 1)
 
         def of_block(block: int) -> pd.DataFrame:
             earlier = self.beats[self.share < edges[block]].groupby(PAIR).tail(WARM_UP)
@@ -99,7 +108,10 @@ class RecordedForecast(Part):
 
         observers = self.beats.groupby("target").observer.nunique().max()
         with ThreadPoolExecutor(self.workshop.runner.threads) as pool:
-            return pd.concat(pool.map(of_block, range(BLOCKS)), ignore_index=True).assign(observers=observers)
+            return pd.concat(pool.map(of_block, self.blocks), ignore_index=True).assign(observers=observers)
+
+    def lone_scores(self, stage: Stage, models: Models) -> pd.DataFrame:
+        return self.scores(stage, models)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return lone_observer.on_forecast(scores, self.workshop.target)

@@ -7,30 +7,28 @@ from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt import holds, lone_observer
+from neural_consensus.adapt import lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.changes import AFTER, BEFORE, Measure, figure, pooled, time_at_equal_rates
 from neural_consensus.adapt.decisions import NAMES, UNUSABLE_NOISE
-from neural_consensus.adapt.parts import CLASSIFIER, HELD
+from neural_consensus.adapt.parts import CLASSIFIER, Trial
+from neural_consensus.adapt.workshop import TEST
 from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, DELAY, DIAGNOSED, FALSE_AMONG_FAULTS,
                                                         FALSE_SECONDS, FALSE_WHEN_HEALTHY, NOISE, OF_KIND,
-                                                        OF_LINKS, OF_RANDOM_KIND, ONE_WAY, SINGLE, SYMMETRIC)
+                                                        OF_RANDOM_KIND)
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 from neural_consensus.texts import aligned
 
 REJECTED = "rejected"
-ANY_FAULT = f"(?:{OF_KIND}|{OF_RANDOM_KIND})"
 # The figures of each group of faults, as a pattern. Each fault is in one group.
-GROUPS = {"a server's links slow, one-way": OF_LINKS + ONE_WAY,
-          "a server's links slow, symmetric": OF_LINKS + SYMMETRIC,
-          "a single link slow": OF_LINKS + SINGLE,
-          "slow links of any length": f"{OF_RANDOM_KIND}slow-link",
-          "slow processors": f"{ANY_FAULT}slow-cpu",
-          "slow or hanging disks": f"{ANY_FAULT}(?:slow-disk|disk-stall)",
-          "lost packets": f"{ANY_FAULT}omission",
-          "resources that run out": f"{ANY_FAULT}degrade",
-          "byzantine servers": f"{ANY_FAULT}byzantine",
-          "crashes, cuts and pauses": f"{ANY_FAULT}(?!slow-|disk-stall|omission|degrade|byzantine)"}
+GROUPS = {"slow links": f"{OF_RANDOM_KIND}slow-link",
+          "slow processors": f"{OF_RANDOM_KIND}slow-cpu",
+          "slow or hanging disks": f"{OF_RANDOM_KIND}(?:slow-disk|disk-stall)",
+          "lost packets": f"{OF_RANDOM_KIND}omission",
+          "resources that run out": f"{OF_RANDOM_KIND}degrade",
+          "byzantine servers": f"{OF_RANDOM_KIND}byzantine",
+          "crashes, cuts and pauses": f"{OF_RANDOM_KIND}(?!slow-|disk-stall|omission|degrade|byzantine)",
+          "the probe, which can only veto": OF_KIND}
 
 
 class Row(NamedTuple):
@@ -110,31 +108,21 @@ def table_of(outcomes: Sequence[Outcome], target: float) -> list[list[str]]:
     return [head, *(row + [""] * (len(head) - len(row)) for row in rows)] if rows else []
 
 
-def sentence_of(outcome: Outcome) -> str:
-    result = "is adapted" if outcome.is_adapted else "stays as it was"
-    return f"The {outcome.part} {result}: {outcome.reason}."
-
-
-def sentence_on_holds(outcome: Outcome) -> str:
-    """Of the candidate of the last trial; empty if it has got none."""
-    trial = outcome.trials[-1]
-    if not trial.holds:
-        return ""
-    model = "It" if outcome.is_adapted else "The rejected one"
-    model += " keeps its weights, but" * (trial.candidate == HELD)
-    return f"{model} tells slowness only once that has lasted for its hold: {holds.in_words(trial.holds)}."
+def sentence_on_test(deciding: Trial, is_adapted: bool) -> str:
+    runs = deciding.scores.seed.nunique()
+    how = (f"{runs} blocks of the recording, by 95 % intervals" if is_replayed(deciding.scores)
+           else f"{runs} seeds, by paired permutation tests")
+    final = " The table shows the final test, which does not contradict it."
+    return (f"The {deciding.stage.name} has decided this on {how}."
+            + final * (is_adapted and deciding.stage is not TEST))
 
 
 def sentences_of(outcomes: Sequence[Outcome]) -> Iterator[str]:
     for outcome in outcomes:
-        yield sentence_of(outcome)
-        if outcome.rejected:
-            forgone = outcome.trials[-1].decision.forgone
-            shown = sorted(forgone - {NOISE} if FALSE_WHEN_HEALTHY in forgone else forgone)
-            gains = " and ".join(f"{NAMES[name]} {'rise' if name == DIAGNOSED else 'fall'}" for name in shown)
-            yield f"The rejected {outcome.part} has a gain, too: {gains} significantly."
-        if outcome.trials and (sentence := sentence_on_holds(outcome)):
-            yield sentence
+        result = "is adapted" if outcome.is_adapted else "stays as it was"
+        yield f"The {outcome.part} {result}: {outcome.reason}."
+        if outcome.deciding and not outcome.deciding.decision.more_data:
+            yield sentence_on_test(outcome.deciding, outcome.is_adapted)
 
 
 def warning_of(outcomes: Sequence[Outcome]) -> str:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The held-out runs of one seed, which judge forecasts and classifiers."""
+"""The runs of one seed: the faults that a classifier is trained on, and the runs that judge each part."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -8,8 +8,21 @@ from neural_consensus.adapt import probe
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES, Run, Sample, observing
 from neural_consensus.compare.scoring.diagnoses import FAULTS, HEALTHY, PROBE
 from neural_consensus.compare.scoring.outages import CRASH
+from neural_consensus.training_faults import dense_faults
 
 FEATURE_MEMORY_S = 310  # no classifier needs a longer warm-up
+RUNS_OF_A_ROUND = 3  # that a classifier is trained on; the last one is healthy
+# Times the duration, for which a classifier is judged. A gain of five points takes some 300 faults to show.
+HEALTHY_LENGTH, FAULTS_LENGTH = 2, 3
+
+
+def faults_to_train_on(sample: Sample) -> list[str]:
+    """The dense faults of the pretraining, beside the user's own faults and with the user's weights."""
+    if (sample.seed - sample.comparison.seeds.start + 1) % RUNS_OF_A_ROUND == 0:
+        return []
+    own = [option for option in sample.comparison.faults if option.startswith(("--fault=", "--fault-file="))]
+    has_weights = sample.case.value_of("fault-weights")
+    return own + [option for option in dense_faults() if not (has_weights and "--fault-weights=" in option)]
 
 
 def of_forecasts(sample: Sample, servers: int) -> list[Run]:
@@ -34,17 +47,15 @@ def diagnosed(sample: Sample, kind: str, faults: Sequence[str], duration_s: floa
     return runs
 
 
-def of_healthy_cluster(sample: Sample) -> list[Run]:
-    """False incidents are rarer than faults, so the healthy run is twice as long."""
-    return diagnosed(sample, HEALTHY, (), 2 * sample.comparison.duration_s)
-
-
 def of_classifiers(sample: Sample) -> list[Run]:
     faults, duration_s = sample.comparison.faults, sample.comparison.duration_s
-    return of_healthy_cluster(sample) + diagnosed(sample, FAULTS, faults, duration_s)
+    return (diagnosed(sample, HEALTHY, (), HEALTHY_LENGTH * duration_s)
+            + diagnosed(sample, FAULTS, faults, FAULTS_LENGTH * duration_s))
 
 
 def of_probe(sample: Sample, faults: Sequence[str], servers: int) -> list[Run]:
+    if not faults:
+        return []
     stretch = probe.stretch_of(sample.case)
     options = probe.options_of(faults, servers, sample.seed, stretch)
     return diagnosed(sample, PROBE, options, stretch * probe.start_of(len(faults)))

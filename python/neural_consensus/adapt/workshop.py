@@ -4,7 +4,6 @@
 import dataclasses
 import math
 import shutil
-import subprocess
 import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -14,19 +13,18 @@ from typing import NamedTuple
 
 import pandas as pd
 
-from neural_consensus.adapt.holds import Holds
+from neural_consensus.adapt.python_file import is_python
+from neural_consensus.adapt.recipes import Recipe
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import Run, Sample, samples_of
-from neural_consensus.programs import program
-from neural_consensus.progress import say
+from neural_consensus.progress import say, show
 from neural_consensus.sweep import used_files
 from neural_consensus.sweep.runner import Job, Runner
 
 
 class Stage(NamedTuple):
-    """Stages share no seed, with each other or with `compare`. Only the holds and the choice share the times
-    of a recording."""
+    """Stages share no time of a recording, and no seed with each other or with `compare`."""
 
     name: str
     first_seed: int
@@ -34,11 +32,12 @@ class Stage(NamedTuple):
 
 
 TRAINING = Stage("training", 700_000, (0, 0.5))
-HOLDS = Stage("holds", 750_000, (0.5, 0.75))
 CHOICE = Stage("choice", 800_000, (0.5, 0.75))
 TEST = Stage("test", 900_000, (0.75, 1))
 STRETCH_OPTIONS = ("stretch", "stalls-stretch")  # cut a recorded network, and files of pauses
 NO_CLASSES = ",classes=0"  # a key of the detector, which saves time and leaves its traffic as it is
+BY_FORECAST = ",suspect-by=forecast"  # likewise, which keeps a model in Python from raising suspicions
+MOST_PAIR_MINUTES = 1200  # of features on each network, which take 0.9 GB
 
 
 @dataclass(frozen=True)
@@ -49,6 +48,7 @@ class Workshop:
     servers: Mapping[str, int]  # their number, by case
     minutes: float  # of each network, that each part is trained on
     runner: Runner
+    subject: str = ""  # begins each line of progress
 
     @property
     def target(self) -> float:
@@ -62,23 +62,19 @@ class Workshop:
     @property
     def shared_forecast(self) -> str:
         """The key with which classifiers name one forecast, so that they share their suspicions."""
-        return f",forecast={self.other_forecast or self.original}"
+        return "" if is_python(self.original) else f",forecast={self.other_forecast or self.original}"
 
     @property
     def watcher(self) -> str:
-        """The detector of the runs that are trained on."""
-        return self.text_of(self.original)
-
-    @property
-    def trainer(self) -> str:
-        return program("adapt-detector")
-
-    @property
-    def suffix(self) -> str:
-        return ".ncm"
+        """The detector of the runs that are trained on. A model in Python has the pretrained forecast, which
+        needs no time to load the model's libraries."""
+        return "neural:suspect-by=forecast" if is_python(self.original) else self.text_of(self.original)
 
     def text_of(self, model: Path) -> str:
-        return f"{self.detector}:model={model}"
+        return f"{self.detector}:model={model}" + BY_FORECAST * is_python(model)
+
+    def label_of(self, part: str) -> str:
+        return f"{self.subject}: {part}" if self.subject else part.capitalize()
 
     def at(self, stage: Stage, runs: int) -> Comparison:
         stretches = ["--{}={:g}:{:g}".format(name, *stage.stretch) for name in STRETCH_OPTIONS]
@@ -97,89 +93,60 @@ class Workshop:
         """For a run that is trained on."""
         detector = f"--detector={self.watcher}{NO_CLASSES}"
         options = sample.options_of([detector, *more], sample.comparison.duration_s)
-        place = self.runner.place_of(options, "training")
+        pairs = str(int(MOST_PAIR_MINUTES / self.minutes))
+        place = self.runner.place_of(options, f"training {pairs}")
         return Job(f"{sample.case.name}, seed {sample.seed}", options, place,
-                   [sys.executable, "-m", "neural_consensus.adapt.keep"])
+                   [sys.executable, "-m", "neural_consensus.adapt.keep", pairs])
 
-    def trained(self, part: str, recipes: Sequence[Sequence[str]], jobs: Sequence[Job] = ()) -> list[Path]:
-        """A model for each recipe of adapt-detector. The large files of `jobs` go afterwards."""
-        trainer = self.trainer
-        commands = {}
+    def trained(self, part: str, recipes: Sequence[Recipe], data: Sequence[str],
+                jobs: Sequence[Job] = ()) -> list[Path]:
+        """A model for each recipe. `data` has the options that name the data, and `jobs` the runs that make
+        them, whose large files go afterwards."""
+        label, seed = self.label_of(part), f"--seed={self.comparison.seeds.start}"
+        models = []
         for recipe in recipes:
-            has_seed = any(option.startswith("--seed=") for option in recipe)
-            seed = [] if has_seed else [f"--seed={self.comparison.seeds.start}"]
-            options = [f"--model={self.original}", *seed, *recipe]
             # The files of runs come and go, so their places stand for them.
-            key = self.runner.place_of(options[:1] if jobs else options, " ".join([trainer, *options])).name
-            commands[self.runner.folder / f"{part}-{key}{self.suffix}"] = options
-        missing = [model for model in commands
-                   if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))]
+            files = [f"--model={recipe.start}", *([] if jobs else data)]
+            key = self.runner.place_of(files, " ".join([recipe.trainer, seed, *recipe.options, *data])).name
+            models.append(self.runner.folder / f"{part}-{key}{recipe.suffix}")
+        missing = {model: recipe for model, recipe in zip(models, recipes)
+                   if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))}
         if missing:
-            if jobs and self.runner.complete(f"{part.capitalize()}, training data", list(jobs)):
+            if jobs and self.runner.complete(f"{label}, training data", list(jobs)):
                 sys.exit(1)
-            say(f"{part.capitalize()}: fine-tuning")
+            say(f"{label}: training")
+            more = [seed] if sys.stderr.isatty() and len(missing) == 1 else [seed, "--quiet"]
             with ThreadPoolExecutor(self.runner.threads) as pool:
-                list(pool.map(lambda model: self._train(model, commands[model], jobs), missing))
+                done = pool.map(lambda model: self._train(model, missing[model], data, more, jobs), missing)
+                show(f"{label}, training", (f"{n} of {len(missing)} steps" for n, _ in enumerate(done, 1)))
         for job in jobs:
             shutil.rmtree(job.place, ignore_errors=True)
-        return list(commands)
+        return models
 
-    def _train(self, model: Path, options: Sequence[str], jobs: Sequence[Job]) -> None:
+    def _train(self, model: Path, recipe: Recipe, data: Sequence[str], more: Sequence[str],
+               jobs: Sequence[Job]) -> None:
         """A folder of the model's name records what the training has used. In place of the data, which are
         removed, it has what their runs have used."""
         place = model.with_suffix("")
         model.unlink(missing_ok=True)
-        trained = place / f"model{self.suffix}"
-        self.run_training(trained, options, used_files.begin(place))
+        trained = place / f"model{recipe.suffix}"
+        recipe.train(trained, data, more, used_files.begin(place))
         states = {name: state for name, state in used_files.states_in(place).items()
                   if not Path(name).is_relative_to(self.runner.folder)}
         for job in reversed(jobs):  # the oldest state of a file counts
             states |= used_files.states_in(job.place)
         used_files.keep(place, states)
-        self.move(trained, model)
+        recipe.move(trained, model)
 
-    def run_training(self, model: Path, options: Sequence[str], environment: Mapping[str, str]) -> None:
-        adapt_detector(*options, f"--out={model}", environment=environment)
-
-    def move(self, model: Path, file: Path) -> None:
-        model.rename(file)
-
-    def halfway_back(self, tuned: Path) -> Path:
-        """The model whose classifier has the mean of the fine-tuned and the original weights."""
-        model = tuned.with_stem(f"{tuned.stem}-halfway")
-        adapt_detector(f"--model={tuned}", f"--average-with={self.original}", f"--out={model}")
-        return model
-
-    def with_holds(self, model: Path, holds: Holds) -> Path:
-        """The model with these holds in place of its own for their causes."""
-        if not holds:
-            return model
-        key = self.runner.place_of([f"--model={model}"], f"holds {sorted(holds.items())}").name
-        held = self.runner.folder / f"held-{key}{self.suffix}"
-        if not held.exists():  # a new file would outdate the runs that have read it
-            self.write_with_holds(model, holds, held)
-        return held
-
-    def write_with_holds(self, model: Path, holds: Holds, file: Path) -> None:
-        adapt_detector(f"--model={model}", *(f"--hold={cause}={each:g}" for cause, each in holds.items()),
-                       f"--out={file}")
-
-    def scores(self, label: str, stage: Stage, models: Mapping[str, Path],
+    def scores(self, part: str, stage: Stage, models: Mapping[str, Path],
                runs_of: Callable[[Sample], Iterable[Run]], keys: str = "") -> pd.DataFrame:
         """Of models on the same seeds. `models` has their files by name, and each gets these `keys`."""
         detectors = {name: self.text_of(file) + keys for name, file in models.items()}
         comparison = dataclasses.replace(self.at(stage, len(self.comparison.seeds)), detectors=detectors)
         engine = Engine(comparison, self.runner)
-        engine.simulate(f"{label.capitalize()}, {stage.name}",
+        engine.simulate(f"{self.label_of(part)}, {stage.name}",
                         [run for sample in engine.samples for run in runs_of(sample)])
         scores = engine.scores.assign(observers=max(self.servers.values()) - 1)
         # Several names may stand for one file.
         named = [scores[scores.detector == text].assign(detector=name) for name, text in detectors.items()]
         return pd.concat([*named, scores[~scores.detector.isin(detectors.values())]], ignore_index=True)
-
-
-def adapt_detector(*options: str, environment: Mapping[str, str] | None = None) -> None:
-    quiet = [] if sys.stderr.isatty() else ["--quiet"]
-    command = [program("adapt-detector"), *quiet, *options]
-    if status := subprocess.run(command, stdout=subprocess.DEVNULL, env=environment).returncode:
-        sys.exit(status)  # it has said why

@@ -9,7 +9,7 @@ from neural_consensus.usage.compare import add_run_options
 HELP = """\
 Adapts the neural detector to your network. It fine-tunes the forecast and the classifier, and keeps
 each of them only if held-out runs show a gain: sooner detection for the forecast, and for the
-classifier more correct diagnoses at equal quiet, or fewer incidents in a healthy cluster.
+classifier more correct diagnoses of random faults, or fewer needless incidents in a healthy cluster.
 doc/how-to/adapt.md has the rules. For example:
 
   neural-consensus adapt --topology=starlink --out=starlink.ncm
@@ -19,16 +19,14 @@ doc/how-to/adapt.md has the rules. For example:
   neural-consensus adapt --recording=server-1.rec --out=ours.ncm
   neural-consensus adapt --topology=shifting --model=mine.py --out=adapted.py"""
 AFTER = """\
-A rejected classifier that also has a gain is written beside --out, with -rejected in its name.
-A hold keeps an incident of slowness back until it has lasted so long. Natural slowness is that of the
-network itself. With radios:, each server is behind one recorded radio; without it, each pair replays the
-file by itself.
+An incident is needless if it is false, or about the network's own natural slowness. With radios:, each
+server is behind one recorded radio; without it, each pair replays the file by itself.
 A model in Python needs the methods fit(), save() and load() (doc/how-to/own-model.md). Its file stays as it
 is: --out runs it with the weights in the folder FILE.weights.
-Recordings and files of pauses are split by time: half trains, a quarter chooses the
-model and its holds, and a quarter tests.
-Runs with faults always have random ones, beside any of your own. The healthy runs that judge the
-classifier last twice the --duration. With --slurm, fine-tuning and replays stay on this machine.
+Recordings and files of pauses are split by time: half trains, a quarter chooses, and a quarter tests.
+Runs with faults always have random ones, beside any of your own. The runs that judge the classifier last
+twice the --duration without faults, and three times as long with them.
+With --slurm, fine-tuning and replays stay on this machine.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
 interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
 options, 130 after an interruption."""
@@ -38,7 +36,7 @@ def parser() -> Options:
     options = Options(HELP, AFTER)
     add = options.add_argument
     add("--out", type=Path, required=True, metavar="FILE",
-        help="the model to write; its card is FILE.md, and its picture FILE.png")
+        help="the model to write; with its card FILE.md, its figures FILE.csv and its picture FILE.png")
     options.add_format()
     add("--model", default="neural", metavar="NAME",
         help="to start from: neural (default), lstm, a model file, or a model in Python")

@@ -12,7 +12,7 @@ from unittest import mock
 
 from simulating import Runs
 
-from neural_consensus.adapt import decisions, main, options, probe, python_model
+from neural_consensus.adapt import decisions, main, options, probe, python_file, python_model
 
 # Until it is trained, it takes server 1 for slow in 3 of each 20 seconds. Its training may make it calm,
 # blind to all, blind to slow disks, or a crier that calls one server after the other slow.
@@ -90,6 +90,9 @@ class PythonModel(Runs):
         Path("mine.py").write_text(MODEL.format(learns="calm"))
         said = self.adapt("--model=mine.py --out=new/adapted --format=pdf")
         self.assertIn("The classifier is adapted: false incidents fall significantly", said)
+        (test,) = [row for row in self.rows("new/adapted.py.csv")
+                   if row["decides"] == "1" and row["figure"] == "healthy_baseless"]
+        self.assertIn(f"from {float(test['before']):.1f} to 0.0 an hour (p = {float(test['p']):.2g})", said)
         self.assertEqual(Path("mine.py").read_text(), MODEL.format(learns="calm"))
         self.assertEqual(Path("new/adapted.py.pdf").read_bytes()[:4], b"%PDF")
         self.assertNotRegex(self.adapt("--model=mine.py --out=new/again.py"), "fine-tuning|[1-9] to do")
@@ -103,31 +106,26 @@ class PythonModel(Runs):
                                ("forgetful", r"the candidate diagnoses 0 of \d slow-disk faults")]:
             with self.subTest(learns):
                 Path("mine.py").write_text(MODEL.format(learns=learns).replace('= "jumpy"\n', '= "calm"\n'))
-                self.assertRegex(self.adapt("--model=mine.py --out=new.py"),
+                self.assertRegex(self.adapt("--quick --model=mine.py --out=new.py"),
                                  f"The classifier stays as it was: {reason}")
 
-    def test_the_original_with_a_hold_wins_if_training_does_harm(self):
-        Path("mine.py").write_text(MODEL.format(learns="blind"))
-        said = self.adapt("--model=mine.py --out=new.py")
-        self.assertRegex(said, r"It keeps its weights, but tells slowness only once .* hold: \w+ [23]\S* s")
-        self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
-
-    def test_a_model_that_has_lost_a_kind_is_offered_as_a_trade_for_an_unusable_one(self):
+    def test_an_unusable_original_is_not_advised_if_training_loses_a_kind(self):
         Path("mine.py").write_text(MODEL.format(learns="forgetful"))
-        Path("new-rejected.py").write_text("the user's")
         said = self.adapt("--quick --model=mine.py --out=new.py")
         for line in [r"The classifier stays as it was: the candidate diagnoses 0 of 3 slow-disk faults.*",
-                     r"The rejected classifier has a gain, too: false incidents fall significantly\.",
+                     r"The test has decided this on 3 seeds, by paired permutation tests\.",
                      r" false incidents in a healthy hour ([1-9]\S+) \1 0\.0",
-                     r" all incidents in a healthy hour ([1-9]\S+) \1 0\.0",
-                     r" slow or hanging disks: diagnosed, of 3 3 3 0",
+                     r" the probe, which can only veto: diagnosed, of 3 3 3 0",
                      r"The original classifier is unusable here, with \d+ incidents .*"]:
             self.assertRegex(said, f"(?m)^{line}$")
-        self.assertNotIn("Use the model", said)
-        (trade,) = re.findall(r"--detector=\S+", said)
-        self.assertIn("new-rejected-2.py", trade)
-        self.assertEqual(Path("new-rejected.py").read_text(), "the user's")
-        self.assertEqual(self.false_incidents_with(trade), 0)
+        self.assertNotIn("--detector=", said)
+
+    def test_a_stored_hold_stays_in_a_model_that_is_not_adapted(self):
+        Path("mine.py").write_text(MODEL.format(learns="blind"))
+        held = python_file.PythonModel(Path("mine.py").resolve(), "Mine", holds={"disk": 4, "other": 4})
+        Path("held.py").write_bytes(held.content_at(Path("held.py")))
+        said = self.adapt("--quick --runs=1 --model=held.py --out=new.py")
+        self.assertEqual(self.false_incidents_with(said.split()[-1]), 0)
 
     def test_what_is_wrong_gets_one_line(self):
         good = MODEL.format(learns="calm")

@@ -1,38 +1,49 @@
 # SPDX-License-Identifier: MIT
 """adapt keeps a part for what the whole cluster gains by it."""
 
+import csv
+import tempfile
 import unittest
+from pathlib import Path
 
 import numpy as np
 import pandas as pd
 
-from neural_consensus.adapt import decisions, holds
-from neural_consensus.adapt.changes import AFTER, AS_QUIET, BEFORE
-from neural_consensus.adapt.paired import SIGNIFICANCE, p_value_of
+from neural_consensus.adapt import decisions
+from neural_consensus.adapt.changes import AFTER, BEFORE
+from neural_consensus.adapt.paired import SIGNIFICANCE, p_value_of, paired
 from neural_consensus.adapt.parts import Classifier, Trial
 from neural_consensus.adapt.workshop import CHOICE
-from neural_consensus.compare.scoring.diagnoses import (FALSE_LENGTH, NOISE, NOISE_LENGTH, OF_KIND,
+from neural_consensus.compare.scoring import diagnoses
+from neural_consensus.compare.scoring.diagnoses import (DIAGNOSED, FALSE_SECONDS, NOISE, OF_KIND,
                                                         OF_RANDOM_KIND)
 
 
 def scores_of(figures, seeds=3, network="lan"):
-    """Each figure has its whole, and its parts before, after and at equal quiet. All seeds have the same."""
+    """Each figure has its whole, and its parts before and after. All seeds have the same."""
     rows = [(network, seed, model, figure, part, whole, 0, False)
             for seed in range(seeds) for figure, (whole, *sides) in figures.items()
-            for model, parts in zip((BEFORE, AFTER, AS_QUIET), sides) for part in parts]
+            for model, parts in zip((BEFORE, AFTER), sides) for part in parts]
     return pd.DataFrame(rows, columns="network seed detector figure part whole squares is_capped".split())
 
 
-def classifier(false=(1, 1, 1, 1), natural=0, right=(7, 7, 7, 7), right_as_quiet=(7, 7, 7, 7),
-               among_faults=(0, 0, 0, 0), links=(1, 1, 0, 0), length_s=3, **sizes):
-    """The defaults are the original's counts in four minutes of a seed, and its four slow links."""
-    original_links = [1, 1, 0, 0]
-    return scores_of({"healthy_baseless": (1 / 60, [1] * 4, false),
-                      NOISE: (1 / 60, [1] * 4, [each + natural for each in false]),
-                      "baseless_among_faults": (1 / 60, [0] * 4, among_faults),
-                      "healthy_baseless_s": (1 / 60, [3] * 4, [length_s] * 4),
-                      f"{OF_RANDOM_KIND}pause": (1, *map(each_of_ten, ([7] * 4, right, right_as_quiet))),
-                      f"{OF_KIND}slow-link": (1, original_links, links, original_links)}, **sizes)
+def classifier(false=(1, 0, 0, 0), natural=(0, 0, 0, 0), right=(7, 7, 7, 7), among_faults=(0, 0, 0, 0),
+               links=(1, 1, 1, 1, 1), probed=(1, 1, 0, 0), length_s=3, false_before=(1, 0, 0, 0), **sizes):
+    """The defaults are the original's counts in a seed: in four stretches of five minutes, among four times
+    ten random pauses, and among the slow links that are random or of the probe."""
+    pauses, all_links = (each_of_ten([7] * 4), each_of_ten(right)), ([1] * 5, list(links))
+    return scores_of({"healthy_baseless": (1 / 12, false_before, false),
+                      NOISE: (1 / 12, false_before, np.add(false, natural)),
+                      "baseless_among_faults": (1 / 12, [0] * 4, among_faults),
+                      FALSE_SECONDS: (1 / 12, np.multiply(false_before, 3), np.multiply(false, length_s)),
+                      DIAGNOSED: (1, pauses[0] + all_links[0], pauses[1] + all_links[1]),
+                      f"{OF_RANDOM_KIND}pause": (1, *pauses), f"{OF_RANDOM_KIND}slow-link": (1, *all_links),
+                      f"{OF_KIND}slow-link": (1, [1, 1, 0, 0], probed)}, **sizes)
+
+
+def calmed(false_before=(1, 1, 1, 1), **others):
+    """A candidate without any false incident."""
+    return classifier(false=QUIET, false_before=false_before, **others)
 
 
 def each_of_ten(counts):
@@ -47,14 +58,6 @@ def forecast(times, errors, errors_before=3, hours=1):
 QUIET = (0, 0, 0, 0)
 
 
-def healthy_hour(**lengths):
-    """Of two models, whose incidents of slow links are false and last so many seconds."""
-    rows = [(model, figure, length_s, 1) for model, own in lengths.items() for length_s in own
-            for figure in (f"{FALSE_LENGTH}link", f"{NOISE_LENGTH}link")]
-    rows += [(model, NOISE, len(own), 1) for model, own in lengths.items()]
-    return pd.DataFrame(rows, columns=["detector", "figure", "part", "whole"])
-
-
 class Rules(unittest.TestCase):
     def check(self, decision, is_adapted, words):
         self.assertIn(words, decision.reason)
@@ -64,42 +67,67 @@ class Rules(unittest.TestCase):
     def test_on_a_classifier(self):
         for scores, is_adapted, words in [
                 (classifier(), False, "no significant gain"),
-                (classifier(false=QUIET), True, "false incidents fall"),
-                (classifier(false=(0, 1, 1, 1)), False, "no significant gain"),
-                (classifier(right=(8, 8, 8, 7)), True, "correct diagnoses rise"),
-                (classifier(links=(1, 1, 1, 1), seeds=4, right=(6, 7, 7, 7)), True, "slow-link faults rise"),
-                (classifier(false=QUIET, right=(6, 7, 7, 7)), True, "false incidents fall"),
-                (classifier(false=QUIET, right=(6, 6, 6, 7)), False, "correct diagnoses fall"),
-                (classifier(right=(6, 7, 7, 7)), False, "largest loss, the candidate diagnoses 81 of 120"),
-                (classifier(false=(2, 2, 2, 1), right=(9, 9, 9, 9)), False, "of natural slowness rise"),
-                (classifier(natural=1, right=(9, 9, 9, 9)), False, "of natural slowness rise"),
-                (classifier(false=QUIET, among_faults=(1, 1, 1, 0)), False, "among faults rise"),
-                (classifier(false=(1, 0, 0, 0), length_s=60), False, "seconds of false incidents rise"),
-                (classifier(false=QUIET, links=(1, 0, 0, 0)), True, "false incidents fall"),
-                (classifier(right=[10] * 4, links=QUIET), False, "0 of 12 slow-link faults instead of 6"),
-                (classifier(false=QUIET, right=[5] * 4, right_as_quiet=[2] * 4), True, "diagnoses rise"),
-                (classifier(false=QUIET, seeds=2), False, "88 faults of 2 seeds prove nothing"),
-                (pd.concat([classifier(false=QUIET, seeds=2)] * 2), False, "2 seeds prove nothing"),
+                (classifier(false=QUIET), False, "no significant gain"),
+                (calmed(), True, "false incidents fall significantly from 12.0 to 0.0 an hour (p = 0.00049)"),
+                (classifier(right=(8, 8, 8, 7)), True, "from 99 to 108 of 135 (p = 0.0039)"),
+                (classifier(right=(8, 7, 7, 7)), False, "rise from 99 to 102 of 135 (p = 0.25)"),
+                (classifier(false=(2, 1, 1, 1), right=[9] * 4), False, "false incidents rise"),
+                (classifier(natural=(1, 1, 0, 0), right=[9] * 4), False, "of natural slowness rise"),
+                (classifier(natural=(9, 0, 0, 0), right=[9] * 4), False, "rise from 3.0 to 30.0"),
+                (classifier(natural=(1, 0, 0, 0), right=[9] * 4), True, "random faults rise"),
+                (calmed(among_faults=(1, 1, 1, 1)), False, "among faults rise"),
+                (classifier(length_s=60, right=[9] * 4, seeds=6), False, "seconds of false incidents rise"),
+                (calmed(seeds=2), False, "90 random faults of 2 seeds prove nothing"),
+                (pd.concat([calmed(seeds=2)] * 2), False, "2 seeds prove nothing"),
                 (pd.concat([classifier(right=[10] * 4), classifier(right=[6] * 4, network="wan")]), False,
-                 "on wan correct diagnoses fall")]:
+                 "on wan correct diagnoses of random faults fall")]:
             with self.subTest(words):
                 self.check(decisions.on_classifier(scores.reset_index()), is_adapted, words)
 
+    def test_the_probe_can_only_veto(self):
+        for scores, is_adapted, words in [
+                (classifier(probed=[1] * 4, seeds=9), False, "no significant gain"),
+                (classifier(probed=[1] * 4, links=[0] * 5, right=[10] * 4), False,
+                 "0 of 15 slow-link faults among the random ones instead of 15"),
+                (classifier(probed=QUIET, right=[10] * 4), False, "0 of 12 slow-link faults of the probe"),
+                (classifier(probed=(1, 0, 0, 0), right=[10] * 4), True, "random faults rise")]:
+            with self.subTest(words):
+                self.check(decisions.on_classifier(scores), is_adapted, words)
+
+    def test_quiet_may_cost_two_points_and_more_only_in_place_of_an_unusable_original(self):
+        one_lost = calmed()
+        one_lost.loc[one_lost.query(f"figure == '{DIAGNOSED}' and detector == 'after'").index[0], "part"] = 0
+        fewer, unusable = (6, 7, 7, 7), (9, 9, 9, 9)
+        for scores, is_adapted, words in [
+                (one_lost, True, "false incidents fall"),
+                (calmed(right=fewer), False, "fall from 99 to 96 of 135"),
+                (calmed(right=fewer, false_before=unusable), True, "false incidents fall"),
+                (classifier(right=fewer, false_before=unusable, false=[6] * 4), False, "fall from 99 to 96")]:
+            with self.subTest(words):
+                self.check(decisions.on_classifier(scores), is_adapted, words)
+
+    def test_one_long_false_incident_is_no_significant_rise(self):
+        spell = {"detector": "lstm", "start_s": 10, "opened_s": 10, "closed_s": 315, "false_s": 305,
+                 "baseless": 1, "congested": 0}
+        with tempfile.TemporaryDirectory() as folder:
+            with Path(folder, "incident-spells.csv").open("w") as file:
+                csv.writer(file).writerows([spell, spell.values()])
+            for name in ("incidents.csv", "faults.csv"):
+                Path(folder, name).touch()
+            scores = pd.DataFrame(diagnoses.scores_of(Path(folder), ["neural", "lstm"], "healthy", 0, 600))
+        scores = scores.assign(network="lan", seed=1).replace({"neural": BEFORE, "lstm": AFTER})
+        change = paired(scores, FALSE_SECONDS)
+        self.assertAlmostEqual(change.after, 6 * 305)
+        self.assertEqual(change.p_value, 1)
+
     def test_of_two_candidates_more_diagnoses_win_and_then_fewer_incidents(self):
-        candidates = {"quieter": classifier(false=(1, 0, 0, 0)), "quiet": classifier(false=QUIET),
-                      "better": classifier(right=[10] * 4)}
+        noisy = {"false_before": [1] * 4}
+        candidates = {"quieter": classifier(**noisy), "quiet": calmed(),
+                      "better": classifier(false=[1] * 4, right=[10] * 4, **noisy)}
         trials = [Trial(CHOICE, name, scores, decisions.on_classifier(scores))
                   for name, scores in candidates.items()]
-        self.assertEqual(Classifier(None, {}).best_of(trials[:2]).candidate, "quiet")
-        self.assertEqual(Classifier(None, {}).best_of(trials).candidate, "better")
-
-    def test_a_hold_is_the_shortest_that_leaves_one_false_incident_more_than_the_other_has(self):
-        for noisy, calm, expected in [([9, 4.25, 3, 1], [], {"link": 4.3}),
-                                      ([9, 4.25, 3, 1], [20], {"link": 3.1}),
-                                      ([9, 4.25], [1], {}),
-                                      ([], [1, 1, 1], {})]:
-            scores = healthy_hour(noisy=noisy, calm=calm)
-            self.assertEqual(holds.as_quiet_as(scores, "noisy", "calm"), expected)
+        self.assertEqual(Classifier(None).best_of(trials[:2]).candidate, "quiet")
+        self.assertEqual(Classifier(None).best_of(trials).candidate, "better")
 
     def test_on_a_forecast(self):
         sooner, mixed, later = (0.1, 0.15, 0.19), (0.1, 0.15, 0.3), (0.3, 0.3, 0.3)
@@ -121,11 +149,12 @@ class Rules(unittest.TestCase):
         self.check(decisions.on_forecast(scores, target=3), False, "exceed the target")
 
     def test_the_final_test_contradicts_by_harm_or_by_a_loss(self):
-        choice = decisions.on_classifier(classifier(false=QUIET))
-        for scores, words in [(classifier(false=(0, 1, 1, 1), right=(6, 7, 7, 7)), "^$"),
-                              (classifier(false=(2, 1, 1, 1)), "turns into a loss"),
-                              (classifier(false=QUIET, links=QUIET), "0 of 12 slow-link")]:
-            test = decisions.on_classifier(scores, choice.gains)
+        choice = decisions.on_classifier(calmed())
+        for scores, words in [(classifier(), "^$"),
+                              (classifier(false=(2, 0, 0, 0)), "turns into a loss"),
+                              (calmed(right=(6, 7, 7, 7)), "fall from 99 to 96"),
+                              (calmed(probed=QUIET), "0 of 12 slow-link")]:
+            test = decisions.on_classifier(scores)
             self.assertRegex(decisions.contradiction(choice, test), words)
 
     def test_equal_models_rarely_differ_even_if_errors_come_in_bursts(self):

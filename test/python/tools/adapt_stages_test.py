@@ -2,31 +2,29 @@
 """adapt trains, chooses and tests on different data, and its model has the parts that it has chosen."""
 
 import os
-import re
 import subprocess
 import tempfile
 import unittest
-from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 from unittest import mock
 
 import pandas as pd
 
-from neural_consensus.adapt import files, options, probe, recorded, runs
+from neural_consensus.adapt import decisions, options, probe, recorded, runs
 from neural_consensus.adapt.adaptation import adapt
 from neural_consensus.adapt.changes import AFTER
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import FORECAST, Classifier, Part
-from neural_consensus.adapt.recipes import ADAPTED
-from neural_consensus.adapt.workshop import CHOICE, HOLDS, TEST, TRAINING, Workshop
+from neural_consensus.adapt.recipes import Recipe
+from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Workshop
 from neural_consensus.compare.comparison import Case
+from neural_consensus.training_faults import dense_faults
 
 MODELS = Path(__file__).resolve().parents[3] / "models"
 QUICK = ("--from-scratch", "--epochs=1")  # a training of the forecast
 GAIN, NO_GAIN = Decision("gain", gains=frozenset(["speed"])), Decision("no gain")
 HARM, LOSS = Decision("harm", is_harmful=True), Decision("no gain", setbacks=frozenset(["speed"]))
-TRADE = Decision("blind", is_harmful=True, forgone=frozenset(["speed"]))
 
 
 @dataclass(frozen=True)
@@ -36,8 +34,8 @@ class Scripted(Part):
     name = "scripted"
     decisions: dict  # by candidate, of the choice and of any test
 
-    def train(self, *ways):
-        return [Path(f"{self.workshop.original.stem}+{way}") for way in ways]
+    def train(self, *names):
+        return [Path(f"{self.workshop.original.stem}+{name}") for name in names]
 
     def candidates(self):
         return dict(zip(self.decisions, self.train(*self.decisions)))
@@ -76,11 +74,11 @@ class Stages(unittest.TestCase):
 
         for part in (forecast, Classifier(workshop, {"lan": probe.FAULTS})):
             held_out = [asked_for(part.scores, stage, {AFTER: workshop.original})
-                        for stage in (HOLDS, CHOICE, TEST)]
-            seeds, stretches = zip(asked_for(part.train, ADAPTED), *held_out)
+                        for stage in (CHOICE, TEST)]
+            seeds, stretches = zip(asked_for(part.train, workshop.original), *held_out)
             self.assertEqual(len(set.union(*seeds)), sum(map(len, seeds)))
             self.assertEqual(stretches, tuple({f"--stretch={each}"}
-                                              for each in ("0:0.5", "0.5:0.75", "0.5:0.75", "0.75:1")))
+                                              for each in ("0:0.5", "0.5:0.75", "0.75:1")))
 
     def test_each_recorded_pause_serves_one_stage(self):
         # A pause of n ms begins in second n, and follows a reading of n % of the heap.
@@ -115,11 +113,11 @@ class Stages(unittest.TestCase):
     def test_each_heartbeat_of_a_recording_serves_one_stage(self):
         _, forecast = self.plan("--recording=beats.csv", "--jobs=1")
 
-        def trained(_, part, recipes):
-            return list(pd.read_csv(recipes[0][-1].removeprefix("--recording=")).seq)
+        def trained(_, part, recipes, data):
+            return list(pd.read_csv(data[0].removeprefix("--recording=")).seq)
 
         with mock.patch.object(Workshop, "trained", trained):
-            self.assertEqual(forecast.train(ADAPTED), list(range(1200)))
+            self.assertEqual(forecast.train(None), list(range(1200)))
         for stage, expected in [(CHOICE, range(1200, 1800)), (TEST, range(1800, 2400))]:
             with mock.patch.object(recorded, "replayed", return_value=[]) as replayed:
                 forecast.scores(stage, {})
@@ -141,43 +139,32 @@ class Stages(unittest.TestCase):
                 self.assertEqual(model.stem, expected)
                 self.assertEqual(sum(outcome.is_adapted for outcome in outcomes), expected.count("+"))
                 self.assertEqual(list(outcomes[-1].scores.model), ["vitals", expected], "what is printed")
+                for outcome in outcomes:
+                    is_contradicted = outcome.reason.startswith("in the final test")
+                    self.assertIs(outcome.deciding.stage, TEST if is_contradicted else CHOICE)
 
-    def test_a_rejected_candidate_with_a_gain_is_offered(self):
-        workshop, _ = self.plan()
-        for classifier, offered in [({"a": [HARM], "b": [NO_GAIN]}, None),
-                                    ({"a": [TRADE], "b": [HARM]}, Path("vitals+a")),
-                                    ({"a": [TRADE], "b": [GAIN, GAIN]}, None),
-                                    ({"a": [HARM], "b": [GAIN, TRADE]}, Path("vitals+b")),
-                                    ({"a": [GAIN, LOSS]}, None)]:
-            with self.subTest(classifier):
-                _, (outcome,) = adapt(workshop, [Scripted(workshop, classifier)])
-                self.assertEqual(outcome.rejected, offered)
-                self.assertEqual(TRADE.reason in outcome.reason, bool(offered))
-                self.assertEqual(outcome.trials[-1].decision is TRADE, bool(offered), "what is shown")
+    def test_the_classifier_learns_from_the_faults_of_the_pretraining_and_from_healthy_runs(self):
+        workshop, _ = self.plan("--quick", "--fault=pause@9s+2s", "--seed=2")
+        with mock.patch.object(Workshop, "trained") as trained:
+            Classifier(workshop).train(workshop.original)
+        faults = [[each for each in job.options if "fault" in each] for job in trained.call_args.args[3]]
+        with_faults = ["--fault=pause@9s+2s", *dense_faults()]
+        self.assertEqual(faults, [with_faults, with_faults, []] * 2)
 
-    def test_a_rejected_model_replaces_no_earlier_one(self):
-        names = [files.write_rejected(MODELS / f"{model}.ncm", Path("mine.ncm")).name
-                 for model in ("core", "witness", "core")]
-        self.assertEqual(names, ["mine-rejected.ncm", "mine-rejected-2.ncm", "mine-rejected.ncm"])
-        self.assertEqual(Path(names[0]).read_bytes(), (MODELS / "core.ncm").read_bytes())
-
-    def test_the_classifier_learns_from_random_faults_and_from_every_kind_in_turn(self):
-        for work, words in enumerate([(), ("--quick",)]):
-            workshop, _ = self.plan(*words, f"--work={work}")
-            with mock.patch.object(Workshop, "trained") as trained:
-                Classifier(workshop, {"lan": probe.FAULTS}).train(ADAPTED)
-            commands = [" ".join(job.options) for job in trained.call_args.args[2]]
-            self.assertEqual(4 * sum("--random-faults" in each for each in commands), len(commands))
-            kinds = Counter(re.findall(r"--fault=([a-z-]+)@", " ".join(commands)))
-            self.assertEqual(set(kinds), {fault.partition(":")[0] for fault in probe.FAULTS})
-            self.assertGreater(kinds["slow-link"], kinds.total() / 3)
-            self.assertGreater(len(set(re.findall(r"delay=(\S+)ms,jitter", " ".join(commands)))), 10)
+    def test_many_minutes_keep_fewer_observers_of_each_server(self):
+        workshop, _ = self.plan("--minutes=400")
+        job = workshop.job_of(workshop.training_samples(3, 0)[0], "--oracle", "--observations")
+        self.assertFalse(workshop.runner.complete("data", [job]))
+        for name in ("observations.csv", "labels.csv", "oracle.csv"):
+            pairs = pd.read_csv(job.place / name)[["observer", "target"]].drop_duplicates()
+            self.assertEqual(sorted(pairs.values.tolist()), [[1, 3], [2, 1], [3, 2]])
 
     def test_the_probe_finds_what_a_model_cannot_see(self):
         workshop, _ = self.plan("--runs=3", "--warm-up=20s", "--duration=2s")
         part = Classifier(workshop, {"lan": ["slow-disk:node={server}", "host-crash:node={server}"]})
         (trial,) = part.judge(TEST, {"without host metrics": MODELS / "core.ncm"})
-        self.assertIn("diagnoses 0 of 3 slow-disk faults instead of 3", trial.decision.reason)
+        self.assertEqual(list(decisions.lost_kinds(trial.scores)),
+                         ["the candidate diagnoses 0 of 3 slow-disk faults of the probe instead of 3"])
 
     def test_the_probe_leaves_out_lies_that_the_protocol_cannot_tell(self):
         given = options.parse(["--out=mine.ncm"])
@@ -192,11 +179,12 @@ class Stages(unittest.TestCase):
         def sums_of(runs_of):
             scores = workshop.scores("sums", TEST, {AFTER: MODELS / "core.ncm"}, runs_of)
             sums = scores.groupby("figure")[["part", "whole"]].sum().astype(float)
-            return sums.loc[["faults_named", "healthy_baseless", "false_positives"]]
+            return sums.loc[["faults_named", "healthy_baseless", "healthy_baseless_s", "false_positives"]]
 
         whole = sums_of(lambda sample: sample.healthy(tunes=False) + sample.faults_of(sample.detectors))
         by_minute = sums_of(lambda sample: runs.of_forecasts(sample, 3)
-                            + runs.diagnosed(sample, "healthy", (), 130) + runs.of_classifiers(sample)[1:])
+                            + runs.diagnosed(sample, "healthy", (), 130)
+                            + runs.diagnosed(sample, "faults", sample.comparison.faults, 130))
         self.assertGreater(whole.part.min(), 0)
         pd.testing.assert_frame_equal(by_minute, whole, rtol=0.002)
 
@@ -204,10 +192,10 @@ class Stages(unittest.TestCase):
         Path("pauses.csv").write_text("start_s,pause_s\n1,0.3\n5,0.3\n")
         workshop, _ = self.plan("--minutes=1", "--host-stalls=2=pauses.csv")
         (job,) = [workshop.job_of(sample, "--heartbeat-trace") for sample in workshop.training_samples(60, 0)]
-        recipe = [*QUICK, f"--recording={job.place}/heartbeats.csv"]
+        recipe, data = Recipe(workshop.original, QUICK), [f"--recording={job.place}/heartbeats.csv"]
         for pause_s, is_trained in [(0.3, True), (0.3, False), (0.9, True)]:
             Path("pauses.csv").write_text(f"start_s,pause_s\n1,{pause_s}\n5,0.3\n")
-            (model,) = workshop.trained(FORECAST, [recipe], [job])
+            (model,) = workshop.trained(FORECAST, [recipe], data, [job])
             self.assertEqual(model.read_bytes() != b"seen", is_trained)
             model.write_bytes(b"seen")
 

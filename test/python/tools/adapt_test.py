@@ -22,7 +22,6 @@ from neural_consensus.adapt import card, changes, lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.parts import FORECAST
 from neural_consensus.compare.scoring.forecasts import COSTS
-from neural_consensus.compare.scoring.truth import CLASSES
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
@@ -37,11 +36,6 @@ def scores_of(before, afters, whole):
             for figure, value in figures.items()]
     table = pd.DataFrame(rows, columns=["network", "seed", "detector", "figure", "part", "whole"])
     return table.assign(squares=0, observers=4)
-
-
-def classifier(f1, **others):
-    return {**{f"f1_{name}": f1 for name in CLASSES}, **{f"moments_{name}": 1 for name in CLASSES},
-            "faults_named": 0.7, "wrong_reports": 10, **others}
 
 
 def forecast(slowness, eagerness=1, **others):

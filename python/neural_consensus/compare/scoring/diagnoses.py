@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Counts the false incidents and correct diagnoses of classifiers that share a run, for each minute.
+"""Counts the false incidents and correct diagnoses of classifiers that share a run: the former for each
+minute, and the latter for each fault.
 
 The sums are those of the scorers `healthy` and `faults`."""
 
@@ -19,11 +20,7 @@ CONGESTED = "healthy_congested"  # incidents that congestion explains in a healt
 DIAGNOSED = "faults_named"
 OF_KIND = "diagnosed:"  # begins the figure of each kind of fault in a probe
 OF_RANDOM_KIND = "random:"  # the same among random faults
-OF_LINKS = "links:"  # the same for the slow links of a probe, by their shape
-ONE_WAY, SYMMETRIC, SINGLE = "one-way", "symmetric", "single"
 NOISE = "healthy_noise"  # incidents of a healthy hour that are false, or that congestion or slowness explains
-NOISE_LENGTH = "noise_s:"  # begins the figure that has the length of each of these, by the cause of its hold
-FALSE_LENGTH = "false_s:"  # the same for the false ones among them
 DELAY = "slowness_known_s"  # from the start of a fault that makes a server or link slow, to its diagnosis
 
 
@@ -35,24 +32,13 @@ def judged_faults(run: Path, incidents: list[Row]) -> Iterator[Row]:
             yield fault | {"outcome": "right" if "right" in outcomes else "missed"}
 
 
-def diagnosed(detector: str, figure: str, faults: list[Row]) -> Score:
-    return Score(detector, figure, sum(fault["outcome"] == "right" for fault in faults), len(faults))
-
-
-def shape_of(slow_link: Row) -> str:
-    return ONE_WAY if slow_link["target"].isdecimal() else SYMMETRIC if "/" in slow_link["target"] else SINGLE
+def diagnosed(detector: str, figure: str, fault: Row) -> Score:
+    return Score(detector, figure, int(fault["outcome"] == "right"))
 
 
 def is_slowness(spell: Row) -> bool:
     """Pauses and missing votes have the class slow, too, but no classifier finds them."""
     return spell["class"] in ("slow", "pre-failure") and not re.search("paused|votes", spell["diagnosis"])
-
-
-def noise_lengths(detector: str, noise: list[Row]) -> Iterator[Score]:
-    for spell in filter(is_slowness, noise):
-        cause = spell["cause"].replace("none", "other") if spell["target"].isdecimal() else "link"
-        for figure in [NOISE_LENGTH, FALSE_LENGTH] if spell["baseless"] == "1" else [NOISE_LENGTH]:
-            yield Score(detector, figure + cause, float(spell["end_s"]) - float(spell["start_s"]))
 
 
 def delays(detector: str, run: Path, spells: list[Row]) -> Iterator[Score]:
@@ -64,19 +50,11 @@ def delays(detector: str, run: Path, spells: list[Row]) -> Iterator[Score]:
             yield Score(detector, DELAY, max(min(known_s) - float(fault["start_s"]), 0))
 
 
-def false_span(spell: Row) -> tuple[float, float]:
-    """A spell is false from its opening, or once it has outlasted its cause."""
-    opened_s, closed_s = float(spell["opened_s"]), float(spell["closed_s"])
-    return opened_s if spell["baseless"] == "1" else closed_s - float(spell["false_s"]), closed_s
-
-
-def false_seconds(detector: str, spells: list[Row], start_s: float, minute_s: float,
-                  minutes: int) -> Iterator[Score]:
-    spans = [false_span(spell) for spell in spells]
-    for minute in range(minutes):
-        begin = start_s + minute * minute_s
-        overlaps = [max(min(end, begin + minute_s) - max(start, begin), 0) for start, end in spans]
-        yield Score(detector, FALSE_SECONDS, sum(overlaps), minute_s / HOUR_S)
+def false_seconds(detector: str, minutes: list[list[Row]], hours: float) -> Iterator[Score]:
+    """All seconds of an incident count for the minute in which it begins."""
+    for spells in minutes:
+        seconds = sum(float(spell["false_s"]) for spell in spells)
+        yield Score(detector, FALSE_SECONDS, seconds, hours / len(minutes))
 
 
 def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
@@ -89,20 +67,17 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
         false = by_minute((row for row in told if row["baseless"] == "1"), start_s, duration_s)
         if kind == HEALTHY:
             yield from rates(text, FALSE_WHEN_HEALTHY, false, duration_s / HOUR_S)
-            yield from false_seconds(text, told, start_s, duration_s / len(false), len(false))
-            yield from rates(text, ALL_INCIDENTS, by_minute(told, start_s, duration_s), duration_s / HOUR_S)
+            every = by_minute(told, start_s, duration_s)
+            yield from false_seconds(text, every, duration_s / HOUR_S)
+            yield from rates(text, ALL_INCIDENTS, every, duration_s / HOUR_S)
             congested = by_minute((row for row in told if row["congested"] == "1"), start_s, duration_s)
             yield from rates(text, CONGESTED, congested, duration_s / HOUR_S)
             noise = [row for row in told if "1" in (row["baseless"], row["congested"])]
             yield from rates(text, NOISE, by_minute(noise, start_s, duration_s), duration_s / HOUR_S)
-            yield from noise_lengths(text, noise)
         elif kind == FAULTS:
             yield from rates(text, FALSE_AMONG_FAULTS, false, duration_s / HOUR_S)
-            yield from (diagnosed(text, DIAGNOSED, own) for own in by_minute(faults, start_s, duration_s))
-            yield from (diagnosed(text, OF_RANDOM_KIND + fault["kind"], [fault]) for fault in faults)
-        else:
-            yield from (diagnosed(text, OF_KIND + fault["kind"], [fault]) for fault in faults)
-            yield from (diagnosed(text, OF_LINKS + shape_of(fault), [fault])
-                        for fault in faults if fault["kind"] == "slow-link")
-        if kind != HEALTHY:
+            yield from (diagnosed(text, DIAGNOSED, fault) for fault in faults)
+            yield from (diagnosed(text, OF_RANDOM_KIND + fault["kind"], fault) for fault in faults)
             yield from delays(text, run, told)
+        else:
+            yield from (diagnosed(text, OF_KIND + fault["kind"], fault) for fault in faults)
