@@ -84,7 +84,7 @@ fi
 if [[ " $* " =~ \ (radios(_smoke)?|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell
 fi
-if [[ " $* " =~ \ (models|acceptance|real_networks)\  && ! -x build/bin/a-swarm ]]; then
+if [[ " $* " =~ \ (models|acceptance)\  && ! -x build/bin/a-swarm ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm
 fi
 if [[ " $* " =~ \ ((protocols|paxos_safety)(_smoke)?|all)\  && ! -x build/bin/a-protocol-of-your-own ]]; then

@@ -79,6 +79,7 @@ set(nc_extensive
   tools.compare_test.Command.test_what_cannot_be_compared_is_refused_in_one_line_before_any_run
   tools.timeouts_test.Answers.test_a_mistake_is_one_line
   tools.timeouts_test.Answers.test_the_example_of_the_page_is_right
+  tools.transfer_test
   tools.users_files_test)
 
 # nc_extensive_cases(<variable> <test>): the cases of a CTest test that have a line of their own.

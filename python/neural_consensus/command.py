@@ -16,6 +16,7 @@ GROUPS = {
         "consensus-scenario": ("", "simulate Raft or Tendermint with faults and failure detectors"),
         "compare": ("compare.main", "compare the neural detectors with timeouts on your network"),
         "adapt": ("adapt.main", "adapt the neural detector to your network, if that makes it better"),
+        "transfer": ("transfer.main", "measure how models carry over to other networks, by minutes of data"),
         "sweep": ("sweep.main", "simulate all combinations of options in a file, and draw them"),
     },
     "Look at a run": {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-# Pretrained, adapted and newly trained models on ns-3's own Wi-Fi and LTE, by the minutes of training data:
-# scripts/workflow.sh radios. It is a preset of the tool adapt.
+# Pretrained, fine-tuned and newly trained models on ns-3's own Wi-Fi and LTE, by the minutes of training data:
+# scripts/workflow.sh radios. It calls the tool transfer for each program and each part of the model.
 
 
 configfile: "workflow/radios/settings.yaml"
@@ -11,15 +11,26 @@ for study, settings in sizes_of(config, "radios").items():
     rule:
         name:
             study
+        input:
+            expand(f"results/{study}/{{program}}/{{part}}/transfer.csv", program=settings,
+                   part=["classifier", "forecast"]),
         output:
-            tables=f"results/{study}/tables.md",
-            forecasts=f"results/{study}/forecasts.csv",
-            picture=f"results/{study}/radios.png",
+            table=f"results/{study}/transfer.csv",
+        shell:
+            "awk 'NR == 1 || FNR > 1' {input} >{output.table}"
+
+    rule:
+        name:
+            f"part_of_{study}"
+        output:
+            table=f"results/{study}/{{program}}/{{part,classifier|forecast}}/transfer.csv",
         params:
             build=BUILD,
-            settings=settings,
+            options=lambda wildcards, settings=settings: settings[wildcards.program],
+            out=folder_of_output,
         threads: CORES
         resources:
             mem_mb=memory.of_runs,
-        script:
-            "preset.py"
+        shell:
+            "scripts/neural-consensus transfer --program={PROGRAMS}/{wildcards.program} --part={wildcards.part}"
+            " {params.options} --jobs={threads} --out={params.out}"

@@ -1,19 +1,11 @@
 # SPDX-License-Identifier: MIT
-# What transfer learning is worth on ns-3's own Wi-Fi and LTE: scripts/workflow.sh radios. `options` are those
-# of the tool adapt, and `minutes` the sizes of the training data (default: 4).
+# What transfer learning is worth on ns-3's own Wi-Fi and LTE: scripts/workflow.sh radios. Each example
+# program has the options of the tool transfer.
 
 radios:
-  model: neural
-  first_seed: 101
-  networks:
-    swarm:
-      name: Wi-Fi swarm
-      program: a-swarm
-      options: --nodes=5 --warm-up=30s --duration=240s --runs=3
-      minutes: [4, 15]
-    cell: {name: LTE cell, program: a-cell, options: --nodes=3 --warm-up=10s --duration=120s --runs=3}
+  a-swarm: --nodes=5 --warm-up=30s --duration=120s --minutes=4,15 --seed=101
+  a-cell: --nodes=3 --warm-up=10s --duration=60s --minutes=4 --seed=101
 
 radios_smoke:
-  networks:
-    swarm: &small {options: --nodes=3 --warm-up=5s --duration=20s --runs=2, minutes: [1]}
-    cell: *small
+  a-swarm: &small --nodes=3 --warm-up=15s --duration=20s --runs=1 --minutes=1
+  a-cell: *small

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-# What pretraining and fine-tuning are worth on networks that this project has not designed.
+# What pretraining and fine-tuning are worth on networks that this project has not designed. It is one call of
+# the tool transfer.
 
 
 configfile: "workflow/real_networks/settings.yaml"
@@ -27,17 +28,16 @@ for study, settings in sizes_of(config, "real_networks").items():
         name:
             study
         input:
-            re.findall(r"results/recordings/[\w-]+\.csv", str(settings)),
+            settings["recordings"],
         output:
-            tables=f"results/{study}/tables.md",
-            figures=f"results/{study}/real_networks.csv",
-            lengths=f"results/{study}/lengths.csv",
-            picture=f"results/{study}/real_networks.png",
+            table=f"results/{study}/transfer.csv",
         params:
             build=BUILD,
-            settings=settings,
+            options=settings["options"],
+            targets=[f"--topology=radios:{file}" for file in settings["recordings"]],
+            out=folder_of_output,
         threads: CORES
         resources:
             mem_mb=memory.of_runs,
-        script:
-            "study.py"
+        shell:
+            "scripts/neural-consensus transfer {params.targets} {params.options} --jobs={threads} --out={params.out}"

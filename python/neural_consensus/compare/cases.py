@@ -19,6 +19,7 @@ from neural_consensus.sweep.inputs import options_behind
 # Options of compare itself, which are the same for all cases.
 COMMON = ("runs", "timeout", "detector", "program", "warm-up", "duration", "fault", "fault-file",
           "random-faults", "fault-gap", "seed", "RngRun", "out", "quiet", "question")
+SHORT_NAMES = ("standard", "rough", "congested")  # of the shipped files
 REPEATABLE = ("host-stalls", "operation")
 FORM = "a line for each case, such as 'lossy: {topology: wan, loss: 0.01}'"
 
@@ -69,8 +70,7 @@ def parse(text: str) -> list[Case]:
 
 
 def of_file(name: str) -> list[Case]:
-    """`standard`, `rough` and `congested` are short for the shipped files."""
-    is_short = name in ("standard", "rough", "congested") and not Path(name).is_file()
+    is_short = name in SHORT_NAMES and not Path(name).is_file()
     path = shipped(Path(f"configs/cases/{name}.yaml" if is_short else name))
     try:
         return parse(read_settings(path))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The options of sweep, compare and adapt that say where their runs are made."""
+"""The options of sweep, compare, adapt and transfer that say where their runs are made."""
 
 import argparse
 import shutil

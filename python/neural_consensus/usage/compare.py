@@ -29,8 +29,8 @@ override those of --cases and --config. Complete runs are kept, so call it again
 Exit status: 0, 1 if runs failed, 2 for an error in the options, 130 after an interruption."""
 
 
-def add_run_options(options: Options) -> None:
-    """Those that adapt has, too."""
+def add_run_options(options: Options, duration_min: int = 5) -> None:
+    """Those that adapt and transfer have, too."""
     add = options.add_argument
     add("--topology", action="append", default=[], metavar="NAMES",
         help="one or several, as lan,wan, beside those of --cases (default: lan)")
@@ -39,8 +39,8 @@ def add_run_options(options: Options) -> None:
              "'standard', 'rough' or 'congested' for that file in configs/cases")
     add("--program", metavar="FILE", help="one of your own with ConsensusScenarioMain(), as the simulator")
     add("--warm-up", type=seconds, default=600, metavar="TIME", help="before each run (default: 10min)")
-    add("--duration", type=seconds, default=300, metavar="TIME",
-        help="of the healthy runs and of those with random faults (default: 5min)")
+    add("--duration", type=seconds, default=60 * duration_min, metavar="TIME",
+        help=f"of the healthy runs and of those with random faults (default: {duration_min}min)")
     add("--fault", action="append", default=[], help="to classify and predict; compare then has no others")
     add("--fault-file", metavar="FILE", help="the same from a file")
     add("--random-faults", action="store_true", help="random faults beside your own")

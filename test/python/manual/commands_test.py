@@ -32,6 +32,8 @@ SMALLER = {
     r"^(scripts/neural-consensus compare (?!.*--recording).*)": rf"\1 {TINY} --runs=1",
     r"--cases=standard": "--topology=lan",
     r"^(scripts/neural-consensus adapt (?!--quick|--recording).*)": rf"\1 {TINY} --minutes=1",
+    r"--from=lan,wan,lte --topology=lan,wan,lte": "--from=lan --topology=wan",
+    r"^(scripts/neural-consensus transfer .*)": rf"\1 {TINY} --runs=1 --minutes=1 --warm-up=15s",
     r"^(build/bin/train-forecast .*)": r"\1 --steps=10 --random-networks=5",
     r"--duration=300s": "--duration=60s",
     r"--duration=1800s": "--duration=200s",

@@ -51,8 +51,9 @@ class NewClone(unittest.TestCase):
         self.assertIn("scripts/build.sh consensus-scenario", done.stderr)
 
     def test_the_help_of_the_tools_loads_no_library(self):
-        for tool in ("compare", "adapt", "sweep", "timeline", "compare-silences", "recommend-timeouts",
-                     "import-network", "import-recording", "import-pauses", "import-history"):
+        for tool in ("compare", "adapt", "transfer", "sweep", "timeline", "compare-silences",
+                     "recommend-timeouts", "import-network", "import-recording", "import-pauses",
+                     "import-history"):
             with self.subTest(tool):
                 done = self.tool(tool, "--help")
                 self.assertEqual((done.returncode, done.stderr), (0, ""))

@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: MIT
+"""Pools the scores of an experiment to figures with intervals of 95 %, and finds the minutes with which a
+model from scratch matches a source."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from neural_consensus.adapt.changes import AFTER, BEFORE, equal_rates, pooled, time_at
+from neural_consensus.adapt.decisions import more_incidents
+from neural_consensus.adapt.parts import CLASSIFIER
+from neural_consensus.compare.figures import FIGURES, NO_VALUE, difference_of, estimate_of
+from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_SECONDS,
+                                                        FALSE_WHEN_HEALTHY)
+from neural_consensus.compare.scoring.forecasts import TIMEOUT
+from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
+from neural_consensus.importers.program import stop
+from neural_consensus.intervals import mean_interval
+from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment, label_of
+
+OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS)
+GAIN = "named_minus_pretrained"  # on the same faults as the unchanged pretrained model
+OF_TIMEOUT = "best_timeout_s"  # beside the unchanged pretrained model
+
+
+class Key(NamedTuple):
+    source: str
+    target: str
+    minutes: float
+    figure: str
+
+
+class Value(NamedTuple):
+    value: float
+    low: float = NO_VALUE
+    high: float = NO_VALUE
+
+
+def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) -> Iterator[tuple[Key, Value]]:
+    by_seed = scores.groupby(["detector", "figure", "seed"], as_index=False)[
+        ["part", "whole", "squares", "is_capped"]].sum()
+
+    def rows_of(source: str, minutes: float, figure: str) -> pd.DataFrame:
+        return by_seed[(by_seed.detector == label_of(source, minutes)) & (by_seed.figure == figure)]
+
+    pretrained = rows_of(PRETRAINED, 0, DIAGNOSED)
+    if pretrained.empty:
+        stop(f"{target}: no fault was scored: expected a longer --duration")
+    for source, minutes in experiment.models:
+        for figure in OF_CLASSIFIERS:
+            estimate = estimate_of(rows_of(source, minutes, figure), FIGURES["classes"][figure])
+            yield Key(source, target, minutes, figure), Value(*estimate[:3])
+        gain = difference_of(rows_of(source, minutes, DIAGNOSED), pretrained)
+        if gain and (source, minutes) != (PRETRAINED, 0):
+            yield Key(source, target, minutes, GAIN), Value(*gain[:3])
+
+
+def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> Iterator[tuple[Key, Value]]:
+    """All have the same false positives. An interval comes from leaving out each seed."""
+    if scores.empty:
+        stop(f"{target}: no heartbeat was scored: expected a longer recording or --duration")
+    figures, seeds = pooled(scores), scores.seed.unique()
+    rates = equal_rates(figures, experiment.targets[target].workshop.target)
+    without = [pooled(scores[scores.seed != seed]) for seed in seeds] if len(seeds) > 1 else []
+
+    def time_of(detector: str) -> Value:
+        time_s = time_at(rates, figures[detector])
+        logs = np.log([time_at(rates, each[detector]) for each in without])
+        low, high = mean_interval((len(logs) - 1) * logs)
+        factor = np.exp((high - low) / 2)
+        return Value(time_s, time_s / factor, time_s * factor)
+
+    for source, minutes in experiment.models:
+        yield Key(source, target, minutes, DETECTION), time_of(label_of(source, minutes))
+        yield Key(source, target, minutes, FALSE_POSITIVES), Value(float(np.exp(np.log(rates).mean())))
+    yield Key(PRETRAINED, target, 0, OF_TIMEOUT), time_of(TIMEOUT)
+
+
+class Result:
+    def __init__(self, experiment: Experiment, scores: pd.DataFrame) -> None:
+        self.experiment, self.scores = experiment, scores
+        self.is_of_classifier = experiment.part == CLASSIFIER
+        pool = of_classifiers if self.is_of_classifier else of_forecasts
+        self.values = {key: value for target in experiment.targets
+                       for key, value in pool(experiment, target, scores[scores.network == target])}
+
+    @property
+    def main_figure(self) -> str:
+        return DIAGNOSED if self.is_of_classifier else DETECTION
+
+    def get(self, source: str, target: str, minutes: float, figure: str = "") -> Value | None:
+        """The model from scratch has nothing at 0 minutes."""
+        return self.values.get(Key(source, target, minutes, figure or self.main_figure))
+
+    def at(self, source: str, target: str, minutes: float, figure: str = "") -> Value:
+        return self.values[Key(source, target, minutes, figure or self.main_figure)]
+
+    def to_table(self) -> pd.DataFrame:
+        return pd.DataFrame([(*key, *value) for key, value in self.values.items()],
+                            columns=[*Key._fields, *Value._fields])
+
+    def minutes_to_reach(self, source: str, target: str) -> list[float]:
+        """Those with which the main figure of the model from scratch is as good as the unchanged source's."""
+        sign = 1 if self.is_of_classifier else -1
+        return [minutes for minutes in self.experiment.minutes
+                if sign * self.at(SCRATCH, target, minutes).value >= sign * self.at(source, target, 0).value]
+
+    def minutes_to_match(self, source: str, target: str) -> float | None:
+        """The fewest of those. Diagnoses do not count if they cost more incidents than adapt allows."""
+        scores = self.scores[self.scores.network == target]
+        for minutes in self.minutes_to_reach(source, target):
+            pair = {label_of(source, 0): BEFORE, label_of(SCRATCH, minutes): AFTER}
+            if not (self.is_of_classifier and any(more_incidents(scores.replace({"detector": pair})))):
+                return minutes
+        return None

@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: MIT
+"""What transfer plans, and what it says of made-up scores."""
+
+import contextlib
+import io
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import pandas as pd
+from sweeping import InFolder
+
+from neural_consensus.adapt.parts import Classifier
+from neural_consensus.adapt.workshop import Workshop
+from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_AMONG_FAULTS, NOISE
+from neural_consensus.transfer import answer, options, pretraining
+from neural_consensus.transfer.experiment import Experiment, label_of
+from neural_consensus.transfer.figures import OF_CLASSIFIERS, Result
+
+MINUTES = (5, 15, 60)
+
+
+def result_of(scratch, incidents=(0, 0, 0), spread=0):
+    """Of 100 faults in each of three seeds, pretrained diagnoses 70 and mine.py 50, whatever their minutes.
+    The model from scratch has its counts by minutes, from which its seeds differ by the `spread`."""
+    sources = {"pretrained": Path(), "mine.py": Path()}
+    experiment = Experiment("classifier", sources, {"lte": None}, MINUTES, seed=1, runs=3)
+    rows = []
+    for source, minutes in experiment.models:
+        for seed in range(3):
+            right, each_minute = {"pretrained": 70, "mine.py": 50}.get(source), 0
+            if source == "scratch":
+                size = MINUTES.index(minutes)
+                right, each_minute = scratch[size] + spread * (seed - 1), incidents[size]
+            scores = [(DIAGNOSED, int(fault < right), 1) for fault in range(100)]
+            scores += [(figure, each_minute, 1 / 60)
+                       for figure in (*OF_CLASSIFIERS[1:], NOISE, FALSE_AMONG_FAULTS)] * 10
+            rows += [("lte", seed, label_of(source, minutes), *score, 0, False) for score in scores]
+    columns = "network seed detector figure part whole squares is_capped".split()
+    return Result(experiment, pd.DataFrame(rows, columns=columns))
+
+
+class Answer(unittest.TestCase):
+    def test_comes_first_and_has_the_minutes_that_match_the_unchanged_model(self):
+        for scratch, incidents, words in [
+                ((40, 70, 80), (0, 0, 0), "needs 15 labelled minutes to match it. target"),
+                ((75, 75, 80), (0, 0, 0), "needs at most 5 labelled"),
+                ((40, 55, 69), (0, 0, 0), "needs more than 60 labelled"),
+                ((40, 75, 80), (0, 2, 0), "needs 60 labelled .* With 15, .* more incidents")]:
+            said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
+            with self.subTest(words):
+                self.assertRegex(said, r"^On lte, the unchanged pretrained model diagnoses 70 % \(65 to 75\) "
+                                       f"of the faults, with 0 incidents in a healthy hour, .* {words}")
+
+    def test_each_source_has_its_own_minutes(self):
+        rows = answer.table_of(result_of((40, 55, 69)))
+        self.assertEqual([(row[1], row[-1]) for row in rows[1:]],
+                         [("pretrained", "more than 60 min"), ("mine.py", "15 min"), ("scratch", "-")])
+
+    def test_intervals_widen_with_the_spread_of_the_seeds_and_stay_shares(self):
+        steady, varied = (result_of((40, 60, 85), spread=each).at("scratch", "lte", 60) for each in (0, 10))
+        self.assertEqual(steady.value, varied.value)
+        self.assertGreater(steady.low, 0.8)
+        self.assertLess(varied.low, 0.65)
+        self.assertEqual(varied.high, 1)
+
+
+class Plan(InFolder):
+    def experiment_of(self, line):
+        given = options.parse(["--out=out", *line.split()])
+        experiment, self.on_pretraining = options.experiment_of(given)
+        self.addCleanup(next(iter(experiment.targets.values())).workshop.runner.lock.close)
+        return experiment
+
+    def test_no_two_steps_share_a_seed_and_the_test_has_its_own_stretch(self):
+        experiment = self.experiment_of("--from=lan --topology=lan --minutes=5 --runs=2")
+        steps = []
+
+        def trained(_, part, recipes, data, jobs):
+            steps.append({option for job in jobs for option in job.options})
+            return [Path("trained.ncm")] * len(recipes)
+
+        def scores(part, stage, models):
+            comparison = part.workshop.at(stage, 1)
+            (case,), (seed,) = comparison.cases, comparison.seeds
+            steps.append({*case.options, f"--RngRun={case.rng_run(seed)}"})
+            return pd.DataFrame({"seed": [seed]})
+
+        with mock.patch.object(Workshop, "trained", trained), mock.patch.object(Classifier, "scores", scores):
+            self.assertEqual(list(experiment.scores().seed), [0, 1])
+        seeds = [option for step in steps for option in step if option.startswith("--RngRun")]
+        self.assertEqual((len(seeds), len(set(seeds))), (14, 14))
+        self.assertEqual(["--stretch=0.75:1" in step for step in steps], [False, False, True] * 2)
+
+    def test_sources_are_networks_cases_and_files(self):
+        Path("cases.yaml").write_text("lossy: {topology: wan, loss: 0.01}\n")
+        Path("more.yaml").write_text("far: {topology: starlink}\n")
+        experiment = self.experiment_of("--nodes=3 --cases=cases.yaml "
+                                        "--from=lte,lossy,more.yaml,models/core.ncm,lstm,scratch")
+        self.assertEqual(list(experiment.sources), ["pretrained", "lte", "lossy", "far", "core.ncm", "lstm"])
+        self.assertIn("--nodes=3", experiment.sources["far"].workshop.comparison.cases[0].options)
+        self.assertEqual(experiment.sources["lstm"].name, "lstm-vitals.ncm")
+
+    def test_it_says_what_the_pretrained_model_knows(self):
+        self.write("beats.csv", "seq,sent_s,arrived_s\n" + "".join(f"{n},{n},{n}.02\n" for n in range(99)))
+        data = {"classifier": pretraining.Data(("wan", "lte-driving"), ("us-drive",))}
+        with mock.patch.dict(pretraining.TRAINED_ON, data):
+            self.experiment_of("--topology=lan,radios:beats.csv,radios:examples/phone-drives.csv.gz,wan")
+        expected = ["not trained on the kind of network of lan",
+                    "recordings us-drive, so radios:beats.csv is held out only",
+                    "not held out: .* kind lte-driving", "wan is not held out"]
+        for said, words in zip(self.on_pretraining, expected, strict=True):
+            self.assertRegex(said, words)
+
+    def test_what_is_wrong_gets_one_line_before_any_run(self):
+        Path("untrainable.py").write_text("class Mine:\n    features = ['drop_rate']\n\n"
+                                          "    def score(self, rows):\n"
+                                          "        return [[1, 0, 0, 0, 0, 0]] * len(rows)\n")
+        for line, words in [("--minutes=5,few", "--minutes: expected numbers"),
+                            ("--minutes=0", "--minutes: expected numbers"),
+                            ("--from=lann", "lann"),
+                            ("--from=missing.ncm", "missing.ncm"),
+                            ("--from=untrainable.py", "add to the class Mine: fit"),
+                            ("--from=untrainable.py --part=forecast", "has no forecast"),
+                            ("--nodes=2", "random faults, which lan cannot have"),
+                            ("--recording=beats.csv", "--topology=radios:FILE"),
+                            ("--part=forecast --topology=radios:examples/phone-drives.csv.gz",
+                             "its first half has 2[01] minutes, expected 60")]:
+            with self.subTest(line), contextlib.redirect_stderr(io.StringIO()) as said:
+                with self.assertRaises(SystemExit) as end, mock.patch.object(options, "Runner"):
+                    self.experiment_of(line)
+                self.assertEqual(end.exception.code, 2)
+                self.assertRegex(said.getvalue(), f"^.*{words}.*\n$")
+
+
+if __name__ == "__main__":
+    unittest.main()
