@@ -251,6 +251,7 @@ EvaluateDetector(int argc, char* argv[])
     evaluationOptions.replicates = options.replicates.value;
     evaluationOptions.seed = options.seed.value;
     Evaluation evaluation = Evaluate(dataset.Windows(), named, evaluationOptions);
+    evaluation.headline = EvaluateAllRows(dataset, named, evaluationOptions);
     if (dataset.HasOracle())
     {
         evaluation.oracle = std::make_shared<const Evaluation>(

@@ -170,6 +170,27 @@ TEST_F(TrainingPrograms, EvaluationWritesItsThreeFilesTheSameBytesEachTime)
     }
 }
 
+TEST_F(TrainingPrograms, TheFirstLineScoresTheSameMomentsForWindowsOfAnyLength)
+{
+    const std::string shorter = m_folder / "shorter.ncm";
+    RunWell("train-detector --quiet --type=streaming --window=3 --hidden=4 --epochs=1 --data=" +
+            Runs() + " --out=" + shorter);
+    std::vector<nlohmann::json> evaluations;
+    for (const std::string& model : {Model(), shorter})
+    {
+        const auto result = RunWell("evaluate-detector --model=" + model + " --data=" + Runs() +
+                                    " --out=" + (m_folder / "scores"));
+        evaluations.push_back(nlohmann::json::parse(ReadAll(m_folder / "scores/evaluation.json")));
+        const auto& headline = evaluations.back()["headline"];
+        const std::string first = FirstLine(result.output);
+        ASSERT_EQ(first.rfind("macro-F1 ", 0), 0U) << first;
+        EXPECT_NEAR(std::stod(first.substr(9)), headline["macro_f1"].get<double>(), 0.001);
+        EXPECT_NE(first.find(" on " + headline["total"].dump() + " moments"), std::string::npos);
+    }
+    EXPECT_LT(evaluations[0]["all"]["window"]["total"], evaluations[1]["all"]["window"]["total"]);
+    EXPECT_EQ(evaluations[0]["headline"]["total"], evaluations[1]["headline"]["total"]);
+}
+
 TEST_F(TrainingPrograms, TheBootstrapMovesItsIntervalAndNothingElse)
 {
     const std::string line = "evaluate-detector --model=" + Model() + " --data=" + Runs();

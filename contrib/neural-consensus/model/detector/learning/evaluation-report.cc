@@ -124,24 +124,21 @@ WriteMetricsRows(const char* scope,
         << Whole(windows.Total()) << ',' << Whole(episodes.Total()) << ',' << anyThin << '\n';
 }
 
+std::string
+ScoreText(double score, const std::optional<Interval>& interval = {})
+{
+    const auto text = [](double value) { return Decimal(value, TABLE_DECIMALS, "-"); };
+    return text(score) +
+           (interval ? " (" + text(interval->low) + " to " + text(interval->high) + ")" : "");
+}
+
 void
 WriteTablePart(const char* title, const Scoring& scoring, std::ostream& out)
 {
-    const auto text = [](const std::optional<double>& value) {
-        return Decimal(value, TABLE_DECIMALS, "-");
-    };
-    const auto write = [&](double score, const std::optional<Interval>& interval) {
-        out << text(score);
-        if (interval)
-        {
-            out << " (" << text(interval->low) << " to " << text(interval->high) << ")";
-        }
-    };
-    out << title << ": five classes ";
-    write(scoring.confusion.FiveClassF1(), scoring.fiveClassF1);
-    out << ", macro-F1 ";
-    write(scoring.confusion.MacroF1(), scoring.macroF1);
-    out << ", accuracy " << text(scoring.confusion.Accuracy()) << '\n';
+    out << title << ": five classes "
+        << ScoreText(scoring.confusion.FiveClassF1(), scoring.fiveClassF1) << ", macro-F1 "
+        << ScoreText(scoring.confusion.MacroF1(), scoring.macroF1) << ", accuracy "
+        << ScoreText(scoring.confusion.Accuracy()) << '\n';
 }
 
 } // namespace
@@ -196,6 +193,12 @@ WriteEvaluationJson(const Evaluation& evaluation, std::ostream& out)
         {"merge_gap_s", seconds(options.episodes.mergeGap)},
         {"identifiable", PartJson(evaluation.identifiable, options.thinBelow)},
         {"all", PartJson(evaluation.all, options.thinBelow)}};
+    if (const auto& headline = evaluation.headline)
+    {
+        document["headline"] = {{"total", Whole(headline->confusion.Total())},
+                                {"macro_f1", headline->confusion.MacroF1()},
+                                {"macro_f1_ci95", OrNull(headline->macroF1)}};
+    }
     if (evaluation.oracle)
     {
         document["oracle"] = {
@@ -208,6 +211,12 @@ WriteEvaluationJson(const Evaluation& evaluation, std::ostream& out)
 void
 WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
 {
+    if (const auto& headline = evaluation.headline)
+    {
+        out << "macro-F1 " << ScoreText(headline->confusion.MacroF1(), headline->macroF1) << " on "
+            << Whole(headline->confusion.Total())
+            << " moments, which are the same for every model\n\n";
+    }
     const EvaluationPart& part = evaluation.all;
     out << std::left << std::setw(14) << "class" << std::right << std::setw(11) << "precision"
         << std::setw(9) << "recall" << std::setw(9) << "f1" << std::setw(10) << "windows"

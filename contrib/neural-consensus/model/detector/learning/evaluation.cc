@@ -320,6 +320,19 @@ Evaluate(const std::vector<LabelledWindow>& windows,
     return evaluation;
 }
 
+Scoring
+EvaluateAllRows(const WindowDataset& dataset,
+                std::vector<FailureClass> predicted,
+                const EvaluationOptions& options)
+{
+    std::vector<LabelledWindow> rows = dataset.Windows();
+    rows.insert(rows.end(), dataset.EarlyRows().begin(), dataset.EarlyRows().end());
+    predicted.resize(rows.size(), FailureClass::HEALTHY);
+    const auto isScored = [](const LabelledWindow& row) { return row.IsScored(); };
+    return EvaluatePart(rows, predicted, AssignEpisodes(rows, options.episodes), options, isScored)
+        .windows;
+}
+
 Evaluation
 EvaluateOracle(const std::vector<LabelledWindow>& windows, const EvaluationOptions& options)
 {

@@ -119,9 +119,10 @@ struct EvaluationOptions
 struct Evaluation
 {
     EvaluationOptions options;
-    std::size_t runs{0};         //!< with any scored window
-    EvaluationPart identifiable; //!< the headline
-    EvaluationPart all;          //!< windows included whose class nobody could tell
+    std::size_t runs{0};             //!< with any scored window
+    EvaluationPart identifiable;     //!< by the inputs of the model
+    EvaluationPart all;              //!< windows included whose class nobody could tell
+    std::optional<Scoring> headline; //!< EvaluateAllRows()
     /** The same of who knows the hidden state, the reference beside it; null where runs have no
      * oracle. */
     std::shared_ptr<const Evaluation> oracle;
@@ -139,6 +140,17 @@ struct Evaluation
 Evaluation Evaluate(const std::vector<LabelledWindow>& windows,
                     const std::vector<FailureClass>& predicted,
                     const EvaluationOptions& options);
+
+/**
+ * Scores the same moments for every model, whatever its inputs and the length of its window. A
+ * model counts as saying `healthy` until it has a whole window.
+ * @param dataset of the model
+ * @param predicted class of each window
+ * @param options of the evaluation
+ */
+Scoring EvaluateAllRows(const WindowDataset& dataset,
+                        std::vector<FailureClass> predicted,
+                        const EvaluationOptions& options);
 
 /** Evaluate() of what the oracle of the dataset says. */
 Evaluation EvaluateOracle(const std::vector<LabelledWindow>& windows,

@@ -236,7 +236,7 @@ WindowDataset::AddWindows(const CorpusRun& added, const std::vector<uint32_t>& o
         {
             stretch = &row;
         }
-        if (consecutive < m_options.window || row.weight == 0)
+        if (row.weight == 0)
         {
             continue;
         }
@@ -249,7 +249,7 @@ WindowDataset::AddWindows(const CorpusRun& added, const std::vector<uint32_t>& o
             window.cause = CauseOfSubtype(added.subtypes[row.subtype]);
         }
         window.steady = alike >= m_options.window;
-        m_windows.push_back(window);
+        (consecutive < m_options.window ? m_earlyRows : m_windows).push_back(window);
     }
 }
 
@@ -323,6 +323,12 @@ const std::vector<LabelledWindow>&
 WindowDataset::Windows() const
 {
     return m_windows;
+}
+
+const std::vector<LabelledWindow>&
+WindowDataset::EarlyRows() const
+{
+    return m_earlyRows;
 }
 
 const float*

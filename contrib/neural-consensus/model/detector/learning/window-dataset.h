@@ -144,6 +144,12 @@ class WindowDataset
     /** @return every window of every run, by run, observer, target and time. */
     const std::vector<LabelledWindow>& Windows() const;
 
+    /**
+     * @return the labelled rows that have too few rows before them for a window. Together with
+     * Windows(), they are the same for every length of a window. Features() does not take them.
+     */
+    const std::vector<LabelledWindow>& EarlyRows() const;
+
     /** @return WindowLength() x FeatureCount() raw features, oldest row first. */
     const float* Features(const LabelledWindow& window) const;
 
@@ -172,6 +178,7 @@ class WindowDataset
     std::size_t m_rowCount{0};
     std::size_t m_oracles{0}; //!< runs that have one
     std::vector<LabelledWindow> m_windows;
+    std::vector<LabelledWindow> m_earlyRows;
     std::vector<RowPiece> m_pieces;
 };
 

@@ -34,7 +34,7 @@ struct Calibration
     double anomalyThreshold{0};   //!< 99th percentile of the anomaly of healthy peers
     //! Tuned for the default of FalseAlarms; without them, the rules follow from `alarmRates`
     std::optional<ReportRules> reportRules;
-    Holds holds{}; //!< that `adapt` has chosen
+    Holds holds{}; //!< that `adapt-detector --hold` has set
 };
 
 } // namespace ns3::neural
