@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The first look: installs what is missing, and builds the simulator, with LibTorch where it can be had.
 # The detectors then watch five servers in five regions, while one fault follows the other. A quick
-# comparison of the neural detector with timeouts follows, on the same kind of network. Last, the classifier is
-# fine-tuned for servers behind the radios of real phones, if the build has LibTorch.
+# comparison of the neural detector with timeouts follows, on the same kind of network. Last, classifiers are
+# transferred to hosts that pause as a real JVM did, if the build has LibTorch.
 #
 #   scripts/demo.sh           writes a report, captures and pictures to results/demo/
 #   scripts/demo.sh --train   also runs the five experiments, as scripts/workflow.sh plan does
@@ -15,14 +15,14 @@ cd "$(dirname "$0")/.."
 size=demo scenario=five-regions training=
 # Two short runs have too few crashes of the kind that the question of warnings needs.
 compared=(--topology=wan --runs=2 --duration=100s --without=lstm --question=speed,classes,waits)
-adapted=(--quick --topology=radios:examples/phone-drives.csv.gz)
+transferred=(--quick --from=lan --cases=configs/cases/recorded-pauses.yaml --seed=1)
 case "${1:-}" in
   "") ;;
   --train) training=demo_training ;;
   --smoke)
     size=smoke scenario=smoke training=smoke_training
     compared=(--runs=1 --warm-up=5s --duration=10s --nodes=3)
-    adapted+=(--minutes=1 --runs=1 --warm-up=5s --duration=30s --nodes=3)
+    transferred+=(--minutes=1 --warm-up=5s --duration=20s --nodes=3)
     ;;
   *) echo "demo.sh: unknown argument '$1', expected nothing, --train or --smoke" >&2; exit 2 ;;
 esac
@@ -49,9 +49,9 @@ printf '\n== Several runs with other faults: neural beside timeouts and alert ru
 printf 'lstm is left out to save time. It suspects a server at the same moment as neural.\n\n'
 $python scripts/neural-consensus compare --brief "${compared[@]}" --out=results/$size/compare
 
-printf '\n== Transfer learning: the pretrained classifier meets the radios of real phones\n\n'
+printf '\n== Transfer learning: classifiers meet hosts with recorded pauses, as they are and fine-tuned\n\n'
 if [ ${#lstm[@]} -gt 0 ]; then
-  $python scripts/neural-consensus adapt "${adapted[@]}" --work=results/$size/adapt --out=results/$size/phones.ncm
+  $python scripts/neural-consensus transfer "${transferred[@]}" --out=results/$size/transfer
 else
   echo "This step is left out: fine-tuning needs LibTorch, which this build lacks."
 fi

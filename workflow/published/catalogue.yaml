@@ -81,32 +81,30 @@ measurements:
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results/transfer.md
-    tables: {real_networks/tables.md: [real-networks]}
-    files: {real_networks/real_networks.png: images/real_networks.png,
-            real_networks/real_networks.csv: tables/transfer.csv,
-            real_networks/lengths.csv: tables/transfer-epochs.csv}
-  adapted_phones:
-    command: scripts/neural-consensus adapt --quick --topology=radios:examples/phone-drives.csv.gz
-      --out=results/phones.ncm
-    minutes: 1
+    tables: {real_networks/transfer.md: [transfer-by-minutes]}
+    files: {real_networks/curve.png: images/real_networks.png, real_networks/transfer.csv: tables/transfer.csv}
+  demo_transfer:
+    command: scripts/neural-consensus transfer --quick --from=lan --cases=configs/cases/recorded-pauses.yaml
+      --seed=1 --out=results/demo/transfer
+    minutes: 3
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: guide/adapt.md
-    files: {phones.ncm.png: images/phones.png}
-  adapted_seeds:
-    command: for seed in 61 71 81 91 121; do scripts/neural-consensus adapt --quick
-      --topology=radios:examples/phone-drives.csv.gz --seed=$seed --out=results/phones-$seed.ncm; done
-    minutes: 5
+    files: {demo/transfer/curve.png: images/demo-transfer.png}
+  adapted:
+    command: scripts/neural-consensus adapt --quick --topology=internet --out=results/internet.ncm
+    minutes: 2
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
-    page: results/transfer.md
+    page: guide/adapt.md
+    files: {internet.ncm.png: images/adapted.png}
   radios:
     command: scripts/workflow.sh radios
     minutes: 55
     parts: [vitals.forecast]
     reference: suspicions
     page: results/speed.md
-    files: {radios/forecasts.csv: tables/radios.csv}
+    files: {radios/transfer.csv: tables/radios.csv}
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
       --runs=6 --seed=410 --out=results/waits

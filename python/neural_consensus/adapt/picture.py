@@ -56,6 +56,7 @@ def draw_bars(axes: Any, row: Row, scores: pd.DataFrame, names: dict[str, str]) 
 def draw_part(figure: Any, outcome: Outcome, target: float) -> None:
     scores = outcome.trials[-1].scores
     verdict = f"{outcome.part} {'adapted' if outcome.is_adapted else 'not kept'}: {outcome.reason}"
+    verdict = verdict.replace("p = ", "p\N{NO-BREAK SPACE}=\N{NO-BREAK SPACE}")
     figure.suptitle(textwrap.fill(plain(verdict), 100 if outcome.part == CLASSIFIER else 50))
     names = {BEFORE: BEFORE, AFTER: AFTER if outcome.is_adapted else REJECTED}
     if outcome.part == CLASSIFIER:

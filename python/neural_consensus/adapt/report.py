@@ -36,7 +36,7 @@ class Row(NamedTuple):
     measure: Measure
     digits: int
     scale: float = 1
-    is_detail: bool = False  # for the card only
+    is_detail: bool = False
 
     def cell(self, value: float) -> str:
         return f"{self.scale * value:.{self.digits}f}" if math.isfinite(value) else "-"
@@ -84,7 +84,7 @@ def has_rejected_classifier(outcome: Outcome) -> bool:
 
 
 def lines_of(outcome: Outcome, target: float) -> Iterator[list[str]]:
-    """A rejected classifier has a further column, and also the details in which it is worse."""
+    """A rejected classifier has a further column. Details show only where the candidate is worse."""
     if outcome.scores is None:
         return
     tried, is_rejected = outcome.trials[-1].scores, has_rejected_classifier(outcome)
@@ -93,12 +93,9 @@ def lines_of(outcome: Outcome, target: float) -> Iterator[list[str]]:
         cells = [before, after, *([of_rejected.get(title, "-")] if is_rejected else [])]
         yield [f"{title}: diagnosed, of {faults}", *map(str, cells)]
     for row in rows_of(outcome.part, outcome.scores, target):
-        if is_rejected:
-            values = row.measure(pooled(tried))
-            if not row.is_detail or values[AFTER] > values[BEFORE]:
-                yield [*row.cells(outcome.scores), row.cell(values[AFTER])]
-        elif not row.is_detail:
-            yield row.cells(outcome.scores)
+        values = row.measure(pooled(tried))
+        if not row.is_detail or values[AFTER] > values[BEFORE]:
+            yield [*row.cells(outcome.scores), *[row.cell(values[AFTER])] * is_rejected]
 
 
 def table_of(outcomes: Sequence[Outcome], target: float) -> list[list[str]]:

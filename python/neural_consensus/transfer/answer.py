@@ -6,14 +6,16 @@ import math
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from neural_consensus.adapt.decisions import UNUSABLE_NOISE
 from neural_consensus.compare.report.words import lines_of, number
-from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DIAGNOSED, FALSE_WHEN_HEALTHY
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_WHEN_HEALTHY
 from neural_consensus.compare.scoring.suspicions import FALSE_POSITIVES
 from neural_consensus.texts import aligned, markdown, without_markup
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, label_of
 from neural_consensus.transfer.figures import OF_TIMEOUT, Result, Value
 
 WIDTH = 100  # of the terminal's sentences
+INTERVALS = "95\N{NO-BREAK SPACE}% intervals"
 
 
 def text_of(result: Result, value: float) -> str:
@@ -28,6 +30,21 @@ def interval_of(result: Result, value: Value) -> str:
 def with_interval(result: Result, value: Value, unit: str = "") -> str:
     interval = interval_of(result, value)
     return text_of(result, value.value) + unit + (f" ({interval})" if interval else "")
+
+
+def mark_of(result: Result, source: str, target: str, minutes: float) -> str:
+    """Of a classifier that adapt would call unusable."""
+    if not result.is_of_classifier:
+        return ""
+    needless = sum(result.at(source, target, minutes, each).value for each in (FALSE_WHEN_HEALTHY, CONGESTED))
+    return "*" * (needless > UNUSABLE_NOISE)
+
+
+def on_marks(result: Result) -> str:
+    """A sentence to append."""
+    has_marks = any(mark_of(result, *key[:3]) for key in result.values)
+    return (f" A model with * has over {UNUSABLE_NOISE} needless incidents an hour, and owes diagnoses to "
+            "chance.") * has_marks
 
 
 def minutes_needed(result: Result, source: str, target: str) -> str:
@@ -55,22 +72,23 @@ def sentence_on(result: Result, target: str) -> str:
     return sentence
 
 
-def cell_of(result: Result, source: str, target: str, minutes: float) -> str:
+def cell_of(result: Result, source: str, target: str, minutes: float, has_interval: bool) -> str:
     if not (value := result.get(source, target, minutes)):
         return "-"
+    text = with_interval(result, value) if has_interval else text_of(result, value.value)
     if not result.is_of_classifier:
-        return with_interval(result, value)
+        return text
     false, every = (result.at(source, target, minutes, figure).value
                     for figure in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS))
-    return f"{with_interval(result, value)}; {false:.0f} of {every:.0f}"
+    return f"{text}{mark_of(result, source, target, minutes)}; {false:.0f} of {every:.0f}"
 
 
-def table_of(result: Result) -> list[list[str]]:
+def table_of(result: Result, has_intervals: bool) -> list[list[str]]:
     experiment, names = result.experiment, result.experiment.short_names
     sizes = [f"{minutes:g} min" for minutes in experiment.minutes]
     rows = [["target", "source", "unchanged", *sizes, "scratch needs"]]
     for target, source in itertools.product(experiment.targets, (*experiment.sources, SCRATCH)):
-        cells = [cell_of(result, source, target, minutes) for minutes in (0, *experiment.minutes)]
+        cells = [cell_of(result, source, target, each, has_intervals) for each in (0, *experiment.minutes)]
         needed = "-" if source == SCRATCH else f"{minutes_needed(result, source, target)} min"
         rows.append([names[target] * (source == PRETRAINED), names[source], *cells, needed])
     return rows
@@ -87,14 +105,14 @@ def legend_of(result: Result) -> str:
         cells = ("the seconds in which a lone observer detects a crash, at equal false positives per "
                  f"pair-hour (about {', '.join(rates)})")
     return (f"A cell has {cells}. The last column has the minutes with which the model from scratch matches "
-            "the unchanged source.")
+            f"the unchanged source.{on_marks(result)}")
 
 
 def on_seeds(result: Result) -> str:
     runs = result.experiment.runs
     if runs == 1:
-        return "There is one training seed, so the 95 % intervals leave out the chance of the training."
-    return f"The 95 % intervals cover {runs} seeds, each with its own data, trainings and tests."
+        return f"There is one training seed, so the {INTERVALS} leave out the chance of the training."
+    return f"The {INTERVALS} cover {runs} seeds, each with its own data, trainings and tests."
 
 
 def on_size(result: Result) -> Iterator[str]:
@@ -115,7 +133,7 @@ def on_size(result: Result) -> Iterator[str]:
 def terminal_lines(result: Result, on_pretraining: Sequence[str]) -> list[str]:
     targets = result.experiment.targets
     lines = [line for target in targets for line in lines_of(sentence_on(result, target), WIDTH, "  ")]
-    lines += ["", *aligned(table_of(result))]
+    lines += ["", *aligned(table_of(result, has_intervals=not result.is_of_classifier))]
     for paragraph in ([legend_of(result), *on_size(result)], on_pretraining):
         lines += ["", *lines_of(" ".join(paragraph), WIDTH)]
     return lines
@@ -124,7 +142,7 @@ def terminal_lines(result: Result, on_pretraining: Sequence[str]) -> list[str]:
 def page_of(result: Result, on_pretraining: Sequence[str], command: str) -> str:
     targets = result.experiment.targets
     lines = ["# Transfer", "", *(f"- {without_markup(sentence_on(result, target))}" for target in targets)]
-    rows = [list(map(without_markup, row)) for row in table_of(result)]
+    rows = [list(map(without_markup, row)) for row in table_of(result, has_intervals=True)]
     lines += ["", "<!-- transfer-by-minutes -->", *markdown(rows, numbers_from=2)]
     for paragraph in ([legend_of(result), *on_size(result)], on_pretraining):
         lines += ["", without_markup(" ".join(paragraph))]

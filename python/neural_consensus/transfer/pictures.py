@@ -3,20 +3,20 @@
 
 import itertools
 import math
+import textwrap
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 
-from neural_consensus.compare.report.words import lines_of
 from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DIAGNOSED
 from neural_consensus.compare.scoring.suspicions import DETECTION
 from neural_consensus.plot_style import COLOURS, plain, plt, save
-from neural_consensus.transfer.answer import interval_of, on_seeds, text_of
+from neural_consensus.transfer.answer import interval_of, mark_of, on_marks, on_seeds, text_of
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH
 from neural_consensus.transfer.figures import OF_TIMEOUT, Result
 
-TITLES = {DIAGNOSED: "faults diagnosed, %", ALL_INCIDENTS: "incidents in a healthy hour",
+TITLES = {DIAGNOSED: "faults diagnosed, %", ALL_INCIDENTS: "incidents in a\nhealthy hour",
           DETECTION: "detection time, s"}
 SCALES = {DIAGNOSED: 100}
 FIXED_STYLES = {PRETRAINED: (COLOURS[4], "o"), SCRATCH: (COLOURS[0], "x")}
@@ -26,7 +26,7 @@ SPREAD = 0.4  # over which the sources stand side by side, as a share of the ste
 
 
 def name_of(result: Result, name: str, width: int = 40) -> str:
-    return "\n".join(map(plain, lines_of(result.experiment.short_names[name], width)))
+    return "\n".join(map(plain, textwrap.wrap(result.experiment.short_names[name], width)))
 
 
 def styles_of(result: Result) -> dict[str, tuple[str, str]]:
@@ -57,13 +57,15 @@ def draw_curves(axes: Any, result: Result, target: str, figure: str) -> None:
 
 
 def scale_axis(axes: Any, figure: str) -> None:
-    """A model on a foreign network may open a hundred times the incidents of another."""
+    """One model may open a hundred times the incidents of another, or take ten times as long."""
     if figure == ALL_INCIDENTS:
         axes.set_yscale("symlog", linthresh=10, linscale=0.6)
         axes.yaxis.set_major_formatter("{x:g}")
         axes.set_ylim(0, max(1.3 * axes.dataLim.y1, 10))
     elif figure == DETECTION:
-        axes.set_ylim(0, None)
+        axes.set_yscale("log")
+        axes.yaxis.set_major_formatter("{x:g}")
+        axes.yaxis.set_minor_formatter("{x:g}" if axes.dataLim.y1 < 10 * axes.dataLim.y0 else "")
 
 
 def draw_curve(result: Result, path: Path, also: str) -> None:
@@ -88,6 +90,7 @@ def draw_curve(result: Result, path: Path, also: str) -> None:
         row[0].set_ylabel(TITLES[figure])
         for axes in row[:1] if result.is_of_classifier else row:
             scale_axis(axes, figure)
+    drawing.align_ylabels()
     drawing.tight_layout()
     drawing.legend(*panels[0, 0].get_legend_handles_labels(), loc="lower center", bbox_to_anchor=(0.5, 0.99),
                    ncol=2 * columns)
@@ -95,26 +98,39 @@ def draw_curve(result: Result, path: Path, also: str) -> None:
     save(drawing, path, f"At 0 minutes, a source is unchanged. {equal}{on_seeds(result)}", also)
 
 
-def draw_cells(axes: Any, result: Result, sources: list[str], minutes: float,
-               limits: tuple[float, float]) -> None:
-    """Darker is better."""
+def sizes_of_matrix(result: Result) -> tuple[float, float]:
+    return 0, result.experiment.minutes[0]
+
+
+def depth_of(result: Result, target: str, value: float) -> float:
+    """From 0 for the worst cell to 1 for the best. Times are compared only within a target, since they depend
+    far more on the network than on the model."""
+    shown = [each.value for key, each in result.values.items()
+             if key.figure == result.main_figure and key.minutes in sizes_of_matrix(result)
+             and (result.is_of_classifier or key.target == target)]
+    if not result.is_of_classifier:
+        return min(shown) / value
+    return (value - min(shown)) / (max(shown) - min(shown) or 1)
+
+
+def draw_cells(axes: Any, result: Result, sources: list[str], minutes: float) -> None:
     targets = list(result.experiment.targets)
     colours = plt.get_cmap("Blues")
     for (row, source), (column, target) in itertools.product(enumerate(sources), enumerate(targets)):
         if not (value := result.get(source, target, minutes)):
             axes.text(column, row, "-", ha="center", va="center")
             continue
-        share = (value.value - limits[0]) / (limits[1] - limits[0] or 1)
-        depth = 0.08 + 0.8 * (share if result.is_of_classifier else 1 - share)
+        depth = 0.08 + 0.8 * depth_of(result, target, value.value)
         corner = (column - 0.5, row - 0.5)
         axes.add_patch(plt.Rectangle(corner, 1, 1, facecolor=colours(depth), edgecolor="white"))
         details = [interval_of(result, value)]
         if result.is_of_classifier:
             details.append(f"{result.at(source, target, minutes, ALL_INCIDENTS).value:.0f} incidents/h")
         style = {"ha": "center", "color": "white" if depth > 0.6 else "black"}
-        axes.text(column, row - 0.08, text_of(result, value.value), va="bottom", fontsize=11, **style)
+        text = text_of(result, value.value) + mark_of(result, source, target, minutes)
+        axes.text(column, row - 0.08, text, va="bottom", fontsize=11, **style)
         axes.text(column, row - 0.02, "\n".join(filter(None, details)), va="top", fontsize=7, **style)
-    axes.set_xticks(range(len(targets)), [name_of(result, target, 12) for target in targets])
+    axes.set_xticks(range(len(targets)), [name_of(result, target, 13) for target in targets])
     axes.set_yticks(range(len(sources)), [name_of(result, source, 20) for source in sources])
     axes.set(xlim=(-0.5, len(targets) - 0.5), ylim=(len(sources) - 0.5, -0.5), xlabel="target",
              title=f"after {minutes:g} min" if minutes else "unchanged")
@@ -124,16 +140,15 @@ def draw_cells(axes: Any, result: Result, sources: list[str], minutes: float,
 
 def draw_matrix(result: Result, path: Path, also: str) -> None:
     experiment = result.experiment
-    sources, sizes = [*experiment.sources, SCRATCH], (0, experiment.minutes[0])
-    shown = [value.value for key, value in result.values.items()
-             if key.figure == result.main_figure and key.minutes in sizes]
+    sources = [*experiment.sources, SCRATCH]
     inches = (1.7 + 2.1 * len(experiment.targets), 1.1 + 0.65 * len(sources))
     drawing, panels = plt.subplots(1, 2, figsize=inches, sharey=True)
-    for axes, minutes in zip(panels, sizes):
-        draw_cells(axes, result, sources, minutes, (min(shown), max(shown)))
+    for axes, minutes in zip(panels, sizes_of_matrix(result)):
+        draw_cells(axes, result, sources, minutes)
     panels[0].set_ylabel("source")
     equal = "" if result.is_of_classifier else ", at equal false positives"
     drawing.suptitle(TITLES[result.main_figure].capitalize() + equal)
     drawing.tight_layout()
-    incidents = " Incidents are those of a healthy cluster." * result.is_of_classifier
-    save(drawing, path, f"Darker is better.{incidents} {on_seeds(result)}", also)
+    note = ("Darker cells have more diagnoses. Incidents are those of a healthy cluster."
+            if result.is_of_classifier else "Within a target, darker cells are faster.")
+    save(drawing, path, f"{note}{on_marks(result)} {on_seeds(result)}", also)

@@ -22,7 +22,8 @@ TRAINED_ON = {
                                  "starlink", "lte", "lte-driving", "anything", "shifting", "leaf-spine",
                                  "wifi"),
                      recordings=()),
-    FORECAST: Data(topologies=(), recordings=("us-drive", "china-5g")),
+    # lte-driving is fitted to us-drive.
+    FORECAST: Data(topologies=("lte-driving",), recordings=("us-drive", "china-5g")),
 }
 SIMULATED_FROM = {"phone-drives.csv.gz": "lte-driving"}  # examples that only look like recordings
 

@@ -53,9 +53,13 @@ class Answer(unittest.TestCase):
                                        f"of the faults, with 0 incidents in a healthy hour, .* {words}")
 
     def test_each_source_has_its_own_minutes(self):
-        rows = answer.table_of(result_of((40, 55, 69)))
+        rows = answer.table_of(result_of((40, 55, 69)), has_intervals=False)
         self.assertEqual([(row[1], row[-1]) for row in rows[1:]],
                          [("pretrained", "more than 60 min"), ("mine.py", "15 min"), ("scratch", "-")])
+
+    def test_a_model_that_reports_all_the_time_is_marked(self):
+        *_, scratch = answer.table_of(result_of((40, 55, 69), incidents=(2, 0, 0)), has_intervals=False)
+        self.assertEqual(scratch[3:5], ["40*; 120 of 120", "55; 0 of 0"])
 
     def test_intervals_widen_with_the_spread_of_the_seeds_and_stay_shares(self):
         steady, varied = (result_of((40, 60, 85), spread=each).at("scratch", "lte", 60) for each in (0, 10))
@@ -124,8 +128,8 @@ class Plan(InFolder):
                             ("--from=untrainable.py --part=forecast", "has no forecast"),
                             ("--nodes=2", "random faults, which lan cannot have"),
                             ("--recording=beats.csv", "--topology=radios:FILE"),
-                            ("--part=forecast --topology=radios:examples/phone-drives.csv.gz",
-                             "its first half has 2[01] minutes, expected 60")]:
+                            ("--part=forecast --recording=examples/phone-drives.csv.gz",
+                             "its first half has 20 minutes, expected 60")]:
             with self.subTest(line), contextlib.redirect_stderr(io.StringIO()) as said:
                 with self.assertRaises(SystemExit) as end, mock.patch.object(options, "Runner"):
                     self.experiment_of(line)

@@ -13,28 +13,7 @@ from sweeping import InFolder
 
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
-# It is blind until it is trained, and then finds slow disks.
-MODEL = """
-import numpy as np
-
-class Mine:
-    features = ["write_time"]
-    limit = np.inf
-
-    def score(self, rows):
-        return np.eye(6)[5 * (rows[:, 0] > self.limit)]
-
-    def fit(self, windows, labels, weights):
-        self.limit = 4
-
-    def save(self, path):
-        with open(path, "w") as file:
-            file.write(str(self.limit))
-
-    def load(self, path):
-        with open(path) as file:
-            self.limit = float(file.read())
-"""
+MODEL_OF_THE_GUIDE = (ROOT / "doc/guide/adapt.md").read_text().split("```")[1].removeprefix("python")
 
 
 class Transfer(InFolder):
@@ -51,7 +30,7 @@ class Transfer(InFolder):
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_of_classifiers_from_a_network_and_from_python_resumes_and_keeps_no_data(self):
-        Path("mine.py").write_text(MODEL)
+        Path("mine.py").write_text(MODEL_OF_THE_GUIDE)
         line = ("--quick --from=wan,mine.py --topology=lan --minutes=1 --warm-up=10s --duration=40s "
                 "--fault-weights=slow-disk:40 --format=svg")
         said, table = self.transfer(line)
@@ -70,7 +49,7 @@ class Transfer(InFolder):
         self.assertEqual(Path("out/transfer.csv").read_bytes(), written)
 
     def test_of_forecasts_gives_each_model_its_own_time(self):
-        said, table = self.transfer("--part=forecast --quick --from=models/vitals.ncm --minutes=2 "
+        said, table = self.transfer("--part=forecast --runs=2 --from=models/vitals.ncm --minutes=2 "
                                     "--topology=lan,radios:examples/phone-drives.csv.gz --warm-up=1min "
                                     "--duration=1min")
         for target, own in table.groupby("target"):
@@ -78,6 +57,7 @@ class Transfer(InFolder):
             with self.subTest(target):
                 self.assertEqual(times["vitals.ncm", 0], times["pretrained", 0])
                 self.assertEqual(times.drop("vitals.ncm").nunique(), 3)
+                self.assertTrue((own.loc["detection_s"].low < times).all())
                 self.assertEqual(own.loc["false_positives"].value.nunique(), 1)
         self.assertIn("where the best timeout takes", " ".join(said.split()))
 

@@ -28,20 +28,23 @@ def of_setting(detector: str, suffix: str, pairs: pd.DataFrame) -> Iterator[Scor
 def replayed(beats: pd.DataFrame, warm_up: int, models: Mapping[str, str], target: float) -> Iterator[Score]:
     """`models` has the file of each detector. The first `warm_up` heartbeats of a pair are not scored."""
     keys = {"": f"mistakes={target:g}", **{f":{cost}": f"cost={cost}" for cost in COSTS}}
+    contents = {name: Path(file).read_bytes() for name, file in models.items()}
+    files = {contents[name]: file for name, file in models.items()}  # a replay refuses one model twice
     with tempfile.TemporaryDirectory() as folder:
         beats.to_csv(f"{folder}/recording.csv", index=False, float_format="%.9f")
         command = [program("replay-detectors"), "--quiet", f"--recording={folder}/recording.csv",
                    f"--warmup={warm_up}", f"--qos={folder}/qos.csv"]
         command += [f"--detector=neural:{key},model={file}"
-                    for file in models.values() for key in keys.values()]
+                    for file in files.values() for key in keys.values()]
         command.append("--detector=fixed-timeout:timeout=" + "/".join(f"{time:.4g}" for time in TIMEOUTS_S))
         if status := subprocess.run(command).returncode:
             sys.exit(status)  # it has said why
         pairs = pd.read_csv(f"{folder}/qos.csv")
     # By their order, since qos.csv shortens the path of a shipped model.
     settings = pairs[pairs.detector == "neural"].groupby("parameters", sort=False)
-    for (text, suffix), (_, own) in zip(itertools.product(models, keys), settings, strict=True):
-        yield from of_setting(text, suffix, own)
+    rows = {setting: own for setting, (_, own) in zip(itertools.product(files, keys), settings, strict=True)}
+    for name, suffix in itertools.product(models, keys):
+        yield from of_setting(name, suffix, rows[contents[name], suffix])
     for key, own in pairs[pairs.detector == "fixed-timeout"].groupby("parameters"):
         yield from of_setting(TIMEOUT, f":{key}", own)
 
