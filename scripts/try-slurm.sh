@@ -192,7 +192,7 @@ small=(--nodes=3 --warm-up=10s --duration=20s)
 in_both compare "${small[@]}" --runs=1 --without=lstm
 same "$folder"/{here,slurm}/results/compare '*.csv *.md *.png'
 in_both adapt "${small[@]}" --runs=2 --minutes=1 --out=adapted.ncm
-same "$folder"/{here,slurm} 'adapted* results/adapt/*.ncm'
+same "$folder"/{here,slurm} 'adapted* results/adapt/models/*.ncm'
 
 study=false_positives_smoke
 echo "== $study, here"

@@ -108,7 +108,7 @@ class Workshop:
             # The files of runs come and go, so their places stand for them.
             files = [f"--model={recipe.start}", *([] if jobs else data)]
             key = self.runner.place_of(files, " ".join([recipe.trainer, seed, *recipe.options, *data])).name
-            models.append(self.runner.folder / f"{part}-{key}{recipe.suffix}")
+            models.append(self.runner.folder / "models" / f"{part}-{key}{recipe.suffix}")
         missing = {model: recipe for model, recipe in zip(models, recipes)
                    if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))}
         if missing:
@@ -128,6 +128,7 @@ class Workshop:
         """A folder of the model's name records what the training has used. In place of the data, which are
         removed, it has what their runs have used."""
         place = model.with_suffix("")
+        model.parent.mkdir(exist_ok=True)
         model.unlink(missing_ok=True)
         trained = place / f"model{recipe.suffix}"
         recipe.train(trained, data, more, used_files.begin(place))

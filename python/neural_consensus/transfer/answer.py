@@ -57,15 +57,16 @@ def minutes_needed(result: Result, source: str, target: str) -> str:
 def sentence_on(result: Result, target: str) -> str:
     name, own = result.experiment.short_names[target], result.at(PRETRAINED, target, 0)
     needed = minutes_needed(result, PRETRAINED, target)
+    unit = "minute" if needed.endswith(" 1") else "minutes"
     if not result.is_of_classifier:
         timeout = text_of(result, result.at(PRETRAINED, target, 0, OF_TIMEOUT).value)
         return (f"On {name}, the unchanged pretrained forecast detects a crash after "
                 f"{with_interval(result, own, ' s')}, where the best timeout takes {timeout} s, and a "
-                f"forecast from scratch needs {needed} minutes to match it.")
+                f"forecast from scratch needs {needed} {unit} to match it.")
     incidents = result.at(PRETRAINED, target, 0, ALL_INCIDENTS).value
     sentence = (f"On {name}, the unchanged pretrained model diagnoses {with_interval(result, own, ' %')} of "
                 f"the faults, with {incidents:.0f} incidents in a healthy hour, and a model from scratch "
-                f"needs {needed} labelled minutes to match it.")
+                f"needs {needed} labelled {unit} to match it.")
     reached = result.minutes_to_reach(PRETRAINED, target)
     if reached and reached[0] != result.minutes_to_match(PRETRAINED, target):
         sentence += f" With {reached[0]:g}, it diagnoses as many, but opens clearly more incidents."

@@ -44,7 +44,7 @@ def draw_curves(axes: Any, result: Result, target: str, figure: str) -> None:
                   if (value := result.get(source, target, minutes, figure))}
         values, lows, highs = scale * np.array(list(points.values())).T
         label = "from scratch" if source == SCRATCH else name_of(result, source)
-        axes.vlines(list(points), lows, highs, color=colour, linewidth=0.8, alpha=0.7)
+        axes.plot([list(points)] * 2, [lows, highs], color=colour, linewidth=0.8, alpha=0.7)
         axes.plot(list(points), values, color=colour, marker=marker, markersize=4.5, linewidth=1.3,
                   label=label, linestyle="--" if source == SCRATCH else "-", clip_on=False)
     axes.axhline(scale * result.at(PRETRAINED, target, 0, figure).value, color=COLOURS[4], linewidth=0.8,
