@@ -67,7 +67,7 @@ ClusterEstimate::ElectionCost() const
 bool
 ClusterEstimate::MayChange(Nanos now) const
 {
-    return !m_changed || now - *m_changed >= m_settings.changeInterval;
+    return m_changes.MayChange(now);
 }
 
 /**

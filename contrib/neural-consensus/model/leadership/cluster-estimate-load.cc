@@ -50,8 +50,7 @@ ClusterEstimate::ReviewLoad(Nanos now)
     using detection::FailureClass;
     ForgetPastSlowness(now);
     TakeWordOfLastLeader(now);
-    const uint32_t id = m_leader.value_or(OWN);
-    ServerRecord& leader = id == OWN ? m_own : Peer(id);
+    ServerRecord& leader = LatestLeader();
     if (!leader.Leads())
     {
         return;

@@ -49,7 +49,6 @@ constexpr Nanos NO_MAJORITY = FAILOVER;
 
 // A new leader has failed if most requests are late in its last reports, and its whole record is by
 // this share worse than that of another.
-constexpr Nanos TRIAL = std::chrono::seconds(20);
 constexpr int JUDGED_REPORTS = 2;
 constexpr double FAILED_EXCESS = 0.01;
 
@@ -70,7 +69,8 @@ ClusterEstimate::ClusterEstimate(const Settings& settings,
       m_forecaster(std::move(forecaster)),
       m_paths(std::move(paths)),
       m_own(settings.period),
-      m_diagnosis(settings.period)
+      m_diagnosis(settings.period),
+      m_changes(settings.changeInterval)
 {
 }
 
@@ -116,6 +116,7 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.report = ReportOfMajority(now);
     m_own.cause = CauseOfMajority(now);
     m_bottleneck.Review(now, m_own, AnsweringPeers(now));
+    m_changes.Review(now, LatestLeader().asLeader);
     ReviewLoad(now);
     if (m_own.report == FailureClass::SLOW && m_own.Leads() && IsLeaderLoaded(now))
     {
@@ -124,6 +125,13 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.condition = m_diagnosis.Review(now, m_own.report, m_own.Leads());
     CountClients(now, readings.knownClients);
     return silence;
+}
+
+/** @return the own record if no leader was seen yet */
+ServerRecord&
+ClusterEstimate::LatestLeader()
+{
+    return m_leader.value_or(OWN) == OWN ? m_own : Peer(*m_leader);
 }
 
 /** A count needs a second server, or clients that this one has known: a liar cannot invent any. */
@@ -161,7 +169,7 @@ ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArr
     {
         if (m_leader && m_leader != id)
         {
-            m_changed = message.arrived;
+            m_changes.OnChange(message.arrived);
             m_lastLeader = {*m_leader, m_term};
         }
         m_leader = id;
@@ -403,8 +411,8 @@ ClusterEstimate::IsStuckLeader(const ServerRecord& peer, Nanos now) const
 bool
 ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
 {
-    const bool isOnTrial = m_changed && now - *m_changed < TRIAL &&
-                           now - m_termSince > JUDGED_REPORTS * TrackRecord::STEP;
+    const bool isOnTrial =
+        m_changes.IsOnTrial(now) && now - m_termSince > JUDGED_REPORTS * TrackRecord::STEP;
     if (!peer.Leads() || !isOnTrial || !MayChange(now) || IsLeaderLoaded(now) ||
         m_bottleneck.IsSeen(now) ||
         peer.asLeader.LostInLast(JUDGED_REPORTS) < JUDGED_REPORTS * MOST_REQUESTS)

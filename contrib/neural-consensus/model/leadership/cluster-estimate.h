@@ -3,6 +3,7 @@
 #define CLUSTER_ESTIMATE_H
 
 #include "bottleneck-watch.h"
+#include "change-record.h"
 #include "model/detector/forecast/forecaster.h"
 #include "own-diagnosis.h"
 #include "server-record.h"
@@ -145,13 +146,14 @@ class ClusterEstimate
 
     Nanos ElectionCost() const;
 
-    /** @return whether Settings::changeInterval has passed since the last change of the leader */
+    /** @return whether Settings::changeInterval, and any back-off, have passed since a change */
     bool MayChange(Nanos now) const;
 
   private:
     static constexpr uint32_t OWN = 0; //!< no peer has this id
 
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
+    ServerRecord& LatestLeader();
     void CountClients(Nanos now, uint16_t known);
     void ReviewLoad(Nanos now);
     void TakeWordOfLastLeader(Nanos now);
@@ -173,13 +175,13 @@ class ClusterEstimate
     OwnDiagnosis m_diagnosis;
     std::map<uint32_t, ServerRecord> m_peers;
     BottleneckWatch m_bottleneck;
+    ChangeRecord m_changes;
     bool m_watchesAll{true};          //!< all servers of the cluster are in m_peers
     uint64_t m_timers{0};             //!< so far; numbers the own heartbeats
     std::optional<uint32_t> m_leader; //!< the latest one that was seen
     uint64_t m_term{0};               //!< of that leader
     Nanos m_termSince{};
     std::optional<std::pair<uint32_t, uint64_t>> m_lastLeader; //!< before that one, and its term
-    std::optional<Nanos> m_changed;                            //!< when it followed another one
     std::optional<Nanos> m_slowAt;                             //!< when a leader was last slow
     std::optional<Nanos> m_loadedAt; //!< when load last explained the leader's delays
     uint16_t m_clients{0};           //!< that a leader should hear

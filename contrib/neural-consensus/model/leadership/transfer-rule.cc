@@ -20,7 +20,8 @@ constexpr double LOSS_OF_RECORD_IN_ORDER = LOSS_OF_LATE_REQUESTS / 10;
 
 constexpr int SILENT_PERIODS = 8;
 
-constexpr const char* TOO_SOON = "the last change of the leader was less than ChangeInterval ago";
+constexpr const char* TOO_SOON =
+    "ChangeInterval has not passed, or the last changes have not helped";
 
 std::vector<uint32_t>
 InOrder(std::vector<std::pair<double, uint32_t>> ranked)
