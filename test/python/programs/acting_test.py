@@ -10,6 +10,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from simulating import Runs
+
 PROGRAM = Path(os.environ.get("NC_PROGRAMS", "build/bin")) / "consensus-scenario"
 NO_HOLD = "--ns3::ElectionAdviser::OperatorHold=0s"
 # The client is beside server 1.
@@ -119,6 +121,22 @@ class Acting(unittest.TestCase):
         self.act(NEAR_ONE, "--duration=10s", "--fault=host-crash@3s:node=3", "--operation=transfer@6s:node=3")
         self.assertIn("the leader suspects server 3", self.output)
         self.assertLess(self.summary["clients"]["latency_s"]["max"], 0.4)
+
+
+class FutileChanges(Runs):
+    stack = "auto"
+
+    def test_changes_become_rare_if_the_disk_of_each_new_leader_turns_slow(self):
+        (self.place / "network.csv").write_text(
+            "from,to,delay,rate\n1,hub,40ms,\n2,hub,0.5ms,\n3,hub,40ms,152kbps\nclient-4,2,0.2ms,\n")
+        faults = [*(f"--fault=disk-stall@{at}s+2s:node=leader" for at in range(12, 200, 8)),
+                  *(f"--fault=slow-disk@{at}s+0.4s:node=leader,bout=0.436s,gap=1.35s"
+                    for at in range(22, 200, 4))]
+        elections = [self.simulate("--nodes=3", "--topology=network.csv", "--duration=200s", *faults,
+                                   "--ns3::NodeDisk::MedianLatency=100ms", "--profile=witness",
+                                   "--act-on=neural", f"--seed={seed}")["raft"]["elections_won"]
+                     for seed in range(1, 5)]
+        self.assertLess(max(elections), 10, elections)
 
 
 class Load(unittest.TestCase):
