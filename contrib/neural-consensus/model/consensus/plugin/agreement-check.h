@@ -2,9 +2,11 @@
 #ifndef AGREEMENT_CHECK_H
 #define AGREEMENT_CHECK_H
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <unordered_map>
 
@@ -31,7 +33,15 @@ class AgreementCheck
         std::size_t hash{0};
     };
 
+    /** One of the last commands, as the first server applied it. */
+    struct Recent
+    {
+        std::optional<uint64_t> position;
+        std::string command;
+    };
+
     std::unordered_map<uint64_t, Applied> m_sequence; //!< by position
+    std::array<Recent, 16> m_recent; //!< by position modulo size; comparing is quicker than hashing
     bool m_hasFailed{false};
 };
 

@@ -131,7 +131,7 @@ class Checker
 
     LinearizabilityVerdict Run()
     {
-        std::map<std::string_view, std::vector<const Operation*>> keys;
+        std::unordered_map<std::string_view, std::vector<const Operation*>> keys;
         for (const Operation& operation : m_history)
         {
             ++m_verdict.steps;
@@ -143,7 +143,8 @@ class Checker
             }
             keys[operation.key].push_back(&operation);
         }
-        for (const auto& [key, operations] : keys)
+        // In a fixed order, which decides between violations that show at the same time.
+        for (const auto& [key, operations] : std::map(keys.begin(), keys.end()))
         {
             m_key = "key " + Quoted(key) + ": ";
             CheckKey(operations);
