@@ -316,11 +316,16 @@ def load_start_in(chosen: dict[str, Value], shipped: Sequence[Path]) -> Setting 
     return None if start and start.text.lower() == "warm-up" else start
 
 
+def duration_in(chosen: dict[str, Value], sweep: Sweep, shipped: Sequence[Path]) -> Setting | None:
+    """None if a user's program has a default of its own."""
+    usual = None if sweep.program else Setting("duration", USUAL_DURATION, 1)
+    return in_force("duration", chosen, shipped) or usual
+
+
 def check_times(sweep: Sweep, shipped: Sequence[Path]) -> None:
     """The program cannot judge duration and load-start in a run that ends at once."""
-    usual = None if sweep.program else Setting("duration", USUAL_DURATION, 1)
     for chosen in sweep.combinations():
-        duration = in_force("duration", chosen, shipped) or usual
+        duration = duration_in(chosen, sweep, shipped)
         start = load_start_in(chosen, shipped)
         end = seconds_of(duration) if duration else math.inf
         if duration and not end:
@@ -372,11 +377,13 @@ def neighbours_of(chosen: dict[str, Value], sweep: Sweep, kept: str) -> Iterator
 def check_effects(sweep: Sweep, trials: Trials, shipped: Sequence[Path] = ()) -> None:
     """Refuses a value that has no effect, whichever value another option has."""
     first = {name: values[0] for name, values in sweep.options.items()}
+    durations = (duration_in(chosen, sweep, shipped) for chosen in sweep.combinations())
+    longest_s = max(seconds_of(duration) if duration else math.inf for duration in durations)
     for name, values in sweep.options.items():
         for value in values:
             tried = neighbours_of({**first, name: value}, sweep, name)
             runs = (without_times(chosen, shipped) for chosen in tried)
-            if said := trials.unused_in_all(arguments({name: value}), runs):
+            if said := trials.unused_in_all(arguments({name: value}), runs, longest_s):
                 raise Mistake(f"{value.line}: {said}")
 
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Lets the simulator judge options before the first run, in runs that end at once."""
 
+import math
 import re
 import subprocess
 import tempfile
@@ -10,13 +11,14 @@ from collections.abc import Iterable, Sequence
 ALLOW_UNUSED = "--allow-unused"
 NO_EFFECT = " has no effect: "
 TOO_LATE = "after the end of the run"
+LATE_START = re.compile(rf"at (\S+) s, {TOO_LATE}")
 UNUSED_OPTION = re.compile(rf"(--(?!ns3::)\S+){NO_EFFECT}")  # a moment is too short to judge attributes
 
 
-def is_about(line: str, options: Sequence[str]) -> bool:
-    """Whether the simulator's line says that one of the options has no effect, however long the run is."""
-    found = UNUSED_OPTION.search(line)
-    if not found or TOO_LATE in line:
+def is_about(line: str, options: Sequence[str], duration_s: float) -> bool:
+    """Whether the simulator's line says that one of the options has no effect, even in a run this long."""
+    found, late = UNUSED_OPTION.search(line), LATE_START.search(line)
+    if not found or (late and float(late[1]) < duration_s):
         return False
     return any(found[1] in (option, option.partition("=")[0]) for option in options)
 
@@ -47,11 +49,13 @@ class Trials:
             return ""
         return lines[-1] if lines else f"{self.program} ended with status {status}"
 
-    def unused_in_all(self, asked: Sequence[str], runs: Iterable[Sequence[str]]) -> str:
-        """Why one of the `asked` options has no effect in any of these runs, or nothing."""
+    def unused_in_all(self, asked: Sequence[str], runs: Iterable[Sequence[str]],
+                      duration_s: float = math.inf) -> str:
+        """Why one of the `asked` options has no effect in any of these runs, or nothing. The longest of
+        them will last `duration_s`."""
         left: list[str] | None = None
         for options in runs:
-            said = [line for line in self._result_of(options)[1] if is_about(line, asked)]
+            said = [line for line in self._result_of(options)[1] if is_about(line, asked, duration_s)]
             left = said if left is None else [line for line in left if line in said]
             if not left:
                 break

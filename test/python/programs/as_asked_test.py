@@ -50,6 +50,8 @@ UNUSED = {
     "--nodes=2 --clients=0 --topology=net.csv --link-rate=1kbps": "each link",
     "--election-timeout=2s --ns3::RaftApplication::ElectionTimeoutMax=9s": "--election-timeout replaces",
     "--ns3::TcpL4Protocol::SocketType=ns3::TcpBbr": "--transport=tcp",
+    "--ns3::TcpSocket::SegmentSize=999": "--transport=tcp",
+    "--ns3::TcpCubic::Beta=0.5": "--transport=tcp",
     "--ns3::ElectionAdviser::OperatorHold=0s": "--act-on",
     "--topology=star --ns3::PointToPointChannel::Delay=9ms": "--link-delay",
 }
@@ -226,6 +228,14 @@ class OptionsOfTools(Tools):
                       "adapt --out=mine.ncm --clients=0 --request-rate=5"):
             with self.subTest(words):
                 self.assertIn("has no effect", self.tool(*words.split(), status=2).stderr)
+
+    def test_a_sweep_refuses_a_fault_or_an_operation_that_comes_after_the_end_of_all_its_runs(self):
+        for late in ("fault: [pause@1s, pause@6s]", "operation: transfer@6s"):
+            with self.subTest(late):
+                done = self.sweep(f"options:\n  duration: [3s, 6s]\n  {late}", status=2)
+                self.assertRegex(done.stderr, "a.yaml:3: .*@6s has no effect: .*after the end of the run")
+        done = self.sweep("options: {duration: [3s, 6s], fault: pause@5.5s}")
+        self.assertIn("In 1 of 2 runs, --fault=pause@5.5s has no effect", done.stdout)
 
 
 class OwnTopology(Tools):

@@ -24,7 +24,7 @@ options:
     none: []
     two: [host-crash@1s, host-crash@2s]
   random-faults: true
-  duration: 5s
+  duration: 6s
 seeds: 2
 """
 
@@ -38,7 +38,7 @@ class File(unittest.TestCase):
     def test_all_values_are_combined_with_each_other_and_the_seeds(self):
         runs = list(plan.read(FILE).runs())
         self.assertEqual(len(runs), 8)
-        self.assertEqual(runs[0].options, ["--loss=0", "--random-faults=true", "--duration=5s", "--RngRun=1"])
+        self.assertEqual(runs[0].options, ["--loss=0", "--random-faults=true", "--duration=6s", "--RngRun=1"])
         self.assertEqual(runs[-1].labels, {"loss": "0.10", "fault": "two"})
         self.assertEqual(runs[-1].options[1:3], ["--fault=host-crash@1s", "--fault=host-crash@2s"])
 

@@ -287,13 +287,18 @@ AttributeWatch::AttributeWatch()
 }
 
 void
-AttributeWatch::ReportAtStart(const Listener& listener)
+AttributeWatch::ReportAtStart(bool mayUseTcp, const Listener& listener)
 {
     for (const auto& usage : m_usages)
     {
+        const bool isOfTcp = usage->name.rfind("ns3::Tcp", 0) == 0;
+        if (!IsCreatedBeforeRun(usage->type) && (mayUseTcp || !isOfTcp))
+        {
+            continue;
+        }
         // After the checks of all objects.
         Simulator::ScheduleNow([usage, listener] {
-            if (usage->overwritten == usage->objects && IsCreatedBeforeRun(usage->type))
+            if (usage->overwritten == usage->objects)
             {
                 usage->isReported = true;
                 listener(usage->name, usage->Reason());

@@ -29,8 +29,9 @@ class AttributeWatch
     /**
      * Reports such attributes of the types whose objects all exist before a run, such as devices
      * and applications. To be called once they exist; the listener is called at time 0.
+     * @param mayUseTcp false if the run opens no TCP socket later, so the types of TCP count, too
      */
-    void ReportAtStart(const Listener& listener);
+    void ReportAtStart(bool mayUseTcp, const Listener& listener);
 
     /** Prints a line for each other such attribute, with the option that sets its value. */
     void Warn(const std::string& program) const;

@@ -280,9 +280,10 @@ RunScenario(const ScenarioOptions& options)
     {
         AttributeWatch attributes;
         Scenario scenario(results);
-        attributes.ReportAtStart([&results](const std::string& name, const std::string& reason) {
+        const auto report = [&results](const std::string& name, const std::string& reason) {
             ReportUnused({name, reason}, results.Options());
-        });
+        };
+        attributes.ReportAtStart(MayUseTcp(options), report);
         scenario.Run();
         attributes.Warn("consensus-scenario");
         results.Finish();

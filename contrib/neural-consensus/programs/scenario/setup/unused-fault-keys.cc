@@ -161,8 +161,8 @@ ReportUnusedFaultKeys(const NodeContainer& servers, ScenarioOptions& options)
         rules.push_back(
             {"node", needsFollower && servers.GetN() == 1, "a single server has no follower"});
         // This comes last, since the tools check the other rules in runs that end at once.
-        const bool isLate = ToTime(fault.start + fault.parameters.from) >= options.duration;
-        rules.push_back({"", isLate, WhyTooLate(options)});
+        const Time start = ToTime(fault.start + fault.parameters.from);
+        rules.push_back({"", start >= options.duration, WhyTooLate(start, options)});
         for (const KeyRule& rule : rules)
         {
             if (rule.isUnused && (rule.key.empty() || GivesKey(texts[i], fault, rule.key)))

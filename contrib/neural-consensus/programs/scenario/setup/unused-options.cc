@@ -10,7 +10,9 @@
 #include "topology/topology-file.h"
 
 #include <algorithm>
+#include <iomanip>
 #include <iostream>
+#include <sstream>
 #include <stdexcept>
 
 namespace ns3
@@ -119,9 +121,6 @@ RulesOfAttributes(const RawScenarioOptions& raw,
                   const std::vector<std::string>& attributes,
                   const ScenarioOptions& options)
 {
-    const bool mayHaveTcp = options.transport == "tcp" ||
-                            options.topology.tcpFlows.value_or(0) > 0 ||
-                            IsRegisteredTopology(options.topology.name);
     std::vector<OptionRule> rules;
     for (const std::string& argument : attributes)
     {
@@ -133,7 +132,7 @@ RulesOfAttributes(const RawScenarioOptions& raw,
         }
         else if (name.rfind("ns3::TcpL4Protocol::", 0) == 0)
         {
-            rules.push_back({{name}, mayHaveTcp, "it needs --transport=tcp"});
+            rules.push_back({{name}, MayUseTcp(options), "it needs --transport=tcp"});
         }
     }
     return rules;
@@ -188,17 +187,26 @@ ReportUnusedOptions(const RawScenarioOptions& raw,
     }
     for (std::size_t i = 0; i < options.operations.size(); ++i)
     {
-        if (options.operations[i].start >= options.duration)
+        if (const Time start = options.operations[i].start; start >= options.duration)
         {
-            ReportUnused({"operation", WhyTooLate(options), raw.operations[i]}, options);
+            ReportUnused({"operation", WhyTooLate(start, options), raw.operations[i]}, options);
         }
     }
 }
 
-std::string
-WhyTooLate(const ScenarioOptions& options)
+bool
+MayUseTcp(const ScenarioOptions& options)
 {
-    return std::string("it comes after the end of the run, see --duration") +
+    return options.transport == "tcp" || options.topology.tcpFlows.value_or(0) > 0 ||
+           IsRegisteredTopology(options.topology.name);
+}
+
+std::string
+WhyTooLate(Time start, const ScenarioOptions& options)
+{
+    std::ostringstream seconds;
+    seconds << std::setprecision(12) << start.GetSeconds();
+    return "it begins at " + seconds.str() + " s, after the end of the run, see --duration" +
            (options.warmUp.IsZero() ? "" : ". Its time counts from the end of the warm-up");
 }
 

@@ -45,8 +45,14 @@ void ReportUnusedOptions(const RawScenarioOptions& raw,
                          const std::vector<std::string>& attributes,
                          ScenarioOptions& options);
 
-/** @return why a fault or an operation has no effect if it begins after the run */
-std::string WhyTooLate(const ScenarioOptions& options);
+/** @return whether the run may open TCP sockets */
+bool MayUseTcp(const ScenarioOptions& options);
+
+/**
+ * @return why a fault or an operation has no effect if it begins after the run. Sweeps read the
+ *         start from this text (sweep/trials.py).
+ */
+std::string WhyTooLate(Time start, const ScenarioOptions& options);
 
 } // namespace ns3
 
