@@ -28,6 +28,12 @@ class Downtime(Runs):
                 self.assertLess(summary["clients"]["availability"], 0.1)
                 self.assertLess((summary.get("raft") or summary["tendermint"])["uptime"], 0.2)
 
+    def test_a_cluster_that_cannot_commit_is_down_although_it_answers_reads(self):
+        summary = self.simulate("--nodes=3", "--duration=20s", f"{CLIENT}WriteRatio=0",
+                                *(f"--fault=disk-stall@5s+10s:node={server},exact=1" for server in (1, 2, 3)))
+        self.assertLess(summary["clients"]["latency_s"]["max"], 0.01)
+        self.assertAlmostEqual(summary["raft"]["downtime_s"], 10)
+
     def test_a_healthy_cluster_has_none(self):
         for protocol in ("raft", "tendermint"):
             for more in ("--topology=wan", "--loss=0.01", "--request-rate=0.5"):

@@ -71,9 +71,11 @@ class TrueTable(Runs):
     def test_a_congested_chain_with_all_its_validators_has_not_lost_its_quorum(self):
         for form in [], ["--brief"]:
             with self.subTest(form):
-                self.simulate("--protocol=tendermint", "--nodes=4", "--topology=star", "--link-delay=20ms",
-                              "--link-rate=4Mbps", "--block-size=1000000", "--transport=tcp",
-                              "--duration=60s", *form)
+                chain = self.simulate("--protocol=tendermint", "--nodes=4", "--topology=star",
+                                      "--link-delay=20ms", "--link-rate=4Mbps", "--block-size=1000000",
+                                      "--transport=tcp", "--duration=60s", *form)["tendermint"]
+                self.assertEqual(chain["blocks"], 0)
+                self.assertLess(chain["least_margin"], 0, "it has halted all the same")
                 printed = " ".join(self.printed.lower().split())
                 self.assertIn("votes were late or lost", printed)
                 self.assertNotIn("without a quorum", printed)
