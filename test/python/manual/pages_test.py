@@ -55,6 +55,12 @@ class Links(unittest.TestCase):
         self.assertEqual({page.resolve() for page in ROOT.glob("doc/**/*.md")} - listed,
                          {(ROOT / "doc/README.md").resolve()})
 
+    def test_the_formatter_has_not_wrapped_a_command_in_the_comment_of_an_example(self):
+        """It would join the rest of a long line with the next command, without their indentation."""
+        for path in ROOT.glob("examples/*.cc"):
+            with self.subTest(path.name):
+                self.assertNotRegex(path.read_text(), r"(?m)^ \*     \S.*\n \* \S")
+
     def test_doxygens_group_for_users_has_the_helpers_and_the_headers_of_the_examples(self):
         headers = {path.name for path in ROOT.glob("contrib/neural-consensus/**/*.h")}
         included = {name for path in ROOT.glob("examples/*.cc")
