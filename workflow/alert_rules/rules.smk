@@ -30,6 +30,8 @@ rule alert_rules_smoke:
 
 
 rule tune_alert_rules:
+    input:
+        lambda wildcards: corpus_plan.radios_in(" ".join(runs_for_alert_rules(wildcards).values()).split()),
     output:
         tables="results/{alert_rules}/tables.md",
         grid="results/{alert_rules}/grid.csv",
