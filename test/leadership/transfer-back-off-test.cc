@@ -3,9 +3,31 @@
 #include "three-servers.h"
 
 #include <gtest/gtest.h>
+#include <vector>
 
 namespace ns3::leadership::test
 {
+
+namespace
+{
+
+/** Lets server 1 lead after so many transfers of its peers, in terms of 10 s. @return the time */
+Nanos
+LeadAfter(int transfers, ThreeServers& cluster, TransferBackOff& backOff)
+{
+    Nanos now{};
+    for (int term = 0; term <= transfers; ++term)
+    {
+        cluster.leader = term == transfers ? 1 : 2 + term % 2;
+        while ((now = cluster.Step()) < (term + 1) * 10s)
+        {
+            backOff.WatchLeaders(cluster.estimate, now);
+        }
+    }
+    return now;
+}
+
+} // namespace
 
 TEST(TransferBackOff, AMotiveHasToLastLongerAfterEachTransferThatPeersHaveMadeForIt)
 {
@@ -30,21 +52,47 @@ TEST(TransferBackOff, AMotiveHasToLastLongerAfterEachTransferThatPeersHaveMadeFo
         ThreeServers cluster(Uneven(1, 0s), Peer(Uneven(2, 0s)), Peer(Uneven(3, 0s)));
         cluster.peers[0].fitness.motive = cluster.peers[1].fitness.motive = each.ofPeers;
         TransferBackOff backOff(PERIOD);
-        Nanos now{};
-        for (int term = 0; term <= each.transfers; ++term)
-        {
-            cluster.leader = term == each.transfers ? 1 : 2 + term % 2;
-            while ((now = cluster.Step()) < (term + 1) * 10s)
-            {
-                backOff.WatchLeaders(cluster.estimate, now);
-            }
-        }
+        Nanos now = LeadAfter(each.transfers, cluster, backOff);
         const Nanos since = now;
         while (backOff.Restrain({{2}, "", each.own}, cluster.estimate, now).successors.empty())
         {
             now = cluster.Step();
         }
         EXPECT_NEAR(InSeconds(now - since), InSeconds(each.wait), 0.2) << each.name;
+    }
+}
+
+TEST(TransferBackOff, LatencyMovesLeadershipToAPeerThatPausesOnlyOnce)
+{
+    const struct
+    {
+        const char* name;
+        int transfers;
+        Motive motive;
+        Nanos ownPause;
+        std::vector<uint32_t> successors;
+    } cases[] = {
+        {"the first transfer", 0, Motive::LATENCY, 0s, {2, 3}},
+        {"the second transfer", 1, Motive::LATENCY, 0s, {3}},
+        {"the leader pauses, too", 1, Motive::LATENCY, 400ms, {2, 3}},
+        {"clients are cut off", 1, Motive::LOST_CLIENTS, 0s, {2, 3}},
+    };
+
+    for (const auto& each : cases)
+    {
+        const auto gap = [] { return 40; };
+        ThreeServers cluster(Host(1, each.ownPause, gap),
+                             Peer(Host(2, 400ms, gap)),
+                             Peer(Uneven(3, 0s)));
+        cluster.peers[0].fitness.motive = cluster.peers[1].fitness.motive = each.motive;
+        TransferBackOff backOff(PERIOD);
+        Advice advice;
+        for (Nanos now = LeadAfter(each.transfers, cluster, backOff); now < 1min;
+             now = cluster.Step())
+        {
+            advice = backOff.Restrain({{2, 3}, "", each.motive}, cluster.estimate, now);
+        }
+        EXPECT_EQ(advice.successors, each.successors) << each.name;
     }
 }
 

@@ -41,4 +41,10 @@ RecurringReason::CountMove()
     m_hasMoved = true;
 }
 
+bool
+RecurringReason::HasMovedBefore() const
+{
+    return m_wait > Nanos(0);
+}
+
 } // namespace ns3::leadership

@@ -31,6 +31,9 @@ class RecurringReason
     /** The present episode causes a move. Further attempts within it do not count. */
     void CountMove();
 
+    /** @return whether an earlier episode has caused a move in the last minutes */
+    bool HasMovedBefore() const;
+
   private:
     Nanos m_longestGap; //!< within an episode
     Nanos m_longestWait;

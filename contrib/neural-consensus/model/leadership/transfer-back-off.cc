@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "transfer-back-off.h"
 
+#include <algorithm>
+
 namespace ns3::leadership
 {
 
@@ -10,6 +12,18 @@ namespace
 /** Bursts of loss are mostly over by then, and a client that is cut off has no service meanwhile.
  */
 constexpr Nanos LONGEST_WAIT_FOR_CLIENTS = std::chrono::seconds(4);
+
+/** @return the advice without the peers that were silent of late, unless the leader was, too */
+Advice
+WithoutPausingPeers(Advice advice, const ClusterEstimate& estimate, Nanos now)
+{
+    const auto pauses = [&](uint32_t id) {
+        return estimate.Peers().at(id).WasSilent(now) && !estimate.Own().WasSilent(now);
+    };
+    auto& peers = advice.successors;
+    peers.erase(std::remove_if(peers.begin(), peers.end(), pauses), peers.end());
+    return peers.empty() ? Advice{{}, "a peer would be quicker, but has paused of late"} : advice;
+}
 
 } // namespace
 
@@ -28,15 +42,19 @@ TransferBackOff::Restrain(const Advice& advice, const ClusterEstimate& estimate,
         return advice;
     }
     const ServerRecord& own = estimate.Own();
+    const bool failsClients = own.asLeader.LostInLast(1) >= MOST_REQUESTS;
     const bool isDue =
         advice.motive == Motive::LOST_CLIENTS
             ? m_lostClients.Observe(now) || estimate.UnheardShare(own) >= MOST_REQUESTS
-            : m_latency.Observe(now) || own.asLeader.LostInLast(1) >= MOST_REQUESTS;
-    if (isDue)
+            : m_latency.Observe(now) || failsClients;
+    if (!isDue)
     {
-        return advice;
+        return {{}, "this reason has moved leadership before, and has to last longer now"};
     }
-    return {{}, "this reason has moved leadership before, and has to last longer now"};
+    // Once such a peer leads, its short distance outweighs the requests that its pauses make late.
+    const bool canWait =
+        advice.motive == Motive::LATENCY && m_latency.HasMovedBefore() && !failsClients;
+    return canWait ? WithoutPausingPeers(advice, estimate, now) : advice;
 }
 
 /** A byzantine leader can claim a motive, and so lengthen the wait once in each of its terms. */
