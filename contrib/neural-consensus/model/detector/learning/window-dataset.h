@@ -24,7 +24,7 @@ struct DatasetOptions
     std::size_t window{20};                             //!< rows of a window, 1..1000
     std::chrono::nanoseconds tick{100'000'000};         //!< time between the rows of a pair
     std::chrono::nanoseconds stretchCap{5'000'000'000}; //!< of one crash or partition
-    std::size_t maxRows{20'000'000};                    //!< of all runs; bounds memory to 11 GB
+    std::size_t maxRows{40'000'000};                    //!< of all runs; bounds memory to 22 GB
     /** Otherwise labels are neither needed nor read, and every peer counts as healthy. */
     bool labelled{true};
     /** Of each peer of a run, at most; those of one peer see much the same. */
