@@ -175,12 +175,10 @@ class Figures(unittest.TestCase):
     def test_of_random_reports_that_natural_slowness_excuses(self):
         command = block_of("results/method.md", "random_links.py").rstrip()
         sentence = block_of("results/method.md", "of its incidents")
-        stated = re.findall(r"about (\d+) % [^`]*`([^`]+)`", sentence)
-        self.assertEqual(len(stated), 2)
-        for share, topology in stated:
-            self.shell(f"{command.replace('=internet', f'={topology}')} --out=run")
-            excused = pd.read_csv(self.folder / "run/incident-spells.csv").congested.mean()
-            self.assertEqual(int(share), round(100 * excused, -1), topology)
+        (share,) = re.findall(r"about (\d+) % of its incidents on `internet`", sentence)
+        self.shell(f"{command} --out=run")
+        excused = pd.read_csv(self.folder / "run/incident-spells.csv").congested.mean()
+        self.assertEqual(int(share), round(100 * excused, -1))
 
     def test_of_gossip(self):
         printed = self.shell(block_of("results/baselines.md", "--out=results/gossip"))

@@ -219,7 +219,7 @@ class Command(unittest.TestCase):
         trace.write_text("time,from,to,rtt,loss\n" + "".join(f"{time},a,b,9ms,\n" for time in range(10)))
         printed = self.compare("--question=classes", "--clients=0", f"--topology={trace}", "--topology=lan",
                                "--fault=host-crash@100s")
-        for words in ("begins anew", "comes after the end", "No fault was scored"):
+        for words in ("begins anew", "after the end of the run", "No fault was scored"):
             self.assertEqual(printed.count(words), 1, words)
         self.assertNotIn(str(self.folder), printed)
         self.assertIn(r"| \<i>\*y\*\$x\$東京.csv |", (self.results / "compare.md").read_text())
