@@ -26,6 +26,7 @@
 #include <fstream>
 #include <iomanip>
 #include <iostream>
+#include <map>
 #include <memory>
 #include <optional>
 #include <sstream>
@@ -51,6 +52,8 @@ struct Options
     bool forecastDecides{false};
     bool allWindows{false};
     bool quiet{false};
+    bool onsets{false};
+    std::string familyWeights;
     std::size_t observers{2};
     ModelConfig model;
     TrainingConfig training;
@@ -115,6 +118,27 @@ ParseLayers(const std::string& text)
         layers.push_back(units.value);
     }
     return layers;
+}
+
+std::map<std::string, float>
+ParseFamilyWeights(const std::string& text)
+{
+    constexpr float MOST = 1000;
+    std::map<std::string, float> weights;
+    for (const std::string& part : ParseNames(text))
+    {
+        std::istringstream in(part);
+        std::string family;
+        float weight = 0;
+        const bool isRead = std::getline(in, family, ':') && in >> weight && in.eof();
+        if (!isRead || weight <= 0 || weight > MOST || !weights.emplace(family, weight).second)
+        {
+            throw std::invalid_argument("family-weights has '" + part +
+                                        "': expected each family once, as in lan:3, with a weight "
+                                        "above 0 and up to 1000");
+        }
+    }
+    return weights;
 }
 
 po::options_description
@@ -229,6 +253,13 @@ Describe(Options& options)
     addCourse("all-windows",
               Flag(options.allWindows),
               "also train on faults that are not identifiable, and late in crashes and cuts");
+    addCourse("onsets",
+              Flag(options.onsets),
+              "the first seconds of slowness count more than later ones, so that short and faint "
+              "faults are learned");
+    addCourse("family-weights",
+              po::value(&options.familyWeights)->value_name("FAMILY:X,..."),
+              "how many times the runs of these families of a corpus count, as in lan:3,wan:0.5");
     addCourse("validation-share",
               Real(training.validationShare),
               "share of the runs to validate on, 0.01 to 0.99; a corpus has runs for that");
@@ -300,6 +331,8 @@ ReadData(const Options& options)
     datasetOptions.profile = options.model.profile;
     datasetOptions.features = options.model.features;
     datasetOptions.observers = options.observers;
+    datasetOptions.favoursOnsets = options.onsets;
+    datasetOptions.familyWeights = ParseFamilyWeights(options.familyWeights);
     WindowDataset dataset(datasetOptions);
 #ifdef NC_HAVE_HDF5
     AddRuns(dataset, options.data, {"train", "validation"});
@@ -309,6 +342,16 @@ ReadData(const Options& options)
         dataset.AddRun(run);
     }
 #endif
+    for (uint32_t run = 0; run < dataset.RunCount(); ++run)
+    {
+        datasetOptions.familyWeights.erase(dataset.FamilyOf(run));
+    }
+    if (!datasetOptions.familyWeights.empty())
+    {
+        throw std::invalid_argument("family-weights has '" +
+                                    datasetOptions.familyWeights.begin()->first +
+                                    "': expected a family of the data's shards");
+    }
     return dataset;
 }
 

@@ -121,3 +121,22 @@ TEST_F(NeuralRowLanes, WithASeedGoOnForeverAndTakeEveryPairEquallyOften)
     EXPECT_EQ(rows[31], ROUNDS * 7);
     EXPECT_FALSE(std::equal(order.begin(), order.begin() + 4, order.begin() + 4)) << "shuffled";
 }
+
+TEST_F(NeuralRowLanes, GroupsTakeTurnsAndEachGoesOnWhereItStopped)
+{
+    RowLanes lanes(m_dataset, {0, 1}, 1, 7);
+    ASSERT_EQ(lanes.GroupCount(), 2U);
+    std::map<std::size_t, LaneRow> lastRows;
+    for (std::size_t i = 0; i < 200; ++i)
+    {
+        const std::size_t group = lanes.ChangeGroup();
+        LaneRow row;
+        ASSERT_TRUE(lanes.Next(&row));
+        if (!row.fresh)
+        {
+            EXPECT_EQ(row.features, lastRows.at(group).features + CORE_FEATURES);
+        }
+        lastRows[group] = row;
+    }
+    EXPECT_EQ(lastRows.size(), 2U);
+}

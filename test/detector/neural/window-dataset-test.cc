@@ -283,3 +283,35 @@ TEST(NeuralDataset, SaysWhereNoRunIs)
     std::remove(folder.Path("run/labels.csv").c_str());
     EXPECT_NE(ReadError(folder).find("labels.csv"), std::string::npos);
 }
+
+TEST(NeuralDataset, OnsetsOfSlownessAndWeightedFamiliesCountMore)
+{
+    const TestFolder folder;
+    WriteRun(folder.Path("run"), MakePair(1, 2, 0, 700, Number));
+    CorpusRun run = ReadRun(folder.Path("run"), Profile::CORE, 700, true);
+    run.family = "lan";
+    for (std::size_t i = 100; i < 600; ++i)
+    {
+        run.rows[i].label = FailureClass::SLOW;
+    }
+    const auto windowsWith = [&run](bool favoursOnsets, const std::string& tripled) {
+        DatasetOptions options;
+        options.window = 1;
+        options.favoursOnsets = favoursOnsets;
+        options.familyWeights[tripled] = 3;
+        WindowDataset dataset(options);
+        dataset.AddRun(run);
+        return dataset.Windows();
+    };
+
+    const auto plain = windowsWith(false, "wan");
+    EXPECT_EQ(plain[110].emphasis, 1);
+    EXPECT_EQ(plain[110].weight, 1);
+
+    const auto weighted = windowsWith(true, "lan");
+    EXPECT_EQ(weighted[110].weight, 3);
+    EXPECT_GT(weighted[110].emphasis, 1) << "early in the fault";
+    EXPECT_LT(weighted[590].emphasis, 1) << "late in it";
+    EXPECT_LT(weighted[610].emphasis, 1) << "just after it";
+    EXPECT_EQ(weighted[690].emphasis, 1);
+}

@@ -96,13 +96,13 @@ TrainingCourse::WriteTruth(const LabelledWindow* window, float* truth)
         return;
     }
     const auto chances = TruthOf(*window);
-    std::transform(chances.begin(), chances.end(), truth, [window](float chance) {
-        return chance * window->weight;
+    const float weight = window->weight * window->emphasis;
+    std::transform(chances.begin(), chances.end(), truth, [weight](float chance) {
+        return chance * weight;
     });
     if (window->cause != FailureCause::NONE)
     {
-        truth[CLASS_COUNT + static_cast<std::size_t>(window->cause) - 1] =
-            CAUSE_WEIGHT * window->weight;
+        truth[CLASS_COUNT + static_cast<std::size_t>(window->cause) - 1] = CAUSE_WEIGHT * weight;
     }
 }
 

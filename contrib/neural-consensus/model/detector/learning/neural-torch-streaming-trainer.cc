@@ -168,8 +168,8 @@ class StreamingTrainer : public TrainingCourse
     std::vector<uint32_t> m_heldOut;    //!< runs
     RowLanes m_lanes;
     Chunk m_chunk;
-    torch::Tensor m_state;   //!< of the lanes
-    bool m_isStarted{false}; //!< from a model
+    std::vector<torch::Tensor> m_states; //!< of each group of lanes
+    bool m_isStarted{false};             //!< from a model
 };
 
 torch::Tensor
@@ -192,7 +192,7 @@ StreamingTrainer::StreamingTrainer(const ModelConfig& model,
       m_heldOut(RunsWith(*data.dataset, data.validation)),
       m_lanes(*data.dataset, m_learntFrom, config.batchSize, config.seed),
       m_chunk(config.batchSize, data.dataset->FeatureCount()),
-      m_state(NewState(config.batchSize, model.hidden))
+      m_states(m_lanes.GroupCount(), NewState(config.batchSize, model.hidden))
 {
 }
 
@@ -215,9 +215,10 @@ StreamingTrainer::RunEpoch(EpochReport& report, TrainingObserver& observer)
     for (std::size_t i = 0; i < batches; ++i)
     {
         FollowCosine(report, i, batches);
+        torch::Tensor& state = m_states[m_lanes.ChangeGroup()];
         m_chunk.Fill(m_lanes, m_chosen);
         const torch::Tensor loss =
-            CrossEntropy(Forward(m_chunk, m_state), m_chunk.truth, m_classWeights);
+            CrossEntropy(Forward(m_chunk, state), m_chunk.truth, m_classWeights);
         const auto count = (ClassesOf(m_chunk.truth) * m_classWeights).sum().item<double>();
         if (count > 0)
         {
@@ -244,7 +245,7 @@ StreamingTrainer::Validate(EpochReport& report)
     const torch::NoGradGuard noGrad;
     RowLanes lanes(*m_data.dataset, m_heldOut, VALIDATION_LANES);
     Chunk chunk(VALIDATION_LANES, m_data.dataset->FeatureCount());
-    torch::Tensor state = NewState(VALIDATION_LANES, static_cast<std::size_t>(m_state.size(1)));
+    torch::Tensor state = NewState(VALIDATION_LANES, static_cast<std::size_t>(m_states[0].size(1)));
     while (chunk.Fill(lanes, m_chosen))
     {
         const torch::Tensor logits = Forward(chunk, state);

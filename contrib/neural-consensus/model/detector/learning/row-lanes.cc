@@ -5,12 +5,19 @@
 namespace ns3::neural
 {
 
+namespace
+{
+
+constexpr std::size_t MOST_GROUPS = 32;
+
+} // namespace
+
 RowLanes::RowLanes(const WindowDataset& dataset,
                    const std::vector<uint32_t>& runs,
                    std::size_t lanes,
                    std::optional<uint64_t> seed)
     : m_dataset(dataset),
-      m_lanes(lanes)
+      m_groups(1, std::vector<Lane>(lanes))
 {
     std::vector<bool> isTaken(dataset.RunCount(), false);
     for (const uint32_t run : runs)
@@ -36,6 +43,8 @@ RowLanes::RowLanes(const WindowDataset& dataset,
     {
         m_random.emplace(*seed);
         m_next = m_pairs.size();
+        m_groups.resize(std::clamp<std::size_t>(m_pairs.size() / lanes / 2, 1, MOST_GROUPS),
+                        std::vector<Lane>(lanes));
     }
     else
     {
@@ -51,12 +60,28 @@ RowLanes::RowCount() const
     return m_rowCount;
 }
 
+std::size_t
+RowLanes::GroupCount() const
+{
+    return m_groups.size();
+}
+
+std::size_t
+RowLanes::ChangeGroup()
+{
+    if (m_groups.size() > 1)
+    {
+        m_group = m_random->Below(m_groups.size());
+    }
+    return m_group;
+}
+
 bool
 RowLanes::Next(LaneRow* rows)
 {
     const std::vector<LabelledWindow>& windows = m_dataset.Windows();
     bool any = false;
-    for (Lane& lane : m_lanes)
+    for (Lane& lane : m_groups[m_group])
     {
         LaneRow& row = *rows++;
         row = {};

@@ -23,6 +23,9 @@ struct LaneRow
 /**
  * Walks through the rows of a data set, those of many pairs side by side, each in the order of
  * time: what a model sees that keeps a state for each pair. A lane takes one pair after the other.
+ *
+ * A pair lasts for many batches. A model that saw the same few pairs in all of them would fit
+ * these, and forget the others. So a training has several groups of lanes, which take turns.
  */
 class RowLanes
 {
@@ -32,7 +35,7 @@ class RowLanes
      * @param runs whose rows are taken
      * @param lanes how many pairs at a time
      * @param seed pairs come in random order, and once more when all have been: there is no end.
-     *        Without a seed each comes once, the longest first
+     *        Without a seed each comes once, the longest first, and there is one group of lanes
      */
     RowLanes(const WindowDataset& dataset,
              const std::vector<uint32_t>& runs,
@@ -42,8 +45,14 @@ class RowLanes
     /** @return rows that there are */
     std::size_t RowCount() const;
 
+    /** @return how many groups of lanes there are; few pairs make one group */
+    std::size_t GroupCount() const;
+
+    /** @return the number of the group that Next() advances from now on, which is a random one */
+    std::size_t ChangeGroup();
+
     /**
-     * Advances every lane.
+     * Advances every lane of the present group.
      * @param rows takes the next row of each lane
      * @return whether there was any
      */
@@ -73,7 +82,8 @@ class RowLanes
     const WindowDataset& m_dataset;
     std::vector<Pair> m_pairs;
     std::size_t m_next{0}; //!< pair to come
-    std::vector<Lane> m_lanes;
+    std::vector<std::vector<Lane>> m_groups;
+    std::size_t m_group{0}; //!< index of the group that advances
     std::optional<SplitMix64> m_random;
     std::size_t m_rowCount{0};
 };

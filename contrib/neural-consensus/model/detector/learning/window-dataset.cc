@@ -67,6 +67,28 @@ AllHealthy(const CorpusRun& run)
     return healthy;
 }
 
+/**
+ * Most windows of slowness belong to a few long faults, but a diagnosis is won or lost in a fault's
+ * first seconds. So these count more, and the late ones less.
+ *
+ * The first healthy seconds count little. A faint fault has few symptoms, which do not show when it
+ * ends. A model that paid for each late report would never be sure enough to report it.
+ */
+float
+EmphasisOf(const LabelledWindow& window)
+{
+    constexpr float USUAL_AGE_S = 10; // at which a slow window counts once
+    constexpr float LEAST = 0.25F;
+    constexpr float MOST = 3;
+    constexpr float RECOVERY_S = 2;
+    constexpr float IN_RECOVERY = 0.2F;
+    if (window.label == FailureClass::SLOW)
+    {
+        return std::clamp(USUAL_AGE_S / (window.age + 0.01F), LEAST, MOST);
+    }
+    return window.label == FailureClass::HEALTHY && window.age < RECOVERY_S ? IN_RECOVERY : 1;
+}
+
 /** @return what the last row of a window says of it, where its label has stood for so long */
 LabelledWindow
 WindowOf(const CorpusRow& row, std::chrono::nanoseconds age, const DatasetOptions& options)
@@ -88,6 +110,7 @@ WindowOf(const CorpusRow& row, std::chrono::nanoseconds age, const DatasetOption
     window.crashChance = row.oracle ? row.crashChance : LabelledWindow::UNKNOWN;
     window.weight = row.weight;
     window.age = std::chrono::duration<float>(age).count();
+    window.emphasis = options.favoursOnsets ? EmphasisOf(window) : 1;
     window.secondsToCrash = row.secondsToCrash;
     return window;
 }
@@ -207,6 +230,8 @@ WindowDataset::AddWindows(const CorpusRun& added, const std::vector<uint32_t>& o
     {
         subtypes.push_back(PlaceOf(name, m_subtypes));
     }
+    const auto weighted = m_options.familyWeights.find(added.family);
+    const float familyWeight = weighted == m_options.familyWeights.end() ? 1 : weighted->second;
     const CorpusRow* previous = nullptr;
     std::size_t consecutive = 0;        // rows up to here without a gap
     std::size_t alike = 0;              // rows up to here with this label, without a gap
@@ -242,6 +267,7 @@ WindowDataset::AddWindows(const CorpusRun& added, const std::vector<uint32_t>& o
         }
         LabelledWindow window = WindowOf(row, row.time - stretch->time, m_options);
         window.run = run;
+        window.weight *= familyWeight;
         window.lastRow = static_cast<uint32_t>(i);
         window.subtype = subtypes.at(row.subtype);
         if (HasCause(window.label))

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,9 @@ struct DatasetOptions
     bool labelled{true};
     /** Of each peer of a run, at most; those of one peer see much the same. */
     std::size_t observers{std::numeric_limits<std::size_t>::max()};
+    /** How many times the runs of a corpus's family count; those of other families count once. */
+    std::map<std::string, float> familyWeights;
+    bool favoursOnsets{false}; //!< whether windows get an emphasis by the age of their label
 };
 
 /** A window of consecutive rows of one (observer, target) pair; it carries its last row's label. */
@@ -53,8 +57,9 @@ struct LabelledWindow
     FailureClass oracle{FailureClass::HEALTHY};
     /** Chance of a crash within 5 s, as who knows the hidden state sees it; or UNKNOWN. */
     float crashChance{UNKNOWN};
-    float weight{1}; //!< windows that it stands for, where healthy stretches were thinned
-    float age{0};    //!< seconds for which the label has stood
+    float weight{1};   //!< windows that it stands for, where healthy stretches were thinned
+    float emphasis{1}; //!< further factor of its loss in training, but not of any score
+    float age{0};      //!< seconds for which the label has stood
     float secondsToCrash{std::numeric_limits<float>::quiet_NaN()}; //!< NaN where there is none
 
     static constexpr float UNKNOWN = -1; //!< of a chance, in a run without oracle
