@@ -45,6 +45,9 @@ rule observation_noise_smoke:
 
 
 use rule corpus_shard as observation_noisy_shard with:
+    input:
+        radios=lambda wildcards: corpus_plan.radios_in(run_of_noise(wildcards)["options"].split()),
+        scripts=rules.corpus_shard.input.scripts,
     output:
         shard="results/{noisy}/{noise}/{run}.h5",
     params:
