@@ -123,7 +123,9 @@ def incidents(figures: Figures, reference: str) -> str:
                          f"faults correctly; in a healthy hour it has {every} incidents, {false} of them "
                          "false.")
     if figures.by_case(ORACLE, "faults_named"):
-        sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}.")
+        sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}. It knows the "
+                         "injected faults, and reports those that fixed rules call identifiable, so it is no "
+                         "upper bound.")
     if verdict := against_classifiers(figures, reference):
         sentences.append(f"{verdict}.")
     return " ".join(sentences)
