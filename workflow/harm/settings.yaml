@@ -1,4 +1,4 @@
-# Does --act-on=neural ever harm clients? scripts/workflow.sh harm. doc/design/leader-choice.md has what came out.
+# Does --act-on=neural ever harm clients? scripts/workflow.sh harm. The result is in doc/results/clients-wait.md.
 
 harm:
   clusters: 300

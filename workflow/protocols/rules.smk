@@ -1,28 +1,7 @@
-# The protocols of the examples: scripts/workflow.sh protocols paxos_safety pbft_safety
+# The safety of the protocols of the examples: scripts/workflow.sh paxos_safety pbft_safety
 
 
 configfile: "workflow/protocols/settings.yaml"
-
-
-for study, settings in sizes_of(config, "protocols").items():
-
-    rule:
-        name:
-            study
-        input:
-            program=f"{PROGRAMS}/a-protocol-of-your-own",
-        output:
-            tables=f"results/{study}/tables.md",
-            kinds=f"results/{study}/kinds.csv",
-            picture=f"results/{study}/protocols.png",
-        params:
-            build=BUILD,
-            settings=settings,
-        threads: CORES
-        resources:
-            mem_mb=memory.of_runs,
-        script:
-            "classifiers.py"
 
 
 for study, settings in sizes_of(config, "paxos_safety").items():

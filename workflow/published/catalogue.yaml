@@ -17,22 +17,6 @@ measurements:
     page: results/speed.md
     tables: {speed/compare.md: [compare-speed]}
     files: {speed/compare.csv: tables/compare.csv, speed/frontier.png: images/frontier.png}
-  forecast_seeds:
-    command: scripts/workflow.sh forecast_seeds
-    minutes: 140
-    parts: [core.forecast]
-    reference: suspicions
-    page: design/models.md
-    tables: {forecast_seeds/tables.md: [forecast-seeds]}
-    files: {forecast_seeds/forecast_seeds.png: images/forecast_seeds.png}
-  first_minutes:
-    command: scripts/workflow.sh first_minutes
-    minutes: 41
-    parts: [vitals.forecast]
-    reference: suspicions
-    page: results/speed.md
-    tables: {first_minutes/tables.md: [first-minutes]}
-    files: {first_minutes/first_minutes.png: images/first_minutes.png}
   false_positives:
     command: scripts/workflow.sh false_positives
     minutes: 14
@@ -54,7 +38,6 @@ measurements:
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
     page: results/classes.md
-    tables: {classes/compare.md: [compare-incidents]}
     files: {classes/compare.csv: tables/diagnosis.csv}
   warnings:
     command: scripts/neural-consensus compare --cases=standard --question=warnings --without=lstm,alert-rules
@@ -112,38 +95,16 @@ measurements:
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: acting
     page: results/clients-wait.md
-    tables: {waits/compare.md: [compare-waits, compare-foresight]}
+    tables: {waits/compare.md: [compare-waits]}
     files: {waits/compare.csv: tables/standard-waits.csv}
   harm:
     command: scripts/workflow.sh harm
     minutes: 135
     parts: [vitals.forecast, vitals.classifier, core.classifier, witness.classifier]
     reference: acting
-    page: design/leader-choice.md
+    page: results/clients-wait.md
     tables: {harm/tables.md: [harm-summary, harm-means, harm-worst]}
     files: {harm/harm.png: images/harm.png}
-  acting_healthy:
-    command: scripts/neural-consensus sweep configs/sweeps/acting-healthy.yaml
-    minutes: 9
-    parts: &neural [vitals.forecast, vitals.classifier]
-    reference: acting
-    page: design/leader-choice.md
-    files: {acting-healthy/means.csv: tables/acting-healthy.csv}
-  many_servers:
-    command: scripts/workflow.sh many_servers
-    minutes: 22
-    parts: *neural
-    reference: acting
-    page: design/leader-choice.md
-    files: {many_servers/many_servers.csv: tables/many-servers.csv,
-            many_servers/many_servers.png: images/many-servers.png}
-  queue_discs:
-    command: scripts/neural-consensus sweep configs/sweeps/queue-discs.yaml
-    minutes: 10
-    parts: [vitals.forecast]
-    reference: suspicions
-    page: results/congestion.md
-    files: {queue-discs/means.csv: tables/queue-discs.csv, queue-discs/means.png: images/queue-discs.png}
   plan:
     command: scripts/workflow.sh plan
     minutes: 24
@@ -159,50 +120,26 @@ measurements:
     reference: acting
     page: design/verification.md
     files: {safety/scenarios.csv: tables/safety-scenarios.csv, safety/safety.png: images/safety.png}
-  protocols:
-    command: scripts/workflow.sh protocols
-    minutes: 50
-    parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
-    reference: classes
-    page: results/protocols.md
-    tables: {protocols/tables.md: [protocols]}
-    files: {protocols/protocols.png: images/protocols.png}
   paxos_safety:
     command: scripts/workflow.sh paxos_safety
     minutes: 7
     parts: [vitals.forecast]
     reference: suspicions
-    page: results/protocols.md
+    page: design/verification.md
     tables: {paxos_safety/tables.md: [paxos-safety]}
   pbft_safety:
     command: scripts/workflow.sh pbft_safety
     minutes: 3
-    parts: *neural
+    parts: &neural [vitals.forecast, vitals.classifier]
     reference: suspicions
-    page: results/protocols.md
-    tables: {pbft_safety/tables.md: [pbft-safety, pbft-equivocation]}
-  paxos_failover:
-    command: scripts/neural-consensus sweep configs/sweeps/paxos.yaml
-    minutes: 2
-    parts: *neural
-    reference: acting
-    page: results/protocols.md
-    files: {paxos/means.png: images/paxos-failover.png}
-  stalls:
-    command: >-
-      scripts/workflow.sh stalls --config stalls='{"collectors": []}'
-    minutes: 90
-    parts: [vitals.forecast, vitals.classifier, core.classifier]
-    reference: acting
-    page: results/host-stalls.md
-    tables: {stalls/tables.md: [stalls-summary, stalls-hosts, stalls-detectors, stalls-clients]}
-    files: {stalls/stalls.png: images/stalls.png}
+    page: design/verification.md
+    tables: {pbft_safety/tables.md: [pbft-safety]}
   zookeeper_pauses:
     command: scripts/workflow.sh zookeeper_pauses
     minutes: 2
     parts: [core.forecast]
     reference: suspicions
-    page: results/host-stalls.md
+    page: results/speed.md
     tables: {zookeeper_pauses/tables.md: [stalls-zookeeper]}
   real_classes:
     command: scripts/workflow.sh real_classes

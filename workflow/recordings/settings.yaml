@@ -1,5 +1,17 @@
-# The public measurements that scripts/workflow.sh recordings clones. doc/design/silences.md has their credits
-# and flaws.
+# The public measurements that scripts/workflow.sh recordings clones. doc/design/silences.md has their
+# credits. All but the shipyard's measure round trips. Each recording is joined from many runs, and these have
+# known flaws:
+# - The drives of 2023 consist of runs of 30 s. This cuts long silences off, and adds a faint cycle.
+# - The 5G recording lists only the messages that were answered, so it shows no losses.
+# - On the drive of 2022, all phones rode in one car, so their recordings are not independent. Logs of 4 MiB
+#   and more are left out.
+# - The shipyard's recording was made with ROS 2, which repeats lost messages. So short losses appear as
+#   delay.
+# - The logger of the two dishes waited 5 s after most losses. These waits are cut out, so outages are too
+#   short.
+# - The OneWeb recording takes one of about seven pings in each period, so single losses are too rare.
+# - The robot's recording has only round trips, of which five hours are kept. A loss appears as a long round
+#   trip.
 
 recordings:
   sources:

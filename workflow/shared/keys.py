@@ -86,7 +86,7 @@ def known_keys(defaults: dict) -> dict:
     known = dict(defaults)
     for name in defaults:
         study = name.rpartition("_")[0]
-        if study in defaults and name not in ("plan_smoke", "forecast_seeds"):
+        if study in defaults and name != "plan_smoke":
             known[name] = overlaid(defaults[study], without_nulls(defaults[name]))
     known["plan_smoke"] = {name: defaults[name] for name in ("plan", "neural_detector")}
     known["thesis"] = {**known["thesis"], "sizes": {

@@ -13,7 +13,6 @@ import pandas as pd
 from workflow.shared.programs import PROGRAMS
 from workflow.stalls.plan import simulated
 
-SELF_TUNING = {"longest-silence": "longest-silence:ceiling=60s", "phi-gaussian": "phi-gaussian"}
 JUST = 1e-9  # longer than a silence that is tolerated
 
 
@@ -60,8 +59,7 @@ def replay(trace: Path, detectors: dict[str, str], heartbeats: Heartbeats) -> pd
                    stdout=subprocess.DEVNULL)
     found = pd.read_csv(qos)[["hours", "mistakes", "t_d_mean_s", "t_d_p99_s"]]
     constants = [heartbeats.best_constant(mistakes) for mistakes in found.mistakes]
-    return found.assign(detector=list(detectors), constant_mean_s=[times.mean() for times in constants],
-                        constant_p99_s=[np.percentile(times, 99) for times in constants])
+    return found.assign(detector=list(detectors), constant_mean_s=[times.mean() for times in constants])
 
 
 def judge(pauses: str, model: str, seed: int) -> pd.DataFrame:
@@ -74,11 +72,6 @@ def judge(pauses: str, model: str, seed: int) -> pd.DataFrame:
         rows.to_csv(run / "heap.csv", index=False)
         rows.drop(columns=["young", "old"], errors="ignore").to_csv(run / "arrivals.csv", index=False)
         detectors = {"neural": f"neural:model={model}"}
-        for control in ("zero", "constant"):
-            subprocess.run([f"{PROGRAMS}/train-forecast", f"--{control}", f"--model={model}",
-                            f"--out={run}/{control}.ncm"], check=True, stdout=subprocess.DEVNULL)
-            detectors[control] = f"neural:model={run}/{control}.ncm"
-        detectors |= SELF_TUNING
         heartbeats = Heartbeats(rows)
         alone = replay(run / "arrivals.csv", detectors, heartbeats)
         told = replay(run / "heap.csv", {"neural with the heap": detectors["neural"]}, heartbeats)

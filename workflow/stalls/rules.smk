@@ -1,5 +1,5 @@
-# Detectors and elections on hosts that stall: scripts/workflow.sh stalls. It clones ten logs of JVMs, and
-# records ZooKeeper for two hours (scripts/install-deps.sh --real, and Debian's default-jdk-headless).
+# The pauses of synthetic hosts beside those of real JVMs: scripts/workflow.sh stalls. It clones ten GC logs,
+# and records ZooKeeper for two hours (scripts/install-deps.sh --real, and Debian's default-jdk-headless).
 # stalls_smoke is the same with little of everything, on a recording in examples/. zookeeper_pauses detects
 # crashes on the two recordings of ZooKeeper in recordings/, which the rule import_zookeeper has written.
 
@@ -15,7 +15,6 @@ STALLS = sizes_of(config, "stalls")
 wildcard_constraints:
     stalls="|".join(STALLS),
     stalling="[A-Za-z0-9-]+",
-    stall_policy="[a-z0-9.-]+",
 
 
 def stall_settings(wildcards):
@@ -29,18 +28,14 @@ def sources_of_pauses(wildcards):
     return f"results/recordings/pauses/{wildcards.stalling}.pauses"
 
 
-def results_of_stalls(study):
-    return [f"results/{study}/{name}" for name in ("stalls.png", "transfer.png", "hosts.png", "tables.md")]
-
-
 rule stalls:
     input:
-        results_of_stalls("stalls"),
+        "results/stalls/hosts.png",
 
 
 rule stalls_smoke:
     input:
-        results_of_stalls("stalls_smoke"),
+        "results/stalls_smoke/hosts.png",
 
 
 rule zookeeper_pauses:
@@ -111,23 +106,10 @@ rule first_hours_of_pauses:
         stall_plan.shorten(input[0], output.pauses, params.longest)
 
 
-rule notice_stalling_host:
-    input:
-        pauses="results/{stalls}/pauses/{stalling}.csv",
-        model=lambda wildcards: stall_settings(wildcards)["models"]["core"],
-    output:
-        table="results/{stalls}/detection/{stalling}.csv",
-    params:
-        build=BUILD,
-        seed=lambda wildcards: stall_settings(wildcards)["first_seed"],
-    script:
-        "detection.py"
-
-
 rule replay_zookeeper:
     input:
         pauses="workflow/stalls/recordings/{stalling}.csv.gz",
-        model=STALLS["stalls"]["models"]["core"],
+        model=STALLS["stalls"]["model"],
     output:
         table="results/zookeeper_pauses/{stalling}.csv",
     params:
@@ -135,64 +117,6 @@ rule replay_zookeeper:
         seed=STALLS["stalls"]["first_seed"],
     script:
         "detection.py"
-
-
-rule clients_of_stalling_hosts:
-    input:
-        pauses="results/{stalls}/pauses/{stalling}.csv",
-        models=lambda wildcards: stall_settings(wildcards)["models"].values(),
-    output:
-        table="results/{stalls}/clients/{stalling}/{stall_policy}.csv",
-    params:
-        build=BUILD,
-        runs=lambda wildcards: stall_plan.runs_of(stall_settings(wildcards), wildcards.stalling, wildcards.stall_policy),
-    script:
-        "clients.py"
-
-
-rule tables_of_stalls:
-    input:
-        detection=lambda wildcards: [
-            f"results/{wildcards.stalls}/detection/{host}.csv" for host in stall_plan.hosts_of(stall_settings(wildcards))
-        ],
-        clients=lambda wildcards: [
-            f"results/{wildcards.stalls}/clients/{host}/{policy}.csv"
-            for host in stall_plan.hosts_of(stall_settings(wildcards))
-            for policy in stall_plan.policies_of(stall_settings(wildcards))
-        ],
-    output:
-        detection="results/{stalls}/detection.csv",
-        clients="results/{stalls}/clients.csv",
-        tables="results/{stalls}/tables.md",
-    params:
-        models=lambda wildcards: list(stall_settings(wildcards)["models"].values()),
-    script:
-        "tables.py"
-
-
-rule plot_stalls:
-    input:
-        detection="results/{stalls}/detection.csv",
-        clients="results/{stalls}/clients.csv",
-    output:
-        picture="results/{stalls}/stalls.png",
-    params:
-        models=lambda wildcards: list(stall_settings(wildcards)["models"].values()),
-    script:
-        "plot.py"
-
-
-rule plot_transfer_before_pause:
-    input:
-        pauses=lambda wildcards: f"results/{wildcards.stalls}/pauses/{stall_settings(wildcards)['timeline']['host']}.csv",
-        models=lambda wildcards: stall_settings(wildcards)["models"].values(),
-    output:
-        picture="results/{stalls}/transfer.png",
-    params:
-        build=BUILD,
-        settings=stall_settings,
-    script:
-        "timeline.py"
 
 
 rule plot_random_hosts:

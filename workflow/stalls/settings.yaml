@@ -1,7 +1,7 @@
-# Detectors and elections on hosts that stall: scripts/workflow.sh stalls. doc/results/host-stalls.md has what came out.
+# The pauses of synthetic hosts beside those of real JVMs: scripts/workflow.sh stalls.
 
 stalls:
-  models: {core: models/core.ncm, vitals: models/vitals.ncm}
+  model: models/core.ncm # whose forecast zookeeper_pauses replays
   first_seed: 55000000
 
   # Logs of troubled JVMs (MIT licence). No shipped model has learned from them.
@@ -27,26 +27,9 @@ stalls:
 
   random_hosts: {number: 60, seconds: 14400} # in the picture beside the logs
 
-  # Five servers share a log. In every third run of 20 minutes, the leader crashes.
-  clients:
-    options: >-
-      --topology=lan --request-rate=50 --evidence=0 --ns3::RaftClientApplication::RetryTimeout=100ms
-      --ns3::RaftApplication::ElectionTimeoutMax=1.01s
-    # A WAN needs the default range of election timeouts, and more patient clients.
-    on_wan: >-
-      --topology=wan --ns3::RaftClientApplication::RetryTimeout=1s --ns3::RaftApplication::ElectionTimeoutMax=2s
-    seeds: 3 # for each log
-    run_s: 1200
-    crash: {every_s: 3600, lasts_s: 20}
-    timeouts: [0.102, 0.11, 0.125, 0.15, 0.2, 0.3, 0.6] # heartbeats come every 0.1 s
-
-  timeline: {host: cms-2011, from_s: 300, to_s: 360}
-
 stalls_smoke:
   logs: null
   collectors: []
   files: {zookeeper: examples/zookeeper-pauses.csv.gz}
   longest_s: 300
   random_hosts: {number: 2, seconds: 600}
-  clients: {seeds: 2, run_s: 60, crash: {every_s: 120, lasts_s: 5}, timeouts: [0.102, 0.15]}
-  timeline: {host: zookeeper, from_s: 30, to_s: 60}

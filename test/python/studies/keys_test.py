@@ -45,7 +45,6 @@ class Keys(unittest.TestCase):
             "frontier: {runs: {validaton: 8}}": r"frontier.runs.validaton \(validation\?\) is no setting",
             "false_positives: {decides: forecast}": "decides .*is no setting",
             "false_positives: {runs: {rounds: 2}}": "rounds .*is no setting",
-            "forecast_seeds: {steps: 10}": "forecast_seeds.steps .*is no setting",
             "frontier: {runs: 8}": "frontier.runs is 8: expected keys",
             "frontier: {test: 8}": "frontier.test .*is no setting",
             "false_positives: {neural: {core: {modle: m.ncm}}}": r"core.modle \(model\?\) is no setting",

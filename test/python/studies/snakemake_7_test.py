@@ -128,7 +128,7 @@ class Memory(InFolder):
     def test_a_large_step_asks_for_its_cores_and_memory(self):
         done = subprocess.run(
             [sys.executable, "-m", "snakemake", "--snakefile=workflow/Snakefile", "--cores=100", "--nolock",
-             "--dry-run", "--forceall", "first_minutes_smoke"],
+             "--dry-run", "--forceall", "false_positives_smoke"],
             cwd=ROOT, env=os.environ | {"NC_JOB_CORES": "3"}, capture_output=True, text=True)
         self.assertRegex(done.stdout, r"threads: 3\n.*mem_mb=4000\b", done.stderr)
 

@@ -10,7 +10,6 @@ import numpy as np
 import pandas as pd
 
 from workflow.stalls.detection import Heartbeats
-from workflow.stalls.tables import beside_timeouts
 
 PROGRAMS = Path(__file__).parents[3] / os.environ.get("NC_PROGRAMS", "build/bin")
 
@@ -39,15 +38,6 @@ class Rivals(unittest.TestCase):
         self.assertAlmostEqual(heartbeats.best_rule(1).mean(), 0.051 + 0.01 * 0.5, places=2)
         # The long pause comes when the heap is 21 % full.
         self.assertAlmostEqual(heartbeats.best_rule(0).mean(), 0.21 * 3.1 + 0.79 * 1.1 - 0.05, places=1)
-
-    def test_a_policy_meets_the_best_timeout_that_elects_no_more_often(self):
-        runs = pd.DataFrame(
-            [("neural-core", 30, 50), ("neural-vitals", 5, 0), ("timeout-0.11", 10, 90),
-             ("timeout-0.2", 20, 40), ("etcd", 100, 2)],
-            columns=["policy", "lost_s_per_hour", "elections_per_hour"]).assign(host="a")
-        found = beside_timeouts(runs).set_index("policy")
-        self.assertEqual(list(found.rival[:2]), ["timeout-0.2", "etcd"])
-        self.assertEqual(list(found.ratio[:2]), [1.5, 0.05])
 
 
 if __name__ == "__main__":
