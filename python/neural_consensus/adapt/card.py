@@ -1,5 +1,16 @@
 # SPDX-License-Identifier: MIT
-"""The card of an adapted model: its origin, and the figures behind each decision."""
+"""The card of an adapted model: its origin, and the figures behind each decision.
+
+MODEL.csv has a row for each candidate, stage and figure, with these columns:
+- `part`, `candidate`, `stage`: what was tried, and whether on the runs of the `choice` or of the `test`
+- `decides`: 1 for the rows on which the printed decision rests
+- `figure`: named as in compare/report/files.py; `healthy_noise` counts needless incidents, and `random:KIND`
+  and `diagnosed:KIND` are the shares of one kind among the random faults and in the probe, a run with each
+  kind in turn
+- `before`, `after`, `out_of`: the values of the original and of the candidate, and their faults, crashes or
+  hours
+- `p`, `margin`: the result of the permutation test, or on a recording half of the 95 % interval of the change
+"""
 
 import math
 from collections.abc import Iterator, Sequence

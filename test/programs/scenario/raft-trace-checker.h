@@ -14,7 +14,7 @@ namespace nctest
 {
 
 /**
- * An outsider to this project's Raft: knows the paper and doc/design/more-files.md, reads
+ * An outsider to this project's Raft: knows the paper and the format of the trace, reads
  * raft-trace.ndjson, rebuilds every server from it and checks each step against the paper's rules.
  * It shares no code with what wrote the trace.
  */

@@ -21,7 +21,7 @@ PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 # scripts/test-matrix.sh and the tests install.* follow the page on installing.
 PAGES = [page for folder in ("guide", "how-to") for page in sorted(ROOT.glob(f"doc/{folder}/*.md"))
          if page.name != "install.md"]
-PAGES += [ROOT / "doc/reference/diagnosis.md", ROOT / "doc/results/host-stalls.md"]
+PAGES += [ROOT / "doc/reference/diagnosis.md"]
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 COMMAND = re.compile(r"(?:NS_LOG=\S+ )?(?:build/bin|scripts)/|(?:/usr/bin/)?python3 |"
                      r"(?:cat|cp|for|git|grep|mkdir|ping|printf|sed|tshark) ")

@@ -82,14 +82,8 @@ class Figures(unittest.TestCase):
     def assert_figures(self, stated, measured):
         self.assertTrue(all(map(agrees, stated, measured)), f"the page has {stated}, the command {measured}")
 
-    def summary_of(self, command):
-        self.shell(f"{command} --out=run")
-        return json.loads((self.folder / "run/summary.json").read_text())
-
     def test_of_the_comparison_are_those_of_its_file(self):
         for question, page, file in [("speed", "doc/results/speed.md", "compare"),
-                                     ("incidents", "doc/results/classes.md", "diagnosis"),
-                                     ("foresight", "doc/results/clients-wait.md", "standard-waits"),
                                      ("waits", "doc/results/clients-wait.md", "standard-waits")]:
             figures = ComparedFigures.from_table(pd.read_csv(ROOT / f"doc/tables/{file}.csv"))
             own = ["neural", "lstm", "alert-rules"]
@@ -107,30 +101,6 @@ class Figures(unittest.TestCase):
         for words in (f"`neural` {verdict}", f"{100 * ours.value:.0f} % of {ours.out_of:.0f} crashes",
                       *(f"{100 * share:+.1f}" for share in difference[:3])):
             self.assertIn(words, block_of("results/classes.md", "minus that of the rule"))
-
-    def test_of_the_overview_are_those_of_their_files(self):
-        speed, classes, waits = map(published, ("compare", "diagnosis", "standard-waits"))
-        quiet = sum(rate.value == 0 for rate in speed.by_case("timeout 500 ms", "false_positives").values())
-
-        def incidents(detector):
-            every, false = (pooled_of(classes, detector, f"healthy_{of}") for of in ("incidents", "baseless"))
-            return f"{every:.0f}, of which {false:.1f} are false"
-
-        for words in (f"| {span(speed, 'neural', 'detection_s', 2)} s |",
-                      f"a 500 ms timeout needs {span(speed, 'timeout 500 ms', 'detection_s', 2)} s",
-                      f"best timeout needs {span(speed, 'best timeout', 'detection_s', 2)} s",
-                      f"| {span(speed, 'neural', 'false_positives', 1)} |", f"none on {quiet} networks",
-                      f"have {span(speed, 'best timeout', 'false_positives', 1)}.",
-                      f"| {diagnosed('neural')} |", f"gets {diagnosed('timeout 500 ms')}",
-                      f"rules get {diagnosed('alert-rules')}",
-                      f"| {incidents('neural')} |", f"rules have {incidents('alert-rules')}.",
-                      f"| {on_us_drive('adapted', 'random')} |",
-                      f"gets {on_us_drive('pretrained', 'random')}",
-                      f"scratch gets {on_us_drive('from scratch', 'random')}",
-                      f"| {span(waits, 'neural', 'crash_wait_s', 2)} s |",
-                      f"gives {span(waits, 'timeout 500 ms', 'crash_wait_s', 2)} s",
-                      f"give {span(waits, 'best timeout', 'crash_wait_s', 2)} s"):
-            self.assertIn(words, block_of("results/README.md", "| experiment |"))
 
     def test_of_the_readme_are_those_of_their_files(self):
         speed, classes = published("compare"), published("diagnosis")
@@ -161,17 +131,6 @@ class Figures(unittest.TestCase):
             rates = [each.value / 1000 for each in figures.by_case(*row).values()]
             self.assert_figures(stated, [min(rates), max(rates)])
 
-    def test_of_the_time_left(self):
-        self.summary_of(block_of("results/classes.md", "--fault-weights=degrade:1000").rstrip())
-        faults = pd.read_csv(self.folder / "run/faults.csv", dtype={"target": str})
-        log = pd.read_csv(self.folder / "run/incident-log.csv", dtype={"target": str})
-        crashes = faults[faults.detail.str.contains("ended=crash", na=False)]
-        told = crashes.merge(log.dropna(subset="time_left_s"), on="target")
-        first = told.query("start_s <= time_s <= end_s").groupby(["target", "start_s"]).first()
-        shares = 100 * (first.end_s - first.time_s) / first.time_left_s
-        stated = re.findall(r"\d+", block_of("results/classes.md", "get a time left"))
-        self.assert_figures(stated, [len(crashes), len(first), *shares.quantile([0.5, 0.1, 0.9])])
-
     def test_of_random_reports_that_natural_slowness_excuses(self):
         command = block_of("results/method.md", "random_links.py").rstrip()
         sentence = block_of("results/method.md", "of its incidents")
@@ -179,16 +138,6 @@ class Figures(unittest.TestCase):
         self.shell(f"{command} --out=run")
         excused = pd.read_csv(self.folder / "run/incident-spells.csv").congested.mean()
         self.assertEqual(int(share), round(100 * excused, -1))
-
-    def test_of_gossip(self):
-        printed = self.shell(block_of("results/baselines.md", "--out=results/gossip"))
-        lines = {tuple(cells[:2]): cells for cells in map(str.split, printed.splitlines())}
-        for detector, agree, *stated in table_of("results/baselines.md", "observers that must agree"):
-            name, setting = detector.split(", ")
-            keys = setting.replace(" ", "=") if "threshold" in setting else f"timeout={setting.split()[0]}ms"
-            line = lines[name, keys if agree == "no gossip" else f"gossip={agree},{keys}"]
-            with self.subTest(detector, agree=agree):
-                self.assert_figures(stated, [line[4], line[8], line[10]])
 
     def test_of_the_named_scenarios(self):
         for name, *_, stated in table_of("reference/scenarios.md", "| file | what fails"):

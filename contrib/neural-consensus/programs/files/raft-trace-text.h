@@ -8,7 +8,7 @@
 
 /**
  * @file
- * How raft-trace.ndjson writes things down (doc/design/more-files.md): pieces of JSON, each with a
+ * How raft-trace.ndjson writes things down (see raft-trace.cc): pieces of JSON, each with a
  * comma in front where it is a field.
  */
 namespace ns3::raft_trace

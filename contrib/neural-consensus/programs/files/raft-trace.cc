@@ -13,6 +13,31 @@
 
 /**
  * @file
+ * The format of raft-trace.ndjson. Each line is one event of a server, and has these fields:
+ * - `t`, `seq`: the time, and the number of the line from 1
+ * - `nid`, `name`: the server (as text), and the event
+ * - `term`, `vote`, `role`, `commit`: Raft's state, with the commit index
+ * - `durable`: the state on stable storage
+ * - `first`, `last`, `lastTerm`: the ends of the log, and the term at `last`; an empty log has
+ *   `first` = `last` + 1
+ *
+ * These are the events, with their further fields:
+ * - `Init`, `Restart`, `Crash`: The server starts or stops.
+ * - `BecomeFollower`, `BecomePreCandidate`, `BecomeCandidate`, `BecomeLeader`: The role changes,
+ *   for the given `reason`.
+ * - `Append`, `Apply`: One entry is logged or applied, with its `index`, `entryTerm` and `hash`
+ *   (64-bit FNV-1a).
+ * - `Truncate`, `Snapshot`: The entries from `index` on, or those up to `index`, are removed.
+ * - `Persist`, `Commit`, `InstallSnapshot`: State becomes durable, the commit index rises, or a
+ *   snapshot is installed.
+ * - `ConfigChange`: The entry at `index` sets new members.
+ * - `Send`, `Receive`, `Drop`: `msg` has the message. `Drop` covers only losses at the sending
+ *   host.
+ *
+ * In `msg`, the field `id` identifies the message, and stays the same if the network duplicates it.
+ * `entries` lists log entries as `[index, term, hash]`. A chunk of a snapshot has the field
+ * `bytes`.
+ *
  * The events of one step come in this order: Receive, Persist, Become..., Snapshot or
  * InstallSnapshot, Truncate, Append, ConfigChange, Commit, Apply, Send. Only a removed leader has
  * Commit and Apply before BecomeFollower. A message that waits for a disk write is sent after its

@@ -15,8 +15,8 @@ namespace ns3
 {
 
 /**
- * Writes raft-trace.ndjson (doc/design/more-files.md): what every server did, one event a line in
- * the order in which it happened, each with the server's state after it. The state is kept here,
+ * Writes raft-trace.ndjson (raft-trace.cc has the format): what every server did, one event a line
+ * in the order in which it happened, each with the server's state after it. The state is kept here,
  * event by event, and not copied from the server, so that a change that no event explains shows as
  * a contradiction.
  */

@@ -10,6 +10,24 @@
 #include <stdexcept>
 #include <string>
 
+/**
+ * @file
+ * `evaluate-detector --scores=FILE` writes the model's output for each window as HDF5. It includes
+ * grace periods, but no windows that end more than 5 s after a crash or a cut. The group `rows` is
+ * ordered by run, observer, peer and time. It has the columns of `labels.csv`, with names stored as
+ * enumerations, and these:
+ * - `run`, `family`: for training data, `FAMILY-SEED` and the kind of network; otherwise the folder
+ *   and `none`
+ * - `time_ns`: end of the window
+ * - `age_s`: how long the peer has had this `label` and `subtype`
+ * - `weight`: number of windows that the row represents
+ * - `oracle_class`, `oracle_p_crash`: the values of `oracle.csv`, if every run has that file
+ * - `class`, `anomaly`, `probability`: the model's output, with the probabilities in the order of
+ *   `confusion_matrix.csv`
+ *
+ * With more than about 2,000 runs, `run` is an index into the dataset `names/run`.
+ */
+
 namespace ns3::neural
 {
 

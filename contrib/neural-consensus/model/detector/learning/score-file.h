@@ -18,7 +18,7 @@ class WindowDataset;
 void CheckRunNames(const WindowDataset& dataset);
 
 /**
- * Writes what a model said of each window beside what is true, as HDF5 (doc/design/more-files.md).
+ * Writes what a model said of each window beside what is true, as HDF5 (neural-hdf5-scores.cc).
  * @param dataset whose windows were scored
  * @param scores of each window
  * @param named the class that each window is given

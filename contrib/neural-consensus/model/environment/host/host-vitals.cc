@@ -18,7 +18,11 @@ NS_OBJECT_ENSURE_REGISTERED(HostVitals);
 namespace
 {
 
-// Where these are from is in doc/design/neural-detector.md.
+// Three kinds of noise follow published measurements, and the others are guesses:
+// - Slow writes make up 0.6 % of all writes in a field study (Hao et al., The Tail at Store, FAST
+//   2016). Here they are ten times as frequent, so that short runs contain some.
+// - Frame errors have a stable rate on a link, whatever its load (Zhuo et al., SIGCOMM 2017).
+// - Failing disks show no sign beforehand in 56 % of the cases (Pinheiro et al., FAST 2007).
 
 /** What a gauge is like on a healthy host; shares of what there is. */
 struct GaugeKind

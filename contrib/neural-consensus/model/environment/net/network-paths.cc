@@ -17,6 +17,21 @@
 #include <algorithm>
 #include <string>
 
+/**
+ * @file
+ * The search for paths does not know these things:
+ * - Loss on a path: collisions, full queues, error models, and a bit rate that needs more power
+ *   than the detection of a frame.
+ * - Fading and other loss models that are random or your own, since asking them would change the
+ *   run.
+ * - The range of radios other than Wi-Fi and 802.15.4, or of nodes without an aggregated
+ *   `MobilityModel`. It assumes the default power and sensitivity for 802.15.4.
+ * - The search for a route. With AODV, DSDV, DSR, random ECMP or an unknown protocol, any chain of
+ *   working hops counts as a path.
+ * - The time until a station or phone notices that it is out of range, and failures inside a mobile
+ *   core network.
+ */
+
 namespace ns3
 {
 

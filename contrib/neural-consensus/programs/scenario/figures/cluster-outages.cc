@@ -10,6 +10,39 @@
 #include <numeric>
 #include <utility>
 
+/**
+ * @file
+ * A cluster is down while it cannot commit, and while its clients get no answers
+ * (unanswered-times.cc).
+ *
+ * The start-up lasts until the first commit, and is left out. So that no outage hides in it, it has
+ * a limit if that commit never comes, or if a fault or a stall begins before it. The limit is
+ * `ElectionTimeoutMax` plus seven round trips and 0.1 s after the warm-up, or 10 s for servers
+ * without that attribute. The time from the limit to the first commit is downtime.
+ *
+ * A fault may only weaken the leader, which then serves for a while before it is replaced. Such a
+ * failover counts from that leader's last commit.
+ *
+ * If the run ends before the next leader's first commit, the failover has no time. There is no
+ * failover at all if an earlier leader still answers writes, as it can with a twin. With real
+ * servers that do not report their candidacy, the detection lasts until a new leader is seen.
+ *
+ * A cluster with a leader can commit while all of these conditions hold:
+ * - It has a leader that is neither crashed nor paused, and that reaches a majority of running
+ *   servers. For your own protocol, its quorum takes the place of the majority.
+ * - This leader has committed an entry in its term.
+ * - The disks of a majority are not stalled.
+ * - No failover is under way.
+ *
+ * Byzantine servers can keep a cluster working although a condition fails. Writes that are both
+ * sent and answered during such a time show this. So the time from the first of these answers to
+ * the last one does not count, except for times without answers to writes. The time before the
+ * first answer, and that after the last one, count only if a write waited unusually long in them.
+ *
+ * Answered reads show no such thing, because they need no commit. So a cluster whose disks are
+ * stalled is down even if its clients only read, and get all their answers.
+ */
+
 namespace ns3
 {
 

@@ -9,6 +9,25 @@
 #include <map>
 #include <vector>
 
+/**
+ * @file
+ * With every protocol, a cluster is down while requests wait and none is answered. This is how
+ * loss, congestion and lies cost uptime. It is the only downtime of Tendermint and of other
+ * protocols without a leader, which therefore have no such figure in a run without requests.
+ *
+ * A single lost request should not count as downtime. So a time without answers counts only if it
+ * lasts longer than the clients' `RetryTimeout`, or than their `Timeout` if that is shorter. At
+ * least two attempts in it must also have waited unusually long. Unusually long means more than
+ * twice the median latency of the answered requests, plus the default latency limit. For a request
+ * that was given up, that limit alone is enough. If such a time counts, the waits of all requests
+ * in it do.
+ *
+ * After the start-up or a time in which the cluster could not commit, clients still have to find
+ * the leader. Their search is no downtime, so a failover keeps its length whatever their retries.
+ * The search may take one `RetryTimeout` of at least 1 s, and one more for each active fault. If
+ * the answers take longer than that to return, the whole time without them counts.
+ */
+
 namespace ns3
 {
 

@@ -6,6 +6,23 @@
 
 #include <nlohmann/json.hpp>
 
+/**
+ * @file
+ * The key `brief` of summary.json has what a report shows first, in the words of `--brief`. These
+ * words are for people, and may change. It is a list with an entry for the detector of the printed
+ * table, and one for each other `detector` that diagnoses. An entry has the sentences `verdicts`
+ * and `remarks`, and the `rows` of its table. A row lacks the keys that do not apply to its run:
+ * - `number`, `fault`, `start_s`: the fault's row in `faults.csv`, its name and its start; `number`
+ *   is null for an incident without an injected fault, which also has `end_s`
+ * - `faults`: for such an incident, the numbers of the partitions that the network made and that it
+ *   concerns
+ * - `suspected_after`, `new_leader_after`: as printed
+ * - `incidents`: for each printed line, its `diagnosis`, its `known_after`, and `why` it is missing
+ *   or not right
+ * - `outcome`: as in `incidents.csv`, or `false`, or `not scored`
+ * - `late_requests`, `longest_wait`: what the fault cost the clients
+ */
+
 namespace ns3
 {
 

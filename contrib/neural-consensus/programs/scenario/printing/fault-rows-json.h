@@ -14,7 +14,7 @@ namespace ns3
  * @param faults of the run
  * @param columns that the rows have
  * @param costs of the faults; empty in a run without requests
- * @return the rows of the brief form, as summary.json stores them (doc/design/more-files.md)
+ * @return the rows of the brief form, as summary.json stores them
  */
 nlohmann::ordered_json DescribeRows(const std::vector<FaultOutcome>& faults,
                                     const FaultColumns& columns,

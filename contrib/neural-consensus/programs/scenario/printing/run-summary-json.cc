@@ -18,6 +18,64 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+/**
+ * @file
+ * The keys of summary.json that doc/reference/files.md leaves out:
+ * - `network.usual_latency_s`: the one-way latency that labels and grace periods allow for: the
+ *   topology's bound on the 99th percentile, without the moments in which a path holds back all
+ *   packets
+ * - `network.partitions`: on your own nodes, the number of partitions that the network caused by
+ *   itself
+ * - `operations`: when each `--operation` completed, or why it was abandoned
+ * - `proofs`: for each server that provably lied: the time of the first proof, the observers that
+ *   have a proof, and in how many `terms` it broke each rule of doc/design/evidence.md
+ * - `stalls_stretch_s`: with `--stalls-stretch`, the length of the part that is replayed from each
+ *   file of `--host-stalls`
+ * - `real_time`: for real servers: whether the simulation kept up with real time (`valid`), and the
+ *   date of second 0 (`began`)
+ * - `tendermint.messages_per_commit`, `.bytes_per_commit`: as for Raft, but for each block
+ * - `tendermint.most_rounds`, `.longest_pause_s`: most rounds for one height, and longest time
+ *   without a block
+ * - `tendermint.least_margin`: smallest `margin` in `votes.csv`; 0 or negative if the chain halted,
+ *   even if the missing votes were only late or lost
+ *
+ * `--protocol=none` has neither `cluster` nor `clients`. For `raft.leaderless_s`, a server runs
+ * while it is neither crashed nor paused. A leader must also exchange messages with enough running
+ * servers to form a majority.
+ *
+ * Each entry of `faults` also has these keys:
+ * - `named`: how soon single observers reported the right class, in the form of `suspected`, for
+ *   the run's first detector with classes
+ * - `named.class`: the right class
+ * - `named.reported`: the class of fault that at least half of the observers reported for longest,
+ *   or else `healthy`
+ * - `named_by`: the same for each detector, if several report classes
+ *
+ * `median_s` is the lower median over the scored `observers`, which are all that watch a faulty
+ * server, or the two ends of a faulty link. `suspected` leaves out an observer in three cases:
+ * - The observer was down when the fault began.
+ * - It already suspected the peer, and went on suspecting it throughout the fault.
+ * - It had less than 5 s to detect the fault before it crashed or the run ended, and did not detect
+ *   it.
+ *
+ * Each entry of `detectors` also has these keys:
+ * - `classifiable`: number of faults that have a class
+ * - `classes_right`: for how many of them `named.reported` is right; unlike `diagnosis.correct`,
+ *   this does not judge incidents
+ * - `diagnosis.false_s`: sum of `false_s` in `incident-spells.csv`
+ * - `decider`: what raises the suspicions: `forecast`, `classifier` or `timeout`
+ * - `decided_by`: the same in words
+ * - `forecast`: the forecast's file or name
+ * - `forecast_origin`: `shipped` (pretrained), `own`, or `control` for the baselines `constant` and
+ *   `histogram`
+ * - `deadlines_by`: how many deadlines the forecast has set, and how many a cap such as the longest
+ *   wait
+ * - `suspicions_by`: number of suspicions for each reason
+ * - `anomaly_threshold`: the anomaly score that 1 % of healthy peers exceed
+ *
+ * `model` is null for `alert-rules` and for a model in C++.
+ */
+
 namespace ns3
 {
 
