@@ -43,8 +43,8 @@ RunFiles()
          Needs::HEARTBEATS},
         {"oracle.csv",
          "oracle",
-         "oracle.csv: the output of an ideal detector that knows the hidden state of all servers, "
-         "but not the future"},
+         "oracle.csv: the output of the oracle, which knows the injected faults and reports those "
+         "that fixed rules call identifiable; it is no upper bound"},
         {"incidents.csv",
          "incidents",
          "incidents.csv: a diagnosis also by detectors without classes, and by --oracle",

@@ -10,8 +10,8 @@ namespace ns3::faults
 {
 
 /**
- * What somebody would say who knows the hidden state, but not the future: the reference of every
- * detector.
+ * Knows the injected faults but not the future, and reports those that fixed rules call
+ * identifiable. It is no upper bound: a detector can find faults that these rules leave out.
  */
 class FaultOracle
 {

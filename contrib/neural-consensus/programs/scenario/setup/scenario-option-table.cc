@@ -86,7 +86,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
         "tells the clients. A protocol that the program has added only gets its suspicions, and "
         "takes "
         "a detector or oracle without the keys below.\n"
-        "In place of a detector: oracle knows the true state; with heap, a leader transfers "
+        "In place of a detector: oracle knows the injected faults; with heap, a leader transfers "
         "leadership when the heap of --host-stalls is over full=0.7; none only orders the "
         "candidates.\n"
         "Keys: delay=NAME orders the candidates (" +
@@ -120,15 +120,10 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"config",
           Text(raw.config, "FILE"),
           "INI file with these options, one NAME=VALUE a line; the command line overrides it"},
-         {"allow-code", po::bool_switch(), ALLOW_CODE_HELP},
-         {"preset",
-          Text(raw.preset, "NAME"),
-          "options of a kind of blockchain, such as cosmos-hub (doc/real-systems/validators.md); "
-          "your own "
-          "options override them"},
          {"write-config",
           Switch(raw.writeConfig),
           "print such a file with all options and their defaults, and exit"},
+         {"allow-code", po::bool_switch(), ALLOW_CODE_HELP},
          {"allow-unused",
           Switch(options.allowsUnused),
           "only warn of an option or a key that has no effect, as of one in a file"},
@@ -211,7 +206,6 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.warmUp, "TIME", "0s"),
           "first simulates the healthy cluster for this long, such as 10min, so that detectors "
           "know the network. All other times count from its end, and results leave it out"},
-         {"servers", Text(raw.servers, "NAME|FILE"), servers.c_str()},
          {"protocol", Text(raw.protocol, "NAME"), protocols.c_str()},
          {"election-timeout",
           Text(raw.electionTimeout, "TIME[..TIME]"),
@@ -249,16 +243,6 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"transport",
           Text(raw.transport, "NAME", "udp"),
           "transport of servers and clients: udp or tcp"},
-         {"block-size",
-          Text(raw.blockSize, "BYTES"),
-          "for tendermint: size to which blocks are padded, in place of other transactions "
-          "(default: 0)"},
-         {"commit-delay",
-          Text(raw.commitDelay, "TIME"),
-          "for tendermint: pause between a decision and the next height (default: 1s)"},
-         {"powers",
-          Text(raw.powers, "N,N,..."),
-          "for tendermint: voting power of each validator (default: 1 each)"},
          {"voters",
           Text(raw.voters, "N"),
           "initial members of the cluster, 1 to N; the others wait to be added (default: all)"},
@@ -329,6 +313,23 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     }
     AddGroup(all, "Further results in the output folder, which leave the run as it is", results);
     AddGroup(all, "Further results that switch heartbeats on", ofHeartbeats);
+    AddGroup(all,
+             "Blockchains and real servers",
+             {{"preset",
+               Text(raw.preset, "NAME"),
+               "options of a kind of blockchain, such as cosmos-hub "
+               "(doc/real-systems/validators.md); your own options override them"},
+              {"block-size",
+               Text(raw.blockSize, "BYTES"),
+               "for tendermint: size to which blocks are padded, in place of other transactions "
+               "(default: 0)"},
+              {"commit-delay",
+               Text(raw.commitDelay, "TIME"),
+               "for tendermint: pause between a decision and the next height (default: 1s)"},
+              {"powers",
+               Text(raw.powers, "N,N,..."),
+               "for tendermint: voting power of each validator (default: 1 each)"},
+              {"servers", Text(raw.servers, "NAME|FILE"), servers.c_str()}});
     DescribeOwnOptions(all);
     return all;
 }
