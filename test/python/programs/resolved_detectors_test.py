@@ -232,6 +232,23 @@ class ResolvedDetectors(unittest.TestCase):
         with open(self.place / "own-run/observations.csv") as rows:
             self.assertEqual(len(next(rows).split(",")), 3 + 140)
 
+    def test_adapt_detector_and_evaluate_detector_take_the_names_of_the_pretrained_models(self):
+        data = self.place / "named-run"
+        run("consensus-scenario", "--quiet", "--duration=6s", "--nodes=3", "--profile=vitals",
+            "--observations", "--fault=host-crash@3s:node=2", f"--out={data}").check_returncode()
+
+        def results_of(model):
+            run("adapt-detector", f"--model={model}", "--hold=2s", f"--out={data}.ncm").check_returncode()
+            run("evaluate-detector", f"--model={model}", "--replicates=0", f"--data={data}",
+                f"--out={data}-scores").check_returncode()
+            return Path(f"{data}.ncm").read_bytes(), Path(f"{data}-scores/metrics.csv").read_text()
+
+        for name, file in {"neural": VITALS, "lstm": LSTM_VITALS}.items():
+            with self.subTest(name):
+                if name == "lstm" and not HAS_LIBTORCH:
+                    self.skipTest("needs LibTorch")
+                self.assertEqual(results_of(name), results_of(ROOT / file))
+
     def test_a_users_file_with_a_shipped_name_is_not_the_shipped_forecast(self):
         (self.place / "user/models").mkdir(parents=True)
         shutil.copy(self.place / "own.ncm", self.place / "user" / CORE)
