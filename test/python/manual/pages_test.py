@@ -55,6 +55,14 @@ class Links(unittest.TestCase):
         self.assertEqual({page.resolve() for page in ROOT.glob("doc/**/*.md")} - listed,
                          {(ROOT / "doc/README.md").resolve()})
 
+    def test_the_page_of_the_module_links_to_each_page_that_it_names(self):
+        page = ROOT / "contrib/neural-consensus/doc/neural-consensus.rst"
+        text = page.read_text()
+        targets = dict(re.findall(r"^\.\. _(\S+): (\S+)$", text, re.MULTILINE))
+        self.assertEqual(set(re.findall(r"`(doc/\S+?)`_", text)), set(targets))
+        self.assertEqual([link for link in targets.values() if is_missing(page, link)], [])
+        self.assertNotIn("``doc/", text)
+
     def test_the_formatter_has_not_wrapped_a_command_in_the_comment_of_an_example(self):
         """It would join the rest of a long line with the next command, without their indentation."""
         for path in ROOT.glob("examples/*.cc"):
