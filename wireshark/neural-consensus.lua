@@ -5,6 +5,9 @@
 --
 --     tshark -X lua_script:neural-consensus.lua -r server-1-0.pcap
 --
+-- If root starts Wireshark 4.4, it ignores -X and a copy in the home folder, but loads the plugin of the
+-- Debian package. To allow -X, add run_user_scripts_when_superuser = true to the global init.lua.
+--
 -- The file has four parts:
 --   1. an engine that reads formats,
 --   2. the fields, with the names that filters use,

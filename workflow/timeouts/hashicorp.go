@@ -4,6 +4,9 @@
 // network in memory. It takes the library from GOPATH; Debian's golang-github-hashicorp-raft-dev is there:
 //
 //	GO111MODULE=off GOPATH=/usr/share/gocode go run workflow/timeouts/hashicorp.go
+//
+// Over 120 crashes, the median of version 1.7.1 is within 0.1 s of the model of recommend-timeouts. Version
+// 1.5 needs 0.8 s longer.
 package main
 
 import (

@@ -16,7 +16,7 @@ enum class OwnMessages
 
 /**
  * Replays what a correct validator did, step by step, with a core, and compares output and state.
- * doc/real-systems/tendermint.md has the format.
+ * log-replay-test.cc has the format.
  * @param log one line of a file of logs
  * @param own whose messages are in it
  * @param crashes whether the validator crashes after each step, and comes back with what it had

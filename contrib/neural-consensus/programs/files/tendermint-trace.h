@@ -13,9 +13,15 @@ namespace ns3
 {
 
 /**
- * Writes tendermint-trace.ndjson (doc/real-systems/tendermint.md): where every validator was when,
- * what it decided, and what it sent and received, one event a line in the order in which it
- * happened.
+ * Writes tendermint-trace.ndjson: where every validator was when, what it decided, and what it sent
+ * and received, one event a line in the order in which it happened.
+ *
+ * Every event has the time `t` in seconds, the line number `seq`, the validator `nid` and a `name`.
+ * Its further fields depend on the name:
+ * - `Init`, `Restart`, `Crash`: none
+ * - `Enter`: `height`, `round`, `step`, `reason` (the rule of algorithm 1)
+ * - `Decide`: `height`, `round`, `value` (the block's hash, or "" for nil)
+ * - `Send`, `Receive`: `to` or `from`, `type`, and the fields of that type (tendermint-trace.cc)
  */
 class TendermintTrace
 {

@@ -15,8 +15,11 @@ namespace ns3::judge
 /** A wait in a queue is *too long* if it exceeds both this and the delay without a queue. */
 constexpr std::chrono::milliseconds HARMLESS_WAIT{10};
 
-/** A link or a path in one direction, or a server's processor or disk, that was slow without a
- * fault. */
+/**
+ * A link or a path in one direction, or a server's processor or disk, that was slow without a
+ * fault. A disk is slow if, for half of the time, a write takes both 10 ms longer than its
+ * MedianLatency and twice as long, or would do so in a bout.
+ */
 struct Congestion
 {
     enum class Cause : uint8_t

@@ -36,6 +36,11 @@ namespace ns3
  * of a height that the other has decided. Clients are those of Raft (RaftClientApplication): any
  * validator takes a command, tells it to the others, and answers once it is in a decided block.
  *
+ * Reads always go into blocks. Only votes make a validator skip to a later round, and the proposer
+ * also runs the propose timeout, as in Malachite. In the detectors' heartbeats, `attempt` is the
+ * number of rounds begun at this height, `progress` is 3 * round + step, `settled` is the last
+ * decided height, and `coordinator` says whether the sender is the proposer.
+ *
  * Whatever is signed and arrives, from whomever, is compared with what its signer said before and
  * elsewhere (doc/design/evidence.md).
  */

@@ -14,6 +14,19 @@
 #include <string_view>
 #include <utility>
 
+/**
+ * @file
+ * The defaults come from Tenderduty's example-config.yml, x/slashing of the Cosmos SDK, the Hub's
+ * settings, presets/mainnet of Ethereum's consensus-specs, rpc-client-types of Solana's agave,
+ * BNB's SlashIndicator.sol, op-conductor's health/monitor.go, seq_coordinator.go of Arbitrum's
+ * nitro, and Wormhole's processor/cleanup.go.
+ *
+ * The real Ethereum looks at epochs that are not final, and the real Wormhole at missing
+ * signatures. Tenderduty suspects a restarted validator until it votes again, which the scores
+ * count as wrong. If a validator is cut off from a monitor, other servers still forward its votes
+ * as signed statements, unless the run has --evidence=0.
+ */
+
 namespace ns3::detection
 {
 

@@ -24,6 +24,8 @@
  * - `network.usual_latency_s`: the one-way latency that labels and grace periods allow for: the
  *   topology's bound on the 99th percentile, without the moments in which a path holds back all
  *   packets
+ * - `network.path_latency_s` and `.jitter_s` are measured on heartbeats; in a run without any, they
+ *   are the topology's estimates
  * - `network.partitions`: on your own nodes, the number of partitions that the network caused by
  *   itself
  * - `operations`: when each `--operation` completed, or why it was abandoned
