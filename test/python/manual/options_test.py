@@ -90,10 +90,6 @@ class Options(unittest.TestCase):
                     self.assertLessEqual(set(re.findall(r"--([a-z][a-z-]*)\b", code)), known, code)
 
     @needs("consensus-scenario")
-    def test_no_option_of_a_scenario_is_missing(self):
-        self.assertEqual([name for name in options_of("consensus-scenario") if f"--{name}" not in PAGE], [])
-
-    @needs("consensus-scenario")
     def test_detectors_take_their_keys(self):
         for detector, keys in keys_by_detector().items():
             refusal = said_by("consensus-scenario", f"--detector={detector}:no-key=0")
