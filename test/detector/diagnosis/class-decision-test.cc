@@ -90,6 +90,7 @@ TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
     EXPECT_EQ(Decide("ssssssss", tuned), "HHHHHHHH");
     EXPECT_EQ(Decide("SSsssssH", tuned), "HSSSSSSH");
     EXPECT_EQ(Decide("SSHHHsss", tuned), "HSHHHHSS") << "a relapse";
+    EXPECT_EQ(Decide("CCHHHsss", tuned).substr(4), "HHHH") << "no relapse after a silence";
     EXPECT_EQ(Decide("ffffFffS", tuned), "HSSSFFFS");
     EXPECT_EQ(Decide("SSSSSSSS", tuned, 0.003), "HHHHHSSS");
 }
@@ -99,7 +100,7 @@ TEST(NeuralDecision, APartitionGivesNoEvidenceOfSlowness)
     Calibration tuned;
     tuned.reportRules.emplace().fill({2, 3, 0, 3});
     EXPECT_EQ(Decide("pppphhhh", tuned), "HPPPHHHH");
-    EXPECT_EQ(Decide("ppppSSSS", tuned), "HPPPSSSS");
+    EXPECT_EQ(Decide("ppppSSSS", tuned), "HPPPHSSS");
 }
 
 TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatRunsOut)

@@ -65,7 +65,8 @@ ClassReporter::AddEvidence(std::size_t failureClass, double logOdds)
     const ReportRule& rule = m_rules[failureClass];
     double& evidence = m_evidence[failureClass];
     bool& isRaised = m_raised[failureClass];
-    const bool isRelapse = m_relapseTicks > 0 && failureClass != WARNING;
+    const bool isAftermath = failureClass == SLOWNESS && m_wasSilent;
+    const bool isRelapse = m_relapseTicks > 0 && failureClass != WARNING && !isAftermath;
     const double threshold = isRelapse ? rule.threshold / 2 : rule.threshold;
     evidence = std::max(evidence + logOdds - (isRaised || isRelapse ? rule.end : rule.begin), 0.0);
     isRaised = evidence > 0 && (isRaised || evidence >= threshold);
@@ -110,6 +111,7 @@ ClassReporter::Take(const Scores& scores)
         probability[SLOWNESS] += crash;
     }
     ChooseClass(probability);
+    m_wasSilent = m_reported == NO_FAULT ? m_wasSilent : IsSilence(m_reported);
     m_relapseTicks =
         m_isTuned && m_reported != NO_FAULT ? RELAPSE_TICKS : std::max(m_relapseTicks - 1, 0);
     m_causeLead = std::min(m_causeLead + (scores.cause == m_cause ? 1 : -1), LONGEST_CAUSE_LEAD);

@@ -27,7 +27,8 @@ namespace ns3::neural
  *
  * With tuned rules, `pre-failure` is a kind of `slow`. It counts for that class, and takes its
  * place only by its odds against all other classes, and while a resource runs out. Faults
- * often come in bouts, so a report begins more easily within 3 s of another one.
+ * often come in bouts, so a report begins more easily within 3 s of another one. That does not
+ * hold for `slow` after a silence, whose lost heartbeats are still in the features.
  */
 class ClassReporter
 {
@@ -73,8 +74,9 @@ class ClassReporter
     std::array<double, CLASS_COUNT> m_evidence{};
     std::array<bool, CLASS_COUNT> m_raised{}; //!< over its threshold, and not back at 0 yet
     std::size_t m_reported{0};                //!< class by the first rule
-    double m_lead{0};      //!< of the most probable class over the reported one, summed up
-    int m_relapseTicks{0}; //!< left in which a report begins more easily
+    double m_lead{0};        //!< of the most probable class over the reported one, summed up
+    int m_relapseTicks{0};   //!< left in which a report begins more easily
+    bool m_wasSilent{false}; //!< whether the latest report of a fault was a crash or a partition
     FailureCause m_cause{FailureCause::NONE};
     int m_causeLead{0}; //!< ticks for that cause, less those for others
 };
