@@ -311,7 +311,7 @@ TEST(NeuralDataset, OnsetsOfSlownessAndWeightedFamiliesCountMore)
     const auto weighted = windowsWith(true, "lan");
     EXPECT_EQ(weighted[110].weight, 3);
     EXPECT_GT(weighted[110].emphasis, 1) << "early in the fault";
-    EXPECT_LT(weighted[590].emphasis, 1) << "late in it";
+    EXPECT_EQ(weighted[590].emphasis, 1) << "late in it";
     EXPECT_LT(weighted[610].emphasis, 1) << "just after it";
     EXPECT_EQ(weighted[690].emphasis, 1);
 }

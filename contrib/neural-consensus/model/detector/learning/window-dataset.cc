@@ -69,7 +69,8 @@ AllHealthy(const CorpusRun& run)
 
 /**
  * Most windows of slowness belong to a few long faults, but a diagnosis is won or lost in a fault's
- * first seconds. So these count more, and the late ones less.
+ * first seconds. So these count more. The late ones must not count less, or a model takes a
+ * lasting delay for a new route.
  *
  * The first healthy seconds count little. A faint fault has few symptoms, which do not show when it
  * ends. A model that paid for each late report would never be sure enough to report it.
@@ -77,14 +78,13 @@ AllHealthy(const CorpusRun& run)
 float
 EmphasisOf(const LabelledWindow& window)
 {
-    constexpr float USUAL_AGE_S = 10; // at which a slow window counts once
-    constexpr float LEAST = 0.25F;
+    constexpr float USUAL_AGE_S = 10; // from which a slow window counts once
     constexpr float MOST = 3;
     constexpr float RECOVERY_S = 2;
     constexpr float IN_RECOVERY = 0.2F;
     if (window.label == FailureClass::SLOW)
     {
-        return std::clamp(USUAL_AGE_S / (window.age + 0.01F), LEAST, MOST);
+        return std::clamp(USUAL_AGE_S / (window.age + 0.01F), 1.0F, MOST);
     }
     return window.label == FailureClass::HEALTHY && window.age < RECOVERY_S ? IN_RECOVERY : 1;
 }
