@@ -31,10 +31,6 @@ def network_of(options):
     return [option for option in options if option.startswith(("--topology", "--random-network"))]
 
 
-def drop_last_column(table: Path) -> None:
-    table.write_text("".join(line.rpartition(",")[0] + "\n" for line in table.read_text().splitlines()))
-
-
 def probe(build, network):
     """What a minute in such a network writes: the names of the features, and digests of the files that a
     shard is packed from. Remembered for a build."""
@@ -44,7 +40,6 @@ def probe(build, network):
             simulate([*PROBE_OPTIONS.split(), *network], folder)
             with (Path(folder) / "observations.csv").open() as rows:
                 features = rows.readline().strip().split(",")[3:]
-            drop_last_column(Path(folder) / "labels.csv")  # `congested`, which version 12 was frozen without
             found = {"features": features, "files": {name: sha256_of(Path(folder) / name) for name in PACKED}}
         put(known, lambda path: Path(path).write_text(json.dumps(found)))
     return json.loads(known.read_text())

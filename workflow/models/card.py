@@ -2,18 +2,10 @@
 
 import hashlib
 import json
-import struct
 from pathlib import Path
 
+from neural_consensus.model_header import header_of
 from workflow.models import recipes
-
-FIXED = struct.Struct("<11sII")  # magic, version, length of the header
-
-
-def header_of(model):
-    """The JSON at the beginning of a model file (doc/design/models.md)."""
-    _, _, length = FIXED.unpack_from(model)
-    return json.loads(model[FIXED.size : FIXED.size + length])
 
 
 def number(value):
@@ -38,6 +30,9 @@ def card(model, scores, profile, settings, version):
     option = {"lstm": "--detector=lstm:threshold=0.5", "lstm-vitals": "--detector=lstm"}.get(profile, f"--profile={profile}")
     training, corpora, split = recipes.training_of(settings, profile), recipes.corpora_of(settings, profile), settings["split"]
     fitting = recipes.fitting_of(settings, profile, "FILE")
+    chosen = settings["chosen_rules"].get(profile)
+    but = f", but those of {named(chosen)} are chosen in `workflow/models/settings.yaml`" if chosen else ""
+    radios = " Some of its runs replay recorded radios [1, 2]." * ("corpus_varied" in corpora)
     lines = [
         f"# `{profile}.ncm`",
         "",
@@ -46,9 +41,9 @@ def card(model, scores, profile, settings, version):
         "",
         "| | |",
         "|---|---|",
-        f"| trained on | the training runs of {named(corpora)}, configuration {version} |",
+        f"| trained on | the training runs of {named(corpora)}, configuration {version}.{radios} |",
         f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
-        *([f"| report rules | `evaluate-detector {fitting}` |"] if fitting else []),
+        *([f"| report rules | `evaluate-detector {fitting}`{but} |"] if fitting else []),
         f"| forecast | {settings['forecast']['recipe']}{' `lstm` does not use it.' * (profile == 'lstm')} |",
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",

@@ -79,14 +79,14 @@ rule train_model:
         " --out={output.model} --history={output.history}"
 
 
-# Without rules to fit, the trained model is the finished one.
-rule finish_model:
+# Without rules to fit, the trained model stays as it is.
+rule fit_rules_of_model:
     input:
         model="results/{models}/{shipped}/trained.ncm",
         shards=shards_of_card,
     output:
         scores="results/{models}/{shipped}/evaluation.json",
-        model="results/{models}/{shipped}.ncm",
+        model="results/{models}/{shipped}/fitted.ncm",
     params:
         split=lambda wildcards: MODELS[wildcards.models]["split"],
         fitting=lambda wildcards, output: recipes.fitting_of(MODELS[wildcards.models], wildcards.shipped, output.model),
@@ -101,11 +101,14 @@ rule finish_model:
         " {params.fitting} {params.data} --out={params.folder}"
 
 
-rule rules_of_model:
+rule finish_model:
     input:
-        "results/{models}/{shipped}.ncm",
+        model="results/{models}/{shipped}/fitted.ncm",
     output:
-        "results/{models}/{shipped}-rules.json",
+        model="results/{models}/{shipped}.ncm",
+        rules="results/{models}/{shipped}-rules.json",
+    params:
+        chosen=lambda wildcards: MODELS[wildcards.models]["chosen_rules"].get(wildcards.shipped, {}),
     script:
         "report_rules.py"
 

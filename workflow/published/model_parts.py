@@ -3,11 +3,11 @@
 
 import hashlib
 import json
-import struct
 from pathlib import Path
 
-PREFIX = struct.Struct("<11sII")  # magic, version and length of the header, as in doc/design/models.md
-WORD = 4  # bytes of a weight, and of the checksum at the end
+from neural_consensus.model_header import header_of, tensors_of
+
+WORD = 4  # bytes of a weight
 
 
 def short_hash(content: bytes) -> str:
@@ -16,15 +16,13 @@ def short_hash(content: bytes) -> str:
 
 def hashes_of(model: bytes) -> dict[str, str]:
     """The classifier includes its scaling and its report rules."""
-    *_, header_length = PREFIX.unpack_from(model)
-    header_end = PREFIX.size + header_length
-    header = json.loads(model[PREFIX.size:header_end])
+    header, tensors = header_of(model), tensors_of(model)
     forecast = header["tensors"].pop()
     if forecast["name"] != "forecast":
         raise ValueError("expected a model file with a forecast")
-    forecast_start = len(model) - WORD * (forecast["shape"][0] + 1)
-    classifier = json.dumps(header, sort_keys=True).encode() + model[header_end:forecast_start]
-    return {"forecast": short_hash(model[forecast_start:-WORD]), "classifier": short_hash(classifier)}
+    forecast_start = len(tensors) - WORD * forecast["shape"][0]
+    classifier = json.dumps(header, sort_keys=True).encode() + tensors[:forecast_start]
+    return {"forecast": short_hash(tensors[forecast_start:]), "classifier": short_hash(classifier)}
 
 
 def shipped_hash(root: Path, part: str) -> str:

@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: MIT
 """How each part of a model is trained: further from given weights, or from scratch."""
 
-import json
 import math
-import struct
 import subprocess
 import sys
-import zlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from neural_consensus.model_header import header_of, with_header
 from neural_consensus.programs import program
 
 OF_CLASSIFIER = ("--known=labels", "--weights-only", "--all-windows", "--input-noise=0.2")
@@ -19,7 +17,6 @@ LONGER_FROM_SCRATCH = 4  # times the epochs of fine-tuning
 NETWORK = ("--type=streaming", "--profile=vitals", "--causes=1", "--window=10", "--dropout=0",
            "--all-windows=1", "--least-scale=1")
 WEIGHT_OF_FAULTS = 10  # against health, in a training from scratch; the pretrained classifier has 7 to 20
-PREFIX = struct.Struct("<11sII")  # of a model file: magic, version, and the length of the header
 
 
 def call(name: str, *options: str, environment: Mapping[str, str] | None = None) -> None:
@@ -32,12 +29,9 @@ def weigh_faults_alike(model: Path) -> None:
     """Further training weighs each class by its offset. train-detector fits the offsets to its validation,
     and a class that a short run lacks would outweigh all others."""
     content = model.read_bytes()
-    magic, version, length = PREFIX.unpack_from(content)
-    header = json.loads(content[PREFIX.size:PREFIX.size + length])
+    header = header_of(content)
     header["class_offsets"] = [0] + [-math.log(WEIGHT_OF_FAULTS)] * (len(header["classes"]) - 1)
-    text = json.dumps(header).encode()
-    checked = PREFIX.pack(magic, version, len(text)) + text + content[PREFIX.size + length:-4]
-    model.write_bytes(checked + struct.pack("<I", zlib.crc32(checked)))
+    model.write_bytes(with_header(content, header))
 
 
 @dataclass(frozen=True)

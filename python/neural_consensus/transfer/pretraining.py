@@ -21,7 +21,7 @@ TRAINED_ON = {
     CLASSIFIER: Data(topologies=("lan", "csma", "star", "mesh", "dumbbell", "wan", "multi-az", "internet",
                                  "starlink", "lte", "lte-driving", "anything", "shifting", "leaf-spine",
                                  "wifi"),
-                     recordings=()),
+                     recordings=("us-drive", "china-5g")),
     # lte-driving is fitted to us-drive.
     FORECAST: Data(topologies=("lte-driving",), recordings=("us-drive", "china-5g")),
 }

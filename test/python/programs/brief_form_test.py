@@ -12,6 +12,7 @@ from simulating import PROGRAMS, ROOT, Runs
 CRASH = ["--duration=12s", "--fault=host-crash@5s+5s:node=leader"]
 THREE_FAULTS = ["--topology=wan", "--warm-up=2min", "--duration=50s", "--fault=host-crash@5s+8s:node=3",
                 "--fault=slow-cpu@20s+8s:node=1", "--fault=partition@35s+8s:groups=1.2|3.4.5"]
+EARLIER = ROOT / "test/compatibility/models/version-8.ncm"  # was trained on no noisy hosts
 BRIEF_HEAD, VERBOSE_HEAD = "new leader after", "new leader committed after"
 
 
@@ -80,7 +81,7 @@ class BriefForm(Runs):
             "--detector=fixed-timeout:timeout=3s --fault=host-crash@5s+1s:node=2": "server 2 MISSED",
             "--detector=neural --fault=slow-cpu@0s:node=2,delay=1ms": r"server 2 - MISSED",
             "--detector=neural --fault=byzantine-selective@15s:node=2,to=1": "WRONG: server 1 does not",
-            "--detector=neural:model=models/vitals-narrow.ncm --ns3::HostVitals::Noise=4 --duration=10s":
+            f"--detector=neural:model={EARLIER} --ns3::HostVitals::Noise=4 --duration=10s":
                 r"\d none - FALSE: server \d",
             "--detector=neural --fault=clock-skew@15s:node=2": "server 2 - none expected",
         }.items():

@@ -9,9 +9,9 @@ import unittest
 
 import yaml
 
+from neural_consensus.model_header import header_of
 from neural_consensus.sweep.figures import rows_of
 from simulating import PROGRAMS, ROOT, Runs
-from workflow.models.card import header_of
 
 PARTITION = "--fault=partition@20s+10s:groups=1.2|3.4.5"
 

@@ -7,7 +7,7 @@ import unittest
 from simulating import PROGRAMS, Runs
 
 FAULTS = ("--warm-up=1min", "--duration=80s", "--brief", "--fault=slow-link@2s+3s:node=1,exact=1",
-          "--fault=slow-link@20s+12s:node=1,exact=1", "--fault=slow-cpu@45s+4s:node=2,exact=1",
+          "--fault=slow-link@24s+12s:node=1,exact=1", "--fault=slow-cpu@45s+4s:node=2,exact=1",
           "--fault=pause@60s+3s:node=3,exact=1", "--fault=host-crash@70s+3s:node=4,exact=1")
 LINK, CPU, OTHERS = "1 slow: link", "2 slow: processor", ["3 paused", "4 crashed"]
 BLAMES_ALL = """

@@ -3,7 +3,7 @@
 
 import unittest
 
-from simulating import Runs
+from simulating import ROOT, Runs
 
 from neural_consensus import data
 
@@ -82,8 +82,8 @@ class NaturalSlowness(Runs):
         self.assertAlmostEqual(summary["detectors"]["neural"]["diagnosis"]["false_s"], 30, delta=3)
 
     def test_a_cluster_that_does_not_work_gets_no_advice_to_adapt(self):
-        noisy = ("--detector=neural:model=models/vitals-narrow.ncm", "--ns3::HostVitals::Noise=4",
-                 "--duration=2min")
+        noisy = (f"--detector=neural:model={ROOT}/test/compatibility/models/version-8.ncm",
+                 "--ns3::HostVitals::Noise=4", "--duration=2min")
         for options, is_advised in [([], True), (["--ns3::RaftApplication::ElectionTimeoutMin=1h",
                                                   "--ns3::RaftApplication::ElectionTimeoutMax=2h"], False)]:
             summary = self.simulate(*noisy, *options)

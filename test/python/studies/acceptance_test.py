@@ -11,11 +11,11 @@ from pathlib import Path
 import pandas as pd
 import yaml
 
+from neural_consensus.model_header import header_of
 from neural_consensus.sweep.runner import Runner
 from workflow.acceptance.goals import verdicts_of
 from workflow.acceptance.runs import COLUMNS, scores_of_trials
 from workflow.acceptance.trials import Trial, long_trials, trials_of_faults
-from workflow.models.card import header_of
 from workflow.models.recipes import training_of
 from workflow.shared.presets import case_of
 from workflow.shared.shard import sha256_of
