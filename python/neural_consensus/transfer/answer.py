@@ -12,7 +12,7 @@ from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED,
 from neural_consensus.compare.scoring.suspicions import FALSE_POSITIVES
 from neural_consensus.texts import aligned, markdown, without_markup
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, label_of
-from neural_consensus.transfer.figures import OF_TIMEOUT, Result, Value
+from neural_consensus.transfer.figures import GAIN, OF_TIMEOUT, Result, Value
 
 WIDTH = 100  # of the terminal's sentences
 INTERVALS = "95\N{NO-BREAK SPACE}% intervals"
@@ -37,14 +37,14 @@ def mark_of(result: Result, source: str, target: str, minutes: float) -> str:
     if not result.is_of_classifier:
         return ""
     needless = sum(result.at(source, target, minutes, each).value for each in (FALSE_WHEN_HEALTHY, CONGESTED))
-    return "*" * (needless > UNUSABLE_NOISE)
+    return "*" * (round(needless) > UNUSABLE_NOISE)
 
 
 def on_marks(result: Result) -> str:
     """A sentence to append."""
     has_marks = any(mark_of(result, *key[:3]) for key in result.values)
-    return (f" A model with * has over {UNUSABLE_NOISE} needless incidents an hour, and owes diagnoses to "
-            "chance.") * has_marks
+    return (f" A model with * has over {UNUSABLE_NOISE} incidents an hour that are false or of natural "
+            "slowness, and may owe diagnoses to chance.") * has_marks
 
 
 def minutes_needed(result: Result, source: str, target: str) -> str:
@@ -63,13 +63,18 @@ def sentence_on(result: Result, target: str) -> str:
         return (f"On {name}, the unchanged pretrained forecast detects a crash after "
                 f"{with_interval(result, own, ' s')}, where the best timeout takes {timeout} s, and a "
                 f"forecast from scratch needs {needed} {unit} to match it.")
-    incidents = result.at(PRETRAINED, target, 0, ALL_INCIDENTS).value
+    incidents = result.at(PRETRAINED, target, 0, ALL_INCIDENTS)
     sentence = (f"On {name}, the unchanged pretrained model diagnoses {with_interval(result, own, ' %')} of "
-                f"the faults, with {incidents:.0f} incidents in a healthy hour, and a model from scratch "
-                f"needs {needed} labelled {unit} to match it.")
+                f"the faults, with {incidents.value:.0f} incidents ({incidents.low:.0f} to "
+                f"{incidents.high:.0f}) in a healthy hour, and a model from scratch needs {needed} labelled "
+                f"{unit} to match it.")
     reached = result.minutes_to_reach(PRETRAINED, target)
     if reached and reached[0] != result.minutes_to_match(PRETRAINED, target):
         sentence += f" With {reached[0]:g}, it diagnoses as many, but opens clearly more incidents."
+    most = result.experiment.minutes[-1]
+    if not reached and result.at(SCRATCH, target, most, GAIN).high >= 0:
+        share = text_of(result, result.at(SCRATCH, target, most).value)
+        sentence += f" With {most:g}, it diagnoses {share} %, which may be fewer by chance."
     return sentence
 
 
@@ -90,7 +95,8 @@ def table_of(result: Result, has_intervals: bool) -> list[list[str]]:
     rows = [["target", "source", "unchanged", *sizes, "scratch needs"]]
     for target, source in itertools.product(experiment.targets, (*experiment.sources, SCRATCH)):
         cells = [cell_of(result, source, target, each, has_intervals) for each in (0, *experiment.minutes)]
-        needed = "-" if source == SCRATCH else f"{minutes_needed(result, source, target)} min"
+        is_no_goal = source == SCRATCH or mark_of(result, source, target, 0)
+        needed = "-" if is_no_goal else f"{minutes_needed(result, source, target)} min"
         rows.append([names[target] * (source == PRETRAINED), names[source], *cells, needed])
     return rows
 

@@ -11,13 +11,13 @@ import pandas as pd
 from neural_consensus.adapt.changes import AFTER, BEFORE, equal_rates, pooled, time_at
 from neural_consensus.adapt.decisions import more_incidents
 from neural_consensus.adapt.parts import CLASSIFIER
-from neural_consensus.compare.figures import FIGURES, NO_VALUE, difference_of, estimate_of
+from neural_consensus.compare.figures import FIGURES, NO_VALUE, estimate_of
 from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_SECONDS,
                                                         FALSE_WHEN_HEALTHY)
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 from neural_consensus.importers.program import stop
-from neural_consensus.intervals import mean_interval
+from neural_consensus.intervals import jackknife_interval, mean_interval, paired_interval
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment, label_of
 
 OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS)
@@ -38,6 +38,17 @@ class Value(NamedTuple):
     high: float = NO_VALUE
 
 
+def gain_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Value:
+    """Both have a row for each fault, in the same order. Few seeds may agree by chance, so the interval is at
+    least that of the faults which only one model diagnoses."""
+    ours, theirs = (each.set_index(["seed", each.groupby("seed").cumcount()]).part for each in (ours, theirs))
+    gains = (ours - theirs).dropna()
+    sums, counts = (gains.groupby("seed").agg([how]).to_numpy(float) for how in ("sum", "size"))
+    value, low, high = jackknife_interval(sums, counts)
+    least, most = paired_interval((gains > 0).sum(), (gains < 0).sum(), len(gains))
+    return Value(value, *np.clip([np.fmin(low, least), np.fmax(high, most)], -1, 1))
+
+
 def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) -> Iterator[tuple[Key, Value]]:
     by_seed = scores.groupby(["detector", "figure", "seed"], as_index=False)[
         ["part", "whole", "squares", "is_capped"]].sum()
@@ -45,16 +56,18 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
     def rows_of(source: str, minutes: float, figure: str) -> pd.DataFrame:
         return by_seed[(by_seed.detector == label_of(source, minutes)) & (by_seed.figure == figure)]
 
-    pretrained = rows_of(PRETRAINED, 0, DIAGNOSED)
+    def faults_of(source: str, minutes: float) -> pd.DataFrame:
+        return scores[(scores.detector == label_of(source, minutes)) & (scores.figure == DIAGNOSED)]
+
+    pretrained = faults_of(PRETRAINED, 0)
     if pretrained.empty:
         stop(f"{target}: no fault was scored: expected a longer --duration")
     for source, minutes in experiment.models:
         for figure in OF_CLASSIFIERS:
             estimate = estimate_of(rows_of(source, minutes, figure), FIGURES["classes"][figure])
             yield Key(source, target, minutes, figure), Value(*estimate[:3])
-        gain = difference_of(rows_of(source, minutes, DIAGNOSED), pretrained)
-        if gain and (source, minutes) != (PRETRAINED, 0):
-            yield Key(source, target, minutes, GAIN), Value(*gain[:3])
+        if (source, minutes) != (PRETRAINED, 0):
+            yield Key(source, target, minutes, GAIN), gain_of(faults_of(source, minutes), pretrained)
 
 
 def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> Iterator[tuple[Key, Value]]:

@@ -56,16 +56,17 @@ def draw_curves(axes: Any, result: Result, target: str, figure: str) -> None:
     axes.set_xlim(-SPREAD, len(sizes) - 1 + SPREAD)
 
 
-def scale_axis(axes: Any, figure: str) -> None:
+def scale_axes(row: Any, figure: str) -> None:
     """One model may open a hundred times the incidents of another, or take ten times as long."""
-    if figure == ALL_INCIDENTS:
-        axes.set_yscale("symlog", linthresh=10, linscale=0.6)
-        axes.yaxis.set_major_formatter("{x:g}")
-        axes.set_ylim(0, max(1.3 * axes.dataLim.y1, 10))
-    elif figure == DETECTION:
-        axes.set_yscale("log")
-        axes.yaxis.set_major_formatter("{x:g}")
-        axes.yaxis.set_minor_formatter("{x:g}" if axes.dataLim.y1 < 10 * axes.dataLim.y0 else "")
+    for axes in row:
+        if figure == ALL_INCIDENTS:
+            axes.set_yscale("symlog", linthresh=10, linscale=0.6)
+            axes.yaxis.set_major_formatter("{x:g}")
+            axes.set_ylim(0, max(10, *(1.3 * each.dataLim.y1 for each in row)))
+        elif figure == DETECTION:
+            axes.set_yscale("log")
+            axes.yaxis.set_major_formatter("{x:g}")
+            axes.yaxis.set_minor_formatter("{x:g}" if axes.dataLim.y1 < 10 * axes.dataLim.y0 else "")
 
 
 def draw_curve(result: Result, path: Path, also: str) -> None:
@@ -88,12 +89,13 @@ def draw_curve(result: Result, path: Path, also: str) -> None:
             axes.set_visible(False)
     for row, figure in zip(panels, itertools.cycle(figures)):
         row[0].set_ylabel(TITLES[figure])
-        for axes in row[:1] if result.is_of_classifier else row:
-            scale_axis(axes, figure)
+        scale_axes(row, figure)
     drawing.align_ylabels()
     drawing.tight_layout()
-    drawing.legend(*panels[0, 0].get_legend_handles_labels(), loc="lower center", bbox_to_anchor=(0.5, 0.99),
-                   ncol=2 * columns)
+    lines, labels = panels[0, 0].get_legend_handles_labels()
+    rows = math.ceil(len(labels) / (2 * columns))
+    drawing.legend(lines, labels, loc="lower center", bbox_to_anchor=(0.5, 0.99),
+                   ncol=math.ceil(len(labels) / rows))
     equal = "" if result.is_of_classifier else "All have equal false positives. "
     save(drawing, path, f"At 0 minutes, a source is unchanged. {equal}{on_seeds(result)}", also)
 

@@ -38,7 +38,8 @@ def add_run_options(options: Options, duration_min: int = 5) -> None:
         help="networks with options of their own, in lines such as 'lossy: {topology: wan, loss: 0.01}'; "
              "'standard', 'rough' or 'congested' for that file in configs/cases")
     add("--program", metavar="FILE", help="one of your own with ConsensusScenarioMain(), as the simulator")
-    add("--warm-up", type=seconds, default=600, metavar="TIME", help="before each run (default: 10min)")
+    add("--warm-up", type=seconds, default=600, metavar="TIME",
+        help="before each run (default: 10min); adapt and transfer give a classifier at most 310s")
     add("--duration", type=seconds, default=60 * duration_min, metavar="TIME",
         help=f"of the healthy runs and of those with random faults (default: {duration_min}min)")
     add("--fault", action="append", default=[], help="to classify and predict; compare then has no others")

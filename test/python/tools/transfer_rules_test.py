@@ -13,7 +13,7 @@ from sweeping import InFolder
 from neural_consensus.adapt.parts import Classifier
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, FALSE_AMONG_FAULTS, NOISE
-from neural_consensus.transfer import answer, options, pretraining
+from neural_consensus.transfer import answer, options, pictures, pretraining
 from neural_consensus.transfer.experiment import Experiment, label_of
 from neural_consensus.transfer.figures import OF_CLASSIFIERS, Result
 
@@ -45,12 +45,21 @@ class Answer(unittest.TestCase):
         for scratch, incidents, words in [
                 ((40, 70, 80), (0, 0, 0), "needs 15 labelled minutes to match it. target"),
                 ((75, 75, 80), (0, 0, 0), "needs at most 5 labelled"),
-                ((40, 55, 69), (0, 0, 0), "needs more than 60 labelled"),
+                ((40, 55, 60), (0, 0, 0), "needs more than 60 labelled minutes to match it. target"),
+                ((40, 55, 69), (0, 0, 0), "more than 60 .* With 60, it diagnoses 69 %, which may be"),
                 ((40, 75, 80), (0, 2, 0), "needs 60 labelled .* With 15, .* more incidents")]:
             said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
             with self.subTest(words):
                 self.assertRegex(said, r"^On lte, the unchanged pretrained model diagnoses 70 % \(65 to 75\) "
-                                       f"of the faults, with 0 incidents in a healthy hour, .* {words}")
+                                       rf"of the faults, with 0 incidents \(0 to 7\) in a healthy hour, .* {words}")
+
+    def test_a_gain_has_the_interval_of_the_faults_that_differ_also_with_one_seed(self):
+        whole = result_of((70, 70, 70))
+        scores = whole.scores[whole.scores.seed == 0].copy()
+        swapped = (scores.detector == label_of("scratch", 60)) & (scores.figure == DIAGNOSED)
+        scores.loc[swapped, "part"] = scores.part[swapped].to_numpy()[::-1]
+        gain = Result(whole.experiment, scores).at("scratch", "lte", 60, "named_minus_pretrained")
+        self.assertEqual([round(each, 2) for each in gain], [0, -0.15, 0.15])
 
     def test_each_source_has_its_own_minutes(self):
         rows = answer.table_of(result_of((40, 55, 69)), has_intervals=False)
@@ -60,6 +69,14 @@ class Answer(unittest.TestCase):
     def test_a_model_that_reports_all_the_time_is_marked(self):
         *_, scratch = answer.table_of(result_of((40, 55, 69), incidents=(2, 0, 0)), has_intervals=False)
         self.assertEqual(scratch[3:5], ["40*; 120 of 120", "55; 0 of 0"])
+
+    def test_the_axis_of_incidents_has_room_for_all_targets(self):
+        _, row = pictures.plt.subplots(1, 2, sharey=True)
+        self.addCleanup(pictures.plt.close)
+        for axes, incidents in zip(row, (5, 1650)):
+            axes.plot([0], [incidents])
+        pictures.scale_axes(row, "healthy_incidents")
+        self.assertGreater(row[1].get_ylim()[1], 1650)
 
     def test_intervals_widen_with_the_spread_of_the_seeds_and_stay_shares(self):
         steady, varied = (result_of((40, 60, 85), spread=each).at("scratch", "lte", 60) for each in (0, 10))
@@ -110,8 +127,8 @@ class Plan(InFolder):
         data = {"classifier": pretraining.Data(("wan", "lte-driving"), ("us-drive",))}
         with mock.patch.dict(pretraining.TRAINED_ON, data):
             self.experiment_of("--topology=lan,radios:beats.csv,radios:examples/phone-drives.csv.gz,wan")
-        expected = ["not trained on the kind of network of lan",
-                    "recordings us-drive, so radios:beats.csv is held out only",
+        expected = ["not trained on lan, but may know similar",
+                    "trained on us-drive, so radios:beats.csv is held out only",
                     "not held out: .* kind lte-driving", "wan is not held out"]
         for said, words in zip(self.on_pretraining, expected, strict=True):
             self.assertRegex(said, words)
