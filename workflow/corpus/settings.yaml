@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 13         # of this configuration: raise it whenever a corpus made by it would change
+  version: 14         # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -111,7 +111,7 @@ corpus_varied:
              leaf-spine, wifi, bottleneck, thin-links, busy-links, busy-processors, slow-heartbeats, no-protocol,
              many-servers, light-loss, worn-disks, slow-leaks, three-servers, slow-disks, idle-disks, liars-in-turn,
              twin-leaders, dense-faults, healthy, dense-on-radios, healthy-radios, dense-in-queues, healthy-pauses,
-             noisy-disks]
+             noisy-disks, healthy-noise]
   run_s: 240
   thinning: 1
   observers: 2 # of each peer are kept; the others see much the same
@@ -407,6 +407,13 @@ corpus_varied:
         fault_keys: {slow-disk: [["node={node}"], ["factor=30..120"]]}
         gaps_s: [15..25]
         conditions: {"ns3::HostVitals::Noise": {share: 1, values: [2..4]}}
+    # Without these, a model learns that disks on noisy hosts fail often.
+    healthy-noise:
+      number: 39
+      drawn: true
+      topologies: *wired
+      share: 0.9
+      generator: {<<: *healthy, conditions: {"ns3::HostVitals::Noise": {share: 1, values: [2..4]}}}
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:
