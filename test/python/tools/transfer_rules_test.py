@@ -51,7 +51,8 @@ class Answer(unittest.TestCase):
             said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
             with self.subTest(words):
                 self.assertRegex(said, r"^On lte, the unchanged pretrained model diagnoses 70 % \(65 to 75\) "
-                                       rf"of the faults, with 0 incidents \(0 to 7\) in a healthy hour, .* {words}")
+                                       rf"of the faults, with 0 incidents \(0 to 7\) "
+                                       f"in a healthy hour, .* {words}")
 
     def test_a_gain_has_the_interval_of_the_faults_that_differ_also_with_one_seed(self):
         whole = result_of((70, 70, 70))
