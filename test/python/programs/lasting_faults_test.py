@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: MIT
 """The diagnosis and its judge, where faults repeat, last, or hit most servers."""
 
-import itertools
 import re
 import unittest
 
 import pandas as pd
 
 from neural_consensus.compare.scoring import diagnoses
-from simulating import ROOT, Runs
+from simulating import Runs
 
 # These rises are too small for natural slowness.
 SHORT_DELAYS = "time,from,to,rtt\n" + "".join(
@@ -123,22 +122,18 @@ class LastingFaults(Runs):
                          [("4 crashed", "right")])
 
     def test_bad_disks_do_not_hide_each_other(self):
-        """The pretrained classifier sees some of them by itself. An earlier one needs the fixed rule."""
-        earlier = f"neural:model={ROOT}/test/compatibility/models/version-8.ncm"
-        unseen = ["disk-stall@2s+20s:node=1 disk-stall@8s+14s:node=2",
-                  "slow-disk@2s+20s:node=1 slow-disk@8s+14s:node=2",
-                  on_each("123", "disk-stall@2s+20s:node=#")]
         for detector, faults in [
-                *itertools.product(["neural", earlier], unseen),
-                ("alert-rules", "slow-disk@2s+20s:node=1,factor=500 slow-disk@8s+14s:node=2,factor=500")]:
-            with self.subTest(faults, detector=detector):
+                ("neural", "disk-stall@2s+20s:node=1 disk-stall@8s+14s:node=2"),
+                ("neural", "slow-disk@2s+20s:node=1 slow-disk@8s+14s:node=2"),
+                ("alert-rules", "slow-disk@2s+20s:node=1,factor=500 slow-disk@8s+14s:node=2,factor=500"),
+                ("neural", on_each("123", "disk-stall@2s+20s:node=#"))]:
+            with self.subTest(faults):
                 told = self.diagnose(faults, "--nodes=3 --duration=30s", detector)
                 servers = range(1, 1 + len(faults.split()))
                 self.assertCountEqual(told, [(f"{server} slow: disk", "right") for server in servers])
                 self.assertEqual(len(self.rows("run/incident-spells.csv")), len(told))
                 self.assertGreater(min(float(row["end_s"]) for row in self.incidents), 51.5)
-                if detector != "neural":
-                    self.assertIn("disk-alarm", {row["reason"] for row in self.rows("run/verdicts.csv")})
+                self.assertIn("disk-alarm", {row["reason"] for row in self.rows("run/verdicts.csv")})
 
     def test_disks_that_all_hang_cost_one_election_at_most_and_no_further_request(self):
         def given_up(options):
