@@ -88,4 +88,4 @@ recordings:
     Seattle: {name: Starlink Seattle, source: starlink-2023, files: '^no-isl-ping-gw-seattle-230911-170535'}
     Lagos: {name: Starlink Lagos, source: starlink-2023, files: '^isl-ping-gw-lagos-230911-172603'}
     OneWeb: {name: OneWeb Iowa, source: oneweb-iowa, files: '^oneweb_iowa_latency'}
-    Robot: {name: Wi-Fi robot, source: robot-wifi, files: '^tyrell_roundtrip011'}
+    Robot: {name: Wi-Fi robot, source: robot-wifi, files: '^tyrell_roundtrip011\.csv'}

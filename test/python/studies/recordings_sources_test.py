@@ -5,7 +5,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from workflow.recordings.sources import answers, echoes, logcat, requests, ros, waiting
+import yaml
+
+from workflow.recordings.sources import answers, chosen, echoes, logcat, requests, ros, waiting
 
 
 def converted(convert, *texts):
@@ -51,6 +53,15 @@ class Sources(unittest.TestCase):
         half_hours = "1800000\n" * 10
         self.assertEqual(converted(requests, half_hours + "70\n")[1:],
                          ["0,1800000", "1800000,3600000", "3600000,3600070"])
+
+    def test_the_round_trips_of_the_robot_are_chosen_without_their_description(self):
+        root = Path(__file__).parents[3]
+        settings = yaml.safe_load((root / "workflow/recordings/settings.yaml").read_text())
+        with tempfile.TemporaryDirectory() as folder:
+            for name in ("tyrell_roundtrip011.csv", "tyrell_roundtrip011_metadata.txt"):
+                Path(folder, name).touch()
+            files = chosen(Path(folder), settings["recordings"]["public"]["Robot"]["files"])
+        self.assertEqual([file.name for file in files], ["tyrell_roundtrip011.csv"])
 
 
 if __name__ == "__main__":
