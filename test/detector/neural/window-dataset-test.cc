@@ -312,6 +312,5 @@ TEST(NeuralDataset, OnsetsOfSlownessAndWeightedFamiliesCountMore)
     EXPECT_EQ(weighted[110].weight, 3);
     EXPECT_GT(weighted[110].emphasis, 1) << "early in the fault";
     EXPECT_EQ(weighted[590].emphasis, 1) << "late in it";
-    EXPECT_LT(weighted[610].emphasis, 1) << "just after it";
-    EXPECT_EQ(weighted[690].emphasis, 1);
+    EXPECT_EQ(weighted[610].emphasis, 1) << "just after it";
 }

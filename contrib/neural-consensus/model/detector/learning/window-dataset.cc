@@ -71,22 +71,15 @@ AllHealthy(const CorpusRun& run)
  * Most windows of slowness belong to a few long faults, but a diagnosis is won or lost in a fault's
  * first seconds. So these count more. The late ones must not count less, or a model takes a
  * lasting delay for a new route.
- *
- * The first healthy seconds count little. A faint fault has few symptoms, which do not show when it
- * ends. A model that paid for each late report would never be sure enough to report it.
  */
 float
 EmphasisOf(const LabelledWindow& window)
 {
     constexpr float USUAL_AGE_S = 10; // from which a slow window counts once
     constexpr float MOST = 3;
-    constexpr float RECOVERY_S = 2;
-    constexpr float IN_RECOVERY = 0.2F;
-    if (window.label == FailureClass::SLOW)
-    {
-        return std::clamp(USUAL_AGE_S / (window.age + 0.01F), 1.0F, MOST);
-    }
-    return window.label == FailureClass::HEALTHY && window.age < RECOVERY_S ? IN_RECOVERY : 1;
+    return window.label == FailureClass::SLOW
+               ? std::clamp(USUAL_AGE_S / (window.age + 0.01F), 1.0F, MOST)
+               : 1;
 }
 
 /** @return what the last row of a window says of it, where its label has stood for so long */
