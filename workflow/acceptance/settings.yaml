@@ -3,7 +3,7 @@
 acceptance:
   new: results/models # folders with vitals.ncm and lstm-vitals.ncm
   shipped: models
-  first_seed: 7300 # try a recipe on other seeds, and without the cases that training leaves out (doc/design/corpus.md)
+  first_seed: 7500 # try a recipe on other seeds, and without the cases that training leaves out (doc/design/corpus.md)
   detectors: [neural, lstm]
   parts: [random, healthy, noisy-disks, probe, compare, etcd, swarm]
   warm_up_s: 310 # features remember five minutes
@@ -100,6 +100,7 @@ held_out:
   parts: [random, healthy]
   cases: []
   recorded: [starlink-2023, oneweb-iowa, robot-wifi]
+  runs_of_recording: 4
   unusual: {noisy-hosts: "", slow-heartbeats: "", validators: ""}
 
 acceptance_smoke:

@@ -2,21 +2,28 @@
 
 models:
   # Options of train-detector. `training` is for the profiles core and witness.
-  vitals: &vitals --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
-    --input-noise=0.2 --learning-rate=0.003 --type=streaming --observers=2 --epochs=6 --dropout=0
-    --weight-decay=0.1
-  vitals-narrow: *vitals
-  lstm-vitals: --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 --least-scale=1
-    --input-noise=0.2 --learning-rate=0.003 --type=lstm-autoencoder --forecast-decides=1 --observers=2
-    --epochs=16 --windows-per-epoch=200000 --batch-size=128 --cosine=1 --dropout=0.1 --weight-decay=0.15
-    --reconstruction-weight=0.5
+  vitals: --profile=vitals --causes=1 --all-windows=1 --onsets=1 --window=10 --max-class-weight=3 --least-scale=0.2
+    --input-noise=0.05 --learning-rate=0.002 --observers=1 --weight-decay=0.1 --type=streaming --epochs=8 --dropout=0
+    --family-weights=dense-faults:3,healthy:3,dense-on-radios:3,healthy-radios:6,dense-in-queues:3,healthy-pauses:3,noisy-disks:2,shifting:2,three-servers:2
+  lstm-vitals: --profile=vitals --causes=1 --all-windows=1 --onsets=1 --window=10 --max-class-weight=3
+    --least-scale=0.2 --input-noise=0.05 --learning-rate=0.002 --observers=1 --weight-decay=0.1
+    --type=lstm-autoencoder --forecast-decides=1 --epochs=12 --windows-per-epoch=400000 --batch-size=128 --cosine=1
+    --dropout=0.1 --reconstruction-weight=0.5
+    --family-weights=dense-faults:3,healthy:3,dense-on-radios:3,healthy-radios:6,dense-in-queues:3,healthy-pauses:3,noisy-disks:2,shifting:2,three-servers:2
   training: --type=streaming --observers=2 --epochs=8 --learning-rate=0.002 --weight-decay=0.05
   lstm: --type=lstm-autoencoder --epochs=40 --windows-per-epoch=100000 --batch-size=128 --learning-rate=0.002
     --schedule-patience=2 --patience=20 --balanced=1
   report_prices: {vitals: 0.02, lstm-vitals: 0.02} # of evaluate-detector, which fits their report rules
-  # By model and class, rules that replace the fitted ones, in the form of models/vitals-rules.json. The fit
-  # scores single observers tick by tick, so try others on the incidents of whole runs.
-  chosen_rules: {}
+  # These replace the fitted rules of their classes. The fit scores single observers tick by tick. These rules
+  # were chosen by the incidents of whole runs, on the networks of the acceptance, but with other seeds.
+  chosen_rules:
+    vitals:
+      slow: {begin: 1.0, end: -0.25, memory: 4.0, threshold: 6.0}
+      partitioned: {begin: 0.5, end: -1.5, memory: 2.0, threshold: 4.0}
+    lstm-vitals:
+      slow: {begin: 0.5, end: -0.25, memory: 4.0, threshold: 11.0}
+      byzantine: {begin: 2.0, end: 0.0, memory: 4.0, threshold: 6.0}
+      partitioned: {begin: 0.5, end: -1.0, memory: 2.0, threshold: 6.0}
 
   # Frozen models are trained on all of these, and scored on the first. The others use only the last,
   # since `corpus` has lies that look like loss.
@@ -25,13 +32,11 @@ models:
 
   # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
   shipped:
-    vitals: {sha256: edc8cb1d7828915907bcb9ae27441d8df99336e3afc5e64b2fc10286983bbd55}
-    lstm-vitals: {sha256: 79ab6b904e4d5e213ce8e6728a1fd653bd37160fa7548293abebd3deb948c82f}
+    vitals: {sha256: 4f2408ff98d322907657916fb9cf20749c68ef3a6cbb66d32fafc8c8e6349f19}
+    lstm-vitals: {sha256: a51e15a4cb6b41dda4dad6e41415d67e6101e2cee26e829e097eed2d27a9d333}
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}
-    # The predecessor of vitals, from version 10 of corpus_varied. No target trains it.
-    vitals-narrow: {sha256: a6498dd8bd83829ffd098214d0af68239c3606db010ccffbb166609f1cafb34c}
 
   # All models copy their forecast from this one, whose hash pins it.
   forecast:

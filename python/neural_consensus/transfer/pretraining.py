@@ -23,7 +23,7 @@ TRAINED_ON = {
     CLASSIFIER: Data(topologies=("lan", "csma", "star", "mesh", "dumbbell", "wan", "multi-az", "internet",
                                  "starlink", "lte", "lte-driving", "anything", "shifting", "leaf-spine",
                                  "wifi"),
-                     recordings=()),
+                     recordings=RECORDINGS),
     # lte-driving is fitted to those drives.
     FORECAST: Data(topologies=("lte-driving",), recordings=RECORDINGS),
 }

@@ -43,7 +43,6 @@ class Neural(Runs):
         self.assertEqual([classes[time] for time in (19, 44, 50)], ["byzantine", "byzantine", "partitioned"])
         self.assertIn("2 crashed right", self.printed)
 
-    @unittest.expectedFailure  # a known error of the shipped model: doc/results/limits.md
     def test_a_single_observer_reports_a_crashed_liar_as_crashed(self):
         self.assertEqual(self.classes_of_a_liar_that_crashes_and_is_cut_off()[25], "crashed")
 
