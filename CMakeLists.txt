@@ -6,7 +6,7 @@ if(COMMAND build_lib)
   add_subdirectory(contrib/neural-consensus)
   return()
 endif()
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 include(contrib/neural-consensus/version.cmake)
 project(neural-consensus VERSION ${nc_version} LANGUAGES CXX)
 
@@ -17,7 +17,7 @@ option(NC_BENCHMARKS "Build the benchmarks where Google Benchmark is found" OFF)
 option(NC_FUZZERS "Build the fuzz targets; needs clang" OFF)
 set(NC_SANITIZE "" CACHE STRING "Sanitizers to compile with, e.g. address,undefined")
 
-set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE) # for a project that takes this one as a part; from CMake 3.24 on
+set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL TRUE) # for a project that takes this one as a part
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 find_package(ns3 3.37 REQUIRED
   COMPONENTS core network stats internet bridge point-to-point csma traffic-control flow-monitor
@@ -40,9 +40,10 @@ if(nc_missing_libraries)
   message(FATAL_ERROR "neural-consensus needs ${nc_missing_libraries}")
 endif()
 
-set(CMAKE_CXX_STANDARD ${ns3_CXX_STANDARD})
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and the scan reads each file once more
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
@@ -61,7 +62,7 @@ if(NC_CCACHE)
 endif()
 find_program(NC_MOLD mold)
 if(NC_MOLD)
-  add_link_options(-fuse-ld=mold)
+  set(CMAKE_LINKER_TYPE MOLD)
 endif()
 # ns-3 allocates and frees several small objects for each packet and each hop: a fifth of the time of
 # a scenario with the C library's allocator. Sanitizers bring their own.

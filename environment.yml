@@ -5,8 +5,8 @@ channels:
   - nodefaults
 dependencies:
   # The build
-  - cxx-compiler
-  - cmake
+  - gxx>=16
+  - cmake>=4.4
   - ninja
   - pkg-config
   - git
@@ -16,7 +16,7 @@ dependencies:
   - openssl
   - zlib
   - libtorch=*=cpu*
-  - nodejs # its npm fetches D3, for reports
+  - nodejs>=26 # its npm fetches D3, for reports
   # The tools
   - python=3.12
   - lxml

@@ -6,7 +6,7 @@
 #
 # Input:   find_package(ns3 REQUIRED COMPONENTS core network ...)
 # Targets: ns3::<component>, one spelling for all versions
-# Sets:    ns3_VERSION, ns3_CXX_STANDARD, ns3_<component>_FOUND
+# Sets:    ns3_VERSION, ns3_<component>_FOUND
 
 find_path(ns3_INCLUDE_DIR NAMES ns3/core-module.h)
 set(_ns3_hints)
@@ -31,13 +31,6 @@ endif()
 # ns-3 3.37 exports no compile definitions although its libraries were built with logging, and
 # class layouts in its headers depend on it.
 set(_ns3_definitions NS3_LOG_ENABLE)
-if(ns3_VERSION VERSION_GREATER_EQUAL 3.46)
-  set(ns3_CXX_STANDARD 23)
-elseif(ns3_VERSION VERSION_GREATER_EQUAL 3.41)
-  set(ns3_CXX_STANDARD 20)
-else()
-  set(ns3_CXX_STANDARD 17)
-endif()
 if(ns3_VERSION_FILE)
   get_filename_component(_ns3_cmake_dir "${ns3_VERSION_FILE}" DIRECTORY)
   if(EXISTS "${_ns3_cmake_dir}/ns3Targets.cmake")

@@ -144,7 +144,7 @@ set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_DEPENDS "python3, python3-dateutil, python3
 # LibTorch is slow with the reference BLAS.
 set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_RECOMMENDS "libopenblas0-serial")
 # For programs that use the module, and for real servers.
-set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_SUGGESTS "snakemake, cmake, g++, libns3-dev, libboost-program-options-dev, etcd-server, openvswitch-common, nats-server, zookeeper")
+set(CPACK_DEBIAN_UNSPECIFIED_PACKAGE_SUGGESTS "snakemake, libns3-dev, libboost-program-options-dev, etcd-server, openvswitch-common, nats-server, zookeeper")
 include(CPack)
 # That package alone, without building the simulator.
 add_custom_target(watch-hosts-package

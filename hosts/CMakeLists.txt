@@ -25,9 +25,6 @@ set_target_properties(heartbeat-detector PROPERTIES
   PUBLIC_HEADER "${CMAKE_CURRENT_SOURCE_DIR}/heartbeat-detector.h")
 target_link_options(heartbeat-detector PRIVATE
   "-Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/heartbeat-detector.map")
-if(NOT NC_SANITIZE AND NOT NC_FUZZERS) # theirs come with the program
-  target_link_options(heartbeat-detector PRIVATE -Wl,--no-undefined)
-endif()
 
 find_package(Threads REQUIRED)
 add_library(nc-hosts STATIC
@@ -38,8 +35,15 @@ target_include_directories(nc-hosts PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(nc-hosts PUBLIC heartbeat-detector Boost::headers
   PRIVATE nc-codec nc-options OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)
 add_executable(watch-hosts watch-hosts.cc)
-target_link_libraries(watch-hosts PRIVATE nc-hosts nc-codec Boost::program_options nc-options)
+# Boost's shared library would bring a second C++ library into the process.
+find_library(NC_STATIC_PROGRAM_OPTIONS libboost_program_options.a REQUIRED)
+target_link_libraries(watch-hosts PRIVATE nc-hosts nc-codec "${NC_STATIC_PROGRAM_OPTIONS}" nc-options)
 target_compile_definitions(watch-hosts PRIVATE NC_VERSION="${PROJECT_VERSION}")
+if(NOT NC_SANITIZE AND NOT NC_FUZZERS) # their libraries come with the program
+  # The hosts that are watched may have an older C++ library than the machine that builds.
+  target_link_options(watch-hosts PRIVATE -static-libstdc++ -static-libgcc)
+  target_link_options(heartbeat-detector PRIVATE -static-libstdc++ -static-libgcc -Wl,--no-undefined)
+endif()
 add_dependencies(programs watch-hosts)
 list(APPEND nc_programs watch-hosts)
 set(nc_programs ${nc_programs} PARENT_SCOPE)
@@ -47,3 +51,4 @@ set(nc_programs ${nc_programs} PARENT_SCOPE)
 enable_language(C)
 add_executable(suspect-silence ../examples/suspect-silence.c)
 target_link_libraries(suspect-silence PRIVATE heartbeat-detector)
+target_compile_features(suspect-silence PRIVATE c_std_23)

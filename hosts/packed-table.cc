@@ -91,7 +91,7 @@ PackedTable::CheckHeader() const
         std::ifstream file(m_path, std::ios::binary);
         GzipParts(file).Next(text);
     }
-    if (text.rfind(m_header, 0) != 0)
+    if (!text.starts_with(m_header))
     {
         throw std::runtime_error(m_path + ": expected a recording of watch-hosts, or no file");
     }

@@ -53,7 +53,7 @@ CheckNames(const std::vector<std::string>& files)
 {
     for (const std::string& file : files)
     {
-        if (file.rfind('-', 0) == 0)
+        if (file.starts_with('-'))
         {
             throw std::invalid_argument("unrecognised option '" + file +
                                         "': expected files, see --help");

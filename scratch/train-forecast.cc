@@ -156,7 +156,7 @@ VaryRecordings(const Options& options, YoungSamples& young)
     {
         std::vector<Observed> paths = ReadPaths(file);
         const auto isShort = [](const Observed& path) { return path.heartbeats.size() < FEWEST; };
-        paths.erase(std::remove_if(paths.begin(), paths.end(), isShort), paths.end());
+        std::erase_if(paths, isShort);
         if (paths.empty())
         {
             throw std::invalid_argument(file + ": too short, expected " + std::to_string(FEWEST) +

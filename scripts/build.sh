@@ -17,9 +17,12 @@ for target in "$@"; do
   esac
 done
 scripts/install-deps.sh "${parts[@]}"
+needs() { echo "build.sh: needs $1 (doc/how-to/install.md)" >&2; exit 2; }
 for program in cmake ninja; do
-  command -v $program >/dev/null || { echo "build.sh: needs the program $program (doc/how-to/install.md)" >&2; exit 2; }
+  command -v $program >/dev/null || needs "the program $program"
 done
+# An older one would only say that it cannot read the presets.
+cmake --list-presets &>/dev/null || needs "CMake 4.4 or later"
 preset=release
 if [ "${CI:-}" = true ]; then
   preset=ci

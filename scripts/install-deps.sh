@@ -7,7 +7,7 @@ set -euo pipefail
 [[ ! " $* " =~ \ (-h|--help)\  ]] || exec sed -n '1d; /^#/!q; s/^# \?//p' "$0"
 
 declare -A parts=(
-  [simulator]="g++ cmake ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev
+  [simulator]="ninja-build libns3-dev libboost-dev libboost-program-options-dev nlohmann-json3-dev
                libssl-dev zlib1g-dev libutf8proc-dev ccache mold libgoogle-perftools-dev git"
   [pictures]="python3-dateutil python3-matplotlib python3-pandas python3-scipy python3-yaml"
   [tools]="python3-dateutil python3-matplotlib python3-pandas python3-scipy python3-yaml
@@ -18,8 +18,8 @@ declare -A parts=(
   [studies]="snakemake python3-h5py python3-sklearn python3-xgboost ca-certificates"
   [tests]="libgtest-dev python3-torch iputils-ping"
   [drawing]="graphviz fonts-liberation"
-  [linters]="clang-format clang-tidy flake8 mypy"
-  [--dev]="clang libclang-rt-dev doxygen libbenchmark-dev time chromium chromium-driver python3-selenium tshark"
+  [linters]="clang-format-22 clang-tidy-22 flake8 mypy"
+  [--dev]="clang-22 libclang-rt-22-dev doxygen libbenchmark-dev time chromium chromium-driver python3-selenium tshark"
   # Debian starts a service for some of these (doc/real-systems/real-servers.md), which the project neither needs nor touches.
   [--real]="etcd-server openvswitch-common nats-server zookeeper default-jre-headless"
 )

@@ -26,7 +26,7 @@ def say(text):
 def compile_one(source, target, include, protocol, seeds):
     level = "-O2" if seeds > 100 else "-O0"  # a few seeds take less time than the optimiser
     # The core's header is precompiled: most of the time goes into the standard library's.
-    flags = ["-std=c++17", level, "-w", f"-I{include}", f"-I{include / 'ns3'}", f"-I{MODULE}",
+    flags = ["-std=c++23", level, "-w", f"-I{include}", f"-I{include / 'ns3'}", f"-I{MODULE}",
              f"-I{TESTS.parent}", f"-I{TESTS / protocol}"]
     flags += ["-x", "c++-header"] if source.suffix == ".h" else ["-include", f"{protocol}-core.h"]
     subprocess.run(["g++", *flags, "-c", str(source), "-o", str(target)], check=True)

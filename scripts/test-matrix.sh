@@ -10,11 +10,10 @@ usage() {
   cat <<END
 Usage: scripts/test-matrix.sh NAME...
 
-  demo          on a Debian 12 without any further package, made anew at each call, how long the
+  demo          on a Debian 12 with only GCC and CMake added, made anew at each call, how long the
                 demo takes with an empty compiler cache, and how many packages it installs
   fresh         the same, and then all tests pass there
   no-torch      the same where LibTorch and PyTorch cannot be installed, as on Ubuntu 24.04
-  syntax        what includes no ns-3 compiles as C++20 and 23, not only as C++17; needs no root
   trixie        on Debian 13 one scenario writes the same bytes as on this system
   trixie-tests  all tests pass there
   tree-configure
@@ -27,13 +26,13 @@ Usage: scripts/test-matrix.sh NAME...
                 this system's packages and LibTorch: the README's C++ lines, ./ns3 install, the tools,
                 error models and ./test.py work, and the scenario writes the same bytes. The variable
                 NS3_OPTIONS may have further options for ./ns3 configure.
-  oldest        with the oldest CMake, Python and Python libraries that doc/how-to/install.md names, it
+  oldest        with the oldest CMake, Python and Python libraries that doc/design/builds.md names, it
                 builds, lstm and a program with LibTorch run, and the tests of the tools pass
   newest        the same with the latest ones of conda-forge, and with its LibTorch
 
-The last two need micromamba. Those that install a Debian need root and debootstrap. All but syntax
-and tree-configure take up to an hour at their first call. Systems, source trees and logs are kept in
-$cache; remove it to start anew.
+All but tree-configure and tree-source need micromamba, and those that install a Debian need root and
+debootstrap. All but tree-configure take up to an hour at their first call. Systems, source trees and
+logs are kept in $cache; remove it to start anew.
 END
 }
 
@@ -50,60 +49,26 @@ step() {
   }
 }
 
-# All that includes no ns-3, under the standards of later versions of ns-3. The build has C++17.
-syntax() ( # a subshell, for the trap
-  headers=$(mktemp -d)
-  trap 'rm -rf "$headers"' EXIT
-  mkdir "$headers/ns3"
-  while read -r header; do
-    echo "#include \"$PWD/$module/$header\"" >"$headers/ns3/${header##*/}"
-  done < <(grep -oE '[a-z0-9/-]+\.h$' "$module/headers.cmake")
-
-  mapfile -t sources < <(find "$module"/model/{codec,consensus/{store,raft,tendermint,evidence}} \
-    "$module"/model/detector/{classical,features,neural,diagnosis} "$module"/programs/truth \
-    -name '*.cc' ! -name 'neural-torch-*' ! -name 'neural-hdf5-*')
-  for source in "$module"/model/faults/*.cc; do # partly pure
-    # -MG names the headers of ns-3 where it is not installed, too.
-    g++ -std=c++17 -M -MG -I"$headers" -I"$module" "$source" | tr ' ' '\n' | grep ns3/ |
-      grep -vF "$headers" >/dev/null || sources+=("$source")
-  done
-  # One of the two passes is enough to notice a missing #include, so the other unites files as the build does.
-  for source in "${sources[@]}"; do
-    name=${source#"$module"/}
-    unit=${name%/*}
-    [[ ! $name =~ /(raft|tendermint)- ]] || unit+=-${BASH_REMATCH[1]}
-    ! grep -qF "$name" "$module/unity.cmake" || unit=$name
-    echo "#include \"$name\"" >>"$headers/${unit//\//-}.cc"
-  done
-  options=(-Wall -Wextra -Wpedantic -Werror -I"$headers" -I"$module")
-  for standard in 20 23; do
-    units=("${sources[@]}")
-    [ "$standard" != 20 ] || units=("$headers"/*.cc)
-    say "syntax: ${#sources[@]} files as C++$standard"
-    printf '%s\0' "${units[@]}" |
-      xargs -0 -P "$(nproc)" -n 1 g++ -std="c++$standard" -fsyntax-only "${options[@]}" ||
-      fail "not everything compiles as C++$standard"
-  done
-)
-
 # install_system NAME RELEASE: a Debian of its own below $cache, made once.
 install_system() {
   local root=$cache/$1
+  step toolchain "GCC and CMake" scripts/install-toolchain.sh "$cache/toolchain"
   [ ! -e "$root.made" ] || return 0
   rm -rf "$root" # what an interrupted call left
   mkdir -p "$root"
   step "$1" "Debian $2" debootstrap --variant=minbase "$2" "$root"
-  mkdir "$root/neural-consensus" "$root/ccache"
+  mkdir -p "$root/neural-consensus" "$root/ccache" "$root$cache/toolchain"
   touch "$root.made"
 }
 
 # inside NAME COMMAND...: runs a command there, in this checkout but with a build/ and results/ of its
-# own. All systems share a compiler cache. The mounts are seen by nobody else and end with the command.
+# own. All systems share the toolchain and its cache. Nobody else sees the mounts, and they end with the command.
 inside() {
   mkdir -p build results "$cache/ccache" "$cache/$1"/{build,results}
   # shellcheck disable=SC2016 # for the inner shell
   unshare --mount bash -euc '
-    root=$1
+    root=$1 toolchain=${1%/*}/toolchain
+    mount --bind "$toolchain" "$root$toolchain"
     mount --bind "${root%/*}/ccache" "$root/ccache"
     mount --bind . "$root/neural-consensus"
     for own in build results; do
@@ -111,7 +76,7 @@ inside() {
     done
     mount -t proc proc "$root/proc"
     mount --rbind /dev "$root/dev"
-    export PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8
+    export PATH=$toolchain/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8
     export DEBIAN_FRONTEND=noninteractive CCACHE_DIR=/ccache
     exec chroot "$root" env -C /neural-consensus "${@:2}"' bash "$cache/$1" "${@:2}"
 }
@@ -189,7 +154,7 @@ in_tree() {
   step "$name" "packages" inside "$name" bash -euc '
     sed "s/^deb /deb-src /" /etc/apt/sources.list >/etc/apt/sources.list.d/source.list
     apt-get update
-    apt-get install -y --no-install-recommends dpkg-dev ccache g++ cmake ninja-build python3 "${@:2}"
+    apt-get install -y --no-install-recommends dpkg-dev ccache libc6-dev ninja-build python3 "${@:2}"
     cd /
     [ -d ns-3 ] || { apt-get source ns3 && mv ns3-*/ns-3.* ns-3; }
     ln -sfn "$1" ns-3/contrib/neural-consensus' bash "/neural-consensus/$folder" "${@:4}"
@@ -284,7 +249,6 @@ with_packages() {
 for name in "$@"; do
   case "$name" in
     -h | --help) usage; exit ;;
-    syntax) ;;
     tree-configure | tree-source)
       [[ $name == tree-configure && -z ${NS3_SOURCE:-} ]] && continue
       [ -f "${NS3_SOURCE:-}/ns3" ] && [[ $NS3_SOURCE == /* ]] ||
@@ -297,6 +261,7 @@ for name in "$@"; do
     demo | fresh | no-torch | trixie | trixie-tests | tree | tree-minimal)
       [ "$(id -u)" = 0 ] || fail "$name needs root"
       command -v debootstrap >/dev/null || fail "$name needs Debian's package debootstrap"
+      command -v micromamba >/dev/null || fail "$name needs micromamba"
       mkdir -p "$cache"
       ;;
     *) echo "test-matrix.sh: unknown name '$name', see --help" >&2; exit 2 ;;
@@ -304,9 +269,8 @@ for name in "$@"; do
 done
 for name in "$@"; do
   case "$name" in
-    syntax) syntax ;;
     oldest)
-      with_packages oldest cmake=3.21 python=3.10 pandas=1.3.5 matplotlib-base=3.5.1 numpy=1.21 scipy=1.8 \
+      with_packages oldest cmake=4.4 python=3.10 pandas=1.3.5 matplotlib-base=3.5.1 numpy=1.21 scipy=1.8 \
         pyyaml=5.4 networkx=2.4 lxml=4.8
       ;;
     newest)

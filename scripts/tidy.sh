@@ -33,7 +33,7 @@ xargs -a "$work/files" -r -P "$(nproc)" -n 1 bash -c '
   if [ "$(date +%s)" -ge "$deadline" ]; then
     echo "$1" >>"$work/left"
   else
-    clang-tidy --quiet -p build-tidy --warnings-as-errors="*" "$1" 2>/dev/null
+    clang-tidy-22 --quiet -p build-tidy --warnings-as-errors="*" "$1" 2>/dev/null
   fi' _ || status=1
 touch "$work/left" "$work/torch"
 echo "clang-tidy: looked at $(($(wc -l <"$work/files") - $(wc -l <"$work/left"))) files," \

@@ -21,11 +21,13 @@ jobs:
       CCACHE_DIR: /tmp/ccache
       RUNS_ALL: ${{ github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates
+      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates bzip2
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: scripts/install-toolchain.sh /opt/toolchain && echo /opt/toolchain/bin >>"$GITHUB_PATH"
       - uses: actions/cache@v5
         with:
           path: /tmp/ccache
@@ -45,9 +47,11 @@ jobs:
       XDG_CACHE_HOME: /tmp/cache
       CCACHE_DIR: /tmp/cache/neural-consensus/ccache
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates debootstrap
+      - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates bzip2 debootstrap
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: scripts/install-toolchain.sh /opt/toolchain && echo /opt/toolchain/bin >>"$GITHUB_PATH"
       - uses: actions/cache@v5
         with:
           path: /tmp/cache/neural-consensus/ccache

@@ -48,6 +48,7 @@ macro(nc_finish_in_tree)
       get_target_property(nc_alias ${target} ALIASED_TARGET)
       if(NOT nc_alias)
         target_compile_definitions(${target} PRIVATE ${nc_definitions})
+        target_compile_features(${target} PUBLIC cxx_std_23)
         target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
         target_include_directories(${target} SYSTEM PRIVATE
                                    ${Boost_INCLUDE_DIRS} ${OPENSSL_INCLUDE_DIR} ${ZLIB_INCLUDE_DIRS})

@@ -1,11 +1,21 @@
 # SPDX-License-Identifier: MIT
-# Finds the libraries that the module needs beside ns-3. If some are missing, nc_missing_libraries is a
-# text that names them and their packages.
+# Finds what the module needs beside ns-3. If something is missing, nc_missing_libraries is a text that
+# names it and its package.
 
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW)
+set(nc_missing_libraries)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  list(APPEND nc_missing_libraries "GCC 16 in place of ${CMAKE_CXX_COMPILER_VERSION}")
 endif()
-find_package(Boost QUIET COMPONENTS program_options)
+if(CMAKE_VERSION VERSION_LESS 4.4) # an ns-3 tree asks for less
+  list(APPEND nc_missing_libraries "CMake 4.4 in place of ${CMAKE_VERSION}")
+endif()
+if(nc_missing_libraries)
+  list(JOIN nc_missing_libraries " and " nc_missing_libraries)
+  string(APPEND nc_missing_libraries ". See doc/how-to/install.md")
+  return()
+endif()
+
+find_package(Boost QUIET CONFIG COMPONENTS program_options)
 find_package(OpenSSL QUIET)
 # Its headers are enough, wherever the compiler finds them.
 find_path(NC_JSON_INCLUDE_DIR nlohmann/json.hpp PATHS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
@@ -13,7 +23,6 @@ find_package(ZLIB QUIET)
 find_path(NC_UTF8PROC_INCLUDE_DIR utf8proc.h PATHS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
 find_library(NC_UTF8PROC_LIBRARY utf8proc PATHS ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES})
 
-set(nc_missing_libraries)
 if(NOT TARGET Boost::program_options)
   list(APPEND nc_missing_libraries "Boost.Program_options (libboost-program-options-dev)")
 endif()

@@ -61,7 +61,7 @@ target_compile_definitions(neural-consensus PRIVATE ${nc_definitions})
 target_link_libraries(neural-consensus PUBLIC ${nc_ns3_targets}
   PRIVATE nc-options ZLIB::ZLIB "${NC_UTF8PROC_LIBRARY}" ${CMAKE_DL_LIBS})
 target_link_options(neural-consensus PRIVATE -Wl,-Bsymbolic-functions)
-target_compile_features(neural-consensus INTERFACE cxx_std_${ns3_CXX_STANDARD})
+target_compile_features(neural-consensus INTERFACE cxx_std_23)
 # Programs that were linked with another minor version say so when they start.
 set(nc_soversion ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
 list(TRANSFORM nc_headers PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/" OUTPUT_VARIABLE public_headers)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Another project that uses the module: installed, or from its source with -DNC_SOURCE=FOLDER.
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 
 if(NC_BUILT) # a build of the module, whose objects save minutes

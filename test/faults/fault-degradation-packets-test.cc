@@ -47,7 +47,8 @@ TEST(Degradation, EndsItsPauseWithACrashOfAnotherCause)
         {
             for (const faults::DownSpan& down : run.log.downs)
             {
-                EXPECT_FALSE(pause.span.start<down.span.start&& * pause.span.end> down.span.start)
+                EXPECT_FALSE(pause.span.start < down.span.start &&
+                             *pause.span.end > down.span.start)
                     << seed;
                 cutShort += *pause.span.end == down.span.start;
             }

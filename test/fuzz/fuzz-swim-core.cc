@@ -22,10 +22,7 @@ class Member
   public:
     explicit Member(Input& in)
         : m_in(in),
-          m_core(
-              TakeConfig(),
-              [this] { return static_cast<double>(m_in.Byte()) / 256; },
-              Nanos(0))
+          m_core(TakeConfig(), [this] { return static_cast<double>(m_in.Byte()) / 256; }, Nanos(0))
     {
     }
 

@@ -31,9 +31,7 @@ TEST_F(Adoption, RefusesATopologyInAnotherOrderThanThatOfTheHelpers)
     const NodeContainer hosts = BuildUserNetwork("csma", 3);
     RaftHelper().InstallServers(hosts);
     EXPECT_EQ(
-        RefusalOf([&] {
-            ConsensusTopology::Adopt(Some(hosts, {1, 0, 2}));
-        }),
+        RefusalOf([&] { ConsensusTopology::Adopt(Some(hosts, {1, 0, 2})); }),
         "node 4 is to be server 1, but is host 2 already: expected the same servers in the "
         "same order as for the first helper, and the servers of all clusters before any client");
 }

@@ -25,7 +25,7 @@ class Partitions : public NetworkTest
 
     void Move(double at, uint32_t host, double metres)
     {
-        At(Seconds(at), [=] {
+        At(Seconds(at), [=, this] {
             const auto mobility = m_hosts.Get(host - 1)->GetObject<MobilityModel>();
             mobility->SetPosition(mobility->GetPosition() + Vector(0, metres, 0));
         });

@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 #include <map>
 #include <stdexcept>
-#include <tuple>
 
 namespace ns3::detection
 {
@@ -250,12 +249,9 @@ TEST(GossipReplay, TellsItsOpinionAtAnyTime)
 {
     // Server 3 is heard by nobody from 10 s on; 1 and 2 tell each other.
     ClusterRecording recording = RandomCluster(7, 3, 200, {0, 20, 0.1, true});
-    recording.erase(std::remove_if(recording.begin(),
-                                   recording.end(),
-                                   [](const Sent& sent) {
-                                       return sent.target == 3 && sent.heartbeat.sent > Ms(10000);
-                                   }),
-                    recording.end());
+    std::erase_if(recording, [](const Sent& sent) {
+        return sent.target == 3 && sent.heartbeat.sent > Ms(10000);
+    });
     GossipReplay replay(SettingsFor(3, {"fixed-timeout:timeout=300ms,gossip=2"}), nullptr);
     std::vector<uint32_t> votes;
     Nanos look = Ms(9950);

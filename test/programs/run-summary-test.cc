@@ -258,41 +258,15 @@ TEST_F(RunSummaryTest, ALeaderIsWhoCouldHaveAnEntryAgreedOn)
 
     const std::vector<Case> cases{
         {"nothing", [] {}, 20},
-        {"the leader is paused",
-         [&] {
-             m_log.pauses.push_back({span, 1});
-         },
-         40},
-        {"a follower is paused",
-         [&] {
-             m_log.pauses.push_back({span, 2});
-         },
-         20},
+        {"the leader is paused", [&] { m_log.pauses.push_back({span, 1}); }, 40},
+        {"a follower is paused", [&] { m_log.pauses.push_back({span, 2}); }, 20},
         {"two followers are down",
-         [&] {
-             m_log.downs = {{span, 2, true, {}}, {span, 3, true, {}}};
-         },
+         [&] { m_log.downs = {{span, 2, true, {}}, {span, 3, true, {}}}; },
          40},
-        {"it reaches one of three",
-         [&] {
-             cut({{1, 2}, {1, 3}});
-         },
-         40},
-        {"one of three reaches it",
-         [&] {
-             cut({{2, 1}, {3, 1}});
-         },
-         40},
-        {"it has lost one of three",
-         [&] {
-             cut({{1, 2}, {2, 1}});
-         },
-         20},
-        {"the others are cut from each other",
-         [&] {
-             cut({{2, 3}, {3, 2}, {2, 4}, {4, 2}});
-         },
-         20},
+        {"it reaches one of three", [&] { cut({{1, 2}, {1, 3}}); }, 40},
+        {"one of three reaches it", [&] { cut({{2, 1}, {3, 1}}); }, 40},
+        {"it has lost one of three", [&] { cut({{1, 2}, {2, 1}}); }, 20},
+        {"the others are cut from each other", [&] { cut({{2, 3}, {3, 2}, {2, 4}, {4, 2}}); }, 20},
         {"another one leads while it sleeps",
          [&] {
              m_log.pauses.push_back({span, 1});

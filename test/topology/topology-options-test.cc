@@ -93,14 +93,10 @@ BadOptionsTable()
     });
     add("ShortBurst",
         "impairment: burst length is 0.5, expected a number of packets of at least 1",
-        [](O& o) {
-            o.impairment.burstLoss = {0.1, 0.5};
-        });
+        [](O& o) { o.impairment.burstLoss = {0.1, 0.5}; });
     add("ImpossibleBurst",
         "impairment: burst loss is 0.6, expected at most 0.5 with bursts of 1 packets",
-        [](O& o) {
-            o.impairment.burstLoss = {0.6, 1.0};
-        });
+        [](O& o) { o.impairment.burstLoss = {0.6, 1.0}; });
     return table;
 }
 

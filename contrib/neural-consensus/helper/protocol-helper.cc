@@ -74,7 +74,7 @@ RegisterProtocol(const std::string& name, ProtocolFactory make, ProtocolProperti
     }
     for (const std::string& lie : properties.lies)
     {
-        if (lie.empty() || lie.rfind("byzantine-", 0) == 0 ||
+        if (lie.empty() || lie.starts_with("byzantine-") ||
             !std::all_of(lie.begin(), lie.end(), isPlain))
         {
             throw std::invalid_argument("lie \"" + lie +

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: MIT
 # Tries a LibTorch in a project of its own, since its CMake files may end CMake (../torch.cmake).
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(try-libtorch LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 
 find_package(Torch QUIET)
 if(NOT Torch_FOUND)

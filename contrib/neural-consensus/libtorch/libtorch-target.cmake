@@ -9,7 +9,4 @@ add_library(neural-consensus::libtorch INTERFACE IMPORTED GLOBAL)
 target_include_directories(neural-consensus::libtorch
   INTERFACE ${TORCH_INCLUDE_DIRS} "${TORCH_INSTALL_PREFIX}/include")
 target_link_libraries(neural-consensus::libtorch INTERFACE ${TORCH_LIBRARIES})
-target_compile_features(neural-consensus::libtorch INTERFACE cxx_std_17)
-if(Torch_VERSION VERSION_GREATER_EQUAL 2.14)
-  target_compile_features(neural-consensus::libtorch INTERFACE cxx_std_20)
-endif()
+target_compile_features(neural-consensus::libtorch INTERFACE cxx_std_23)

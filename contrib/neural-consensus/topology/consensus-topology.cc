@@ -88,7 +88,7 @@ FindFamily(const std::string& name)
         return file;
     }
     const auto& families = Families();
-    const std::string own = name.rfind("wan:", 0) == 0 ? "wan" : name; // with regions behind
+    const std::string own = name.starts_with("wan:") ? "wan" : name; // with regions behind
     const auto found = std::find_if(families.begin(), families.end(), [&](const Family& family) {
         return family.name == own;
     });
@@ -139,8 +139,8 @@ Check(const TopologyOptions& options, const Family& family)
                 << " s, expected at least 0 s";
         reject(message.str());
     }
-    const bool hasRadios = family.name == "starlink" || family.name.rfind("lte", 0) == 0 ||
-                           options.name.rfind("radios:", 0) == 0;
+    const bool hasRadios = family.name == "starlink" || family.name.starts_with("lte") ||
+                           options.name.starts_with("radios:");
     if (options.radios && (!hasRadios || *options.radios > options.servers))
     {
         reject(std::to_string(*options.radios) +

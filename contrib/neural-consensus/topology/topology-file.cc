@@ -27,7 +27,7 @@ const std::string RADIOS = "radios:";
 bool
 BeginsWith(const std::string& name, const std::string& prefix)
 {
-    return name.rfind(prefix, 0) == 0;
+    return name.starts_with(prefix);
 }
 
 /** @return the prefix before the path in a name; empty if it has none */

@@ -21,9 +21,9 @@ class TopologyOption
     TopologyOption() = default;
 
     /** @param value a T, a std::optional of it, or std::nullopt */
-    template <typename Value,
-              typename = std::enable_if_t<!std::is_same_v<std::decay_t<Value>, TopologyOption> &&
-                                          std::is_convertible_v<Value, std::optional<T>>>>
+    template <typename Value>
+        requires(!std::is_same_v<std::decay_t<Value>, TopologyOption> &&
+                 std::is_convertible_v<Value, std::optional<T>>)
     TopologyOption(Value&& value)
         : m_value(std::forward<Value>(value))
     {

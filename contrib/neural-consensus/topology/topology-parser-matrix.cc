@@ -109,7 +109,7 @@ TopologyParser::ReadMatrix()
     };
     if (rows.size() > 2)
     {
-        rows.erase(std::remove_if(rows.begin(), rows.end(), isAverage), rows.end());
+        std::erase_if(rows, isAverage);
     }
     const auto areBelow = [&rows] {
         return std::any_of(rows.begin(), rows.end(), [](const MatrixRow& row) {

@@ -135,7 +135,7 @@ TopologyParser::Canonical(const std::string& text) const
     for (const bool server : {true, false})
     {
         const std::string prefix = server ? "server-" : "client-";
-        if (lower.rfind(prefix, 0) != 0)
+        if (!lower.starts_with(prefix))
         {
             continue;
         }

@@ -34,7 +34,8 @@ class Names
 
     ValidatorId Validator(const json& name) const
     {
-        const auto found = std::find(m_validators.begin(), m_validators.end(), name);
+        const auto found =
+            std::find(m_validators.begin(), m_validators.end(), name.get<std::string>());
         return static_cast<ValidatorId>(found - m_validators.begin()) + 1;
     }
 
@@ -54,7 +55,7 @@ class Names
         {
             return NIL;
         }
-        const auto found = std::find(m_values.begin(), m_values.end(), name);
+        const auto found = std::find(m_values.begin(), m_values.end(), name.get<std::string>());
         const auto position = found - m_values.begin();
         if (found == m_values.end())
         {

@@ -77,9 +77,8 @@ Torment::Run()
 void
 Torment::Start()
 {
-    m_network.SetFilter([this](Node from, Node to, const Message&) {
-        return m_cut.count({from, to}) == 0;
-    });
+    m_network.SetFilter(
+        [this](Node from, Node to, const Message&) { return m_cut.count({from, to}) == 0; });
     m_network.onSend = [this](Node, const Message& message) {
         if (const auto* proposal = std::get_if<Proposal>(&message))
         {

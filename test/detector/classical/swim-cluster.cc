@@ -170,10 +170,8 @@ SwimCluster::Start(uint32_t id)
     }
     const double phase = m_inStep ? 0 : Uniform();
     const Nanos wait(std::llround(phase * static_cast<double>(config.probeInterval.count())));
-    Of(id).core = std::make_unique<SwimCore>(
-        std::move(config),
-        [this] { return Uniform(); },
-        m_now + wait);
+    Of(id).core =
+        std::make_unique<SwimCore>(std::move(config), [this] { return Uniform(); }, m_now + wait);
     ArrangeTimer(id);
 }
 

@@ -234,10 +234,7 @@ TEST(SwimConfig, RefusesWhatCannotWorkAndNamesIt)
         spoil(config);
         try
         {
-            SwimCore(
-                config,
-                [] { return 0.5; },
-                Nanos(0));
+            SwimCore(config, [] { return 0.5; }, Nanos(0));
         }
         catch (const std::invalid_argument& error)
         {
@@ -248,14 +245,8 @@ TEST(SwimConfig, RefusesWhatCannotWorkAndNamesIt)
     EXPECT_EQ(refusal([](SwimConfig&) {}), "");
     const std::vector<std::pair<std::function<void(SwimConfig&)>, std::string>> table{
         {[](SwimConfig& c) { c.self = 0; }, "id"},
-        {[](SwimConfig& c) {
-             c.others = {2, 2};
-         },
-         "each once"},
-        {[](SwimConfig& c) {
-             c.others = {2, 1};
-         },
-         "each once"},
+        {[](SwimConfig& c) { c.others = {2, 2}; }, "each once"},
+        {[](SwimConfig& c) { c.others = {2, 1}; }, "each once"},
         {[](SwimConfig& c) { c.others = {0}; }, "above 0"},
         {[](SwimConfig& c) { c.probeTimeout = Nanos(0); }, "ProbeTimeout"},
         {[](SwimConfig& c) { c.probeTimeout = c.probeInterval; }, "ProbeTimeout"},

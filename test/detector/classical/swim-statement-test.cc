@@ -73,10 +73,7 @@ TEST_F(SwimStatementTest, WhatOverridesWhatIsAMatterOfIncarnationAndRank)
     {
         SwimConfig config = LateConfig();
         config.retransmitMultiplier = 1; // what was told before is passed on in one answer
-        SwimCore core(
-            config,
-            [] { return 0.5; },
-            Ms(0));
+        SwimCore core(config, [] { return 0.5; }, Ms(0));
         const auto tell = [&](const SwimStatement& statement) {
             return core.Receive(T, {Type::PING, 2, 1, 1, {statement}}).messages.front().message;
         };
@@ -136,10 +133,7 @@ TEST_F(SwimStatementTest, WhereTooFewCouldConfirmTheShortestTimeoutHolds)
 {
     SwimConfig config = DefaultConfig();
     config.others = {2, 3};
-    SwimCore core(
-        config,
-        [] { return 0.5; },
-        Ms(0));
+    SwimCore core(config, [] { return 0.5; }, Ms(0));
     core.Receive(T, {Type::PING, 2, 1, 1, {{SUSPECT, 3, 0, 2}}});
     EXPECT_EQ(core.Deadline(), T + Ms(4000));
 }
@@ -214,10 +208,7 @@ TEST_F(SwimStatementTest, AMessageCarriesNoMoreThanItMay)
 {
     SwimConfig config = LateConfig();
     config.maxStatements = 2;
-    SwimCore core(
-        config,
-        [] { return 0.5; },
-        Ms(0));
+    SwimCore core(config, [] { return 0.5; }, Ms(0));
     const SwimUpdate& update = core.Receive(
         T,
         {Type::PING, 3, 1, 1, {{SUSPECT, 3, 0, 2}, {SUSPECT, 4, 0, 2}, {SUSPECT, 5, 0, 2}}});

@@ -251,9 +251,9 @@ TEST_F(PeerPanelTest, TellsRecentGapsFromUsualOnes)
     for (uint64_t number = 1; number <= 3000; ++number)
     {
         const Nanos now = 100ms * static_cast<int64_t>(number);
-        const std::array<bool, 4> isLost{number > 2990 && number % 3 == 0 &&
-                                             number<3000, number % 10 == 5, number> 1000 &&
-                                             number <= 1200,
+        const std::array<bool, 4> isLost{number > 2990 && number % 3 == 0 && number < 3000,
+                                         number % 10 == 5,
+                                         number > 1000 && number <= 1200,
                                          false};
         for (uint32_t peer = 2; peer <= 5; ++peer)
         {

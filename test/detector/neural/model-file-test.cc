@@ -197,9 +197,7 @@ TEST(NeuralModelFile, IsRefusedWhereItsContentMakesNoSense)
          errorOf([](auto& m) { m.tensors[0].values[1] = std::numeric_limits<float>::infinity(); })},
         {"twice", errorOf([](auto& m) { m.tensors[1].name = "first"; })},
         {"negative", errorOf([](auto& m) { m.tensors[1].shape = {-4}; })},
-        {"overflow", errorOf([](auto& m) {
-             m.tensors[1].shape = {1LL << 40, 1LL << 40};
-         })},
+        {"overflow", errorOf([](auto& m) { m.tensors[1].shape = {1LL << 40, 1LL << 40}; })},
         {"more", errorOf([](auto& m) { m.tensors[1].shape = {5}; })},
         {"fewer", errorOf([](auto& m) { m.tensors[1].shape = {3}; })},
     };

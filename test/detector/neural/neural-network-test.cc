@@ -369,9 +369,7 @@ TEST_F(NeuralNetwork, RefusesAModelWhoseTensorsAreNotThoseOfItsSizes)
         errorOf([](StoredModel& m) { m.config.layers = 1; }),
         errorOf([](StoredModel& m) { m.tensors.pop_back(); }),
         errorOf([](StoredModel& m) { m.tensors.front().name = "other"; }),
-        errorOf([](StoredModel& m) {
-            m.tensors.back().shape = {3, 2};
-        }),
+        errorOf([](StoredModel& m) { m.tensors.back().shape = {3, 2}; }),
     };
     for (const std::string& error : errors)
     {

@@ -123,7 +123,7 @@ class TcpFlow
         auto node = topology.Host(from);
         m_sender = Socket::CreateSocket(node, TcpSocketFactory::GetTypeId());
         const auto address = node->GetObject<HostNetwork>()->AddressOf(to);
-        Simulator::ScheduleWithContext(node->GetId(), topology.WarmUp(), [=] {
+        Simulator::ScheduleWithContext(node->GetId(), topology.WarmUp(), [=, this] {
             m_sender->Connect(InetSocketAddress(address, port));
         });
         m_node = node->GetId();

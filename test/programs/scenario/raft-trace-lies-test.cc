@@ -107,9 +107,7 @@ INSTANTIATE_TEST_SUITE_P(
                         "a snapshot is of what was applied"},
                     Lie{"AnotherMembership",
                         [](const Json& e) { return Is(e, "ConfigChange") && e["index"] > 0; },
-                        [](Json& e) {
-                            e["voters"] = {"1", "2", "3"};
-                        },
+                        [](Json& e) { e["voters"] = {"1", "2", "3"}; },
                         ""},
                     Lie{"TermOutOfNothing",
                         [](const Json& e) { return Is(e, "Apply") && e["index"] == 9; },

@@ -180,7 +180,7 @@ RaftTraceChecker::TakeApply(Server& server)
     const uint64_t term = m_event.at("entryTerm");
     Require(index == ++server.applied && index <= server.commit, "entries are applied in order");
     Require(term == server.log.TermAt(index) && term == m_committed[index - 1] &&
-                m_entries.at({index, term}).hash == m_event.at("hash"),
+                m_event.at("hash") == m_entries.at({index, term}).hash,
             "state-machine safety");
 }
 
@@ -303,7 +303,7 @@ RaftTraceChecker::CheckSend(const Server& server) const
     else if (type == "RequestVoteReply" && message.at("granted") && !preVote)
     {
         Require(server.durableTerm > term ||
-                    (server.durableTerm == term && server.durableVote == message.at("to")),
+                    (server.durableTerm == term && message.at("to") == server.durableVote),
                 "a vote is durable before it is given");
     }
     else if (type == "RequestVoteReply" && message.at("granted"))
@@ -352,7 +352,7 @@ RaftTraceChecker::CheckSentEntries(const Json& message) const
     {
         Require(entry.at(0) == ++index, "entries are sent in order");
         const auto known = m_entries.find({index, entry.at(1)});
-        Require(known != m_entries.end() && known->second.hash == entry.at(2) &&
+        Require(known != m_entries.end() && entry.at(2) == known->second.hash &&
                     known->second.previousTerm == term,
                 "a leader sends what is in its log");
         term = entry.at(1);

@@ -174,12 +174,9 @@ TEST(ScenarioGossip, TheSameArrivalsGiveTheSameSuspicionsOnlineAndOffline)
         Turns offline = Replayed(ReadAll(folder / "r/heartbeats.csv"), detectors);
         // Where a host dies shows in what it does not suspect: who hears nobody is dead or alone.
         const Nanos dead = TimeOf(ReadCsv(ReadAll(folder / "r/faults.csv")).back()[0]);
-        offline.erase(std::remove_if(offline.begin(),
-                                     offline.end(),
-                                     [&](const auto& turn) {
-                                         return std::get<1>(turn) == 4 && std::get<0>(turn) > dead;
-                                     }),
-                      offline.end());
+        std::erase_if(offline, [&](const auto& turn) {
+            return std::get<1>(turn) == 4 && std::get<0>(turn) > dead;
+        });
         std::set<std::string> turned;
         for (const auto& turn : online)
         {

@@ -281,10 +281,7 @@ TEST_F(NeuralScenario, IsSummedUpBesideAClassicalDetectorWhoseSuspicionsItLeaves
     EXPECT_TRUE(summary["detectors"].contains("neural"));
     const auto classical = [this](const std::string& name) {
         std::vector<Row> rows = ReadCsv(ReadAll(m_folder / (name + "/suspicions.csv")));
-        rows.erase(std::remove_if(rows.begin(),
-                                  rows.end(),
-                                  [](const Row& row) { return row[3] == "neural"; }),
-                   rows.end());
+        std::erase_if(rows, [](const Row& row) { return row[3] == "neural"; });
         return rows;
     };
     EXPECT_GT(classical("b").size(), 1U);

@@ -12,7 +12,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 LIBRARY = Path(os.environ.get("NC_PROGRAMS", "build/bin")).parent / "lib/libneural-consensus.so"
 PROJECT = f"""
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(user LANGUAGES NONE)
 set(NC_TORCH ON)
 include("{ROOT}/contrib/neural-consensus/torch.cmake")
@@ -57,6 +57,14 @@ class OtherMachines(unittest.TestCase):
         named = re.findall(rb"\0(lib[^\0]*?\.so)(?![\w.])", LIBRARY.read_bytes())
         linked = subprocess.run(["readelf", "--dynamic", LIBRARY], capture_output=True, check=True).stdout
         self.assertEqual([name for name in named if name not in linked], [])
+
+    @unittest.skipUnless(LIBRARY.exists(), "an ns-3 tree does not build them")
+    def test_what_runs_on_watched_hosts_needs_no_cpp_library_of_the_builder(self):
+        for name in ("bin/watch-hosts", "lib/libheartbeat-detector.so"):
+            with self.subTest(name):
+                needs = subprocess.check_output(["readelf", "--version-info", LIBRARY.parents[1] / name])
+                self.assertIn(b"libc.so", needs)
+                self.assertNotIn(b"libstdc++", needs)
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 
 #include <cmath>
 #include <cstdint>
+#include <numbers>
 #include <random>
 
 namespace ns3::codec
@@ -55,7 +56,7 @@ class Draws
     double Normal()
     {
         const double radius = std::sqrt(-2 * std::log1p(-Share()));
-        return radius * std::cos(2 * M_PI * Share());
+        return radius * std::cos(2 * std::numbers::pi * Share());
     }
 
   private:

@@ -81,7 +81,7 @@ class InputFile::Buffer : public std::streambuf
         {
             m_text.resize(BLOCK);
             m_text.resize(static_cast<std::size_t>(m_file.read(m_text.data(), BLOCK).gcount()));
-            if (!eback() && m_text.rfind("\x1f\x8b", 0) == 0)
+            if (!eback() && m_text.starts_with("\x1f\x8b"))
             {
                 m_parts.emplace(m_file, m_text);
             }

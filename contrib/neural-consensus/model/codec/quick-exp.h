@@ -3,8 +3,8 @@
 #define QUICK_EXP_H
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
-#include <cstring>
 
 namespace ns3::codec
 {
@@ -21,10 +21,8 @@ QuickExp(float x)
     constexpr float ROUNDS =
         12582912; // added to a float, it leaves a whole number in the last bits
     // Held to -87..87 by its bits: a comparison of floats may trap, so it would stay a branch.
-    int32_t held = 0;
-    std::memcpy(&held, &x, sizeof held);
-    held = (held & INT32_MIN) | std::min(held & INT32_MAX, LARGEST);
-    std::memcpy(&x, &held, sizeof x);
+    const auto given = std::bit_cast<int32_t>(x);
+    x = std::bit_cast<float>((given & INT32_MIN) | std::min(given & INT32_MAX, LARGEST));
     const float octaves = x * PER_OCTAVE;
     const float shifted = octaves + ROUNDS;
     const float rest = (octaves - (shifted - ROUNDS)) * 0.693147181F; // up to half an octave
@@ -34,14 +32,8 @@ QuickExp(float x)
         rest * (1 + rest * (1.0F / 2 +
                             rest * (1.0F / 6 + rest * (1.0F / 24 + rest * (1.0F / 120 +
                                                                            rest * (1.0F / 720))))));
-    uint32_t whole = 0;
-    uint32_t bits = 0;
-    std::memcpy(&whole, &shifted, sizeof whole);
-    std::memcpy(&bits, &power, sizeof bits);
-    bits += whole << 23U;
-    float result = 0;
-    std::memcpy(&result, &bits, sizeof result);
-    return result;
+    const auto whole = std::bit_cast<uint32_t>(shifted);
+    return std::bit_cast<float>(std::bit_cast<uint32_t>(power) + (whole << 23U));
 }
 
 /** @return 1 / (1 + exp(-x)) */

@@ -3,9 +3,9 @@
 #define QUICK_LOG_H
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <cstdint>
-#include <cstring>
 
 namespace ns3::codec
 {
@@ -19,13 +19,10 @@ QuickLog(float x)
 {
     constexpr int32_t ROOT_OF_HALF = 0x3F3504F3; // its bits
     constexpr int32_t OCTAVE = 1 << 23;
-    int32_t bits = 0;
-    std::memcpy(&bits, &x, sizeof bits);
+    const auto bits = std::bit_cast<int32_t>(x);
     // Whole octaves are in the exponent of the float, and the rest is within half an octave of 1.
     const int32_t octaves = (bits - ROOT_OF_HALF) >> 23;
-    bits -= octaves * OCTAVE;
-    float rest = 0;
-    std::memcpy(&rest, &bits, sizeof rest);
+    const auto rest = std::bit_cast<float>(bits - octaves * OCTAVE);
     const float z = (rest - 1) / (rest + 1);
     const float square = z * z;
     return static_cast<float>(octaves) * 0.693147181F +

@@ -246,7 +246,7 @@ RecordingTable::KindOfRow() const
 {
     std::string kind = LowerCase(m_kind.Cell(m_row, 0));
     const auto isMark = [](unsigned char sign) { return std::isalpha(sign) == 0; };
-    kind.erase(std::remove_if(kind.begin(), kind.end(), isMark), kind.end());
+    std::erase_if(kind, isMark);
     if (kind == "rtt" || kind == "roundtrip" || kind == "twoway" || kind == "ping")
     {
         return Kind::ROUND_TRIP;

@@ -29,7 +29,7 @@ constexpr Nanos LATEST_TIME = std::chrono::seconds(3000000000);
 bool
 IsOfWatchHosts(const std::string& comment)
 {
-    return comment.rfind("hosts ", 0) == 0;
+    return comment.starts_with("hosts ");
 }
 
 double

@@ -110,7 +110,7 @@ ParseTimeCell(TextTable& table, std::string_view cell, const std::string& unit)
 bool
 ParseWholeCell(std::string_view cell, uint64_t& number)
 {
-    if (cell.size() > 2 && cell.substr(cell.size() - 2) == ".0")
+    if (cell.size() > 2 && cell.ends_with(".0"))
     {
         cell.remove_suffix(2);
     }

@@ -41,7 +41,7 @@ ParseNanoseconds(std::string_view text)
                                                                                {"", 1e9}}};
     for (const auto& [unit, nanoseconds] : units)
     {
-        if (text.size() >= unit.size() && text.substr(text.size() - unit.size()) == unit)
+        if (text.ends_with(unit))
         {
             const auto number = ParseNumber(text.substr(0, text.size() - unit.size()));
             return number ? std::optional(*number * nanoseconds) : std::nullopt;

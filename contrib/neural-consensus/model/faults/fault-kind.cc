@@ -108,7 +108,7 @@ IsComposite(FaultKind kind)
 bool
 IsByzantine(FaultKind kind)
 {
-    return FaultKindName(kind).rfind("byzantine-", 0) == 0;
+    return FaultKindName(kind).starts_with("byzantine-");
 }
 
 FaultParameters

@@ -21,19 +21,6 @@ ResourceName(Resource resource)
     return names.at(static_cast<std::size_t>(resource));
 }
 
-bool
-FaultParameters::operator==(const FaultParameters& o) const
-{
-    return node == o.node && exact == o.exact && cuts == o.cuts && direction == o.direction &&
-           to == o.to && factor == o.factor && ramp == o.ramp && delay == o.delay &&
-           jitter == o.jitter && loss == o.loss && period == o.period && duty == o.duty &&
-           bout == o.bout && gap == o.gap && count == o.count && resource == o.resource &&
-           outcome == o.outcome && severity == o.severity && down == o.down &&
-           magnitude == o.magnitude && share == o.share && from == o.from && until == o.until &&
-           seed == o.seed && lieAboutClock == o.lieAboutClock && offset == o.offset &&
-           driftPpm == o.driftPpm;
-}
-
 double
 RampStrength(Nanos elapsed, Nanos ramp)
 {

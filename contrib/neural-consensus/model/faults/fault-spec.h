@@ -77,10 +77,7 @@ struct FaultTarget
     Role role{Role::RANDOM};
     uint32_t id{0}; //!< 1..n exactly for ID, otherwise 0
 
-    bool operator==(const FaultTarget& o) const
-    {
-        return role == o.role && id == o.id;
-    }
+    bool operator==(const FaultTarget&) const = default;
 };
 
 /** One direction between two servers. */
@@ -89,10 +86,7 @@ struct Cut
     uint32_t from{0};
     uint32_t to{0};
 
-    bool operator==(const Cut& o) const
-    {
-        return from == o.from && to == o.to;
-    }
+    bool operator==(const Cut&) const = default;
 
     bool operator<(const Cut& o) const
     {
@@ -162,7 +156,7 @@ struct FaultParameters
     Nanos offset{};                    //!< key offset: added to the clock
     double driftPpm{0};                //!< key drift: parts per million, added to its rate
 
-    bool operator==(const FaultParameters& o) const;
+    bool operator==(const FaultParameters&) const = default;
 };
 
 /** One fault of a plan. */
@@ -173,11 +167,7 @@ struct FaultSpec
     std::optional<Nanos> duration; //!< nothing: for good (DEGRADE: until it crashes or recovers)
     FaultParameters parameters;
 
-    bool operator==(const FaultSpec& o) const
-    {
-        return kind == o.kind && start == o.start && duration == o.duration &&
-               parameters == o.parameters;
-    }
+    bool operator==(const FaultSpec&) const = default;
 };
 
 /** A fault plan; the order is the order in which it was written. */

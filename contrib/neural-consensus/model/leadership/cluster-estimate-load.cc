@@ -60,8 +60,7 @@ ClusterEstimate::ReviewLoad(Nanos now)
     const auto isNoFollower = [&](const ServerRecord* each) {
         return each == &leader || !Answers(*each, now);
     };
-    followers.erase(std::remove_if(followers.begin(), followers.end(), isNoFollower),
-                    followers.end());
+    std::erase_if(followers, isNoFollower);
 
     double quickest = leader.DelayLoss();
     Nanos slowestWrite{};

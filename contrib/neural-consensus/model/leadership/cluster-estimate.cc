@@ -200,7 +200,7 @@ ClusterEstimate::AnsweringPeers(Nanos now) const
 {
     std::vector<const ServerRecord*> peers = VotingPeers();
     const auto isSilent = [&](const ServerRecord* peer) { return !Answers(*peer, now); };
-    peers.erase(std::remove_if(peers.begin(), peers.end(), isSilent), peers.end());
+    std::erase_if(peers, isSilent);
     return peers;
 }
 

@@ -21,7 +21,7 @@ WithoutPausingPeers(Advice advice, const ClusterEstimate& estimate, Nanos now)
         return estimate.Peers().at(id).WasSilent(now) && !estimate.Own().WasSilent(now);
     };
     auto& peers = advice.successors;
-    peers.erase(std::remove_if(peers.begin(), peers.end(), pauses), peers.end());
+    std::erase_if(peers, pauses);
     return peers.empty() ? Advice{{}, "a peer would be quicker, but has paused of late"} : advice;
 }
 

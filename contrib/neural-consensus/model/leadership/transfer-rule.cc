@@ -168,7 +168,7 @@ AdviseByHeap(const ClusterEstimate& estimate, Nanos now)
         return heap && heap->young >= limit;
     };
     auto& peers = advice.successors;
-    peers.erase(std::remove_if(peers.begin(), peers.end(), isFull), peers.end());
+    std::erase_if(peers, isFull);
     return advice;
 }
 

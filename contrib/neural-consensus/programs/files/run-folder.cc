@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstring>
 #include <fcntl.h>
 #include <filesystem>
 #include <fnmatch.h>
@@ -137,7 +136,7 @@ FilesOfRunIn(const fs::path& folder)
         // else writes such labels.
         std::string header;
         std::getline(std::ifstream(folder / LABELS), header);
-        if (header.rfind("time_s,observer,target,label,subtype,", 0) == 0)
+        if (header.starts_with("time_s,observer,target,label,subtype,"))
         {
             files = NamedLikeRun(folder);
         }

@@ -30,7 +30,7 @@ struct PathWindow
 using PathWindows = std::vector<PathWindow>::const_iterator;
 
 double
-MedianOf(PathWindows first, PathWindows last, double PathWindow::*value)
+MedianOf(PathWindows first, PathWindows last, double PathWindow::* value)
 {
     std::vector<double> values;
     std::for_each(first, last, [&](const PathWindow& window) { values.push_back(window.*value); });

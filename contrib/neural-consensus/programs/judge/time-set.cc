@@ -177,7 +177,7 @@ TimesWithVotes(const std::vector<TimeSet>& votes,
     };
 
     std::map<TimeSet::Nanos, Count> changes;
-    const auto addChanges = [&changes](const std::vector<TimeSet>& sets, int Count::*number) {
+    const auto addChanges = [&changes](const std::vector<TimeSet>& sets, int Count::* number) {
         for (const TimeSet& set : sets)
         {
             for (const TimeSpan span : set.Spans())

@@ -132,7 +132,7 @@ WhatIsWrong(const std::string& type, const std::string& value)
 bool
 FitsEnumeration(const AttributeChecker& checker, const std::string& value)
 {
-    if (checker.GetValueTypeName().rfind("ns3::EnumValue", 0) != 0)
+    if (!checker.GetValueTypeName().starts_with("ns3::EnumValue"))
     {
         return true;
     }
@@ -211,7 +211,7 @@ FindType(const std::string& name, TypeId base)
     if (!TypeId::LookupByNameFailSafe(name, &type) ||
         std::count(names.begin(), names.end(), type.GetName()) == 0)
     {
-        const std::string whole = name.rfind("ns3::", 0) == 0 ? name : "ns3::" + name;
+        const std::string whole = name.starts_with("ns3::") ? name : "ns3::" + name;
         throw std::invalid_argument("'" + name + "' is no kind of " + base.GetName() + ": " +
                                     boost::erase_first_copy(SuggestOption(whole, names), "--") +
                                     "--PrintTypeIds lists all types");

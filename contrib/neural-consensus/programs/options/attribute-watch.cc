@@ -65,8 +65,7 @@ bool
 IsVaried(const std::string& name)
 {
     return name == "ns3::NodeCpu::MessageCost" || name == "ns3::NodeDisk::MedianLatency" ||
-           name == "ns3::RaftClientApplication::WriteRatio" ||
-           name.rfind("ns3::NodeClock::", 0) == 0;
+           name == "ns3::RaftClientApplication::WriteRatio" || name.starts_with("ns3::NodeClock::");
 }
 
 /** @return whether a run creates no further object of the type once it has begun */
@@ -291,7 +290,7 @@ AttributeWatch::ReportAtStart(bool mayUseTcp, const Listener& listener)
 {
     for (const auto& usage : m_usages)
     {
-        const bool isOfTcp = usage->name.rfind("ns3::Tcp", 0) == 0;
+        const bool isOfTcp = usage->name.starts_with("ns3::Tcp");
         if (!IsCreatedBeforeRun(usage->type) && (mayUseTcp || !isOfTcp))
         {
             continue;

@@ -105,7 +105,7 @@ TakeFormsOfNs3(std::vector<std::string>& arguments, const po::options_descriptio
     {
         const std::size_t equals = argument.find('=');
         const bool hasValue =
-            argument.rfind("--", 0) == 0 && equals != std::string::npos && equals > 2;
+            argument.starts_with("--") && equals != std::string::npos && equals > 2;
         const std::string name = hasValue ? argument.substr(2, equals - 2) : "";
         const po::option_description* option =
             hasValue ? options.find_nothrow(name, false) : nullptr;

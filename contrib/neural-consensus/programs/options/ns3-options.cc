@@ -128,14 +128,14 @@ WithNamesOfNs3(std::vector<std::string> names, bool hasAttributes)
 void
 CheckArgument(const std::string& argument, const std::vector<std::string>& own)
 {
-    if (argument.rfind("--", 0) != 0)
+    if (!argument.starts_with("--"))
     {
         throw std::invalid_argument("unexpected argument '" + argument +
                                     "', expected options only: see --help");
     }
     const auto equals = argument.find('=');
     const std::string name = NameIn(argument);
-    if (name.rfind("Print", 0) == 0)
+    if (name.starts_with("Print"))
     {
         CheckPrint(name, equals == std::string::npos ? "" : argument.substr(equals + 1));
         return;
@@ -230,8 +230,8 @@ PassToNs3(const std::vector<std::string>& arguments,
             attributes.push_back(argument);
             continue;
         }
-        all.push_back(argument.rfind(seed + "=", 0) == 0 ? "--RngRun" + argument.substr(seed.size())
-                                                         : argument);
+        all.push_back(argument.starts_with(seed + "=") ? "--RngRun" + argument.substr(seed.size())
+                                                       : argument);
     }
     // An object takes the seed and the defaults of the moment at which it is made, so objects come
     // last. Random variables are the first of them, since other objects hold some.

@@ -97,11 +97,11 @@ WarnOfRepeatedOptions(const std::vector<std::string>& unknown)
         {
             settings.push_back("--seed=" + unknown[i + 1]);
         }
-        else if (unknown[i].rfind("--RngRun=", 0) == 0)
+        else if (unknown[i].starts_with("--RngRun="))
         {
             settings.push_back("--seed" + unknown[i].substr(unknown[i].find('=')));
         }
-        else if (unknown[i].rfind("--", 0) == 0)
+        else if (unknown[i].starts_with("--"))
         {
             settings.push_back(unknown[i]);
         }
@@ -231,8 +231,7 @@ ParseAndStore(int argc,
         const auto isGiven = [&](const po::option& option) {
             return values.count(option.string_key) > 0 && !values[option.string_key].defaulted();
         };
-        preset.options.erase(std::remove_if(preset.options.begin(), preset.options.end(), isGiven),
-                             preset.options.end());
+        std::erase_if(preset.options, isGiven);
         take(preset);
     }
     if (unknown)

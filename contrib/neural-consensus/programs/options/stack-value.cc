@@ -14,7 +14,7 @@ bool
 TunesIpStack(const std::string& argument)
 {
     const std::string name = argument.substr(0, argument.find('='));
-    if (name.rfind("--ns3::", 0) != 0)
+    if (!name.starts_with("--ns3::"))
     {
         return false;
     }

@@ -27,7 +27,7 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
             ReadTopologyFile(prefix + neural::OwnOrShippedFile(path), topology.servers));
         return;
     }
-    if (text.rfind(regions, 0) == 0)
+    if (text.starts_with(regions))
     {
         const auto count =
             static_cast<uint32_t>(ReadWanRegions(text.substr(regions.size())).size());

@@ -66,7 +66,7 @@ CpuQuota::CpuQuota(const std::string& name)
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(Root(), error))
     {
-        if (entry.path().filename().string().rfind("neural-consensus-", 0) == 0)
+        if (entry.path().filename().string().starts_with("neural-consensus-"))
         {
             rmdir(entry.path().c_str()); // which the kernel refuses where a process is in it
         }

@@ -33,7 +33,7 @@ WaitsIn(const codec::TextTable::Row& header)
     std::vector<std::string> names;
     for (const std::string_view cell : header)
     {
-        if (std::string name = codec::LowerCase(cell); name.rfind("wait", 0) == 0)
+        if (std::string name = codec::LowerCase(cell); name.starts_with("wait"))
         {
             names.push_back(std::move(name));
         }
@@ -44,7 +44,7 @@ WaitsIn(const codec::TextTable::Row& header)
 bool
 IsInSeconds(const std::string& name)
 {
-    return name.substr(name.size() - 2) == "_s";
+    return name.ends_with("_s");
 }
 
 } // namespace

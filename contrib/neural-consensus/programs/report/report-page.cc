@@ -30,7 +30,7 @@ Part(const std::string& name)
     {
         throw std::runtime_error(
             "no " + name +
-            (name.rfind("d3/", 0) == 0
+            (name.starts_with("d3/")
                  ? ": install Debian's package node-d3, and configure the build again"
                  : ": expected the files of the project"));
     }

@@ -256,8 +256,7 @@ RunResults::Recording::CompleteLog() const
         const auto isOver = [this](const faults::FaultRecord& fault) {
             return fault.ofNetwork && fault.span.end && ToTime(*fault.span.end) < m_options.warmUp;
         };
-        log.faults.erase(std::remove_if(log.faults.begin(), log.faults.end(), isOver),
-                         log.faults.end());
+        std::erase_if(log.faults, isOver);
     }
     FitToLifetimes(log, m_cluster->Servers());
     return log;

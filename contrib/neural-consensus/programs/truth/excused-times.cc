@@ -101,7 +101,7 @@ SilentTimes(const FaultLog& log, uint32_t observer, uint32_t target)
             });
         return next != absences.end() && (!time.end || next->start < *time.end);
     };
-    times.erase(std::remove_if(times.begin(), times.end(), missed), times.end());
+    std::erase_if(times, missed);
     return times;
 }
 

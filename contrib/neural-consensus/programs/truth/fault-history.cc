@@ -66,9 +66,7 @@ FaultHistory::FaultHistory(const FaultLog& log, const LabelOptions& options)
       m_cuts(IndexWithAftermath(log.cuts)),
       m_symptoms(IndexWithAftermath(log.symptoms)),
       m_onsets(m_onsetList,
-               [this](const DeviationOnset& onset) {
-                   return WithAftermath({onset.at, onset.at});
-               }),
+               [this](const DeviationOnset& onset) { return WithAftermath({onset.at, onset.at}); }),
       m_pauses(log.pauses),
       m_skews(log.skews),
       m_undurable(IndexWithAftermath(log.undurable)),

@@ -17,7 +17,7 @@ RecentFaults::Cursor::Copy(const std::vector<Item>& all,
         places.push_back(seen);
     }
     const auto isPlaceOver = [&](std::size_t place) { return isOver(all[place]); };
-    places.erase(std::remove_if(places.begin(), places.end(), isPlaceOver), places.end());
+    std::erase_if(places, isPlaceOver);
     recent.clear();
     for (const std::size_t place : places)
     {

@@ -104,12 +104,6 @@ SignerSet::And(const SignerSet& other) const
     return both;
 }
 
-bool
-SignerSet::operator==(const SignerSet& o) const
-{
-    return words == o.words;
-}
-
 Signer::Signer(ServerId id, uint64_t key)
     : m_id(id),
       m_key(key)

@@ -57,7 +57,7 @@ class SignerSet
     /** @return the servers in both */
     SignerSet And(const SignerSet& other) const;
 
-    bool operator==(const SignerSet& o) const;
+    bool operator==(const SignerSet&) const = default;
 
     /** As on the wire: bit (id - 1) % 64 of word (id - 1) / 64. */
     std::array<uint64_t, MAX_SIGNER / 64> words{};

@@ -1,7 +1,5 @@
 #include "evidence-seal.h"
 
-#include <tuple>
-
 namespace ns3::evidence
 {
 
@@ -73,13 +71,6 @@ ReachOf(const Message& message)
 }
 
 } // namespace
-
-bool
-Seal::operator==(const Seal& o) const
-{
-    return std::tie(message, statement, voters, votes, sentUpTo, sent, entries) ==
-           std::tie(o.message, o.statement, o.voters, o.votes, o.sentUpTo, o.sent, o.entries);
-}
 
 bool
 HasVote(const Message& message)

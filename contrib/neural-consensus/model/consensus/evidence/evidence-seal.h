@@ -23,7 +23,7 @@ struct Seal
     Signature sent{0};                //!< by the leader, how far its message reaches
     std::vector<Signature> entries{}; //!< of its Holds, one for each entry
 
-    bool operator==(const Seal& o) const;
+    bool operator==(const Seal&) const = default;
 };
 
 /** @return whether the message gives a vote: a request the candidate's own, an answer its sender's

@@ -121,34 +121,6 @@ struct TermFinder
 
 } // namespace
 
-bool
-Vote::operator==(const Vote& o) const
-{
-    return std::tie(signer, term, candidate, signature) ==
-           std::tie(o.signer, o.term, o.candidate, o.signature);
-}
-
-bool
-Leads::operator==(const Leads& o) const
-{
-    return std::tie(signer, term, voters, votes, signature) ==
-           std::tie(o.signer, o.term, o.voters, o.votes, o.signature);
-}
-
-bool
-Holds::operator==(const Holds& o) const
-{
-    return std::tie(signer, term, index, entryTerm, hash, signature) ==
-           std::tie(o.signer, o.term, o.index, o.entryTerm, o.hash, o.signature);
-}
-
-bool
-Ack::operator==(const Ack& o) const
-{
-    return std::tie(signer, term, leader, index, sentUpTo, sent, signature) ==
-           std::tie(o.signer, o.term, o.leader, o.index, o.sentUpTo, o.sent, o.signature);
-}
-
 const char*
 RuleName(Rule rule)
 {

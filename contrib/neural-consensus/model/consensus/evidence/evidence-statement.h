@@ -23,7 +23,7 @@ struct Vote
     ServerId candidate{0};
     Signature signature{0}; //!< the same whoever checks it, so that votes can be aggregated
 
-    bool operator==(const Vote& o) const;
+    bool operator==(const Vote&) const = default;
 };
 
 /** "I lead this term, and these elected me." */
@@ -35,7 +35,7 @@ struct Leads
     Signature votes{0}; //!< aggregate of the voters' votes for the signer
     Signature signature{0};
 
-    bool operator==(const Leads& o) const;
+    bool operator==(const Leads&) const = default;
 };
 
 /** "In my log, in the term that I lead, this entry stands at this index." */
@@ -48,7 +48,7 @@ struct Holds
     uint64_t hash{0};  //!< HashOf() the entry
     Signature signature{0};
 
-    bool operator==(const Holds& o) const;
+    bool operator==(const Holds&) const = default;
 };
 
 /**
@@ -65,7 +65,7 @@ struct Ack
     Signature sent{0}; //!< by the leader, of SentDigest()
     Signature signature{0};
 
-    bool operator==(const Ack& o) const;
+    bool operator==(const Ack&) const = default;
 };
 
 /** Anything that is signed: by servers of Raft, and by validators of Tendermint. */

@@ -16,13 +16,6 @@ constexpr uint64_t VOTE_SEED = 0x74656e6465725f76;
 
 } // namespace
 
-bool
-AggregateVote::operator==(const AggregateVote& o) const
-{
-    return std::tie(type, height, round, value, voters, votes) ==
-           std::tie(o.type, o.height, o.round, o.value, o.voters, o.votes);
-}
-
 Position
 PositionOf(const Proposal& proposal)
 {

@@ -26,7 +26,7 @@ struct AggregateVote
     SignerSet voters{};
     Signature votes{0}; //!< aggregate of theirs
 
-    bool operator==(const AggregateVote& o) const;
+    bool operator==(const AggregateVote&) const = default;
 };
 
 /** Height, round, and what stands there: 0 for a proposal, otherwise the type of the vote. */

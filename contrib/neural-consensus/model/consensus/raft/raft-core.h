@@ -257,7 +257,7 @@ class RaftCore
     void OnInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
 
     // raft-quorum.cc: what a majority has answered
-    uint64_t ReachedByQuorum(uint64_t own, uint64_t Peer::*of);
+    uint64_t ReachedByQuorum(uint64_t own, uint64_t Peer::* of);
     bool HasLostQuorum() const;
     std::optional<Duration> PromiseToState() const;
     void NotePromise(Peer& peer, uint64_t round, Duration promise) const;

@@ -133,16 +133,4 @@ Membership::Decode(std::string_view bytes)
     return membership;
 }
 
-bool
-Membership::operator==(const Membership& o) const
-{
-    return voters == o.voters && learners == o.learners;
-}
-
-bool
-Membership::operator!=(const Membership& o) const
-{
-    return !(*this == o);
-}
-
 } // namespace ns3::raft

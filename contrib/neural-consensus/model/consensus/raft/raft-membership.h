@@ -48,8 +48,7 @@ struct Membership
      */
     static std::optional<Membership> Decode(std::string_view bytes);
 
-    bool operator==(const Membership& o) const;
-    bool operator!=(const Membership& o) const;
+    bool operator==(const Membership&) const = default;
 };
 
 /** The state machine after all entries up to an index (section 7). */

@@ -16,7 +16,7 @@ namespace ns3::raft
 {
 
 uint64_t
-RaftCore::ReachedByQuorum(uint64_t own, uint64_t Peer::*of)
+RaftCore::ReachedByQuorum(uint64_t own, uint64_t Peer::* of)
 {
     m_reachedScratch.clear();
     if (GetMembership().IsVoter(m_config.id))

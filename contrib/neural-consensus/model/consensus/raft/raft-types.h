@@ -80,11 +80,6 @@ struct Entry
         return term == o.term && type == o.type &&
                (command == o.command || (command && o.command && *command == *o.command));
     }
-
-    bool operator!=(const Entry& o) const
-    {
-        return !(*this == o);
-    }
 };
 
 /** The part of a server's state that is written before it answers anybody (figure 2). */
@@ -93,10 +88,7 @@ struct HardState
     Term term{0};             //!< latest term seen
     ServerId vote{NO_SERVER}; //!< candidate that received the vote in `term`
 
-    bool operator==(const HardState& o) const
-    {
-        return term == o.term && vote == o.vote;
-    }
+    bool operator==(const HardState&) const = default;
 };
 
 /**

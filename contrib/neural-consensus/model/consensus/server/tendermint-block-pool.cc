@@ -93,10 +93,7 @@ TendermintBlockPool::AddHeld(uint32_t from, TendermintWant& want) const
 void
 TendermintBlockPool::Forget(Height height)
 {
-    m_blocks.erase(std::remove_if(m_blocks.begin(),
-                                  m_blocks.end(),
-                                  [&](const PooledBlock& known) { return known.height <= height; }),
-                   m_blocks.end());
+    std::erase_if(m_blocks, [&](const PooledBlock& known) { return known.height <= height; });
 }
 
 } // namespace ns3

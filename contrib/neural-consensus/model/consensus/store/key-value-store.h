@@ -110,10 +110,7 @@ class KeyValueStore
         CommandOp op{CommandOp::GET};
         std::string value;
 
-        bool operator==(const StoredResult& o) const
-        {
-            return op == o.op && value == o.value;
-        }
+        bool operator==(const StoredResult&) const = default;
     };
 
     struct Session
@@ -123,11 +120,7 @@ class KeyValueStore
         uint64_t acknowledged{0}; //!< no results are kept below this
         std::map<uint64_t, StoredResult> results;
 
-        bool operator==(const Session& o) const
-        {
-            return client == o.client && lastUse == o.lastUse && acknowledged == o.acknowledged &&
-                   results == o.results;
-        }
+        bool operator==(const Session&) const = default;
     };
 
     CommandResult Register(uint64_t index, uint32_t client);

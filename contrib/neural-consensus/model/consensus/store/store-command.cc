@@ -81,11 +81,4 @@ Command::Decode(std::string_view bytes)
     return command;
 }
 
-bool
-Command::operator==(const Command& o) const
-{
-    return client == o.client && session == o.session && request == o.request &&
-           acknowledged == o.acknowledged && op == o.op && key == o.key && value == o.value;
-}
-
 } // namespace ns3::store

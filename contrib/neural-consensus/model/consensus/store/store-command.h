@@ -52,7 +52,7 @@ struct Command
      */
     static std::optional<Command> Decode(std::string_view bytes);
 
-    bool operator==(const Command& o) const;
+    bool operator==(const Command&) const = default;
 };
 
 } // namespace ns3::store

@@ -1,16 +1,9 @@
 #include "tendermint-events.h"
 
-#include <tuple>
 #include <utility>
 
 namespace ns3::tendermint
 {
-
-bool
-operator==(const ReceiveProposal& a, const ReceiveProposal& b)
-{
-    return std::tie(a.proposal, a.valid) == std::tie(b.proposal, b.valid);
-}
 
 void
 ApplyRecord(DurableState& durable, Record record)

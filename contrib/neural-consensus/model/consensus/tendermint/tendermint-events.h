@@ -25,6 +25,8 @@ struct ReceiveProposal
 {
     Proposal proposal;
     bool valid{true}; //!< valid(v) of the paper; the same answer on every correct validator
+
+    bool operator==(const ReceiveProposal&) const = default;
 };
 
 /** The application's answer to Update::valueWanted: getValue() of line 18. */
@@ -45,8 +47,6 @@ struct Timeout
     Round round{0};
     RoundStep step{RoundStep::PROPOSE}; //!< which of them; DECIDED for the pause after a decision
 };
-
-bool operator==(const ReceiveProposal& a, const ReceiveProposal& b);
 
 /** One step's input. Signatures are verified by the host, before. */
 struct Event

@@ -51,6 +51,8 @@ struct Proposal
     ValueId value{NIL};
     Round validRound{NO_ROUND}; //!< of the prevotes that make the value a valid one, if any
     Signature signature{0};
+
+    bool operator==(const Proposal&) const = default;
 };
 
 /** The two kinds of votes. */
@@ -69,6 +71,8 @@ struct Vote
     Round round{0};
     ValueId value{NIL};
     Signature signature{0};
+
+    bool operator==(const Vote&) const = default;
 };
 
 /** What validators broadcast. */
@@ -79,6 +83,8 @@ struct CommitSignature
 {
     ValidatorId validator{NO_VALIDATOR};
     Signature signature{0};
+
+    bool operator==(const CommitSignature&) const = default;
 };
 
 /** A decision with its proof: precommits of more than 2/3 of the power in one round (line 49). */
@@ -88,6 +94,8 @@ struct Commit
     Round round{0};
     ValueId value{NIL};
     std::vector<CommitSignature> signatures; //!< each validator at most once
+
+    bool operator==(const Commit&) const = default;
 };
 
 /**
@@ -101,11 +109,6 @@ bool IsWellFormed(const Commit& commit);
 
 /** @return the precommit that a signature of a commit belongs to */
 Vote PrecommitOf(const Commit& commit, const CommitSignature& signature);
-
-bool operator==(const Proposal& a, const Proposal& b);
-bool operator==(const Vote& a, const Vote& b);
-bool operator==(const CommitSignature& a, const CommitSignature& b);
-bool operator==(const Commit& a, const Commit& b);
 
 /** @return the step's name, in lower case */
 const char* StepName(RoundStep step);

@@ -1,6 +1,7 @@
 #include "span-statistics.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 namespace ns3::detection
@@ -133,7 +134,7 @@ SpanStatistics::Bin(int64_t span)
 {
     // Below 2^13 ns a bin is a nanosecond; above, the 13 bits behind the leading one choose it.
     const bool small = span < (int64_t{1} << BIN_BITS);
-    const int shift = small ? 0 : 63 - __builtin_clzll(static_cast<uint64_t>(span)) - BIN_BITS;
+    const int shift = small ? 0 : std::bit_width(static_cast<uint64_t>(span)) - 1 - BIN_BITS;
     Block& block = m_blocks[small ? 0 : static_cast<std::size_t>(shift) + 1];
     if (block.empty())
     {

@@ -53,10 +53,7 @@ class SuspectSet
         return both;
     }
 
-    bool operator==(const SuspectSet& other) const
-    {
-        return m_words == other.m_words;
-    }
+    bool operator==(const SuspectSet&) const = default;
 
     /** @return bytes on the wire: up to the one with the highest id, 0 without any */
     uint32_t CountBytes() const

@@ -42,10 +42,7 @@ class SuspicionGossip
         uint32_t target{0};      //!< the peer
         std::size_t detector{0}; //!< by which detector, from 0
 
-        bool operator==(const Change& other) const
-        {
-            return target == other.target && detector == other.detector;
-        }
+        bool operator==(const Change&) const = default;
     };
 
     /**

@@ -14,12 +14,9 @@ SwimBroadcasts::SwimBroadcasts(uint32_t limit)
 void
 SwimBroadcasts::Enqueue(const SwimStatement& statement)
 {
-    m_pending.erase(std::remove_if(m_pending.begin(),
-                                   m_pending.end(),
-                                   [&](const Pending& pending) {
-                                       return pending.statement.member == statement.member;
-                                   }),
-                    m_pending.end());
+    std::erase_if(m_pending, [&](const Pending& pending) {
+        return pending.statement.member == statement.member;
+    });
     m_pending.insert(m_pending.begin(), {statement, 0, ++m_age});
 }
 
@@ -44,11 +41,8 @@ SwimBroadcasts::Take(std::size_t most, uint32_t except, std::vector<SwimStatemen
     {
         return;
     }
-    m_pending.erase(
-        std::remove_if(m_pending.begin(),
-                       m_pending.end(),
-                       [this](const Pending& pending) { return pending.transmissions >= m_limit; }),
-        m_pending.end());
+    std::erase_if(m_pending,
+                  [this](const Pending& pending) { return pending.transmissions >= m_limit; });
     std::sort(m_pending.begin(), m_pending.end(), [](const Pending& a, const Pending& b) {
         return a.transmissions != b.transmissions ? a.transmissions < b.transmissions
                                                   : a.age > b.age;

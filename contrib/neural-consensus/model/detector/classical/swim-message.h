@@ -23,11 +23,7 @@ struct SwimStatement
     uint32_t incarnation{0};              //!< of which of its incarnations
     uint32_t from{0};                     //!< who said so first: tells independent suspicions apart
 
-    bool operator==(const SwimStatement& other) const
-    {
-        return status == other.status && member == other.member &&
-               incarnation == other.incarnation && from == other.from;
-    }
+    bool operator==(const SwimStatement&) const = default;
 };
 
 /** A message between two members, with what it carries along. */
@@ -48,11 +44,7 @@ struct SwimMessage
     uint32_t subject{0};                   //!< whom it is about
     std::vector<SwimStatement> statements; //!< carried along, most urgent first
 
-    bool operator==(const SwimMessage& other) const
-    {
-        return type == other.type && sender == other.sender && sequence == other.sequence &&
-               subject == other.subject && statements == other.statements;
-    }
+    bool operator==(const SwimMessage&) const = default;
 };
 
 } // namespace ns3::detection

@@ -52,10 +52,7 @@ struct Path
         return {to, from};
     }
 
-    bool operator==(Path other) const
-    {
-        return from == other.from && to == other.to;
-    }
+    bool operator==(const Path&) const = default;
 
     bool operator<(Path other) const
     {

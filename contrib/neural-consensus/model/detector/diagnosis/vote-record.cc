@@ -62,8 +62,7 @@ VoteRecord::IsEmpty() const
 bool
 VoteRecord::AreMissing(Path path, TimeSpan heard) const
 {
-    const auto entryOf = [](const auto& map, auto key) -> const auto&
-    {
+    const auto entryOf = [](const auto& map, auto key) -> const auto& {
         static const typename std::decay_t<decltype(map)>::mapped_type none{};
         const auto found = map.find(key);
         return found == map.end() ? none : found->second;

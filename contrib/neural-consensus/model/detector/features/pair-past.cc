@@ -7,6 +7,7 @@
 #include "panel-scales.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 namespace ns3::neural
@@ -189,7 +190,7 @@ uint32_t
 PairPast::CountLost() const
 {
     const uint32_t asked = m_expected < LOSS_WINDOW ? (1U << m_expected) - 1 : ~0U;
-    return m_expected - static_cast<uint32_t>(__builtin_popcount(m_arrived & asked));
+    return m_expected - static_cast<uint32_t>(std::popcount(m_arrived & asked));
 }
 
 float

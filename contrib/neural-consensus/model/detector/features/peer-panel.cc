@@ -66,7 +66,7 @@ ChooseWitnessed(uint32_t self, const std::vector<uint32_t>& watched)
 
 /** @return the median of a part of the lags, of two middle ones the lower; 0 for a single peer */
 float
-MedianLag(std::vector<DiskLag>& lags, float DiskLag::*part)
+MedianLag(std::vector<DiskLag>& lags, float DiskLag::* part)
 {
     if (lags.size() < 2)
     {

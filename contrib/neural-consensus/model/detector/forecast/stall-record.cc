@@ -72,7 +72,7 @@ StallRecord::Add(const Stall& stall, float least)
     const auto isLater = [&stall](const Stall& other) { return other.due > stall.due; };
     m_stalls.insert(std::partition_point(m_stalls.begin(), m_stalls.end(), isLater), stall);
     const auto isShort = [least](const Stall& each) { return each.lateness < least; };
-    m_stalls.erase(std::remove_if(m_stalls.begin(), m_stalls.end(), isShort), m_stalls.end());
+    std::erase_if(m_stalls, isShort);
     m_stalls.resize(std::min(m_stalls.size(), KEPT));
     Summarise();
 }

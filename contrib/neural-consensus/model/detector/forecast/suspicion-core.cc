@@ -362,8 +362,7 @@ SuspicionCore::AddUp(Peer& peer, Nanos now) const
 {
     State& state = peer.state;
     const auto isStale = [&](const Hearsay& each) { return !IsCurrent(state, each, now); };
-    state.hearsay.erase(std::remove_if(state.hearsay.begin(), state.hearsay.end(), isStale),
-                        state.hearsay.end());
+    std::erase_if(state.hearsay, isStale);
     std::vector<int> surprises;
     for (const Hearsay& each : state.hearsay)
     {

@@ -116,7 +116,7 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
     const auto isLeftOut = [&](uint32_t index) { return kept.count(episodes[index]) == 0; };
     for (std::vector<uint32_t>* side : {&data.training, &data.validation})
     {
-        side->erase(std::remove_if(side->begin(), side->end(), isLeftOut), side->end());
+        std::erase_if(*side, isLeftOut);
     }
 }
 

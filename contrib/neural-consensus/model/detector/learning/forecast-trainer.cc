@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 #include <utility>
 
 namespace ns3::forecast
@@ -88,9 +89,9 @@ RateAt(std::size_t step, const ForecastTraining& training)
     constexpr double RISING = 0.1;
     constexpr double START = 0.04;
     const double done = static_cast<double>(step) / static_cast<double>(training.steps);
-    const double share = done < RISING
-                             ? 0.5 - 0.5 * std::cos(M_PI * done / RISING)
-                             : 0.5 + 0.5 * std::cos(M_PI * (done - RISING) / (1 - RISING));
+    const double share =
+        done < RISING ? 0.5 - 0.5 * std::cos(std::numbers::pi * done / RISING)
+                      : 0.5 + 0.5 * std::cos(std::numbers::pi * (done - RISING) / (1 - RISING));
     return training.learningRate * (done < RISING ? START + (1 - START) * share : share);
 }
 

@@ -46,12 +46,14 @@ Hdf5Handle::~Hdf5Handle()
     }
 }
 
-Hdf5Handle::operator bool() const
+Hdf5Handle::
+operator bool() const
 {
     return m_id >= 0;
 }
 
-Hdf5Handle::operator hid_t() const
+Hdf5Handle::
+operator hid_t() const
 {
     return m_id;
 }

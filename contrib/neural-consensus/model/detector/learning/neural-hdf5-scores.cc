@@ -219,7 +219,7 @@ WriteScores(const WindowDataset& dataset,
     const auto whole = [&windows](auto member) {
         return [&windows, member](std::size_t i) { return windows[i].*member; };
     };
-    const auto flag = [&windows](bool LabelledWindow::*member) {
+    const auto flag = [&windows](bool LabelledWindow::* member) {
         return [&windows, member](std::size_t i) { return uint8_t{windows[i].*member}; };
     };
     const auto& names = FailureClassNames();

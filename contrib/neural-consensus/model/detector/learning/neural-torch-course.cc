@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 #include <stdexcept>
 #include <torch/torch.h>
 
@@ -82,7 +83,7 @@ TrainingCourse::FollowCosine(EpochReport& report, std::size_t batch, std::size_t
     const double done = (static_cast<double>(report.epoch - 1) +
                          static_cast<double>(batch) / static_cast<double>(batches)) /
                         static_cast<double>(m_config.epochs);
-    report.learningRate = m_config.learningRate * (1 + std::cos(M_PI * done)) / 2;
+    report.learningRate = m_config.learningRate * (1 + std::cos(std::numbers::pi * done)) / 2;
     SetLearningRate(report.learningRate);
 }
 

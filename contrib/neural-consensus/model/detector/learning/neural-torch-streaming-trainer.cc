@@ -277,7 +277,7 @@ StreamingTrainer::StartFrom(const StoredModel& start, bool classifierAlone)
     }
     for (auto& parameter : Modules().named_parameters())
     {
-        if (classifierAlone && parameter.key().rfind("classifier", 0) != 0)
+        if (classifierAlone && !parameter.key().starts_with("classifier"))
         {
             parameter.value().set_requires_grad(false);
         }

@@ -191,7 +191,7 @@ Trainer::StartFrom(const StoredModel& start, bool encoderLearns)
     for (auto& parameter : Modules().named_parameters())
     {
         const std::string& name = parameter.key();
-        if (name.rfind("encoder", 0) == 0 || name.rfind("to_latent", 0) == 0)
+        if (name.starts_with("encoder") || name.starts_with("to_latent"))
         {
             parameter.value().set_requires_grad(encoderLearns);
         }

@@ -179,7 +179,7 @@ class Path
             m_near.push_back(m_stalls[m_next]);
         }
         const auto isOver = [sent](const Stall& stall) { return stall.to < sent; };
-        m_near.erase(std::remove_if(m_near.begin(), m_near.end(), isOver), m_near.end());
+        std::erase_if(m_near, isOver);
         const double constant = m_network.delay * m_factor + m_routeDelay + m_cycleDelay;
         bool lost = m_draws.Chance(m_loss);
         double arrived = sent + constant + DrawQueueing();

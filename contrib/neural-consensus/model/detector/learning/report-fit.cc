@@ -126,7 +126,7 @@ ScaleThreshold(Calibration& calibration, std::size_t failureClass, double step)
 /** One number of a report rule, with its range in nats. A tick has at most 4. */
 struct RuleNumber
 {
-    double ReportRule::*member;
+    double ReportRule::* member;
     double least;
     double most;
 

@@ -5,10 +5,10 @@
 #include "shipped-file.h"
 
 #include <algorithm>
+#include <bit>
 #include <boost/crc.hpp>
 #include <boost/endian/conversion.hpp>
 #include <cmath>
-#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -261,8 +261,7 @@ ReadValues(const std::string& bytes, std::size_t at, std::size_t end, StoredMode
         tensor.values.resize(count);
         for (float& value : tensor.values)
         {
-            const uint32_t word = GetWord(bytes, at);
-            std::memcpy(&value, &word, WORD);
+            value = std::bit_cast<float>(GetWord(bytes, at));
             at += WORD;
             if (!std::isfinite(value))
             {
@@ -317,10 +316,9 @@ void
 DropSilences(StoredModel& model)
 {
     const auto isOne = [](const StoredTensor& tensor) {
-        return tensor.name.rfind("silence_", 0) == 0;
+        return tensor.name.starts_with("silence_");
     };
-    model.tensors.erase(std::remove_if(model.tensors.begin(), model.tensors.end(), isOne),
-                        model.tensors.end());
+    std::erase_if(model.tensors, isOne);
 }
 
 } // namespace
@@ -379,9 +377,7 @@ EncodeModelFile(const StoredModel& model)
     {
         for (const float value : tensor.values)
         {
-            uint32_t word = 0;
-            std::memcpy(&word, &value, WORD);
-            PutWord(bytes, word);
+            PutWord(bytes, std::bit_cast<uint32_t>(value));
         }
     }
     PutWord(bytes, Checksum(bytes, bytes.size()));

@@ -38,7 +38,7 @@ std::string
 AnswerOf(ChildProcess& child, ChildProcess::Seconds limit)
 {
     const std::string message = child.Receive(limit);
-    if (message.rfind('+', 0) != 0)
+    if (!message.starts_with('+'))
     {
         throw std::runtime_error(message.substr(message.empty() ? 0 : 1));
     }

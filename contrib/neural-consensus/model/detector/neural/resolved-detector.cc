@@ -227,7 +227,7 @@ ModelFileIn(const std::string& text)
         return ChooseModel(text, {}, {}, {});
     }
     const std::string lstmWithModel = "lstm:model=";
-    return text.rfind(lstmWithModel, 0) == 0 ? text.substr(lstmWithModel.size()) : text;
+    return text.starts_with(lstmWithModel) ? text.substr(lstmWithModel.size()) : text;
 }
 
 } // namespace ns3::neural

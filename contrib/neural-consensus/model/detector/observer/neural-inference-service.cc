@@ -108,8 +108,7 @@ void
 NeuralInferenceService::Forget(const NeuralInferenceClient& client)
 {
     const auto isForgotten = [&client](const Job& job) { return job.client == &client; };
-    m_waiting.erase(std::remove_if(m_waiting.begin(), m_waiting.end(), isForgotten),
-                    m_waiting.end());
+    std::erase_if(m_waiting, isForgotten);
     for (Job& job : m_scored)
     {
         job.client = isForgotten(job) ? nullptr : job.client;

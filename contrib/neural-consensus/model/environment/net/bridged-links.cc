@@ -57,7 +57,7 @@ bool
 AreSeparated(Ptr<NetDevice> from, Ptr<NetDevice> to, const std::vector<Ptr<NetDevice>>& bridges)
 {
     std::vector<Ptr<NetDevice>> up = bridges;
-    up.erase(std::remove_if(up.begin(), up.end(), &IsHostDown), up.end());
+    std::erase_if(up, &IsHostDown);
     return up.size() < bridges.size() && !AreJoined(from, to, up) && AreJoined(from, to, bridges);
 }
 

@@ -34,8 +34,7 @@ CheckTime(const std::string& name, Time time)
 {
     if (time.IsStrictlyNegative())
     {
-        // Of a negative time GetSeconds() shifts the number, which C++17 leaves undefined.
-        Reject(name, time.GetNanoSeconds() / 1e9, "a time of at least 0 s");
+        Reject(name, time.GetSeconds(), "a time of at least 0 s");
     }
 }
 

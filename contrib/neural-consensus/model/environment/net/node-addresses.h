@@ -29,9 +29,7 @@ struct NodeAddress
     Ptr<NetDevice> device;
     Ptr<Ipv4> ipv4; //!< null for an IPv6 address
     Ptr<Ipv6> ipv6; //!< null for an IPv4 address
-    uint32_t interface {
-        0
-    };
+    uint32_t interface{0};
     bool isLinkLocal{false};
 
     /** @return whether the interface is up */

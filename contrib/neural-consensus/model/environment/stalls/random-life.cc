@@ -276,7 +276,7 @@ MakeRandomLife(uint64_t kindSeed, uint64_t seed, Nanos length, bool isMeasured)
         AddSurprises(end, kind, draws, pauses);
     }
     const auto isTooLate = [length](const Pause& pause) { return pause.start >= length; };
-    pauses.erase(std::remove_if(pauses.begin(), pauses.end(), isTooLate), pauses.end());
+    std::erase_if(pauses, isTooLate);
     std::stable_sort(pauses.begin(), pauses.end(), [](const Pause& a, const Pause& b) {
         return a.start < b.start;
     });

@@ -100,7 +100,7 @@ DescribeLie(FaultKind kind, const std::string& name, const std::vector<FaultKey>
 FaultKind
 RegisterLie(const std::string& name, LieFactory make)
 {
-    if (name.rfind("byzantine-", 0) != 0)
+    if (!name.starts_with("byzantine-"))
     {
         throw std::invalid_argument("kind of fault \"" + name +
                                     "\": expected a name that begins with byzantine-");

@@ -40,10 +40,8 @@ FitToLifetimes(faults::FaultLog& log, const ApplicationContainer& servers)
     if (const std::optional<Time> end = LastStop(log, servers.GetN()))
     {
         const auto isLate = [&end](const auto& each) { return ToTime(each.span.start) >= *end; };
-        log.faults.erase(std::remove_if(log.faults.begin(), log.faults.end(), isLate),
-                         log.faults.end());
-        log.downs.erase(std::remove_if(log.downs.begin(), log.downs.end(), isLate),
-                        log.downs.end());
+        std::erase_if(log.faults, isLate);
+        std::erase_if(log.downs, isLate);
     }
     const faults::Nanos first = ToNanos(FirstStart(servers));
     for (uint32_t id = 1; id <= servers.GetN(); ++id)

@@ -96,7 +96,7 @@ class GapFinder
         const auto isAccident = [this](const Gap& gap) {
             return gap.overdue <= 1 || gap.longWaits.Length() <= m_retryTimeout;
         };
-        m_gaps.erase(std::remove_if(m_gaps.begin(), m_gaps.end(), isAccident), m_gaps.end());
+        std::erase_if(m_gaps, isAccident);
     }
 
     const std::vector<Gap>& Gaps() const

@@ -62,13 +62,9 @@ UnexplainedSilences::UnexplainedSilences(const ApplicationContainer& servers,
       m_shortest(ToNanos(Max(Seconds(2), LEAST_LOST * observation.Period())))
 {
     const Callback<void, uint32_t, uint32_t, uint32_t> sent(
-        [this](uint32_t from, uint32_t to, uint32_t) {
-            OnSent({to, from});
-        });
+        [this](uint32_t from, uint32_t to, uint32_t) { OnSent({to, from}); });
     const Callback<void, uint32_t, uint32_t, uint32_t> received(
-        [this](uint32_t from, uint32_t to, uint32_t) {
-            End({to, from});
-        });
+        [this](uint32_t from, uint32_t to, uint32_t) { End({to, from}); });
     for (auto server = servers.Begin(); server != servers.End(); ++server)
     {
         (*server)->TraceConnectWithoutContext("MessageSent", sent);

@@ -14,7 +14,7 @@ Ptr<Synchronizer>& SynchronizerOf(RealtimeSimulatorImpl& simulator);
 
 /** ns-3 has no setter for this member. An explicit instantiation may name it though it is private.
  */
-template <Ptr<Synchronizer> RealtimeSimulatorImpl::*MEMBER>
+template <Ptr<Synchronizer> RealtimeSimulatorImpl::* MEMBER>
 struct SynchronizerAccess
 {
     friend Ptr<Synchronizer>& SynchronizerOf(RealtimeSimulatorImpl& simulator)

@@ -28,7 +28,7 @@ MayHaveLiars(const ScenarioOptions& options)
 {
     return options.randomFaults ||
            std::any_of(options.faults.begin(), options.faults.end(), [](const auto& fault) {
-               return std::string(faults::FaultKindName(fault.kind)).rfind("byzantine", 0) == 0;
+               return std::string(faults::FaultKindName(fault.kind)).starts_with("byzantine");
            });
 }
 

@@ -65,7 +65,7 @@ DescribesDeployment(const std::string& option)
                                                 "voters",
                                                 "warm-up"};
     const auto isItsFile = [&option](const RunFile& file) { return option == file.option; };
-    return ofOneRun.count(option) == 0 && option.rfind("fault", 0) != 0 &&
+    return ofOneRun.count(option) == 0 && !option.starts_with("fault") &&
            std::none_of(RunFiles().begin(), RunFiles().end(), isItsFile);
 }
 
@@ -115,7 +115,7 @@ RecordOptions(const po::options_description& description,
     }
     // Without --nodes, powers and regions give the number of servers.
     const bool hasOtherCount =
-        values.count("powers") > 0 || options.topology.name.rfind("wan:", 0) == 0;
+        values.count("powers") > 0 || options.topology.name.starts_with("wan:");
     std::string& deployment = options.deployment.emplace();
     std::set<std::string> changed;
     const auto addToCommands = [&](const std::string& name, const std::string& option) {
@@ -146,7 +146,7 @@ RecordOptions(const po::options_description& description,
     for (const std::string& argument : forNs3)
     {
         const auto equals = argument.find('=');
-        if (argument.rfind("--ns3::", 0) == 0 && equals != std::string::npos)
+        if (argument.starts_with("--ns3::") && equals != std::string::npos)
         {
             const std::string name = argument.substr(2, equals - 2);
             options.record.emplace_back(name, argument.substr(equals + 1));

@@ -75,7 +75,7 @@ SoonFirstScheduler::Remove(const Event& event)
     const auto isIt = [&event](const Event& each) { return each.key.m_uid == event.key.m_uid; };
     for (std::vector<Event>* events : {&m_soon, &m_heap})
     {
-        events->erase(std::remove_if(events->begin(), events->end(), isIt), events->end());
+        std::erase_if(*events, isIt);
     }
     std::make_heap(m_heap.begin(), m_heap.end(), IS_LATER);
 }

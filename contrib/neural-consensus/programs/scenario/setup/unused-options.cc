@@ -125,12 +125,12 @@ RulesOfAttributes(const RawScenarioOptions& raw,
     for (const std::string& argument : attributes)
     {
         const std::string name = argument.substr(0, argument.find('=')).erase(0, 2);
-        if (name.rfind(TraitsOf(options).serverType + "::ElectionTimeout", 0) == 0)
+        if (name.starts_with(TraitsOf(options).serverType + "::ElectionTimeout"))
         {
             rules.push_back(
                 {{name}, raw.electionTimeout.empty(), "--election-timeout replaces it"});
         }
-        else if (name.rfind("ns3::TcpL4Protocol::", 0) == 0)
+        else if (name.starts_with("ns3::TcpL4Protocol::"))
         {
             rules.push_back({{name}, MayUseTcp(options), "it needs --transport=tcp"});
         }
