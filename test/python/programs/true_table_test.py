@@ -23,11 +23,13 @@ class TrueTable(Runs):
         self.assertEqual(summary["detectors"]["fixed-timeout"]["diagnosis"]["faults"], 2)
 
     def test_a_disk_in_a_bout_is_really_slow(self):
+        """Without noise, since a reading can show slow writes that never were, and that incident is false."""
         for load in [], ["--clients=0"]:
             with self.subTest(load):
                 self.simulate("--brief", "--detector=neural", "--nodes=3", "--seed=3", "--warm-up=2min",
                               "--duration=2min", "--ns3::NodeDisk::MedianLatency=5ms", *load,
-                              "--ns3::NodeDisk::BoutFactor=200", "--ns3::NodeDisk::MeanBout=3s")
+                              "--ns3::NodeDisk::BoutFactor=200", "--ns3::NodeDisk::MeanBout=3s",
+                              "--ns3::HostVitals::Noise=0")
                 self.assertEqual({(row["cause"], row["baseless"], row["congested"])
                                   for row in self.rows("run/incident-spells.csv")}, {("disk", "0", "1")})
                 self.assertIn("Natural slowness: the disk of server", self.printed)

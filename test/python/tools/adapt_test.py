@@ -22,6 +22,7 @@ from neural_consensus.adapt import card, changes, lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.parts import FORECAST
 from neural_consensus.compare.scoring.forecasts import COSTS
+from neural_consensus.model_header import header_of, tensors_of
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
@@ -119,7 +120,10 @@ class Commands(unittest.TestCase):
         return " ".join(said.split())
 
     def assert_original(self, name):
-        self.assertEqual((self.place / name).read_bytes(), (ROOT / "models/vitals.ncm").read_bytes())
+        """C++ and Python may spell the same number of a header in different digits."""
+        written, original = (self.place / name).read_bytes(), (ROOT / "models/vitals.ncm").read_bytes()
+        self.assertEqual(header_of(written), header_of(original))
+        self.assertEqual(tensors_of(written), tensors_of(original))
 
     def test_a_short_recording_changes_nothing(self):
         self.assertIn("a recording of 7 pair-hours", self.call("adapt --recording=beats.csv --out=mine.ncm"))
