@@ -290,7 +290,7 @@ FindUsableAttribute(TypeId type, const std::string& name)
 {
     for (std::size_t i = 0; i < type.GetAttributeN(); ++i)
     {
-        const TypeId::AttributeInformation attribute = type.GetAttribute(i);
+        TypeId::AttributeInformation attribute = type.GetAttribute(i);
         if (attribute.name != name)
         {
             continue;

@@ -19,7 +19,7 @@ Check(bool good, const char* expected)
     }
 }
 
-const LabelOptions&
+LabelOptions
 Checked(const LabelOptions& options)
 {
     Check(options.servers >= 1, "at least one server");
