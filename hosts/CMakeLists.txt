@@ -4,6 +4,8 @@
 enable_language(ASM)
 # The files of this folder wait for input and output. The detectors come as fully optimised objects.
 add_compile_options($<$<CONFIG:Release>:-O1>)
+# The simulator's allocator would load the system's C++ library beside the one that is linked in below.
+string(REPLACE " -Wl,--no-as-needed ${NC_TCMALLOC}" "" CMAKE_EXE_LINKER_FLAGS "${CMAKE_EXE_LINKER_FLAGS}")
 
 set(folder ../contrib/neural-consensus/model/detector/neural)
 add_library(heartbeat-detector SHARED

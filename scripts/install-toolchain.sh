@@ -18,12 +18,13 @@ get cmake cmake=4.4
 mkdir -p "$prefix/bin"
 ln -sf ../cmake/bin/{cmake,cpack,ctest} "$prefix/bin"
 for compiler in cc c++ gcc g++; do
+  real=$prefix/gcc/bin/$machine-conda-linux-gnu-$compiler
   {
     printf '#!/usr/bin/env bash\nexec '
-    printf '%q ' "$prefix/gcc/bin/$machine-conda-linux-gnu-$compiler" --sysroot=/ \
-      -idirafter "/usr/include/$machine-linux-gnu" "-B/usr/lib/$machine-linux-gnu"
+    printf '%q ' "$real" --sysroot=/ -idirafter "/usr/include/$machine-linux-gnu" "-B/usr/lib/$machine-linux-gnu"
     echo '"$@"'
   } >"$prefix/bin/$compiler"
   chmod +x "$prefix/bin/$compiler"
+  touch --reference="$real" "$prefix/bin/$compiler" # ccache knows a compiler by this time
 done
 echo "Installed. To use them: export PATH=$prefix/bin:\$PATH"

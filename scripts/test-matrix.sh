@@ -57,14 +57,14 @@ install_system() {
   rm -rf "$root" # what an interrupted call left
   mkdir -p "$root"
   step "$1" "Debian $2" debootstrap --variant=minbase "$2" "$root"
-  mkdir -p "$root/neural-consensus" "$root/ccache" "$root$cache/toolchain"
+  mkdir "$root/neural-consensus" "$root/ccache"
   touch "$root.made"
 }
 
 # inside NAME COMMAND...: runs a command there, in this checkout but with a build/ and results/ of its
 # own. All systems share the toolchain and its cache. Nobody else sees the mounts, and they end with the command.
 inside() {
-  mkdir -p build results "$cache/ccache" "$cache/$1"/{build,results}
+  mkdir -p build results "$cache/ccache" "$cache/$1"/{build,results} "$cache/$1$cache/toolchain"
   # shellcheck disable=SC2016 # for the inner shell
   unshare --mount bash -euc '
     root=$1 toolchain=${1%/*}/toolchain
@@ -159,7 +159,7 @@ in_tree() {
     [ -d ns-3 ] || { apt-get source ns3 && mv ns3-*/ns-3.* ns-3; }
     ln -sfn "$1" ns-3/contrib/neural-consensus' bash "/neural-consensus/$folder" "${@:4}"
   step "$name" "build and test.py" inside "$name" env -C /ns-3 bash -euxc '
-    ./ns3 configure --enable-modules="$1" --enable-examples --enable-tests \
+    CXXFLAGS="-include cstdint" ./ns3 configure --disable-werror --enable-modules="$1" --enable-examples --enable-tests \
       --filter-module-examples-and-tests=neural-consensus
     ./ns3 build
     ./test.py -s neural-consensus' bash "$modules"

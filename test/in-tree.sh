@@ -75,14 +75,13 @@ END
 
 # After readme_lines, whose program it builds against the installed tree.
 installed() {
-  local prefix=$PWD/results/prefix standard
+  local prefix=$PWD/results/prefix
   rm -rf "$prefix"
   ./ns3 configure --prefix "$prefix"
   ./ns3 build
   ./ns3 install
-  standard=$(grep -om1 -e '-std=[a-z+0-9]*' cmake-cache/compile_commands.json)
   # shellcheck disable=SC2046 # a list of words
-  c++ "$standard" scratch/readme-lines.cc -o "$prefix/readme-lines" \
+  c++ -std=c++23 scratch/readme-lines.cc -o "$prefix/readme-lines" \
     $(PKG_CONFIG_PATH=$prefix/lib/pkgconfig pkg-config --cflags --libs ns3-neural-consensus)
   says 0 'right for 1 of 1 faults' env -C "$prefix" LD_LIBRARY_PATH="$prefix/lib" ./readme-lines
   [ -s "$prefix/results/mine/report.html" ]

@@ -62,7 +62,7 @@ class OtherMachines(unittest.TestCase):
     def test_what_runs_on_watched_hosts_needs_no_cpp_library_of_the_builder(self):
         for name in ("bin/watch-hosts", "lib/libheartbeat-detector.so"):
             with self.subTest(name):
-                needs = subprocess.check_output(["readelf", "--version-info", LIBRARY.parents[1] / name])
+                needs = subprocess.check_output(["ldd", LIBRARY.parents[1] / name])
                 self.assertIn(b"libc.so", needs)
                 self.assertNotIn(b"libstdc++", needs)
 
