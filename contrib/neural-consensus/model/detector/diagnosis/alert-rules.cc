@@ -90,9 +90,9 @@ struct TunedAlert
 
 const std::map<FailureCause, TunedAlert> TUNED_ALERTS{
     {FailureCause::PROCESSOR, {0.85, milliseconds(4200), milliseconds(1200)}},
-    {FailureCause::MEMORY, {0.85, milliseconds(1200), milliseconds(0)}},
+    {FailureCause::MEMORY, {1.2, milliseconds(0), milliseconds(0)}},
     {FailureCause::DISK, {1.2, milliseconds(0), milliseconds(0)}},
-    {FailureCause::LINK, {2.4, milliseconds(1200), milliseconds(1200)}},
+    {FailureCause::LINK, {2.4, milliseconds(1200), milliseconds(0)}},
 };
 constexpr TunedAlert TUNED_LIE{1, milliseconds(4200), milliseconds(4200)};
 constexpr int TUNED_MISSED = 19;
