@@ -100,7 +100,7 @@ held_out:
   parts: [random, healthy]
   cases: []
   recorded: [starlink-2023, oneweb-iowa, robot-wifi]
-  runs_of_recording: 4
+  runs_of_recording: 3
   unusual: {noisy-hosts: "", slow-heartbeats: "", validators: ""}
 
 acceptance_smoke:

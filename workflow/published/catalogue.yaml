@@ -160,8 +160,9 @@ measurements:
 
 # The training writes these, so only a new model changes them.
 of_the_training:
-  acceptance.csv: {vitals.classifier: b951bd9fcf730354, lstm-vitals.classifier: 3a6a485e6ec85092}
-  lstm.png: {lstm-vitals.classifier: 3a6a485e6ec85092}
+  acceptance.csv: &classifiers {vitals.classifier: 010e62cfcbe6406a, lstm-vitals.classifier: 1c2cfe9e9b37b638}
+  held-out.csv: *classifiers
+  lstm.png: {lstm-vitals.classifier: 1c2cfe9e9b37b638}
 
 # Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
 drawn_by_tests: [own-frontier.png, report.png, summary.png, timeline.png]
