@@ -25,5 +25,6 @@ class NoClassifier(Runs):
                 self.assertIn("neural: only fixed rules classify, and the pretrained forecast", self.printed)
 
     def test_alert_rules_have_no_training_to_be_unlike(self):
-        said = self.call("--detector=alert-rules:link=0.01,link-hold=0s", "--jitter=2ms").stderr
+        said = self.call("--detector=alert-rules:link=0.01,link-hold=0s,link-keep-firing=1.2s",
+                         "--jitter=2ms").stderr
         self.assertIn("its thresholds do not fit this cluster", said)
