@@ -33,7 +33,7 @@ FIGURES = {
               "false_positives": Kind.RATE, "p_a": Kind.SHARE, "by_forecast": Kind.SHARE,
               "bytes_per_s": Kind.TIME, "protocol_bytes_per_s": Kind.TIME},
     "classes": {**{f"f1_{name}": Kind.SHARE for name in CLASSES}, "faults_named": Kind.HITS,
-                "wrong_reports": Kind.RATE, "healthy_wrong_reports": Kind.RATE,
+                "faults_faint": Kind.HITS, "wrong_reports": Kind.RATE, "healthy_wrong_reports": Kind.RATE,
                 "healthy_called_faulty": Kind.SHARE, "incidents_right": Kind.HITS,
                 "healthy_incidents": Kind.RATE, "healthy_baseless": Kind.RATE,
                 "healthy_baseless_s": Kind.TIME, "healthy_congested": Kind.RATE, "healthy_slow": Kind.RATE},

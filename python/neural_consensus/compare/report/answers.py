@@ -122,6 +122,9 @@ def incidents(figures: Figures, reference: str) -> str:
         sentences.append(f"{in_sentence(name)} diagnoses {percent_of(figures, name, 'faults_named')} of the "
                          f"faults correctly; in a healthy hour it has {every} incidents, {false} of them "
                          "false.")
+    if figures.by_case(reference, "faults_faint"):
+        sentences.append(f"Of all faults, {percent_of(figures, reference, 'faults_faint')} are missed by "
+                         f"{reference} and too faint to be identified.")
     if figures.by_case(ORACLE, "faults_named"):
         sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}. It knows the "
                          "injected faults, and reports those that fixed rules call identifiable, so it is no "

@@ -28,6 +28,7 @@ Figures of classes, in whose names `baseless` means false:
   the runs with faults
 - `healthy_wrong_reports`: the same in the healthy runs
 - `faults_named`: share of the scored faults that have a right incident; faint ones are scored, too
+- `faults_faint`: share of the scored faults that are not named, and that fixed rules call not identifiable
 - `named_minus_this`: `faults_named` of the reference minus that of this detector
 - `reference_share_of_healthy_slow`, `reference_share_of_healthy_baseless`: of these incidents of the
   reference and this detector together, the share of the reference

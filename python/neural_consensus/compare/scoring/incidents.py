@@ -12,11 +12,12 @@ from neural_consensus.compare.scoring.truth import HEALTHY, PARTITIONED, Truth
 from neural_consensus.texts import servers_in
 
 LAG_S = 0.3  # of a diagnosis behind the end of its fault
+NOT_IDENTIFIABLE = "(not identifiable)"  # in the column `truth`
 
 
 def rows_of(run: Path, label: str, file: str = "incidents.csv") -> pd.DataFrame:
     """The incidents of one detector, and the faults that it has missed."""
-    rows = pd.read_csv(run / file, dtype={"target": str, "faults": str})
+    rows = pd.read_csv(run / file, dtype={"target": str, "faults": str, "truth": str})
     return rows[rows.detector == label]
 
 
@@ -38,6 +39,13 @@ def faults_named(detector: str, rows: pd.DataFrame) -> Score:
     """A fault is named if it has a right incident."""
     named = faults_in(rows[rows.outcome == "right"])
     return Score(detector, "faults_named", len(named), len(faults_in(rows)))
+
+
+def faults_faint(detector: str, rows: pd.DataFrame) -> Score:
+    """Those that are not named, and of which fixed rules call nothing identifiable."""
+    is_faint = rows.truth.str.endswith(NOT_IDENTIFIABLE) & (rows.outcome != "right")
+    faults = faults_in(rows)
+    return Score(detector, "faults_faint", len(faults - faults_in(rows[~is_faint])), len(faults))
 
 
 def healthy_called_faulty(detector: str, truth: Truth, spells: pd.DataFrame) -> Score:
@@ -77,5 +85,6 @@ def of_run_with_faults(detector: str, truth: Truth, run: Path, label: str) -> It
     incidents = rows[rows.outcome != "missed"]
     right = incidents.outcome.isin(["right", "repeated"]) & (incidents.baseless == 0)
     yield faults_named(detector, rows)
+    yield faults_faint(detector, rows)
     yield Score(detector, "incidents_right", right.sum(), len(incidents))
     yield healthy_called_faulty(detector, truth, spells_of(run, label))
