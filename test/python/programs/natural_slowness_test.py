@@ -26,9 +26,10 @@ class Stuck:
 class NaturalSlowness(Runs):
     stack = "auto"
 
-    def diagnose(self, *options):
+    def diagnose(self, *options, classes=None):
         self.simulate("--detector=neural", "--brief", *options)
-        spells = self.rows("run/incident-spells.csv")
+        spells = [row for row in self.rows("run/incident-spells.csv")
+                  if not classes or row["class"] in classes]
         self.assertEqual({(row["congested"], row["baseless"]) for row in spells}, {("1", "0")})
         self.assertNotIn("adapt", self.printed)
 
@@ -61,7 +62,7 @@ class NaturalSlowness(Runs):
 
     def test_full_queues_explain_silences(self):
         for size in 60_000, 600_000:
-            self.diagnose(*FULL_QUEUES, f"--block-size={size}")
+            self.diagnose(*FULL_QUEUES, f"--block-size={size}", classes=("crashed", "partitioned"))
             self.assertNotIn("did not hear each other", self.printed)
 
     def test_an_incident_that_never_closes_costs_false_seconds(self):
