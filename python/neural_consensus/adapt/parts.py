@@ -84,6 +84,7 @@ class Classifier(Part):
     # By case, the faults of the probe that its servers can have. Only a decision needs them.
     probes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     is_quick: bool = False  # it then has a single candidate, so the test makes no choice
+    baselines: Sequence[str] = ()  # detectors that are scored beside the models
 
     @property
     def first_stage(self) -> Stage:
@@ -119,7 +120,8 @@ class Classifier(Part):
             return runs.of_classifiers(sample) + runs.of_probe(sample, self.probes.get(case, ()),
                                                                self.workshop.servers[case])
 
-        return self.workshop.scores(self.name, stage, models, runs_of, self.workshop.shared_forecast)
+        return self.workshop.scores(self.name, stage, models, runs_of, self.workshop.shared_forecast,
+                                    self.baselines)
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_classifier(scores)

@@ -10,6 +10,7 @@ from neural_consensus.compare.scoring.diagnoses import FAULTS, HEALTHY, PROBE
 from neural_consensus.compare.scoring.outages import CRASH
 from neural_consensus.training_faults import dense_faults
 
+ALERT_RULES = "alert-rules"  # a baseline for classifiers
 FEATURE_MEMORY_S = 310  # no classifier needs a longer warm-up
 RUNS_OF_A_ROUND = 3  # that a classifier is trained on; the last one is healthy
 # Times the duration, for which a classifier is judged. A gain of five points takes some 300 faults to show.
@@ -35,12 +36,15 @@ def of_forecasts(sample: Sample, servers: int) -> list[Run]:
 
 def diagnosed(sample: Sample, kind: str, faults: Sequence[str], duration_s: float) -> list[Run]:
     """Classifiers with one forecast share a run, since they send nothing of their own. They would only
-    disturb each other if the user gives their inference a cost."""
+    disturb each other if the user gives their inference a cost. The alert rules have suspicions of their
+    own, and so a run of their own."""
     warm_up_s = min(sample.comparison.warm_up_s, FEATURE_MEMORY_S)
     sample = replace(sample, comparison=replace(sample.comparison, warm_up_s=warm_up_s))
     has_cost = sample.case.value_of("ns3::NeuralFailureDetector::InferenceCost")
+    apart = [text for text in sample.detectors if has_cost or text == ALERT_RULES]
+    together = [text for text in sample.detectors if text not in apart]
     runs = []
-    for detectors in [[text] for text in sample.detectors] if has_cost else [sample.detectors]:
+    for detectors in filter(None, [together, *([text] for text in apart)]):
         options = sample.options_of([*observing(detectors), NO_ANOMALY_SCORES, *faults], duration_s)
         arguments = dict(detectors=detectors, kind=kind, start_s=sample.warm_up_s, duration_s=duration_s)
         runs.append(Run(sample.case, sample.seed, options, "diagnoses", arguments))

@@ -140,9 +140,12 @@ class Workshop:
         recipe.move(trained, model)
 
     def scores(self, part: str, stage: Stage, models: Mapping[str, Path],
-               runs_of: Callable[[Sample], Iterable[Run]], keys: str = "") -> pd.DataFrame:
-        """Of models on the same seeds. `models` has their files by name, and each gets these `keys`."""
+               runs_of: Callable[[Sample], Iterable[Run]], keys: str = "",
+               baselines: Sequence[str] = ()) -> pd.DataFrame:
+        """Of models and baselines on the same seeds. `models` has their files by name, and each gets these
+        `keys`."""
         detectors = {name: self.text_of(file) + keys for name, file in models.items()}
+        detectors |= {baseline: baseline for baseline in baselines}
         comparison = dataclasses.replace(self.at(stage, len(self.comparison.seeds)), detectors=detectors)
         engine = Engine(comparison, self.runner)
         engine.simulate(f"{self.label_of(part)}, {stage.name}",

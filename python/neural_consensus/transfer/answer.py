@@ -12,7 +12,7 @@ from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED,
 from neural_consensus.compare.scoring.suspicions import FALSE_POSITIVES
 from neural_consensus.texts import aligned, markdown, without_markup
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, label_of
-from neural_consensus.transfer.figures import GAIN, OF_TIMEOUT, Result, Value
+from neural_consensus.transfer.figures import GAIN, OF_RULES, OF_TIMEOUT, Result, Value
 
 WIDTH = 100  # of the terminal's sentences
 INTERVALS = "95\N{NO-BREAK SPACE}% intervals"
@@ -75,7 +75,9 @@ def sentence_on(result: Result, target: str) -> str:
     if not reached and result.at(SCRATCH, target, most, GAIN).high >= 0:
         share = text_of(result, result.at(SCRATCH, target, most).value)
         sentence += f" With {most:g}, it diagnoses {share} %, which may be fewer by chance."
-    return sentence
+    rules = [result.at(PRETRAINED, target, 0, OF_RULES + figure) for figure in (DIAGNOSED, ALL_INCIDENTS)]
+    return (f"{sentence} Alert rules diagnose {with_interval(result, rules[0], ' %')}, with "
+            f"{rules[1].value:.0f} incidents.")
 
 
 def cell_of(result: Result, source: str, target: str, minutes: float, has_interval: bool) -> str:

@@ -11,6 +11,7 @@ import pandas as pd
 from neural_consensus.adapt.changes import AFTER, BEFORE, equal_rates, pooled, time_at
 from neural_consensus.adapt.decisions import more_incidents
 from neural_consensus.adapt.parts import CLASSIFIER
+from neural_consensus.adapt.runs import ALERT_RULES
 from neural_consensus.compare.figures import FIGURES, NO_VALUE, estimate_of
 from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_SECONDS,
                                                         FALSE_WHEN_HEALTHY)
@@ -23,6 +24,7 @@ from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment
 OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS)
 GAIN = "named_minus_pretrained"  # on the same faults as the unchanged pretrained model
 OF_TIMEOUT = "best_timeout_s"  # beside the unchanged pretrained model
+OF_RULES = "alert_rules_"  # begins the figures of the alert rules, which stand there too
 
 
 class Key(NamedTuple):
@@ -53,8 +55,9 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
     by_seed = scores.groupby(["detector", "figure", "seed"], as_index=False)[
         ["part", "whole", "squares", "is_capped"]].sum()
 
-    def rows_of(source: str, minutes: float, figure: str) -> pd.DataFrame:
-        return by_seed[(by_seed.detector == label_of(source, minutes)) & (by_seed.figure == figure)]
+    def value_of(detector: str, figure: str) -> Value:
+        rows = by_seed[(by_seed.detector == detector) & (by_seed.figure == figure)]
+        return Value(*estimate_of(rows, FIGURES["classes"][figure])[:3])
 
     def faults_of(source: str, minutes: float) -> pd.DataFrame:
         return scores[(scores.detector == label_of(source, minutes)) & (scores.figure == DIAGNOSED)]
@@ -64,10 +67,11 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
         stop(f"{target}: no fault was scored: expected a longer --duration")
     for source, minutes in experiment.models:
         for figure in OF_CLASSIFIERS:
-            estimate = estimate_of(rows_of(source, minutes, figure), FIGURES["classes"][figure])
-            yield Key(source, target, minutes, figure), Value(*estimate[:3])
+            yield Key(source, target, minutes, figure), value_of(label_of(source, minutes), figure)
         if (source, minutes) != (PRETRAINED, 0):
             yield Key(source, target, minutes, GAIN), gain_of(faults_of(source, minutes), pretrained)
+    for figure in OF_CLASSIFIERS:
+        yield Key(PRETRAINED, target, 0, OF_RULES + figure), value_of(ALERT_RULES, figure)
 
 
 def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> Iterator[tuple[Key, Value]]:

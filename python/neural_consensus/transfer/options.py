@@ -11,6 +11,7 @@ from neural_consensus.adapt import options as of_adapt
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast
 from neural_consensus.adapt.python_file import is_python
 from neural_consensus.adapt.recorded import RecordedForecast
+from neural_consensus.adapt.runs import ALERT_RULES
 from neural_consensus.adapt.workshop import Workshop
 from neural_consensus.compare import cases
 from neural_consensus.compare import options as of_compare
@@ -96,7 +97,7 @@ def network_of(case: Case, summary: dict[str, Any], minutes: float, pretrained: 
     workshop = Workshop(pretrained, "neural", comparison, {case.name: int(summary["options"]["nodes"])},
                         minutes, runner)
     if given.part == CLASSIFIER:
-        return Classifier(workshop)
+        return Classifier(workshop, baselines=[ALERT_RULES])
     if not of_adapt.is_measured(summary):
         return Forecast(workshop)
     if (beats := of_adapt.heartbeats_behind((case,))) is None:

@@ -14,7 +14,7 @@ from neural_consensus.compare.scoring.suspicions import DETECTION
 from neural_consensus.plot_style import COLOURS, plain, plt, save
 from neural_consensus.transfer.answer import interval_of, mark_of, on_marks, on_seeds, text_of
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH
-from neural_consensus.transfer.figures import OF_TIMEOUT, Result
+from neural_consensus.transfer.figures import OF_RULES, OF_TIMEOUT, Result
 
 TITLES = {DIAGNOSED: "faults diagnosed, %", ALL_INCIDENTS: "incidents in a\nhealthy hour",
           DETECTION: "detection time, s"}
@@ -49,9 +49,9 @@ def draw_curves(axes: Any, result: Result, target: str, figure: str) -> None:
                   label=label, linestyle="--" if source == SCRATCH else "-", clip_on=False)
     axes.axhline(scale * result.at(PRETRAINED, target, 0, figure).value, color=COLOURS[4], linewidth=0.8,
                  linestyle=":", label="pretrained, unchanged", zorder=0)
-    if figure == DETECTION:
-        axes.axhline(result.at(PRETRAINED, target, 0, OF_TIMEOUT).value, color=COLOURS[7], linewidth=1,
-                     linestyle="-.", label="best timeout", zorder=0)
+    baseline = OF_RULES + figure if result.is_of_classifier else OF_TIMEOUT
+    axes.axhline(scale * result.at(PRETRAINED, target, 0, baseline).value, color=COLOURS[7], linewidth=1,
+                 linestyle="-.", label="alert rules" if result.is_of_classifier else "best timeout", zorder=0)
     axes.set_xticks(range(len(sizes)), [f"{minutes:g}" for minutes in sizes])
     axes.set_xlim(-SPREAD, len(sizes) - 1 + SPREAD)
 

@@ -9,8 +9,9 @@ from neural_consensus.usage.compare import add_run_options
 HELP = """\
 Measures how a model carries over to other networks. It trains a model on each network of --from. On each
 target, it then tests every source as it is, and after fine-tuning on each number of labelled minutes.
-The pretrained model and a model from scratch are always among the sources. The targets are the networks of
---topology and --cases, or that of --program. doc/how-to/transfer.md has the method. For example:
+The pretrained model and a model from scratch are always among the sources, and the alert rules or the best
+timeout are the baseline. The targets are the networks of --topology and --cases, or that of --program.
+doc/how-to/transfer.md has the method. For example:
 
   neural-consensus transfer --from=lan,starlink --topology=lte,internet --minutes=5,15,60
   neural-consensus transfer --quick --from=lan,wan,lte --topology=lan,wan,lte --format=pdf

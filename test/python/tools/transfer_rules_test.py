@@ -22,20 +22,22 @@ MINUTES = (5, 15, 60)
 
 def result_of(scratch, incidents=(0, 0, 0), spread=0):
     """Of 100 faults in each of three seeds, pretrained diagnoses 70 and mine.py 50, whatever their minutes.
-    The model from scratch has its counts by minutes, from which its seeds differ by the `spread`."""
+    The alert rules diagnose 45. The model from scratch has its counts by minutes, from which its seeds differ
+    by the `spread`."""
     sources = {"pretrained": Path(), "mine.py": Path()}
     experiment = Experiment("classifier", sources, {"lte": None}, MINUTES, seed=1, runs=3)
     rows = []
-    for source, minutes in experiment.models:
+    for source, minutes in [*experiment.models, ("alert-rules", None)]:
+        label = source if minutes is None else label_of(source, minutes)
         for seed in range(3):
-            right, each_minute = {"pretrained": 70, "mine.py": 50}.get(source), 0
+            right, each_minute = {"pretrained": 70, "mine.py": 50, "alert-rules": 45}.get(source), 0
             if source == "scratch":
                 size = MINUTES.index(minutes)
                 right, each_minute = scratch[size] + spread * (seed - 1), incidents[size]
             scores = [(DIAGNOSED, int(fault < right), 1) for fault in range(100)]
             scores += [(figure, each_minute, 1 / 60)
                        for figure in (*OF_CLASSIFIERS[1:], NOISE, FALSE_AMONG_FAULTS)] * 10
-            rows += [("lte", seed, label_of(source, minutes), *score, 0, False) for score in scores]
+            rows += [("lte", seed, label, *score, 0, False) for score in scores]
     columns = "network seed detector figure part whole squares is_capped".split()
     return Result(experiment, pd.DataFrame(rows, columns=columns))
 
@@ -43,9 +45,9 @@ def result_of(scratch, incidents=(0, 0, 0), spread=0):
 class Answer(unittest.TestCase):
     def test_comes_first_and_has_the_minutes_that_match_the_unchanged_model(self):
         for scratch, incidents, words in [
-                ((40, 70, 80), (0, 0, 0), "needs 15 labelled minutes to match it. target"),
+                ((40, 70, 80), (0, 0, 0), "needs 15 labelled minutes to match it. Alert"),
                 ((75, 75, 80), (0, 0, 0), "needs at most 5 labelled"),
-                ((40, 55, 60), (0, 0, 0), "needs more than 60 labelled minutes to match it. target"),
+                ((40, 55, 60), (0, 0, 0), "needs more than 60 labelled minutes to match it. Alert"),
                 ((40, 55, 69), (0, 0, 0), "more than 60 .* With 60, it diagnoses 69 %, which may be"),
                 ((40, 75, 80), (0, 2, 0), "needs 60 labelled .* With 15, .* more incidents")]:
             said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
@@ -53,6 +55,7 @@ class Answer(unittest.TestCase):
                 self.assertRegex(said, r"^On lte, the unchanged pretrained model diagnoses 70 % \(65 to 75\) "
                                        rf"of the faults, with 0 incidents \(0 to 7\) "
                                        f"in a healthy hour, .* {words}")
+                self.assertIn("Alert rules diagnose 45 % (39 to 51), with 0 incidents. target", said)
 
     def test_a_gain_has_the_interval_of_the_faults_that_differ_also_with_one_seed(self):
         whole = result_of((70, 70, 70))

@@ -39,6 +39,7 @@ class Transfer(InFolder):
                                               ("pretrained", 1), ("scratch", 1), ("wan", 0), ("wan", 1)])
         self.assertGreater(shares["mine.py", 1], shares["mine.py", 0])
         self.assertGreater(shares["scratch", 1], shares["mine.py", 0])
+        self.assertGreater(table.value["alert_rules_faults_named", "pretrained", 0], shares["mine.py", 0])
         self.assertRegex(said, rf"\n\nOn lan, .* diagnoses {100 * shares['pretrained', 0]:.0f} %")
         self.assertIn("one training seed", " ".join(said.split()))
         for name in ("curve.png", "matrix.png", "curve.svg", "matrix.svg", "transfer.md"):
