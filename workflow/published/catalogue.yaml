@@ -64,8 +64,11 @@ measurements:
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results/transfer.md
-    tables: {real_networks/transfer.md: [transfer-by-minutes]}
-    files: {real_networks/curve.png: images/real_networks.png, real_networks/transfer.csv: tables/transfer.csv}
+    tables: {real_networks/classifier/transfer.md: [transfer-by-minutes]}
+    files:
+      real_networks/classifier/curve.png: images/real_networks.png
+      real_networks/classifier/transfer.csv: tables/transfer.csv
+      real_networks/forecast/transfer.csv: tables/transfer-forecast.csv
   demo_transfer:
     command: scripts/neural-consensus transfer --quick --from=lan --cases=configs/cases/recorded-pauses.yaml
       --seed=1 --out=results/demo/transfer

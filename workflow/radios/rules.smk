@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-# Pretrained, fine-tuned and newly trained models on ns-3's own Wi-Fi and LTE, by the minutes of training data:
-# scripts/workflow.sh radios. It calls the tool transfer for each program and each part of the model.
+# Pretrained, fine-tuned and newly trained forecasts on ns-3's own Wi-Fi and LTE:
+# scripts/workflow.sh radios. It calls the tool transfer for each program.
 
 
 configfile: "workflow/radios/settings.yaml"
@@ -12,8 +12,7 @@ for study, settings in sizes_of(config, "radios").items():
         name:
             study
         input:
-            expand(f"results/{study}/{{program}}/{{part}}/transfer.csv", program=settings,
-                   part=["classifier", "forecast"]),
+            expand(f"results/{study}/{{program}}/transfer.csv", program=settings),
         output:
             table=f"results/{study}/transfer.csv",
         shell:
@@ -21,9 +20,9 @@ for study, settings in sizes_of(config, "radios").items():
 
     rule:
         name:
-            f"part_of_{study}"
+            f"program_of_{study}"
         output:
-            table=f"results/{study}/{{program}}/{{part,classifier|forecast}}/transfer.csv",
+            table=f"results/{study}/{{program}}/transfer.csv",
         params:
             build=BUILD,
             options=lambda wildcards, settings=settings: settings[wildcards.program],
@@ -32,5 +31,5 @@ for study, settings in sizes_of(config, "radios").items():
         resources:
             mem_mb=memory.of_runs,
         shell:
-            "scripts/neural-consensus transfer --program={PROGRAMS}/{wildcards.program} --part={wildcards.part}"
+            "scripts/neural-consensus transfer --program={PROGRAMS}/{wildcards.program} --part=forecast"
             " {params.options} --jobs={threads} --out={params.out}"

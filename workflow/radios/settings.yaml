@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: MIT
-# What transfer learning is worth on ns-3's own Wi-Fi and LTE: scripts/workflow.sh radios. Each example
+# What the forecast is worth on ns-3's own Wi-Fi and LTE: scripts/workflow.sh radios. Each example
 # program has the options of the tool transfer.
 
 radios:
-  a-swarm: --nodes=5 --warm-up=30s --duration=120s --minutes=4,15 --seed=101
+  a-swarm: --nodes=5 --warm-up=30s --duration=120s --minutes=4 --seed=101
   a-cell: --nodes=3 --warm-up=10s --duration=60s --minutes=4 --seed=101
 
 radios_smoke:

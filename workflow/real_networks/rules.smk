@@ -1,25 +1,15 @@
 # SPDX-License-Identifier: MIT
-# What pretraining and fine-tuning are worth on networks that this project has not designed. It is one call of
-# the tool transfer.
+# What pretraining and fine-tuning are worth on networks that this project has not designed. It calls the tool
+# transfer for each part of the model.
 
 
 configfile: "workflow/real_networks/settings.yaml"
 
 
-# Each carrier becomes one series of pings.
-rule us_drive:
-    input:
-        [f"results/recordings/{key}.csv" for key in public_recordings(source="drives-2023")],
-    output:
-        recording="results/recordings/us-drive.csv",
-    run:
-        import pandas as pd
-
-        carriers = [pd.read_csv(file, dtype=str).assign(target=target) for target, file in enumerate(input, 2)]
-        pd.concat(carriers).to_csv(output.recording, index=False)
-
-
-ruleorder: us_drive > public_recording
+def cases_of_radios(files):
+    """A case has the name of its measurement."""
+    names = [re.sub(r"(-times-1)?\.csv.*", "", os.path.basename(file)) for file in files]
+    return yaml.safe_dump({name: {"topology": f"radios:{file}"} for name, file in zip(names, files)}, sort_keys=False)
 
 
 for study, settings in sizes_of(config, "real_networks").items():
@@ -28,16 +18,34 @@ for study, settings in sizes_of(config, "real_networks").items():
         name:
             study
         input:
+            expand(f"results/{study}/{{part}}/transfer.csv", part=["classifier", "forecast"]),
+
+    rule:
+        name:
+            f"cases_of_{study}"
+        input:
             settings["recordings"],
         output:
-            table=f"results/{study}/transfer.csv",
+            cases=f"results/{study}/cases.yaml",
+        params:
+            cases=cases_of_radios(settings["recordings"]),
+        shell:
+            "printf %s {params.cases:q} >{output.cases}"
+
+    rule:
+        name:
+            f"part_of_{study}"
+        input:
+            cases=f"results/{study}/cases.yaml",
+        output:
+            table=f"results/{study}/{{part,classifier|forecast}}/transfer.csv",
         params:
             build=BUILD,
-            options=settings["options"],
-            targets=[f"--topology=radios:{file}" for file in settings["recordings"]],
+            options=lambda wildcards, settings=settings: settings[wildcards.part],
             out=folder_of_output,
         threads: CORES
         resources:
             mem_mb=memory.of_runs,
         shell:
-            "scripts/neural-consensus transfer {params.targets} {params.options} --jobs={threads} --out={params.out}"
+            "scripts/neural-consensus transfer --cases={input.cases} --part={wildcards.part} {params.options}"
+            " --jobs={threads} --out={params.out}"

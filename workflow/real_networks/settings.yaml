@@ -1,12 +1,17 @@
 # SPDX-License-Identifier: MIT
-# The pretrained classifier, the fine-tuned one and one from scratch on recorded radios:
+# The pretrained model, the fine-tuned one and one from scratch on recorded radios:
 # scripts/workflow.sh real_networks
 
 real_networks:
-  options: --minutes=5,30 --seed=1401 # of the tool transfer
-  recordings: # the study `recordings` makes these files
-    [results/recordings/us-drive.csv, results/recordings/Pings-2022.csv, results/recordings/Pings-2024.csv]
+  # Options of the tool transfer. A forecast trains on the first half of a recording, which has 12 minutes at least.
+  classifier: --minutes=5,15,60 --seed=1401
+  forecast: --minutes=2,10 --seed=1401
+  recordings: # the study `recordings` makes these files, and no model was trained or chosen on them
+    - results/recordings/radios/starlink-2023-times-1.csv
+    - results/recordings/radios/oneweb-iowa-times-1.csv
+    - results/recordings/radios/robot-wifi-times-1.csv
 
 real_networks_smoke:
-  options: --minutes=1 --nodes=3 --warm-up=5s --duration=20s --runs=1
+  classifier: &small --minutes=1 --nodes=3 --warm-up=5s --duration=20s --runs=1
+  forecast: *small
   recordings: [examples/phone-drives.csv.gz]
