@@ -33,9 +33,9 @@ def with_interval(result: Result, value: Value, unit: str = "") -> str:
 
 
 def mark_of(result: Result, source: str, target: str, minutes: float) -> str:
-    """Of a classifier that adapt would call unusable."""
+    """Of a classifier that adapt would call unusable, and of a forecast that is too eager."""
     if not result.is_of_classifier:
-        return ""
+        return "*" * result.is_eager(source, target, minutes)
     needless = sum(result.at(source, target, minutes, each).value for each in (FALSE_WHEN_HEALTHY, CONGESTED))
     return "*" * (round(needless) > UNUSABLE_NOISE)
 
@@ -43,6 +43,8 @@ def mark_of(result: Result, source: str, target: str, minutes: float) -> str:
 def on_marks(result: Result) -> str:
     """A sentence to append."""
     has_marks = any(mark_of(result, *key[:3]) for key in result.values)
+    if not result.is_of_classifier:
+        return " A forecast with * cannot be that quiet, so its time is for more false positives." * has_marks
     return (f" A model with * has over {UNUSABLE_NOISE} incidents an hour that are false or of natural "
             "slowness, and may owe diagnoses to chance.") * has_marks
 
@@ -84,11 +86,12 @@ def cell_of(result: Result, source: str, target: str, minutes: float, has_interv
     if not (value := result.get(source, target, minutes)):
         return "-"
     text = with_interval(result, value) if has_interval else text_of(result, value.value)
+    text += mark_of(result, source, target, minutes)
     if not result.is_of_classifier:
         return text
     false, every = (result.at(source, target, minutes, figure).value
                     for figure in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS))
-    return f"{text}{mark_of(result, source, target, minutes)}; {false:.0f} of {every:.0f}"
+    return f"{text}; {false:.0f} of {every:.0f}"
 
 
 def table_of(result: Result, has_intervals: bool) -> list[list[str]]:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
+from scipy import stats
 
 from neural_consensus.adapt.changes import AFTER, BEFORE, equal_rates, pooled, time_at
 from neural_consensus.adapt.decisions import more_incidents
@@ -75,14 +76,19 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
 
 
 def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> Iterator[tuple[Key, Value]]:
-    """All have the same false positives. An interval comes from leaving out each seed."""
+    """All have the false positives of the pretrained forecast, but for one that cannot be so quiet. An
+    interval comes from leaving out each seed."""
     if scores.empty:
         stop(f"{target}: no heartbeat was scored: expected a longer recording or --duration")
     figures, seeds = pooled(scores), scores.seed.unique()
-    rates = equal_rates(figures, experiment.targets[target].workshop.target)
     without = [pooled(scores[scores.seed != seed]) for seed in seeds] if len(seeds) > 1 else []
 
+    def rates_of(detector: str) -> np.ndarray:
+        pair = list({label_of(PRETRAINED, 0), detector})
+        return equal_rates(figures[pair], experiment.targets[target].workshop.target)
+
     def time_of(detector: str) -> Value:
+        rates = rates_of(detector)
         time_s = time_at(rates, figures[detector])
         logs = np.log([time_at(rates, each[detector]) for each in without])
         low, high = mean_interval((len(logs) - 1) * logs)
@@ -90,8 +96,9 @@ def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> I
         return Value(time_s, time_s / factor, time_s * factor)
 
     for source, minutes in experiment.models:
-        yield Key(source, target, minutes, DETECTION), time_of(label_of(source, minutes))
-        yield Key(source, target, minutes, FALSE_POSITIVES), Value(float(np.exp(np.log(rates).mean())))
+        label = label_of(source, minutes)
+        yield Key(source, target, minutes, DETECTION), time_of(label)
+        yield Key(source, target, minutes, FALSE_POSITIVES), Value(float(stats.gmean(rates_of(label))))
     yield Key(PRETRAINED, target, 0, OF_TIMEOUT), time_of(TIMEOUT)
 
 
@@ -118,11 +125,19 @@ class Result:
         return pd.DataFrame([(*key, *value) for key, value in self.values.items()],
                             columns=[*Key._fields, *Value._fields])
 
+    def is_eager(self, source: str, target: str, minutes: float) -> bool:
+        """Of a forecast whose time is for more false positives than that of the pretrained one."""
+        if self.is_of_classifier:
+            return False
+        usual = self.at(PRETRAINED, target, 0, FALSE_POSITIVES)
+        return self.at(source, target, minutes, FALSE_POSITIVES).value > usual.value
+
     def minutes_to_reach(self, source: str, target: str) -> list[float]:
         """Those with which the main figure of the model from scratch is as good as the unchanged source's."""
         sign = 1 if self.is_of_classifier else -1
         return [minutes for minutes in self.experiment.minutes
-                if sign * self.at(SCRATCH, target, minutes).value >= sign * self.at(source, target, 0).value]
+                if sign * self.at(SCRATCH, target, minutes).value >= sign * self.at(source, target, 0).value
+                and not self.is_eager(SCRATCH, target, minutes)]
 
     def minutes_to_match(self, source: str, target: str) -> float | None:
         """The fewest of those. Diagnoses do not count if they cost more incidents than adapt allows."""

@@ -47,6 +47,9 @@ def draw_curves(axes: Any, result: Result, target: str, figure: str) -> None:
         axes.plot([list(points)] * 2, [lows, highs], color=colour, linewidth=0.8, alpha=0.7)
         axes.plot(list(points), values, color=colour, marker=marker, markersize=4.5, linewidth=1.3,
                   label=label, linestyle="--" if source == SCRATCH else "-", clip_on=False)
+        for place, minutes in enumerate(sizes):
+            if place + shift in points and result.is_eager(source, target, minutes):
+                axes.annotate(" *", (place + shift, points[place + shift].value), color=colour)
     axes.axhline(scale * result.at(PRETRAINED, target, 0, figure).value, color=COLOURS[4], linewidth=0.8,
                  linestyle=":", label="pretrained, unchanged", zorder=0)
     baseline = OF_RULES + figure if result.is_of_classifier else OF_TIMEOUT
@@ -96,7 +99,7 @@ def draw_curve(result: Result, path: Path, also: str) -> None:
     rows = math.ceil(len(labels) / (2 * columns))
     drawing.legend(lines, labels, loc="lower center", bbox_to_anchor=(0.5, 0.99),
                    ncol=math.ceil(len(labels) / rows))
-    equal = "" if result.is_of_classifier else "All have equal false positives. "
+    equal = "" if result.is_of_classifier else f"All have equal false positives.{on_marks(result)} "
     save(drawing, path, f"At 0 minutes, a source is unchanged. {equal}{on_seeds(result)}", also)
 
 

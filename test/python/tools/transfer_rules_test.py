@@ -90,6 +90,30 @@ class Answer(unittest.TestCase):
         self.assertEqual(varied.high, 1)
 
 
+class Forecasts(unittest.TestCase):
+    def result_of(self, scratch):
+        """A curve has the seconds by false positives."""
+        target = mock.Mock(**{"workshop.target": 3})
+        experiment = Experiment("forecast", {"pretrained": Path()}, {"lte": target}, [5], seed=1, runs=1)
+        pretrained = {0: 0.5, 3: 0.4, 10: 0.4, 30: 0.4, 900: 0.1}
+        curves = {label_of("pretrained", 0): pretrained, label_of("pretrained", 5): pretrained,
+                  label_of("scratch", 5): scratch, "best timeout": {0: 0.6, 30: 0.6, 900: 0.05}}
+        rows = [("lte", 0, detector, f"{figure}:{rate}", value, 1)
+                for detector, curve in curves.items() for rate, seconds in curve.items()
+                for figure, value in (("lone_false_positives", rate), ("lone_s", seconds))]
+        columns = "network seed detector figure part whole".split()
+        return Result(experiment, pd.DataFrame(rows, columns=columns))
+
+    def test_one_that_cannot_be_quiet_is_marked_and_changes_no_other_figure(self):
+        quiet, eager = (self.result_of(scratch) for scratch in ({0: 0.3, 900: 0.3}, {900: 0.05}))
+        for result in quiet, eager:
+            self.assertIn("0.4 s, where the best timeout takes 0.6 s", answer.sentence_on(result, "lte"))
+        self.assertEqual([answer.table_of(result, has_intervals=False)[-1][3] for result in (quiet, eager)],
+                         ["0.3", "0.05*"])
+        self.assertEqual([each.minutes_to_match("pretrained", "lte") for each in (quiet, eager)], [5, None])
+        self.assertAlmostEqual(eager.at("scratch", "lte", 5, "false_positives").value, 900)
+
+
 class Plan(InFolder):
     def experiment_of(self, line):
         given = options.parse(["--out=out", *line.split()])

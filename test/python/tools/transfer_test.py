@@ -59,7 +59,7 @@ class Transfer(InFolder):
                 self.assertEqual(times["vitals.ncm", 0], times["pretrained", 0])
                 self.assertEqual(times.drop("vitals.ncm").nunique(), 3)
                 self.assertTrue((own.loc["detection_s"].low < times).all())
-                self.assertEqual(own.loc["false_positives"].value.nunique(), 1)
+                self.assertEqual(own.loc["false_positives"].value.drop("scratch").nunique(), 1)
         self.assertIn("where the best timeout takes", " ".join(said.split()))
 
 
