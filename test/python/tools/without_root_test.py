@@ -3,6 +3,7 @@
 
 import fcntl
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -76,7 +77,7 @@ class Environment(Clone):
         self.write("my env/conda-meta/python-dateutil-2.9-0.json", "")
         self.assertRegex(said(), r"^install-deps.sh: the conda environment .*my env lacks .* python .*\n$")
         for package in yaml.safe_load(Path("environment.yml").read_text())["dependencies"]:
-            self.write(f"my env/conda-meta/{package.partition('=')[0]}-1.0-0.json", "")
+            self.write(f"my env/conda-meta/{re.split('[>=]', package)[0]}-1.0-0.json", "")
         self.assertEqual(said(), "")
 
     def test_an_old_python_gets_one_line(self) -> None:
