@@ -60,11 +60,10 @@ measurements:
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
   real_networks:
     command: scripts/workflow.sh real_networks
-    minutes: 50
+    minutes: 65
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: results/transfer.md
-    tables: {real_networks/classifier/transfer.md: [transfer-by-minutes]}
     files:
       real_networks/classifier/curve.png: images/real_networks.png
       real_networks/classifier/transfer.csv: tables/transfer.csv

@@ -56,11 +56,15 @@ def diagnosed(detector):
     return f"{100 * pooled_of(published('diagnosis'), detector, 'faults_named'):.0f} %"
 
 
-def on_us_drive(model, faults):
-    """The share that is diagnosed, of the faults whose figure begins with this word."""
-    table = pd.read_csv(ROOT / "doc/tables/transfer.csv")
-    own = table[(table.network == "us-drive") & (table.model == model) & table.figure.str.startswith(faults)]
-    return f"{own.value.item():.0f} %"
+def on_recordings(file):
+    """By source, minutes, figure and target."""
+    table = pd.read_csv(ROOT / f"doc/tables/{file}.csv")
+    return table.set_index(["source", "minutes", "figure", "target"]).value.sort_index()
+
+
+def shares_on_recordings(figure):
+    shares = 100 * on_recordings("transfer")["pretrained", 0, figure]
+    return f"{shares.min():.0f} to {shares.max():.0f} %"
 
 
 @unittest.skipUnless((PROGRAMS / "consensus-scenario").exists(), "the programs are not built")
@@ -112,8 +116,24 @@ class Figures(unittest.TestCase):
                       f"diagnoses {diagnosed('neural')}", f"rules get {diagnosed('alert-rules')}",
                       f"{pooled_of(classes, 'neural', 'healthy_incidents'):.0f} incidents in a healthy hour",
                       f"rules have {pooled_of(classes, 'alert-rules', 'healthy_incidents'):.0f}.",
-                      f"from {on_us_drive('pretrained', 'slow')} to {on_us_drive('adapted', 'slow')}"):
+                      f"diagnoses {shares_on_recordings('faults_named')}",
+                      f"alert rules {shares_on_recordings('alert_rules_faults_named')}"):
             self.assertIn(words, (ROOT / "README.md").read_text())
+
+    def test_of_the_diagnoses_on_recordings(self):
+        values = on_recordings("transfer")
+        columns = [("pretrained", 0, ""), ("pretrained", 0, "alert_rules_"), ("scratch", 5, ""),
+                   ("scratch", 60, ""), ("pretrained", 60, "")]
+        for target, *stated in table_of("results/transfer.md", "from scratch, 5 minutes"):
+            self.assertEqual(stated, [f"{100 * values[source, minutes, f'{of}faults_named', target]:.0f} "
+                                      f"({values[source, minutes, f'{of}healthy_incidents', target]:.0f})"
+                                      for source, minutes, of in columns])
+
+    def test_of_the_detection_times_on_recordings(self):
+        values = on_recordings("transfer-forecast")["pretrained"]
+        columns = [(0, "detection_s"), (0, "best_timeout_s"), (10, "detection_s")]
+        for target, *stated in table_of("results/transfer.md", "| pretrained forecast |"):
+            self.assert_figures(stated, [values[minutes, figure, target] for minutes, figure in columns])
 
     def test_of_the_summary_of_the_diagnosis(self):
         figures = published("diagnosis")
