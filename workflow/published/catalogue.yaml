@@ -85,7 +85,7 @@ measurements:
     files: {internet.ncm.png: images/adapted.png}
   radios:
     command: scripts/workflow.sh radios
-    minutes: 55
+    minutes: 7
     parts: [vitals.forecast]
     reference: suspicions
     page: results/speed.md
