@@ -84,8 +84,8 @@ def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> I
     without = [pooled(scores[scores.seed != seed]) for seed in seeds] if len(seeds) > 1 else []
 
     def rates_of(detector: str) -> np.ndarray:
-        pair = list({label_of(PRETRAINED, 0), detector})
-        return equal_rates(figures[pair], experiment.targets[target].workshop.target)
+        models = list({label_of(PRETRAINED, 0), TIMEOUT, detector})
+        return equal_rates(figures[models], experiment.targets[target].workshop.target)
 
     def time_of(detector: str) -> Value:
         rates = rates_of(detector)

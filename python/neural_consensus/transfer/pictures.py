@@ -99,7 +99,7 @@ def draw_curve(result: Result, path: Path, also: str) -> None:
     rows = math.ceil(len(labels) / (2 * columns))
     drawing.legend(lines, labels, loc="lower center", bbox_to_anchor=(0.5, 0.99),
                    ncol=math.ceil(len(labels) / rows))
-    equal = "" if result.is_of_classifier else f"All have equal false positives.{on_marks(result)} "
+    equal = "" if result.is_of_classifier else f"False positives are equal.{on_marks(result)} "
     save(drawing, path, f"At 0 minutes, a source is unchanged. {equal}{on_seeds(result)}", also)
 
 
@@ -112,7 +112,7 @@ def depth_of(result: Result, target: str, value: float) -> float:
     far more on the network than on the model."""
     shown = [each.value for key, each in result.values.items()
              if key.figure == result.main_figure and key.minutes in sizes_of_matrix(result)
-             and (result.is_of_classifier or key.target == target)]
+             and (result.is_of_classifier or key.target == target) and not result.is_eager(*key[:3])]
     if not result.is_of_classifier:
         return min(shown) / value
     return (value - min(shown)) / (max(shown) - min(shown) or 1)
@@ -125,7 +125,8 @@ def draw_cells(axes: Any, result: Result, sources: list[str], minutes: float) ->
         if not (value := result.get(source, target, minutes)):
             axes.text(column, row, "-", ha="center", va="center")
             continue
-        depth = 0.08 + 0.8 * depth_of(result, target, value.value)
+        is_eager = result.is_eager(source, target, minutes)
+        depth = 0.08 if is_eager else 0.08 + 0.8 * depth_of(result, target, value.value)
         corner = (column - 0.5, row - 0.5)
         axes.add_patch(plt.Rectangle(corner, 1, 1, facecolor=colours(depth), edgecolor="white"))
         details = [interval_of(result, value)]

@@ -117,7 +117,7 @@ class Figures(unittest.TestCase):
                       f"{pooled_of(classes, 'neural', 'healthy_incidents'):.0f} incidents in a healthy hour",
                       f"rules have {pooled_of(classes, 'alert-rules', 'healthy_incidents'):.0f}.",
                       f"diagnoses {shares_on_recordings('faults_named')}",
-                      f"alert rules {shares_on_recordings('alert_rules_faults_named')}"):
+                      f"alert rules get {shares_on_recordings('alert_rules_faults_named')}"):
             self.assertIn(words, (ROOT / "README.md").read_text())
 
     def test_of_the_diagnoses_on_recordings(self):
