@@ -34,7 +34,7 @@ measurements:
   classes:
     command: scripts/neural-consensus compare --cases=standard --cases=rough --cases=congested
       --question=classes --runs=4 --seed=401 --out=results/classes
-    minutes: 86
+    minutes: 165
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: classes
     page: results/classes.md
