@@ -12,6 +12,6 @@ real_networks:
     - results/recordings/radios/robot-wifi-times-1.csv
 
 real_networks_smoke:
-  classifier: &small --minutes=1 --nodes=3 --warm-up=5s --duration=20s --runs=1
-  forecast: *small
+  classifier: --minutes=1 --nodes=3 --warm-up=5s --duration=20s --runs=1
+  forecast: --minutes=2 --nodes=3 --runs=1
   recordings: [examples/phone-drives.csv.gz]
