@@ -43,7 +43,7 @@ models:
     model: core
     recipe: >-
       `scripts/workflow.sh forecast` trains one like it, on synthetic networks and hosts and on recordings of mobile
-      networks [1, 2]. The shipped one was the best of three seeds in its last stage, in the first minute
+      networks [1, 2]. Of three trainings, this one did best in an observer's first minute
       and on `examples/zookeeper-pauses.csv.gz`.
     credits:
       - "NUWiNS: [multi-carrier dataset](https://github.com/NUWiNS/pam2025-multi-carrier-dataset), pings of two drives in 2023, CC0 1.0."
