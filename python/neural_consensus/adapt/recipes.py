@@ -13,8 +13,9 @@ from neural_consensus.programs import program
 
 OF_CLASSIFIER = ("--known=labels", "--weights-only", "--all-windows", "--input-noise=0.2")
 LONGER_FROM_SCRATCH = 4  # times the epochs of fine-tuning
+PROFILE = "vitals"  # of the pretrained classifier
 # The options of train-detector for a network like that of the pretrained classifier.
-NETWORK = ("--type=streaming", "--profile=vitals", "--causes=1", "--window=10", "--dropout=0",
+NETWORK = ("--type=streaming", f"--profile={PROFILE}", "--causes=1", "--window=10", "--dropout=0",
            "--all-windows=1", "--least-scale=1")
 WEIGHT_OF_FAULTS = 10  # against health, in a training from scratch; the pretrained classifier has 7 to 20
 

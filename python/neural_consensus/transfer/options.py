@@ -10,6 +10,7 @@ from typing import Any
 from neural_consensus.adapt import options as of_adapt
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast
 from neural_consensus.adapt.python_file import is_python
+from neural_consensus.adapt.recipes import PROFILE
 from neural_consensus.adapt.recorded import RecordedForecast
 from neural_consensus.adapt.runs import ALERT_RULES
 from neural_consensus.adapt.workshop import Workshop
@@ -122,6 +123,9 @@ def experiment_of(given: argparse.Namespace) -> tuple[Experiment, list[str]]:
     if given.part == CLASSIFIER:
         if obstacle := of_adapt.obstacle_to_classifier(list(all_cases.values()), given, needs_libtorch=True):
             stop(f"no classifier can be trained: {obstacle}")
+        for name, summary in summaries.items():
+            if (profile := summary["detectors"]["neural"]["profile"]) != PROFILE:
+                stop(f"{name} has the profile {profile}: expected {PROFILE}, for a model from scratch")
     pretrained = of_adapt.model_in(summaries[targets[0].name], given.simulator)
     files = {model: file_of(model, targets[0], given) for model in named if isinstance(model, str)}
     if has_other_results(given.out):

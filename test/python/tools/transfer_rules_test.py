@@ -165,6 +165,7 @@ class Plan(InFolder):
         Path("untrainable.py").write_text("class Mine:\n    features = ['drop_rate']\n\n"
                                           "    def score(self, rows):\n"
                                           "        return [[1, 0, 0, 0, 0, 0]] * len(rows)\n")
+        Path("narrow.yaml").write_text("narrow: {profile: witness}\n")
         for line, words in [("--minutes=5,few", "--minutes: expected numbers"),
                             ("--minutes=0", "--minutes: expected numbers"),
                             ("--from=lann", "lann"),
@@ -172,6 +173,8 @@ class Plan(InFolder):
                             ("--from=untrainable.py", "add to the class Mine: fit"),
                             ("--from=untrainable.py --part=forecast", "has no forecast"),
                             ("--nodes=2", "random faults, which lan cannot have"),
+                            ("--profile=core", "lan has the profile core: expected vitals"),
+                            ("--from=narrow.yaml", "narrow has the profile witness: expected vitals"),
                             ("--recording=beats.csv", "--topology=radios:FILE"),
                             ("--part=forecast --recording=examples/phone-drives.csv.gz",
                              "its first half has 20 minutes, expected 60")]:
