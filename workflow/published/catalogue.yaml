@@ -52,7 +52,7 @@ measurements:
   # other measurements, and spare its test runs.
   lockbox:
     command: scripts/workflow.sh lockbox_defaults
-    minutes: 80
+    minutes: 56
     parts: [vitals.classifier, lstm-vitals.classifier]
     reference: classes
     page: results/classes.md
@@ -93,7 +93,7 @@ measurements:
   waits:
     command: scripts/neural-consensus compare --cases=standard --question=waits --warm-up=5min --duration=250s
       --runs=6 --seed=410 --out=results/waits
-    minutes: 37
+    minutes: 52
     parts: [vitals.forecast, vitals.classifier, lstm-vitals.classifier]
     reference: acting
     page: results/clients-wait.md
