@@ -101,7 +101,7 @@ measurements:
     files: {waits/compare.csv: tables/standard-waits.csv}
   harm:
     command: scripts/workflow.sh harm
-    minutes: 135
+    minutes: 53
     parts: [vitals.forecast, vitals.classifier, core.classifier, witness.classifier]
     reference: acting
     page: results/clients-wait.md
