@@ -33,10 +33,10 @@ def counts_of(clusters: pd.DataFrame, tolerated: float) -> dict[str, float]:
         "of these, also worse in the mean of further seeds":
             ((clusters.seeds > 1) & (worst_ratio(clusters) > tolerated)).sum(),
         "of these, *harmed*: worse beyond chance": clusters.harmed.sum(),
-        "of these, harmed twofold": (clusters.harmed & (worst_ratio(clusters) >= 2)).sum(),
+        "of these, at least twice as bad": (clusters.harmed & (worst_ratio(clusters) >= 2)).sum(),
         "of the harmed, those that lose over 60 s an hour more":
             (clusters.harmed & (more_lost > 60)).sum(),
-        "the most that a harmed cluster loses more, s an hour": max([0, *more_lost[clusters.harmed]]),
+        "largest extra lost time of a harmed one, s an hour": max([0, *more_lost[clusters.harmed]]),
         f"*restless*: over {MANY_ELECTIONS} further elections, and not better by a tenth":
             elects_in_vain(clusters, tolerated).sum(),
     }
