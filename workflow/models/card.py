@@ -44,7 +44,7 @@ def card(model, scores, profile, settings, version):
         f"| trained on | the training runs of {named(corpora)}, configuration {version}.{radios} |",
         f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
         *([f"| report rules | `evaluate-detector {fitting}`{but} |"] if fitting else []),
-        f"| forecast | {settings['forecast']['recipe']}{' `lstm` does not use it.' * (profile == 'lstm')} |",
+        f"| forecast | {settings['forecast']['recipe']}{' This classifier raises the suspicions in its place.' * (profile == 'lstm')} |",
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",
         f"F1 on the {scores['runs']} {split} runs of `{corpora[0]}`, which helped to choose the epoch and the offsets of its classes."
