@@ -117,7 +117,7 @@ measurements:
     files: {plan/transfer_performance.png: images/plan-transfer.png}
   safety:
     command: scripts/workflow.sh safety
-    minutes: 35
+    minutes: 15
     parts: *core
     reference: acting
     page: design/verification.md
