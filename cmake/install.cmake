@@ -38,8 +38,8 @@ if(NC_D3)
   string(APPEND copyright "\nFiles: d3/*\nCopyright: Mike Bostock\nLicense: D3\n ${licence}\n")
 endif()
 file(WRITE "${PROJECT_BINARY_DIR}/copyright" "${copyright}")
-install(FILES README.md CHANGES.md CITATION.cff CONTRIBUTING.md SECURITY.md LICENSE
-              LICENSES/Apache-2.0.txt "${PROJECT_BINARY_DIR}/copyright"
+install(FILES README.md CHANGES.md CITATION.cff CONTRIBUTING.md LICENSE LICENSES/Apache-2.0.txt
+              "${PROJECT_BINARY_DIR}/copyright"
         DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY doc examples DESTINATION ${CMAKE_INSTALL_DOCDIR} USE_SOURCE_PERMISSIONS
         PATTERN html EXCLUDE PATTERN __pycache__ EXCLUDE)
