@@ -16,7 +16,10 @@ from typing import ClassVar
 
 @dataclass(frozen=True)
 class Status:
-    """How far a server is, in words that fit every protocol that agrees on a log."""
+    """How far a server is, in words that fit every protocol that agrees on a log.
+
+    Entries are counted across all attempts: a server whose `settled` falls looks byzantine.
+    """
 
     attempt: int  # at having a leader: a term, an epoch
     last: int  # the last entry that the server holds, or `settled` where the server doesn't tell

@@ -6,7 +6,7 @@ from __future__ import annotations
 import re
 import struct
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from system import Client, Refused, Status, System, open_stream
 
@@ -18,6 +18,13 @@ SESSION_MS = 3600000  # without a request: a client that rests for long is no fa
 def text(value: str) -> bytes:
     """A string or bytes, after their length."""
     return struct.pack(">i", len(value)) + value.encode()
+
+
+class Zxid(NamedTuple):
+    """The number of a transaction. Its counter begins again in each epoch."""
+
+    epoch: int
+    counter: int
 
 
 class ZooKeeperError(OSError):
@@ -110,6 +117,7 @@ class ZooKeeper(System):
     def __init__(self, *arguments: Any) -> None:
         super().__init__(*arguments)
         self.latest: dict[int, Status] = {}
+        self.zxids: dict[int, Zxid] = {}
 
     def prepare(self) -> None:
         members = "".join(f"server.{host}={self.address(host)}:2888:3888\n" for host in self.hosts)
@@ -142,10 +150,26 @@ class ZooKeeper(System):
             if host not in self.latest:
                 raise ValueError(said.decode(errors="replace"))
             return replace(self.latest[host], role="candidate")
-        last = int(zxid[1], 16)  # that is committed; it tells no other
+        committed = Zxid(*divmod(int(zxid[1], 16), 1 << 32))  # it tells no later one
+        last = self.log_index(host, committed)
         role = "leader" if mode[1] in (b"leader", b"standalone") else "follower"
-        self.latest[host] = Status(last >> 32, last & 0xffffffff, last & 0xffffffff, role)
+        self.latest[host] = Status(committed.epoch, last, last, role)
         return self.latest[host]
+
+    def log_index(self, host: int, zxid: Zxid) -> int:
+        """Counts on across epochs, since detectors take a log that shrinks for a lie.
+
+        All servers of the run keep a list of how far they came in the epochs that they have left.
+        """
+        before = self.zxids.get(host, zxid)
+        self.zxids[host] = zxid
+        with open(self.folder / "epochs", "a+") as file:
+            if before.epoch < zxid.epoch:
+                file.write(f"{before.epoch} {before.counter}\n")
+            file.seek(0)
+            ends = sorted(Zxid(*map(int, line.split())) for line in file)
+        lengths = {end.epoch: end.counter for end in ends if end.epoch < zxid.epoch}
+        return sum(lengths.values()) + zxid.counter
 
     def connect(self, host: int, timeout: float) -> Client:
         return ZooKeeperClient(host, timeout)

@@ -35,6 +35,23 @@ class ZooKeeper(unittest.TestCase):
         with self.assertRaises(TimeoutError):
             ZooKeeperLeader(is_cut_off=True).read("k1")
 
+    def test_the_log_goes_on_in_a_new_epoch(self) -> None:
+        def status(server: zookeeper.ZooKeeper, host: int, zxid: int) -> Status:
+            stream = mock.MagicMock()
+            stream.__enter__().recv.side_effect = [b"Zxid: 0x%x\nMode: follower\n" % zxid, b""]
+            with mock.patch.object(zookeeper, "open_stream", return_value=stream):
+                return server.status(host)
+
+        with tempfile.TemporaryDirectory() as folder:
+            ahead, behind, restarted = (zookeeper.ZooKeeper(3, Path(folder), {}) for _ in range(3))
+            self.assertEqual(status(ahead, 1, 0x1_0000_0064), Status(1, 100, 100, "follower"))
+            self.assertEqual(status(behind, 2, 0x1_0000_0028).settled, 40)
+            self.assertGreaterEqual(status(behind, 2, 0x2_0000_0001).settled, 40)
+            self.assertEqual(status(ahead, 1, 0x2_0000_0005), Status(2, 105, 105, "follower"))
+            self.assertEqual(status(behind, 2, 0x2_0000_0005).settled, 105)
+            self.assertEqual(status(ahead, 1, 0x4_0000_0002).settled, 107)
+            self.assertEqual(status(restarted, 3, 0x4_0000_0002).settled, 107)
+
     def test_sessions_outlast_a_client_that_rests(self) -> None:
         for tick in (200, 2000, 300000):
             with self.subTest(tick=tick), tempfile.TemporaryDirectory() as folder:
