@@ -216,6 +216,28 @@ TEST(Failover, OfALeaderThatIsOnlySlowBeginsWithItsLastCommit)
     EXPECT_EQ(run.Outages().downtime, Seconds(2));
 }
 
+TEST(Failover, OfASlowRealLeaderBeginsWithItsLastAnswer)
+{
+    // It is starved from 20 s on, so the news of its last commit comes late. Its successor already
+    // answers writes before it is seen to lead.
+    for (const double lateNews : {22.5, 24.0})
+    {
+        Timeline run;
+        run.setting.areServersReal = true;
+        run.Break(FaultKind::SLOW_CPU, 1, 19, 50);
+        run.record.leaders.back().last = Seconds(lateNews);
+        run.Elect(2, 23, 23, 23);
+        run.Become(1, "follower", 25);
+        for (int tenth = 20; tenth < 1000; ++tenth)
+        {
+            const double call = tenth / 10.0;
+            const double answer = call >= 20 && call < 22.95 ? 22.95 : call + 0.001;
+            run.record.requests.Add({After(call), After(answer) - After(call), true, true});
+        }
+        EXPECT_EQ(run.Failovers(), "3000+0") << lateNews;
+    }
+}
+
 TEST(Failover, DoesNotBeginWithACampaignWhileTheLeaderStillCommits)
 {
     Timeline run;

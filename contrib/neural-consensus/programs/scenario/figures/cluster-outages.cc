@@ -5,9 +5,11 @@
 #include "unanswered-times.h"
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <map>
 #include <numeric>
+#include <ranges>
 #include <utility>
 
 /**
@@ -21,7 +23,8 @@
  * without that attribute. The time from the limit to the first commit is downtime.
  *
  * A fault may only weaken the leader, which then serves for a while before it is replaced. Such a
- * failover counts from that leader's last commit.
+ * failover counts from that leader's last commit. A starved real server tells of its commits late,
+ * so there it counts from the time at which clients got no more answers, if that is earlier.
  *
  * If the run ends before the next leader's first commit, the failover has no time. There is no
  * failover at all if an earlier leader still answers writes, as it can with a twin. With real
@@ -151,6 +154,24 @@ TenuresOf(const std::vector<faults::Leadership>& leaderships,
         }
     }
     return tenures;
+}
+
+/** Moves each leader's last commit back to the start of the outage that its successor ended. */
+void
+EndWithLastAnswers(std::vector<faults::Tenure>& tenures, const judge::TimeSet& unanswered)
+{
+    // A real server is asked for its state every 0.1 s, and serves before it is seen to lead.
+    constexpr std::chrono::milliseconds UNSEEN{200};
+    for (auto&& [tenure, next] : tenures | std::views::pairwise)
+    {
+        const faults::Nanos seen = next.leadership.span.start;
+        const judge::TimeSet outage = unanswered.Overlapping({seen - UNSEEN, seen});
+        if (!outage.IsEmpty())
+        {
+            tenure.lastCommit =
+                std::clamp(outage.Hull().start, tenure.firstCommit, tenure.lastCommit);
+        }
+    }
 }
 
 std::vector<faults::Campaign>
@@ -300,7 +321,12 @@ MeasureOutages(const RunRecord& record,
         leaderships = LeadershipsOf(record.standings);
         commits = setting.protocol.isRegistered ? WithoutStaleLeaders(record) : record.leaders;
     }
-    const faults::Succession succession{TenuresOf(leaderships, commits),
+    std::vector<faults::Tenure> tenures = TenuresOf(leaderships, commits);
+    if (setting.areServersReal)
+    {
+        EndWithLastAnswers(tenures, UnansweredTimes(record, log, setting, {}));
+    }
+    const faults::Succession succession{std::move(tenures),
                                         CampaignsOf(record.standings),
                                         MembershipsOf(voters, setting.quorum, operations),
                                         setting.stalls,

@@ -96,6 +96,7 @@ SettingOf(const ScenarioOptions& options,
     {
         setting.thinkTime = TimeOf(clients, "ThinkTime").value_or(Time(0));
     }
+    setting.areServersReal = options.areReal;
     setting.leaderWaitsForDisk = options.areReal || IsOn(cluster.Servers(), "LeaderWritesFirst") ||
                                  IsOn(cluster.Servers(), "SilentWhileWriting");
     setting.stalls = PausesOf(topology.Servers(), options.End());

@@ -47,6 +47,7 @@ struct RunSetting
     std::string fullBus;                    //!< a note on a CSMA bus that was full; or empty
     bool hasDistance{false};                //!< whether the user has moved the stations of wifi
     std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
+    bool areServersReal{false};             //!< and so are only asked for their state
     bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
     std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
     std::vector<judge::Congestion> congestion; //!< the longest first
