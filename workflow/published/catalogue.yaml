@@ -150,7 +150,7 @@ measurements:
     parts: *neural
     reference: classes
     page: real-systems/real-servers.md
-    tables: {real_classes/tables.md: [real-classes]}
+    tables: {real_classes/tables.md: [real-classes, real-incidents]}
   real_acting:
     command: scripts/workflow.sh real_acting
     minutes: 9

@@ -14,6 +14,8 @@ from neural_consensus.texts import markdown
 CLASSES = ["healthy", "crashed", "partitioned", "slow", "pre-failure", "byzantine"]
 SERVERS = 5
 LAST_S = 1  # of a fault, in which reports count
+INCIDENT_FIGURES = {"correct": "faults diagnosed", "all_incidents": "all incidents",
+                    "false_incidents": "false incidents"}  # by their keys in summary.json
 
 
 class Fault(NamedTuple):
@@ -66,13 +68,19 @@ def confusion(verdicts: pd.DataFrame, settings: dict[str, Any]) -> dict[str, Cou
 if "snakemake" in globals():
     chosen = snakemake.params.settings
     table = [["system", "fault", *CLASSES]]
+    incidents = [["system", *INCIDENT_FIGURES.values()]]
     for name, folder in zip(chosen["systems"], map(Path, snakemake.input)):
         reports = pd.read_csv(folder / "verdicts.csv")
         shipped, adapted = (confusion(reports[reports.detector.str.contains("adapted") == is_adapted], chosen)
                             for is_adapted in (False, True))
-        kept_up = json.loads((folder / "summary.json").read_text())["real_time"]["valid"]
+        summary = json.loads((folder / "summary.json").read_text())
+        kept_up = summary["real_time"]["valid"]
+        before, after = (figures["diagnosis"] for figures in summary["detectors"].values())
+        incidents.append([name, *(f"{before[key]} → {after[key]}" for key in INCIDENT_FIGURES)])
         for row in shipped:
             cells = [f"{shipped[row][each]} → {adapted[row][each]}" for each in CLASSES]
             table.append([name + ("" if kept_up else " (machine too busy)") if row == "none" else "", row,
                           *(cell if cell != "0 → 0" else "" for cell in cells)])
-    Path(snakemake.output.tables).write_text("<!-- real-classes -->\n" + "\n".join(markdown(table, 2)) + "\n")
+    lines = ["<!-- real-classes -->", *markdown(table, 2), "",
+             "<!-- real-incidents -->", *markdown(incidents, 1)]
+    Path(snakemake.output.tables).write_text("\n".join(lines) + "\n")
