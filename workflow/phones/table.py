@@ -58,7 +58,7 @@ def pooled(parts: list[Compared]) -> Compared:
 def table(held_out: dict[str, Compared], trained_on: dict[str, Compared]) -> list[list[str]]:
     rows = {
         **held_out,
-        "**held out, pooled**": pooled(list(held_out.values())),
+        "**not in training, pooled**": pooled(list(held_out.values())),
         **{f"{name}, in training": each for name, each in trained_on.items()},
         "all, pooled": pooled([*held_out.values(), *trained_on.values()]),
     }

@@ -54,7 +54,7 @@ class Phones(unittest.TestCase):
 
     def test_recordings_of_the_training_stay_out_of_the_headline(self):
         rows = {row[0]: row[-1][:4] for row in table({"new": even(1, 4)}, {"known": even(1, 2)})}
-        self.assertEqual(rows["**held out, pooled**"], "1.00")
+        self.assertEqual(rows["**not in training, pooled**"], "1.00")
         self.assertEqual(rows["all, pooled"], "0.75")
 
     def test_no_interval_is_given_if_a_draw_has_no_baseline(self):
