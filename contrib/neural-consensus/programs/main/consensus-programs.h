@@ -10,7 +10,7 @@
  * @file
  * Programs of the project as functions, for a main() that first makes something of its own known,
  * as by RegisterTopology() or detection::RegisterFailureDetector(). They are in the library
- * neural-consensus::neural-consensus-study.
+ * neural-consensus\::neural-consensus-study.
  */
 namespace ns3
 {

@@ -28,8 +28,9 @@ class AttributeWatch
 
     /**
      * Reports such attributes of the types whose objects all exist before a run, such as devices
-     * and applications. To be called once they exist; the listener is called at time 0.
+     * and applications. To be called once they exist.
      * @param mayUseTcp false if the run opens no TCP socket later, so the types of TCP count, too
+     * @param listener is called at time 0
      */
     void ReportAtStart(bool mayUseTcp, const Listener& listener);
 

@@ -13,7 +13,7 @@ namespace ns3
 /**
  * Gives a program with a main() of its own the results of `consensus-scenario`: labels, scores, the
  * closing table and all other files (doc/reference/files.md). It is in the library
- * neural-consensus::neural-consensus-study.
+ * neural-consensus\::neural-consensus-study.
  *
  * @code
  * ConsensusResultsHelper("results/mine").Enable("report").Enable("pcap").Install(topology);

@@ -14,7 +14,7 @@ namespace ns3
 {
 
 /**
- * @param outages in which the cluster cannot commit, to judge by its leaders and faults
+ * Takes the outages in which the cluster cannot commit, to judge by its leaders and faults.
  * @return the parts of them in which it answered writes all the same
  */
 judge::TimeSet AnsweredTimes(const RunRecord& record,
@@ -22,7 +22,7 @@ judge::TimeSet AnsweredTimes(const RunRecord& record,
                              const judge::TimeSet& outages);
 
 /**
- * @param outages that are known, including the start-up
+ * Takes the outages that are known, including the start-up.
  * @return the times in which requests waited and none was answered. Slow answers are none of them,
  * nor is the wait of a single lost request, nor a client's search for the leader after an outage.
  */

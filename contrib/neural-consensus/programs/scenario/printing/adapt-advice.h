@@ -19,9 +19,8 @@ namespace ns3
 std::string AdviceToAdapt(const ScenarioOptions& options, const RunSummary& summary);
 
 /**
- * Prints a line for each of these detectors whose incidents of slowness were false for most of
- * their time. The others were right: most servers were slow.
- * @param detectors that have reported most servers as slow or about to fail
+ * The detectors have reported most servers as slow or about to fail. Prints a line for each whose
+ * incidents of slowness were false for most of their time. The others were right.
  */
 void WarnOfUnfamiliarCluster(std::ostream& out,
                              const RunSummary& summary,

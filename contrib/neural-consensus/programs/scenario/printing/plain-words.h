@@ -19,8 +19,8 @@ namespace ns3
 std::string CountedCommits(const ProtocolTraits& protocol, uint64_t commits);
 
 /**
- * @param detector with its model
- * @param classifies whether it reports classes
+ * @param model of a detector
+ * @param classifies whether that detector reports classes
  * @return a sentence on which neural network classifies, and on what raises suspicions
  */
 std::string WordsOfModel(const ModelInUse& model, bool classifies);

@@ -43,7 +43,10 @@ class SafetyCheck
     void OnComparison();
 
     /**
+     * @param server that has committed something else than `other`
+     * @param other may be the same server, before a restart
      * @param what such as "entry" or "block"
+     * @param position of that in the log or the chain
      * @return the evidence in words
      */
     std::string OnDisagreement(uint32_t server,
