@@ -6,25 +6,19 @@ from __future__ import annotations
 import re
 import struct
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import Any
 
 from system import Client, Refused, Status, System, open_stream
 
 CREATE, GET, SET = 1, 4, 5
 NO_NODE, NODE_EXISTS = -101, -110
+ZXID = struct.Struct(">II")  # the epoch of a transaction, and a counter that begins again in each
 SESSION_MS = 3600000  # without a request: a client that rests for long is no fault
 
 
 def text(value: str) -> bytes:
     """A string or bytes, after their length."""
     return struct.pack(">i", len(value)) + value.encode()
-
-
-class Zxid(NamedTuple):
-    """The number of a transaction. Its counter begins again in each epoch."""
-
-    epoch: int
-    counter: int
 
 
 class ZooKeeperError(OSError):
@@ -117,7 +111,8 @@ class ZooKeeper(System):
     def __init__(self, *arguments: Any) -> None:
         super().__init__(*arguments)
         self.latest: dict[int, Status] = {}
-        self.zxids: dict[int, Zxid] = {}
+        self.epoch_lengths: dict[int, int] = {}
+        self.bytes_read = 0  # of the list of zxids
 
     def prepare(self) -> None:
         members = "".join(f"server.{host}={self.address(host)}:2888:3888\n" for host in self.hosts)
@@ -150,26 +145,27 @@ class ZooKeeper(System):
             if host not in self.latest:
                 raise ValueError(said.decode(errors="replace"))
             return replace(self.latest[host], role="candidate")
-        committed = Zxid(*divmod(int(zxid[1], 16), 1 << 32))  # it tells no later one
-        last = self.log_index(host, committed)
+        epoch, counter = divmod(int(zxid[1], 16), 1 << 32)
+        last = self.log_index(epoch, counter)  # that is committed; it tells no other
         role = "leader" if mode[1] in (b"leader", b"standalone") else "follower"
-        self.latest[host] = Status(committed.epoch, last, last, role)
+        self.latest[host] = Status(epoch, last, last, role)
         return self.latest[host]
 
-    def log_index(self, host: int, zxid: Zxid) -> int:
+    def log_index(self, epoch: int, counter: int) -> int:
         """Counts on across epochs, since detectors take a log that shrinks for a lie.
 
-        All servers of the run keep a list of how far they came in the epochs that they have left.
+        All servers of the run add their zxids to one list, which outlasts their crashes. It has no
+        lock, because a paused server would keep it.
         """
-        before = self.zxids.get(host, zxid)
-        self.zxids[host] = zxid
-        with open(self.folder / "epochs", "a+") as file:
-            if before.epoch < zxid.epoch:
-                file.write(f"{before.epoch} {before.counter}\n")
-            file.seek(0)
-            ends = sorted(Zxid(*map(int, line.split())) for line in file)
-        lengths = {end.epoch: end.counter for end in ends if end.epoch < zxid.epoch}
-        return sum(lengths.values()) + zxid.counter
+        with open(self.folder / "zxids", "a+b") as file:
+            if counter > self.epoch_lengths.get(epoch, 0):
+                file.write(ZXID.pack(epoch, counter))
+            file.seek(self.bytes_read)
+            added = file.read()
+        self.bytes_read += len(added)
+        for seen, length in ZXID.iter_unpack(added):
+            self.epoch_lengths[seen] = max(length, self.epoch_lengths.get(seen, 0))
+        return counter + sum(length for seen, length in self.epoch_lengths.items() if seen < epoch)
 
     def connect(self, host: int, timeout: float) -> Client:
         return ZooKeeperClient(host, timeout)

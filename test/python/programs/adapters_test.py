@@ -51,6 +51,8 @@ class ZooKeeper(unittest.TestCase):
             self.assertEqual(status(behind, 2, 0x2_0000_0005).settled, 105)
             self.assertEqual(status(ahead, 1, 0x4_0000_0002).settled, 107)
             self.assertEqual(status(restarted, 3, 0x4_0000_0002).settled, 107)
+            after_all_crashed = zookeeper.ZooKeeper(3, Path(folder), {})
+            self.assertEqual(status(after_all_crashed, 1, 0x5_0000_0001).settled, 108)
 
     def test_sessions_outlast_a_client_that_rests(self) -> None:
         for tick in (200, 2000, 300000):
