@@ -218,9 +218,9 @@ TEST(Failover, OfALeaderThatIsOnlySlowBeginsWithItsLastCommit)
 
 TEST(Failover, OfASlowRealLeaderBeginsWithItsLastAnswer)
 {
-    // It is starved from 20 s on, so the news of its last commit comes late. Its successor already
-    // answers writes before it is seen to lead.
-    for (const double lateNews : {22.5, 24.0})
+    // It is starved after 20 s, so the news of its last commit comes late. Its successor already
+    // answers writes before it is seen to lead. Writes in between wait for it, or fail at once.
+    for (const auto& [lateNews, failAtOnce] : {std::pair{22.5, false}, {24, false}, {24, true}})
     {
         Timeline run;
         run.setting.areServersReal = true;
@@ -231,10 +231,12 @@ TEST(Failover, OfASlowRealLeaderBeginsWithItsLastAnswer)
         for (int tenth = 20; tenth < 1000; ++tenth)
         {
             const double call = tenth / 10.0;
-            const double answer = call >= 20 && call < 22.95 ? 22.95 : call + 0.001;
-            run.record.requests.Add({After(call), After(answer) - After(call), true, true});
+            const bool isInOutage = call > 20 && call < 22.85;
+            const double end = isInOutage && !failAtOnce ? 22.9 : call;
+            const bool isAnswered = !isInOutage || !failAtOnce;
+            run.record.requests.Add({After(call), After(end) - After(call), isAnswered, true});
         }
-        EXPECT_EQ(run.Failovers(), "3000+0") << lateNews;
+        EXPECT_EQ(run.Failovers(), "3000+0") << lateNews << ", " << failAtOnce;
     }
 }
 

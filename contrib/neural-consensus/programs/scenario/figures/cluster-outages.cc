@@ -24,7 +24,7 @@
  *
  * A fault may only weaken the leader, which then serves for a while before it is replaced. Such a
  * failover counts from that leader's last commit. A starved real server tells of its commits late,
- * so there it counts from the time at which clients got no more answers, if that is earlier.
+ * so there it counts from the last answered write, if that is earlier.
  *
  * If the run ends before the next leader's first commit, the failover has no time. There is no
  * failover at all if an earlier leader still answers writes, as it can with a twin. With real
@@ -156,21 +156,37 @@ TenuresOf(const std::vector<faults::Leadership>& leaderships,
     return tenures;
 }
 
-/** Moves each leader's last commit back to the start of the outage that its successor ended. */
+/**
+ * Moves each leader's last commit back to its last answer to a write. That is the one before the
+ * longest pause of such answers at the time when its successor appears.
+ */
 void
-EndWithLastAnswers(std::vector<faults::Tenure>& tenures, const judge::TimeSet& unanswered)
+EndWithLastAnswers(std::vector<faults::Tenure>& tenures, const RunRecord& record)
 {
     // A real server is asked for its state every 0.1 s, and serves before it is seen to lead.
     constexpr std::chrono::milliseconds UNSEEN{200};
+    std::vector<faults::Nanos> answers;
+    record.requests.ForEach([&answers](const RequestRecord& request) {
+        if (request.isWrite && request.isAnswered)
+        {
+            answers.push_back(request.call + request.waited);
+        }
+    });
+    answers.push_back(faults::Nanos::max());
     for (auto&& [tenure, next] : tenures | std::views::pairwise)
     {
         const faults::Nanos seen = next.leadership.span.start;
-        const judge::TimeSet outage = unanswered.Overlapping({seen - UNSEEN, seen});
-        if (!outage.IsEmpty())
+        faults::Nanos longest{};
+        faults::Nanos lastAnswer = tenure.lastCommit;
+        for (const auto& [from, to] : answers | std::views::pairwise)
         {
-            tenure.lastCommit =
-                std::clamp(outage.Hull().start, tenure.firstCommit, tenure.lastCommit);
+            if (from < seen && to > seen - UNSEEN && to - from > longest)
+            {
+                longest = to - from;
+                lastAnswer = from;
+            }
         }
+        tenure.lastCommit = std::clamp(lastAnswer, tenure.firstCommit, tenure.lastCommit);
     }
 }
 
@@ -324,7 +340,7 @@ MeasureOutages(const RunRecord& record,
     std::vector<faults::Tenure> tenures = TenuresOf(leaderships, commits);
     if (setting.areServersReal)
     {
-        EndWithLastAnswers(tenures, UnansweredTimes(record, log, setting, {}));
+        EndWithLastAnswers(tenures, record);
     }
     const faults::Succession succession{std::move(tenures),
                                         CampaignsOf(record.standings),
