@@ -73,8 +73,15 @@ find_snakemake() {
     fi
   done < <(type -aP snakemake; type -P /usr/bin/snakemake)
 }
+# The demo and the tools build only those that they run.
+has_all_programs() {
+  local source
+  for source in scratch/*.cc; do
+    [[ ! -e $source || -x build/bin/$(basename "$source" .cc) ]] || return 1
+  done
+}
 found=$(find_snakemake)
-if [ ! -x build/bin/train-detector ] || [ -z "$found" ]; then
+if ! has_all_programs || [ -z "$found" ]; then
   scripts/install-deps.sh simulator tools training extras studies
   scripts/progress.py Building scripts/build.sh programs
   found=${found:-$(find_snakemake)}

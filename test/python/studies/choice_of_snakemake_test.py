@@ -36,6 +36,24 @@ class Choice(unittest.TestCase):
                               capture_output=True, text=True)
         self.assertEqual((done.returncode, done.stdout), (0, "own demo\n"), done.stderr)
 
+    def test_builds_the_programs_if_one_is_missing(self):
+        write_program(self.folder / "scripts/progress.py", 'echo "$*"')
+        (self.folder / "scripts/install-deps.sh").symlink_to("/bin/true")
+        shutil.copy(ROOT / "scripts/workflow.sh", self.folder / "scripts")
+        (self.folder / "scratch").symlink_to(ROOT / "scratch")
+        write_program(self.folder / "build/bin/train-detector", "")
+        write_program(self.folder / "env/snakemake", "")
+        path = f"{self.folder}/env:{os.environ['PATH']}"
+
+        def printed():
+            return subprocess.run([self.folder / "scripts/workflow.sh", "demo"], check=True, text=True,
+                                  env={**os.environ, "PATH": path}, capture_output=True).stdout
+
+        self.assertIn("scripts/build.sh programs", printed())
+        for source in (ROOT / "scratch").glob("*.cc"):
+            shutil.copy("/bin/true", self.folder / "build/bin" / source.stem)
+        self.assertNotIn("scripts/build.sh", printed())
+
     @unittest.skipUnless(Path("/usr/bin/snakemake").exists(), "Debian's Snakemake is not installed")
     def test_debians_needs_the_libraries_too(self):
         write_program(self.folder / "scripts/install-deps.sh", "touch installed")
