@@ -3,9 +3,9 @@
 
 #include "model/environment/host/nanos.h"
 #include "unanswered-times.h"
+#include "write-pauses.h"
 
 #include <algorithm>
-#include <chrono>
 #include <iterator>
 #include <map>
 #include <numeric>
@@ -164,29 +164,19 @@ void
 EndWithLastAnswers(std::vector<faults::Tenure>& tenures, const RunRecord& record)
 {
     // A real server is asked for its state every 0.1 s, and serves before it is seen to lead.
-    constexpr std::chrono::milliseconds UNSEEN{200};
-    std::vector<faults::Nanos> answers;
-    record.requests.ForEach([&answers](const RequestRecord& request) {
+    const Time unseen = MilliSeconds(200);
+    std::vector<Time> writes; // not by WritesOf(), which has none in a run without a history
+    record.requests.ForEach([&writes](const RequestRecord& request) {
         if (request.isWrite && request.isAnswered)
         {
-            answers.push_back(request.call + request.waited);
+            writes.push_back(ToTime(request.call + request.waited));
         }
     });
-    answers.push_back(faults::Nanos::max());
     for (auto&& [tenure, next] : tenures | std::views::pairwise)
     {
-        const faults::Nanos seen = next.leadership.span.start;
-        faults::Nanos longest{};
-        faults::Nanos lastAnswer = tenure.lastCommit;
-        for (const auto& [from, to] : answers | std::views::pairwise)
-        {
-            if (from < seen && to > seen - UNSEEN && to - from > longest)
-            {
-                longest = to - from;
-                lastAnswer = from;
-            }
-        }
-        tenure.lastCommit = std::clamp(lastAnswer, tenure.firstCommit, tenure.lastCommit);
+        const Time seen = ToTime(next.leadership.span.start);
+        const Time lastAnswer = LongestPause(writes, seen - unseen, seen).start;
+        tenure.lastCommit = std::clamp(ToNanos(lastAnswer), tenure.firstCommit, tenure.lastCommit);
     }
 }
 

@@ -21,18 +21,18 @@ WritesOf(const std::vector<ClientOperation>& operations)
     return writes;
 }
 
-Time
+WritePause
 LongestPause(const std::vector<Time>& writes, Time start, Time until)
 {
     const auto after = std::upper_bound(writes.begin(), writes.end(), start);
     Time last = after == writes.begin() ? start : *std::prev(after);
-    Time longest(0);
+    WritePause longest{last, Time(0)};
     for (auto write = after; write != writes.end() && *write < until; ++write)
     {
-        longest = std::max(longest, *write - last);
+        longest = std::ranges::max(longest, {last, *write - last}, {}, &WritePause::length);
         last = *write;
     }
-    return std::max(longest, until - last);
+    return std::ranges::max(longest, {last, until - last}, {}, &WritePause::length);
 }
 
 } // namespace ns3

@@ -14,8 +14,15 @@ namespace ns3
 /** @return when each committed write was answered, in order */
 std::vector<Time> WritesOf(const std::vector<ClientOperation>& operations);
 
-/** @return the longest time without a write from the last one before `start` up to `until` */
-Time LongestPause(const std::vector<Time>& writes, Time start, Time until);
+/** A time in which no write was answered. */
+struct WritePause
+{
+    Time start;
+    Time length;
+};
+
+/** @return the longest one from the last write before `start` up to `until` */
+WritePause LongestPause(const std::vector<Time>& writes, Time start, Time until);
 
 } // namespace ns3
 

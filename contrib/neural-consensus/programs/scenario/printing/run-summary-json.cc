@@ -392,7 +392,7 @@ WriteSummaryJson(std::ostream& out,
                       {"no_writes_s",
                        writes.empty() || next <= start
                            ? Json(nullptr)
-                           : SecondsOf(std::optional(LongestPause(writes, start, next)))}};
+                           : SecondsOf(std::optional(LongestPause(writes, start, next).length))}};
         AddFailover(outages ? outages->failovers[outcome.place] : std::nullopt, fault);
         Json& suspected = fault["suspected"] = Json::object();
         for (const auto& detector : run.GetQos().GetDetectors())
