@@ -65,7 +65,7 @@ MUTANTS = {
          "WriteNumber(out, uint64_t{0});\n"
          "    for (const auto& [id, session] : decltype(m_sessions){})"),
     "never retransmits (5.3)":
-        ("raft-replication.cc", "recent && known ? peer.matchIndex : peer.nextIndex - 1",
+        ("raft-replication.cc", "isInLog ? peer.nextIndex - 1 : 0",
          "peer.matchIndex"),
 }
 

@@ -43,6 +43,7 @@ set(nc_extensive
   adopted.UserPrograms.ACrowdThatJamsItsChannelIsToldOfSetWatch
   faults.Degradation
   programs.acting_test
+  programs.busy_link_random_test
   programs.diagnosis_test
   programs.natural_slowness_test
   programs.warm_up_test

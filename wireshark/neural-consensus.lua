@@ -456,6 +456,11 @@ declare {
     {"consensus.from", "u32", "Sender", least = 1},
     {"consensus.to", "u32", "Receiver", least = 1},
     {"consensus.version", "u8", "Version"},
+    {"consensus.part.count", "u8", "Number of parts, or 0 in a request"},
+    {"consensus.part.attempt", "u8", "Attempt"},
+    {"consensus.part.message", "u32", "Number of the message"},
+    {"consensus.part.index", "u8", "Index of the part"},
+    {"consensus.part.missing", "hash", "Missing parts"},
 
     {"raft.type", "u8", "Type", names = RAFT_TYPES},
     {"raft.sealed", "flag", "Signed", mask = 1},
@@ -471,7 +476,7 @@ declare {
     {"raft.prev_log_index", "u64", "Index of the entry before the sent entries"},
     {"raft.prev_log_term", "u64", "Term of the entry before the sent entries"},
     {"raft.commit_index", "u64", "Commit index"},
-    {"raft.round", "u64", "Round of heartbeats"},
+    {"raft.round", "u64", "Round"},
     {"raft.entries", "u32", "Number of entries"},
     {"raft.slot", "u32", "Slot of a successor (us)"},
     {"raft.successors", "u8", "Number of successors", least = 1},
@@ -1261,6 +1266,8 @@ local function forget()
         first_asked = {}, -- time of each request's first try, by the client's address and its number
         waited = {}, -- seconds from there to the reply that ended it, by its place
         latest = {}, -- latest heartbeat or reply, by its sender
+        parts = {}, -- bytes of the parts of unfinished messages, by sender, receiver and number
+        joined = {}, -- bytes of each message in parts, by the frame that completes it
         fell_from = {}, -- higher values of `settled` before, by places
     }
 end
@@ -1442,7 +1449,50 @@ local function begins_message(tvb, at)
     return protocol ~= nil and (at + 1 == tvb:len() or tvb(at + 1, 1):uint() == protocol.version)
 end
 
+-- Keeps a part. The frame with the last one that was missing has the whole message.
+local function collect(m, bytes, pinfo)
+    local key = ("%s %s %.0f"):format(tostring(pinfo.src), tostring(pinfo.dst), m.part_message)
+    local parts = state.parts[key] or {found = 0}
+    state.parts[key] = parts
+    if not parts[m.part_index + 1] then
+        parts[m.part_index + 1], parts.found = bytes, parts.found + 1
+    end
+    if parts.found == m.part_count then
+        state.joined[pinfo.number], state.parts[key] = table.concat(parts), nil
+    end
+end
+
+local PART = {
+    "consensus.version", "consensus.part.count", "consensus.part.attempt", "consensus.part.message",
+    when(function(m) return m.part_count == 0 end, {"consensus.part.missing"}),
+    when(function(m) return m.part_count > 0 end, {"consensus.part.index"}),
+}
+format(PART)
+
+-- Shows a part of a large message, or a request for missing ones. Returns a line for the packet list.
+local function show_part(tvb, pinfo, tree)
+    local r = {tvb = tvb, raw = tvb:raw(), at = 1, stop = tvb:len(), is_visible = tree.visible}
+    local m = {}
+    local root = tree:add(consensus, tvb())
+    pinfo.cols.protocol = "Parts"
+    if not try(function() read(PART, r, root, m) end, r) or (m.part_index or -1) >= m.part_count then
+        root:add_proto_expert_info(MALFORMED, "no part of a message")
+        return "[Malformed: no part of a message]"
+    elseif m.part_count == 0 then
+        return ("Asks for missing parts of message %.0f"):format(m.part_message)
+    elseif not pinfo.visited and tvb:len() == tvb:reported_len() then
+        collect(m, r.raw:sub(r.at + 1), pinfo)
+    end
+    local joined = state.joined[pinfo.number]
+    return joined and show_message(ByteArray.new(joined, true):tvb("Joined parts"), pinfo, tree, false, 0)
+        or ("Part %d of %d of message %.0f"):format(m.part_index + 1, m.part_count, m.part_message)
+end
+
 local function show_datagram(tvb, pinfo, tree)
+    if tvb:len() > 1 and tvb:raw(0, 2) == "F\1" then
+        pinfo.cols.info = show_part(tvb, pinfo, tree)
+        return tvb:len()
+    end
     if tvb:len() == 0 or not (begins_message(tvb, 0) or is_known(pinfo)) then
         return 0
     end

@@ -126,6 +126,9 @@ set(nc_headers
   model/consensus/raft/raft-membership.h
   model/consensus/raft/raft-progress.h
   model/consensus/raft/raft-types.h
+  model/consensus/raft/reorder-buffer.h
+  model/consensus/raft/round-trip-meter.h
+  model/consensus/raft/scoreboard.h
   model/consensus/tendermint/pending-messages.h
   model/consensus/tendermint/proposer-schedule.h
   model/consensus/tendermint/tendermint-config.h

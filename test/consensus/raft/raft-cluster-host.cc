@@ -226,9 +226,16 @@ Cluster::Transmit(Message message)
 void
 Cluster::Deliver(const Message& message)
 {
-    if (IsUp(message.to))
+    Server& server = At(message.to);
+    if (!IsUp(message.to) || !StepWith(message.to, Receive{message}))
     {
-        StepWith(message.to, Receive{message});
+        return;
+    }
+    server.early.Offer(*server.core, message, {});
+    for (auto due = server.early.TakeDue(*server.core);
+         due && StepWith(message.to, due->ToEvent());)
+    {
+        due = server.early.TakeDue(*server.core);
     }
 }
 

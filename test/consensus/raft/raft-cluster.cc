@@ -76,6 +76,7 @@ Cluster::Crash(ServerId id)
     ++m_tally.crashes;
     server.core.reset();
     server.waiting.clear();
+    server.early = {};
     TearWrite(server);
     server.writes.clear();
     server.store = store::KeyValueStore(m_world.maxSessions);

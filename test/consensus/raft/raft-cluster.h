@@ -6,6 +6,7 @@
 
 #include "ns3/key-value-store.h"
 #include "ns3/raft-core.h"
+#include "ns3/reorder-buffer.h"
 
 #include <deque>
 #include <functional>
@@ -179,6 +180,7 @@ class Cluster
         std::optional<double> fixedRandom;
         DurableState disk;
         std::unique_ptr<RaftCore> core; //!< null while down
+        ReorderBuffer<std::monostate> early;
         store::KeyValueStore store;
         VirtualClock clock;
         uint64_t life{0};

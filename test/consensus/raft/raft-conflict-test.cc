@@ -186,6 +186,9 @@ TEST(RaftFigure8, AnUncommittedEntryOfAMajorityMayBeReplaced)
     cluster.RunUntil(Ms(1040));
     ASSERT_EQ(cluster.FindLeader(), 1U);
     cluster.SetCut(1, 4, true);
+    cluster.RunUntil(Ms(1050));
+    cluster.Crash(3); // so it forgets the no-op, which it has refused as too early
+    cluster.Restart(3);
     cluster.RunUntil(Ms(1080));
     cluster.SetCut(1, 3, true);
     cluster.RunUntil(Ms(1095));

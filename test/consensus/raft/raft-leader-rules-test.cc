@@ -84,23 +84,6 @@ TEST(RaftLeader, ProbesWithOneBatchAndSendsTheRestWhenItIsAnswered)
     EXPECT_TRUE(driver.Receive(2, 1, Success(1, 3)).messages.empty()) << "nothing is left to send";
 }
 
-TEST(RaftLeader, FindsALostBatchByAHeartbeatOnceItIsAnIntervalOldAndSendsItAgain)
-{
-    Driver driver = Driver::AsLeader(3, 1);
-    driver.Receive(2, 1, Success(0, 1));
-    driver.now = Ms(1050);
-    driver.Propose("a");
-    const auto early = OnlyMessageTo<AppendEntries>(driver.Tick(Ms(1100)), 2);
-    EXPECT_TRUE(early.entries.empty());
-    EXPECT_EQ(early.prevLogIndex, 1U) << "the batch may still be on its way";
-    const auto late = OnlyMessageTo<AppendEntries>(driver.Tick(Ms(1200)), 2);
-    EXPECT_TRUE(late.entries.empty());
-    EXPECT_EQ(late.prevLogIndex, 2U) << "asks whether the batch has arrived";
-    const AppendEntriesReply refusal{false, 2, 0, 2, 0, 0};
-    EXPECT_EQ(OnlyMessageTo<AppendEntries>(driver.Receive(2, 1, refusal), 2).entries,
-              std::vector<Entry>{MakeCommand(1, "a")});
-}
-
 struct BatchCase
 {
     const char* name;

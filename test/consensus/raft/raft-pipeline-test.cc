@@ -2,6 +2,8 @@
 
 #include "raft-test-support.h"
 
+#include "ns3/reorder-buffer.h"
+
 #include <gtest/gtest.h>
 
 namespace ns3::raft::test
@@ -20,6 +22,39 @@ AppendEntriesReply
 Refusal(Index prevLogIndex, Index conflictIndex)
 {
     return AppendEntriesReply{false, prevLogIndex, 0, conflictIndex, 0, 0};
+}
+
+/** The answer to a message from a follower whose log ends at `last`. */
+AppendEntriesReply
+Gap(const AppendEntries& append, Index last)
+{
+    return AppendEntriesReply{false, append.prevLogIndex, 0, last + 1, 0, append.round};
+}
+
+/** The answer of a follower that has taken a message. */
+AppendEntriesReply
+Taken(const AppendEntries& append)
+{
+    const Index last = append.prevLogIndex + append.entries.size();
+    return AppendEntriesReply{true, append.prevLogIndex, last, 0, 0, append.round};
+}
+
+AppendEntries
+ToSecond(const Update& update)
+{
+    return OnlyMessageTo<AppendEntries>(update, 2);
+}
+
+/** @return the messages for so many proposals */
+std::vector<AppendEntries>
+ProposeMany(Driver& driver, int count)
+{
+    std::vector<AppendEntries> sent;
+    for (int i = 0; i < count; ++i)
+    {
+        sent.push_back(ToSecond(driver.Propose("command")));
+    }
+    return sent;
 }
 
 /** Server 1 of 2 leads term 1 and server 2 has its no-op, so that it is in replicate state. */
@@ -97,50 +132,124 @@ TEST(RaftPipeline, AHeartbeatsAnswerFreesWhatIsDurableAndNoMore)
     EXPECT_EQ(Sent(driver.Receive(2, 1, Success(3, 2))), "3+1");
 }
 
-TEST(RaftPipeline, OfABrokenPipelineOnlyTheFirstRefusalCounts)
+TEST(RaftPipeline, OnlyWhatIsLostIsSentAgainAndOnlyOnce)
 {
     Driver driver = MakeLeader(64, 1000);
-    for (const char* text : {"a", "b", "c", "d"})
-    {
-        driver.Propose(text);
-    }
-    // The first of four was lost: the other three are refused.
-    const Update& first = driver.Receive(2, 1, Refusal(2, 2));
-    EXPECT_EQ(Sent(first), "1+4");
-    for (const Index late : {3U, 4U})
-    {
-        const Update& update = driver.Receive(2, 1, Refusal(late, 2));
-        EXPECT_EQ(Sent(update), "") << late;
-        EXPECT_EQ(ReasonIn(update), "a late refusal of AppendEntries") << late;
-    }
-    EXPECT_EQ(Sent(driver.Propose("e")), "") << "probing: one message at a time";
-    EXPECT_EQ(Sent(driver.Receive(2, 1, Success(1, 5))), "5+1") << "and on as before";
-    EXPECT_EQ(Sent(driver.Propose("f")), "6+1");
+    const auto sent = ProposeMany(driver, 5); // the first and the fourth are lost
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(sent[1], 1))), "1+1");
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(sent[2], 1))), "") << "it left before the repetition";
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(sent[4], 1))), "4+1");
+    const AppendEntries next = ToSecond(driver.Propose("next"));
+    EXPECT_EQ(next.prevLogIndex, 6U) << "the pipeline goes on";
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(next, 4))), "4+1") << "that one is lost again";
 }
 
-TEST(RaftPipeline, ALateSuccessFromBeforeTheBreakDoesNotEndTheProbe)
+TEST(RaftPipeline, AfterOneNeedlessRepetitionALateMessageIsAwaited)
 {
     Driver driver = MakeLeader(64, 1000);
-    for (const char* text : {"a", "b", "c", "d"})
-    {
-        driver.Propose(text);
-    }
-    driver.Receive(2, 1, Success(1, 2));
-    ASSERT_EQ(Sent(driver.Receive(2, 1, Refusal(4, 4))), "3+2");
-    EXPECT_EQ(Sent(driver.Receive(2, 1, Success(1, 2))), "");
-    EXPECT_EQ(Sent(driver.Propose("e")), "") << "still probing";
-    EXPECT_EQ(Sent(driver.Receive(2, 1, Success(2, 3))), "3+3") << "all up to 3 agrees";
+    auto sent = ProposeMany(driver, 2);
+    ASSERT_EQ(Sent(driver.Receive(2, 1, Gap(sent[1], 1))), "1+1");
+    driver.now += Ms(1);
+    driver.Receive(2, 1, Taken(sent[0]));
+    driver.Receive(2, 1, Success(2, 3));
+
+    sent = ProposeMany(driver, 4);
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(sent[1], 3))), "");
+    driver.now += Ms(1);
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(sent[2], 3))), "");
+    driver.now += Ms(2);
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(sent[3], 3))), "3+1") << "later than any before";
 }
 
-TEST(RaftPipeline, ALostTailIsFoundByTheHeartbeatAfterAnInterval)
+TEST(RaftPipeline, AFollowerThatHasNotKeptEarlyMessagesGetsThemAgain)
 {
     Driver driver = MakeLeader(64, 1000);
-    driver.now = Ms(1050);
+    const auto sent = ProposeMany(driver, 3);
+    const AppendEntries again = ToSecond(driver.Receive(2, 1, Gap(sent[1], 1)));
+    driver.Receive(2, 1, Gap(sent[2], 1));
+    driver.Receive(2, 1, Taken(again));
+    const AppendEntries heartbeat = ToSecond(driver.Tick(Ms(1100)));
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(heartbeat, 2))), "2+1 3+1");
+}
+
+TEST(RaftPipeline, ALostTailIsFoundByTheNextHeartbeat)
+{
+    Driver driver = MakeLeader(64, 1000);
     driver.Propose("a");
-    EXPECT_EQ(Sent(driver.Tick(Ms(1100))), "1+0") << "it may still be on its way";
-    EXPECT_EQ(Sent(driver.Tick(Ms(1200))), "2+0");
-    EXPECT_EQ(Sent(driver.Receive(2, 1, Refusal(2, 2))), "1+1");
-    EXPECT_EQ(Sent(driver.Tick(Ms(1300))), "1+1") << "a lost probe is sent again";
+    const AppendEntries heartbeat = ToSecond(driver.Tick(Ms(1100)));
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Gap(heartbeat, 1))), "1+1");
+    EXPECT_EQ(Sent(driver.Tick(Ms(1200))), "2+0") << "nothing is repeated without an answer";
+}
+
+TEST(RaftPipeline, ASilentFollowerGetsOneProbeAndThenOnlyHeartbeats)
+{
+    Driver driver = Driver::AsLeader(2, 1);
+    for (int at = 1100; at < 2000; at += 100)
+    {
+        EXPECT_EQ(Sent(driver.Tick(Ms(at))), "0+0") << at;
+    }
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Success(0, 0))), "0+1") << "the probe was lost";
+}
+
+TEST(RaftPipeline, HeavyLossClosesTheWindowAndAnswersOpenItAgain)
+{
+    Driver driver = MakeLeader(64, 1 << 20);
+    for (int i = 0; i < 30; ++i)
+    {
+        driver.Propose(std::string(13000, 'x'));
+    }
+    const AppendEntries heartbeat = ToSecond(driver.Tick(Ms(1100)));
+    const AppendEntries first = ToSecond(driver.Receive(2, 1, Gap(heartbeat, 1)));
+    EXPECT_EQ(Sent(driver.Receive(2, 1, Taken(first))), "2+1 3+1");
+}
+
+TEST(RaftPipeline, ALeaderThatCannotSendItsBacklogDropsWritesUntilItCan)
+{
+    Driver driver = MakeLeader(1, 1000);
+    const std::string command(20000, 'x');
+    for (int i = 0; i < 4; ++i)
+    {
+        ASSERT_TRUE(driver.Propose(command).proposal->accepted) << "a burst waits";
+    }
+    driver.now += Ms(1001);
+    const ProposalResult result = *driver.Propose(command).proposal;
+    EXPECT_FALSE(result.accepted);
+    EXPECT_TRUE(result.isOverloaded);
+    driver.Receive(2, 1, Success(1, 2));
+    driver.Receive(2, 1, Success(2, 3));
+    driver.Receive(2, 1, Success(3, 4));
+    EXPECT_TRUE(driver.Propose(command).proposal->accepted);
+}
+
+TEST(RaftPipeline, ARefusalForAnOldTermConfirmsNoRound)
+{
+    Driver follower(2, MakeDurable(3, NO_SERVER, {}));
+    const Update& update = follower.Receive(2, 1, AppendEntries{0, 0, 0, {}, 7});
+    EXPECT_EQ(OnlyMessageTo<AppendEntriesReply>(update, 2).round, 0U);
+}
+
+TEST(RaftPipeline, AFollowerTakesEarlyEntriesOnceTheGapIsClosed)
+{
+    Driver follower(2);
+    ReorderBuffer<int> early;
+    const auto deliver = [&](Index previous, Term term) {
+        const AppendEntries append{previous,
+                                   previous > 0 ? 1U : 0U,
+                                   0,
+                                   EntriesAfter(previous, {1})};
+        follower.Receive(2, term, append);
+        early.Offer(follower.core, Message{2, 1, term, append}, 0);
+        while (const auto due = early.TakeDue(follower.core))
+        {
+            follower.Step(Event{follower.now, 0, due->ToEvent()});
+        }
+        return follower.core.GetLastIndex();
+    };
+    EXPECT_EQ(deliver(2, 1), 0U);
+    EXPECT_EQ(deliver(1, 1), 0U);
+    EXPECT_EQ(deliver(4, 1), 0U);
+    EXPECT_EQ(deliver(0, 1), 3U);
+    EXPECT_EQ(deliver(3, 2), 4U) << "those of an earlier term are gone";
 }
 
 TEST(RaftPipeline, AFollowerThatHasLostAcknowledgedEntriesGetsThemAgain)
@@ -196,11 +305,12 @@ TEST(RaftPipeline, ASnapshotUnderWayIsNotEndedByLateAnswersToEntries)
     driver.Receive(3, 1, Success(1, 2));
     ASSERT_EQ(driver.core.GetCommitIndex(), 2U);
     driver.Step(Event{driver.now, 0, Compact{2, std::make_shared<const std::string>("state")}});
-    ASSERT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1100)), 2).lastIndex, 2U);
+    ASSERT_EQ(SnapshotSentTo(driver.Tick(Ms(1100)), 2), 2U);
     EXPECT_TRUE(driver.Receive(2, 1, Success(0, 1)).messages.empty()) << "of the first probe";
     EXPECT_EQ(ReasonIn(driver.Receive(2, 1, Refusal(1, 1))), "a late refusal of AppendEntries");
-    EXPECT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1200)), 2).lastIndex, 2U);
+    EXPECT_EQ(OnlyMessageTo<AppendEntries>(driver.Tick(Ms(1200)), 2).prevLogIndex, 0U);
     driver.Propose("b");
+    driver.now += Ms(1);
     const Update& update = driver.Receive(2, 1, InstallSnapshotReply{2, 0, true, 0});
     EXPECT_EQ(OnlyMessageTo<AppendEntries>(update, 2).prevLogIndex, 2U);
 }

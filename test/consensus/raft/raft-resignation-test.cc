@@ -145,7 +145,7 @@ TEST_F(RaftResignation, ASuccessorThatCatchesUpLateTakesOverWithAllEntries)
     EXPECT_EQ(Until(5500), Transcript{"5060 ms: 1 fails to transfer to 2"});
     EXPECT_FALSE(m_cluster->Propose(1, "later").accepted);
     m_cluster->HealAll();
-    EXPECT_EQ(Until(20000), Transcript{"5765 ms: 2 is leader in term 2"});
+    EXPECT_EQ(Until(20000), Transcript{"5665 ms: 2 is leader in term 2"});
     EXPECT_EQ(m_cluster->GetCore(2).GetLog().GetEntry(2), MakeCommand(1, "lost"));
 }
 

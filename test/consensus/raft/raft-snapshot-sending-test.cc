@@ -160,12 +160,18 @@ TEST(RaftSnapshot, AnAnswerToAnOlderOneKeepsTheOneThatHasTakenItsPlace)
     };
     ASSERT_EQ(compact(1), "");
     driver.Receive(2, 1, AppendEntriesReply{false, 0, 0, 0, 0, 0});
-    ASSERT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1100)), 2).lastIndex, 1U);
+    ASSERT_EQ(SnapshotSentTo(driver.Tick(Ms(1100)), 2), 1U);
     ASSERT_EQ(compact(2), "");
-    ASSERT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1200)), 2).lastIndex, 2U);
+    ASSERT_EQ(SnapshotSentTo(driver.Tick(Ms(1200)), 2), 2U);
     driver.Receive(2, 1, InstallSnapshotReply{1, 5, true, 0});
     EXPECT_EQ(compact(3), AWAITED);
-    EXPECT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1300)), 2).lastIndex, 2U);
+    const AppendEntriesReply alive{true,
+                                   0,
+                                   0,
+                                   0,
+                                   0,
+                                   OnlyMessageTo<AppendEntries>(driver.Tick(Ms(1300)), 2).round};
+    EXPECT_EQ(SnapshotSentTo(driver.Receive(2, 1, alive), 2), 2U) << "its chunk is lost";
 }
 
 TEST(RaftSnapshot, AFollowerThatIsDownHoldsNothingBackAndIsSentTheNewestSnapshotOnly)
@@ -192,7 +198,8 @@ TEST(RaftSnapshot, AnAcknowledgementOfAllThatItStandsForEndsIt)
     driver.Propose("a");
     driver.Receive(3, 1, AppendEntriesReply{true, 0, 1, 0, 0, 0});
     driver.Step(Event{driver.now, 0, Compact{1, std::make_shared<const std::string>("state")}});
-    ASSERT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1100)), 2).lastIndex, 1U);
+    ASSERT_EQ(SnapshotSentTo(driver.Tick(Ms(1100)), 2), 1U);
+    driver.now += Ms(1);
     const auto next =
         OnlyMessageTo<AppendEntries>(driver.Receive(2, 1, AppendEntriesReply{true, 0, 1, 0, 0, 0}),
                                      2);
@@ -228,7 +235,7 @@ TEST(RaftSnapshot, AnswersThatFitNoSnapshotUnderWayAreRefused)
     driver.Step(Event{driver.now, 0, Compact{1, std::make_shared<const std::string>("state")}});
     const AppendEntriesReply refusal{false, 0, 0, 0, 0, 0};
     driver.Receive(2, 1, refusal);
-    ASSERT_EQ(OnlyMessageTo<InstallSnapshot>(driver.Tick(Ms(1100)), 2).lastIndex, 1U);
+    ASSERT_EQ(SnapshotSentTo(driver.Tick(Ms(1100)), 2), 1U);
     EXPECT_EQ(ReasonIn(driver.Receive(2, 1, InstallSnapshotReply{2, 0, true, 0})),
               "an answer to a snapshot that is not being sent");
     EXPECT_EQ(ReasonIn(driver.Receive(2, 1, InstallSnapshotReply{1, 6, false, 0})),

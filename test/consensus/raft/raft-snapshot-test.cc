@@ -133,9 +133,8 @@ TEST(RaftSnapshot, LostRepeatedAndReorderedChunksChangeNothing)
 {
     Driver driver(3, MakeDurable(3, NO_SERVER, {1}));
     EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 3, "de", false)), 2), "held 0");
-    EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 0, "abc", false)), 2), "held 3");
-    EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 0, "abc", false)), 2), "held 3");
-    EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 5, "f", true)), 2), "held 3");
+    EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 5, "f", true)), 2), "held 0");
+    EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 0, "abc", false)), 2), "held 5");
     EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 3, "de", false)), 2), "held 5");
     EXPECT_EQ(ReplyTo(driver.Receive(2, 3, Chunk(9, 3, 0, "abc", false)), 2), "held 5");
     EXPECT_EQ(*driver.Receive(2, 3, Chunk(9, 3, 5, "f", true)).restore.value().data, "abcdef");

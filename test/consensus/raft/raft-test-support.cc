@@ -151,6 +151,20 @@ Driver::Step(Event event)
     return update;
 }
 
+Index
+SnapshotSentTo(const Update& update, ServerId to)
+{
+    for (const Outgoing& outgoing : update.messages)
+    {
+        const auto* chunk = std::get_if<InstallSnapshot>(&outgoing.message.body);
+        if (chunk && outgoing.message.to == to)
+        {
+            return chunk->lastIndex;
+        }
+    }
+    return 0;
+}
+
 std::string
 ReasonIn(const Update& update)
 {

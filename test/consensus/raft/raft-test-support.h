@@ -87,6 +87,9 @@ OnlyMessageTo(const Update& update, ServerId to)
     return found ? *found : Body{};
 }
 
+/** @return the last index of the snapshot of which a server is sent a chunk, or 0 for none */
+Index SnapshotSentTo(const Update& update, ServerId to);
+
 /** @return the only rejection's reason, "" if there is none; two of them are joined */
 std::string ReasonIn(const Update& update);
 

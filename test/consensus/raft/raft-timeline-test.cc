@@ -172,9 +172,9 @@ TEST(RaftTimeline, ALostBatchIsMissedByAHeartbeatAndSentAgain)
     cluster.Propose(1, "x");
     cluster.RunUntil(Ms(2001));
     cluster.HealAll();
-    cluster.RunUntil(Ms(2189)); // missed by the heartbeat of 2130, sent again at 2160
+    cluster.RunUntil(Ms(2089)); // missed by the heartbeat of 2030, sent again at 2060
     EXPECT_EQ(cluster.GetCore(1).GetCommitIndex(), 1U);
-    cluster.RunUntil(Ms(2190));
+    cluster.RunUntil(Ms(2090));
     EXPECT_EQ(cluster.GetCore(1).GetCommitIndex(), 2U);
 }
 

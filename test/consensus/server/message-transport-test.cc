@@ -1,4 +1,6 @@
+#include "ns3/config.h"
 #include "ns3/consensus-topology.h"
+#include "ns3/ipv4.h"
 #include "ns3/message-transport.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/simulator.h"
@@ -233,6 +235,83 @@ TEST_F(RaftTransportTest, ADatagramKeepsAMessageWhole)
     ASSERT_EQ(arrived.size(), 2U);
     EXPECT_EQ(arrived[0], BytesOf(Message(20, 1)));
     EXPECT_EQ(arrived[1], BytesOf(Message(sender->MaxMessageSize(), 2)));
+}
+
+/** Large messages over datagrams, on a LAN that loses or reorders packets. */
+class RaftTransportParts : public RaftTransportTest
+{
+  protected:
+    static constexpr uint32_t MESSAGES = 500;
+    static constexpr uint32_t SIZE = 30000; //!< 21 packets
+
+    /** @return how many messages arrive */
+    uint32_t Carry(const NetemParameters& impairment)
+    {
+        for (const uint32_t host : {1, 2})
+        {
+            topology.Host(host)->GetObject<HostNetwork>()->SetNetworkImpairment(impairment);
+        }
+        Config::ConnectWithoutContext(
+            "/NodeList/" + std::to_string(topology.Host(1)->GetId()) + "/$ns3::Ipv4L3Protocol/Tx",
+            Callback<void, Ptr<const Packet>, Ptr<Ipv4>, uint32_t>(
+                [this](Ptr<const Packet>, Ptr<Ipv4>, uint32_t) { ++packets; }));
+        uint32_t arrived = 0;
+        auto sender = Open(1, UdpSocketFactory::GetTypeId(), [](uint32_t, Ptr<Packet>) {});
+        auto receiver = Open(2, UdpSocketFactory::GetTypeId(), [&](uint32_t, Ptr<Packet> packet) {
+            EXPECT_EQ(BytesOf(packet), BytesOf(Message(SIZE, 1)));
+            ++arrived;
+        });
+        for (uint32_t i = 1; i <= MESSAGES; ++i)
+        {
+            Simulator::Schedule(MilliSeconds(10 * i), [&] { sender->Send(2, Message(SIZE, 1)); });
+        }
+        Simulator::Stop(Seconds(10));
+        Simulator::Run();
+        EXPECT_EQ(malformed, 0);
+        return arrived;
+    }
+
+    uint32_t packets{0}; //!< of the sender
+};
+
+TEST_F(RaftTransportParts, OnlyThoseThatAreLostAreSentAgain)
+{
+    EXPECT_EQ(Carry({.loss = 0.05}), MESSAGES);
+    EXPECT_LT(packets, 1.08 * 21 * MESSAGES);
+}
+
+TEST_F(RaftTransportParts, ThoseThatAreLateOrDuplicatedAreNotSentAgain)
+{
+    EXPECT_EQ(Carry({.duplicate = 0.05, .reorder = 0.15}), MESSAGES);
+    EXPECT_LT(packets, 1.005 * 21 * MESSAGES);
+}
+
+TEST_F(RaftTransportParts, ARepairAtMostDoublesAMessage)
+{
+    EXPECT_LT(Carry({.loss = 0.6}), MESSAGES / 2);
+    EXPECT_LE(packets, 2 * 21 * MESSAGES);
+}
+
+TEST_F(RaftTransportParts, AMalformedOneIsDropped)
+{
+    auto sender = Open(1, UdpSocketFactory::GetTypeId(), [](uint32_t, Ptr<Packet>) {});
+    auto receiver = Open(2, UdpSocketFactory::GetTypeId(), [](uint32_t, Ptr<Packet>) { FAIL(); });
+    const std::vector<std::vector<uint8_t>> datagrams{{'F'},
+                                                      {'F', 2, 2, 0, 0, 0, 0, 1, 0, 'x'},
+                                                      {'F', 1, 1, 0, 0, 0, 0, 1, 0, 'x'},
+                                                      {'F', 1, 65, 0, 0, 0, 0, 1, 0, 'x'},
+                                                      {'F', 1, 2, 0, 0, 0, 0, 1, 2, 'x'},
+                                                      {'F', 1, 2, 0, 0, 0, 0, 1, 0},
+                                                      {'F', 1, 0, 1, 0, 0, 0, 1, 0}};
+    for (std::size_t i = 0; i < datagrams.size(); ++i)
+    {
+        Simulator::Schedule(MilliSeconds(100 * (i + 1)), [&, i] {
+            sender->Send(2, Create<Packet>(datagrams[i].data(), datagrams[i].size()));
+        });
+    }
+    Simulator::Stop(Seconds(1));
+    Simulator::Run();
+    EXPECT_EQ(malformed, std::ssize(datagrams));
 }
 
 } // namespace

@@ -127,6 +127,7 @@ class RaftTraceChecker
     std::map<uint64_t, Json> m_sent;           //!< by id
     std::set<uint64_t> m_received;
     std::set<uint64_t> m_dropped;
+    std::set<uint64_t> m_early; //!< received before their turn, so they may be received again
 };
 
 } // namespace nctest

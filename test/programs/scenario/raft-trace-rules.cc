@@ -254,7 +254,8 @@ RaftTraceChecker::TakeMessage(Server& server)
     const auto original = m_sent.find(id);
     Require(original != m_sent.end() && original->second == message,
             "what arrives or gets lost was sent");
-    const bool fresh = (m_name == "Drop" ? m_dropped : m_received).insert(id).second;
+    const bool fresh = (m_name == "Drop" ? m_dropped : m_received).insert(id).second ||
+                       (m_name == "Receive" && m_early.erase(id) > 0);
     Require(m_duplicates || (fresh && m_received.count(id) + m_dropped.count(id) == 1),
             "a message arrives or gets lost once");
     if (m_name == "Drop")
@@ -264,6 +265,10 @@ RaftTraceChecker::TakeMessage(Server& server)
     }
     Require(message.at("to") == m_nid, "messages reach whom they are for");
     server.received = message;
+    if (type == "AppendEntries" && message.at("prevLogIndex") > server.log.Last())
+    {
+        m_early.insert(id);
+    }
     if (type == "RequestVote")
     {
         server.voteRequests[message.at("from")] = message;

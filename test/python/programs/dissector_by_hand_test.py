@@ -114,6 +114,16 @@ class Captures(unittest.TestCase):
                                   for at, sender, receiver, port, payload, _ in timeline])
         self.assertEqual(lines_of(self.file), [line for *_, line in timeline])
 
+    def test_join_the_parts_of_a_message(self):
+        whole = append(5, 1, 3, 16, "k1", "k2")
+        first, second = (struct.pack(">cBBBIB", b"F", 1, 2, 0, 77, index) + content
+                         for index, content in enumerate((whole[:50], whole[50:])))
+        self.write_datagrams([second, second, struct.pack(">cBBBIQ", b"F", 1, 0, 1, 77, 1), first, first[:6]])
+        self.assertEqual(lines_of(self.file), [
+            "Part 2 of 2 of message 77", "Part 2 of 2 of message 77", "Asks for missing parts of message 77",
+            "5 → 1 AppendEntries term 3, entries 17-18 after 16, commit 16", "[Malformed: no part of a message]"])
+        self.assertEqual(columns(self.file, "frame.number", only="raft.entry.index == 17"), [("4",)])
+
     def test_mark_malformed_messages(self):
         vote = ask(5, 1, 3)
         table = [

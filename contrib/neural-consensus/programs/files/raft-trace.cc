@@ -51,7 +51,10 @@
  *   none, as `last` shows.
  * - ConfigChange also comes when the server starts. Its `index` is the members' entry or snapshot,
  *   at first 0.
- * - Send, Receive and Drop do not change the state. Drop leaves out fragmented datagrams and TCP.
+ * - Send, Receive and Drop do not change the state. Drop leaves out TCP, and messages that are
+ *   sent in parts.
+ * - A follower keeps an AppendEntries that has overtaken an earlier one, and refuses it. It has a
+ *   second Receive once the follower's log has reached it.
  *
  * test/programs/scenario/raft-trace-checker.cc rebuilds all states from the trace.
  */

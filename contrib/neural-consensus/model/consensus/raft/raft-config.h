@@ -18,6 +18,9 @@ enum class ReadMode : uint8_t
     LEASE = 1  //!< at once while a majority answered recently; needs clocks of bounded drift
 };
 
+/** How many full windows of messages a follower keeps while an earlier message is missing. */
+constexpr uint32_t WINDOWS_BEHIND_A_GAP = 4;
+
 /** For each server, the servers whose failure detectors watch it. */
 using Observers = std::map<ServerId, std::vector<ServerId>>;
 
@@ -68,6 +71,8 @@ struct Config
                                       //!< one chunk, at most; one entry always fits; above 0
     uint32_t maxInFlightMessages{64}; //!< unanswered AppendEntries with entries, above 0
     uint64_t maxInFlightBytes{uint64_t{1} << 20}; //!< no more of them from this many bytes on
+
+    Duration clockStep{}; //!< by which the host's time advances, or 0 if it is exact
 
     // Stable storage
     /** Entries leave for followers only once the leader itself has written them. */

@@ -5,6 +5,7 @@
 #include "message-check.h"
 
 #include <algorithm>
+#include <ranges>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -102,6 +103,7 @@ RaftCore::Step(const Event& event)
         m_leaseRevoked = true; // a clock that runs backwards is none to hold a lease by
     }
     m_now = m_started ? std::max(m_now, event.now) : event.now;
+    Pace(event.bytesToClients);
     m_random = event.random >= 0 && event.random < 1 ? event.random : 0;
     if (!m_started)
     {
@@ -153,6 +155,14 @@ RaftCore::Step(const Event& event)
     else
     {
         OnTick();
+    }
+    if (m_role == Role::LEADER && m_now >= m_paceDeadline)
+    {
+        m_paceDeadline = TimePoint::max();
+        for (Peer& peer : m_peers | std::views::filter(&Peer::yields))
+        {
+            Replicate(peer);
+        }
     }
     ReviewSuccession();
     ReviewLeader();
@@ -384,7 +394,7 @@ RaftCore::NextDeadline() const
     switch (m_role)
     {
     case Role::LEADER:
-        return m_heartbeatDeadline;
+        return std::min(m_heartbeatDeadline, m_paceDeadline);
     case Role::PRE_CANDIDATE:
     case Role::CANDIDATE:
         return std::min(

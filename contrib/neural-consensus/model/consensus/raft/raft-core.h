@@ -7,6 +7,7 @@
 #include "raft-progress.h"
 #include "raft-types.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <memory>
@@ -108,6 +109,13 @@ class RaftCore
         uint64_t round{0}; //!< and once a majority has answered this round
     };
 
+    /** A round in which all followers were sent a message. */
+    struct Broadcast
+    {
+        uint64_t round{0};
+        TimePoint at{};
+    };
+
     /** A membership and the entry that set it. */
     struct DatedMembership
     {
@@ -122,7 +130,8 @@ class RaftCore
         Term term{0}; //!< the leader's
         Index lastIndex{0};
         Term lastTerm{0};
-        std::string data; //!< its beginning
+        std::string data;                    //!< its beginning
+        std::map<uint64_t, Payload> early{}; //!< chunks behind a gap, by offset
     };
 
     // raft-core.cc: dispatch and roles
@@ -222,11 +231,13 @@ class RaftCore
     void OnPropose(const Payload& command);
     void OnHeartbeatTimeout();
     void StartRound();
-    void Beat(Peer& peer);
-    void SendHeartbeat(Peer& peer, Index previous);
-    void SendEntries(Peer& peer); // needs an entry at nextIndex, up to LastToSend()
+    void NoteBroadcast();
+    void SendHeartbeat(Peer& peer);
+    Index EndOfBatch(Index previous, uint64_t bytes) const;
+    uint64_t SendEntries(Peer& peer, Range range); // returns the bytes of their commands
     Index LastToSend() const;
     void Replicate(Peer& peer);
+    void Pipeline(Peer& peer);
     void ReplicateAll();
     Peer* FindAnsweringPeer(const Message& message, uint64_t round);
     void OnAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
@@ -236,6 +247,25 @@ class RaftCore
     void RaiseMatch(Peer& peer, Index index);
     void AdvanceCommit();
     void CommitUpTo(Index index);
+
+    // raft-congestion.cc: how much each follower may be sent
+    uint64_t WindowOf(const Peer& peer) const;
+    uint64_t BatchBytesOf(const Peer& peer) const;
+    bool HasRoom(Peer& peer, bool isResent);
+    double LeastRateOf(const Peer& peer) const;
+    void Pace(uint64_t bytes);
+    void NoteDelivery(Peer& peer, uint64_t acknowledged);
+    Duration TargetRoundTrip(const Peer& peer) const;
+    bool IsDelayed(const Peer& peer) const;
+    bool IsSilent(const Peer& peer) const;
+    bool IsStarved(const Peer& peer, TimePoint at) const;
+    bool IsOwedCommitted(const Peer& peer) const;
+    bool IsLossy(const Peer& peer) const;
+    void MeasureQueues(Peer& peer, uint64_t round);
+    void AdjustPace(Peer& peer);
+    void ReviewWindows();
+    bool ChooseWhoYields(); // returns whether one begins to
+    bool IsOverloaded();
 
     // raft-follower.cc
     void HearFromLeader(ServerId leader, const char* reason);
@@ -249,19 +279,33 @@ class RaftCore
     // raft-snapshot.cc
     void OnCompact(const Compact& compact);
     bool IsAwaited(Index index) const;
-    void SendSnapshot(Peer& peer);
+    void BeginSnapshot(Peer& peer);
     void EndSnapshot(Peer& peer);
-    void SendChunk(Peer& peer);
+    void SendChunks(Peer& peer);
+    void SendChunk(Peer& peer, Range range);
+    void FollowSnapshot(Peer& peer, uint64_t round, uint64_t offset);
     void OnInstallSnapshot(const Message& message, const InstallSnapshot& chunk);
+    void Collect(const InstallSnapshot& chunk);
     void Install(const InstallSnapshot& chunk);
     void OnInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
 
     // raft-quorum.cc: what a majority has answered
     uint64_t ReachedByQuorum(uint64_t own, uint64_t Peer::* of);
+
+    /** @return whether this server and the peers that meet a condition are a majority of voters */
+    bool IsMajority(const auto& meets) const
+    {
+        const std::size_t others = std::ranges::count_if(m_peers, [&](const Peer& peer) {
+            return peer.voter && meets(peer);
+        });
+        return others + GetMembership().IsVoter(m_config.id) >= GetMembership().QuorumSize();
+    }
+
     bool HasLostQuorum() const;
     std::optional<Duration> PromiseToState() const;
     void NotePromise(Peer& peer, uint64_t round, Duration promise) const;
     bool HoldsLease() const;
+    const Broadcast& GetBroadcast(std::size_t age) const;
     void OnRead(uint64_t context);
     void AnswerReads();
     void FailReads();
@@ -307,10 +351,13 @@ class RaftCore
 
     // Leader.
     Index m_termStart{0}; //!< index of this term's first entry
-    uint64_t m_round{0};  //!< counts broadcasts of heartbeats in this life
-    static constexpr std::size_t ROUNDS_KEPT = 64;
-    std::array<TimePoint, ROUNDS_KEPT> m_roundSentAt{}; //!< of the latest rounds, by remainder
-    std::vector<PendingRead> m_reads;                   //!< rounds never decrease
+    uint64_t m_round{0};  //!< counts broadcasts and other messages to followers in this life
+    std::array<Broadcast, 64> m_broadcasts{}; //!< the latest ones, in a ring
+    std::size_t m_broadcastCount{0};
+    uint64_t m_queueWindow{UINT64_MAX}; //!< bytes in flight to each follower that does not yield
+    TimePoint m_paceDeadline{TimePoint::max()}; //!< when a follower that yields may be sent more
+    TimePoint m_keptUpAt{};                     //!< when at most a batch last waited for a majority
+    std::vector<PendingRead> m_reads;           //!< rounds never decrease
     bool m_leaseRevoked{false};
     ServerId m_transferee{NO_SERVER};
     TimePoint m_transferDeadline{};

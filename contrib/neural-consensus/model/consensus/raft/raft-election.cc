@@ -183,12 +183,9 @@ RaftCore::BecomeLeader()
     {
         const ServerId id = peer.id;
         const bool voter = peer.voter;
-        InFlightWindow window = std::move(peer.inFlight);
         peer = Peer{};
         peer.id = id;
         peer.voter = voter;
-        peer.inFlight = std::move(window);
-        peer.inFlight.Reset(m_config.maxInFlightMessages, m_config.maxInFlightBytes);
         peer.nextIndex = m_log.GetLastIndex() + 1;
         peer.heardAt = m_now;
         // Clients that are told ask at once, so their entries must not wait for a probe's answer.
@@ -201,7 +198,9 @@ RaftCore::BecomeLeader()
     m_termStart = AppendToLog(Entry{m_term, EntryType::NOOP, nullptr});
     m_heartbeatDeadline = m_now + m_config.heartbeatInterval;
     m_mayRetireAt = m_now + LeastTenure();
-    m_roundSentAt[++m_round % ROUNDS_KEPT] = m_now;
+    m_queueWindow = UINT64_MAX;
+    m_keptUpAt = m_now;
+    NoteBroadcast();
     ReplicateAll();
 }
 

@@ -114,6 +114,7 @@ struct Event
                  Opinion,
                  Preference>
         what;
+    uint64_t bytesToClients{0}; //!< that the host has sent since the last event, on the same link
 };
 
 /** A message to send, and the write it has to wait for. */
@@ -196,6 +197,7 @@ struct ProposalResult
     Term term{0};               //!< if accepted
     ServerId leader{NO_SERVER}; //!< if not accepted: the leader as far as known
     const char* reason{""};     //!< if not accepted: why, a literal sentence
+    bool isOverloaded{false};   //!< if not accepted: this server leads, and has too much to send
 };
 
 /** All that one step asks of its host. */

@@ -98,6 +98,7 @@ RaftCore::OnAppendEntries(const Message& message, const AppendEntries& append)
     if (message.term < m_term)
     {
         Reject(message.from, "the leader's term is behind (5.1)");
+        reply.round = 0; // the sender may have restarted, and lead this term with the same rounds
         Send(message.from, reply, 0);
         return;
     }

@@ -305,8 +305,8 @@ RaftCore::WhyStay(const Peer* successor) const
         return "the successor is unfit or does not answer";
     }
     // Under load, a far server always lacks the last commits. They are on their way.
-    const bool keepsUp = !successor->inFlight.IsEmpty() &&
-                         m_now - successor->inFlight.GetOldest() < 2 * successor->roundTrip;
+    const auto oldest = successor->sent.GetOldest();
+    const bool keepsUp = !successor->lags && oldest && m_now - *oldest < 2 * successor->roundTrip;
     return successor->matchIndex >= m_commitIndex || keepsUp ? nullptr
                                                              : "the successor's log is behind";
 }

@@ -3,71 +3,22 @@
 
 #include "raft-membership.h"
 #include "raft-types.h"
+#include "round-trip-meter.h"
+#include "scoreboard.h"
 
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <vector>
 
 namespace ns3::raft
 {
-
-/** The messages with entries that a leader has sent to one follower and that are not answered. */
-class InFlightWindow
-{
-  public:
-    /**
-     * Forgets all messages and sets the limits.
-     * @param maxMessages at most this many, above 0
-     * @param maxBytes no further message once they hold this many command bytes
-     */
-    void Reset(uint32_t maxMessages, uint64_t maxBytes);
-
-    /** Forgets all messages. */
-    void Clear();
-
-    /** @return whether there is no room for another message */
-    bool IsFull() const;
-
-    /** @return whether nothing is unanswered */
-    bool IsEmpty() const;
-
-    /**
-     * Takes note of a message; the window must not be full.
-     * @param last index of its last entry, above that of the message before it
-     * @param bytes command bytes in it
-     * @param at when it was sent
-     */
-    void Add(Index last, uint64_t bytes, TimePoint at);
-
-    /** Forgets the messages whose entries all stand at or below an index. */
-    void FreeUpTo(Index index);
-
-    /** @return when the oldest message was sent; the window must not be empty */
-    TimePoint GetOldest() const;
-
-  private:
-    struct Sent
-    {
-        Index last{0};
-        uint64_t bytes{0};
-        TimePoint at{};
-    };
-
-    std::vector<Sent> m_ring; //!< grows to the most that was ever in flight
-    uint32_t m_maxMessages{1};
-    uint64_t m_maxBytes{0};
-    std::size_t m_first{0};
-    std::size_t m_count{0};
-    uint64_t m_bytes{0};
-};
 
 /** What a leader may do for a follower; named as in etcd's raft. */
 enum class ProgressState : uint8_t
 {
     PROBE,     //!< where the logs part is not known: one message with entries at a time
     REPLICATE, //!< the logs agree up to nextIndex - 1: many messages at a time
-    SNAPSHOT   //!< what it needs is compacted away: chunks of a snapshot, one at a time
+    SNAPSHOT   //!< what it needs is compacted away: chunks of a snapshot
 };
 
 /** A pre-vote request, by which a server shows that it has given up on its leader. */
@@ -94,12 +45,11 @@ struct Peer
     // Leader
     ProgressState state{ProgressState::PROBE};
     Index matchIndex{0};      //!< its log agrees, on stable storage, up to here; below nextIndex
-    uint64_t matchedRound{0}; //!< the leader's round when matchIndex last rose
+    uint64_t matchedRound{0}; //!< the leader's round when matchIndex or snapshotOffset last rose
     Index nextIndex{1};       //!< first entry to send next; at most one above the last index
     Index sentIndex{0};       //!< highest index that it can have seen from this leader
-    bool waiting{false};      //!< PROBE, SNAPSHOT: a message is unanswered
-    TimePoint waitingSince{}; //!< when that message was sent
-    InFlightWindow inFlight;  //!< REPLICATE: unanswered messages
+    bool waiting{false};      //!< PROBE: the probe is unanswered
+    Scoreboard sent;          //!< REPLICATE, SNAPSHOT: unacknowledged entries or chunks
     TimePoint heardAt{};      //!< when it last answered in this term
     Duration roundTrip{};     //!< with its write, a fading mean; 0 before its first acknowledgement
     bool spared{false};       //!< it gets new entries with heartbeats and once it has answered
@@ -107,7 +57,21 @@ struct Peer
     TimePoint promisedUntil{TimePoint::min()}; //!< it ignores candidates, by the leader's clock
     std::shared_ptr<const Snapshot> snapshot;  //!< SNAPSHOT: what is being sent
     uint64_t snapshotOffset{0};                //!< SNAPSHOT: bytes of it that it is known to hold
-    std::optional<TimePoint> snapshotTakenAt;  //!< when it last took a part of a snapshot
+    uint64_t snapshotSent{0};                  //!< SNAPSHOT: bytes of it that have been sent
+    /** When it last took a part of a snapshot, or gained on the leader after that. */
+    std::optional<TimePoint> snapshotTakenAt;
+    Index leastLag{0}; //!< fewest entries that it has lacked since the snapshot
+
+    // Congestion control, at the leader (raft-congestion.cc)
+    RoundTripMeter meter;
+    uint64_t lossWindow{UINT64_MAX};       //!< bytes in flight that its path carries without loss
+    uint64_t affordableWindow{UINT64_MAX}; //!< bytes in flight that keep its queues short
+    double pace{1}; //!< while it yields: the leader's whole rate, as a multiple of the least one
+    TimePoint idleAt{}; //!< while it yields: when a link of that rate would have sent everything
+    TimePoint pacedAt{TimePoint::min()}; //!< when it was last sent something while it yielded
+    bool lags{false};                    //!< it is silent, lossy or behind the commit index
+    bool yields{false};                  //!< it lags, and the others are a majority
+    int stretchedInARow{0}; //!< round trips that were too long; its pace doubles until two were
 
     // Learner, at the leader (dissertation 4.2.1)
     bool caughtUp{false};     //!< one round of catching up took less than an election timeout

@@ -42,15 +42,13 @@ RaftCore::HasLostQuorum() const
     const Duration patience = m_config.quorumTimeout > Duration::zero()
                                   ? m_config.quorumTimeout
                                   : m_config.electionTimeoutMin;
-    auto active = std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
+    return !IsMajority([&](const Peer& peer) {
         // Successors take over at once from a leader that steps down, so a suspicion is enough.
         const Duration silence = m_now - peer.heardAt;
         const bool isGone = NamesSuccessors() && Suspects(peer.id) && WhyReplace(peer.id) &&
                             silence > 2 * m_config.heartbeatInterval + peer.roundTrip;
-        return peer.voter && silence < patience && !isGone;
+        return silence < patience && !isGone;
     });
-    active += GetMembership().IsVoter(m_config.id) ? 1 : 0;
-    return static_cast<std::size_t>(active) < GetMembership().QuorumSize();
 }
 
 std::optional<Duration>
@@ -65,7 +63,18 @@ RaftCore::PromiseToState() const
 void
 RaftCore::NotePromise(Peer& peer, uint64_t round, Duration promise) const
 {
-    if (round == 0 || m_round - round >= ROUNDS_KEPT)
+    if (m_config.readMode != ReadMode::LEASE)
+    {
+        return;
+    }
+    // The answered message left no earlier than the last broadcast up to its round.
+    const std::size_t kept = std::min(m_broadcastCount, m_broadcasts.size());
+    std::size_t age = 0;
+    while (age < kept && GetBroadcast(age).round > round)
+    {
+        ++age;
+    }
+    if (age == kept)
     {
         return;
     }
@@ -74,21 +83,21 @@ RaftCore::NotePromise(Peer& peer, uint64_t round, Duration promise) const
     const double share = (1 - m_config.maxClockDrift) / (1 + m_config.maxClockDrift);
     const Duration trusted = std::clamp(promise, Duration::zero(), LeastPromise());
     const Duration length(static_cast<int64_t>(share * static_cast<double>(trusted.count())));
-    peer.promisedUntil = std::max(peer.promisedUntil, m_roundSentAt[round % ROUNDS_KEPT] + length);
+    peer.promisedUntil = std::max(peer.promisedUntil, GetBroadcast(age).at + length);
 }
 
 bool
 RaftCore::HoldsLease() const
 {
-    if (m_config.readMode != ReadMode::LEASE || m_leaseRevoked)
-    {
-        return false;
-    }
-    auto bound = std::count_if(m_peers.begin(), m_peers.end(), [this](const Peer& peer) {
-        return peer.voter && m_now < peer.promisedUntil;
-    });
-    bound += GetMembership().IsVoter(m_config.id) ? 1 : 0;
-    return static_cast<std::size_t>(bound) >= GetMembership().QuorumSize();
+    return m_config.readMode == ReadMode::LEASE && !m_leaseRevoked &&
+           IsMajority([this](const Peer& peer) { return m_now < peer.promisedUntil; });
+}
+
+/** @param age 0 for the latest one */
+const RaftCore::Broadcast&
+RaftCore::GetBroadcast(std::size_t age) const
+{
+    return m_broadcasts[(m_broadcastCount - 1 - age) % m_broadcasts.size()];
 }
 
 void
@@ -106,11 +115,16 @@ RaftCore::OnRead(uint64_t context)
         m_update.reads.push_back({context, true, NO_SERVER});
         return;
     }
-    const bool first = m_reads.empty() || m_reads.back().round <= m_round;
     m_reads.push_back({context, index, m_round + 1});
-    const bool underWay =
-        m_reads.size() > 1 && ReachedByQuorum(m_round, &Peer::ackedRound) < m_round;
-    if (first && !underWay)
+    const Broadcast& last = GetBroadcast(0);
+    const auto mayAnswer = [&](const Peer& peer) {
+        return !IsSilent(peer) &&
+               (!peer.meter.GetLeast() || m_now - last.at <= 2 * peer.meter.GetLatest());
+    };
+    const bool underWay = m_reads.size() > 1 &&
+                          ReachedByQuorum(m_round, &Peer::ackedRound) < last.round &&
+                          std::ranges::any_of(m_peers, mayAnswer);
+    if (!underWay)
     {
         StartRound();
         AnswerReads(); // a single server is its own majority
@@ -133,7 +147,7 @@ RaftCore::AnswerReads()
         m_update.reads.push_back({read->context, true, NO_SERVER});
     }
     m_reads.erase(m_reads.begin(), open);
-    if (!m_reads.empty() && m_reads.back().round > m_round && round == m_round)
+    if (!m_reads.empty() && m_reads.back().round > round && round >= GetBroadcast(0).round)
     {
         StartRound(); // for those that came while the last one was under way
     }

@@ -6,7 +6,8 @@
 // electionTimeoutMin, and its last round of catching up took at most that time or ended with the
 // whole log. A removed follower is not told so, and may stand for election until it knows that its
 // removal is committed. Unknown servers get votes and are followed, since a list of members may be
-// out of date. A transfer that takes longer than electionTimeoutMin fails, and the leader stays.
+// out of date. A transfer fails electionTimeoutMin after its start or after the last commit, and
+// the leader stays.
 // Only transfers that it has begun by itself can make it step down (raft-resignation.cc).
 
 #include "raft-core.h"
@@ -159,7 +160,6 @@ RaftCore::UpdatePeers()
                 peer.id = id;
                 peer.nextIndex = m_log.GetLastIndex() + 1;
                 peer.heardAt = m_now;
-                peer.inFlight.Reset(m_config.maxInFlightMessages, m_config.maxInFlightBytes);
             }
         }
     }
@@ -200,6 +200,7 @@ RaftCore::OnTransfer(ServerId target)
     m_transferee = target;
     m_isOwnTransfer = false;
     m_transferDeadline = m_now + m_config.electionTimeoutMin;
+    ChooseWhoYields();
     if (FindPeer(target)->matchIndex == m_log.GetLastIndex())
     {
         HandOver(target);

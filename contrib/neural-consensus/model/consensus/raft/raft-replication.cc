@@ -1,13 +1,27 @@
 // Log replication and commitment, the leader's side: extended paper, sections 5.3 and 5.4.2;
-// pipelining as in dissertation 10.2.2, with a state and a window for each follower.
+// pipelining as in dissertation 10.2.2, with a state and a window for each follower. Only what is
+// lost is sent again, and only once an answer shows that.
 
 #include "raft-core.h"
 
 #include <algorithm>
+#include <functional>
+#include <ranges>
 #include <utility>
 
 namespace ns3::raft
 {
+
+namespace
+{
+
+uint64_t
+SizeOf(const Entry& entry)
+{
+    return entry.command ? entry.command->size() : 0;
+}
+
+} // namespace
 
 void
 RaftCore::OnPropose(const Payload& command)
@@ -30,6 +44,12 @@ RaftCore::OnPropose(const Payload& command)
     {
         result.reason = "leadership is being handed over (3.10)";
         return; // whom to ask is not decided yet
+    }
+    if (IsOverloaded())
+    {
+        result.reason = "a majority has not kept up with the log for an election timeout";
+        result.isOverloaded = true;
+        return;
     }
     result.accepted = true;
     result.index = AppendToLog(Entry{m_term, EntryType::COMMAND, command});
@@ -71,7 +91,9 @@ RaftCore::OnHeartbeatTimeout()
         m_heartbeatDeadline = m_now + m_config.heartbeatInterval; // late: don't burst
     }
     PublishSuccession();
+    ReviewWindows();
     StartRound();
+    ReplicateAll();
     ReviewFollowers();
     ReviewOwnLead();
 }
@@ -80,110 +102,72 @@ void
 RaftCore::StartRound()
 {
     // Rounds for reads leave the rhythm of heartbeats alone: other checks go with it.
-    m_roundSentAt[++m_round % ROUNDS_KEPT] = m_now;
+    NoteBroadcast();
     for (Peer& peer : m_peers)
     {
-        Beat(peer);
+        SendHeartbeat(peer);
     }
 }
 
 void
-RaftCore::Beat(Peer& peer)
+RaftCore::NoteBroadcast()
 {
-    if (peer.state != ProgressState::SNAPSHOT && peer.nextIndex < m_log.GetFirstIndex())
-    {
-        SendSnapshot(peer);
-        return;
-    }
-    const bool overdue = peer.waiting && m_now - peer.waitingSince >= m_config.heartbeatInterval;
-    switch (peer.state)
-    {
-    case ProgressState::PROBE:
-        if (overdue && peer.nextIndex <= LastToSend())
-        {
-            SendEntries(peer);
-        }
-        else
-        {
-            SendHeartbeat(peer, peer.nextIndex - 1);
-        }
-        break;
-    case ProgressState::REPLICATE: {
-        // The end of what was sent shows whether something got lost on the way, but not before it
-        // had the time to arrive: a heartbeat may overtake entries.
-        const bool recent = !peer.inFlight.IsEmpty() &&
-                            m_now - peer.inFlight.GetOldest() < m_config.heartbeatInterval;
-        const bool known = peer.matchIndex >= m_log.GetBaseIndex();
-        SendHeartbeat(peer, recent && known ? peer.matchIndex : peer.nextIndex - 1);
-        break;
-    }
-    case ProgressState::SNAPSHOT:
-        if (overdue)
-        {
-            SendChunk(peer);
-        }
-        else
-        {
-            SendHeartbeat(peer, 0);
-        }
-        break;
-    }
+    m_broadcasts[m_broadcastCount++ % m_broadcasts.size()] = {++m_round, m_now};
 }
 
 void
-RaftCore::SendHeartbeat(Peer& peer, Index previous)
+RaftCore::SendHeartbeat(Peer& peer)
 {
+    // It follows all that was sent, so its answer shows whether something is missing.
+    const bool isInLog =
+        peer.state != ProgressState::SNAPSHOT && peer.nextIndex > m_log.GetBaseIndex();
     AppendEntries append;
-    append.prevLogIndex = previous;
-    append.prevLogTerm = m_log.GetTerm(previous);
-    append.commitIndex = m_commitIndex;
-    append.round = m_round;
-    append.succession = m_succession;
-    peer.sentIndex = std::max(peer.sentIndex, previous);
-    Send(peer.id, std::move(append), 0);
-}
-
-void
-RaftCore::SendEntries(Peer& peer)
-{
-    AppendEntries append;
-    append.prevLogIndex = peer.nextIndex - 1;
+    append.prevLogIndex = isInLog ? peer.nextIndex - 1 : 0;
     append.prevLogTerm = m_log.GetTerm(append.prevLogIndex);
     append.commitIndex = m_commitIndex;
     append.round = m_round;
+    append.succession = m_succession;
+    peer.sentIndex = std::max(peer.sentIndex, append.prevLogIndex);
+    Send(peer.id, std::move(append), 0);
+}
+
+/** Needs an entry after `previous`, up to LastToSend(). That one fits whatever its size. */
+Index
+RaftCore::EndOfBatch(Index previous, uint64_t bytes) const
+{
+    const Index limit = std::min(LastToSend(), previous + m_config.maxBatchEntries);
+    Index end = previous + 1;
+    for (uint64_t used = SizeOf(m_log.GetEntry(end)); end < limit; ++end)
+    {
+        used += SizeOf(m_log.GetEntry(end + 1));
+        if (used > bytes)
+        {
+            break;
+        }
+    }
+    return end;
+}
+
+uint64_t
+RaftCore::SendEntries(Peer& peer, Range range)
+{
+    AppendEntries append;
+    append.prevLogIndex = range.begin;
+    append.prevLogTerm = m_log.GetTerm(range.begin);
+    append.commitIndex = m_commitIndex;
+    append.round = ++m_round;
     if (!m_spareBatches.empty())
     {
         append.entries = std::move(m_spareBatches.back());
         m_spareBatches.pop_back();
     }
-    std::size_t bytes = 0;
-    const Index end = LastToSend();
-    for (Index index = peer.nextIndex; index <= end; ++index)
-    {
-        const Entry& entry = m_log.GetEntry(index);
-        const std::size_t more = entry.command ? entry.command->size() : 0;
-        const bool full = append.entries.size() >= m_config.maxBatchEntries ||
-                          bytes + more > m_config.maxBatchBytes;
-        if (full && !append.entries.empty())
-        {
-            break;
-        }
-        bytes += more;
-        append.entries.push_back(entry);
-    }
-    const Index last = append.prevLogIndex + append.entries.size();
-    peer.sentIndex = std::max(peer.sentIndex, last);
-    if (peer.state == ProgressState::REPLICATE)
-    {
-        peer.nextIndex = last + 1;
-        peer.inFlight.Add(last, bytes, m_now);
-    }
-    else
-    {
-        peer.waiting = true;
-        peer.waitingSince = m_now;
-    }
+    m_log.CopyTo(range.begin + 1, range.end, append.entries);
+    const uint64_t bytes =
+        std::ranges::fold_left(append.entries | std::views::transform(SizeOf), 0ULL, std::plus());
+    peer.sentIndex = std::max(peer.sentIndex, range.end);
     Send(peer.id, std::move(append), 0);
+    Pace(bytes);
+    return bytes;
 }
 
 Index
@@ -196,30 +180,61 @@ RaftCore::LastToSend() const
 void
 RaftCore::Replicate(Peer& peer)
 {
-    if (peer.state != ProgressState::SNAPSHOT && peer.nextIndex < m_log.GetFirstIndex())
+    if (peer.state != ProgressState::SNAPSHOT)
     {
-        SendSnapshot(peer);
-        return;
+        const auto lost = peer.sent.FindLost();
+        if ((lost ? lost->begin : peer.nextIndex - 1) < m_log.GetBaseIndex())
+        {
+            BeginSnapshot(peer);
+        }
     }
-    if (peer.state == ProgressState::PROBE && !peer.waiting && peer.nextIndex <= LastToSend())
+    switch (peer.state)
     {
-        SendEntries(peer);
+    case ProgressState::PROBE:
+        if (!peer.waiting && peer.nextIndex <= LastToSend())
+        {
+            const Index previous = peer.nextIndex - 1;
+            SendEntries(peer, {previous, EndOfBatch(previous, BatchBytesOf(peer))});
+            peer.waiting = true; // if the probe is lost, a heartbeat asks the same
+        }
+        break;
+    case ProgressState::REPLICATE:
+        Pipeline(peer);
+        break;
+    case ProgressState::SNAPSHOT:
+        SendChunks(peer);
+        break;
     }
-    while (peer.state == ProgressState::REPLICATE && !peer.inFlight.IsFull() &&
-           peer.nextIndex <= LastToSend())
+}
+
+void
+RaftCore::Pipeline(Peer& peer)
+{
+    for (auto lost = peer.sent.FindLost(); lost && HasRoom(peer, true); lost = peer.sent.FindLost())
     {
-        SendEntries(peer);
+        SendEntries(peer, *lost);
+        peer.sent.Resend(m_round);
+    }
+    while (peer.nextIndex <= LastToSend() && HasRoom(peer, false))
+    {
+        const Range range{peer.nextIndex - 1, EndOfBatch(peer.nextIndex - 1, BatchBytesOf(peer))};
+        const uint64_t bytes = SendEntries(peer, range);
+        peer.sent.Add(range, bytes, m_round, m_now);
+        peer.nextIndex = range.end + 1;
     }
 }
 
 void
 RaftCore::ReplicateAll()
 {
-    for (Peer& peer : m_peers)
+    for (const bool yields : {false, true}) // the majority's entries are first on the link
     {
-        if (!peer.spared)
+        for (Peer& peer : m_peers)
         {
-            Replicate(peer);
+            if (!peer.spared && peer.yields == yields)
+            {
+                Replicate(peer);
+            }
         }
     }
 }
@@ -250,6 +265,7 @@ RaftCore::FindAnsweringPeer(const Message& message, uint64_t round)
     }
     peer->heardAt = m_now;
     peer->ackedRound = std::max(peer->ackedRound, round);
+    MeasureQueues(*peer, round);
     NotePromise(*peer, round, message.promise.value_or(m_config.impliedPromise));
     return peer;
 }
@@ -287,13 +303,23 @@ RaftCore::OnAccepted(Peer& peer, const AppendEntriesReply& reply)
     {
         peer.state = ProgressState::REPLICATE;
         peer.waiting = false;
-        peer.inFlight.Clear();
+    }
+    if (peer.state == ProgressState::SNAPSHOT)
+    {
+        if (std::max(peer.matchIndex, reply.matchIndex) >= m_log.GetBaseIndex())
+        {
+            EndSnapshot(peer); // a late answer: it has had all along what the snapshot stands for
+        }
+        else
+        {
+            FollowSnapshot(peer, reply.round, peer.snapshotOffset); // no later chunk was answered
+        }
+    }
+    else
+    {
+        peer.sent.NoteArrival(reply.round, std::max(reply.prevLogIndex, reply.matchIndex), m_now);
     }
     RaiseMatch(peer, reply.matchIndex);
-    if (peer.state == ProgressState::SNAPSHOT && peer.matchIndex >= m_log.GetBaseIndex())
-    {
-        EndSnapshot(peer); // a late answer: it has had all along what the snapshot stands for
-    }
     if (m_role == Role::LEADER) // a commit may have taken this server out
     {
         Replicate(peer);
@@ -310,8 +336,16 @@ RaftCore::RaiseMatch(Peer& peer, Index index)
     peer.matchIndex = index;
     peer.matchedRound = m_round;
     peer.nextIndex = std::max(peer.nextIndex, index + 1);
-    MeasureRoundTrip(peer, index);
-    peer.inFlight.FreeUpTo(index);
+    if (peer.state == ProgressState::REPLICATE)
+    {
+        MeasureRoundTrip(peer, index);
+        NoteDelivery(peer, peer.sent.Acknowledge(index));
+    }
+    if (peer.snapshotTakenAt && m_log.GetLastIndex() - index < peer.leastLag)
+    {
+        peer.leastLag = m_log.GetLastIndex() - index;
+        peer.snapshotTakenAt = m_now;
+    }
     FollowCatchUp(peer);
     const bool transferDone = peer.id == m_transferee && index == m_log.GetLastIndex();
     AdvanceCommit();
@@ -324,7 +358,7 @@ RaftCore::RaiseMatch(Peer& peer, Index index)
 void
 RaftCore::OnConflict(Peer& peer, const AppendEntriesReply& reply)
 {
-    // Replies can be late or repeated; and of a pipeline that broke only the first refusal counts.
+    // Replies can be late or repeated.
     const bool asked = peer.state == ProgressState::REPLICATE
                            ? reply.prevLogIndex < peer.nextIndex
                            : reply.prevLogIndex + 1 == peer.nextIndex;
@@ -340,6 +374,17 @@ RaftCore::OnConflict(Peer& peer, const AppendEntriesReply& reply)
         Reject(peer.id, "a refusal that does not say where the logs conflict");
         return;
     }
+    const Index reached = std::max(reply.conflictIndex - 1, peer.matchIndex);
+    const bool hasLostEntries =
+        reply.conflictIndex <= peer.matchIndex && reply.round > peer.matchedRound;
+    if (reply.conflictTerm == 0 && !hasLostEntries && peer.sent.Covers(reached))
+    {
+        // The logs agree, and a message of the pipeline is lost or late.
+        peer.sent.NoteGap(reply.round, reached, m_now);
+        NoteDelivery(peer, 0);
+        Replicate(peer);
+        return;
+    }
     if (wasAcknowledged)
     {
         // The refused message left after the acknowledgement had arrived, so the follower has lost
@@ -350,7 +395,9 @@ RaftCore::OnConflict(Peer& peer, const AppendEntriesReply& reply)
     peer.nextIndex = NextAfterConflict(peer, reply);
     peer.state = ProgressState::PROBE;
     peer.waiting = false;
-    peer.inFlight.Clear();
+    peer.sent.Clear();
+    peer.lags = peer.lags || peer.nextIndex <= m_commitIndex;
+    ChooseWhoYields();
     Replicate(peer);
 }
 
@@ -394,6 +441,7 @@ RaftCore::CommitUpTo(Index index)
     m_update.commitAdvanced = true;
     if (m_role == Role::LEADER)
     {
+        m_transferDeadline = m_now + m_config.electionTimeoutMin; // a backlog is still draining
         AnswerReads();
         StepDownIfRemoved();
     }

@@ -1,5 +1,6 @@
 // Log compaction: extended paper, section 7 and figure 13; dissertation chapter 5.
 
+#include "message-check.h"
 #include "raft-core.h"
 
 #include <algorithm>
@@ -56,47 +57,97 @@ RaftCore::IsAwaited(Index index) const
 }
 
 void
-RaftCore::SendSnapshot(Peer& peer)
+RaftCore::BeginSnapshot(Peer& peer)
 {
     peer.state = ProgressState::SNAPSHOT;
     peer.snapshot = m_snapshot;
-    peer.snapshotOffset = 0;
-    peer.inFlight.Clear();
-    SendChunk(peer);
+    peer.snapshotOffset = peer.snapshotSent = 0;
+    peer.matchedRound = m_round;
+    peer.sent.Clear();
+    peer.lags = true;
+    ChooseWhoYields();
 }
 
 void
 RaftCore::EndSnapshot(Peer& peer)
 {
     peer.state = ProgressState::REPLICATE; // the logs agree up to matchIndex
+    peer.nextIndex = peer.matchIndex + 1;
     peer.waiting = false;
+    peer.leastLag = MAX_INDEX;
+    peer.sent.Clear();
     peer.snapshot.reset();
 }
 
 void
-RaftCore::SendChunk(Peer& peer)
+RaftCore::SendChunks(Peer& peer)
 {
+    if (IsSilent(peer))
+    {
+        return;
+    }
     if (peer.snapshot->lastIndex < m_log.GetBaseIndex())
     {
-        peer.snapshot = m_snapshot; // what would have to follow the older one is gone
-        peer.snapshotOffset = 0;
+        BeginSnapshot(peer); // what would have to follow the older one is gone
     }
+    for (auto lost = peer.sent.FindLost(); lost && HasRoom(peer, true); lost = peer.sent.FindLost())
+    {
+        SendChunk(peer, *lost);
+        peer.sent.Resend(m_round);
+    }
+    // The last chunk installs the snapshot, so it follows once all others have arrived. It counts
+    // as one byte longer, which no offset in an answer acknowledges.
+    const uint64_t size = peer.snapshot->data->size();
+    while (peer.snapshotSent <= size && HasRoom(peer, false))
+    {
+        const uint64_t end = peer.snapshotSent + BatchBytesOf(peer);
+        if (end >= size && peer.snapshotOffset < peer.snapshotSent)
+        {
+            break;
+        }
+        const Range range{peer.snapshotSent, end >= size ? size + 1 : end};
+        SendChunk(peer, range);
+        peer.sent.Add(range, range.end - range.begin, m_round, m_now);
+        peer.snapshotSent = range.end;
+    }
+}
+
+void
+RaftCore::SendChunk(Peer& peer, Range range)
+{
     const Snapshot& snapshot = *peer.snapshot;
     const std::string& data = *snapshot.data;
-    const uint64_t size =
-        std::min<uint64_t>(m_config.maxBatchBytes, data.size() - peer.snapshotOffset);
     InstallSnapshot chunk;
     chunk.lastIndex = snapshot.lastIndex;
     chunk.lastTerm = snapshot.lastTerm;
     chunk.membership = std::make_shared<const std::string>(snapshot.membership.Encode());
-    chunk.offset = peer.snapshotOffset;
-    chunk.data = std::make_shared<const std::string>(data, peer.snapshotOffset, size);
-    chunk.done = peer.snapshotOffset + size == data.size();
-    chunk.round = m_round;
-    peer.waiting = true;
-    peer.waitingSince = m_now;
+    chunk.offset = range.begin;
+    chunk.data = std::make_shared<const std::string>(data, range.begin, range.end - range.begin);
+    chunk.done = range.end > data.size();
+    chunk.round = ++m_round;
+    Pace(chunk.data->size());
     peer.sentIndex = std::max(peer.sentIndex, snapshot.lastIndex);
     Send(peer.id, std::move(chunk), 0);
+}
+
+/** Takes note that a follower held `offset` bytes of the snapshot when it answered a round. */
+void
+RaftCore::FollowSnapshot(Peer& peer, uint64_t round, uint64_t offset)
+{
+    if (offset < peer.snapshotOffset && round > peer.matchedRound)
+    {
+        BeginSnapshot(peer); // it has lost what it had
+        return;
+    }
+    if (offset > peer.snapshotOffset)
+    {
+        peer.snapshotTakenAt = m_now;
+        peer.matchedRound = m_round;
+        peer.snapshotOffset = offset;
+        peer.snapshotSent = std::max(peer.snapshotSent, offset);
+    }
+    peer.sent.NoteGap(round, peer.snapshotOffset, m_now);
+    NoteDelivery(peer, peer.sent.Acknowledge(peer.snapshotOffset));
 }
 
 void
@@ -108,6 +159,7 @@ RaftCore::OnInstallSnapshot(const Message& message, const InstallSnapshot& chunk
     if (message.term < m_term)
     {
         Reject(message.from, "the leader's term is behind (5.1)");
+        reply.round = 0; // as in OnAppendEntries()
         Send(message.from, reply, 0);
         return;
     }
@@ -129,19 +181,39 @@ RaftCore::OnInstallSnapshot(const Message& message, const InstallSnapshot& chunk
             m_incoming =
                 IncomingSnapshot{message.from, message.term, chunk.lastIndex, chunk.lastTerm, {}};
         }
-        std::string& data = m_incoming->data;
-        if (chunk.offset == data.size())
-        {
-            data += *chunk.data;
-            if (chunk.done)
-            {
-                Install(chunk);
-            }
-        }
+        Collect(chunk);
         reply.offset = m_incoming ? m_incoming->data.size() : 0;
     }
     reply.installed = chunk.lastIndex <= m_commitIndex;
     Send(message.from, reply, reply.installed ? chunk.lastIndex : 0);
+}
+
+void
+RaftCore::Collect(const InstallSnapshot& chunk)
+{
+    std::string& data = m_incoming->data;
+    auto& early = m_incoming->early;
+    if (chunk.offset == data.size())
+    {
+        data += *chunk.data;
+        if (chunk.done)
+        {
+            Install(chunk);
+            return;
+        }
+    }
+    else if (chunk.offset > data.size() && !chunk.done &&
+             early.size() < uint64_t{WINDOWS_BEHIND_A_GAP} * m_config.maxInFlightMessages)
+    {
+        early.emplace(chunk.offset, chunk.data);
+    }
+    for (; !early.empty() && early.begin()->first <= data.size(); early.erase(early.begin()))
+    {
+        if (early.begin()->first == data.size())
+        {
+            data += *early.begin()->second;
+        }
+    }
 }
 
 void
@@ -195,27 +267,22 @@ RaftCore::OnInstallSnapshotReply(const Message& message, const InstallSnapshotRe
     {
         Reject(message.from, "acknowledges more of the snapshot than there is");
     }
-    else if (reply.installed)
+    else
     {
-        peer->snapshotTakenAt = m_now;
-        peer->nextIndex = std::max(reply.lastIndex, peer->matchIndex) + 1;
-        EndSnapshot(*peer);
-        RaiseMatch(*peer, reply.lastIndex);
+        if (reply.installed)
+        {
+            peer->snapshotTakenAt = m_now;
+            EndSnapshot(*peer);
+            RaiseMatch(*peer, reply.lastIndex);
+        }
+        else
+        {
+            FollowSnapshot(*peer, reply.round, reply.offset);
+        }
         if (m_role == Role::LEADER)
         {
             Replicate(*peer);
         }
-    }
-    else if (reply.offset > peer->snapshotOffset)
-    {
-        peer->snapshotTakenAt = m_now;
-        peer->snapshotOffset = reply.offset;
-        SendChunk(*peer);
-    }
-    else
-    {
-        // It has lost what it had, or this is late: the next heartbeat sends what is missing.
-        peer->snapshotOffset = reply.offset;
     }
     AnswerReads();
 }

@@ -61,12 +61,13 @@ RaftCore::LeastTenure() const
 void
 RaftCore::MeasureRoundTrip(Peer& peer, Index acknowledged)
 {
-    if (!NamesSuccessors() || peer.inFlight.IsEmpty() || acknowledged < m_termStart)
+    const auto oldest = peer.sent.GetOldest();
+    if (!NamesSuccessors() || !oldest || acknowledged < m_termStart)
     {
         return;
     }
     // The limit keeps one pause or lost message from lengthening the slots much.
-    const Duration took = m_now - peer.inFlight.GetOldest();
+    const Duration took = m_now - *oldest;
     peer.roundTrip +=
         peer.roundTrip == Duration::zero()
             ? took

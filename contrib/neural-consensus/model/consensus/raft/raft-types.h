@@ -126,7 +126,7 @@ struct AppendEntries
     Term prevLogTerm{0};        //!< term of that entry
     Index commitIndex{0};       //!< the leader's commit index
     std::vector<Entry> entries; //!< consecutive, the first at prevLogIndex + 1
-    uint64_t round{0};          //!< leader's count of rounds; the answer repeats it
+    uint64_t round{0};          //!< rises with each message or broadcast; the answer repeats it
     Succession succession{};    //!< in heartbeats of a leader whose policy names successors
 };
 
@@ -154,7 +154,7 @@ struct InstallSnapshot
     uint64_t offset{0}; //!< where the chunk begins in the snapshot's data, in bytes
     Payload data;       //!< the chunk, not null
     bool done{false};   //!< whether the data ends with this chunk
-    uint64_t round{0};  //!< leader's count of rounds; the answer repeats it
+    uint64_t round{0};  //!< as in AppendEntries
 };
 
 /** InstallSnapshot results. */

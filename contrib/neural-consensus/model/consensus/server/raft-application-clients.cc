@@ -97,6 +97,10 @@ RaftApplication::AnswerProposal(const ProposalResult& result, const Work& work)
         m_uncommitted.Add(result.index, *std::get<raft::Propose>(work.what).command);
         return;
     }
+    if (result.isOverloaded)
+    {
+        return; // a refusal would send the client to another server, and at once back here
+    }
     if (m_handingOver)
     {
         m_deferred.push_back(work);
@@ -285,6 +289,7 @@ RaftApplication::ReplyTo(uint32_t client, const ClientReply& reply)
 void
 RaftApplication::SendToClient(uint32_t client, Ptr<Packet> packet)
 {
+    m_bytesToClients += packet->GetSize();
     if (m_silent)
     {
         m_unsent.emplace_back([this, client, packet] { m_transport->Send(client, packet); });

@@ -98,12 +98,13 @@ RaftApplication::GetTypeId()
                           UintegerValue(64),
                           MakeUintegerAccessor(&RaftApplication::m_maxInFlightMessages),
                           MakeUintegerChecker<uint32_t>(1))
-            .AddAttribute("MaxInFlightBytes",
-                          "Most unanswered command bytes for a follower; the leader then waits for "
-                          "an answer.",
-                          UintegerValue(1 << 20),
-                          MakeUintegerAccessor(&RaftApplication::m_maxInFlightBytes),
-                          MakeUintegerChecker<uint64_t>())
+            .AddAttribute(
+                "MaxInFlightBytes",
+                "Most unanswered command bytes for a follower; the leader then waits for "
+                "an answer. Loss and queues lower this limit. 0 means one message at a time.",
+                UintegerValue(1 << 20),
+                MakeUintegerAccessor(&RaftApplication::m_maxInFlightBytes),
+                MakeUintegerChecker<uint64_t>())
             .AddAttribute("LeaderWritesFirst",
                           "Whether entries leave for followers only once the leader has written "
                           "them, instead of meanwhile (dissertation 10.2.1).",
@@ -185,7 +186,8 @@ RaftApplication::GetTypeId()
                             MakeTraceSourceAccessor(&RaftApplication::m_txTrace),
                             "ns3::RaftApplication::MessageCallback")
             .AddTraceSource("RxMessage",
-                            "A message from a peer reached the server.",
+                            "A message from a peer reached the server. Entries that came too early "
+                            "are reported again when their turn comes.",
                             MakeTraceSourceAccessor(&RaftApplication::m_rxTrace),
                             "ns3::RaftApplication::MessageCallback")
             .AddTraceSource("Rejected",

@@ -145,6 +145,7 @@ RaftApplication::MakeConfig() const
     config.maxBatchBytes = m_maxBatchBytes;
     config.maxInFlightMessages = m_maxInFlightMessages;
     config.maxInFlightBytes = m_maxInFlightBytes;
+    config.clockStep = ToNanos(m_tickInterval);
     config.leaderWritesFirst = m_leaderWritesFirst;
     config.maxWriteSilence = ToNanos(m_maxWriteSilence);
     config.policy = m_policy;
@@ -226,6 +227,7 @@ RaftApplication::Crash()
     CloseEvidence();
     m_work.clear();
     m_held.clear();
+    m_early = {};
     m_silent = false;
     m_isTickDue = false;
     m_unsent.clear();
@@ -286,6 +288,7 @@ RaftApplication::HandlePacket(uint32_t from, Ptr<Packet> packet)
     }
     m_rxTrace(message, tag.GetId());
     Work work;
+    work.id = tag.GetId();
     if (content->seal)
     {
         work.receipt = evidence::ReceiptOf(message, *content->seal);
@@ -328,12 +331,31 @@ RaftApplication::Feed(Work work)
         const auto range = m_electionTimeoutMax - m_electionTimeoutMin;
         Event event{m_ticks.LastTick(m_clock->Monotonic()),
                     m_ticks.WholeTick(m_random->GetValue(), ToNanos(range)),
-                    std::move(next.what)};
+                    std::move(next.what),
+                    std::exchange(m_bytesToClients, 0)};
         const Update& update = m_core->Step(event);
         next.what = std::move(event.what);
         CarryOut(update, next);
+        Reorder(next);
     }
     m_stepping = false;
+}
+
+/** Keeps a message that has come too early, and delivers one whose turn has come. */
+void
+RaftApplication::Reorder(const Work& work)
+{
+    const auto* receive = std::get_if<Receive>(&work.what);
+    if (!receive)
+    {
+        return;
+    }
+    m_early.Offer(*m_core, receive->message, {work.receipt, work.id});
+    if (const auto due = m_early.TakeDue(*m_core))
+    {
+        m_rxTrace(due->message, due->extra.id);
+        m_work.push_front({.what = due->ToEvent(), .receipt = due->extra.receipt});
+    }
 }
 
 void

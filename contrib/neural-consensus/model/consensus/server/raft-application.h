@@ -10,6 +10,7 @@
 #include "ns3/deadline-timer.h"
 #include "ns3/raft-core.h"
 #include "ns3/raft-proof-finder.h"
+#include "ns3/reorder-buffer.h"
 #include "ns3/traced-callback.h"
 
 #include <deque>
@@ -169,6 +170,14 @@ class RaftApplication : public ReplicaApplication
         std::optional<store::Command> command{}; //!< of a client, which `what` proposes
         evidence::Receipt receipt{};             //!< of a received message
         std::optional<evidence::Vote> vote{};    //!< in it
+        uint64_t id{0};                          //!< its number in traces
+    };
+
+    /** What is kept beside a message that came too early. */
+    struct Arrival
+    {
+        evidence::Receipt receipt;
+        uint64_t id{0};
     };
 
     /** A message that waits for a write, and what it answers. */
@@ -182,6 +191,7 @@ class RaftApplication : public ReplicaApplication
     raft::Config MakeConfig() const;
     void HandlePacket(uint32_t from, Ptr<Packet> packet) override;
     void Feed(Work work);
+    void Reorder(const Work& work);
     void CarryOut(const raft::Update& update, const Work& work);
 
     // raft-application-sending.cc: what is sent, and what waits for the disk
@@ -280,12 +290,14 @@ class RaftApplication : public ReplicaApplication
     uint32_t m_operatorsChoice{0}; //!< of a leader
     Time m_chosenAt;
     std::unique_ptr<ClientTable> m_clients; //!< null unless it tells clients
-    raft::Term m_committedTerm{0}; //!< the last one in which it has committed as the leader
-    std::deque<Work> m_work;       //!< not yet stepped
-    std::deque<Held> m_held;       //!< wait for a write
-    bool m_silent{false};          //!< this step came during a write that silences the server
-    bool m_hasWritten{false};      //!< inside HandleWritten()
-    bool m_isTickDue{false};       //!< a deadline has passed during such a write
+    raft::Term m_committedTerm{0};        //!< the last one in which it has committed as the leader
+    std::deque<Work> m_work;              //!< not yet stepped
+    std::deque<Held> m_held;              //!< wait for a write
+    raft::ReorderBuffer<Arrival> m_early; //!< entries that have overtaken others
+    uint64_t m_bytesToClients{0};         //!< since the last step
+    bool m_silent{false};     //!< this step came during a write that silences the server
+    bool m_hasWritten{false}; //!< inside HandleWritten()
+    bool m_isTickDue{false};  //!< a deadline has passed during such a write
     std::vector<std::function<void()>> m_unsent; //!< what leaves once it is done
     std::unique_ptr<evidence::Sealer> m_sealer;
     std::unique_ptr<evidence::RaftProofFinder> m_proofFinder;

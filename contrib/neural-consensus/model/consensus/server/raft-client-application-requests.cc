@@ -63,11 +63,25 @@ RaftClientApplication::Ask(uint64_t request)
     Transmit(pending.server, command);
     if (m_retryTimeout.IsStrictlyPositive())
     {
-        pending.retry = Simulator::Schedule(m_retryTimeout,
-                                            &RaftClientApplication::HandleSilence,
-                                            this,
-                                            request);
+        Await(request);
     }
+}
+
+/** Reads may overtake writes, so each is compared with its own kind. */
+RaftClientApplication::Answered&
+RaftClientApplication::LastAnswerLike(const Pending& pending)
+{
+    return pending.operation.put || pending.isProposal ? m_lastWrite : m_lastRead;
+}
+
+/** Looks at a request again when it may be lost, and at the latest after RetryTimeout. */
+void
+RaftClientApplication::Await(uint64_t request)
+{
+    Pending& pending = m_pending.at(request);
+    const Time wait = Min(Max(m_retryDelay, 2 * LastAnswerLike(pending).took),
+                          pending.askedAt + m_retryTimeout - Simulator::Now());
+    pending.retry = Simulator::Schedule(wait, &RaftClientApplication::HandleSilence, this, request);
 }
 
 void
@@ -120,6 +134,15 @@ RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
     {
         m_answerTime = operation.ret - pending.begunAt;
     }
+    Answered& last = LastAnswerLike(pending);
+    const bool isTimed = operation.tries == 1;
+    last = {from,
+            reply->request,
+            operation.ret,
+            isTimed               ? pending.askedAt
+            : from == last.server ? last.askedAt
+                                  : Time(),
+            isTimed ? operation.ret - pending.askedAt : last.took};
     if (!operation.put)
     {
         operation.value = reply->value;
@@ -151,8 +174,27 @@ void
 RaftClientApplication::HandleSilence(uint64_t request)
 {
     Pending& pending = m_pending.at(request);
+    const bool mayRepeat =
+        pending.session != SESSION_WITHOUT_LOG || !(pending.operation.put || pending.isProposal);
+    const Time waited = Simulator::Now() - pending.askedAt;
+    const Answered& last = LastAnswerLike(pending);
+    if (mayRepeat && last.server == pending.server && last.askedAt > pending.askedAt &&
+        waited >= 2 * last.took)
+    {
+        Ask(request); // the server has answered a later request, so this one or its answer is lost
+        return;
+    }
+    if (waited < m_retryTimeout)
+    {
+        Await(request);
+        return;
+    }
     // Where answers take long, copies of what is on its way would make them take longer still.
-    const Time left = pending.askedAt + 2 * m_answerTime - Simulator::Now();
+    // The same holds while the server is still answering earlier requests (RFC 6298, 5.3).
+    const bool isQueued = last.server == pending.server && last.request < request;
+    const Time left =
+        Max(pending.askedAt + 2 * m_answerTime, isQueued ? last.at + m_retryTimeout / 2 : Time()) -
+        Simulator::Now();
     if (left.IsStrictlyPositive())
     {
         pending.retry =
@@ -160,7 +202,7 @@ RaftClientApplication::HandleSilence(uint64_t request)
         return;
     }
     m_finder->OnSilence(pending.server, ToNanos(pending.askedAt), ToNanos(Simulator::Now()));
-    if (pending.session == SESSION_WITHOUT_LOG && (pending.operation.put || pending.isProposal))
+    if (!mayRepeat)
     {
         End(request); // with an unknown outcome
         return;

@@ -70,13 +70,15 @@ RaftClientApplication::GetTypeId()
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&RaftClientApplication::m_timeout),
                           MakeTimeChecker(NanoSeconds(1)))
-            .AddAttribute("RetryTimeout",
-                          "Time after which a request without an answer is sent again, to another "
-                          "server, or twice the time that the last answer took if that is longer; "
-                          "0 for never.",
-                          TimeValue(Seconds(1)),
-                          MakeTimeAccessor(&RaftClientApplication::m_retryTimeout),
-                          MakeTimeChecker(Seconds(0)))
+            .AddAttribute(
+                "RetryTimeout",
+                "Time after which a request without an answer is sent again, to another "
+                "server, or twice the time that the last answer took if that is longer; "
+                "0 for never. A request that a later one has overtaken is sent again "
+                "sooner, to the same server, and one that waits behind earlier ones later.",
+                TimeValue(Seconds(1)),
+                MakeTimeAccessor(&RaftClientApplication::m_retryTimeout),
+                MakeTimeChecker(Seconds(0)))
             .AddAttribute("FollowRedirects",
                           "Whether a refused request goes to the server that the refusal names, "
                           "instead of trying one after the other.",
@@ -84,7 +86,8 @@ RaftClientApplication::GetTypeId()
                           MakeBooleanAccessor(&RaftClientApplication::m_followRedirects),
                           MakeBooleanChecker())
             .AddAttribute("RetryDelay",
-                          "Pause before a request is sent again, if its refusal named no leader.",
+                          "Pause before a request is sent again, if its refusal named no leader or "
+                          "a later one has overtaken it.",
                           TimeValue(MilliSeconds(50)),
                           MakeTimeAccessor(&RaftClientApplication::m_retryDelay),
                           MakeTimeChecker(NanoSeconds(1)))

@@ -123,6 +123,16 @@ class RaftClientApplication : public Application
         bool refused{false}; //!< by `server`: `retry` is a pause, not a wait for an answer
     };
 
+    /** The last answer to a read, or to a write. */
+    struct Answered
+    {
+        uint32_t server{0};
+        uint64_t request{0};
+        Time at;
+        Time askedAt; //!< the last request that was answered at its first try
+        Time took;    //!< by that one
+    };
+
     void StartApplication() override;
     void StopApplication() override;
 
@@ -144,6 +154,8 @@ class RaftClientApplication : public Application
     void Transmit(uint32_t server, const store::Command& command);
     void HandleReply(uint32_t from, Ptr<Packet> packet);
     void HandleRefusal(Pending& pending, const ClientReply& reply);
+    Answered& LastAnswerLike(const Pending& pending);
+    void Await(uint64_t request);
     void HandleSilence(uint64_t request);
     void HandleTimeout(uint64_t request);
     void End(uint64_t request);
@@ -180,7 +192,9 @@ class RaftClientApplication : public Application
     Ptr<UniformRandomVariable> m_shift;
     std::map<uint64_t, Pending> m_pending;
     uint64_t m_lastRequest{0};
-    Time m_answerTime;                      //!< that the last answer to an only try took
+    Time m_answerTime; //!< that the last answer to an only try took
+    Answered m_lastRead;
+    Answered m_lastWrite;
     std::unique_ptr<LeaderFinder> m_finder; //!< from the start on
     std::unique_ptr<ServerProbes> m_probes; //!< from the first announcement on
     EventId m_nextProbes;

@@ -49,10 +49,11 @@ struct SealedRaftMessage
  * compare the logs next, and the conflict term is that of the follower's entry at the request's
  * index, or 0 if its log is shorter. Fields that do not apply are 0.
  *
- * The round numbers the leader's broadcasts of heartbeats. An answer repeats it, which proves that
- * the follower still accepted the leader after that broadcast began. If bit 2 of the flags is set,
- * the answer's body is followed by the time in us (4) for which the follower ignores candidates
- * (raft::Message::promise). It is not signed.
+ * The round rises with each broadcast of heartbeats, and with each other message of the leader. An
+ * answer repeats it, which shows what has arrived, and proves that the follower still accepted the
+ * leader after that round began. It is 0 in the second answer to entries that came too early. If
+ * bit 2 of the flags is set, the answer's body is followed by the time in us (4) for which the
+ * follower ignores candidates (raft::Message::promise). It is not signed.
  *
  * Nothing that arrives is trusted: every length is checked against what is left of the packet, and
  * bytes after the message make it malformed.

@@ -77,9 +77,10 @@ StreamTransport::Send(uint32_t host, Ptr<Packet> message)
 {
     Connection* connection = ChooseConnection(host);
     AddFrameLength(message);
-    if (connection && connection->incoming && connection->idleTxAvailable < message->GetSize())
+    if (connection && connection->incoming &&
+        connection->socket->GetTxAvailable() < message->GetSize())
     {
-        // An accepted socket has ns-3's small buffer, which would never take this message.
+        // An accepted socket has ns-3's small buffer, which a large message or a long path fills.
         const uint32_t size = std::max(connection->idleTxAvailable, SendBufferOr(SEND_BUFFER, 0));
         connection->socket->SetAttribute("SndBufSize", UintegerValue(size));
         connection->idleTxAvailable = size;
