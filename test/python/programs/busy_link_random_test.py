@@ -36,7 +36,8 @@ class RandomLinks(BusyLink):
             self.simulate(*cluster, "--duration=12s", f"--loss={dice.choice([0.01, 0.03, 0.05])}")
             self.assert_all_answered()
             self.assertLess(self.median(), 3 * clean)
-            self.simulate(*cluster, "--duration=12s", f"--reorder={dice.choice([0.05, 0.15])}", "--raft-trace")
+            self.simulate(*cluster, "--duration=12s", f"--reorder={dice.choice([0.05, 0.15])}",
+                          "--raft-trace")
             self.assert_all_answered()
             self.assertLess(self.median(), 3 * clean)
             self.assertLess(self.resent_share(), 0.02)

@@ -88,13 +88,14 @@ class LossAndReordering(BusyLink):
         self.assertLess(summary["raft"]["bytes_per_commit"], 2 * 4 * 6000)
 
     def test_clients_repeat_lost_requests_in_time(self):
-        self.simulate(BIT_ERRORS, f"{CLIENT}ValueSize=1000", "--nodes=3", "--request-rate=200", "--duration=20s")
+        self.simulate(BIT_ERRORS, f"{CLIENT}ValueSize=1000", "--nodes=3", "--request-rate=200",
+                      "--duration=20s")
         self.assert_all_answered()
         self.assertLess(max(self.waits(5, 15)), 1)
 
     def test_reads_alone_do_not_wait_for_the_next_heartbeat_after_a_lost_round(self):
-        self.simulate("--nodes=3", "--loss=0.05", "--request-rate=2000", f"{CLIENT}WriteRatio=0", "--duration=8s",
-                      "--fault=host-crash@0s:node=3")
+        self.simulate("--nodes=3", "--loss=0.05", "--request-rate=2000", f"{CLIENT}WriteRatio=0",
+                      "--duration=8s", "--fault=host-crash@0s:node=3")
         self.assertLess(self.median(since=5), 0.002)
 
 

@@ -121,7 +121,8 @@ class Captures(unittest.TestCase):
         self.write_datagrams([second, second, struct.pack(">cBBBIQ", b"F", 1, 0, 1, 77, 1), first, first[:6]])
         self.assertEqual(lines_of(self.file), [
             "Part 2 of 2 of message 77", "Part 2 of 2 of message 77", "Asks for missing parts of message 77",
-            "5 → 1 AppendEntries term 3, entries 17-18 after 16, commit 16", "[Malformed: no part of a message]"])
+            "5 → 1 AppendEntries term 3, entries 17-18 after 16, commit 16",
+            "[Malformed: no part of a message]"])
         self.assertEqual(columns(self.file, "frame.number", only="raft.entry.index == 17"), [("4",)])
 
     def test_mark_malformed_messages(self):
