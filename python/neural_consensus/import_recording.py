@@ -5,9 +5,9 @@ The import tools share these rules, whose code is in importers/.
 Times. The tools read dates in the spellings that `dateutil` knows, also in front of the lines of a log. With
 points, the day comes first. With slashes, a date has to tell the order, as `31/05/2025` does. It may be in
 any row for `import-network`, and in the first 1,000 rows of round trips for `import-recording`. In logs and
-in tables of arrivals, it has to be the first date. Names of time zones are ignored. Numbers without a unit
-are times since 1970 if they are large enough. Otherwise they are seconds only if the pings of a path are less
-than 10 apart on average.
+in tables of arrivals, it has to be the first date. Names of time zones count relative to the first one.
+Numbers without a unit are times since 1970 if they are large enough. Otherwise they are seconds only if the
+pings of a path are less than 10 apart on average.
 
 Statuses. A ping is lost if its status is a word such as `Timeout` or `offline`, if a column such as `timeout`
 is true, or if one such as `success`, `ping_ok` or `connected` is false. It is also lost if its latency is -1.

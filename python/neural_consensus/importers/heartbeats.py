@@ -140,7 +140,8 @@ def heartbeats(lines: Iterable[str], options: Namespace, servers: Servers | None
         else:
             arrived = None if has_failed else clock.read("arrived", arrival)
         is_short = may_be_cut and len(arrival) < past.digits
-        if is_short and arrived is not None and arrived - sent < past.least:
+        # A round trip that lacks digits before its point is a tenth of the whole one.
+        if is_short and arrived is not None and arrived - sent < past.least / (2 if trips else 1):
             raise Refusal("an arrival that lacks digits")
         if arrived is not None and arrived < sent and arrived in (0, -1) and (past.arrived or 0) >= 0:
             note("arrivals at 0 or -1 count as lost")

@@ -63,7 +63,8 @@ class Parser(Options):
         add("--lost-status", action="append", metavar="TEXT",
             help="value of a column such as status or error, or message of Windows' ping, that marks a lost "
                  "ping; COLUMN=TEXT for one of several such columns; any number")
-        add("--date-order", choices=["dmy", "mdy"], help="whether 01/02/2025 begins with day or month")
+        add("--date-order", choices=["dmy", "mdy", "ymd"],
+            help="whether 01/02/25 begins with day, month or year")
         add("--interval", metavar="SECONDS", type=_interval,
             help="time between pings, where a log does not tell it or is of ns-3")
 

@@ -127,7 +127,10 @@ class RoundTrips:
     def arrived(self, sent: Decimal, cells: list[str], has_failed: bool) -> Decimal | None:
         """A row that sums up several pings is lost only if all of them are."""
         text = cells[self._columns["latency"]]
-        found = None if has_failed or is_no_latency(text) else latency(text, self._unit, self._numbers)
+        is_lost = has_failed or is_no_latency(text)
+        if not is_lost and text.startswith("-"):
+            raise Refusal(f"latency {text!r}, expected none below 0, or --lost={text} if it marks a loss")
+        found = None if is_lost else latency(text, self._unit, self._numbers)
         if (self.used and self._losses.of(cells, found, self._hosts(cells))[0] == 1) or found is None:
             return None
         if not found and self._hosts(cells) not in self._rounded:
