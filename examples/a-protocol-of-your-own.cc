@@ -59,7 +59,7 @@ enum class Type : uint8_t
     ACCEPT,    //!< the leader proposes `log`
     ACCEPTED,  //!< the sender has all slots up to `slot` on its disk
     HEARTBEAT, //!< the leader lives, and has proposed all slots up to `slot`
-    ALIVE      //!< answers a heartbeat, with the same `slot`
+    ALIVE      //!< answers a heartbeat with its `slot` and `beat`; `log` names the open slots here
 };
 
 /** What servers send. They store PROMISE and ACCEPT in the same form. */
@@ -70,6 +70,7 @@ struct Message
     Slot applied{0}; //!< the sender has applied all slots up to this one
     Slot slot{0};
     Log log;
+    uint64_t beat{0}; //!< counts a leader's heartbeats
 };
 
 std::string
@@ -80,6 +81,7 @@ Encode(const Message& message)
     codec::WriteNumber(out, message.ballot);
     codec::WriteNumber(out, message.applied);
     codec::WriteNumber(out, message.slot);
+    codec::WriteNumber(out, message.beat);
     for (const auto& [slot, proposal] : message.log)
     {
         codec::WriteNumber(out, slot);
@@ -99,6 +101,7 @@ Decode(std::string_view bytes)
     message.ballot = in.Number<Ballot>();
     message.applied = in.Number<Slot>();
     message.slot = in.Number<Slot>();
+    message.beat = in.Number<uint64_t>();
     while (in.Ok() && !in.AtEnd())
     {
         Proposal& proposal = message.log[in.Number<Slot>()];
@@ -309,21 +312,29 @@ class Paxos : public ConsensusProtocol
 
     void SendHeartbeats()
     {
-        SendToPeers(Say(Type::HEARTBEAT, LastSlot()));
+        Message heartbeat = Say(Type::HEARTBEAT, LastSlot());
+        heartbeat.beat = ++m_beat;
+        SendToPeers(heartbeat);
         m_host.SetTimer(HEARTBEAT_TIMER, m_host.HeartbeatInterval());
     }
 
-    /** Repeats what a follower has not accepted. This mends losses, and a restart. */
+    /** Repeats what a follower lacks, unless that is on its way. This mends losses and restarts. */
     void OnAlive(uint32_t from, const Message& alive)
     {
-        if (m_role != Role::LEADER || alive.ballot != m_promised)
+        if (m_role != Role::LEADER || alive.ballot != m_promised ||
+            alive.beat <= m_repeatedIn[from])
         {
             return;
         }
         const Slot known = std::max(m_acceptedBy[from], alive.applied);
         for (Slot slot = known + 1; slot <= std::min(alive.slot, known + WINDOW); ++slot)
         {
-            m_host.Send(from, Encode(AcceptOf(slot, m_log.at(slot).command)));
+            if (slot == known + 1 ||
+                !alive.log.contains(slot)) // the first one's answer may be lost
+            {
+                m_host.Send(from, Encode(AcceptOf(slot, m_log.at(slot).command)));
+                m_repeatedIn[from] = m_beat;
+            }
         }
     }
 
@@ -391,7 +402,16 @@ class Paxos : public ConsensusProtocol
     void OnHeartbeat(uint32_t from, const Message& heartbeat)
     {
         HearLeader(from, heartbeat);
-        m_host.Send(from, Encode(Say(Type::ALIVE, heartbeat.slot)));
+        Message alive = Say(Type::ALIVE, heartbeat.slot);
+        alive.beat = heartbeat.beat;
+        for (auto open = m_log.upper_bound(m_applied); open != m_log.end(); ++open)
+        {
+            if (open->second.ballot == m_promised)
+            {
+                alive.log[open->first] = {};
+            }
+        }
+        m_host.Send(from, Encode(alive));
     }
 
     /** @param leader 0 if none is known */
@@ -505,8 +525,10 @@ class Paxos : public ConsensusProtocol
     std::map<uint32_t, std::set<Slot>> m_reported; //!< by server, in the parts so far
     Log m_recovered;
 
-    // Of a leader: by server, the last slot of its ACCEPTED
-    std::map<uint32_t, Slot> m_acceptedBy;
+    // Of a leader
+    std::map<uint32_t, Slot> m_acceptedBy;     //!< by server, the last slot of its ACCEPTED
+    uint64_t m_beat{0};                        //!< of the last heartbeat
+    std::map<uint32_t, uint64_t> m_repeatedIn; //!< by server, the beat of the last repetition
 };
 
 /** Breaks one rule on purpose: a new leader ignores the commands that others have accepted. */

@@ -245,8 +245,12 @@ class RaftTransportParts : public RaftTransportTest
     static constexpr uint32_t SIZE = 30000; //!< 21 packets
 
     /** @return how many messages arrive */
-    uint32_t Carry(const NetemParameters& impairment)
+    uint32_t Carry(double loss, double duplicate = 0, double reorder = 0)
     {
+        NetemParameters impairment;
+        impairment.loss = loss;
+        impairment.duplicate = duplicate;
+        impairment.reorder = reorder;
         for (const uint32_t host : {1, 2})
         {
             topology.Host(host)->GetObject<HostNetwork>()->SetNetworkImpairment(impairment);
@@ -276,19 +280,19 @@ class RaftTransportParts : public RaftTransportTest
 
 TEST_F(RaftTransportParts, OnlyThoseThatAreLostAreSentAgain)
 {
-    EXPECT_EQ(Carry({.loss = 0.05}), MESSAGES);
+    EXPECT_EQ(Carry(0.05), MESSAGES);
     EXPECT_LT(packets, 1.08 * 21 * MESSAGES);
 }
 
 TEST_F(RaftTransportParts, ThoseThatAreLateOrDuplicatedAreNotSentAgain)
 {
-    EXPECT_EQ(Carry({.duplicate = 0.05, .reorder = 0.15}), MESSAGES);
+    EXPECT_EQ(Carry(0, 0.05, 0.15), MESSAGES);
     EXPECT_LT(packets, 1.005 * 21 * MESSAGES);
 }
 
 TEST_F(RaftTransportParts, ARepairAtMostDoublesAMessage)
 {
-    EXPECT_LT(Carry({.loss = 0.6}), MESSAGES / 2);
+    EXPECT_LT(Carry(0.6), MESSAGES / 2);
     EXPECT_LE(packets, 2 * 21 * MESSAGES);
 }
 

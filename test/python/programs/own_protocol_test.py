@@ -34,6 +34,13 @@ class Paxos(Runs):
                 self.assertIn("paxos: 2 elections", self.printed)
                 self.assertEqual(self.check_history(), 0)
 
+    def test_it_does_not_jam_on_a_busy_link_that_loses_packets(self):
+        summary = self.simulate("--topology=star", "--link-rate=20Mbps", "--link-delay=2ms", "--nodes=4",
+                                "--request-rate=130", "--ns3::RaftClientApplication::ValueSize=4000",
+                                "--loss=0.02", "--warm-up=10s", "--duration=20s")
+        self.assertEqual(summary["clients"]["availability"], 1)
+        self.assertLess(summary["clients"]["latency_s"]["p50"], 0.07)
+
     def test_a_restarted_server_catches_up(self):
         summary = self.simulate(CRASH, "--duration=20s", "--replication-trace")
         crashed = summary["faults"][0]["target"]
