@@ -253,7 +253,7 @@ class RaftTransportParts : public RaftTransportTest
         impairment.reorder = reorder;
         for (const uint32_t host : {1, 2})
         {
-            topology.Host(host)->GetObject<HostNetwork>()->SetNetworkImpairment(impairment);
+            topology.Host(host)->GetObject<HostNetwork>()->SetImpairment(0, impairment);
         }
         Config::ConnectWithoutContext(
             "/NodeList/" + std::to_string(topology.Host(1)->GetId()) + "/$ns3::Ipv4L3Protocol/Tx",

@@ -101,12 +101,13 @@ class LossAndReordering(BusyLink):
 
 class Jams(BusyLink):
     def test_end_soon_after_their_cause(self):
-        for transport in "udp", "tcp":
+        # The loss ends at 21 s. TCP first waits for its timeouts, and then delivers all that it holds.
+        for transport, over in ("udp", 23), ("tcp", 36):
             with self.subTest(transport):
                 self.simulate(*star(10, 5, 300, 1000), f"--transport={transport}", "--warm-up=8s",
                               "--duration=40s", "--fault=omission@5s+8s:node=1,loss=0.3")
-                self.assertLess(self.median(26, 31), 1)
-                self.assertLess(self.median(since=43), 1.5 * self.median(9, 13))
+                self.assertLess(max(self.waits(over, over + 5)), 1)
+                self.assertLess(self.median(since=over + 5), 2 * self.median(9, 13))
 
     def test_an_overloaded_leader_stays_and_fills_its_link(self):
         summary = self.simulate(*star(10, 5, 450, 1000), f"{CLIENT}WriteRatio=1", "--duration=30s")

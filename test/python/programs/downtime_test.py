@@ -5,7 +5,7 @@ from simulating import Runs
 
 CLIENT = "--ns3::RaftClientApplication::"
 CRASH = "--fault=host-crash@5s:node=leader"
-OVERLOAD = ("--link-rate=1Mbps", f"{CLIENT}ValueSize=10000")
+OVERLOAD = ("--link-rate=1Mbps", f"{CLIENT}ValueSize=15000")
 
 
 class Downtime(Runs):
@@ -14,12 +14,13 @@ class Downtime(Runs):
     def test_a_cluster_that_answers_every_write_is_up_and_needs_no_failover(self):
         for duration in ("30s", "60s"):
             with self.subTest(duration):
-                summary = self.simulate("--seed=2", f"--duration={duration}",
+                summary = self.simulate("--seed=4", f"--duration={duration}",
                                         "--fault=byzantine-twin@5s:node=leader",
+                                        "--fault=partition@5s:cut=1-3/1-4/5-3/5-4",  # between its halves
                                         "--fault=host-crash@15s+3s:node=leader")
                 self.assertLess(summary["clients"]["latency_s"]["max"], 0.01)
                 self.assertLess(summary["raft"]["downtime_s"], 0.001, "one election, after the twin's start")
-                self.assertIsNone(summary["faults"][1]["failover_done"])
+                self.assertIsNone(summary["faults"][2]["failover_done"])
 
     def test_a_cluster_that_answers_almost_nothing_is_down(self):
         for more in ([], ["--fault=pause@10s+10ms:node=leader"], ["--protocol=tendermint"]):

@@ -123,7 +123,7 @@ class Paxos(Runs):
         self.stack = "ip"
         self.simulate("--duration=3s", "--pcap")
         capture = self.place / "run/pcap/server-1-0.pcap"
-        self.assertIn(("25",), columns(capture, "plugin.length", only="plugin"))
+        self.assertIn(("33",), columns(capture, "plugin.length", only="plugin"))
         self.assertEqual(columns(capture, "frame.number", only="consensus.malformed"), [])
 
 
