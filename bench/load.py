@@ -45,7 +45,7 @@ def draw(table: pd.DataFrame, file: Path) -> None:
         throughput.plot(rows["offered_per_s"], rows["throughput_per_s"], **style)
         wait.plot(rows["offered_per_s"], rows["median_wait_s"], **style)
     throughput.set(xlabel="offered writes/s", ylabel="answered writes/s", ylim=(0, None))
-    wait.set(xlabel="offered writes/s", ylabel="median wait of answered writes, s", yscale="log")
+    wait.set(xlabel="offered writes/s", ylabel="median wait (at most 5), s", yscale="log")
     throughput.legend()
     figure.savefig(file, dpi=100)
 
