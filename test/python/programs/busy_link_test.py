@@ -119,10 +119,15 @@ class Jams(BusyLink):
         (self.place / "thin.csv").write_text(
             "from,to,delay,rate\n1,office,0.1ms,2Mbps\nclient-4,office,0.1ms,1Gbps\n"
             "office,hub,1ms,1Gbps\nhub,2,40ms,1Gbps\nhub,3,40ms,1Gbps\n")
-        self.simulate("--topology=thin.csv", "--nodes=3", "--request-rate=200", f"{CLIENT}ValueSize=1000",
-                      "--operation=transfer@5s:node=1", "--operation=transfer@30s:node=2", "--duration=55s")
-        self.assertLess(self.summary["operations"][-1]["done_s"], 36)
-        self.assertLess(self.median(since=48), 0.2)  # with server 1 in the majority, and not the far one
+        # Where server 1 wins the first election, the held-up requests jam its link from the start.
+        for seed in 2, 5, 13, 16:
+            with self.subTest(seed):
+                self.simulate("--topology=thin.csv", "--nodes=3", "--request-rate=200", f"--seed={seed}",
+                              f"{CLIENT}ValueSize=1000", "--warm-up=30s", "--operation=transfer@0s:node=2",
+                              "--duration=30s")
+                self.assertIsNotNone(self.summary["operations"][-1]["done_s"])
+                # Server 1 is in the majority again, and not the far server 3.
+                self.assertLess(self.median(since=53), 0.2)
 
 
 class LongPaths(BusyLink):

@@ -169,6 +169,7 @@ RaftCore::IsStarved(const Peer& peer, TimePoint at) const
 void
 RaftCore::MeasureQueues(Peer& peer, uint64_t round)
 {
+    const Duration previous = peer.meter.GetLatest();
     const auto probe = peer.meter.Stop(round, m_now);
     if (!probe)
     {
@@ -182,17 +183,23 @@ RaftCore::MeasureQueues(Peer& peer, uint64_t round)
     {
         peer.meter.LearnUsual();
     }
-    const bool hadLittleAhead =
-        probe->window <= LEAST_WINDOW &&
-        probe->inFlight <= LEAST_WINDOW + m_config.maxBatchBytes * uint64_t{2};
-    const bool isThrottled = peer.yields ? peer.pace == 1 : m_queueWindow <= LEAST_WINDOW;
-    if (isExact && isThrottled && hadLittleAhead && IsDelayed(peer))
+    // A delay that holds steady although this leader fills no queue belongs to the path.
+    const auto [messages, bytes] = peer.sent.GetInFlight();
+    const bool isThrottled =
+        probe->inFlight <= 2 * std::max(LEAST_WINDOW, bytes / std::max<uint64_t>(messages, 1)) &&
+        (peer.yields ? peer.pace == 1 && IsMajority([this](const Peer& other) {
+                           return other.meter.GetLatest() < TargetRoundTrip(other) / 2;
+                       })
+                     : m_queueWindow <= LEAST_WINDOW);
+    const bool isSteady = abs(peer.meter.GetLatest() - previous) < previous / 8;
+    if (isExact && isThrottled && isSteady && IsDelayed(peer))
     {
-        peer.meter.RestartLeast(); // the delay is no queue of this leader's making
+        peer.meter.RestartLeast();
     }
     const double headroom =
         Seconds(TargetRoundTrip(peer)) / std::max(peer.meter.GetLatest(), Duration(1));
-    peer.affordableWindow = Scale(headroom < 1 ? probe->inFlight : probe->window, headroom);
+    peer.affordableWindow =
+        peer.yields ? 0 : Scale(headroom < 1 ? probe->inFlight : probe->window, headroom);
     m_queueWindow =
         std::max(LEAST_WINDOW,
                  ReachedByQuorum(std::numeric_limits<uint64_t>::max(), &Peer::affordableWindow));

@@ -156,6 +156,11 @@ RaftCore::SendEntries(Peer& peer, Range range)
     append.prevLogTerm = m_log.GetTerm(range.begin);
     append.commitIndex = m_commitIndex;
     append.round = ++m_round;
+    if (!peer.meter.GetLeast())
+    {
+        // The term's first heartbeat may already wait behind the requests that an election held up.
+        peer.meter.Start({m_round, m_now, 0, WindowOf(peer)});
+    }
     if (!m_spareBatches.empty())
     {
         append.entries = std::move(m_spareBatches.back());

@@ -112,7 +112,16 @@ RaftClientApplication::HandleReply(uint32_t from, Ptr<Packet> packet)
     auto at = m_pending.find(reply->request);
     if (at == m_pending.end())
     {
-        return; // repeated or late
+        // Repeated or late. It still shows that the server's answers are on their way.
+        for (Answered* last : {&m_lastRead, &m_lastWrite})
+        {
+            if (reply->status == ClientReply::Status::OK && from == last->server)
+            {
+                last->request = reply->request;
+                last->at = Simulator::Now();
+            }
+        }
+        return;
     }
     Pending& pending = at->second;
     if (reply->status != ClientReply::Status::OK)
