@@ -5,7 +5,7 @@ from simulating import Runs
 
 CLIENT = "--ns3::RaftClientApplication::"
 CRASH = "--fault=host-crash@5s:node=leader"
-OVERLOAD = ("--link-rate=1Mbps", f"{CLIENT}ValueSize=15000")
+OVERLOAD = ("--link-rate=1Mbps", f"{CLIENT}ValueSize=40000")
 
 
 class Downtime(Runs):
