@@ -174,16 +174,18 @@ class Load(unittest.TestCase):
     def test_a_lossy_leader_whose_transfers_fail_steps_down(self):
         def run(*options):
             brief = subprocess.run(
-                [PROGRAM, "--brief", "--stack=auto", "--warm-up=1min", "--duration=60s", "--nodes=3",
+                [PROGRAM, "--brief", "--stack=auto", "--warm-up=1min", "--duration=120s", "--nodes=3",
                  *self.LINK, "--request-rate=50", "--load-start=0s",
-                 "--fault=omission@20s+40s:node=leader,loss=0.6,direction=out", *options],
+                 "--fault=omission@20s+100s:node=leader,loss=0.6,direction=out", *options],
                 check=True, capture_output=True, text=True).stdout
             given_up = re.search(r"(\d+) GIVEN UP", brief)
             return int(given_up[1]) if given_up else 0, " ".join(brief.split())
 
-        given_up, brief = run("--seed=5", "--act-on=neural")
-        self.assertLessEqual(given_up, run("--seed=5")[0] / 3)
-        self.assertRegex(brief, r"\d+ failed transfers, .* 1 leader stepped down")
+        for seed in ("--seed=3", "--seed=20"):
+            with self.subTest(seed):
+                given_up, brief = run(seed, "--act-on=neural")
+                self.assertLessEqual(given_up, run(seed)[0] / 3)
+                self.assertRegex(brief, r"\d+ failed transfers, .* 1 leader stepped down")
 
 
 if __name__ == "__main__":
