@@ -185,6 +185,7 @@ without_models:
   scripts/neural-consensus recommend-timeouts examples/recordings/server-*.rec --system=etcd --today=election-timeout=500ms:
     [timeouts.png]
   scripts/neural-consensus sweep configs/sweeps/failover.yaml: [failover.png]
+  bench/load.py: [raft-load.csv, raft-load.png]
   bench/speed.py: [duration-cost.csv, fault-cost.csv]
   build/bin/nc-bench-cost: [simulation-cost.csv]
   scripts/draw.sh: [detector.svg]
