@@ -22,8 +22,8 @@ class Minority(BusyLink):
     def test_the_leader_is_not_blamed_for_a_lossy_follower(self):
         self.simulate(*HALF_FULL, "--warm-up=30s", "--duration=20s", "--detector=neural",
                       "--fault=omission@5s:node=3,loss=0.1,direction=in")
-        self.assertEqual([row["diagnosis"] for row in self.rows("run/incidents.csv")
-                          if "server 1" in row["diagnosis"]], [])
+        diagnoses = [row["diagnosis"] for row in self.rows("run/incidents.csv")]
+        self.assertEqual([text for text in diagnoses if text.startswith("1 ")], [])
 
     def test_a_follower_catches_up_by_a_snapshot_in_spite_of_loss(self):
         self.simulate(*star(20, 3, 400, 1000), "--loss=0.01", f"{CLIENT}Keys=5000", "--duration=25s",
