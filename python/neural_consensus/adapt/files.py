@@ -24,6 +24,12 @@ def is_own_card(card: Path) -> bool:
     return any(line.startswith("| made by |") and COMMAND in line for line in lines)
 
 
+def lacks_picture(out: Path) -> bool:
+    """Whether the card has trials, which come with figures and a picture, and one of these is missing."""
+    has_trials = "\nResult: " in Path(f"{out}.md").read_text(errors="replace")
+    return has_trials and not all(Path(f"{out}.{suffix}").exists() for suffix in ("csv", "png"))
+
+
 def write_card(out: Path, workshop: Workshop, outcomes: Sequence[Outcome], picture_format: str) -> str:
     """With its figures and its picture. Returns the line that names them."""
     card, drawing, shown = Path(f"{out}.md"), Path(f"{out}.png"), Path(f"{out}.{picture_format}")
@@ -71,7 +77,7 @@ def write(model: Path, out: Path, workshop: Workshop, outcomes: Sequence[Outcome
     that it advises none."""
     is_kept = model == workshop.original and out.is_file()
     has_other = is_kept and out.read_bytes() != content_at(model, out)
-    has_card = is_kept and is_own_card(Path(f"{out}.md"))
+    has_card = is_kept and is_own_card(Path(f"{out}.md")) and not lacks_picture(out)
     warning = warning_of(outcomes)
     advice = warning or "Use the model with " + shlex.quote(f"--detector={workshop.text_of(out)}")
     if has_other:

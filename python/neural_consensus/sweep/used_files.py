@@ -60,9 +60,18 @@ def states_in(place: Path) -> States:
     return {name: CHANGED if has_changed(Path(name), started) else state for name, state in states.items()}
 
 
+def is_library_new(path: Path, since: int) -> bool:
+    """A package's file keeps its old mtime, but is renamed into its folder. A ctime alone tells nothing,
+    since a hard link or a chmod sets that, too."""
+    status = path.lstat()
+    return status.st_mtime_ns > since or min(status.st_ctime_ns, path.parent.stat().st_mtime_ns) > since
+
+
 def has_changed(path: Path, since: int, links: int = 0) -> bool:
     """Whether the file was written, or a link or folder on its path was replaced, after a time in ns. A
     folder's own time does not tell that, since each new file in it counts. But a rename spares its mtime."""
+    if str(path).startswith(SYSTEM) and path.is_file():
+        return is_library_new(path.resolve(), since) or is_library_new(path, since)
     for step in (*reversed(path.parents), path):
         try:
             status = step.lstat()

@@ -201,6 +201,8 @@ class Commands(unittest.TestCase):
         self.assert_original("mine.ncm")
         self.assertTrue((self.place / "mine.ncm.png").exists())
         self.assertNotRegex(self.call(line), "fine-tuning|[1-9] to do")
+        (self.place / "mine.ncm.png").unlink()  # as after a full disk
+        self.assertIn("picture: mine.ncm.png", self.call(line))
 
     def test_a_stretch_replays_no_other_time_of_a_recording(self):
         for stretch, delay in (("0:0.5", 0.01), ("0.5:1", 0.04)):

@@ -16,6 +16,7 @@ from unittest import mock
 
 from neural_consensus.importers.program import forget_notes
 from neural_consensus.programs import program
+from neural_consensus.sweep import used_files
 from neural_consensus.sweep.runner import Job, Runner
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -101,6 +102,16 @@ class KeptRuns(unittest.TestCase):
                     call("--config=s.ini", then=["sh", "-c", f"cd {number}; {switch}"])
                 self.assertEqual([call("--config=s.ini"), call("--config=s.ini")], [MADE, KEPT])
                 self.assertIn(f"{name} has changed during the runs", said.getvalue())
+
+    def test_a_system_library_counts_if_it_is_replaced_but_not_if_it_is_touched(self):
+        write("lib/faults.txt", b"host-crash@1s")
+        library = str(Path("lib/faults.txt").absolute())
+        with mock.patch.object(used_files, "SYSTEM", (os.path.dirname(library),)):
+            for seed, (change, expected) in enumerate([("chmod 644 $0", KEPT), ("ln $0 link", KEPT),
+                                                       ("cp -p $0 $0.new; mv $0.new $0", MADE)], 1):
+                options = (f"--fault-file={library}", f"--seed={seed}")
+                call(*options, then=["sh", "-c", change, library])
+                self.assertEqual(call(*options), expected, change)
 
     def test_a_link_to_the_program_counts(self):
         Path("own").symlink_to(SIMULATOR)
