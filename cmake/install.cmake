@@ -2,10 +2,33 @@
 # What `cmake --install build` copies, and the Debian packages that `cpack` makes of it in build/. What
 # runs on real hosts has a package of its own, since servers need neither ns-3 nor LibTorch.
 
+# Says at once what is not built, before anything is copied.
+find_program(NC_HELP2MAN help2man)
+set(built_files)
+set(disk_program)
+if(TARGET neural-consensus-disk)
+  set(disk_program neural-consensus-disk)
+endif()
+foreach(target IN LISTS nc_programs disk_program ITEMS heartbeat-detector)
+  list(APPEND built_files "$<TARGET_FILE:${target}>")
+endforeach()
+if(NC_HELP2MAN)
+  list(TRANSFORM nc_programs REPLACE ".+" "${PROJECT_BINARY_DIR}/man/\\0.1.gz" OUTPUT_VARIABLE pages)
+  list(APPEND built_files ${pages})
+  unset(pages)
+endif()
+install(CODE "set(built_files [[${built_files}]])")
+install(CODE [[
+foreach(file IN LISTS built_files)
+  if(NOT EXISTS "${file}")
+    message(FATAL_ERROR "Nothing is installed, since not all is built. First run: scripts/build.sh programs")
+  endif()
+endforeach()]])
+
 set(hosts_programs watch-hosts)
 set(other_programs ${nc_programs})
 list(REMOVE_ITEM other_programs ${hosts_programs})
-install(TARGETS ${other_programs})
+install(TARGETS ${other_programs} ${disk_program})
 install(TARGETS ${hosts_programs} heartbeat-detector COMPONENT watch-hosts
         PUBLIC_HEADER DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT watch-hosts)
 install(FILES hosts/watch-hosts.service DESTINATION lib/systemd/system COMPONENT watch-hosts)
@@ -91,7 +114,6 @@ set(about_run-report "show runs in a browser")
 set(about_train-detector "train a neural failure detector")
 set(about_watch-hosts "exchange heartbeats with hosts, record them, and say who is silent")
 set(about_train-forecast "train the forecast of a neural failure detector")
-find_program(NC_HELP2MAN help2man)
 if(NC_HELP2MAN)
   set(manuals "${PROJECT_BINARY_DIR}/man")
   file(MAKE_DIRECTORY "${manuals}")

@@ -5,6 +5,14 @@ add_test(NAME install.copy
          COMMAND ${CMAKE_COMMAND} --install "${PROJECT_BINARY_DIR}" --prefix "${installed}")
 set_tests_properties(install.copy PROPERTIES FIXTURES_SETUP installed)
 
+# A copy of the script that looks for other files stands for a build that lacks one.
+add_test(NAME install.needs-all-programs
+         COMMAND sh -c "sed 's|/bin/run-report|/bin/not-built|' cmake_install.cmake >unbuilt.cmake;
+                        '${CMAKE_COMMAND}' -DCMAKE_INSTALL_PREFIX=unbuilt -P unbuilt.cmake"
+         WORKING_DIRECTORY "${PROJECT_BINARY_DIR}")
+set_tests_properties(install.needs-all-programs PROPERTIES
+  PASS_REGULAR_EXPRESSION "Nothing is installed" FAIL_REGULAR_EXPRESSION "Installing")
+
 set(model)
 if(TARGET neural-consensus-torch)
   set(model models/core.ncm)
